@@ -7,8 +7,25 @@ const ROLES =
 /** Top-level folders of an application, lowest first. */
 const LAYERS = {
   console: ['shared', 'countries', 'cases', 'referrals', 'compliance', 'partners', 'admin', 'alerts', 'shell'],
-  intake: ['vault', 'person', 'referral', 'case', 'registration', 'documents', 'decision', 'travel', 'casework', 'oversight', 'privacy'],
-  'reintegration-partner': ['catalogue', 'matching', 'support', 'directory', 'links', 'maintenance'],
+  'country-risk': ['rulebook', 'country', 'information', 'review', 'impact', 'country-data', 'analysis', 'maintenance'],
+  gateway: ['page', 'session', 'admission', 'live', 'sign-in', 'proxy', 'health', 'api-docs', 'console'],
+  issuer: ['page', 'credential', 'session', 'organisation', 'account', 'oidc', 'sign-in'],
+  notification: ['text', 'channel', 'routing', 'delivery', 'organisation', 'alert', 'subscriber', 'maintenance', 'upgrades'],
+  intake: [
+    'vault',
+    'person',
+    'referral',
+    'case',
+    'registration',
+    'documents',
+    'decision',
+    'travel',
+    'casework',
+    'oversight',
+    'privacy',
+    'upgrades',
+  ],
+  'reintegration-partner': ['catalogue', 'matching', 'support', 'directory', 'links', 'maintenance', 'upgrades'],
 };
 
 /** A layer imports only itself and the layers below it; every top-level folder is a layer. */
@@ -52,7 +69,7 @@ export default {
           '^apps/[^/]+/src/[^/]+/(?!.*\\.(controller|consumer|service|queries|entity|module|config|worker|client|command)\\.ts$)',
           '^libs/(contracts|pages|rules|values)/',
           '^node:',
-          '^node_modules/(yaml|ajv|jose|transliteration|iso-3166|fastest-levenshtein)/',
+          '^node_modules/(yaml|ajv|content-disposition|jose|transliteration|iso-3166|fastest-levenshtein|yazl|docx)/',
           '^(crypto|fs|path|url|stream|buffer|util|zlib|events|timers)',
         ],
       },

@@ -1,14 +1,14 @@
-# The whole mesh on the official images of PostgreSQL and RabbitMQ:
+# Runs the whole system with the official PostgreSQL and RabbitMQ images:
 #   sh deploy/docker/make-env.sh && docker compose up --build --wait
 # Only the gateway and the issuer can be reached from outside, on loopback. See docs/operations/docker.md.
 name: return-safeguard
 
 x-logging: &logging
-  driver: local # rotates; the engine's default fills the disk of the database
+  driver: local # rotates logs; the default driver would fill the database's disk
 
 x-process: &process
   image: return-safeguard:local
-  pull_policy: never # provision builds it, once for all
+  pull_policy: never # the provision job builds the image for all services
   restart: unless-stopped
   logging: *logging
   init: true
@@ -27,7 +27,7 @@ x-prepared: &prepared
   postgres: { condition: service_healthy }
   rabbitmq: { condition: service_healthy }
 
-# Whatever an operator sets in .env reaches its service; empty counts as not set.
+# Passes the operator's settings from .env to the services. An empty value counts as unset.
 x-settings: &settings
   LOG_LEVEL: ${LOG_LEVEL:-}
   AUDIT_ORIGIN: ${AUDIT_ORIGIN:-}
@@ -50,8 +50,19 @@ x-settings: &settings
 x-common: &common
   <<: *settings
   PORT: '8080'
-  AMQP_URL: amqp://safeguard:${BROKER_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard
   OIDC_ISSUERS: ${OIDC_ISSUERS:?run deploy/docker/make-env.sh}
+
+x-key-files: &key-files
+  INTAKE_PERSON_KEY_FILE: /keys/intake-person.key
+  GATEWAY_SESSION_KEY_FILE: /session-keys/gateway-session.key
+  ISSUER_KEY_FILE: /issuer/issuer.key
+  AUDIT_KEYS: /audit-keys
+
+x-backup: &backup
+  <<: *key-files
+  BACKUP_KEY_FILE: /backup-key/backup.key
+  INTAKE_FILES_FOLDER: /files
+  NOTIFICATION_KEYS: ${NOTIFICATION_KEYS:?run deploy/docker/make-env.sh}
 
 services:
   postgres:
@@ -87,7 +98,7 @@ services:
     security_opt: ['no-new-privileges:true']
     volumes: ['rabbitmq:/var/lib/rabbitmq']
     healthcheck:
-      # Not as root, who might make the cookie first, and lock the server out of it.
+      # Runs as rabbitmq: root could create the Erlang cookie first and lock the server out.
       test: [CMD, gosu, rabbitmq, rabbitmq-diagnostics, -q, check_port_connectivity]
       interval: 10s
       timeout: 10s
@@ -102,14 +113,22 @@ services:
     pull_policy: build
     restart: 'no'
     command: [deploy/docker/provision.mjs]
-    healthcheck: { disable: true } # a job: it ends
+    healthcheck: { disable: true } # a one-off job
     depends_on:
       postgres: { condition: service_healthy }
       rabbitmq: { condition: service_healthy }
     environment:
+      <<: *key-files
       AMQP_URL: amqp://safeguard:${BROKER_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard
-      DATABASE_URL: postgres://postgres:${POSTGRES_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/postgres
-      DATABASE_PASSWORDS: >-
+      AMQP_MANAGEMENT_URL: http://rabbitmq:15672
+      AMQP_ACCOUNTS: >-
+        {"country-risk":"amqp://safeguard-country-risk:${BROKER_COUNTRY_RISK_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard?declare=false",
+        "reintegration-partner":"amqp://safeguard-reintegration-partner:${BROKER_REINTEGRATION_PARTNER_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard?declare=false",
+        "notification":"amqp://safeguard-notification:${BROKER_NOTIFICATION_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard?declare=false",
+        "intake":"amqp://safeguard-intake:${BROKER_INTAKE_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard?declare=false",
+        "gateway":"amqp://safeguard-gateway:${BROKER_GATEWAY_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard?declare=false"}
+      DATABASE_URL: &administrator postgres://postgres:${POSTGRES_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/postgres
+      DATABASE_PASSWORDS: &passwords >-
         {"intake_owner":"${INTAKE_OWNER_PASSWORD:?run deploy/docker/make-env.sh}",
         "intake_acts":"${INTAKE_ACTS_PASSWORD:?run deploy/docker/make-env.sh}",
         "intake_projections":"${INTAKE_PROJECTIONS_PASSWORD:?run deploy/docker/make-env.sh}",
@@ -126,11 +145,7 @@ services:
         "gateway_app":"${GATEWAY_APP_PASSWORD:?run deploy/docker/make-env.sh}",
         "issuer_owner":"${ISSUER_OWNER_PASSWORD:?run deploy/docker/make-env.sh}",
         "issuer_app":"${ISSUER_APP_PASSWORD:?run deploy/docker/make-env.sh}"}
-      INTAKE_PERSON_KEY_FILE: /keys/intake-person.key
-      GATEWAY_SESSION_KEY_FILE: /session-keys/gateway-session.key
-      ISSUER_KEY_FILE: /issuer/issuer.key
-      AUDIT_KEYS: /audit-keys
-      AUDIT_KEY_COPIES: /audit-key # each service sees its own alone
+      AUDIT_KEY_COPIES: /audit-key # each service sees only its own
     volumes:
       - keys:/keys
       - session-keys:/session-keys
@@ -149,6 +164,7 @@ services:
     depends_on: *prepared
     environment:
       <<: *common
+      AMQP_URL: amqp://safeguard-country-risk:${BROKER_COUNTRY_RISK_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard?declare=false
       DATABASE_URL: postgres://country_risk_app:${COUNTRY_RISK_APP_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_country_risk
       AUDIT_KEY_FILE: /audit-key/country-risk/audit-country-risk.key
       COUNTRY_RISK_DEMONSTRATION: ${DEMONSTRATION:-false}
@@ -156,7 +172,7 @@ services:
       COUNTRY_RISK_RULEBOOK_ROLLBACK: ${RULEBOOK_ROLLBACK:-false}
       COUNTRY_RISK_AUTHORITY_STATES: ${COUNTRY_RISK_AUTHORITY_STATES:-}
       COUNTRY_RISK_SWEEP_MS: ${COUNTRY_RISK_SWEEP_MS:-}
-      COUNTRY_RISK_FEEDS: ${COUNTRY_RISK_FEEDS:-}
+      COUNTRY_RISK_FEEDS: ${COUNTRY_RISK_FEEDS:-auto}
       COUNTRY_RISK_FEED_URLS: ${COUNTRY_RISK_FEED_URLS:-}
       COUNTRY_RISK_FEED_TOKENS: ${COUNTRY_RISK_FEED_TOKENS:-}
       COUNTRY_RISK_FEED_POLL_MS: ${COUNTRY_RISK_FEED_POLL_MS:-}
@@ -168,6 +184,7 @@ services:
     depends_on: *prepared
     environment:
       <<: *common
+      AMQP_URL: amqp://safeguard-reintegration-partner:${BROKER_REINTEGRATION_PARTNER_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard?declare=false
       DATABASE_URL: postgres://reintegration_partner_app:${REINTEGRATION_PARTNER_APP_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_reintegration_partner
       AUDIT_KEY_FILE: /audit-key/reintegration-partner/audit-reintegration-partner.key
       GATEWAY_ORGANISATION_NAMES: ${GATEWAY_ORGANISATION_NAMES:-}
@@ -183,6 +200,7 @@ services:
     depends_on: *prepared
     environment:
       <<: *common
+      AMQP_URL: amqp://safeguard-notification:${BROKER_NOTIFICATION_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard?declare=false
       DATABASE_URL: postgres://notification_app:${NOTIFICATION_APP_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_notification
       AUDIT_KEY_FILE: /audit-key/notification/audit-notification.key
       NOTIFICATION_KEYS: ${NOTIFICATION_KEYS:?run deploy/docker/make-env.sh}
@@ -203,6 +221,7 @@ services:
     depends_on: *prepared
     environment:
       <<: *common
+      AMQP_URL: amqp://safeguard-intake:${BROKER_INTAKE_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard?declare=false
       DATABASE_URL: postgres://intake_acts:${INTAKE_ACTS_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_intake
       INTAKE_PROJECTIONS_DATABASE_URL: postgres://intake_projections:${INTAKE_PROJECTIONS_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_intake
       INTAKE_WORKER_DATABASE_URL: postgres://intake_worker:${INTAKE_WORKER_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_intake
@@ -222,7 +241,7 @@ services:
       INTAKE_MONITOR_CONTACT: ${INTAKE_MONITOR_CONTACT:-}
       INTAKE_CONTACTS_FILE: ${INTAKE_CONTACTS_FILE:-} # mount the file in docker-compose.override.yml
       INTAKE_REFERRAL_FOLDER: ${INTAKE_REFERRAL_FOLDER:-} # mount the folder in docker-compose.override.yml
-    volumes: ['keys:/keys:ro', 'audit-key-intake:/audit-key/intake:ro', 'files:/files'] # nobody else has the key of persons
+    volumes: ['keys:/keys:ro', 'audit-key-intake:/audit-key/intake:ro', 'files:/files'] # no other service has the key for personal data
 
   gateway:
     <<: *process
@@ -235,8 +254,9 @@ services:
       intake: { condition: service_healthy }
     environment:
       <<: *common
+      AMQP_URL: amqp://safeguard-gateway:${BROKER_GATEWAY_PASSWORD:?run deploy/docker/make-env.sh}@rabbitmq:5672/safeguard?declare=false
       DATABASE_URL: postgres://gateway_app:${GATEWAY_APP_PASSWORD:?run deploy/docker/make-env.sh}@postgres:5432/safeguard_gateway
-      AUDIT_KEY_FILE: /session-keys/audit-gateway.key # not beside the others: this is the public door
+      AUDIT_KEY_FILE: /session-keys/audit-gateway.key # kept apart, because the gateway is public
       GATEWAY_SESSION_KEY_FILE: /session-keys/gateway-session.key
       GATEWAY_PUBLIC_URL: ${GATEWAY_PUBLIC_URL:?run deploy/docker/make-env.sh}
       ISSUER_API_URL: http://issuer:8085
@@ -246,8 +266,9 @@ services:
       NOTIFICATION_URL: http://notification:8080
       GATEWAY_TRUSTED_PROXIES: ${GATEWAY_TRUSTED_PROXIES:-}
       GATEWAY_ORGANISATION_NAMES: ${GATEWAY_ORGANISATION_NAMES:-}
+      GATEWAY_ORGANISATION_LANGUAGES: ${GATEWAY_ORGANISATION_LANGUAGES:-}
       GATEWAY_MAIL_SERVER: ${GATEWAY_MAIL_SERVER:-}
-      GATEWAY_LAST_BACKUP_FILE: ${GATEWAY_LAST_BACKUP_FILE:-}
+      GATEWAY_LAST_BACKUP_FILE: ${GATEWAY_LAST_BACKUP_FILE:-/backup-status/last-backup.json}
       GATEWAY_SESSION_IDLE_SECONDS: ${GATEWAY_SESSION_IDLE_SECONDS:-}
       GATEWAY_SESSION_ABSOLUTE_SECONDS: ${GATEWAY_SESSION_ABSOLUTE_SECONDS:-}
       GATEWAY_RATE_PER_MINUTE: ${GATEWAY_RATE_PER_MINUTE:-}
@@ -259,7 +280,7 @@ services:
       GATEWAY_STREAMS: ${GATEWAY_STREAMS:-}
       GATEWAY_STREAMS_PER_CALLER: ${GATEWAY_STREAMS_PER_CALLER:-}
       GATEWAY_HEARTBEAT_SECONDS: ${GATEWAY_HEARTBEAT_SECONDS:-}
-    volumes: ['session-keys:/session-keys:ro']
+    volumes: ['session-keys:/session-keys:ro', 'backup-status:/backup-status:ro']
     ports: ['127.0.0.1:8080:8080']
 
   issuer:
@@ -285,6 +306,7 @@ services:
       ISSUER_TRUSTED_PROXIES: ${ISSUER_TRUSTED_PROXIES:-}
       ISSUER_CLOSED_ORGANISATIONS: ${ISSUER_CLOSED_ORGANISATIONS:-}
       ISSUER_STAFF: ${ISSUER_STAFF:-}
+      GATEWAY_ORGANISATION_NAMES: ${GATEWAY_ORGANISATION_NAMES:-}
       ISSUER_SYSTEMS: ${ISSUER_SYSTEMS:-}
       ISSUER_AUDIENCE: ${ISSUER_AUDIENCE:-}
       ISSUER_CLIENT_SECRET_FILE: ${ISSUER_CLIENT_SECRET_FILE:-}
@@ -296,6 +318,59 @@ services:
     # One address of the issuer for browsers (where *.localhost is this machine) and for the gateway.
     networks: { mesh: { aliases: [issuer.localhost] }, outside: {} }
     ports: ['127.0.0.1:8085:8085']
+
+  backup:
+    <<: *process
+    command:
+      - deploy/local/return-safeguard.mjs
+      - container
+      - backup
+      - /backups
+      - --keys-to=/key-backups
+      - --keep-data=${BACKUP_KEEP_DAYS:-7}
+      - --daily
+    depends_on: *prepared
+    healthcheck: # healthy while the last backup is under 26 hours old
+      test: [CMD, node, -e, 'process.exit(Date.now() - fs.statSync(process.env.LAST_BACKUP_FILE).mtimeMs < 26 * 3600e3 ? 0 : 1)']
+      interval: 20s
+      start_period: 1h
+    environment:
+      <<: *backup
+      DATABASE_URL: postgres://postgres:5432/postgres # each database is read by its owner
+      DATABASE_PASSWORDS: *passwords
+      INTAKE_FILES_S3_URL: ${INTAKE_FILES_S3_URL:-}
+      LAST_BACKUP_FILE: /backup-status/last-backup.json
+    volumes:
+      - ${BACKUP_FOLDER:-backups}:/backups
+      - ${BACKUP_KEYS_FOLDER:-key-backups}:/key-backups
+      - backup-key:/backup-key
+      - backup-status:/backup-status
+      - keys:/keys:ro
+      - session-keys:/session-keys:ro
+      - audit-keys:/audit-keys:ro
+      - issuer:/issuer:ro
+      - files:/files:ro
+    networks: [mesh]
+
+  restore: # runs only on request: see docs/operations/backup-restore.md
+    <<: *process
+    profiles: [restore]
+    restart: 'no'
+    entrypoint: [node, deploy/local/return-safeguard.mjs, container, restore]
+    healthcheck: { disable: true }
+    depends_on:
+      postgres: { condition: service_healthy }
+    environment:
+      <<: *backup
+      DATABASE_URL: *administrator
+    volumes:
+      - backup-key:/backup-key
+      - keys:/keys
+      - session-keys:/session-keys
+      - audit-keys:/audit-keys
+      - issuer:/issuer
+      - files:/files
+    networks: [mesh]
 
   mail:
     <<: *process
@@ -316,7 +391,7 @@ configs:
       vm_memory_high_watermark.absolute = 1GB
 
 networks:
-  mesh: { internal: true } # database and broker have no way out and none in
+  mesh: { internal: true } # isolates the database and the broker from outside traffic
   outside: {} # services reach sign-in issuers and the mail host; nothing is published here but the gateway and the issuer
 
 volumes:
@@ -333,3 +408,7 @@ volumes:
   audit-key-issuer: {}
   issuer: {}
   mail: {}
+  backups: {}
+  key-backups: {}
+  backup-key: {}
+  backup-status: {}

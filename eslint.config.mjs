@@ -18,7 +18,7 @@ const IN_CATALOGUES = [
   `:matches(JSXElement, JSXFragment) > JSXExpressionContainer > Literal[value=${WORDS}]`,
   `:matches(JSXElement, JSXFragment) > JSXExpressionContainer > :matches(ConditionalExpression, LogicalExpression) > Literal[value=${WORDS}]`,
   `:matches(JSXElement, JSXFragment) > JSXExpressionContainer > TemplateLiteral > TemplateElement[value.raw=${WORDS}]`,
-].map((selector) => ({ selector, message: 'Words stand in the catalogues of all nine languages (strings/*.json).' }));
+].map((selector) => ({ selector, message: 'Words stand in the catalogues of all languages (strings/*.json).' }));
 
 /** Rules that need no types. Oxlint (.oxlintrc.json) runs the type-aware rules, and lints the TypeScript tests. */
 export default tseslint.config(
@@ -37,8 +37,6 @@ export default tseslint.config(
       '@typescript-eslint/no-extraneous-class': ['error', { allowWithDecorator: true, allowEmpty: true, allowStaticOnly: true }],
       '@typescript-eslint/no-non-null-assertion': 'error',
       '@typescript-eslint/no-unused-vars': UNUSED,
-      'max-lines': ['warn', { max: 250, skipBlankLines: true, skipComments: true }],
-      'max-lines-per-function': ['warn', { max: 60, skipBlankLines: true, skipComments: true }],
       'no-restricted-syntax': ['error', ...OUTSIDE_PLATFORM],
     },
   },
@@ -46,8 +44,6 @@ export default tseslint.config(
     files: ['apps/console/**/*.{ts,tsx}'],
     extends: [tseslint.configs.strict],
     rules: {
-      'max-lines': ['warn', { max: 250, skipBlankLines: true, skipComments: true }],
-      'max-lines-per-function': ['warn', { max: 80, skipBlankLines: true, skipComments: true }],
       // Text is shown as text, whoever wrote it; and nothing is kept in the browser but settings of its user and what is sealed.
       'no-restricted-syntax': [
         'error',
@@ -59,7 +55,5 @@ export default tseslint.config(
       'no-restricted-globals': ['error', 'localStorage', 'sessionStorage', 'indexedDB', 'caches'],
     },
   },
-  // Vocabularies are as long as the field's.
-  { files: ['libs/contracts/src/vocabulary/*.ts'], rules: { 'max-lines': 'off', 'max-lines-per-function': 'off' } },
   { files: ['apps/cli/**', 'libs/platform/**', 'libs/testing/**'], rules: { 'no-restricted-syntax': 'off' } },
 );

@@ -3,31 +3,31 @@ import type { Plugin } from 'vite';
 const NAME = 'virtual:albanian';
 const LOCALE = 'sq';
 
-const dated = (locale: string, options: Intl.DateTimeFormatOptions, at: Date): string =>
+const formatDate = (locale: string, options: Intl.DateTimeFormatOptions, at: Date): string =>
   new Intl.DateTimeFormat(locale, { ...options, timeZone: 'UTC' }).format(at);
 
-/** What stands between a day and an hour. */
-const beforeTheHour = (locale: string): string =>
+/** Returns the text between the date and the time. */
+const dateTimeSeparator = (locale: string): string =>
   new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeStyle: 'short', timeZone: 'UTC' })
     .formatToParts(0)
     .find((_, index, parts) => parts[index + 1]?.type === 'hour')?.value ?? '';
 
-/** Names of months and weekdays, by what they are in English. */
+/** Maps the English names of months and weekdays to the Albanian ones. */
 function dateWords(): Record<string, string> {
-  const words: Record<string, string> = { [beforeTheHour('en-GB')]: beforeTheHour(LOCALE) };
+  const words: Record<string, string> = { [dateTimeSeparator('en-GB')]: dateTimeSeparator(LOCALE) };
   for (let at = 0; at < 12; at += 1) {
     const [month, day] = [new Date(Date.UTC(2026, at, 1)), new Date(Date.UTC(2026, 0, 5 + (at % 7)))];
     for (const style of ['short', 'long'] as const) {
-      words[dated('en-GB', { month: style }, month)] = dated(LOCALE, { month: style }, month);
-      words[dated('en-GB', { weekday: style }, day)] = dated(LOCALE, { weekday: style }, day);
+      words[formatDate('en-GB', { month: style }, month)] = formatDate(LOCALE, { month: style }, month);
+      words[formatDate('en-GB', { weekday: style }, day)] = formatDate(LOCALE, { weekday: style }, day);
     }
   }
   return words;
 }
 
 /**
- * Names at the place of their code of two letters, which is read as a number: the codes would weigh as much as they do. Empty where the
- * name is the English one, which every browser knows.
+ * Lists names by position, using the two-letter code as a base-36 index; storing the codes would add too much size. An entry is empty if it
+ * equals the English name, which every browser has.
  */
 function namesOf(type: 'region' | 'language'): string {
   const [own, english] = [LOCALE, 'en'].map((locale) => new Intl.DisplayNames(locale, { type, fallback: 'none' }));
@@ -46,8 +46,8 @@ const units = (format: (count: number, unit: 'minute' | 'day' | 'month') => stri
   );
 
 /**
- * Names and dates in Albanian for browsers that have none: Chromium on a desktop leaves the language out and would write them in that of
- * its own menus, also into a letter. Node knows them when the console is built.
+ * Supplies Albanian names and dates, taken from Node at build time. Desktop Chromium lacks Albanian and would use its own interface
+ * language instead, even in letters.
  */
 export const albanian: Plugin = {
   name: 'albanian',

@@ -1,38 +1,43 @@
 import type { Rolldown } from 'vite';
 
-/** The layer and the path of a module of the console. */
+/** Captures the path and the layer of a console module. */
 const SOURCE = /\/apps\/console\/src\/((\w+)\/.*)$/;
 
-/** The frame waits for these anyway, and they compress better in its file than in their own. */
+/** The app shell needs these modules anyway, and they compress better in its chunk than in separate ones. */
 const FRAME = [
   /\/src\/shell\/start\.tsx/,
   /createLucideIcon|react-remove-scroll|ScrollArea\/utils\/to-int|\/use-(debounced-value|disclosure|hotkeys|window-event)\//,
   /\/(status-badge|state-badge)\.tsx|\/(live|shortcuts|encrypted-storage|stages|due-on)\.ts/,
 ];
 
-/** Fetched with the frame: most users start on the worklist, and the other lists use its parts. */
+/** These load with the app shell, because most users start on the worklist and the other lists reuse its parts. */
 const COMMON = [
   /\/src\/(cases\/officer\/(worklist|first-return)|alerts\/alerts\/notice|shell\/guide)\.tsx$/,
-  // Partners and monitors send what waits on the device from every screen.
+  // Partners and monitors send their offline queue from every screen.
   /\/src\/shared\/offline\//,
-  // Small parts of several first screens. Otherwise one first screen would fetch another's chunk for them.
+  // Several start screens share these small modules. Otherwise one start screen would fetch another's chunk for them.
   /\/(referral|trafficking|organisations|work-list)\.tsx?$|\/(Anchor|primitive|use-uncontrolled)\//,
 ];
 
-/** The other screens on which roles start. They stay out of their area's chunk, so that nobody waits for a whole area to see a list. */
+/** The other start screens. They stay out of their area's chunk, so that showing a list does not require loading the whole area. */
 const FIRST_SCREENS: Readonly<Record<string, RegExp>> = {
+  overview: /\/src\/cases\/dashboard\/overview\.tsx$/,
   requests: /\/src\/partners\/partner\/requests\.tsx$/,
+  'alert-steps': /\/src\/alerts\/alert-steps\/(step-text\.tsx|next-step\.ts)$/,
   'alert-list': /\/src\/alerts\/alerts\/(alerts|news)\.tsx$/,
   'referral-lists': /\/src\/referrals\/(referral-queue\/queue|sent-referrals\/sent-referrals)\.tsx$/,
-  'other-lists':
-    /\/src\/(admin\/operator\/system\/system|compliance\/(protection\/retention|record\/record)|countries\/world\/countries)\.tsx$/,
+  // The analyst's list has its own chunk, because it loads with the world map. It holds the parts that other areas share with the next chunk.
+  'country-list':
+    /\/src\/(countries\/world\/countries\.tsx|shared\/ui\/(download\.ts|service-name\.tsx))$|\/components\/(Code|SimpleGrid)\//,
+  'compliance-lists': /\/src\/compliance\/(protection\/retention|record\/record)\.tsx$/,
+  'system-status': /\/src\/admin\/operator\/system\/system\.tsx$/,
 };
 
-/** Large or rarely used modules. Each keeps its own chunk, with whatever only it imports. */
+/** Large or rarely used modules. Each gets its own chunk, which includes the dependencies that no other module imports. */
 const ON_DEMAND =
   /\/(world-map\.tsx|shapes\.ts|bar-chart\.tsx|region-select\.tsx|albanian\.ts|unsent(-observations)?\.tsx|observation-form\.tsx|gate-sheet\.tsx)$/;
 
-/** The chunk of each layer's other screens. */
+/** Maps each area's chunk to the layers whose remaining screens it contains. */
 const AREAS: Readonly<Record<string, readonly string[]>> = {
   countries: ['countries'],
   casework: ['cases'],
@@ -48,7 +53,7 @@ const areaOf = (id: string): string | undefined => Object.keys(AREAS).find((area
 const isTranslation = (id: string): boolean => id.endsWith('.json');
 const isGrouped = (id: string): boolean => !ON_DEMAND.test(id) && !isTranslation(id);
 
-/** A part that a second area uses is shared, so that no area fetches another area's chunk. */
+/** Treats a module that a second area imports as shared, so that no area fetches another area's chunk. */
 function isShared(id: string, context: Rolldown.ChunkingContext): boolean {
   if (layerOf(id) === 'shared' || id.includes('/libs/') || COMPONENT_LIBRARY.test(id)) return true;
   const { importers = [], dynamicImporters = [] } = context.getModuleInfo(id) ?? {};
@@ -56,9 +61,9 @@ function isShared(id: string, context: Rolldown.ChunkingContext): boolean {
   return area !== undefined && [...importers, ...dynamicImporters].some((importer) => (areaOf(importer) ?? area) !== area);
 }
 
-/** A group takes its modules and their imports, except those that an earlier group has taken. */
+/** Each group contains its modules and their imports, except modules already assigned to an earlier group. */
 const GROUPS: readonly Rolldown.CodeSplittingGroup[] = [
-  // The page's own script, and what it needs to fetch everything else at once.
+  // The entry script, and the code that it needs to prefetch everything else in parallel.
   { name: 'ahead', tags: ['$initial'] },
   { name: 'frame', test: (id) => FRAME.some((part) => part.test(id)) },
   { name: 'common', test: (id) => COMMON.some((part) => part.test(id)) },
@@ -69,5 +74,7 @@ const GROUPS: readonly Rolldown.CodeSplittingGroup[] = [
   { name: (id) => areaOf(id) ?? null, test: isGrouped },
 ];
 
-/** Over HTTP/1.1 a browser fetches six files at a time, so a screen must come in a few files. Folders decide the chunk of a new screen. */
+/**
+ * Over HTTP/1.1 a browser fetches six files at a time, so each screen must fit in a few chunks. A new screen's folder determines its chunk.
+ */
 export const CHUNKS = GROUPS.map((group, at) => ({ ...group, priority: GROUPS.length - at }));

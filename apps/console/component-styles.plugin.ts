@@ -31,7 +31,7 @@ const LOADED_WITH_COMPONENT = new Set([
 /** The module that holds a component's class names. */
 const CLASS_NAMES = /@mantine\/core\/esm\/.*\/(\w+)\.module\.css\.mjs$/;
 
-/** Puts these components' styles into the chunk of the component, so that only screens that use one fetch them. */
+/** Puts each listed component's styles into that component's chunk, so that only screens using the component fetch the styles. */
 export const componentStyles: Plugin = {
   name: 'component-styles',
   transform: {

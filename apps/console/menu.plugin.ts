@@ -3,10 +3,10 @@ import { basename, join, sep } from 'node:path';
 import type { Plugin } from 'vite';
 
 const SRC = join(import.meta.dirname, 'src');
-const OF_FRAME = /\/src\/shared\/app\/strings\/\w+\.json$/;
+const APP_STRINGS_FILE = /\/src\/shared\/app\/strings\/\w+\.json$/;
 
-/** What each folder calls its screens in that language, as `folder/key`. Tasks are screens too: the worklist names them. */
-function entriesIn(language: string): [string, string][] {
+/** Collects each folder's screen names in one language, keyed `folder/key`. Includes task names, because the worklist shows them. */
+function screenNamesIn(language: string): [string, string][] {
   return readdirSync(SRC, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith(join('strings', language)))
     .sort()
@@ -20,12 +20,12 @@ function entriesIn(language: string): [string, string][] {
     });
 }
 
-/** The menu names screens whose catalogues are fetched only when somebody goes there: their names come with the words of the frame. */
+/** Copies screen names into the app shell's translations, because the menu shows them before the screens' own catalogues are loaded. */
 export const menu: Plugin = {
   name: 'menu',
   enforce: 'pre',
   transform: (code, id) =>
-    OF_FRAME.test(id)
-      ? { code: JSON.stringify({ ...(JSON.parse(code) as object), ...Object.fromEntries(entriesIn(basename(id))) }), map: null }
+    APP_STRINGS_FILE.test(id)
+      ? { code: JSON.stringify({ ...(JSON.parse(code) as object), ...Object.fromEntries(screenNamesIn(basename(id))) }), map: null }
       : undefined,
 };

@@ -2,14 +2,14 @@ import { join, relative } from 'node:path';
 import { defineConfig } from 'vite';
 import type { Plugin } from 'vite';
 import { albanian } from './albanian.plugin.js';
-import { catalogues } from './catalogues.plugin.js';
+import { catalogueFileOf, catalogues } from './catalogues.plugin.js';
 import { CHUNKS } from './chunks.js';
 import { componentStyles } from './component-styles.plugin.js';
 import { menu } from './menu.plugin.js';
 
 const STYLES = /\n\s*<link rel="stylesheet"[^>]*>/g;
 
-/** `WideTable` scrolls by itself. The library's own way, which each of its tables brings along, needs half of what opens above pages. */
+/** Removes Mantine's table scroll container, which would pull in much of its overlay code. `WideTable` scrolls by itself. */
 const plainTables: Plugin = {
   name: 'plain-tables',
   enforce: 'pre',
@@ -19,8 +19,8 @@ const plainTables: Plugin = {
 };
 
 /**
- * Styles hold up only what stands after them: with theirs at the end, the words of the page show at once. The scripts wait for them
- * anyway. The library's styles are in a layer, so that what it writes into the page while it runs goes before them wherever it stands.
+ * Moves the stylesheets to the end of the page, so that its text shows at once. Stylesheets block only what follows them, and the scripts
+ * wait for them anyway. Mantine's styles are in a CSS layer, so the styles it injects at run time take precedence in any order.
  */
 const stylesLast: Plugin = {
   name: 'styles-last',
@@ -31,10 +31,10 @@ const stylesLast: Plugin = {
 };
 
 /**
- * The frame and the shared components are fetched with the page's own script, not after it. With the styles, the bundler's runtime and
- * the session that makes six requests, which is as many as a browser sends at once over HTTP/1.1. A seventh would cost a round trip.
+ * Preloads the app shell and the shared components with the entry script. With the styles, the bundler's runtime and the session, that
+ * makes six requests. That is a browser's parallel limit over HTTP/1.1, so a seventh would cost a round trip.
  */
-const frameAtOnce: Plugin = {
+const preloadShell: Plugin = {
   name: 'frame-at-once',
   transformIndexHtml: {
     order: 'post',
@@ -49,7 +49,7 @@ const frameAtOnce: Plugin = {
   },
 };
 
-/** The manifest omits modules that share a chunk. `test/browser/bundle.spec.ts` needs the chunk of each screen. */
+/** Emits an index of each module's chunk for `test/browser/bundle.spec.ts`, because the manifest omits modules that share a chunk. */
 const moduleIndex: Plugin = {
   name: 'module-index',
   generateBundle(_options, bundle) {
@@ -65,22 +65,27 @@ const moduleIndex: Plugin = {
 export default defineConfig({
   root: import.meta.dirname,
   logLevel: 'error',
-  resolve: { tsconfigPaths: true },
+  resolve: {
+    tsconfigPaths: true,
+    // Bundles the server's time zone rules, limited to five years before and after the package's release.
+    alias: [{ find: /^moment-timezone$/, replacement: 'moment-timezone/builds/moment-timezone-with-data-10-year-range.js' }],
+  },
   html: { cspNonce: 'NONCE-OF-THIS-PAGE' },
-  plugins: [albanian, catalogues, menu, componentStyles, plainTables, frameAtOnce, stylesLast, moduleIndex],
+  plugins: [albanian, catalogues, menu, componentStyles, plainTables, preloadShell, stylesLast, moduleIndex],
   build: {
     outDir: '../../dist/console',
     target: 'es2022',
-    // The policy allows no data: addresses.
+    // The content security policy allows no `data:` URLs.
     assetsInlineLimit: 0,
     manifest: true,
-    // Whose code and maps are in the bundle, and under which licences.
+    // Lists the third-party code and maps in the bundle, with their licences.
     license: true,
     modulePreload: { polyfill: false },
     rolldownOptions: {
       output: {
-        // The first script names every other, and digests do not compress. Seven is the least that the bundler takes.
-        chunkFileNames: 'assets/[name]-[hash:7].js',
+        // Keep hashes short, because the entry script names every chunk and hashes do not compress. Seven characters is the bundler's
+        // minimum.
+        chunkFileNames: (chunk) => catalogueFileOf(chunk) ?? 'assets/[name]-[hash:7].js',
         codeSplitting: { groups: CHUNKS },
       },
     },

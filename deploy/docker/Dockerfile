@@ -1,4 +1,4 @@
-# One image for every process of the mesh; which one it is, the command says. Built and started by docker-compose.yml.
+# One image for every service; the command selects which one runs. docker-compose.yml builds and starts it.
 FROM node:24.21.0-bookworm-slim AS build
 WORKDIR /app
 COPY package.json package-lock.json .npmrc ./
@@ -19,8 +19,10 @@ FROM node:24.21.0-bookworm-slim
 LABEL org.opencontainers.image.version="0.3.0"
 ENV NODE_ENV=production TZ=UTC HOST=0.0.0.0 MALLOC_ARENA_MAX=2 MALLOC_TRIM_THRESHOLD_=131072 NODE_OPTIONS="--max-old-space-size=256 --max-semi-space-size=8"
 WORKDIR /app
-# Volumes mounted here take over this owner: the root file system itself is read-only.
-RUN mkdir /audit-key && install -d -o 1000 -g 1000 -m 700 /keys /session-keys /audit-keys /mail /issuer /files /audit-key/country-risk /audit-key/reintegration-partner /audit-key/notification /audit-key/intake /audit-key/issuer
+# For backups. Each server version needs its own pg_dump, because it may be unable to restore a newer one's dump.
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates postgresql-common && /usr/share/postgresql-common/pgdg/apt.postgresql.org.sh -y && apt-get install -y --no-install-recommends postgresql-client-15 postgresql-client-16 postgresql-client-17 postgresql-client-18 && rm -rf /var/lib/apt/lists/*
+# Volumes mounted here inherit this owner. The root file system is read-only.
+RUN mkdir /audit-key && install -d -o 1000 -g 1000 -m 700 /keys /session-keys /audit-keys /mail /issuer /files /backups /key-backups /backup-key /backup-status /audit-key/country-risk /audit-key/reintegration-partner /audit-key/notification /audit-key/intake /audit-key/issuer
 COPY --from=dependencies /app/node_modules node_modules
 COPY --from=build /app/dist dist
 COPY package.json LICENSE ./

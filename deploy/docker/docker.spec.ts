@@ -1,5 +1,5 @@
 import { execFile, execFileSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -8,10 +8,10 @@ import { getMetadataStorage } from 'class-validator';
 import { validate } from 'dockerfile-utils';
 import { parse } from 'yaml';
 import { startMailSink } from '../local/mail-sink.mjs';
-import { DATABASES, environmentOf, NODE_MEMORY_ENV, operatorsSettings, SERVICES } from '../local/runtime/services.mjs';
+import { BROKER_CLIENTS, DATABASES, environmentOf, NODE_MEMORY_ENV, operatorsSettings, SERVICES } from '../local/runtime/services.mjs';
 import { prepareKeys } from './keys.mjs';
 
-// No container engine runs where these tests run: they read the files, they do not build or start anything.
+// These tests only read the files. They build and start nothing, because no container engine is available.
 
 interface ComposeService {
   image: string;
@@ -48,8 +48,8 @@ const serviceNamed = (name: string): ComposeService => {
   return found;
 };
 
-/** Read by libraries and by Node, not by a service's own configuration class. */
-const OF_THE_PROCESS = [
+/** Variables that libraries and Node read, as opposed to a service's own configuration class. */
+const PROCESS_VARIABLES = [
   ...['HTTPS_PROXY', 'HTTP_PROXY', 'NO_PROXY', 'no_proxy', 'NODE_EXTRA_CA_CERTS'],
   ...['ENDPOINT', 'TRACES_ENDPOINT', 'HEADERS'].map((name) => `OTEL_EXPORTER_OTLP_${name}`),
   ...['OTEL_TRACES_SAMPLER', 'OTEL_TRACES_SAMPLER_ARG'],
@@ -62,7 +62,7 @@ describe('Dockerfile', () => {
     .map((line) => line.trim());
   const lastStage = instructions.slice(instructions.findLastIndex((line) => line.startsWith('FROM ')));
 
-  test('is a Dockerfile without a complaint of the parser', () => {
+  test('passes the Dockerfile parser without complaints', () => {
     expect(validate(dockerfile)).toEqual([]);
   });
 
@@ -73,26 +73,26 @@ describe('Dockerfile', () => {
     expect(bases[0]).toMatch(/^node:24\.\d+\.\d+-\w+/);
   });
 
-  test('runs as a user that is not root, named by number so that an engine can check it', () => {
+  test('runs as a non-root user, given by number so that an engine can check it', () => {
     expect(lastStage.findLast((line) => line.startsWith('USER '))).toBe('USER 1000:1000');
   });
 
-  test('that user reads what is copied from the clone, whatever umask it was made under', () => {
+  test('makes the copied files readable to the non-root user, whatever the clone’s umask', () => {
     const opened = lastStage.indexOf('RUN chmod -R a+rX package.json LICENSE deploy dist');
     expect(opened).toBeGreaterThan(lastStage.findLastIndex((line) => line.startsWith('COPY ')));
   });
 
-  test('is asked for its health, and takes signals itself (no shell between)', () => {
+  test('has a health check and receives signals directly, without a shell', () => {
     expect(lastStage.find((line) => line.startsWith('HEALTHCHECK'))).toContain('deploy/docker/healthcheck.mjs');
     for (const line of lastStage.filter((each) => /^(ENTRYPOINT|CMD)/.test(each))) expect(line).toMatch(/^(ENTRYPOINT|CMD) \[".*"\]$/);
   });
 
-  test('runs Node as npm start does', () => {
+  test('runs Node with the same memory settings as npm start', () => {
     const set = lastStage.find((line) => line.startsWith('ENV '))?.replaceAll('"', '');
     for (const [name, value] of Object.entries(NODE_MEMORY_ENV)) expect(set).toContain(`${name}=${value}`);
   });
 
-  test('copies only what exists and what .dockerignore lets in', () => {
+  test('copies only paths that exist and that .dockerignore allows', () => {
     const allowed = read('.dockerignore')
       .split('\n')
       .filter((line) => line.startsWith('!'))
@@ -119,7 +119,7 @@ describe('docker-compose.yml', () => {
     expect(serviceNamed('rabbitmq').image).toBe('rabbitmq:4.4-management');
   });
 
-  test('one image for all, built by one of them: several builds side by side of one name fail', () => {
+  test('builds the shared image in only one service, because parallel builds of one name fail', () => {
     expect(own.flatMap(([name, { build }]) => (build === undefined ? [] : [[name, build.dockerfile]]))).toEqual([
       ['provision', 'deploy/docker/Dockerfile'],
     ]);
@@ -133,17 +133,17 @@ describe('docker-compose.yml', () => {
     expect(service.security_opt).toContain('no-new-privileges:true');
     expect(service.tmpfs?.[0]).toMatch(/^\/tmp/);
     expect(service.mem_limit).toBe('512m');
-    expect(service.user).toBeUndefined(); // the image's own, which is not root
+    expect(service.user).toBeUndefined(); // The image's own user applies, which is not root.
   });
 
-  test('everything that stays up has a health check; only the job has none', () => {
+  test('every long-running service has a health check, and only one-off jobs have none', () => {
     const without = Object.entries(compose.services).filter(([, service]) => service.healthcheck?.disable === true);
-    expect(without.map(([name]) => name).toSorted()).toEqual(['provision']);
+    expect(without.map(([name]) => name).toSorted()).toEqual(['provision', 'restore']);
     expect(serviceNamed('postgres').healthcheck?.test?.join(' ')).toContain('pg_isready');
     expect(serviceNamed('rabbitmq').healthcheck?.test?.join(' ')).toContain('gosu rabbitmq rabbitmq-diagnostics');
   });
 
-  test('the mail host is healthy while it greets, and not when it is gone', async () => {
+  test('the mail server is healthy while it responds, and unhealthy once stopped', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'mail-'));
     const { port, stop } = await startMailSink({ port: 0, folder });
     const [, , ...args] = serviceNamed('mail').healthcheck?.test ?? [];
@@ -190,20 +190,22 @@ describe('docker-compose.yml', () => {
     const known = [...new Set(['PORT', 'LOG_LEVEL', 'DATABASE_POOL_SIZE', ...rules.map(({ propertyName }) => propertyName)])].toSorted();
     const passedOn = Object.keys(operatorsSettings(name, Object.fromEntries(known.map((key) => [key, 'set']))));
     const { HOST: _fromImage, ...own } = local;
-    // One that is dropped on the way is dropped in silence: the law of a State, the proxy in front, a witness.
+    // Every setting must be passed to the container, or it would be ignored silently. Examples are a State's law, the reverse proxy and a
+    // witness.
     expect([...new Set([...Object.keys(own), ...passedOn])].toSorted()).toEqual(known);
-    expect(Object.keys(service.environment ?? {}).toSorted()).toEqual([...known, ...OF_THE_PROCESS].toSorted());
-    for (const key of passedOn) expect(service.environment?.[key]).toBe(`\${${key}:-}`);
+    expect(Object.keys(service.environment ?? {}).toSorted()).toEqual([...known, ...PROCESS_VARIABLES].toSorted());
+    const defaults = { COUNTRY_RISK_FEEDS: 'auto', GATEWAY_LAST_BACKUP_FILE: '/backup-status/last-backup.json' };
+    for (const key of passedOn) expect(service.environment?.[key]).toBe(`\${${key}:-${defaults[key] ?? ''}}`);
     expect(service.depends_on?.['provision']).toEqual({ condition: 'service_completed_successfully' });
     expect(service.command).toEqual([`dist/apps/${name}/src/main.js`]);
   });
 
-  test('each service has the passwords of its own roles and of no other; the key of persons is intake’s alone', () => {
+  test('each service gets only its own roles’ passwords, and only intake gets the person key', () => {
     for (const name of SERVICES) {
       const roles = DATABASES.filter(({ service }) => service === name || service === `${name}-keys`).flatMap((each) =>
         each.roles.slice(1),
       );
-      const broker = name === 'issuer' ? [] : ['BROKER_PASSWORD'];
+      const broker = name === 'issuer' ? [] : [`BROKER_${name.toUpperCase().replaceAll('-', '_')}_PASSWORD`];
       const allowed = [...roles.map((role) => `${role.toUpperCase()}_PASSWORD`), ...broker];
       const used = [...JSON.stringify(serviceNamed(name).environment).matchAll(/\$\{(\w+_PASSWORD)/g)].map((match) => match[1]);
       expect([...new Set(used)].toSorted()).toEqual(allowed.toSorted());
@@ -211,19 +213,20 @@ describe('docker-compose.yml', () => {
     const withKeys = Object.entries(compose.services).filter(([, { volumes = [] }]) =>
       volumes.some((volume) => volume.startsWith('keys:')),
     );
-    expect(withKeys.map(([name]) => name).toSorted()).toEqual(['intake', 'provision']);
+    expect(withKeys.map(([name]) => name).toSorted()).toEqual(['backup', 'intake', 'provision', 'restore']);
     expect(serviceNamed('intake').volumes).toEqual(['keys:/keys:ro', 'audit-key-intake:/audit-key/intake:ro', 'files:/files']);
-    expect(serviceNamed('gateway').volumes).toEqual(['session-keys:/session-keys:ro']);
+    expect(serviceNamed('gateway').volumes).toEqual(['session-keys:/session-keys:ro', 'backup-status:/backup-status:ro']);
   });
 
-  test('no two services share a volume, and each is mounted where the image gives it to the user', () => {
+  test('no two services share a volume, and each mount point belongs to the image’s user', () => {
     const mounts = SERVICES.flatMap((name) => serviceNamed(name).volumes ?? []).map((volume) => volume.split(':'));
     expect(new Set(mounts.map(([volume]) => volume)).size).toBe(mounts.length);
     const owned = /install -d -o 1000 -g 1000 -m 700 (.*)/.exec(dockerfile)?.[1]?.split(' ');
-    expect(owned).toEqual(expect.arrayContaining(mounts.map(([, path]) => path)));
+    const ofBackup = (serviceNamed('backup').volumes ?? []).map((volume) => /:(\/[\w-]+)/.exec(volume)?.[1]);
+    expect(owned).toEqual(expect.arrayContaining([...mounts.map(([, path]) => path), ...ofBackup]));
   });
 
-  test('the init job gives each service its audit key alone, the same each time, and makes none in the place of a lost one', () => {
+  test('the init job gives each service only its own audit key, keeps it on later runs, and never replaces a lost key', () => {
     const root = mkdtempSync(join(tmpdir(), 'volumes-'));
     const { volumes = [], environment = {} } = serviceNamed('provision');
     for (const volume of volumes) mkdirSync(join(root, volume.split(':')[1] ?? ''), { recursive: true });
@@ -242,7 +245,9 @@ describe('docker-compose.yml', () => {
   });
 
   test('every volume that is mounted is declared', () => {
-    const mounted = Object.values(compose.services).flatMap(({ volumes = [] }) => volumes.map((volume) => volume.split(':')[0]));
+    const mounted = Object.values(compose.services).flatMap(({ volumes = [] }) =>
+      volumes.map((volume) => volume.replace(/^\$\{\w+:-([\w-]+)\}/, '$1').split(':')[0]),
+    );
     expect([...new Set(mounted)].toSorted()).toEqual(Object.keys(compose.volumes).toSorted());
   });
 });
@@ -255,7 +260,7 @@ describe('make-env.sh', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('sets every variable the compose file insists on, each password its own, for its owner’s eyes only; once', () => {
+  test('sets every required variable once, with distinct passwords, in a file that only its owner can read', () => {
     run();
     const written = read(file);
     const set = new Map([...written.matchAll(/^(\w+)=(.*)$/gm)].map((match) => [match[1] ?? '', match[2] ?? '']));
@@ -270,7 +275,17 @@ describe('make-env.sh', () => {
     expect(read(file)).toBe(written);
   });
 
-  test('its role passwords are complete JSON for the init job', () => {
+  test('adds the services’ broker passwords to the file of an earlier release, and changes nothing else', () => {
+    const earlier = read(file)
+      .replaceAll(/^BROKER_\w+_PASSWORD=.*\n/gm, '')
+      .trimEnd();
+    writeFileSync(file, earlier);
+    run();
+    expect(read(file).startsWith(`${earlier}\n`)).toBe(true);
+    expect(read(file).match(/^BROKER_\w+_PASSWORD=[0-9a-f]{48}$/gm)).toHaveLength(BROKER_CLIENTS.length);
+  });
+
+  test('the generated role passwords form complete JSON for the init job', () => {
     const values = new Map([...read(file).matchAll(/^(\w+)=(.*)$/gm)].map((match) => [match[1] ?? '', match[2] ?? '']));
     const text = serviceNamed('provision').environment?.['DATABASE_PASSWORDS'] ?? '';
     const passwords = JSON.parse(text.replace(/\$\{(\w+):\?[^}]*\}/g, (_all, name: string) => values.get(name) ?? '')) as object;
@@ -278,7 +293,7 @@ describe('make-env.sh', () => {
   });
 });
 
-test.each(SERVICES)('no pause of 0 switches a worker of %s off in production', async (name) => {
+test.each(SERVICES)('an interval of 0 cannot disable a worker of %s in production', async (name) => {
   const classes = Object.values((await import(`../../apps/${name}/src/${name}.config.js`)) as Record<string, new () => object>);
   const pauses = classes.flatMap((each) =>
     Object.keys(new each())

@@ -1,13 +1,20 @@
 #!/bin/sh
-# Writes .env beside docker-compose.yml with a random password for every role. Never replaces one: the databases know it.
+# Writes .env beside docker-compose.yml, with a random password for every role. An existing file only gets the broker passwords
+# that it lacks, because the databases hold the others.
 set -eu
 cd "$(dirname "$0")/../.."
 file=${1:-.env}
+secret() { od -An -N24 -tx1 /dev/urandom | tr -d ' \n'; }
+add_broker_passwords() {
+  for service in INTAKE COUNTRY_RISK REINTEGRATION_PARTNER NOTIFICATION GATEWAY; do
+    grep -q "^BROKER_${service}_PASSWORD=" "$1" || printf '\nBROKER_%s_PASSWORD=%s\n' "$service" "$(secret)" >>"$1"
+  done
+}
 if [ -e "$file" ]; then
-  echo "$file exists already and is kept."
+  add_broker_passwords "$file"
+  echo "$file exists already. Its settings are kept, and missing broker passwords were added."
   exit 0
 fi
-secret() { od -An -N24 -tx1 /dev/urandom | tr -d ' \n'; }
 umask 077
 {
   echo "# Made by deploy/docker/make-env.sh. Keep it: the databases know these passwords."
@@ -31,6 +38,14 @@ umask 077
   echo "GATEWAY_PUBLIC_URL=http://localhost:8080"
   echo "NOTIFICATION_SMTP_URL=smtp://mail:8025?requireTLS=false"
   echo "NOTIFICATION_MAIL_FROM=return-safeguard@localhost.localdomain"
+  echo
+  echo "# The State of each authority. Without it, no national or EU rules apply to its returns."
+  echo "# COUNTRY_RISK_AUTHORITY_STATES='{\"ministry\":\"IT\"}'"
+  echo
+  echo "# The daily backup stays on this disk unless you name two folders elsewhere. User 1000 must be able to write to them."
+  echo "# BACKUP_FOLDER=/mnt/backups"
+  echo "# BACKUP_KEYS_FOLDER=/mnt/key-backups"
 } >"$file.new"
+add_broker_passwords "$file.new"
 mv "$file.new" "$file"
 echo "$file written."

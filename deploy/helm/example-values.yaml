@@ -22,13 +22,13 @@ oidcIssuers:
       clientSecretFile: /keys/ministry.secret # gateway/ministry.secret in the key folder
   # Add entries for your operators, analysts and monitors.
 
+authorityStates:
+  authority-north: IT
+
 evidence:
   claim: evidence
 
 services:
-  country-risk:
-    settings:
-      COUNTRY_RISK_AUTHORITY_STATES: { authority-north: IT }
   intake:
     settings:
       INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE: true

@@ -49,7 +49,7 @@ class Person {
     const response = await fetch(`${this.address}${path}`, {
       method,
       headers: { authorization: `Bearer ${this.#token}`, ...(body ? { 'content-type': 'application/json' } : {}), ...headers },
-      ...(body ? { body: JSON.stringify(body) } : {}),
+      ...(body ? { body: Buffer.isBuffer(body) ? body : JSON.stringify(body) } : {}),
     });
     const text = await response.text();
     const answer = text === '' ? undefined : JSON.parse(text);
@@ -116,7 +116,10 @@ async function register(officer, demoCase) {
     },
     `demo-register-${number}`,
   );
-  const { caseNumber } = await officer.get(`/api/returns/${caseRef}`);
+  const { caseNumber, evidence } = await officer.get(`/api/returns/${caseRef}`);
+  const file = Buffer.from(baseline.document);
+  const records = evidence.map(({ evidenceId }) => evidenceId).join();
+  await officer.call('POST', `/api/returns/${caseRef}/files?evidence=${records}`, file, { 'content-type': 'application/pdf' });
   tell(`${officer.user} registers the return as case ${caseNumber}.`);
   detail(
     `${Object.keys(baseline.facts).length} facts, ${evidenceFor(demoCase.withoutEvidence).length} evidence records, travel ${day(baseline.window.fromDay)} to ${day(baseline.window.toDay)}`,

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 
 const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> };
-const TOLD_IN = [
+const DOCUMENTING_FILES = [
   'README.md',
   ...readdirSync('docs', { recursive: true, encoding: 'utf8' })
     .map((name) => `docs/${name}`)
@@ -12,8 +12,8 @@ const TOLD_IN = [
   '.ci/run',
 ];
 
-describe('commands people are told to type', () => {
-  test.each(TOLD_IN)('in %s exist', (file) => {
+describe('documented commands', () => {
+  test.each(DOCUMENTING_FILES)('in %s exist', (file) => {
     const text = readFileSync(file, 'utf8');
     const run = [...text.matchAll(/npm run (?:-s )?([a-z](?:[a-z:-]*[a-z])?)/g)].map((match) => match[1] ?? '');
     const short = [...text.matchAll(/npm (start|test)\b/g)].map((match) => match[1] ?? '');
@@ -21,11 +21,11 @@ describe('commands people are told to type', () => {
     expect(run.length + short.length).toBeGreaterThan(0);
   });
 
-  test.each(Object.entries(scripts))('npm run %s names a file that is there', (_name, command) => {
+  test.each(Object.entries(scripts))('npm run %s names a file that exists', (_name, command) => {
     for (const [, file = ''] of command.matchAll(/node (\S+\.mjs)/g)) expect(() => readFileSync(file)).not.toThrow();
   });
 
-  test('npm run demo needs a build only for its last two stories: beside Docker Compose the clone has none', () => {
+  test('npm run demo needs a build only for its last two stories, because a Docker Compose clone has no build', () => {
     const demo = readFileSync('deploy/local/demo.mjs', 'utf8');
     expect(demo.match(/\/dist\/[\w/.-]+/g)).toEqual(['/dist/apps/demonstration/src/story.command.js']);
     expect(demo).toContain('if (!existsSync(program)) return');

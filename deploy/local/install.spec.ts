@@ -23,7 +23,7 @@ describe('dependencies and build, only when needed', () => {
     rmSync(root, { recursive: true });
   });
 
-  test('nothing installed is not current; what is locked is', () => {
+  test('an empty installation is not current, and one that matches the lock file is', () => {
     expect(installIsCurrent(root)).toBe(false);
     write('node_modules/.package-lock.json', JSON.stringify({ packages: { 'node_modules/a': { version: '1.0.0' } } }));
     expect(installIsCurrent(root)).toBe(true);
@@ -44,24 +44,24 @@ describe('dependencies and build, only when needed', () => {
     expect(installIsCurrent(root)).toBe(true);
   });
 
-  test('never installs through a link: the other clone’s dependencies would be deleted', async () => {
+  test('never installs through a symlink, which would delete the other clone’s dependencies', async () => {
     write('elsewhere/kept/index.js', '');
     symlinkSync(join(root, 'elsewhere'), join(root, 'node_modules'));
     await expect(install(root)).rejects.toThrow(InstallRefused);
     expect(existsSync(join(root, 'elsewhere/kept/index.js'))).toBe(true);
   });
 
-  test('never installs under a running system', async () => {
+  test('never installs while the system is running', async () => {
     write('node_modules/kept/index.js', '');
     const running = spawn(process.execPath, ['-e', "setInterval(() => undefined, 1e6); console.log('up')", 'deploy/local/start.mjs']);
-    await once(running.stdout, 'data'); // only then is its command line surely there to be read
+    await once(running.stdout, 'data'); // Only then is its command line certain to be readable.
     write('.data/start.lock', JSON.stringify({ pid: running.pid }));
     await expect(install(root)).rejects.toThrow(InstallRefused);
     running.kill('SIGKILL');
     expect(existsSync(join(root, 'node_modules/kept/index.js'))).toBe(true);
   });
 
-  test('builds what changed, drops what is gone, carries data along, leaves tests out', async () => {
+  test('builds changed files, removes deleted ones, copies data files and skips tests', async () => {
     cpSync('.swcrc', join(root, '.swcrc'));
     symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
     write('libs/a/src/index.ts', 'export const one: number = 1;');
@@ -86,7 +86,7 @@ describe('dependencies and build, only when needed', () => {
     expect(readFileSync(join(root, 'dist/apps/b/data/table.yaml'), 'utf8')).toBe('a: 2');
   });
 
-  test('a service is one file, whose parts still find their data and share one copy of each library', async () => {
+  test('a service is bundled into one file, whose modules still find their data and share one copy of each library', async () => {
     cpSync('.swcrc', join(root, '.swcrc'));
     symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
     write('libs/a/src/word.txt', 'found');
@@ -111,7 +111,7 @@ describe('dependencies and build, only when needed', () => {
     expect(printed('dist/apps/b/src/main.js')).toBe('found Leg Ж');
   });
 
-  test('a build that fails leaves the last one in place', async () => {
+  test('a failed build leaves the previous build in place', async () => {
     cpSync('.swcrc', join(root, '.swcrc'));
     symlinkSync(resolve('node_modules'), join(root, 'node_modules'));
     write('libs/a/src/index.ts', 'export const one = 1;');

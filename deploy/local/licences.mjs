@@ -16,6 +16,7 @@ const SHIPPABLE = [
   'PostgreSQL',
   'Python-2.0',
   'Unlicense',
+  'Zlib',
 ];
 
 const lockFile = process.argv[2] ?? fileURLToPath(new URL('../../package-lock.json', import.meta.url));

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { createTransport } from 'nodemailer';
 import { startMailSink } from './mail-sink.mjs';
 
-test('a mail that cannot be written is refused for now, one that is too large for good, and the host lives on', async () => {
+test('a mail that cannot be saved is refused temporarily, an oversized mail permanently, and the server keeps running', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mail-'));
   const { port, stop } = await startMailSink({ port: 0, folder });
   const send = (text = 'News.') =>

@@ -5,6 +5,7 @@
  * DATABASE_URL        a role that may create roles and databases
  * DATABASE_PASSWORDS  JSON { role: password }, or DATABASE_PASSWORDS_FILE naming a file with it
  * AMQP_URL            the virtual host the services use
+ * AMQP_ACCOUNTS       JSON { service: URL }: accounts to create, through AMQP_MANAGEMENT_URL or the bundled broker's AMQP_CONTROL
  * INTAKE_PERSON_KEY_FILE  the key file intake will use; checked, not passed on
  */
 import { createHash, createHmac, pbkdf2Sync, randomBytes } from 'node:crypto';
@@ -13,6 +14,7 @@ import { fileURLToPath } from 'node:url';
 import 'reflect-metadata';
 import pg from 'pg';
 import { DATABASE_ROLES, DATABASES } from './runtime/services.mjs';
+import { evaluate } from './servers/rabbitmq.mjs';
 
 const DIST = new URL('../../dist/', import.meta.url).href;
 const KEY_STORE = DATABASES.find(({ service }) => service === 'intake-keys');
@@ -142,6 +144,27 @@ async function declare(amqpUrl) {
   });
 }
 
+/** Runs at every start, because the permissions follow the message contracts of this release. */
+async function ensureAccounts({ AMQP_URL, AMQP_ACCOUNTS, AMQP_MANAGEMENT_URL, AMQP_CONTROL }) {
+  const { accountDefinitions, importDefinitions } = await import(`${DIST}libs/messaging/src/broker-accounts.js`);
+  const definitions = accountDefinitions(JSON.parse(AMQP_ACCOUNTS));
+  if (AMQP_CONTROL) {
+    const encoded = Buffer.from(JSON.stringify(definitions)).toString('base64');
+    const answer = await evaluate(JSON.parse(AMQP_CONTROL), `rabbit_definitions:import_raw(base64:decode("${encoded}")).`);
+    if (answer !== 'ok') throw new Error(`the broker refused the services' accounts: ${answer}`);
+    return;
+  }
+  await importDefinitions(AMQP_MANAGEMENT_URL, AMQP_URL, definitions).catch((cause) => {
+    const reason = cause.cause?.message ?? cause.message;
+    throw new Error(`the services' accounts could not be created at AMQP_MANAGEMENT_URL: ${reason}`, { cause });
+  });
+}
+
+async function provisionBroker(env) {
+  await declare(env.AMQP_URL);
+  if (env.AMQP_ACCOUNTS) await ensureAccounts(env);
+}
+
 /** Deletes the databases with everything in them; the roles stay. */
 export async function dropDatabases(adminUrl) {
   await withClient(adminUrl, async (client) => {
@@ -159,7 +182,7 @@ export async function dropDatabases(adminUrl) {
 
 /** The whole of it, from the environment above; the half whose URL is not given is left out. */
 export async function provision(env) {
-  await Promise.all([env.DATABASE_URL ? provisionDatabases(env) : undefined, env.AMQP_URL ? declare(env.AMQP_URL) : undefined]);
+  await Promise.all([env.DATABASE_URL ? provisionDatabases(env) : undefined, env.AMQP_URL ? provisionBroker(env) : undefined]);
 }
 
 const passwordsOf = (env) => JSON.parse(env.DATABASE_PASSWORDS ?? readFileSync(env.DATABASE_PASSWORDS_FILE, 'utf8'));

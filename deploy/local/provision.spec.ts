@@ -10,7 +10,7 @@ import { startPostgres } from './servers/postgres.mjs';
 import type { PostgresServer } from './servers/postgres.mjs';
 import { runToEnd } from './runtime/processes.mjs';
 
-// A server of its own: roles are of the whole cluster, and the one of the test run has others' passwords on them.
+// Uses a separate server, because roles belong to the whole cluster and the test run's server has other passwords for them.
 describe('provisioning a database server', () => {
   const folder = mkdtempSync(join(tmpdir(), 'safeguard-provision-'));
   const keyFile = join(folder, 'person.key');
@@ -53,7 +53,7 @@ describe('provisioning a database server', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  test('a role that may create roles and databases is enough, and a second time changes nothing', async () => {
+  test('needs only a role that may create roles and databases, and a second run changes nothing', async () => {
     const before = await query(
       server.url,
       "SELECT datname, datdba::regrole::text, datacl::text FROM pg_database WHERE datname LIKE 'safeguard%' ORDER BY 1",
@@ -74,11 +74,11 @@ describe('provisioning a database server', () => {
     expect(Object.values(passwords).filter((password) => log.includes(password))).toEqual([]);
   });
 
-  test('data of a temporary folder lies in it, as root too, and goes with it', () => {
+  test('a temporary folder holds its server’s data, even when run as root', () => {
     expect(server.dataDir).toBe(join(folder, 'postgres'));
   });
 
-  test('a folder that holds something else is not emptied to make room for a server', async () => {
+  test('a folder with other content is not emptied to make room for a server', async () => {
     const dataDir = join(folder, 'of-others');
     mkdirSync(join(dataDir, '16/main'), { recursive: true });
     const started = startPostgres({ dataDir, password: 'p', durable: false }).then((other) => other.stop());
@@ -100,7 +100,7 @@ describe('provisioning a database server', () => {
     expect(members).toEqual([]);
   });
 
-  test('each role reaches the database of its service and no other; none owns a table but the owner', async () => {
+  test('each role can reach only its own service’s database, and only the owner owns tables', async () => {
     for (const { service, roles } of DATABASES) {
       for (const role of roles) {
         for (const other of DATABASES) {
@@ -119,19 +119,19 @@ describe('provisioning a database server', () => {
     }
   });
 
-  test('another key file than the key store is wrapped with stops it; a rotated one does not', async () => {
+  test('provisioning stops for a key file that cannot decrypt the key store, but accepts a rotated key file', async () => {
     writeFileSync(keyFile, `${newKey()}\n`);
     const ofAnotherFolder = JSON.stringify(Object.fromEntries(DATABASE_ROLES.map((role) => [role, 'other'])));
     await expect(provision({ DATABASE_PASSWORDS: ofAnotherFolder })).rejects.toThrow(
       'does not hold the key that safeguard_intake_keys is wrapped with',
     );
-    // The system that runs on this server still gets in.
+    // The system that runs on this server can still connect.
     await query(url('safeguard_intake', 'intake_acts', passwords['intake_acts'] ?? ''), 'SELECT');
-    writeFileSync(keyFile, `${newKey()}\n${key}\n`); // the new one seals, the old one still opens
+    writeFileSync(keyFile, `${newKey()}\n${key}\n`); // The new key encrypts, and the old one still decrypts.
     await provision();
   });
 
-  test('the key that opens the key store is taken, also where it came by a restore or a rotation that no start has seen', async () => {
+  test('a key that decrypts the key store is accepted, even if no start has run since a restore or rotation', async () => {
     const restored = newKey();
     const [root] = await new LocalWrapper(restored).wrap([{ id: 'root', bytes: randomBytes(32) }]);
     await query(
@@ -142,7 +142,7 @@ describe('provisioning a database server', () => {
     await provision();
   });
 
-  test('the init job of Compose makes no keys in the place of lost ones: they would pass once that of persons is restored', async () => {
+  test('the Compose init job does not replace lost keys, because new keys would be accepted once the person key is restored', async () => {
     const volume = mkdtempSync(join(folder, 'volume-'));
     const [INTAKE_PERSON_KEY_FILE, GATEWAY_SESSION_KEY_FILE, ISSUER_KEY_FILE] = [join(volume, 'p'), join(volume, 's'), join(volume, 'i')];
     const env = { INTAKE_PERSON_KEY_FILE, GATEWAY_SESSION_KEY_FILE, ISSUER_KEY_FILE, AUDIT_KEYS: volume, AUDIT_KEY_COPIES: volume };
@@ -150,7 +150,7 @@ describe('provisioning a database server', () => {
     expect([readdirSync(volume), refusal]).toEqual([[], expect.stringContaining('does not hold the key')]);
   });
 
-  test('a wrong server, password or list of passwords is named, without its secrets', async () => {
+  test('the error names a wrong server, password or password list without revealing secrets', async () => {
     const wrong = url('postgres', 'deployer', 'not-it');
     const refused = provision({ DATABASE_URL: wrong });
     await expect(refused).rejects.toThrow(

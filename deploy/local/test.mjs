@@ -1,6 +1,6 @@
 /**
- * `npm test`: the static checks and the everyday tests, from a bare clone. `npm test -- <jest arguments>` runs only those tests,
- * `--quick` what a change touches, and TEST_FULL=1 adds the exhaustive tests. See docs/development/testing.md.
+ * `npm test`: the static checks and the core tests, from a bare clone. `--extended` runs the other everyday tests, `--quick` what a change
+ * touches, and Jest's arguments select from all tests. TEST_FULL=1 runs everything. See docs/development/testing.md.
  */
 import './build/check-node.mjs';
 import { execFileSync, spawn } from 'node:child_process';
@@ -9,7 +9,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { changedFiles, quickSpecs } from '../../test/runner/changes.mjs';
-import { inRepository, projectOf, PROJECTS, specFiles } from '../../test/runner/projects.mjs';
+import { inRepository, projectOf, PROJECTS, specFiles, suiteOf } from '../../test/runner/projects.mjs';
 import { chromium } from './servers/chromium.mjs';
 import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, REPOSITORY } from './install.mjs';
 import { postgresPrograms } from './servers/postgres-programs.mjs';
@@ -26,7 +26,7 @@ const NEED_THE_BUILD = [
 ];
 
 const lint = (paths) => [
-  ['Lint', bin('eslint/bin/eslint.js'), [...paths, '--max-warnings', '1000', '--quiet', '--no-warn-ignored']],
+  ['Lint', bin('eslint/bin/eslint.js'), [...paths, '--max-warnings', '0', '--no-warn-ignored']],
   ['Lint with types', bin('oxlint/bin/oxlint'), [...paths, '--quiet', '--no-error-on-unmatched-pattern']],
 ];
 /** One checker each: several work out the same types again. */
@@ -179,7 +179,9 @@ function selectsSystemTest(args) {
 
 /** The checks, Jest's arguments and the need for a build, for the command's arguments. */
 function plan(args) {
-  if (args.length === 0) return { checks: CHECKS, jestArgs: [], needsBuild: true };
+  const suite = (name) => ['--runTestsByPath', ...specFiles().filter((spec) => suiteOf(spec) === name)];
+  if (args.length === 0) return { checks: CHECKS, jestArgs: process.env.TEST_FULL === '1' ? [] : suite('core'), needsBuild: true };
+  if (args[0] === '--extended') return { checks: [], jestArgs: [...suite('extended'), ...args.slice(1)], needsBuild: true };
   if (args[0] !== '--quick') return { checks: [], jestArgs: args, needsBuild: selectsSystemTest(args) };
   const changed = args.length > 1 ? args.slice(1) : changedFiles();
   return { checks: quickChecks(changed), jestArgs: ['--runTestsByPath', ...quickSpecs(changed, specFiles())], needsBuild: false };
@@ -195,7 +197,7 @@ function chooseSeed() {
 async function main(args) {
   const began = Date.now();
   chooseSeed();
-  const fetching = args.length === 0 ? fetchProgramsMeanwhile() : undefined;
+  const fetching = args.length === 0 || args[0] === '--extended' ? fetchProgramsMeanwhile() : undefined;
   if (!installIsCurrent()) await step('Installing dependencies', () => install());
   const { checks, jestArgs, needsBuild } = plan(args);
   const building = !needsBuild || buildIsCurrent() ? Promise.resolve() : step('Building', () => build());

@@ -92,7 +92,7 @@ groups:
           summary: Nobody has acknowledged a high or critical alert that is overdue or escalated.
 
       - alert: SafeguardMailUndelivered
-        # Webhooks belong to other organisations, whom AL-28 tells.
+        # Webhooks belong to other organisations, which receive their own alert (AL-28).
         expr: max by (channel) (notification_undelivered_age_seconds{job="return-safeguard", channel!="webhook"}) > 900
         for: 5m
         labels: { severity: critical }

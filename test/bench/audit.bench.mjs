@@ -26,7 +26,7 @@ import { cpuSeconds } from './cpu.mjs';
 const DIST = fileURLToPath(new URL('../../dist/libs/', import.meta.url));
 const load = (file) => import(`${DIST}${file}`);
 const { migrate, readSchema, recordAudit, Transactions } = await load('persistence/src/index.js');
-const { AS_SERVICES_CONNECT } = await load('persistence/src/preparing-client.js');
+const { SERVICE_POOL_OPTIONS } = await load('persistence/src/preparing-client.js');
 const { AUDIT_SQL } = await load('audit/src/index.js');
 const { AuditLogService } = await load('audit/src/log/audit-log.service.js');
 const { Frontier } = await load('audit/src/log/frontier.js');
@@ -93,7 +93,7 @@ async function database(server, name, password, withLog) {
     type: 'postgres',
     url: url(ROLE),
     poolSize: CONNECTIONS + 2,
-    extra: AS_SERVICES_CONNECT,
+    extra: SERVICE_POOL_OPTIONS,
   }).initialize();
   return { url: url(), source, transactions: new Transactions(source) };
 }

@@ -60,13 +60,15 @@ const COMPARED = {
   },
 
   async screen(system) {
-    const firstScreen = async (user, path) => {
-      const time = async (browser, session) => (await firstPaint(browser, session, system.address + path)).complete;
-      return { value: await medianInBrowser(system, user, time), unit: 'ms', budget: 4_500 };
+    const firstScreen = async (user, path, isReturning = false) => {
+      const time = async (browser, session) => (await firstPaint(browser, session, system.address + path, { isReturning })).complete;
+      return { value: await medianInBrowser(system, user, time), unit: 'ms', budget: isReturning ? 1_500 : 4_500 };
     };
     return {
       'First usable screen on slow 4G, officer': await firstScreen('olga.officer', '/returns'),
       'First usable screen on slow 4G, partner': await firstScreen('carla.coordinator', '/requests'),
+      'First usable screen on slow 4G, returning officer': await firstScreen('olga.officer', '/returns', true),
+      'First usable screen on slow 4G, returning partner': await firstScreen('carla.coordinator', '/requests', true),
     };
   },
 

@@ -64,6 +64,7 @@ export async function liveChanges(browser, { officer, senior, partner, monitor }
     const before = await openRequests(asPartner);
     const { caseRef, problem } = await mesh.register();
     if (problem !== undefined) throw new Error(problem);
+    await mesh.giveContent();
     const { supportRequestId, services } = await requestAfter(asPartner, before);
     const { travelWindow, revision } = await asOfficer.get(`/api/returns/${caseRef}`);
     await page.goto(`${mesh.address}/returns/${caseRef}`);

@@ -52,10 +52,19 @@ function noteCompletion() {
   observer.observe(document, { subtree: true, childList: true });
 }
 
-/** With nothing cached: when anything is seen, and when the screen with what it fetched is. */
-export async function firstPaint(browser, session, address) {
+/**
+ * When anything is seen, and when the screen with what it fetched is. Nothing is cached, unless the user `isReturning`: the browser has then
+ * shown this screen before and left the console.
+ */
+export async function firstPaint(browser, session, address, { isReturning = false } = {}) {
   const { page, close } = await opened(browser, session, { network: SLOW_4G, viewport: PHONE });
   await page.addInitScript(noteCompletion);
+  if (isReturning) {
+    await page.goto(address, { waitUntil: 'commit' });
+    await page.waitForFunction(() => globalThis.completeAt !== undefined, undefined, { polling: 200 });
+    await pause(READING_MS);
+    await page.goto('about:blank');
+  }
   await page.goto(address, { waitUntil: 'commit' });
   await page.waitForFunction(() => globalThis.completeAt !== undefined, undefined, { polling: 200 });
   const { painted, complete } = await page.evaluate(() => ({

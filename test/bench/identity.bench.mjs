@@ -24,7 +24,7 @@ const { LocalWrapper } = await dist('vault/key-store/local-wrapper.js');
 const { IdentityVault } = await dist('vault/identity-vault/identity-vault.service.js');
 const persistence = (file) => import(new URL(`../../dist/libs/persistence/src/${file}`, import.meta.url).href);
 const { Transactions } = await persistence('index.js');
-const { AS_SERVICES_CONNECT } = await persistence('preparing-client.js');
+const { SERVICE_POOL_OPTIONS } = await persistence('preparing-client.js');
 
 const ORGANISATION = 'authority-0';
 const OFFICER = { userId: 'bench', organisation: 'authority-list', roles: ['officer'] };
@@ -104,7 +104,7 @@ async function list(source, keys) {
   await runner.query(`SELECT set_config('app.organisation', $1, false), set_config('app.user_id', 'bench', false), set_config('app.roles', 'officer', false)`, ['authority-list']); // prettier-ignore
   const identity = { names: [{ given: 'Invented', family: 'Person' }], birthDate: '1999-01-02', numbers: [{ kind: 'passport', number: 'X 000 001' }], contact: { phones: ['+1 555 0100'] } }; // prettier-ignore
   const made = Array.from({ length: 50 }, () => randomUUID()).map((id) => ({ id, ...vault.createCase(randomUUID(), [id]) }));
-  await vault.keep(made.flatMap(({ keys }) => keys));
+  await vault.storeKeys(made.flatMap(({ keys }) => keys));
   for (const {
     id,
     keys: [key],
@@ -112,7 +112,7 @@ async function list(source, keys) {
   } of made) {
     await runner.query(`INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at, submitted_at) VALUES ($1, $2, 'authority-list', 1, 'under-review', now(), now(), now(), now())`, [key.id, id]); // prettier-ignore
     await runner.query(`INSERT INTO person (person_ref, return_id, role, added_at) VALUES ($1, $2, 'principal', now())`, [id, key.id]);
-    await runner.query('INSERT INTO person_identity (person_ref, return_id, sealed, changed_at) VALUES ($1, $2, $3, now())', [id, key.id, open.seal(`person:${id}`, identity)]); // prettier-ignore
+    await runner.query('INSERT INTO person_identity (person_ref, return_id, sealed, changed_at) VALUES ($1, $2, $3, now())', [id, key.id, open.encrypt(`person:${id}`, identity)]); // prettier-ignore
   }
   const tokens = vault.searchTokens(identity);
   for (const { id, keys: [key] } of made) for (const { token, identifying } of tokens) await runner.query('INSERT INTO person_token (token, return_id, person_ref, identifying) VALUES ($1, $2, $3, $4)', [token, key.id, id, identifying]); // prettier-ignore
@@ -154,7 +154,7 @@ try {
     new DataSource({
       type: 'postgres',
       url: databaseUrl(database.url, name, role, passwords[role]),
-      extra: AS_SERVICES_CONNECT,
+      extra: SERVICE_POOL_OPTIONS,
     }).initialize();
   const [intake, keys] = await Promise.all([
     sourceOf('safeguard_intake', 'intake_acts'),

@@ -2,11 +2,17 @@
 import { randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import pg from 'pg';
 import { call } from './load.mjs';
 import { startSystem } from './system.mjs';
 
 const SERVICES = ['gateway', 'intake', 'country-risk', 'reintegration-partner', 'notification'];
 const EVENTS = { 'support.requested': 'requested', 'risk-review.completed': 'reviewed', 'return.status-changed': 'status' };
+
+/** Gives the evidence content without uploading a file for each case. Releases up to 0.3.0 have no such column and need none. */
+const GIVE_CONTENT = `DO $$ BEGIN
+  UPDATE evidence SET is_written = true WHERE NOT is_written AND kind IN ('EV-01', 'EV-11', 'EV-12', 'EV-17');
+EXCEPTION WHEN undefined_column THEN NULL; END $$`;
 
 /** Machine accounts of the demonstration: a case system that hands over files, and a partner's system that answers. */
 async function machineToken(issuer, clientId) {
@@ -65,6 +71,12 @@ export async function startMesh({ adminUrl, amqpUrl, folder, payload, repository
         alternate: 'Alternate on duty',
       });
       return problem;
+    },
+    /** Lets one officer approve the cases registered so far. */
+    giveContent: async () => {
+      const intake = new pg.Client(Object.assign(new URL(adminUrl), { pathname: '/safeguard_intake' }).href);
+      await intake.connect();
+      await intake.query(GIVE_CONTENT).finally(() => intake.end());
     },
     stop,
   };

@@ -55,7 +55,11 @@ export async function officerActions({ address, issuer, pools }) {
   };
 }
 
-export const readyCases = async (system, count) => (await drive({ system, count, atOnce: 16 })).caseRefs;
+export async function readyCases(system, count) {
+  const { caseRefs } = await drive({ system, count, atOnce: 16 });
+  await system.giveContent();
+  return caseRefs;
+}
 
 /** The first fifth of the cases only warms up. */
 async function timeEach(caseRefs, action) {

@@ -7,10 +7,10 @@ import pg from 'pg';
 import { DESTINATIONS, generatedReturn, randomOf } from './generated-returns.mjs';
 
 const app = (path) => import(new URL(`../../dist/apps/country-risk/src/${path}`, import.meta.url).href);
-const { judge } = await app('review/made-review.js');
+const { computeVerdict } = await app('review/made-review.js');
 const { signatureOf, verdictKey } = await app('review/case-signature.js');
 const { canonicalCase, reviewCaseOf } = await app('review/review-case.js');
-const { endOfShared, keep } = await app('review/renewal.js');
+const { endOfShared, withoutTrace } = await app('review/renewal.js');
 const { readProfile } = await app('country/profile.js');
 
 /** Version 7, of a time before now: what is written later lies behind it. */
@@ -111,7 +111,7 @@ export async function fillOpenReturns({ url, count: all, rulebook, profiles, sec
       const key = verdictKey(signature, destination, rulebook, today);
       const judgement = { destination, rulebook, today };
       if (!kept.has(key)) {
-        const verdict = keep(judge(review, judgement));
+        const verdict = withoutTrace(computeVerdict(review, judgement));
         const { review: said, ...digests } = verdict;
         kept.set(key, { ...digests, levels: said.levels, factors: said.factors });
       }

@@ -112,6 +112,7 @@ try {
     };
     const roots = { ...system.pids, database: database.process.pid, broker: broker.process.pid };
     await measured('Registered and confirmed', roots, () => drive({ system: { ...system, register }, count, atOnce: 32 }));
+    await system.giveContent();
     const officer = `Bearer ${await demoToken(system.issuer, 'olga.officer')}`;
     await measured('Approved', roots, () => approveAll(system, caseRefs, officer));
     const { seen, close } = await watchSuspensions(amqpUrl);

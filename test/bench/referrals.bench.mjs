@@ -22,7 +22,7 @@ const [TARGET, PAGE, WARM_UP] = [1.5, 50, 20];
 
 const dist = (path) => import(new URL(`../../dist/${path}`, import.meta.url).href);
 const { ReferralReader } = await dist('apps/intake/src/referral/queue/referral-reading.service.js');
-const { AS_SERVICES_CONNECT, Transactions } = await dist('libs/persistence/src/index.js');
+const { SERVICE_POOL_OPTIONS, Transactions } = await dist('libs/persistence/src/index.js');
 
 const IDENTIFIER = { userId: 'bench|identifier', organisation: 'keeper', roles: ['identifier'] };
 const PAGES = {
@@ -79,7 +79,7 @@ try {
   const sources = await Promise.all(
     ['safeguard_intake', 'larger'].map((name) => {
       const url = databaseUrl(database.url, name, 'intake_acts', passwords.intake_acts);
-      return new DataSource({ type: 'postgres', url, extra: AS_SERVICES_CONNECT }).initialize();
+      return new DataSource({ type: 'postgres', url, extra: SERVICE_POOL_OPTIONS }).initialize();
     }),
   );
   // A page without names needs only the database and the clock.

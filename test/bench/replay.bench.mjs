@@ -46,7 +46,7 @@ async function prepare(url, rulebook) {
 
 function replay(url, env) {
   return new Promise((resolve) => {
-    const command = spawn(process.execPath, ['dist/apps/country-risk/src/re-review/replay.command.js', 'replay', '--all'], {
+    const command = spawn(process.execPath, ['dist/apps/country-risk/src/maintenance/re-review/replay.command.js', 'replay', '--all'], {
       cwd: REPOSITORY,
       env: { ...process.env, ...env, DATABASE_URL: url },
       stdio: ['ignore', 'pipe', 'inherit'],

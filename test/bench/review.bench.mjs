@@ -13,7 +13,7 @@ await import('reflect-metadata');
 const dist = (path) => import(new URL(`../../dist/${path}`, import.meta.url).href);
 const { loadRulebook } = await dist('apps/country-risk/src/rulebook/load-rulebook.js');
 const { evaluateReview } = await dist('apps/country-risk/src/review/evaluate-review.js');
-const { judge } = await dist('apps/country-risk/src/review/made-review.js');
+const { computeVerdict } = await dist('apps/country-risk/src/review/made-review.js');
 const { reviewCaseOf } = await dist('apps/country-risk/src/review/review-case.js');
 const { signatureOf } = await dist('apps/country-risk/src/review/case-signature.js');
 const { readProfile } = await dist('apps/country-risk/src/country/profile.js');
@@ -76,7 +76,7 @@ line(
 );
 const review = measure(({ review: input, destination: at }) => evaluateReview(input, at, rulebook, today).safeguards.length);
 line('a review with its trace', review);
-line('a review with its trace and both digests', measure(({ review: input, destination: at }) => judge(input, { destination: at, rulebook, today }).outcomeDigest.length)); // prettier-ignore
+line('a review with its trace and both digests', measure(({ review: input, destination: at }) => computeVerdict(input, { destination: at, rulebook, today }).outcomeDigest.length)); // prettier-ignore
 line(
   'the signature of a case',
   measure(({ review: input }) => signatureOf(input, rulebook, today).signature.length),

@@ -28,7 +28,7 @@ async function copyRows(pool, ids, first, last) {
       const { rowCount } = await client.query(
         `INSERT INTO ${name} (${columns.map((column) => `"${column.name}"`).join(', ')})
          SELECT ${columns.map((column) => copiedValue(column, ids.case_ref)).join(', ')}
-           FROM generate_series($2::int, $3::int) n, ${name} t WHERE t.${key} = $1`,
+           FROM generate_series($2::int, $3::int) n, ${name} t WHERE t.${key} = $1 ON CONFLICT DO NOTHING`,
         [ids[key], first, last],
       );
       if (rowCount > 0) await client.query(`VACUUM ANALYZE ${name}`);
@@ -38,7 +38,7 @@ async function copyRows(pool, ids, first, last) {
   }
 }
 
-/** Adds copies of the case until `total` are stored. Audit entries are not copied. */
+/** Adds copies of the case until `total` are stored. Audit entries and unique file numbers are not copied. */
 export async function storeCopies({ pools }, caseRef, total) {
   const { rows } = await pools.intake.query(
     'SELECT return_id, case_ref, (SELECT count(*)::int FROM planned_return) AS stored FROM planned_return WHERE case_ref = $1',

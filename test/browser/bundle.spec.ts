@@ -1,15 +1,15 @@
+import { LANGUAGES } from '@safeguard/contracts';
 import { ROLES } from '@safeguard/contracts';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { BUILT, firstLoadOf, laterScriptsOf } from './first-load.js';
 
-/** Compressed, in the language whose words weigh most. */
+/** The limit on the compressed size, in the language with the largest translations. */
 const FIRST_LOAD_BYTES = 200_000;
-/** Whoever keeps the countries up to date sits at a desk, and begins with the map of the world. */
+/** Analysts get a higher limit, because they work at a desk and start on the world map. */
 const WITH_MAP_BYTES = 240_000;
-const LANGUAGES = ['en', 'fr', 'es', 'ru', 'uk', 'ro', 'sq', 'tr', 'ar'];
 
-test.each(ROLES)('what %s loads first is below 200 kB, or 240 kB with the map of the world', async (role) => {
+test.each(ROLES)('the first load for %s is below 200 kB, or 240 kB with the world map', async (role) => {
   const sizes = await Promise.all(
     LANGUAGES.map(async (language) => {
       const files = [...(await firstLoadOf(role, language))];
@@ -25,7 +25,18 @@ test.each(ROLES)('no screen of %s needs more than ten further scripts, translati
   expect(screens.filter(([, scripts]) => scripts.length > 10)).toEqual([]);
 });
 
-test('phones can install the console: every icon is there, in the size that is promised', () => {
+// Browsers keep these files for a year, and their names change only with the texts.
+test('no chunk of translations imports another file', () => {
+  const manifest = JSON.parse(readFileSync(join(BUILT, '.vite/manifest.json'), 'utf8')) as Record<
+    string,
+    { file: string; imports?: string[] }
+  >;
+  const translations = Object.values(manifest).filter(({ file }) => /-[\da-f]{12}\.js$/.test(file));
+  expect(translations.length).toBeGreaterThan(LANGUAGES.length);
+  expect(translations.filter(({ imports = [] }) => imports.length > 0)).toEqual([]);
+});
+
+test('every icon needed to install the console on a phone exists in its declared size', () => {
   const { icons } = JSON.parse(readFileSync(join(BUILT, 'manifest.webmanifest'), 'utf8')) as { icons: { src: string; sizes: string }[] };
   const [, forApple = ''] = /rel="apple-touch-icon" href="([^"]+)"/.exec(readFileSync(join(BUILT, 'index.html'), 'utf8')) ?? [];
   const drawn = [...icons.filter(({ src }) => src.endsWith('.png')), { src: forApple, sizes: '180x180' }].map(({ src, sizes }) => {
@@ -36,10 +47,10 @@ test('phones can install the console: every icon is there, in the size that is p
   expect(drawn.map(({ sizes }) => sizes)).toEqual(['192x192', '512x512', '180x180']);
 });
 
-/** Classes by which a part of the component library finds its styles. */
+/** Returns the component library's CSS class names found in the text. */
 const classesIn = (text: string): string[] => text.match(/\bm_[\da-f]{7,8}\b/g) ?? [];
 
-test('every part of the component library that is used has its styles', () => {
+test('the bundle includes the styles of every library component in use', () => {
   const files = readdirSync(join(BUILT, 'assets'));
   const read = (ending: string) =>
     files.filter((file) => file.endsWith(ending)).map((file) => readFileSync(join(BUILT, 'assets', file), 'utf8'));
@@ -49,5 +60,5 @@ test('every part of the component library that is used has its styles', () => {
   const missing = readdirSync(library)
     .filter((file) => file.endsWith('.layer.css'))
     .filter((file) => classesIn(readFileSync(join(library, file), 'utf8')).some((name) => used.has(name) && !styled.has(name)));
-  expect(missing).toEqual([]); // import them in apps/console/src/shell/library.css
+  expect(missing).toEqual([]); // Import missing styles in apps/console/src/shell/library.css.
 });

@@ -10,7 +10,7 @@ export async function openTab(page: Page, tab: Tab): Promise<void> {
   await link.and(page.locator('[aria-current]')).waitFor();
 }
 
-/** The primary button of the overview. */
+/** Locates the case's next step. */
 export const nextStep = (page: Page): Locator => page.locator('#next-step');
 
 /** Chooses a rare action, such as `withdraw-person`, from the overview's menu. */

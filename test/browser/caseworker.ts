@@ -1,10 +1,12 @@
 import type { Locator, Page } from 'playwright-core';
 import { dayFrom } from '../e2e/cases.js';
-import type { Mesh } from '../e2e/mesh.js';
-import { barriers } from './browser.js';
-import { saying } from './hands.js';
+import type { TestSystem } from '../e2e/test-system.js';
+import { accessibilityViolations } from './browser.js';
+import { textOf } from './interactions.js';
 
 type Scope = Page | Locator;
+
+const SCAN = Buffer.from(`%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%${'scanned '.repeat(30)}\n%%EOF`);
 
 /** Fills in forms with the mouse, and counts forms and actions: each click, choice and typed field. */
 export class Caseworker {
@@ -12,7 +14,7 @@ export class Caseworker {
   readonly forms: string[] = [];
 
   constructor(
-    readonly mesh: Mesh,
+    readonly system: TestSystem,
     readonly page: Page,
   ) {}
 
@@ -22,7 +24,7 @@ export class Caseworker {
   }
 
   async type(key: string, text: string, scope: Scope = this.page): Promise<void> {
-    await this.enter(scope.getByLabel(saying(key)).first(), text);
+    await this.enter(scope.getByLabel(textOf(key)).first(), text);
   }
 
   async enter(field: Locator, text: string): Promise<void> {
@@ -31,19 +33,19 @@ export class Caseworker {
   }
 
   /** Two actions: opening the file chooser, and choosing. */
-  async attach(key: string, file: Parameters<Locator['setInputFiles']>[0]): Promise<void> {
+  async attach(key: string, file: Parameters<Locator['setInputFiles']>[0], scope: Scope = this.page): Promise<void> {
     this.actions += 2;
-    await this.page.getByLabel(saying(key)).setInputFiles(file);
+    await scope.getByLabel(textOf(key)).setInputFiles(file);
   }
 
   async select(key: string, value: string, scope: Scope = this.page): Promise<void> {
     this.actions += 1;
-    await scope.getByLabel(saying(key)).first().selectOption(value);
+    await scope.getByLabel(textOf(key)).first().selectOption(value);
   }
 
   async find(key: string, option: string): Promise<void> {
     this.actions += 1;
-    await this.page.getByRole('combobox', { name: saying(key) }).fill(option);
+    await this.page.getByRole('combobox', { name: textOf(key) }).fill(option);
     await this.page.getByRole('listbox').getByRole('option', { name: option, exact: true }).click();
     await this.page.keyboard.press('Escape');
   }
@@ -51,14 +53,14 @@ export class Caseworker {
   /** Gives each answer wherever its question is asked: once, or once for each traveller. */
   async answer(answers: Readonly<Record<string, string>>): Promise<void> {
     for (const [fact, value] of Object.entries(answers)) {
-      const groups = this.page.getByRole('radiogroup', { name: saying(`facts:ask.${fact}`) });
+      const groups = this.page.getByRole('radiogroup', { name: textOf(`facts:ask.${fact}`) });
       await groups.first().waitFor();
       for (const group of await groups.all()) await this.click(group.locator(`[value="${value}"]`));
     }
   }
 
   async noneOfThese(): Promise<void> {
-    const none = this.page.getByLabel(saying('tasks:checklist.none'));
+    const none = this.page.getByLabel(textOf('tasks:checklist.none'));
     await none.first().waitFor();
     for (const each of await none.all()) await this.click(each);
   }
@@ -67,15 +69,15 @@ export class Caseworker {
     return this.page.locator(`[aria-labelledby="part-${id}"]`);
   }
 
-  /** A third party's document, dated so many days from today. */
+  /** Attaches a third party's document, dated so many days from today. */
   async document(id: string, days = 0): Promise<void> {
-    await this.type('case:evidence.date', dayFrom(this.mesh, days), this.part(id));
-    await this.type('tasks:document.reference', `File 12, ${id}`, this.part(id));
+    await this.type('case:evidence.date', dayFrom(this.system, days), this.part(id));
+    await this.attach('tasks:document.file', { name: `${id}.pdf`, mimeType: 'application/pdf', buffer: SCAN }, this.part(id));
   }
 
   async submit(form: string, key: string): Promise<void> {
     this.forms.push(form);
-    await this.click(this.page.getByRole('button', { name: saying(key) }));
+    await this.click(this.page.getByRole('button', { name: textOf(key) }));
   }
 
   /** Fills in the open task and every task that follows it, until the case page is shown. */
@@ -85,9 +87,9 @@ export class Caseworker {
     for (let id = openTask(page); id !== undefined; id = openTask(page)) {
       const fill = tasks[id];
       if (fill === undefined || this.forms.includes(id)) throw new Error(`unexpected task ${id} after ${this.forms.join(', ')}`);
-      await page.getByRole('form', { name: saying(`tasks:task.${id}`) }).waitFor();
+      await page.getByRole('form', { name: textOf(`tasks:task.${id}`) }).waitFor();
       await fill(this);
-      expect(await barriers(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
       await this.submit(id, 'tasks:form.save');
       await page.waitForURL(() => openTask(page) !== id);
     }
@@ -103,30 +105,30 @@ export interface Traveller {
   readonly gender: string;
 }
 
-/** Registers an identified victim's assisted voluntary return to Tbilisi, and gives the reference of the case. */
+/** Registers an identified victim's assisted voluntary return to Tbilisi, and returns the case reference. */
 export async function registerReturn(worker: Caseworker, person: Traveller, child?: Traveller): Promise<string> {
-  const { page, mesh } = worker;
+  const { page, system } = worker;
   const describe = async ({ gender, ...typed }: Traveller, scope?: Locator): Promise<void> => {
     for (const [field, text] of Object.entries(typed)) await worker.type(`officer:register.${field}`, text, scope);
     await worker.select('facts:gender', gender, scope);
   };
-  await worker.click(page.getByRole('link', { name: saying('officer:menu.register') }).first());
+  await worker.click(page.getByRole('link', { name: textOf('officer:menu.register') }).first());
   await describe(person);
   await worker.find('facts:nationalities', 'Georgia');
   await worker.select('facts:identificationStatus', 'confirmed');
   await worker.find('officer:register.languages', 'Georgian');
-  await worker.click(page.getByLabel(saying(child === undefined ? 'tasks:travels-alone' : 'tasks:register.with-others')));
+  await worker.click(page.getByLabel(textOf(child === undefined ? 'tasks:travels-alone' : 'tasks:register.with-others')));
   if (child !== undefined) {
-    const fields = page.getByRole('group', { name: saying('tasks:register.companion') });
+    const fields = page.getByRole('group', { name: textOf('tasks:register.companion') });
     await describe(child, fields);
     await worker.select('travellers:relation', 'child', fields);
   }
   await worker.select('officer:register.destinationCountry', 'GE');
   await worker.select('facts:destinationRegion', 'GE-TB');
-  await worker.type('officer:register.earliest', dayFrom(mesh, 21));
-  await worker.type('officer:register.latest', dayFrom(mesh, 22));
+  await worker.type('officer:register.earliest', dayFrom(system, 21));
+  await worker.type('officer:register.latest', dayFrom(system, 22));
   await worker.select('officer:register.returnBasis', 'assisted-voluntary');
-  expect(await barriers(page)).toEqual([]);
+  expect(await accessibilityViolations(page)).toEqual([]);
   await worker.submit('registration', 'officer:register.send');
   await page.waitForURL(/\/returns\/[\da-f-]{36}$/);
   return page.url().slice(-36);
@@ -137,8 +139,8 @@ export const NO_DANGER = {
   async identity(worker: Caseworker): Promise<void> {
     await worker.answer({ travelDocument: 'valid', destinationAdmission: 'national', disclosureToOrigin: 'none' });
     await worker.noneOfThese();
-    await worker.type('tasks:document.own-date', dayFrom(worker.mesh, 0));
-    await worker.type('tasks:document.valid-until', dayFrom(worker.mesh, 900));
+    await worker.type('tasks:document.own-date', dayFrom(worker.system, 0));
+    await worker.type('tasks:document.valid-until', dayFrom(worker.system, 900));
     await worker.document('disclosure-check');
   },
   async identification(worker: Caseworker): Promise<void> {
@@ -175,6 +177,6 @@ export const NO_DANGER = {
   async travel(worker: Caseworker): Promise<void> {
     await worker.answer({ incomePlan: 'yes', otherDebts: 'no', safeHousing: 'no', familySupport: 'supportive' });
     await worker.answer({ transitConcern: 'no', escortType: 'none', arrivalMet: 'yes' });
-    await worker.type('tasks:document.own-date', dayFrom(worker.mesh, 0), worker.part('travel-plan'));
+    await worker.type('tasks:document.own-date', dayFrom(worker.system, 0), worker.part('travel-plan'));
   },
 };

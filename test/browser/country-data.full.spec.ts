@@ -1,5 +1,6 @@
-import { ready } from '../e2e/cases.js';
-import { barriers, ConsoleInBrowser } from './browser.js';
+import { createReadyCase } from '../e2e/cases.js';
+import { accessibilityViolations, ConsoleInBrowser } from './browser.js';
+import { textOf } from './interactions.js';
 
 let consoles: ConsoleInBrowser;
 beforeAll(async () => {
@@ -7,24 +8,30 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => consoles.stop());
 
-// Holds on any date: a profile also lists stale figures, and the treaty figure is always invented.
-test('a demonstration shows a banner, and tells real figures from invented ones in profiles and reviews', async () => {
+// This test works on any date, because a profile also lists stale figures and the checks are always invented.
+test('a demonstration shows a banner, and distinguishes real figures from invented ones in profiles and reviews', async () => {
   const profile = await consoles.at('ana.analyst', '/countries/MD');
   await profile.getByText(/^Demonstration: partners and some country data are invented/).waitFor();
   const row = async (dimension: number, name: RegExp) => {
     await profile
-      .locator('.mantine-Accordion-control')
+      .getByRole('region', { name: 'Levels and their reasons' })
+      .getByRole('button')
       .nth(dimension - 1)
       .click();
     return profile.getByRole('row', { name }).textContent();
   };
   expect(await row(2, /^Control of corruption/)).toMatch(/World Bank WGI.*CC BY 4\.0Derived from published figures/);
   expect(await row(9, /^Population/)).toContain('From the publisher’s file');
-  expect(await row(4, /^Treaties not ratified/)).toContain('Invented for the demonstration');
-  expect(await barriers(profile)).toEqual([]);
+  expect(await row(8, /^Conflicts checked/)).toContain('Invented for the demonstration');
+  expect(await accessibilityViolations(profile)).toEqual([]);
 
-  const report = await consoles.at('olga.officer', `/returns/${await ready(consoles.mesh)}/report`);
-  await report.getByRole('heading', { name: 'Country data used' }).waitFor();
-  await report.getByRole('listitem').getByText('Invented for the demonstration').waitFor();
-  expect(consoles.complained()).toEqual([]);
+  const review = await consoles.at('olga.officer', `/returns/${await createReadyCase(consoles.system)}/review`);
+  await review.getByRole('button', { name: textOf('history:reviews.show') }).click();
+  await review.getByRole('heading', { name: 'Country data used' }).waitFor();
+  await review
+    .getByRole('region', { name: textOf('history:reviews.title') })
+    .getByText('Invented for the demonstration')
+    .first()
+    .waitFor();
+  expect(consoles.takePageErrors()).toEqual([]);
 }, 300_000);

@@ -4,43 +4,57 @@ import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { PublicApi } from '../../apps/demonstration/src/public-api.client.js';
 import { ReferralsLoader } from '../../apps/demonstration/src/referrals.loader.js';
-import { baselineCase, caseOf, changedByTwo, dayFrom, inState, ready, readyHigh, registered, requestFor } from '../e2e/cases.js';
+import {
+  baselineCase,
+  caseOf,
+  changeVettedPartner,
+  dayFrom,
+  waitForState,
+  createReadyCase,
+  createReadyHighRiskCase,
+  registerCase,
+  requestFor,
+} from '../e2e/cases.js';
 import { recordsWithGeneratedDestinations } from '../e2e/ctdc.js';
-import type { Answer, Mesh } from '../e2e/mesh.js';
+import type { Answer, TestSystem } from '../e2e/test-system.js';
 import { proposedPublisher } from '../e2e/publishers.js';
 
-/** One of everything that has a screen of its own, under the names by which `screens.ts` asks for it. */
+/** The id of one example of each entity that has its own screen, under the names that `screens.ts` uses. */
 export type Examples = Readonly<Record<string, string>>;
 
-const STAND_BY = { 'rita.representative': 'representative', 'gabor.guardian': 'guardian', 'konrad.counsellor': 'counsellor' } as const;
+const SUPPORTER_ROLES = {
+  'rita.representative': 'representative',
+  'gabor.guardian': 'guardian',
+  'konrad.counsellor': 'counsellor',
+} as const;
 
-/** Older values would be stale, and change no level. */
+/** The indicators are dated last year, because older values would be stale and change no risk level. */
 const LAST_YEAR = String(new Date().getUTCFullYear() - 1);
 const INDICATORS = `country,region,indicator,value,publisher,edition,reference_period,reference_end,licence,source
 GE,,ucdp-deaths,5000,Invented institute,${LAST_YEAR},${LAST_YEAR},${LAST_YEAR}-12-31,none: invented,invented
 AL,,ucdp-deaths,12,Invented institute,${LAST_YEAR},${LAST_YEAR},${LAST_YEAR}-12-31,none: invented,invented
 `;
 
-function answered({ status, body }: Answer): Answer['body'] {
+function bodyOrThrow({ status, body }: Answer): Answer['body'] {
   if (status >= 300) throw new Error(`${String(status)}: ${JSON.stringify(body)}`);
   return body;
 }
 
 const APPROVE = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
 
-async function complaint(mesh: Mesh): Promise<string> {
+async function complaint(system: TestSystem): Promise<string> {
   const taken = {
     authority: 'authority-north',
     subject: 'escort',
     text: 'I asked for an interpreter, and none came.',
     contact: 'By her sister.',
   };
-  return (answered(await mesh.send('mona.monitor', 'post', '/api/complaints', taken)) as { complaintId: string }).complaintId;
+  return (bodyOrThrow(await system.send('mona.monitor', 'post', '/api/complaints', taken)) as { complaintId: string }).complaintId;
 }
 
-/** A case of which as much is written down as can be. */
-function fullCase(mesh: Mesh): object {
-  const file = baselineCase(mesh) as { persons: { identity: { names: object[] } }[]; evidence: object[] };
+/** Returns a case with as many fields filled in as possible. */
+function fullCase(system: TestSystem): object {
+  const file = baselineCase(system) as { persons: { identity: { names: object[] } }[]; evidence: object[] };
   const contact = { emails: ['vivi@invented.example'], phones: ['+1 555 0101'], address: 'Invented Street 1', safeWay: 'By her sister.' };
   const [person] = file.persons;
   const names = [...person!.identity.names, { kind: 'known-as', full: 'Vivi' }];
@@ -52,20 +66,20 @@ function fullCase(mesh: Mesh): object {
   };
 }
 
-async function planJourney(mesh: Mesh, caseRef: string): Promise<void> {
-  const [day, zone] = [dayFrom(mesh, 21), 'UTC'];
+async function planJourney(system: TestSystem, caseRef: string): Promise<void> {
+  const [day, zone] = [dayFrom(system, 21), 'UTC'];
   const times = { departsLocal: `${day}T10:00`, departsZone: zone, arrivesLocal: `${day}T12:00`, arrivesZone: zone };
   const way = { from: 'Vienna', fromCountry: 'AT', to: 'Tirana', toCountry: 'AL', toRegion: 'AL-11', carrier: 'XX 123' };
   const contact = { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' };
-  answered(await mesh.send('olga.officer', 'post', '/api/journeys', { legs: [{ ...way, ...times, contact }], returns: [caseRef] }));
+  bodyOrThrow(await system.send('olga.officer', 'post', '/api/journeys', { legs: [{ ...way, ...times, contact }], returns: [caseRef] }));
 }
 
-/** A mission with a draft report, and a recommendation that stands alone. */
-async function missionOn(mesh: Mesh, caseRef: string): Promise<string> {
-  const post = async (path: string, body: object) => answered(await mesh.send('mona.monitor', 'post', `/api/${path}`, body));
+/** Creates a mission with a draft report, and a standalone recommendation. */
+async function missionOn(system: TestSystem, caseRef: string): Promise<string> {
+  const post = async (path: string, body: object) => bodyOrThrow(await system.send('mona.monitor', 'post', `/api/${path}`, body));
   const { missionId } = await post('missions', { caseRef, announced: true });
   const observation = {
-    observedAt: mesh.clock.now().toISOString(),
+    observedAt: system.clock.now().toISOString(),
     phase: 'waiting',
     topic: 'interpreter',
     finding: 'not-met',
@@ -76,28 +90,33 @@ async function missionOn(mesh: Mesh, caseRef: string): Promise<string> {
   return missionId;
 }
 
-/** Somebody whose return was approved, who was taken away before its day, and whom the partner met: a month later nobody asked how they are. */
-async function travelled(mesh: Mesh): Promise<Examples> {
-  const caseRef = await ready(mesh, fullCase(mesh));
-  answered(await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1));
-  await planJourney(mesh, caseRef);
+/** Creates an approved return in which the person was removed early and met by the partner. The first follow-up is overdue. */
+async function travelled(system: TestSystem): Promise<Examples> {
+  const caseRef = await createReadyCase(system, fullCase(system));
+  bodyOrThrow(await system.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1));
+  await planJourney(system, caseRef);
   const outside = { by: 'police', knownThrough: 'representative', account: 'Put on a plane in the night.' };
-  answered(await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/departure-outside`, outside));
-  await until(async () => (await mesh.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [caseRef])).length > 0);
-  const met = { condition: 'safe', at: mesh.clock.now().toISOString() };
-  answered(await mesh.send('carla.coordinator', 'post', `/api/returns/${caseRef}/arrival`, met));
-  const [first] = await mesh.rows<{ id: string }>(
+  bodyOrThrow(await system.send('olga.officer', 'post', `/api/returns/${caseRef}/departure-outside`, outside));
+  await until(async () => (await system.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [caseRef])).length > 0);
+  const met = { condition: 'safe', at: system.clock.now().toISOString() };
+  bodyOrThrow(await system.send('carla.coordinator', 'post', `/api/returns/${caseRef}/arrival`, met));
+  const [first] = await system.rows<{ id: string }>(
     'reintegration-partner',
     `UPDATE follow_up SET state = 'overdue', due_at = now() - interval '9 days', wake_at = NULL
      WHERE case_ref = $1 AND position = 1 RETURNING follow_up_id AS id`,
     [caseRef],
   );
-  return { decided: caseRef, mission: await missionOn(mesh, caseRef), followUp: first!.id, promised: (await requestFor(mesh, caseRef)).id };
+  return {
+    decided: caseRef,
+    mission: await missionOn(system, caseRef),
+    followUp: first!.id,
+    promised: (await requestFor(system, caseRef)).id,
+  };
 }
 
-/** What happened to many returns at once and is told once. */
-async function alertOfMany(mesh: Mesh): Promise<string> {
-  const [group] = await mesh.rows<{ id: string }>(
+/** Creates one alert that groups the same event across many returns. */
+async function groupedAlert(system: TestSystem): Promise<string> {
+  const [group] = await system.rows<{ id: string }>(
     'notification',
     `WITH kind AS (SELECT code, (array_agg(alert_id))[1] AS one FROM alert JOIN alert_audience USING (alert_id)
          WHERE state = 'open' AND group_id IS NULL AND NOT is_group AND tag = 'monitor' GROUP BY code ORDER BY count(*) DESC LIMIT 1),
@@ -109,7 +128,7 @@ async function alertOfMany(mesh: Mesh): Promise<string> {
      SELECT id FROM told`,
     [newId()], // the console recognises new alerts by their time-ordered ids
   );
-  await mesh.rows(
+  await system.rows(
     'notification',
     `UPDATE alert a SET group_id = g.alert_id, acknowledge_by = NULL FROM alert g
      WHERE g.alert_id = $1 AND a.code = g.code AND NOT a.is_group AND a.state = 'open'`,
@@ -118,12 +137,12 @@ async function alertOfMany(mesh: Mesh): Promise<string> {
   return group!.id;
 }
 
-/** Files that were read and wait to be applied: returns of which some are refused, figures, partners. */
-async function files(mesh: Mesh): Promise<Examples> {
+/** Uploads three imports that await applying: returns (some invalid), indicators and partners. */
+async function files(system: TestSystem): Promise<Examples> {
   const read = async (user: DemoUserName, path: string, type: string, content: string) =>
-    answered(await mesh.upload(user, path, type, content));
-  const rows = recordsWithGeneratedDestinations(6, { earliest: dayFrom(mesh, 21), latest: dayFrom(mesh, 23) });
-  // One column more than is understood: its name is said back.
+    bodyOrThrow(await system.upload(user, path, type, content));
+  const rows = recordsWithGeneratedDestinations(6, { earliest: dayFrom(system, 21), latest: dayFrom(system, 23) });
+  // Adds an unknown column, whose name the API echoes.
   const remarked = rows.replace(',AL,', ',XX,').replaceAll('\n', ',\n').replace(',\n', ',Remark\n');
   const partners = [
     { id: randomUUID(), name: 'Lantern', description: 'x', locations: [], services: [] },
@@ -138,37 +157,37 @@ async function files(mesh: Mesh): Promise<Examples> {
     returnsFile: returns.jobId,
     indicatorsFile: indicators.importId,
     partnersFile: directory.importId,
-    publisher: await proposedPublisher(mesh),
+    publisher: await proposedPublisher(system),
   };
 }
 
-/** A stop that is over, with why, of returns to where no example goes. */
-async function endedStop(mesh: Mesh): Promise<void> {
+/** Creates a moratorium that has ended with reasons, for a destination that no other example uses. */
+async function endedMoratorium(system: TestSystem): Promise<void> {
   const reasons = 'Invented: everybody there was found, and is well.';
   const order = { source: 'monitor', country: 'IS', reasons };
-  const { suspensionId } = answered(await mesh.send('mona.monitor', 'post', '/api/suspensions', order));
-  answered(await mesh.send('mona.monitor', 'post', `/api/suspensions/${suspensionId}/end`, { reasons }));
+  const { suspensionId } = bodyOrThrow(await system.send('mona.monitor', 'post', '/api/suspensions', order));
+  bodyOrThrow(await system.send('mona.monitor', 'post', `/api/suspensions/${suspensionId}/end`, { reasons }));
 }
 
-/** The later of two cases with one common name and birth year: a weak identity match. */
-export async function namesake(mesh: Mesh, year = 1995): Promise<string> {
+/** Registers two cases with the same common name and birth year, which is a weak identity match. Returns the later case. */
+export async function weakIdentityMatch(system: TestSystem, year = 1995): Promise<string> {
   const register = (birthday: string, number: string, birthPlace: string) => {
     const names = [{ given: 'Thi Lan', family: 'Nguyen' }];
     const identity = { names, birthDate: `${String(year)}-${birthday}`, birthPlace, documents: [{ kind: 'passport', number }] };
-    return registered(mesh, { persons: [{ identity }] });
+    return registerCase(system, { persons: [{ identity }] });
   };
   await register('03-04', `XB${String(year)}123`, 'Hanoi');
   return register('10-24', `XC${String(year)}987`, 'Vinh');
 }
 
-async function deadLetter(mesh: Mesh): Promise<string> {
-  const [letter] = await mesh.rows<{ id: string }>(
+async function deadLetter(system: TestSystem): Promise<string> {
+  const [letter] = await system.rows<{ id: string }>(
     'intake',
     `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)
      VALUES (gen_random_uuid(), gen_random_uuid(), 'intake.events', 'return.unknown', 'unknown-type', 'Nobody handles this type', 1, '{}', '{}', now(), now())
      RETURNING dead_letter_id AS id`,
   );
-  await mesh.rows(
+  await system.rows(
     'intake',
     `INSERT INTO dead_letter_act (dead_letter_act_id, dead_letter_id, act, acted_by, organisation, acted_at, why)
      VALUES (gen_random_uuid(), $1, 'replayed', 'otto.operator', 'operations', now(), 'Invented: its cause was mended')`,
@@ -177,17 +196,17 @@ async function deadLetter(mesh: Mesh): Promise<string> {
   return letter!.id;
 }
 
-/** Who pays, and whom one calls at a partner. */
-async function terms(mesh: Mesh, partner: { readonly partnerId: string; readonly version: number }): Promise<void> {
+/** Sets the funding terms and the partner's contact phone number. */
+async function setFundingAndContact(system: TestSystem, partner: { readonly partnerId: string; readonly version: number }): Promise<void> {
   const funding = { payer: 'Invented Fund', currency: 'EUR', most: 3_000, months: 6, paidWithinDays: 30 };
-  answered(await mesh.send('sara.senior', 'post', '/api/funding-terms', funding));
+  bodyOrThrow(await system.send('sara.senior', 'post', '/api/funding-terms', funding));
   const contact = { contactPhone: '+1 555 0102' };
-  await changedByTwo(mesh, partner, contact);
+  await changeVettedPartner(system, partner, contact);
 }
 
-/** Another system that takes no messages any more. */
-export async function failingWebhook(mesh: Mesh): Promise<void> {
-  await mesh.rows(
+/** Creates a webhook whose deliveries keep failing. */
+export async function failingWebhook(system: TestSystem): Promise<void> {
+  await system.rows(
     'notification',
     `WITH failing AS (INSERT INTO receiver (lane, failures, failing_since, blocked_until) VALUES ('webhook:x', 3, now(), 'infinity')
          ON CONFLICT (lane) DO UPDATE SET failures = 3 RETURNING lane)
@@ -197,40 +216,43 @@ export async function failingWebhook(mesh: Mesh): Promise<void> {
   );
 }
 
-/** A case that waits for a second signature. A senior officer gave the first: where the destination was raised before, the case is critical. */
-export async function signedOnce(mesh: Mesh): Promise<string> {
-  const { caseRef } = await readyHigh(mesh);
-  const { revision } = answered(await caseOf(mesh, caseRef));
-  const { toAnswer } = answered(await mesh.get('olga.officer', `/api/returns/${caseRef}/decision`));
+/**
+ * Creates a case that awaits its second signature. A senior officer signs first, because the case is critical if the destination's risk was
+ * already raised.
+ */
+export async function signedOnce(system: TestSystem): Promise<string> {
+  const { caseRef } = await createReadyHighRiskCase(system);
+  const { revision } = bodyOrThrow(await caseOf(system, caseRef));
+  const { toAnswer } = bodyOrThrow(await system.get('olga.officer', `/api/returns/${caseRef}/decision`));
   const answers = (toAnswer as string[]).map((code) => ({ code, text: 'The safety plan agreed with her answers this.' }));
-  answered(await mesh.send('sara.senior', 'post', `/api/returns/${caseRef}/decision`, { ...APPROVE, answers }, revision));
+  bodyOrThrow(await system.send('sara.senior', 'post', `/api/returns/${caseRef}/decision`, { ...APPROVE, answers }, revision));
   return caseRef;
 }
 
-/** What few systems have at any time, for the full run: an objection between two signatures, an event that is over. */
-export async function rarities(mesh: Mesh): Promise<Examples> {
-  const caseRef = await signedOnce(mesh);
+/** Creates rare states for the full run, such as an objection between two signatures and an ended country event. */
+export async function rareExamples(system: TestSystem): Promise<Examples> {
+  const caseRef = await signedOnce(system);
   const grounds = 'Invented: her family was threatened again.';
-  answered(await mesh.send('mona.monitor', 'post', `/api/returns/${caseRef}/objections`, { grounds }));
-  const event = { country: 'IS', flag: 'crisisEvent', value: 'unknown', source: 'Invented institute', from: dayFrom(mesh, -3) };
-  const { eventId } = answered(await mesh.send('ana.analyst', 'post', '/api/country-events', event));
+  bodyOrThrow(await system.send('mona.monitor', 'post', `/api/returns/${caseRef}/objections`, { grounds }));
+  const event = { country: 'IS', flag: 'crisisEvent', value: 'unknown', source: 'Invented institute', from: dayFrom(system, -3) };
+  const { eventId } = bodyOrThrow(await system.send('ana.analyst', 'post', '/api/country-events', event));
   for (const analyst of ['ana.analyst', 'anton.analyst'] as const)
-    answered(await mesh.send(analyst, 'post', `/api/country-events/${eventId}/end`, { reason: 'Invented: nothing happened there.' }));
-  await failingWebhook(mesh);
+    bodyOrThrow(await system.send(analyst, 'post', `/api/country-events/${eventId}/end`, { reason: 'Invented: nothing happened there.' }));
+  await failingWebhook(system);
   return { proposed: caseRef };
 }
 
-/** The demonstration's referrals, a return that one of them holds, and a draft. */
-async function referrals(mesh: Mesh): Promise<Examples> {
-  const api = new PublicApi(mesh.address, mesh.signInIssuer);
-  const { ids, failures } = await new ReferralsLoader(api, () => mesh.clock.now()).load();
+/** Creates the demonstration's referrals, a return that one of them puts on hold, and a draft. */
+async function referrals(system: TestSystem): Promise<Examples> {
+  const api = new PublicApi(system.address, system.signInIssuer);
+  const { ids, failures } = await new ReferralsLoader(api, () => system.clock.now()).load();
   expect(failures).toEqual([]);
   const [referral = '', matched = '', child = '', contested = ''] = ids;
   const file = (id: string) => api.get<Answer['body']>('ida.identifier', `/api/referrals/${id}`);
   const { names, birthDate } = (await file(matched)).person.identity;
   const facts = { returnBasis: 'forced', destinationCountry: 'NG', gender: 'masculine', nationalities: ['NG'] };
-  const held = await registered(mesh, { facts, persons: [{ identity: { names, birthDate } }] });
-  await until(async () => (await caseOf(mesh, held)).body.halts.includes('referral'));
+  const held = await registerCase(system, { facts, persons: [{ identity: { names, birthDate } }] });
+  await until(async () => (await caseOf(system, held)).body.halts.includes('referral'));
   const form = { ageGroup: 'adult', identity: { names: [{ full: 'Sabina Oltrevan' }] } };
   const { draftId } = await api.post<{ draftId: string }>('fiona.responder', '/api/referral-drafts', { form }, 'draft');
   const offence = { category: 'other', compelled: true, status: 'charged', description: 'Worked without a permit.' };
@@ -239,44 +261,44 @@ async function referrals(mesh: Mesh): Promise<Examples> {
   return { referral, matched, child, contested, held, decision, draft: draftId };
 }
 
-async function barred(mesh: Mesh): Promise<string> {
-  const caseRef = await registered(mesh, baselineCase(mesh, { facts: { realRiskOfHarm: 'yes' }, without: ['EV-01'] }));
-  await inState(mesh, caseRef, 'blocked');
+async function barred(system: TestSystem): Promise<string> {
+  const caseRef = await registerCase(system, baselineCase(system, { facts: { realRiskOfHarm: 'yes' }, without: ['EV-01'] }));
+  await waitForState(system, caseRef, 'blocked');
   return caseRef;
 }
 
-/** Makes what is not there by itself, around a case that exists: whoever stands by its person is let in. */
-export async function examples(mesh: Mesh, caseRef: string): Promise<Examples> {
-  for (const [user, role] of Object.entries(STAND_BY)) {
-    const invited = { userId: `${mesh.signInIssuer}|${user}`, role };
-    answered(await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited));
+/** Creates the examples around an existing case, and grants its representative, guardian and counsellor access. */
+export async function examples(system: TestSystem, caseRef: string): Promise<Examples> {
+  for (const [user, role] of Object.entries(SUPPORTER_ROLES)) {
+    const invited = { userId: `${system.signInIssuer}|${user}`, role };
+    bodyOrThrow(await system.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited));
   }
   const asked = async (facts: object, answeredBy: DemoUserName): Promise<string> =>
-    (await requestFor(mesh, await registered(mesh, baselineCase(mesh, { facts })), answeredBy)).id;
+    (await requestFor(system, await registerCase(system, baselineCase(system, { facts })), answeredBy)).id;
   const [request, onBehalf, cases, letter, read, partners] = await Promise.all([
     asked({}, 'carla.coordinator'),
     asked({ destinationCountry: 'GE', destinationRegion: 'GE-TB' }, 'leo.liaison'),
-    travelled(mesh),
-    deadLetter(mesh),
-    files(mesh),
-    mesh.get('otto.operator', '/api/partners'),
-    endedStop(mesh),
+    travelled(system),
+    deadLetter(system),
+    files(system),
+    system.get('otto.operator', '/api/partners'),
+    endedMoratorium(system),
   ]);
-  const partner = answered(partners).items[0] as { partnerId: string; version: number };
-  await terms(mesh, partner);
-  const matched = { namesake: await namesake(mesh) };
+  const partner = bodyOrThrow(partners).items[0] as { partnerId: string; version: number };
+  await setFundingAndContact(system, partner);
+  const matched = { namesake: await weakIdentityMatch(system) };
   return {
     caseRef,
-    barred: await barred(mesh),
+    barred: await barred(system),
     request,
     onBehalf,
     deadLetter: letter,
     partner: partner.partnerId,
-    alert: await alertOfMany(mesh),
-    complaint: await complaint(mesh),
+    alert: await groupedAlert(system),
+    complaint: await complaint(system),
     ...cases,
     ...read,
     ...matched,
-    ...(await referrals(mesh)),
+    ...(await referrals(system)),
   };
 }

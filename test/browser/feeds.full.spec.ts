@@ -1,7 +1,7 @@
 import { until } from '@safeguard/testing';
 import { FeedServer, gdacsFeed } from '../../apps/country-risk/test/feed-server.js';
 import { ConsoleInBrowser } from './browser.js';
-import { findsNothing } from './looking.js';
+import { expectNoPageDefects } from './page-checks.js';
 
 let consoles: ConsoleInBrowser;
 let feeds: FeedServer;
@@ -18,8 +18,8 @@ afterAll(async () => {
   await feeds.stop();
 });
 
-test('an analyst follows an alert to the feeds, sees what failed, and applies what waits', async () => {
-  const openAlerts = async (): Promise<{ reasons: string[] }[]> => (await consoles.mesh.get('ana.analyst', '/api/alerts')).body.items;
+test('an analyst opens the feeds from an alert, sees the failures, and applies the pending import', async () => {
+  const openAlerts = async (): Promise<{ reasons: string[] }[]> => (await consoles.system.get('ana.analyst', '/api/alerts')).body.items;
   await until(async () => (await openAlerts()).some(({ reasons }) => reasons.includes('feed-waiting')));
   const page = await consoles.signIn('ana.analyst', '/alerts');
   await page.getByText('Changes that lower a country’s risk are waiting for review').first().waitFor();
@@ -28,11 +28,11 @@ test('an analyst follows an alert to the feeds, sees what failed, and applies wh
   const list = page.getByRole('list', { name: 'Automatic feeds' });
   await list.getByText('Set it in COUNTRY_RISK_FEED_TOKENS').waitFor();
   expect(await list.innerText()).toMatch(/Banda Sea.*Failed.*waiting for your review: Kenya/s);
-  await findsNothing(page, 'the feeds', 'light');
+  await expectNoPageDefects(page, 'the feeds', 'light');
 
   await page.getByRole('link', { name: 'Review the changes' }).click();
   await page.getByRole('button', { name: 'Apply all changes' }).click();
   await page.getByText('Countries changed: 1').waitFor();
   await until(async () => (await openAlerts()).every(({ reasons }) => !reasons.includes('feed-waiting')));
-  expect(consoles.complained()).toEqual([]);
+  expect(consoles.takePageErrors()).toEqual([]);
 });

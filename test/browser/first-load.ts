@@ -28,24 +28,24 @@ interface Area {
   readonly screens: readonly Screen[];
 }
 
-/** What the console itself routes by; its types are checked with a configuration of their own. */
-const ofConsole = async <T>(file: string): Promise<T> => (await import(pathToFileURL(resolve('apps/console/src', file)).href)) as T;
+/** Imports one of the console's routing modules dynamically, because the console is type-checked with its own configuration. */
+const importFromConsole = async <T>(file: string): Promise<T> => (await import(pathToFileURL(resolve('apps/console/src', file)).href)) as T;
 
 async function areasOf(role: Role): Promise<{ readonly areas: readonly Area[]; readonly home: string }> {
-  const [{ AREAS }, { homeOf, openTo }] = await Promise.all([
-    ofConsole<{ AREAS: readonly Area[] }>('areas.ts'),
-    ofConsole<{
-      openTo: (roles: readonly Role[], areas: readonly Area[]) => readonly Area[];
+  const [{ AREAS }, { homeOf, areasOpenTo }] = await Promise.all([
+    importFromConsole<{ AREAS: readonly Area[] }>('areas.ts'),
+    importFromConsole<{
+      areasOpenTo: (roles: readonly Role[], areas: readonly Area[]) => readonly Area[];
       homeOf: (areas: readonly Area[], roles: readonly Role[]) => string;
     }>('shared/app/area.ts'),
   ]);
-  const areas = openTo([role], AREAS);
+  const areas = areasOpenTo([role], AREAS);
   return { areas, home: homeOf(areas, [role]) };
 }
 
 const readBuilt = (file: string): unknown => JSON.parse(readFileSync(join(BUILT, '.vite', file), 'utf8'));
 
-/** The files of the named chunks, with everything that must be there before they run. */
+/** Returns the files of the named chunks and of all their static imports. */
 function filesOf(names: readonly string[]): Set<string> {
   const manifest = readBuilt('manifest.json') as Readonly<Record<string, Chunk>>;
   const files = new Set<string>();
@@ -59,7 +59,7 @@ function filesOf(names: readonly string[]): Set<string> {
   return files;
 }
 
-/** The chunk of a screen's module, and those of its translations. */
+/** Returns the chunks that contain a screen's module and its translations. */
 function chunksOf({ folder }: Area, { path, load, words = [] }: Screen, language: string): string[] {
   const [, module] = /import\(['"]([^'"]+)\.js['"]\)/.exec(String(load)) ?? [];
   if (module === undefined) throw new Error(`the module of ${path} is not known`);
@@ -69,7 +69,7 @@ function chunksOf({ folder }: Area, { path, load, words = [] }: Screen, language
   return [chunk, ...[folder, ...words].map((namespace) => chunkOf(namespace, language))];
 }
 
-/** Every file that comes before somebody of this role has done anything: the frame, where they arrive, and its translations. */
+/** Returns every file that this role loads before any interaction: the frame, the home screen and their translations. */
 export async function firstLoadOf(role: Role, language: string): Promise<ReadonlySet<string>> {
   const { areas, home } = await areasOf(role);
   const area = areas.find(({ screens }) => screens[0]?.path === home);
@@ -84,7 +84,7 @@ export async function firstLoadOf(role: Role, language: string): Promise<Readonl
   ]);
 }
 
-/** By screen, the scripts that this role fetches for it after the first load. Most screens also use the shared translations. */
+/** Returns, for each screen, the scripts that this role fetches after the first load. Most screens also use the shared translations. */
 export async function laterScriptsOf(role: Role): Promise<Record<string, string[]>> {
   const [{ areas }, first] = await Promise.all([areasOf(role), firstLoadOf(role, 'en')]);
   const scriptsOf = (area: Area, screen: Screen): string[] =>
@@ -92,11 +92,11 @@ export async function laterScriptsOf(role: Role): Promise<Record<string, string[
   return Object.fromEntries(areas.flatMap((area) => area.screens.map((screen) => [screen.path, scriptsOf(area, screen)])));
 }
 
-/** From then on a phone is given what the console needs without a network (`install.ts`). */
+/** The delay after which a phone downloads the files for offline use (`install.ts`). */
 const INSTALLS_AFTER_MS = 3_000;
 
-/** Files beside these that a page loaded before it became idle and began to prefetch. */
-export async function loadedBeside(page: Page, files: ReadonlySet<string>): Promise<string[]> {
+/** Returns the files outside `files` that a page loaded before it became idle and began to prefetch. */
+export async function extraFilesLoaded(page: Page, files: ReadonlySet<string>): Promise<string[]> {
   const idleAt = await until(() => page.evaluate<number | undefined>("performance.getEntriesByName('prefetch')[0]?.startTime"));
   const loaded = await page.evaluate<string[]>(`performance.getEntriesByType('resource')
     .filter(({ startTime }) => startTime < ${String(Math.min(idleAt, INSTALLS_AFTER_MS))}).map(({ name }) => new URL(name).pathname.slice(1))`);

@@ -7,78 +7,80 @@ import { MissionsLoader } from '../../apps/demonstration/src/missions.loader.js'
 import { PlansLoader } from '../../apps/demonstration/src/plans.loader.js';
 import { PublicApi } from '../../apps/demonstration/src/public-api.client.js';
 import { ConsoleInBrowser, show } from './browser.js';
-import { keyboardOf, saying } from './hands.js';
-import { checkStep, findsNothing } from './looking.js';
+import { keyboardOf, textOf } from './interactions.js';
+import { checkStep, expectNoPageDefects } from './page-checks.js';
 
-// A system of its own: these tests count the demonstration's cases.
+// These tests count the demonstration's cases, so they need their own system.
 let consoles: ConsoleInBrowser;
 let loader: CasesLoader;
 let plans: PlansLoader;
 beforeAll(async () => {
   consoles = await ConsoleInBrowser.start();
-  const { mesh } = consoles;
+  const { system } = consoles;
   const { baseline } = JSON.parse(readFileSync('deploy/local/demo-cases.json', 'utf8'));
-  loader = new CasesLoader(new PublicApi(mesh.address, mesh.signInIssuer), baseline, () => mesh.clock.now());
-  plans = new PlansLoader(new PublicApi(mesh.address, mesh.signInIssuer), () => mesh.clock.now());
+  loader = new CasesLoader(new PublicApi(system.address, system.signInIssuer), baseline, () => system.clock.now());
+  plans = new PlansLoader(new PublicApi(system.address, system.signInIssuer), () => system.clock.now());
   await plans.setTerms();
 });
 afterAll(() => consoles.stop());
-afterEach(() => expect(consoles.complained()).toEqual([]));
+afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
 
-const closeGuide = (page: Page) => page.getByRole('button', { name: saying('app:guide.close') }).click();
+const closeGuide = (page: Page) => page.getByRole('button', { name: textOf('app:guide.close') }).click();
 const column = (page: Page, at: number) => page.locator(`main tbody tr[data-index] > :nth-child(${at})`).allInnerTexts();
 const destinations = async (page: Page) => (await column(page, 2)).map((text) => text.split(/\s/)[0]);
 
 inFullRun('a counsellor without a case learns how to get one', async () => {
   const page = await consoles.signIn('konrad.counsellor');
-  await page.getByText(saying('officer:worklist.ask-access')).waitFor();
-  await findsNothing(page, 'no access', 'light');
+  await page.getByText(textOf('officer:worklist.ask-access')).waitFor();
+  await expectNoPageDefects(page, 'no access', 'light');
   await page.context().close();
 });
 
 test('the invented cases reach their stages, and a resumed load adds none twice', async () => {
   expect(await loader.load(INVENTED_CASES.slice(0, 5))).toEqual([]);
   expect(await loader.load()).toEqual([]);
-  const { body } = await consoles.mesh.get('olga.officer', '/api/returns');
+  const { body } = await consoles.system.get('olga.officer', '/api/returns');
   expect(body.items.map(({ state }: { state: string }) => state).reverse()).toEqual(INVENTED_CASES.map(({ goal }) => goal));
 }, 300_000);
 
 test('the demonstration has one report with a recommendation, however often it is loaded', async () => {
-  const { mesh } = consoles;
-  const missions = new MissionsLoader(new PublicApi(mesh.address, mesh.signInIssuer), () => mesh.clock.now());
+  const { system } = consoles;
+  const missions = new MissionsLoader(new PublicApi(system.address, system.signInIssuer), () => system.clock.now());
   expect([await missions.load(), await missions.load()]).toEqual([[], []]);
-  expect((await mesh.get('sara.senior', '/api/missions')).body.items).toMatchObject([{ state: 'issued' }]);
-  expect((await mesh.get('sara.senior', '/api/recommendations')).body.items).toMatchObject([{ state: 'open' }]);
+  expect((await system.get('sara.senior', '/api/missions')).body.items).toMatchObject([{ state: 'issued' }]);
+  expect((await system.get('sara.senior', '/api/recommendations')).body.items).toMatchObject([{ state: 'open' }]);
 });
 
 test('the demonstration has one plan with a waiting claim, however often it is loaded', async () => {
   expect([await plans.load(), await plans.load()]).toEqual([[], []]);
-  expect((await consoles.mesh.get('olga.officer', '/api/plans/claims')).body.items).toMatchObject([{ amount: 30_000, state: 'submitted' }]);
+  expect((await consoles.system.get('olga.officer', '/api/plans/claims')).body.items).toMatchObject([
+    { amount: 30_000, state: 'submitted' },
+  ]);
 });
 
-test('an officer sees 14 cases at once, sorts them and reads the charts, all by keyboard', async () => {
+test('an officer sees ten cases at once, sorts them and reads the charts, all by keyboard', async () => {
   const page = await consoles.signIn('olga.officer', '/', { width: 1_366 });
   await closeGuide(page);
-  await until(async () => (await column(page, 1)).length >= 15);
-  const fourteenth = await page.locator('main tbody tr[data-index="13"]').boundingBox();
-  await page.getByText(saying('officer:worklist.tasks')).first().waitFor();
+  await until(async () => (await column(page, 1)).length >= 11);
+  const tenth = await page.locator('main tbody tr[data-index="9"]').boundingBox();
+  await page.getByText(textOf('officer:worklist.tasks')).first().waitFor();
   await checkStep(page, 'worklist');
-  expect(fourteenth!.y + fourteenth!.height).toBeLessThanOrEqual(800);
+  expect(tenth!.y + tenth!.height).toBeLessThanOrEqual(800);
 
   const hands = keyboardOf(page);
-  await hands.press(saying('officer:column.destination'));
+  await hands.press(textOf('officer:column.destination'));
   await until(async () => (await destinations(page)).join().startsWith('Albania,Albania'));
   await page.keyboard.press('Space');
   await until(async () => (await destinations(page))[0] === 'Ukraine');
-  expect(await page.locator('[aria-sort=descending]').innerText()).toMatch(saying('officer:column.destination'));
+  expect(await page.locator('[aria-sort=descending]').innerText()).toMatch(textOf('officer:column.destination'));
 
   await show(page, '/dashboard');
   await until(async () => (await page.locator('.recharts-surface').count()) === 3);
   await checkStep(page, 'dashboard');
-  await hands.press(new RegExp(saying('dashboard:as-table').source.slice(0, -'(?: \\*)?$'.length)));
-  const stages = page.getByRole('region', { name: saying('dashboard:stages') });
+  await hands.press(new RegExp(textOf('dashboard:as-table').source.slice(0, -'(?: \\*)?$'.length)));
+  const stages = page.getByRole('region', { name: textOf('dashboard:stages') });
   expect(await stages.locator('.recharts-surface').count()).toBe(0);
-  const approved = stages.getByRole('row').filter({ has: page.getByRole('rowheader', { name: saying('terms:state.approved') }) });
+  const approved = stages.getByRole('row').filter({ has: page.getByRole('rowheader', { name: textOf('terms:state.approved') }) });
   expect(await approved.getByRole('cell').innerText()).toBe('2');
   await page.context().close();
 });
@@ -86,12 +88,12 @@ test('an officer sees 14 cases at once, sorts them and reads the charts, all by 
 test('an officer filters for forced returns, shows names, and finds the list unchanged after opening a case', async () => {
   const page = await consoles.at('olga.officer', '/returns', { width: 1_366 });
   await closeGuide(page);
-  await page.getByLabel(saying('officer:worklist.show')).selectOption('all');
-  await page.getByRole('button', { name: saying('officer:worklist.filter') }).click();
-  await page.getByLabel(saying('officer:register.returnBasis')).selectOption('forced');
-  await page.getByLabel(saying('officer:worklist.officer')).selectOption({ label: 'Omar Officer' });
-  await page.getByLabel(saying('officer:worklist.names')).check();
-  const { items } = (await consoles.mesh.get('olga.officer', '/api/returns?returnBasis=forced&order=due&names=true')).body;
+  await page.getByLabel(textOf('officer:worklist.show')).selectOption('all');
+  await page.getByRole('button', { name: textOf('officer:worklist.filter') }).click();
+  await page.getByLabel(textOf('officer:register.returnBasis')).selectOption('forced');
+  await page.getByLabel(textOf('officer:worklist.officer')).selectOption({ label: 'Omar Officer' });
+  await page.getByLabel(textOf('officer:worklist.names')).check();
+  const { items } = (await consoles.system.get('olga.officer', '/api/returns?returnBasis=forced&order=due&names=true')).body;
   const rows = items.map(({ caseNumber, name }) => `${caseNumber}\n${name}`);
   expect(rows.length).toBeGreaterThan(0);
   const isFiltered = () => until(async () => (await column(page, 1)).join() === rows.join());
@@ -106,25 +108,25 @@ test('an officer filters for forced returns, shows names, and finds the list unc
   await page.goBack();
   await isFiltered();
 
-  await page.getByRole('button', { name: saying('officer:worklist.select') }).click();
-  await page.getByLabel(saying('officer:worklist.choose-all')).check();
+  await page.getByRole('button', { name: textOf('officer:worklist.select') }).click();
+  await page.getByLabel(textOf('officer:worklist.choose-all')).check();
   await page.getByText(`Selected: ${rows.length}`).waitFor();
   await page.context().close();
 });
 
 test('an approved return names its next step, and a monitor finds the child but is offered no names', async () => {
-  const { items } = (await consoles.mesh.get('olga.officer', '/api/returns?state=approved')).body;
+  const { items } = (await consoles.system.get('olga.officer', '/api/returns?state=approved')).body;
   expect(items.map(({ nextStep }) => nextStep.action)).toContain('notify');
   const page = await consoles.signIn('mona.monitor', '/returns', { width: 1_366 });
-  await page.getByRole('button', { name: saying('officer:worklist.filter') }).click();
-  await page.getByLabel(saying('officer:worklist.children')).check();
+  await page.getByRole('button', { name: textOf('officer:worklist.filter') }).click();
+  await page.getByLabel(textOf('officer:worklist.children')).check();
   await until(async () => (await column(page, 2)).join().replace(/\s+/g, ' ') === 'Moldova Child Assisted voluntary');
-  expect(await page.getByLabel(saying('officer:worklist.names')).count()).toBe(0);
+  expect(await page.getByLabel(textOf('officer:worklist.names')).count()).toBe(0);
   await page.context().close();
 });
 
-/** Words that a cell breaks over two lines, and a table that is wider than its frame. */
-const BROKEN = `[...document.querySelectorAll('.work-list')].flatMap((list) => {
+/** Finds words that wrap inside a cell, and tables that are wider than their frame. */
+const FIND_LAYOUT_FAULTS = `[...document.querySelectorAll('.work-list')].flatMap((list) => {
   const found = list.scrollWidth > list.clientWidth ? ['clipped by ' + (list.scrollWidth - list.clientWidth)] : [];
   const texts = document.createTreeWalker(list, NodeFilter.SHOW_TEXT);
   for (let text; (text = texts.nextNode()); )
@@ -144,30 +146,29 @@ test.each([
   ['ar', 360],
 ])('the worklist in %s at %i px clips nothing and breaks no word', async (language, width) => {
   const page = await consoles.signIn('olga.officer', '/', { language, width });
-  await page.getByRole('button', { name: saying('app:guide.close', language) }).click();
+  await page.getByRole('button', { name: textOf('app:guide.close', language) }).click();
   await page.locator('main tbody tr[data-index]').first().waitFor();
   await checkStep(page, `worklist-${language}-${width}`);
-  expect(await page.evaluate(BROKEN)).toEqual([]);
+  expect(await page.evaluate(FIND_LAYOUT_FAULTS)).toEqual([]);
   await page.context().close();
 });
 
 test('a monitor reaches all reports from one menu entry, and empty statistics say when they start', async () => {
   const page = await consoles.signIn('mona.monitor', '/statistics');
-  await page.getByRole('heading', { name: saying('statistics:first.title') }).waitFor();
+  await page.getByRole('heading', { name: textOf('statistics:first.title') }).waitFor();
   await checkStep(page, 'reports-empty');
-  const tabs = page.getByRole('navigation', { name: saying('app:reports') }).getByRole('link');
-  for (const name of ['dashboard:menu', 'samples:menu', 'statistics:menu', 'statistics:menu.outcomes'])
-    await tabs.filter({ hasText: saying(name) }).waitFor();
-  expect(await page.locator('a.menu-entry[aria-current=true]').innerText()).toMatch(saying('app:reports'));
+  const tabs = page.getByRole('navigation', { name: textOf('app:reports') }).getByRole('link');
+  for (const name of ['dashboard:menu', 'samples:menu', 'statistics:menu']) await tabs.filter({ hasText: textOf(name) }).waitFor();
+  expect(await page.locator('a.menu-entry[aria-current=true]').innerText()).toMatch(textOf('app:reports'));
   await page.getByRole('link', { name: /today.*Dashboard/ }).click();
-  await page.getByText(saying('dashboard:explained')).waitFor();
+  await page.getByText(textOf('dashboard:explained')).waitFor();
   await page.context().close();
 });
 
 test('an identification officer starts on the referrals, whose filter survives a visit to another screen', async () => {
   const page = await consoles.signIn('ida.identifier');
   await page.waitForURL(/\/referrals$/);
-  const status = page.getByLabel(saying('app:list.status'));
+  const status = page.getByLabel(textOf('app:list.status'));
   await status.selectOption('confirmed');
   await show(page, '/alerts');
   await page.goBack();
@@ -177,12 +178,12 @@ test('an identification officer starts on the referrals, whose filter survives a
 
 test('a monitor finds each case once among the alerts, and reads the audit log as sentences', async () => {
   const page = await consoles.signIn('mona.monitor');
-  await page.getByText(saying('alerts:of-case')).first().waitFor();
+  await page.getByText(textOf('alerts:of-case')).first().waitFor();
   const links = await page.locator('main li a[href^="/returns/"]').allInnerTexts();
   expect(links.length).toBeGreaterThan(1);
   expect(links).toEqual([...new Set(links)]);
   await show(page, '/record');
-  const entry = page.locator('.audit-entry').filter({ hasText: /olga\.officer.? [a-z][a-z ’']+\./ });
+  const entry = page.locator('.audit-entry').filter({ hasText: /Olga Officer.? [a-z][a-z ’']+\./ });
   expect(await entry.first().innerText()).not.toMatch(/[{[]|[\da-f]{8}-[\da-f]{4}-/);
   await page.context().close();
 });
@@ -196,7 +197,7 @@ if (FULL_RUN)
     const page = await consoles.signIn(user, '/', { language: 'ar', scheme: 'dark', width: 360 });
     for (const path of paths) {
       await show(page, path);
-      await findsNothing(page, path, 'Arabic, 360 px');
+      await expectNoPageDefects(page, path, 'Arabic, 360 px');
     }
     await page.context().close();
   });

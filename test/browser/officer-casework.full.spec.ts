@@ -1,52 +1,54 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { until } from '@safeguard/testing';
-import { baselineCase, caseOf, dayFrom, inState, ready, registered, requestFor } from '../e2e/cases.js';
-import { barriers, ConsoleInBrowser, show } from './browser.js';
-import { firstLoadOf, loadedBeside } from './first-load.js';
-import { choose, saying } from './hands.js';
-import { returnToWindow, tick } from './officer-steps.js';
+import { extractText } from 'unpdf';
+import { fontsOf } from './fonts.js';
+import { baselineCase, caseOf, dayFrom, waitForState, createReadyCase, registerCase, requestFor } from '../e2e/cases.js';
+import { accessibilityViolations, ConsoleInBrowser, show } from './browser.js';
+import { firstLoadOf, extraFilesLoaded } from './first-load.js';
+import { choose, textOf } from './interactions.js';
+import { returnToWindow, selectCase } from './officer-steps.js';
 import { chooseAction, nextStep, openTab } from './case-tabs.js';
 
-const PATIENCE_MS = 300_000;
-/** Typed wherever text is free: it is shown as it is, and runs in nobody's browser. */
+const TIMEOUT_MS = 300_000;
+/** An injection payload for free-text fields. It must be displayed as text and never executed. */
 const HOSTILE = '<img src=x onerror=alert(1)>';
 
 describe('an officer’s casework', () => {
   let consoles: ConsoleInBrowser;
   beforeAll(async () => {
     consoles = await ConsoleInBrowser.start();
-  }, PATIENCE_MS);
+  }, TIMEOUT_MS);
   afterAll(() => consoles.stop());
-  afterEach(() => expect(consoles.complained()).toEqual([]));
-  beforeEach(() => consoles.lookAway());
+  afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
+  beforeEach(() => consoles.navigateAway());
 
-  /** It is announced, and can go on; when it is over somebody signs in beside it, and goes on too. */
-  async function sessionEnds(page: Page): Promise<void> {
+  /** Checks that session expiry is announced and can be postponed, and that signing in from a second window resumes the work. */
+  async function checkSessionExpiry(page: Page): Promise<void> {
     const notice = page.getByText(/^Your session ends in/);
     await until(async () => {
-      // Whatever the page still fetches makes the session young again.
-      const idleSince = new Date(consoles.mesh.clock.now().getTime() - 28 * 60_000);
-      await consoles.mesh.rows('gateway', 'UPDATE session SET last_seen_at = $1', [idleSince]);
+      // Repeats, because any request from the page renews the session.
+      const idleSince = new Date(consoles.system.clock.now().getTime() - 28 * 60_000);
+      await consoles.system.rows('gateway', 'UPDATE session SET last_seen_at = $1', [idleSince]);
       await returnToWindow(page);
       return notice.waitFor({ timeout: 5_000 }).then(
         () => true,
         () => false,
       );
     }, 60_000);
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Stay signed in' }).click();
     await page.getByText(/^Your session ends in/).waitFor({ state: 'detached' });
-    await consoles.mesh.rows('gateway', 'DELETE FROM session');
+    await consoles.system.rows('gateway', 'DELETE FROM session');
     await returnToWindow(page);
     await page.getByText('Your session has ended').waitFor();
-    const [beside] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', { name: 'Sign in' }).click()]);
-    // The issuer may know her still, and the page closes itself as soon as she is in.
-    await beside
+    const [otherTab] = await Promise.all([page.waitForEvent('popup'), page.getByRole('link', { name: 'Sign in' }).click()]);
+    // The issuer may still have a session for the officer, in which case the window closes by itself.
+    await otherTab
       .locator('[value="olga.officer"]')
       .click()
       .catch(() => undefined);
-    await until(() => beside.isClosed() || beside.url().endsWith('/signed-in'));
+    await until(() => otherTab.isClosed() || otherTab.url().endsWith('/signed-in'));
     await page.getByRole('button', { name: 'I have signed in: continue' }).click();
     await page.getByText('Your session has ended').waitFor({ state: 'detached' });
   }
@@ -56,16 +58,16 @@ describe('an officer’s casework', () => {
     async () => {
       const page = await consoles.at('olga.officer');
       await page.getByRole('heading', { name: 'First steps' }).waitFor();
-      // Nobody was invented yet: she reads what to do first.
+      // No cases exist yet, so the page shows the officer how to get started.
       await page.getByRole('main').getByRole('link', { name: 'Register the first return' }).waitFor();
       expect(await page.getByText('These cases are invented').count()).toBe(0);
-      expect(await loadedBeside(page, await firstLoadOf('officer', 'en'))).toEqual([]);
-      expect(await barriers(page)).toEqual([]);
+      expect(await extraFilesLoaded(page, await firstLoadOf('officer', 'en'))).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
       await page.getByRole('button', { name: 'Got it' }).click();
       await page.getByRole('main').getByRole('link', { name: 'Register a return' }).click();
       await page.getByLabel('Given names').fill(HOSTILE);
       await page.getByRole('button', { name: 'Save as draft' }).click();
-      // Left half filled, it is gone on with where it was left.
+      // A half-filled draft resumes where it was left.
       await page.getByRole('button', { name: 'Delete this draft' }).click();
       await page.getByText('This permanently deletes the draft and its contents.').waitFor();
       await page.getByRole('button', { name: 'No, go back' }).click();
@@ -74,7 +76,7 @@ describe('an officer’s casework', () => {
       await page.getByLabel('Destination').selectOption('AL');
       await page.getByLabel('Type of return').selectOption('assisted-voluntary');
       await choose(page.getByRole('combobox', { name: 'Languages the person speaks' }), 'Albanian');
-      expect(await barriers(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
       await page.getByRole('button', { name: 'Register', exact: true }).click();
 
       await page.getByRole('button', { name: 'Edit travel dates or facts' }).click();
@@ -89,14 +91,14 @@ describe('an officer’s casework', () => {
       await known.getByLabel('Region of return').selectOption({ label: 'Tbilisi' });
       await known.getByLabel('Member of an at-risk minority').selectOption({ label: 'Disclosed by the person' });
       await known.getByLabel('Years abroad').fill('6');
-      expect(await barriers(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
       await page.getByRole('button', { name: 'Save the changes' }).click();
       await known.waitFor({ state: 'detached' });
-      // Partners are found by where somebody goes and what they speak.
-      const { facts } = await inState(consoles.mesh, new URL(page.url()).pathname.replace('/returns/', ''), 'blocked');
+      // Partners are matched by destination and language.
+      const { facts } = await waitForState(consoles.system, new URL(page.url()).pathname.replace('/returns/', ''), 'blocked');
       expect(facts).toMatchObject({ destinationRegion: 'GE-TB', languages: ['sq'], exposedGroup: 'yes', yearsAway: 6 });
       await chooseAction(page, 'withdraw-person');
-      // Words that nobody sees any more would hold up whatever she does next.
+      // Text left in a hidden form would block the officer's next action.
       await page.getByLabel('Describe what happened and why').fill('She is gone.');
       await page.getByRole('button', { name: 'Cancel' }).click();
       await chooseAction(page, 'withdraw-person');
@@ -108,60 +110,60 @@ describe('an officer’s casework', () => {
       await page.getByText(HOSTILE).first().waitFor();
       expect(page.url()).not.toContain('img');
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 
   test(
     'retracts the evidence of a barred partner and releases the hold',
     async () => {
-      const { mesh } = consoles;
-      const caseRef = await ready(mesh);
+      const { system } = consoles;
+      const caseRef = await createReadyCase(system);
       const officer = await consoles.at('olga.officer', `/returns/${caseRef}/documents`);
       await officer.getByLabel('Record a document').selectOption('EV-03');
       await officer.getByLabel('What is the document’s finding?').selectOption('favourable');
       await officer.getByLabel('Who issued it?').selectOption('partner');
       await officer.getByLabel('Which partner?').fill('Harbour House');
-      await officer.getByLabel('Date on the document').fill(dayFrom(mesh, 0));
-      await officer.getByLabel(saying('case:evidence.document')).fill('Folder 12');
+      await officer.getByLabel('Date on the document').fill(dayFrom(system, 0));
+      await officer.getByLabel(textOf('case:evidence.document')).fill('Folder 12');
       await officer.getByRole('button', { name: 'Save the document' }).click();
       await officer.getByLabel('Which partner?').waitFor({ state: 'detached' });
-      await inState(mesh, caseRef, 'ready-for-decision');
-      const promised = 'SELECT partner_id AS "partnerId" FROM confirmation WHERE case_ref = $1';
-      const [partner] = await mesh.rows('reintegration-partner', promised, [caseRef]);
-      await mesh.send('olga.officer', 'post', `/api/support-requests/${(await requestFor(mesh, caseRef)).id}/bar`, partner);
-      await inState(mesh, caseRef, 'blocked');
+      await waitForState(system, caseRef, 'ready-for-decision');
+      const confirmedPartnerSql = 'SELECT partner_id AS "partnerId" FROM confirmation WHERE case_ref = $1';
+      const [partner] = await system.rows('reintegration-partner', confirmedPartnerSql, [caseRef]);
+      await system.send('olga.officer', 'post', `/api/support-requests/${(await requestFor(system, caseRef)).id}/bar`, partner);
+      await waitForState(system, caseRef, 'blocked');
 
       const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
       await openTab(page, 'history');
       await page.getByText('A partner was removed from this case. The documents that it issued are being checked.').first().waitFor();
       await openTab(page, 'documents');
       await page.getByRole('button', { name: 'Show issuers' }).click();
-      const paper = page.getByRole('listitem').filter({ hasText: ': Harbour House' });
-      await paper.getByRole('button', { name: /^Retract/ }).click();
-      expect(await barriers(page)).toEqual([]);
-      await paper.getByLabel('Why is this document being retracted?').fill('It is of the partner that she named.');
-      await paper.getByRole('button', { name: 'Retract' }).click();
-      await paper.waitFor({ state: 'detached' });
-      // A review that comes while she writes would have to be read first.
+      const evidenceItem = page.getByRole('listitem').filter({ hasText: ': Harbour House' });
+      await evidenceItem.getByRole('button', { name: /^Retract/ }).click();
+      expect(await accessibilityViolations(page)).toEqual([]);
+      await evidenceItem.getByLabel('Why is this document being retracted?').fill('It is of the partner that she named.');
+      await evidenceItem.getByRole('button', { name: 'Retract' }).click();
+      await evidenceItem.waitFor({ state: 'detached' });
+      // Waits for the risk review. If it arrived during typing, the user would have to read it first.
       const reviewed = 'SELECT FROM planned_return JOIN risk_review USING (return_id, revision) WHERE case_ref = $1';
-      await until(async () => (await mesh.rows('intake', reviewed, [caseRef])).length > 0);
+      await until(async () => (await system.rows('intake', reviewed, [caseRef])).length > 0);
       await openTab(page, 'overview');
       await page.reload();
       await page.getByRole('button', { name: 'Lift the stop' }).click();
       await page.getByLabel('Why can the stop be lifted?').fill('The other papers are of another partner.');
       await page.getByRole('button', { name: 'Lift the stop' }).click();
-      await until(async () => (await caseOf(mesh, caseRef)).body.halts.length === 0);
+      await until(async () => (await caseOf(system, caseRef)).body.halts.length === 0);
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 
-  /** Adverse findings stand apart from missing paperwork, and each safeguard says what it needs. */
+  /** Checks that adverse findings are listed apart from missing evidence, and that each safeguard says what it needs. */
   async function explainsOpenSafeguards(page: Page): Promise<void> {
     const opened = async (name: RegExp): Promise<Locator> => {
       await page.getByRole('button', { name }).click();
       return page.getByRole('region', { name });
     };
-    // Who must do what by when.
+    // The page states who must do what, and by when.
     const answer = page.getByRole('alert').filter({ has: nextStep(page) });
     await answer
       .getByText(/^[A-Z][a-z ]+: [A-Z]/)
@@ -170,10 +172,10 @@ describe('an officer’s casework', () => {
     await answer.getByText(/^Due on /).waitFor();
     await openTab(page, 'review');
     const listed = (group: string, name: RegExp) =>
-      page.getByRole('region', { name: saying(`case-page:${group}.title`) }).getByRole('button', { name });
+      page.getByRole('region', { name: textOf(`case-page:${group}.title`) }).getByRole('button', { name });
     await listed('missing', /^Informed consent/).waitFor();
     const fitness = await opened(/^Fitness to travel/);
-    await fitness.getByText(saying('rules:SG-29.question')).waitFor();
+    await fitness.getByText(textOf('rules:SG-29.question')).waitFor();
     await fitness.getByText(/^Fitness to travel: Not fit/).waitFor();
     await fitness.getByText('Wait for: Fitness to travel. Current status: Not fit.').waitFor();
     expect(await fitness.getByRole('combobox').count()).toBe(0);
@@ -186,23 +188,23 @@ describe('an officer’s casework', () => {
     async () => {
       const child = { ageInDoubt: 'yes', childSituation: 'unaccompanied' };
       const facts = { ...child, travelFitness: 'unfit', threatsReceived: 'unknown' };
-      const caseRef = await registered(consoles.mesh, baselineCase(consoles.mesh, { facts, without: ['EV-17'] }));
-      await inState(consoles.mesh, caseRef, 'blocked');
+      const caseRef = await registerCase(consoles.system, baselineCase(consoles.system, { facts, without: ['EV-17'] }));
+      await waitForState(consoles.system, caseRef, 'blocked');
       const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
       await explainsOpenSafeguards(page);
       await show(page, `/returns/${caseRef}/check`);
       const typed = 'Nobody has shown that she can travel.';
       await page.getByLabel('Reasons').fill(typed);
-      // Whoever has chosen nothing is led there.
+      // Submitting without a choice moves the focus to the question.
       await page.getByRole('button', { name: 'Record the decision' }).click();
       await page.getByRole('radiogroup', { name: 'Your decision' }).locator('input:focus').waitFor();
       await page.getByLabel('Refuse the return').check();
       const change = { facts: { detained: 'yes', threatsReceived: 'yes' } };
-      expect((await consoles.mesh.send('omar.officer', 'patch', `/api/returns/${caseRef}`, change, 1)).status).toBe(200);
+      expect((await consoles.system.send('omar.officer', 'patch', `/api/returns/${caseRef}`, change, 1)).status).toBe(200);
       await page.getByText('This case changed while you were editing').waitFor();
       await page.getByRole('alert').getByText('Case facts updated').waitFor();
-      expect(await barriers(page)).toEqual([]);
-      // A no is taken all the same, and nothing counts as read by that.
+      expect(await accessibilityViolations(page)).toEqual([]);
+      // The person's refusal of a service is accepted despite the unread changes, and does not mark them as read.
       await show(page, `/returns/${caseRef}/support`);
       const choice = page.getByRole('form', { name: 'The person’s choice of services' });
       await choice.getByLabel('Service').selectOption('SV-15');
@@ -216,7 +218,7 @@ describe('an officer’s casework', () => {
       expect(await page.getByLabel('Reasons').inputValue()).toBe(typed);
       await page.getByRole('button', { name: 'I have reviewed the changes' }).click();
 
-      // No network, and then one again: sent twice it is done once.
+      // After the network returns, a request that was sent twice takes effect once.
       await page.context().setOffline(true);
       await page.getByText('No connection').waitFor();
       await page.getByRole('button', { name: 'Record the decision' }).click();
@@ -227,24 +229,26 @@ describe('an officer’s casework', () => {
       await page.getByText('No connection').waitFor({ state: 'detached' });
       expect(await page.getByLabel('Reasons').inputValue()).toBe(typed);
 
-      await sessionEnds(page);
+      await checkSessionExpiry(page);
       expect(await page.getByLabel('Reasons').inputValue()).toBe(typed);
       await page.getByRole('button', { name: 'Record the decision' }).click();
       await page.getByText('The return was refused.').waitFor();
-      // Words that are lost on the way are asked for again. (After `times: 1` Chromium now and then leaves the next request hanging.)
+      // Translations that fail to load are requested again. `times: 1` is avoided, because Chromium then sometimes leaves the next request
+      // hanging.
       const asked: string[] = [];
       await page.route(/assets\/sq-/, (route, request) => (asked.push(request.url()) === 1 ? route.abort() : route.continue()));
       await nextStep(page).click();
       for (const language of ['sq', 'en'])
         await page
           .locator(`article[lang="${language}"]`)
-          .getByRole('heading', { name: saying('papers:title.refused', language) })
+          .getByRole('heading', { name: textOf('printouts:title.refused', language) })
           .waitFor();
-      await page.locator('article[lang="sq"]').getByText(saying('facts:threatsReceived', 'sq')).waitFor();
+      await page.getByLabel(textOf('printouts:private-details')).check();
+      await page.locator('article[lang="sq"]').getByText(textOf('facts:threatsReceived', 'sq')).waitFor();
       expect(asked).toContain(`${asked[0]}?again=1`);
-      await consoles.leaveAll(); // their sessions have ended too
+      await consoles.closeAllPages(); // The other users' sessions have ended too.
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 
   test(
@@ -258,16 +262,16 @@ describe('an officer’s casework', () => {
         'F-3,Cy,AL,40,,,,',
       ];
       await page.getByLabel(/^File/).setInputFiles({ name: 'returns.csv', mimeType: 'text/csv', buffer: Buffer.from(rows.join('\n')) });
-      expect(await barriers(page)).toEqual([]);
-      await page.getByRole('button', { name: saying('imports:read') }).click();
-      await page.getByText(saying('imports:status.previewed')).waitFor();
-      await page.getByText(saying('imports:warning.unread')).filter({ hasText: 'Shoes' }).waitFor();
-      // As each column was understood, with names for codes.
-      const first = page.getByRole('region', { name: saying('imports:first') });
+      expect(await accessibilityViolations(page)).toEqual([]);
+      await page.getByRole('button', { name: textOf('imports:read') }).click();
+      await page.getByText(textOf('imports:status.previewed')).waitFor();
+      await page.getByText(textOf('imports:warning.unread')).filter({ hasText: 'Shoes' }).waitFor();
+      // The preview shows how each column was read, with names instead of codes.
+      const first = page.getByRole('region', { name: textOf('imports:first') });
       for (const read of ['Name: Ada', 'File number: F-1', 'Destination: Albania']) await first.getByText(read).first().waitFor();
       await page.getByRole('cell', { name: 'destinationCountry' }).waitFor();
-      await page.getByRole('cell', { name: saying('imports:rule.country') }).waitFor();
-      expect(await barriers(page)).toEqual([]);
+      await page.getByRole('cell', { name: textOf('imports:rule.country') }).waitFor();
+      expect(await accessibilityViolations(page)).toEqual([]);
       const downloading = page.waitForEvent('download');
       await page.getByRole('button', { name: 'Download the refused rows' }).click();
       const refused = readFileSync(await (await downloading).path(), 'utf8')
@@ -277,7 +281,7 @@ describe('an officer’s casework', () => {
         expect.stringContaining('refused because,fileNumber,prs_FirstName,destinationCountry,Shoes'),
         expect.stringMatching(/destinationCountry.*F-2,Bo,Atlantis,44,,,,$/),
       ]);
-      // Two rows are done before anybody can look: the first is seen being done.
+      // Two rows import too quickly to observe, so the test simulates progress after the first.
       await page.route('**/api/jobs/intake/*', async (route) => {
         const response = await route.fetch();
         const job = (await response.json()) as { rows: object; changedAt: string };
@@ -291,31 +295,32 @@ describe('an officer’s casework', () => {
       await page.getByText(/^Waiting since .+ for another part of the system \(.?notification.?\)/).waitFor();
       await page.unrouteAll({ behavior: 'ignoreErrors' });
       await page.getByText('Finished').waitFor();
-      await page.getByRole('link', { name: saying('imports:to-list') }).click();
+      await page.getByRole('link', { name: textOf('imports:to-list') }).click();
       await page.getByRole('heading', { name: 'Returns' }).waitFor();
-      // What the file said and no fact holds is before whoever asks.
-      const [hinted] = await consoles.mesh.rows<{ case_ref: string }>(
+      // Hints from the file that fit no fact are shown to the user who asks the questions.
+      const [hinted] = await consoles.system.rows<{ case_ref: string }>(
         'intake',
         'SELECT case_ref FROM planned_return JOIN fact_hint USING (return_id)',
       );
       await page.goto(new URL(`/returns/${hinted!.case_ref}/tasks`, page.url()).href);
-      const hints = page.getByRole('region', { name: saying('case:hints.title') });
-      for (const said of ['Debt claimed by traffickers: No (debtOutstanding)', 'See the original file (hte_Description)'])
-        await hints.getByText(said).waitFor();
+      const hints = page.getByRole('region', { name: textOf('case:hints.title') });
+      for (const expectedText of ['Debt claimed by traffickers: No (debtOutstanding)', 'See the original file (hte_Description)'])
+        await hints.getByText(expectedText).waitFor();
       expect(await hints.innerText()).not.toMatch(/consent|Addiction/i);
-      expect(await barriers(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 
   test(
     'writes the decision letter, records its notification and prints the case',
     async () => {
-      const caseRef = await ready(consoles.mesh);
+      const caseRef = await createReadyCase(consoles.system);
       const approve = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
-      await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, approve, 1);
+      await consoles.system.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, approve, 1);
       const page = await consoles.at('olga.officer', `/returns/${caseRef}/letter`);
       const inAlbanian = page.locator('article[lang="sq"]');
+      await page.getByLabel(textOf('printouts:private-details')).check();
       await inAlbanian.getByText(approve.reasons).waitFor();
       for (const part of [/Return Authority North/, /^Atje ju ndihmon Harbour/]) await inAlbanian.getByText(part).waitFor();
       const translated = 'Çdo masë mbrojtëse është plotësuar.';
@@ -323,56 +328,65 @@ describe('an officer’s casework', () => {
       await inAlbanian.getByText(translated).waitFor();
       expect(await inAlbanian.getByText(approve.reasons).count()).toBe(0);
       await page.locator('article[lang="en"]').getByText(approve.reasons).waitFor();
-      // It is there still after a look at the case, and in no letter of another language.
+      // The text survives a visit to the case, and does not appear in a letter in another language.
       await show(page, `/returns/${caseRef}`);
       await show(page, `/returns/${caseRef}/letter`);
+      await page.getByLabel(textOf('printouts:private-details')).check();
       await inAlbanian.getByText(translated).waitFor();
       await page.getByLabel('Language of the letter', { exact: true }).selectOption('fr');
       await page.locator('article[lang="fr"]').getByText(approve.reasons).waitFor();
+      // Vietnamese is offered for the letter only. Its stacked accents must survive printing.
+      await page.getByLabel('Language of the letter', { exact: true }).selectOption('vi');
+      const title = 'Việc hồi hương của quý vị đã được phê duyệt';
+      await page.locator('article[lang="vi"]').getByRole('heading', { name: title }).waitFor();
+      expect(await page.locator('article[lang="vi"]').innerText()).toMatch(/Ngày \d+ tháng \d+, \d{4}, việc quý vị trở về Albania/);
+      expect(await fontsOf(page, 'article[lang="vi"] :is(h2, h3, p)')).toHaveLength(1);
+      const printed = await extractText(new Uint8Array(await page.pdf({ format: 'A4' })), { mergePages: true });
+      expect(printed.text.replace(/\s/g, '')).toContain(title.replace(/\s/g, ''));
       await page.getByLabel('Language of the letter', { exact: true }).selectOption('sq');
       await inAlbanian.getByText(translated).waitFor();
-      // Chromium knows no Albanian: it would name the country, and write the days, as its own menus do.
+      // Chromium has no Albanian locale data, and would format countries and dates in its own interface language.
       await page.locator('article[lang="sq"]').getByText('Shqipëri').waitFor();
       await page.locator('article[lang="en"]').getByText('For 5 working days').waitFor();
-      expect(await barriers(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
       await page.getByLabel('They understood it').check();
       await page.getByRole('button', { name: 'Record the notification' }).click();
       await page.getByText('Recorded. The objection period has started.').waitFor();
-      const onPaper = async (): Promise<string> => {
+      const printedText = async (): Promise<string> => {
         await page.emulateMedia({ media: 'print' });
         for (const part of ['banner', 'navigation', 'button'] as const) expect(await page.getByRole(part).count()).toBe(0);
         const text = await page.getByRole('main').innerText();
         await page.emulateMedia({ media: null });
         return text;
       };
-      expect(await onPaper()).toContain(translated);
-      await show(page, `/returns/${caseRef}`);
-      expect(await onPaper()).toContain('The return is approved.');
-
-      await show(page, `/returns/${caseRef}/report`);
-      await page.getByText('Person notified of the decision').waitFor();
-      expect(await barriers(page)).toEqual([]);
+      expect(await printedText()).toContain(translated);
+      // The letter's page has no margin in which a browser could print the title and address.
       await page.emulateMedia({ media: 'print' });
-      expect(await page.getByRole('button').count()).toBe(0);
-      const report = await page.locator('article').innerText();
-      for (const part of [caseRef, 'SG-01', approve.reasons, 'Return registered', 'Return Authority North']) expect(report).toContain(part);
-      expect((await page.pdf({ format: 'A4' })).subarray(0, 5).toString()).toBe('%PDF-');
+      expect(await page.evaluate(`getComputedStyle(document.body).getPropertyValue('page')`)).toBe('handout');
       await page.emulateMedia({ media: null });
+      await show(page, `/returns/${caseRef}`);
+      expect(await printedText()).toContain('The return is approved.');
+
+      await page.getByRole('link', { name: 'Decision document' }).click();
+      await page.frameLocator('iframe').getByText(approve.reasons).waitFor();
+      expect(await accessibilityViolations(page)).toEqual([]);
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 
   test(
     'reassigns several cases and saves a filter',
     async () => {
-      const caseRef = await registered(consoles.mesh, baselineCase(consoles.mesh));
+      const caseRef = await registerCase(consoles.system, baselineCase(consoles.system));
       const page = await consoles.at('olga.officer', '/returns');
-      const [{ count }] = (await consoles.mesh.rows('intake', 'SELECT count(*)::int AS count FROM planned_return')) as [{ count: number }];
+      const [{ count }] = (await consoles.system.rows('intake', 'SELECT count(*)::int AS count FROM planned_return')) as [
+        { count: number },
+      ];
       await page.getByRole('option', { name: `All (${count})` }).waitFor({ state: 'attached' });
       await page.getByRole('button', { name: 'Filter' }).click();
       await page.getByLabel('Destination').selectOption('AL');
       await page.getByLabel('Show', { exact: true }).selectOption('all');
-      const [led] = (await consoles.mesh.rows(
+      const [led] = (await consoles.system.rows(
         'intake',
         `SELECT count(*)::int AS count FROM planned_return p JOIN return_revision v USING (return_id, revision) WHERE v.destination_country = 'AL'`,
       )) as [{ count: number }];
@@ -381,8 +395,8 @@ describe('an officer’s casework', () => {
         .getByRole('cell', { name: /^(Waiting for|Task): / })
         .first()
         .waitFor();
-      // Each says why it does not go on.
-      await page.getByText(saying('terms:SG-34')).first().waitFor();
+      // Each row says why its case is blocked.
+      await page.getByText(textOf('terms:SG-34')).first().waitFor();
       await page.getByLabel('Filter name').fill('Albania');
       await page.getByRole('button', { name: 'Save this filter' }).click();
       await page.getByLabel('Your filters').waitFor();
@@ -391,14 +405,14 @@ describe('an officer’s casework', () => {
       await page.getByLabel('Your filters').selectOption('Albania');
       await until(async () => (await page.getByLabel('Destination').inputValue()) === 'AL');
       await page.getByRole('button', { name: 'Select several' }).click();
-      await tick(page, caseRef);
+      await selectCase(page, caseRef);
       await page.getByLabel('Team', { exact: true }).last().fill('north-2');
-      expect(await barriers(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
       await page.getByRole('button', { name: 'Assign the cases' }).click();
       await page.getByRole('button', { name: 'Select several' }).waitFor();
-      const { body } = await consoles.mesh.get('olga.officer', `/api/returns/${caseRef}`);
+      const { body } = await consoles.system.get('olga.officer', `/api/returns/${caseRef}`);
       expect(body.responsible.team).toBe('north-2');
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 });

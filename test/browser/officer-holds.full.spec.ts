@@ -1,13 +1,13 @@
 import { caseNumberOf } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
-import { baselineCase, caseOf, dayFrom, inState, ready, registered } from '../e2e/cases.js';
-import { barriers, ConsoleInBrowser, show } from './browser.js';
-import { saying } from './hands.js';
-import { sent } from './officer-steps.js';
+import { baselineCase, caseOf, dayFrom, waitForState, createReadyCase, registerCase } from '../e2e/cases.js';
+import { accessibilityViolations, ConsoleInBrowser, show } from './browser.js';
+import { textOf } from './interactions.js';
+import { postOrThrow } from './officer-steps.js';
 import { chooseAction, nextStep, openTab } from './case-tabs.js';
 
-const PATIENCE_MS = 300_000;
-/** Typed wherever text is free: it is shown as it is, and runs in nobody's browser. */
+const TIMEOUT_MS = 300_000;
+/** An injection payload for free-text fields. It must be displayed as text and never executed. */
 const HOSTILE = '<img src=x onerror=alert(1)>';
 const APPROVE = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
 
@@ -15,53 +15,55 @@ describe('holds, waivers and families', () => {
   let consoles: ConsoleInBrowser;
   beforeAll(async () => {
     consoles = await ConsoleInBrowser.start();
-  }, PATIENCE_MS);
+  }, TIMEOUT_MS);
   afterAll(() => consoles.stop());
-  afterEach(() => expect(consoles.complained()).toEqual([]));
-  beforeEach(() => consoles.lookAway());
+  afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
+  beforeEach(() => consoles.navigateAway());
 
-  async function approved(body = baselineCase(consoles.mesh)): Promise<string> {
-    const caseRef = await ready(consoles.mesh, body);
-    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1)).status).toBe(200);
+  async function approved(body = baselineCase(consoles.system)): Promise<string> {
+    const caseRef = await createReadyCase(consoles.system, body);
+    expect((await consoles.system.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1)).status).toBe(200);
     return caseRef;
   }
-  const looked = (caseRef: string, kind: string, outcome: string) =>
-    consoles.mesh.send('omar.officer', 'post', `/api/returns/${caseRef}/rechecks`, { kind, outcome }, 1);
+  const recordCheck = (caseRef: string, kind: string, outcome: string) =>
+    consoles.system.send('omar.officer', 'post', `/api/returns/${caseRef}/rechecks`, { kind, outcome }, 1);
 
   test('shows first why an approval is suspended', async () => {
-    const file = baselineCase(consoles.mesh);
+    const file = baselineCase(consoles.system);
     const [unfit, twice] = [await approved(), await approved(file)];
-    await looked(unfit, 'fitness', 'fails');
+    await recordCheck(unfit, 'fitness', 'fails');
     const page = await consoles.at('olga.officer', `/returns/${unfit}`);
     const answer = page.getByRole('alert').filter({ hasText: 'The approval is suspended.' });
     await answer.getByText('To be reviewed: Fitness to travel').waitFor();
     await show(page, `/returns/${unfit}/letter`);
+    await page.getByLabel(textOf('printouts:private-details')).check();
     await page.getByRole('article').getByText('To be reviewed: Fitness to travel').waitFor();
-    await registered(consoles.mesh, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
-    await inState(consoles.mesh, twice, 'suspended');
+    await registerCase(consoles.system, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
+    await waitForState(consoles.system, twice, 'suspended');
     await show(page, `/returns/${twice}/letter`);
-    await page.getByText(saying('reasons:earlier-file')).first().waitFor();
+    await page.getByLabel(textOf('printouts:private-details')).check();
+    await page.getByText(textOf('reasons:earlier-file')).first().waitFor();
   });
 
   test('requires a failed check to be repeated before reconfirmation', async () => {
     const caseRef = await approved();
-    await looked(caseRef, 'papers-and-plan', 'fails');
+    await recordCheck(caseRef, 'papers-and-plan', 'fails');
     const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
     await page.getByText('Officer: A pre-departure check failed.').waitFor();
     await nextStep(page).click();
-    await page.getByRole('region', { name: 'Decision' }).getByText(saying('reasons:look-failed')).waitFor();
-    // The body of a request is kept only where it is intercepted.
+    await page.getByRole('region', { name: 'Decision' }).getByText(textOf('reasons:look-failed')).waitFor();
+    // Playwright exposes a request's body only if the request is intercepted.
     await page.route(/rechecks$/, (route) => route.continue());
     const sent = page.waitForRequest(/rechecks$/);
     await page
-      .getByRole('radiogroup', { name: saying('reasons:papers-and-plan') })
+      .getByRole('radiogroup', { name: textOf('reasons:papers-and-plan') })
       .getByLabel('Yes')
       .check();
-    await page.getByRole('button', { name: saying('journey:check.save') }).click();
+    await page.getByRole('button', { name: textOf('journey:check.save') }).click();
     expect((await sent).postDataJSON().readJourneys).toHaveLength(0);
     await openTab(page, 'overview');
-    await nextStep(page).getByText(saying('case-page:go.check')).click();
-    await page.getByLabel(saying('case:decision.reconfirm')).waitFor();
+    await nextStep(page).getByText(textOf('case-page:go.check')).click();
+    await page.getByLabel(textOf('case:decision.reconfirm')).waitFor();
   });
 
   test('applies the reviewed region to the last leg only', async () => {
@@ -76,13 +78,13 @@ describe('holds, waivers and families', () => {
   });
 
   test('records the consent needed to request evidence from a partner', async () => {
-    const { mesh } = consoles;
-    const caseRef = await registered(mesh, baselineCase(mesh, { facts: { shareWithPartner: 'unknown' }, without: ['EV-17'] }));
-    const wanted = { kinds: ['EV-04'], issuerRole: 'partner', email: 'desk@partner.example', language: 'en', dueOn: dayFrom(mesh, 7) };
-    const ask = async () => (await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/evidence-requests`, wanted)).status;
+    const { system } = consoles;
+    const caseRef = await registerCase(system, baselineCase(system, { facts: { shareWithPartner: 'unknown' }, without: ['EV-17'] }));
+    const wanted = { kinds: ['EV-04'], issuerRole: 'partner', email: 'desk@partner.example', language: 'en', dueOn: dayFrom(system, 7) };
+    const ask = async () => (await system.send('olga.officer', 'post', `/api/returns/${caseRef}/evidence-requests`, wanted)).status;
     expect(await ask()).toBe(409);
     const page = await consoles.at('olga.officer', `/returns/${caseRef}/documents`);
-    await page.getByLabel(saying('facts:document.add')).selectOption('EV-17');
+    await page.getByLabel(textOf('facts:document.add')).selectOption('EV-17');
     const address = page.getByLabel('Work e-mail address');
     await address.fill('ada@pract');
     await page.getByRole('button', { name: 'Consents' }).click();
@@ -97,21 +99,21 @@ describe('holds, waivers and families', () => {
 
   test('warns before a failed pre-departure check is retracted', async () => {
     const caseRef = await approved();
-    await looked(caseRef, 'litigation', 'fails');
-    await looked(caseRef, 'fitness', 'holds');
+    await recordCheck(caseRef, 'litigation', 'fails');
+    await recordCheck(caseRef, 'fitness', 'holds');
     const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
     const other = page.getByRole('region', { name: 'Other actions' });
     await chooseAction(other, 'mistake');
     const order = await other.getByRole('option', { name: /^Is there any new court order/ }).getAttribute('value');
-    // Two looks and the approval: neither the registration nor anything else that is never taken back.
+    // Only the two pre-departure checks and the approval can be retracted, not the registration or other permanent entries.
     expect(await other.getByLabel('Which entry?').getByRole('option', { name: /./ }).count()).toBe(3);
     await other.getByLabel('Which entry?').selectOption(order);
-    await other.getByText(saying('case:other.no-taken-back')).waitFor();
+    await other.getByText(textOf('case:other.no-taken-back')).waitFor();
     await other.getByLabel('Describe what happened and why').fill('The order is about somebody else.');
     await other.getByRole('button', { name: 'Record this event' }).click();
     await other.getByLabel('Which entry?').waitFor({ state: 'detached' });
     await openTab(page, 'decision');
-    await page.getByText(saying('reasons:freer-decides')).waitFor();
+    await page.getByText(textOf('reasons:freer-decides')).waitFor();
   });
 
   test('shows which part of a missing-person report was not saved', async () => {
@@ -125,7 +127,7 @@ describe('holds, waivers and families', () => {
   });
 
   test('continues after a monitor retracts an objection', async () => {
-    const caseRef = await ready(consoles.mesh, baselineCase(consoles.mesh));
+    const caseRef = await createReadyCase(consoles.system, baselineCase(consoles.system));
     const page = await consoles.at('mona.monitor', `/returns/${caseRef}`);
     const press = (name: string) => page.getByRole('button', { name }).click();
     await press('Lodge the objection');
@@ -134,20 +136,20 @@ describe('holds, waivers and families', () => {
     await press('Retract the objection');
     await page.getByLabel('What is wrong with it?').selectOption('wrong-case');
     await page.getByLabel('Describe what happened and why').fill('It was meant for the case of her cousin.');
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await press('Retract the objection');
-    await inState(consoles.mesh, caseRef, 'ready-for-decision');
-    await page.getByText(saying('oversight:object.done')).waitFor({ state: 'detached' });
+    await waitForState(consoles.system, caseRef, 'ready-for-decision');
+    await page.getByText(textOf('oversight:object.done')).waitFor({ state: 'detached' });
     await page.getByRole('button', { name: 'Lodge the objection' }).waitFor();
   });
 
   test('shows and releases a hold from a closed linked case', async () => {
-    const { mesh } = consoles;
-    const file = baselineCase(mesh);
-    const earlier = await registered(mesh, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
+    const { system } = consoles;
+    const file = baselineCase(system);
+    const earlier = await registerCase(system, { ...file, placesOfRisk: [{ place: 'AL-02' }] });
     const ended = { by: 'authority', reasons: 'It is registered anew under another number.' };
-    await mesh.send('olga.officer', 'post', `/api/returns/${earlier}/withdrawal`, ended, 1);
-    const page = await consoles.at('sara.senior', `/returns/${await registered(mesh, file)}`);
+    await system.send('olga.officer', 'post', `/api/returns/${earlier}/withdrawal`, ended, 1);
+    const page = await consoles.at('sara.senior', `/returns/${await registerCase(system, file)}`);
     const files = page.getByRole('region', { name: 'Linked cases' });
     await files.getByText(/^Also select “Suspended” .* or an unsafe location/).waitFor();
     await files.getByLabel('What is its status?').selectOption('suspended');
@@ -165,11 +167,11 @@ describe('holds, waivers and families', () => {
   test(
     'needs two senior officers to waive a safeguard',
     async () => {
-      const { mesh } = consoles;
-      const base = baselineCase(mesh, { facts: { debtOutstanding: 'yes' } }) as { evidence: { kind: string }[] };
-      const earlier = base.evidence.filter(({ kind }) => kind === 'EV-13').map((each) => ({ ...each, validFrom: dayFrom(mesh, -10) }));
-      const caseRef = await registered(mesh, { ...base, evidence: [...base.evidence, ...earlier] });
-      await inState(mesh, caseRef, 'blocked');
+      const { system } = consoles;
+      const base = baselineCase(system, { facts: { debtOutstanding: 'yes' } }) as { evidence: { kind: string }[] };
+      const earlier = base.evidence.filter(({ kind }) => kind === 'EV-13').map((each) => ({ ...each, validFrom: dayFrom(system, -10) }));
+      const caseRef = await registerCase(system, { ...base, evidence: [...base.evidence, ...earlier] });
+      await waitForState(system, caseRef, 'blocked');
       const [first, second] = await Promise.all(
         (['sara.senior', 'selim.senior'] as const).map(async (user) => {
           const page = await consoles.at(user, `/returns/${caseRef}/review`);
@@ -183,34 +185,34 @@ describe('holds, waivers and families', () => {
       await first!.getByLabel('Reference of the person’s written request').fill(`letter 12 ${HOSTILE}`);
       await first!.getByLabel('How was the legal representative consulted?').fill(`By phone on Monday. ${HOSTILE}`);
       await first!.getByLabel('Reasons for the waiver').fill(`The debt was paid off by a fund. ${HOSTILE}`);
-      expect(await barriers(first!)).toEqual([]);
+      expect(await accessibilityViolations(first!)).toEqual([]);
       await first!.getByRole('button', { name: 'Add the first signature' }).click();
-      await first!.getByText(saying('case:lift.waits')).waitFor();
-      // The other one has the case open, and sees it there.
+      await first!.getByText(textOf('case:lift.waits')).waitFor();
+      // The second senior officer has the case open, and sees the proposed waiver there.
       await second!
         .getByText(/The debt was paid off by a fund/)
         .first()
         .waitFor();
       await second!.getByLabel('Reasons for the waiver').fill('I read the request and the file for myself and agree.');
-      expect(await barriers(second!)).toEqual([]);
+      expect(await accessibilityViolations(second!)).toEqual([]);
       await second!.getByRole('button', { name: 'Add the second signature' }).click();
       await second!.getByRole('button', { name: /^Debt/ }).waitFor({ state: 'detached' });
-      await inState(mesh, caseRef, 'awaiting-support');
+      await waitForState(system, caseRef, 'awaiting-support');
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 
   test(
     'links a family and shows every stop before ending them',
     async () => {
-      const { mesh } = consoles;
-      const [mother, child] = [await registered(mesh, baselineCase(mesh)), await registered(mesh, baselineCase(mesh))];
-      await mesh.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'The child is ill.' });
+      const { system } = consoles;
+      const [mother, child] = [await registerCase(system, baselineCase(system)), await registerCase(system, baselineCase(system))];
+      await system.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'The child is ill.' });
       const monitor = await consoles.at('mona.monitor', `/returns/${child}`);
-      await monitor.getByRole('button', { name: saying('case:stop.do') }).click();
-      await monitor.getByLabel(saying('case:stop.why')).fill('A court has ordered it.');
-      await monitor.getByRole('button', { name: saying('case:stop.do') }).click();
-      await monitor.getByText(saying('case:stop.done')).waitFor();
+      await monitor.getByRole('button', { name: textOf('case:stop.do') }).click();
+      await monitor.getByLabel(textOf('case:stop.why')).fill('A court has ordered it.');
+      await monitor.getByRole('button', { name: textOf('case:stop.do') }).click();
+      await monitor.getByText(textOf('case:stop.done')).waitFor();
       const page = await consoles.at('sara.senior', `/returns/${mother}`);
       await chooseAction(page, 'family');
       await page.getByLabel('Reference or file number of that return').fill(caseNumberOf(child));
@@ -222,60 +224,61 @@ describe('holds, waivers and families', () => {
       const answers = stopped.getByLabel('Why can the stop be lifted?');
       for (const index of [0, 1]) await answers.nth(index).fill('The child is well again, and the order was lifted.');
       await stopped.getByText('A court has ordered it.').waitFor();
-      // What is kept stays written against those two, also for whoever has looked something up elsewhere.
+      // The saved reasons still apply only to those two stops, even after a visit to another screen.
       await show(page, '/alerts');
-      await mesh.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'Her uncle has called.' });
+      await system.send('omar.officer', 'post', `/api/returns/${child}/stop`, { reasons: 'Her uncle has called.' });
       await show(page, `/returns/${child}`);
       await stopped.getByRole('button', { name: 'Lift the stop' }).click();
       await stopped.getByRole('alert').getByText('Her uncle has called.').waitFor();
       await answers.nth(2).fill('It was not her uncle, but her lawyer.');
       await stopped.getByRole('button', { name: 'Lift the stop' }).click();
-      await stopped.getByText(saying('refusals:do.revision-changed')).waitFor();
-      await stopped.getByRole('button', { name: saying('case:changed.read') }).click();
+      await stopped.getByText(textOf('refusals:do.revision-changed')).waitFor();
+      await stopped.getByRole('button', { name: textOf('case:changed.read') }).click();
       await stopped.getByRole('button', { name: 'Lift the stop' }).click();
-      await inState(mesh, child, 'awaiting-support');
-      // Their requests would push the next journey's off the first screen of the partner's phone.
+      await waitForState(system, child, 'awaiting-support');
+      // Their requests would push the next test's request off the first screen of the partner's phone.
       const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
-      for (const caseRef of [mother, child]) await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
+      for (const caseRef of [mother, child]) await system.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 
   test(
     'names a parent and removes them from the family group',
     async () => {
-      const { mesh } = consoles;
+      const { system } = consoles;
       const childOf = (ageBand: string) =>
-        registered(mesh, {
-          ...baselineCase(mesh, { facts: { childSituation: 'with-parent' } }),
+        registerCase(system, {
+          ...baselineCase(system, { facts: { childSituation: 'with-parent' } }),
           persons: [{ role: 'principal', ageBand }],
         });
-      const [mother, sister, child] = await Promise.all([registered(mesh, baselineCase(mesh)), childOf('0-11'), childOf('12-15')]);
+      const [mother, sister, child] = await Promise.all([registerCase(system, baselineCase(system)), childOf('0-11'), childOf('12-15')]);
       for (const other of [mother, sister])
-        await mesh.send('olga.officer', 'post', `/api/returns/${child}/family`, {
+        await system.send('olga.officer', 'post', `/api/returns/${child}/family`, {
           with: other,
           reasons: 'One family, as their papers show.',
         });
-      await Promise.all([inState(mesh, mother, 'awaiting-support'), inState(mesh, sister, 'blocked')]);
+      await Promise.all([waitForState(system, mother, 'awaiting-support'), waitForState(system, sister, 'blocked')]);
       const page = await consoles.at('sara.senior', `/returns/${child}`);
       await chooseAction(page, 'name-parent');
-      const parent = page.getByLabel(saying('case:other.parent'));
+      const parent = page.getByLabel(textOf('case:other.parent'));
       await parent.selectOption(mother);
       expect(await parent.locator('option').allTextContents()).toEqual([
         '',
         `Age: 21-29 · Gender: Female · Awaiting support · ${caseNumberOf(mother)}`,
       ]);
-      await page.getByLabel(saying('case:other.guardian')).fill('By telephone, today.');
-      // The guardian was heard about the family as it was then, though no reasons are written yet.
+      await page.getByLabel(textOf('case:other.guardian')).fill('By telephone, today.');
+      // A change to the family must be read even though no reasons have been typed yet, because the guardian's statement concerned the
+      // family before the change.
       const brother = await childOf('0-11');
-      await sent(consoles.mesh, 'olga.officer', `/api/returns/${child}/family`, {
+      await postOrThrow(consoles.system, 'olga.officer', `/api/returns/${child}/family`, {
         with: brother,
         reasons: 'One family, as their papers show.',
       });
       const unread = page.getByRole('alert').filter({ hasText: 'Added to the family group' });
       await unread.getByRole('link', { name: caseNumberOf(brother) }).waitFor();
       expect(await unread.getByRole('link').count()).toBe(1);
-      await unread.getByRole('button', { name: saying('case:changed.read') }).click();
+      await unread.getByRole('button', { name: textOf('case:changed.read') }).click();
       await page.getByLabel('Describe what happened and why').fill('She is the mother, as the birth certificate shows.');
       await page.getByRole('button', { name: 'Record this event' }).click();
       await parent.waitFor({ state: 'detached' });
@@ -286,55 +289,55 @@ describe('holds, waivers and families', () => {
         .waitFor();
       await openTab(page, 'overview');
       await chooseAction(page, 'untie');
-      await page.getByLabel(saying('case:other.untie-whom')).selectOption(mother);
-      await page.getByLabel(saying('case:other.guardian')).fill('In person, today.');
+      await page.getByLabel(textOf('case:other.untie-whom')).selectOption(mother);
+      await page.getByLabel(textOf('case:other.guardian')).fill('In person, today.');
       await page.getByLabel('Describe what happened and why').fill('The birth certificate is forged, and the child fears her.');
-      expect(await barriers(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
       await page.getByRole('button', { name: 'Record this event' }).click();
       await page.getByRole('link', { name: caseNumberOf(mother) }).waitFor({ state: 'detached' });
-      expect((await mesh.get('olga.officer', `/api/returns/${mother}`)).body.party).toBeNull();
-      // Their requests would push the next journey's off the first screen of the partner's phone.
+      expect((await system.get('olga.officer', `/api/returns/${mother}`)).body.party).toBeNull();
+      // Their requests would push the next test's request off the first screen of the partner's phone.
       const ended = { by: 'authority', reasons: 'No longer planned by anybody.' };
       for (const caseRef of [mother, sister, brother, child])
-        await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
+        await system.send('olga.officer', 'post', `/api/returns/${caseRef}/withdrawal`, ended, 1);
     },
-    PATIENCE_MS,
+    TIMEOUT_MS,
   );
 
   test('shows adverse evidence without asking for it again', async () => {
-    const { mesh } = consoles;
-    const caseRef = await registered(mesh, baselineCase(mesh));
-    const evidence = [{ kind: 'EV-02', issuerRole: 'counsellor', outcome: 'adverse', basis: 'shown', validFrom: dayFrom(mesh, 0) }];
-    await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/evidence`, { evidence }, 1);
-    await inState(mesh, caseRef, 'blocked');
+    const { system } = consoles;
+    const caseRef = await registerCase(system, baselineCase(system));
+    const evidence = [{ kind: 'EV-02', issuerRole: 'counsellor', outcome: 'adverse', basis: 'shown', validFrom: dayFrom(system, 0) }];
+    await system.send('olga.officer', 'post', `/api/returns/${caseRef}/evidence`, { evidence }, 1);
+    await waitForState(system, caseRef, 'blocked');
     const page = await consoles.at('olga.officer');
     await show(page, `/returns/${caseRef}`);
     await nextStep(page).waitFor();
     await openTab(page, 'review');
-    const adverse = page.getByRole('region', { name: saying('case-page:adverse.title') });
+    const adverse = page.getByRole('region', { name: textOf('case-page:adverse.title') });
     await adverse.getByRole('button', { name: /^Individual risk assessment/ }).click();
     await page.getByText('Safety plan: adverse').waitFor();
-    await page.getByText(saying('case:safeguard.finding')).waitFor();
+    await page.getByText(textOf('case:safeguard.finding')).waitFor();
   });
 
-  // Last: from here on every paper that names no partner is in doubt.
+  // This test runs last, because afterwards every evidence record that names no partner is in doubt.
   test('shows which evidence came from a suspended partner', async () => {
-    const { mesh } = consoles;
-    const caseRef = await registered(mesh, baselineCase(mesh));
+    const { system } = consoles;
+    const caseRef = await registerCase(system, baselineCase(system));
     const sql = `SELECT partner_id AS id, name, version FROM partner WHERE organisation = 'ngo-lighthouse'`;
-    const { id, name, version } = (await mesh.rows<{ id: string; name: string; version: number }>('reintegration-partner', sql))[0]!;
+    const { id, name, version } = (await system.rows<{ id: string; name: string; version: number }>('reintegration-partner', sql))[0]!;
     const officer = await consoles.at('olga.officer', `/returns/${caseRef}/documents`);
     await officer.getByLabel('Record a document').selectOption('EV-04');
     const form = officer.locator('form').filter({ hasText: 'Who issued it?' });
     await form.getByLabel('What is the document’s finding?').selectOption('favourable');
     await form.getByLabel('Who issued it?').selectOption('partner');
     await form.getByLabel('Partner in the directory').selectOption({ label: name });
-    await form.getByLabel('Date on the document').fill(dayFrom(mesh, 0));
-    await form.getByLabel(saying('case:evidence.document')).fill('Folder 12');
+    await form.getByLabel('Date on the document').fill(dayFrom(system, 0));
+    await form.getByLabel(textOf('case:evidence.document')).fill('Folder 12');
     await form.getByRole('button', { name: 'Save the document' }).click();
     await form.waitFor({ state: 'detached' });
-    await mesh.send('otto.operator', 'patch', `/api/partners/${id}`, { status: 'suspended' }, version);
-    await until(async () => (await caseOf(mesh, caseRef)).body.halts.includes('papers-in-doubt'));
+    await system.send('otto.operator', 'patch', `/api/partners/${id}`, { status: 'suspended' }, version);
+    await until(async () => (await caseOf(system, caseRef)).body.halts.includes('papers-in-doubt'));
 
     const page = await consoles.at('sara.senior', `/returns/${caseRef}/documents`);
     await page.getByRole('button', { name: 'Show issuers' }).click();
@@ -342,6 +345,6 @@ describe('holds, waivers and families', () => {
       .getByRole('listitem')
       .filter({ hasText: `${name} (suspended` })
       .waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 });

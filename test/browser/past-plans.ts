@@ -2,7 +2,7 @@ import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Donors } from '../../apps/intake/src/casework/reintegration/donors.service.js';
 import { lastCountedYear } from '../../apps/intake/src/oversight/reintegration-figures/published-figures.service.js';
 import { YearlyFiguresService } from '../../apps/intake/src/oversight/reintegration-figures/yearly-figures.service.js';
-import type { Mesh } from '../e2e/mesh.js';
+import type { TestSystem } from '../e2e/test-system.js';
 
 /** 24 plans whose case files are erased. Each has a goal and a payment of EUR 400.50, and one person was harmed. */
 const plansOf = (year: number, donorId: string): string => `
@@ -22,17 +22,20 @@ const plansOf = (year: number, donorId: string): string => `
   INSERT INTO reintegration_payment (payment_id, plan_id, line_id, paid_on, amount, recorded_by, recorded_at)
   SELECT id, id, id, at, 40050, 'past', at FROM made`;
 
-/** Gives ngo-harbour such plans in this year and in the last counted one, which it counts again. They replace those of an earlier call. */
-export async function endPlans(mesh: Mesh, donor = 'Alder Trust'): Promise<void> {
-  const intake = mesh.within('intake');
+/**
+ * Gives ngo-harbour the plans from `plansOf` for this year and the last counted year, then recounts the figures. Replaces the plans of an
+ * earlier call.
+ */
+export async function endPlans(system: TestSystem, donor = 'Alder Trust'): Promise<void> {
+  const intake = system.within('intake');
   const coordinator = { ...SYSTEM, organisation: 'ngo-harbour', roles: ['partner-coordinator' as const] };
   const donorId = await intake.get(Transactions).run(coordinator, (tx) => intake.get(Donors).idOf(tx, 'ngo-harbour', donor));
-  const now = mesh.clock.now();
-  await mesh.rows(
+  const now = system.clock.now();
+  await system.rows(
     'intake',
     `DELETE FROM reintegration_plan WHERE plan_id IN (SELECT plan_id FROM reintegration_goal WHERE recorded_by = 'past')`,
   );
-  for (const year of [lastCountedYear(now), now.getUTCFullYear()]) await mesh.rows('intake', plansOf(year, donorId));
-  await mesh.rows('intake', 'DELETE FROM reintegration_year');
+  for (const year of [lastCountedYear(now), now.getUTCFullYear()]) await system.rows('intake', plansOf(year, donorId));
+  await system.rows('intake', 'DELETE FROM reintegration_year');
   await intake.get(YearlyFiguresService).countYears();
 }

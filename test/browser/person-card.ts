@@ -1,7 +1,7 @@
 import type { DemoUserName } from '@safeguard/identity';
 import type { Page } from 'playwright-core';
 import type { ConsoleInBrowser } from './browser.js';
-import { saying } from './hands.js';
+import { textOf } from './interactions.js';
 
 export interface Card {
   readonly address: string;
@@ -16,9 +16,9 @@ export async function printCard(
   user: DemoUserName = 'olga.officer',
 ): Promise<Card & { page: Page }> {
   const page = await consoles.at(user, `/returns/${caseRef}`);
-  await page.getByRole('link', { name: saying('journey:card') }).click();
-  await page.getByLabel(saying('card:pin')).fill(pin);
-  await page.getByRole('button', { name: saying('card:issue') }).click();
+  await page.getByRole('link', { name: textOf('journey:card') }).click();
+  await page.getByLabel(textOf('card:pin')).fill(pin);
+  await page.getByRole('button', { name: textOf('card:issue') }).click();
   const [address = '', code = ''] = (await page.locator('.person-card').innerText()).split('\n');
   return { page, address: `http://${address}`, code };
 }
@@ -36,7 +36,7 @@ async function enter(phone: Page, { address, code }: Card, button: string): Prom
   await phone.getByRole('button', { name: button }).click();
 }
 
-/** The code and two taps. Returns the confirmation. */
+/** Asks for urgent help with the card's code and two taps. Returns the confirmation. */
 export async function askForUrgentHelp(phone: Page, card: Card): Promise<string> {
   await enter(phone, card, 'I need urgent help or want to stop');
   await phone.getByRole('button', { name: 'Send now' }).click();
@@ -59,14 +59,19 @@ export async function complain(phone: Page, card: Card, text: string): Promise<C
   return { address: card.address, code: await phone.locator('code').innerText() };
 }
 
-/** A monitor opens the newest complaint and replies. Returns the monitor's page. */
+/** A monitor opens the complaint behind a card's urgent request, and replies. Returns the monitor's page. */
 export async function replyToNewestComplaint(consoles: ConsoleInBrowser, reply: string): Promise<Page> {
   const monitor = await consoles.at('mona.monitor', '/complaints');
+  await monitor
+    .getByRole('link', { name: /^More from the same card/ })
+    .first()
+    .click();
+  await monitor.getByRole('link', { name: textOf('complaints:all-senders') }).waitFor();
   await monitor
     .getByRole('link', { name: /^Complaint \w+$/ })
     .first()
     .click();
-  await monitor.getByRole('radio', { name: saying('complaints:entry.reply') }).check();
+  await monitor.getByRole('radio', { name: textOf('complaints:entry.reply') }).check();
   await monitor.getByRole('textbox', { name: /^Text/ }).fill(reply);
   await monitor.getByRole('button', { name: 'Save' }).click();
   await monitor.getByRole('paragraph').getByText(reply).waitFor();

@@ -1,7 +1,7 @@
 import writeXlsxFile from 'write-excel-file/node';
-import { dayFrom, inState, ready } from '../e2e/cases.js';
+import { dayFrom, waitForState, createReadyCase } from '../e2e/cases.js';
 import { ConsoleInBrowser, show } from './browser.js';
-import { checkStep, findsNothing } from './looking.js';
+import { checkStep, expectNoPageDefects } from './page-checks.js';
 
 const SCORES = [
   ['Access to Courts Index'],
@@ -23,11 +23,11 @@ beforeAll(async () => {
 });
 afterAll(() => consoles.stop());
 
-test('an analyst adds a publisher from a workbook; a second one sees the impact and confirms, which suspends an approval', async () => {
-  const { mesh } = consoles;
-  const caseRef = await ready(mesh);
+test('an analyst adds a publisher from a workbook; a second analyst reviews and confirms it, which suspends an approval', async () => {
+  const { system } = consoles;
+  const caseRef = await createReadyCase(system);
   const decision = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
-  await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, decision, 1);
+  await system.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, decision, 1);
   const buffer = await writeXlsxFile([
     { sheet: 'About', data: [['Read me first']] },
     { sheet: 'Scores', data: SCORES },
@@ -46,29 +46,30 @@ test('an analyst adds a publisher from a workbook; a second one sees the impact 
   await page.getByLabel('Higher values mean less risk').check();
   const typed = {
     ...{ Publisher: 'Invented Institute', 'Name of the indicator': 'Access to courts', Licence: 'CC BY 4.0' },
-    ...{ 'Web address': 'https://institute.example', Edition: 'first', 'End of the period': dayFrom(mesh, -30) },
+    ...{ 'Web address': 'https://institute.example', Edition: 'first', 'End of the period': dayFrom(system, -30) },
     ...{ Lowest: '0', Highest: '100', 'Elevated risk below': '60', 'High risk below': '40', 'Critical risk below': '20' },
   };
   for (const [label, text] of Object.entries(typed)) await page.getByLabel(new RegExp(`^${label}( |$)`)).fill(text);
-  await findsNothing(page, 'the completed form', 'light');
+  await expectNoPageDefects(page, 'the completed form', 'light');
   await page.keyboard.press('Enter');
   await page.getByText('A second analyst must confirm this.').waitFor();
 
   const second = await consoles.signIn('anton.analyst', new URL(page.url()).pathname, { width: 360 });
   await second.getByText(/Approvals that would be suspended≤\s5/).waitFor();
   expect(await second.getByRole('row', { name: /^Albania/ }).innerText()).toMatch(/12.*→.*Critical risk/s);
-  await findsNothing(second, 'the proposal', 'on a phone');
+  await expectNoPageDefects(second, 'the proposal', 'on a phone');
   await second.getByRole('button', { name: 'Confirm this publisher' }).click();
   await second.getByText('In use').waitFor();
 
-  await inState(mesh, caseRef, 'suspended');
+  await waitForState(system, caseRef, 'suspended');
   await show(page, '/countries/AL');
-  expect(await page.locator('tr', { hasText: 'Access to courts' }).textContent()).toContain('Invented Institute, first');
-  expect(consoles.complained()).toEqual([]);
+  await page.getByRole('row').filter({ hasText: 'Access to courts' }).getByRole('button').click();
+  expect(await page.getByRole('row', { name: /^Access to courts/ }).textContent()).toContain('Invented Institute, first');
+  expect(consoles.takePageErrors()).toEqual([]);
 });
 
 test('an analyst filters a table with breakdowns, and the proposal shows the suppressed value and both parts of a country', async () => {
-  const year = String(consoles.mesh.clock.now().getUTCFullYear() - 1);
+  const year = String(consoles.system.clock.now().getUTCFullYear() - 1);
   const places = Object.entries({ Chile: '<10', Peru: '33', 'Tanzania mainland': '40', 'Zanzibar islands': '65', Total: '145' });
   const rows = places.flatMap(([name, value]) =>
     [`Victims,All,${value}`, 'Victims,Women,12', 'Trials,All,2'].map((rest) => `${name},${year},${rest}`),

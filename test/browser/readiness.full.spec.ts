@@ -1,12 +1,12 @@
 import { addMonths, dayOf } from '@safeguard/contracts';
 import type { Page } from 'playwright-core';
-import { baselineCase, dayFrom, inState, registered } from '../e2e/cases.js';
+import { baselineCase, dayFrom, waitForState, registerCase } from '../e2e/cases.js';
 import { ConsoleInBrowser } from './browser.js';
-import { keyboardOf, saying } from './hands.js';
-import { checkStep, findsNothing } from './looking.js';
+import { keyboardOf, textOf } from './interactions.js';
+import { checkStep, expectNoPageDefects } from './page-checks.js';
 import { nextStep, openTab } from './case-tabs.js';
 
-/** One harmless figure for each dimension but D3 and D4. They are dated today, so the test does not age. */
+/** One harmless figure for each dimension except D3 and D4. They are dated today, so they never become stale. */
 const FIGURES = {
   ...{ 'ucdp-deaths': '0', 'wgi-rule-of-law': '70', 'gender-inequality-index': '0.1', 'human-development-index': '0.85' },
   ...{ 'inform-access-to-health-care': '2', 'inform-risk-class': 'Low', 'displaced-per-thousand': '0.5', 'travel-warning-us': '1' },
@@ -21,26 +21,26 @@ afterAll(() => consoles.stop());
 async function confirmEdition(page: Page, language: string): Promise<void> {
   const button = page.getByRole('button', { name: /Late publisher, Last report$/ });
   await button.click();
-  await page.getByLabel(saying('readiness:edition.source', language)).fill('https://example.org/reports');
-  await findsNothing(page, 'readiness', language);
+  await page.getByLabel(textOf('readiness:edition.source', language)).fill('https://example.org/reports');
+  await expectNoPageDefects(page, 'readiness', language);
   await page.keyboard.press('Enter');
 }
 
 test('a case waits for the analyst until the checks are recorded and two analysts have extended an expired edition', async () => {
-  const { mesh } = consoles;
+  const { system } = consoles;
   const enter = (indicator: string, value: string, edition: object) =>
-    mesh.send('ana.analyst', 'post', '/api/countries/MD/indicators', {
-      ...{ indicator, value, publisher: 'A test', edition: 'Today', referencePeriod: 'A year', referenceEnd: dayFrom(mesh, 0) },
+    system.send('ana.analyst', 'post', '/api/countries/MD/indicators', {
+      ...{ indicator, value, publisher: 'A test', edition: 'Today', referencePeriod: 'A year', referenceEnd: dayFrom(system, 0) },
       ...{ licence: 'facts', source: 'invented for this test', ...edition },
     });
   for (const [indicator, value] of Object.entries(FIGURES)) await enter(indicator, value, {});
   await enter('tip-tier', '1', {
     publisher: 'Late publisher',
     edition: 'Last report',
-    referenceEnd: dayOf(addMonths(mesh.clock.now(), -25)),
+    referenceEnd: dayOf(addMonths(system.clock.now(), -25)),
   });
   const facts = { destinationCountry: 'MD', destinationRegion: 'MD-CU', transitCountries: ['RO'] };
-  const caseRef = await registered(mesh, baselineCase(mesh, { facts }));
+  const caseRef = await registerCase(system, baselineCase(system, { facts }));
 
   const officer = await consoles.at('olga.officer', `/returns/${caseRef}`);
   await nextStep(officer).waitFor();
@@ -55,15 +55,15 @@ test('a case waits for the analyst until the checks are recorded and two analyst
   const inUse = analyst.getByRole('region', { name: 'Countries with open returns' });
   await inUse.getByText('In transit: ≤ 5').waitFor();
   const keyboard = keyboardOf(analyst);
-  await keyboard.press(saying('readiness:select.due'));
-  await keyboard.press(saying('readiness:record'));
+  await keyboard.press(textOf('readiness:select.due'));
+  await keyboard.press(textOf('readiness:record'));
   await analyst.getByText('Moldova, Romania').waitFor();
   expect(await analyst.getByRole('radio', { name: 'Not checked today', checked: true }).count()).toBe(5);
-  for (let check = 0; check < 5; check += 1) {
-    for (const key of ['Tab', 'ArrowDown', 'Tab']) await analyst.keyboard.press(key);
-    await analyst.keyboard.type('https://example.org/checked');
-  }
-  await findsNothing(analyst, 'checks', 'en');
+  // One source serves all five checks.
+  await analyst.keyboard.press('Tab');
+  await analyst.keyboard.type('https://example.org/checked');
+  for (let check = 0; check < 5; check += 1) for (const key of ['Tab', 'ArrowDown', 'Tab']) await analyst.keyboard.press(key);
+  await expectNoPageDefects(analyst, 'checks', 'en');
   await analyst.keyboard.press('Enter');
   await analyst.getByText(/^Checks recorded for Moldova, Romania/).waitFor();
 
@@ -71,29 +71,29 @@ test('a case waits for the analyst until the checks are recorded and two analyst
   await analyst.getByText(/^You have confirmed/).waitFor();
   await confirmEdition(await consoles.at('anton.analyst', '/readiness', { language: 'ar', width: 360 }), 'ar');
 
-  await inState(mesh, caseRef, 'awaiting-support');
+  await waitForState(system, caseRef, 'awaiting-support');
   await waiting.waitFor({ state: 'detached' });
   await openTab(officer, 'review');
   await officer.getByText(/Late publisher, Last report · Extended by 3 months/).waitFor();
-  expect(consoles.complained()).toEqual([]);
+  expect(consoles.takePageErrors()).toEqual([]);
 });
 
 test('Readiness names the destination that will become unknown, and leads to the form in which the tiers are pasted', async () => {
-  const { mesh } = consoles;
+  const { system } = consoles;
   const origin = { publisher: 'A test', edition: 'Today', referencePeriod: 'A year', licence: 'facts', source: 'invented for this test' };
   for (const [indicator, value] of Object.entries({ ...FIGURES, 'tip-tier': '2' })) {
-    const referenceEnd = indicator === 'tip-tier' ? dayOf(addMonths(mesh.clock.now(), -23)) : dayFrom(mesh, 0);
-    await mesh.send('ana.analyst', 'post', '/api/countries/AD/indicators', { ...origin, indicator, value, referenceEnd });
+    const referenceEnd = indicator === 'tip-tier' ? dayOf(addMonths(system.clock.now(), -23)) : dayFrom(system, 0);
+    await system.send('ana.analyst', 'post', '/api/countries/AD/indicators', { ...origin, indicator, value, referenceEnd });
   }
   const page = await consoles.at('ana.analyst', '/readiness', { width: 360, fresh: true });
   const card = page.getByRole('region', { name: 'The next 60 days' }).getByRole('listitem').filter({ hasText: 'Andorra' });
   await card.getByText(/^Destinations whose risk becomes unknown/).click();
   await checkStep(page, 'readiness-outlook');
   await card.getByRole('link', { name: /^Trafficking in Persons Report/ }).click();
-  await page.getByLabel(/^Edition/).fill(`Report ${addMonths(mesh.clock.now(), -3).getUTCFullYear()}`);
+  await page.getByLabel(/^Edition/).fill(`Report ${addMonths(system.clock.now(), -3).getUTCFullYear()}`);
   await page.getByLabel('List of tiers').fill('Tier 1\nAndorra\nTier 2 Watch List\nCongo, Republic of the');
   await checkStep(page, 'pasted-tiers');
   await page.getByRole('button', { name: 'Preview the file' }).click();
   await page.getByText(/^Tier 1: 1 · Tier 2: 0 · Tier 2 Watch List: 1/).waitFor();
-  expect(consoles.complained()).toEqual([]);
+  expect(consoles.takePageErrors()).toEqual([]);
 });

@@ -1,18 +1,18 @@
 import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
 import type { Locator } from 'playwright-core';
-import { caseOf, confirmed, dayFrom, flightToTirana, inState } from '../e2e/cases.js';
+import { caseOf, confirmAllServices, dayFrom, flightToTirana, waitForState } from '../e2e/cases.js';
 import { ConsoleInBrowser } from './browser.js';
 import { nextStep } from './case-tabs.js';
 import { Caseworker, NO_DANGER } from './caseworker.js';
-import { saying } from './hands.js';
-import { checkStep } from './looking.js';
+import { textOf } from './interactions.js';
+import { checkStep } from './page-checks.js';
 import { fillReferral, pick, sendReferral } from './referrer.js';
 
 const PERSON = { given: 'Ardit', family: 'Quellomar', birthDate: '1993-08-21' };
 const REFLECTION_DAYS = 32;
 
-// A system of its own: the story moves the clock.
+// This scenario advances the clock, so it needs its own system.
 let consoles: ConsoleInBrowser;
 beforeAll(async () => {
   consoles = await ConsoleInBrowser.start();
@@ -21,32 +21,32 @@ afterAll(() => consoles.stop());
 
 const story = { referral: '', caseRef: '' };
 const as = async (user: DemoUserName, path: string, width?: number): Promise<Caseworker> =>
-  new Caseworker(consoles.mesh, await consoles.at(user, path, width === undefined ? {} : { width }));
+  new Caseworker(consoles.system, await consoles.at(user, path, width === undefined ? {} : { width }));
 const onTab = (user: DemoUserName, tab: string): Promise<Caseworker> => as(user, `${story.referral}/${tab}`);
-const returnNow = async () => (await caseOf(consoles.mesh, story.caseRef)).body;
+const returnNow = async () => (await caseOf(consoles.system, story.caseRef)).body;
 
 const check = ({ page }: Caseworker, name: string): Promise<void> => checkStep(page, `story-${name}`);
 
 /** Opens the form behind a button, fills it in and saves it. */
 async function record(worker: Caseworker, button: string | RegExp, fill: (form: Locator) => Promise<unknown>): Promise<void> {
-  const name = typeof button === 'string' ? saying(button) : button;
+  const name = typeof button === 'string' ? textOf(button) : button;
   await worker.click(worker.page.getByRole('button', { name }));
   const form = worker.page.getByRole('form', { name });
   await fill(form);
-  await worker.click(form.getByRole('button', { name: saying('app:form.save') }));
+  await worker.click(form.getByRole('button', { name: textOf('app:form.save') }));
   await form.waitFor({ state: 'detached' });
 }
 
-async function pass(instant: number): Promise<void> {
-  await consoles.leaveAll();
-  await consoles.mesh.advance({ minutes: (instant - consoles.mesh.clock.now().getTime()) / 60_000 });
+async function advanceTo(instant: number): Promise<void> {
+  await consoles.closeAllPages();
+  await consoles.system.advance({ minutes: (instant - consoles.system.clock.now().getTime()) / 60_000 });
 }
 
 async function anNgoRefers(): Promise<void> {
   const fiona = await as('fiona.responder', '/refer/new', 390);
   await fillReferral(fiona, `${PERSON.given} ${PERSON.family}`, PERSON.birthDate);
-  await fiona.click(fiona.page.getByText(saying('referral-form:part.more')));
-  await fiona.click(fiona.page.getByRole('button', { name: saying('facts:place.add') }));
+  await fiona.click(fiona.page.getByText(textOf('referral-form:part.more')));
+  await fiona.click(fiona.page.getByRole('button', { name: textOf('facts:place.add') }));
   await fiona.select('facts:place.stage', 'recruitment');
   await fiona.select('facts:place.country', 'TR');
   await check(fiona, 'form');
@@ -60,7 +60,7 @@ async function anNgoRefers(): Promise<void> {
   for (const user of ['konrad.counsellor', 'rita.representative'])
     await record(ida, 'referral:access.account', async (form) => {
       await ida.select('referral:role', user.split('.')[1] ?? '', form);
-      await ida.type('referral:access.id', `${consoles.mesh.signInIssuer}|${user}`, form);
+      await ida.type('referral:access.id', `${consoles.system.signInIssuer}|${user}`, form);
     });
   await check(ida, 'overview');
 }
@@ -71,48 +71,48 @@ async function aShelterConfirms(): Promise<void> {
     await konrad.select('referral:consent.to', 'CN-02', form);
     await pick(konrad, 'referral:consent.answer', 'yes', form);
   });
-  await konrad.click(konrad.page.getByRole('link', { name: saying('referral:tab.assistance') }));
+  await konrad.click(konrad.page.getByRole('link', { name: textOf('referral:tab.assistance') }));
   await record(konrad, 'referral-assistance:send', () => Promise.resolve());
   const carla = await as('carla.coordinator', '/requests');
   await carla.click(carla.page.locator('main a[href^="/requests/"]').first());
   await check(carla, 'shelter');
-  await carla.click(carla.page.getByRole('button', { name: saying('partner:request.yes') }));
-  await konrad.page.getByText(saying('referral-assistance:state.confirmed')).first().waitFor();
-  await konrad.page.getByRole('term').getByText(saying('terms:SV-16')).waitFor();
+  await carla.click(carla.page.getByRole('button', { name: textOf('partner:request.yes') }));
+  await konrad.page.getByText(textOf('referral-assistance:state.confirmed')).first().waitFor();
+  await konrad.page.getByRole('term').getByText(textOf('terms:SV-16')).waitFor();
   await check(konrad, 'assistance');
 }
 
 async function aForcedReturnIsHeld(): Promise<void> {
   const olga = await as('olga.officer', '/returns/new');
-  const { page, mesh } = olga;
+  const { page, system } = olga;
   for (const [field, text] of Object.entries(PERSON)) await olga.type(`officer:register.${field}`, text);
   await olga.select('facts:gender', 'masculine');
   await olga.find('facts:nationalities', 'Albania');
   await olga.select('facts:identificationStatus', 'not-started');
   await olga.find('officer:register.languages', 'Albanian');
-  await olga.click(page.getByLabel(saying('tasks:travels-alone')));
+  await olga.click(page.getByLabel(textOf('tasks:travels-alone')));
   await olga.select('officer:register.destinationCountry', 'AL');
   await olga.select('facts:destinationRegion', 'AL-11');
-  await olga.type('officer:register.earliest', dayFrom(mesh, REFLECTION_DAYS + 21));
-  await olga.type('officer:register.latest', dayFrom(mesh, REFLECTION_DAYS + 22));
+  await olga.type('officer:register.earliest', dayFrom(system, REFLECTION_DAYS + 21));
+  await olga.type('officer:register.latest', dayFrom(system, REFLECTION_DAYS + 22));
   await olga.select('officer:register.returnBasis', 'forced');
   await olga.submit('registration', 'officer:register.send');
   await page.waitForURL(/\/returns\/[\da-f-]{36}$/);
   story.caseRef = page.url().slice(-36);
-  await page.getByRole('region', { name: saying('case-page:referral.held') }).waitFor();
+  await page.getByRole('region', { name: textOf('case-page:referral.held') }).waitFor();
   await check(olga, 'held');
   expect(await page.locator('body').innerText()).not.toMatch(/N-\d{4}|outreach|Referrals/);
 
   const ida = await as('ida.identifier', '/referrals');
-  await ida.page.getByText(saying('referral-queue:held')).waitFor();
+  await ida.page.getByText(textOf('referral-queue:held')).waitFor();
   await check(ida, 'queue');
   await ida.click(ida.page.getByRole('note').getByRole('link'));
-  await ida.page.getByRole('cell', { name: 'August 21, 1993' }).nth(1).waitFor();
+  await ida.page.getByRole('cell', { name: '21 August 1993' }).nth(1).waitFor();
   await record(ida, 'matches:same', async (form) => {
     await ida.type('record-form:reasons', 'The name and the date of birth agree.', form);
     await check(ida, 'comparison');
   });
-  await ida.page.getByText(saying('referral-matches:linked')).waitFor();
+  await ida.page.getByText(textOf('referral-matches:linked')).waitFor();
 }
 
 async function thePanelConfirms(): Promise<void> {
@@ -121,7 +121,7 @@ async function thePanelConfirms(): Promise<void> {
     await pick(ida, 'referral:outcome', 'positive', form);
     await ida.type('record-form:reasons', 'The account is consistent and corroborated.', form);
     for (const [index, member] of ['Ana', 'Davit', 'Eka', 'Gia', 'Lali'].entries()) {
-      if (index > 2) await ida.click(form.getByRole('button', { name: saying('referral:panel.add') }));
+      if (index > 2) await ida.click(form.getByRole('button', { name: textOf('referral:panel.add') }));
       const row = form.getByRole('group', { name: `Panel member ${String(index + 1)}` });
       await ida.type('referral:name', member, row);
       await pick(ida, 'referral:vote', member === 'Lali' ? 'against' : 'for', row);
@@ -132,12 +132,12 @@ async function thePanelConfirms(): Promise<void> {
   await ida.page.getByText('4 for, 1 against, 0 abstaining').waitFor();
   await ida.page.getByText('Lali · Against · The pay records were not examined.').waitFor();
   await check(ida, 'decided');
-  await ida.click(ida.page.getByRole('link', { name: saying('referral-printouts:letter') }));
+  await ida.click(ida.page.getByRole('link', { name: textOf('referral-printouts:letter') }));
   await ida.page.locator('[lang=sq]').getByText('Jeni njohur si viktimë').waitFor();
   await check(ida, 'letter');
 
   await until(async () => (await returnNow()).facts.identificationStatus === 'confirmed');
-  const { halts, openSafeguards } = await inState(consoles.mesh, story.caseRef, 'blocked');
+  const { halts, openSafeguards } = await waitForState(consoles.system, story.caseRef, 'blocked');
   expect(halts).toEqual([]);
   expect(openSafeguards.map(({ code }: { code: string }) => code)).toContain('SG-18');
 
@@ -149,7 +149,7 @@ async function thePanelConfirms(): Promise<void> {
 async function aLawyerLodgesAClaim(): Promise<void> {
   const rita = await onTab('rita.representative', 'justice');
   await record(rita, 'referral-justice:advice.record', async (form) => {
-    for (const topic of ['return', 'remedies']) await rita.click(form.getByLabel(saying(`referral-justice:topic.${topic}`)));
+    for (const topic of ['return', 'remedies']) await rita.click(form.getByLabel(textOf(`referral-justice:topic.${topic}`)));
   });
   await record(rita, 'referral-justice:proceedings.record', (form) => rita.select('record-form:status', 'none', form));
   await record(rita, 'referral-justice:claim.add', async (form) => {
@@ -166,16 +166,16 @@ async function aLawyerLodgesAClaim(): Promise<void> {
 }
 
 async function thePersonChoosesToReturn(): Promise<void> {
-  const { mesh } = consoles;
-  await pass(mesh.clock.now().getTime() + REFLECTION_DAYS * 86_400_000);
+  const { system } = consoles;
+  await advanceTo(system.clock.now().getTime() + REFLECTION_DAYS * 86_400_000);
   await until(async () => (await returnNow()).facts.reflectionStatus === 'ended', 60_000, 'the end of the reflection period');
   const olga = await as('olga.officer', `/returns/${story.caseRef}`);
   const { page } = olga;
-  await olga.click(page.getByRole('button', { name: saying('case:facts.open') }));
+  await olga.click(page.getByRole('button', { name: textOf('case:facts.open') }));
   await olga.select('facts:returnBasis', 'assisted-voluntary');
   await olga.submit('facts', 'case:facts.save');
-  await page.getByRole('button', { name: saying('case:facts.open') }).waitFor();
-  await page.getByRole('region', { name: saying('case-page:referral.filled') }).waitFor();
+  await page.getByRole('button', { name: textOf('case:facts.open') }).waitFor();
+  await page.getByRole('region', { name: textOf('case-page:referral.filled') }).waitFor();
   await check(olga, 'filled');
 
   // Nothing is typed twice: the identification task never comes up, and the lawyer's answers are already there.
@@ -191,24 +191,24 @@ async function thePersonChoosesToReturn(): Promise<void> {
       await worker.document('alternatives', -7);
     },
   });
-  const { revision, facts } = await inState(mesh, story.caseRef, 'awaiting-support');
+  const { revision, facts } = await waitForState(system, story.caseRef, 'awaiting-support');
   expect(facts).toMatchObject({ identificationStatus: 'confirmed', legalAidGiven: 'yes', remedyStatus: 'continues-from-abroad' });
   const current = 'SELECT FROM support_request WHERE case_ref = $1 AND revision = $2';
-  await until(async () => (await mesh.rows('reintegration-partner', current, [story.caseRef, revision])).length > 0);
-  await confirmed(mesh, story.caseRef);
+  await until(async () => (await system.rows('reintegration-partner', current, [story.caseRef, revision])).length > 0);
+  await confirmAllServices(system, story.caseRef);
   await olga.click(nextStep(page).and(page.locator('[href$="/check"]')));
-  await olga.click(page.getByLabel(saying('case:decision.approve')));
+  await olga.click(page.getByLabel(textOf('case:decision.approve')));
   await olga.type('case:decision.reasons', 'He has chosen to go home, is in no danger, and support is confirmed.');
   await olga.submit('decision', 'case:decision.send');
-  await inState(mesh, story.caseRef, 'approved');
+  await waitForState(system, story.caseRef, 'approved');
 }
 
-/** Through the API: the screens of the journey have their own tests. */
+/** Uses the API, because the travel screens have their own tests. */
 async function thePersonTravels(): Promise<void> {
-  const { mesh } = consoles;
+  const { system } = consoles;
   const { revision, travelWindow } = await returnNow();
   const send = async (user: DemoUserName, path: string, body: object) => {
-    const answer = await mesh.send(user, 'post', path, body, revision);
+    const answer = await system.send(user, 'post', path, body, revision);
     if (answer.status >= 300) throw new Error(`${path}: ${JSON.stringify(answer.body)}`);
     return answer.body;
   };
@@ -224,16 +224,16 @@ async function thePersonTravels(): Promise<void> {
     legs: [flightToTirana(travelWindow.earliest, 18)],
     returns: [story.caseRef],
   });
-  await pass(Date.parse(departsAt));
+  await advanceTo(Date.parse(departsAt));
   for (const kind of ['consent', 'fitness', 'litigation', 'papers-and-plan'])
     await send('olga.officer', `${path}/rechecks`, { kind, outcome: 'holds' });
   await send('olga.officer', `${path}/departure`, {});
   await until(
-    async () => (await mesh.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [story.caseRef])).length > 0,
+    async () => (await system.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [story.caseRef])).length > 0,
   );
-  await pass(Date.parse(arrivesAt));
-  await send('carla.coordinator', `${path}/arrival`, { condition: 'safe', at: mesh.clock.now().toISOString() });
-  await inState(mesh, story.caseRef, 'arrived');
+  await advanceTo(Date.parse(arrivesAt));
+  await send('carla.coordinator', `${path}/arrival`, { condition: 'safe', at: system.clock.now().toISOString() });
+  await waitForState(system, story.caseRef, 'arrived');
 }
 
 async function aPaymentIsRecorded(): Promise<void> {
@@ -244,16 +244,16 @@ async function aPaymentIsRecorded(): Promise<void> {
   });
   await record(rita, 'referral-justice:payment.record', async (form) => {
     await form.getByLabel('Amount (GEL)').fill('4000');
-    await rita.type('record-form:date', dayFrom(consoles.mesh, 0), form);
+    await rita.type('record-form:date', dayFrom(consoles.system, 0), form);
   });
   await rita.page.getByText(/^GEL\s5,000\.00$/).waitFor();
   await check(rita, 'payment');
   const ida = await onTab('ida.identifier', 'overview');
-  await ida.page.getByText(saying('referral:block.claim-open')).waitFor();
-  expect(await ida.page.getByRole('button', { name: saying('referral:close') }).count()).toBe(0);
+  await ida.page.getByText(textOf('referral:block.claim-open')).waitFor();
+  expect(await ida.page.getByRole('button', { name: textOf('referral:close') }).count()).toBe(0);
 }
 
-test('from a referral to compensation after a voluntary return', async () => {
+test('a person goes from referral through a voluntary return to compensation', async () => {
   await anNgoRefers();
   await aShelterConfirms();
   await aForcedReturnIsHeld();
@@ -262,5 +262,5 @@ test('from a referral to compensation after a voluntary return', async () => {
   await thePersonChoosesToReturn();
   await thePersonTravels();
   await aPaymentIsRecorded();
-  expect(consoles.complained()).toEqual([]);
+  expect(consoles.takePageErrors()).toEqual([]);
 }, 900_000);

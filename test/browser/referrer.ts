@@ -1,10 +1,10 @@
 import type { Locator } from 'playwright-core';
 import type { Caseworker } from './caseworker.js';
-import { saying } from './hands.js';
+import { textOf } from './interactions.js';
 
 /** Chooses one answer of a question by its value. */
 export const pick = (worker: Caseworker, question: string, value: string, scope: Locator = worker.page.locator('main')): Promise<void> =>
-  worker.click(scope.getByRole('radiogroup', { name: saying(question) }).locator(`[value="${value}"]`));
+  worker.click(scope.getByRole('radiogroup', { name: textOf(question) }).locator(`[value="${value}"]`));
 
 /** Answers all twelve fields for an adult who agrees, and the screening of worked example R-4. It does not send the form. */
 export async function fillReferral(worker: Caseworker, name: string, birthDate: string): Promise<void> {
@@ -19,17 +19,17 @@ export async function fillReferral(worker: Caseworker, name: string, birthDate: 
   await worker.select('referral-form:language', 'sq');
   await pick(worker, 'referral-form:interpreter', 'yes');
   await worker.type('referral-form:contact', 'Through the outreach office');
-  await worker.click(page.getByLabel(saying('facts:value.ForcedLabour')));
-  await worker.click(page.getByLabel(saying('referral-form:urgency.no-bed-tonight')));
+  await worker.click(page.getByLabel(textOf('facts:value.ForcedLabour')));
+  await worker.click(page.getByLabel(textOf('referral-form:urgency.no-bed-tonight')));
   await pick(worker, 'referral-form:rights', 'yes');
-  await worker.click(page.getByText(saying('referral-form:screening')));
+  await worker.click(page.getByText(textOf('referral-form:screening')));
   for (const indicator of ['excessive-hours', 'little-pay', 'documents-taken', 'confinement'])
     await pick(worker, `referral-form:indicator.${indicator}`, 'yes');
-  await page.getByText(saying('referral-form:result.strong-signs')).waitFor();
+  await page.getByText(textOf('referral-form:result.strong-signs')).waitFor();
 }
 
 /** Sends the form, and returns the number on its receipt. */
 export async function sendReferral(worker: Caseworker): Promise<string> {
   await worker.submit('referral', 'referral-form:send');
-  return /N(-\d{4}){3}/.exec(await worker.page.getByText(saying('referral-form:sent')).innerText())?.[0] ?? '';
+  return /N(-\d{4}){3}/.exec(await worker.page.getByText(textOf('referral-form:sent')).innerText())?.[0] ?? '';
 }

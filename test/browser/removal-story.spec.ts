@@ -1,50 +1,48 @@
 import type { Page } from 'playwright-core';
 import { until } from '@safeguard/testing';
-import { baselineCase, caseOf, dayFrom, flightToTirana, inState, ready } from '../e2e/cases.js';
-import { ConsoleInBrowser, keptBy, show } from './browser.js';
+import { caseOf, dayFrom, flightToTirana, waitForState, createReadyForcedCase } from '../e2e/cases.js';
+import { ConsoleInBrowser, storedDataOf, show } from './browser.js';
 import { checkAtGate, printGateSheet } from './gate-steps.js';
-import { saying } from './hands.js';
-import { checkStep } from './looking.js';
-import { sent } from './officer-steps.js';
+import { textOf } from './interactions.js';
+import { checkStep } from './page-checks.js';
+import { postOrThrow } from './officer-steps.js';
 import { askForUrgentHelp, oldPhone, printCard } from './person-card.js';
 
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 const PHONE = { width: 360 };
-const FORCED = { returnBasis: 'forced', returnDecision: 'enforceable', appealStatus: 'exhausted' } as const;
 const NOTE = 'Still in handcuffs after the stop.';
 const ADVICE = 'Remove restraints as soon as a return is stopped.';
 
-// The story moves the clock by weeks, so it cannot share the system of the role journeys.
+// This scenario advances the clock by weeks, so it cannot share the system of the role journeys.
 let consoles: ConsoleInBrowser;
 beforeAll(async () => {
   consoles = await ConsoleInBrowser.start();
-}, PATIENCE_MS);
+}, TIMEOUT_MS);
 afterAll(() => consoles.stop());
-afterEach(() => expect(consoles.complained()).toEqual([]));
+afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
 
-const press = (page: Page, key: string) => page.getByRole('button', { name: saying(key) }).click();
-const field = (page: Page, key: string) => page.getByLabel(saying(key));
-const section = (page: Page, key: string) => page.getByRole('region', { name: saying(key) });
+const press = (page: Page, key: string) => page.getByRole('button', { name: textOf(key) }).click();
+const field = (page: Page, key: string) => page.getByLabel(textOf(key));
+const section = (page: Page, key: string) => page.getByRole('region', { name: textOf(key) });
 
 async function approvedAndBooked(day: string): Promise<string> {
-  const { mesh } = consoles;
-  const base = baselineCase(mesh, { facts: FORCED }) as { evidence: object[] };
-  const valid = { outcome: 'favourable', basis: 'shown', validFrom: dayFrom(mesh, 0), validUntil: dayFrom(mesh, 29) };
-  const evidence = [
-    ...base.evidence,
-    { kind: 'EV-02', issuerRole: 'counsellor', ...valid },
-    { kind: 'EV-10', issuerRole: 'lawyer', ...valid },
-  ];
-  const caseRef = await ready(mesh, { ...base, evidence });
+  const { system } = consoles;
+  const caseRef = await createReadyForcedCase(system);
   const path = `/api/returns/${caseRef}`;
-  await sent(mesh, 'olga.officer', `${path}/decision`, { outcome: 'approve', reasons: 'Every safeguard is satisfied.' }, 1);
-  await inState(mesh, caseRef, 'approved');
-  await sent(mesh, 'olga.officer', `${path}/notified`, { told: ['person'], language: 'sq', understood: true, copyHandedOver: true }, 1);
-  await sent(mesh, 'olga.officer', '/api/journeys', { legs: [flightToTirana(day, 10)], returns: [caseRef] });
+  await postOrThrow(system, 'olga.officer', `${path}/decision`, { outcome: 'approve', reasons: 'Every safeguard is satisfied.' }, 1);
+  await waitForState(system, caseRef, 'approved');
+  await postOrThrow(
+    system,
+    'olga.officer',
+    `${path}/notified`,
+    { told: ['person'], language: 'sq', understood: true, copyHandedOver: true },
+    1,
+  );
+  await postOrThrow(system, 'olga.officer', '/api/journeys', { legs: [flightToTirana(day, 10)], returns: [caseRef] });
   return caseRef;
 }
 
-/** From the case's summary and the booking alert to a mission. Returns its address. */
+/** Opens a mission after checking the case summary and the booking alert. Returns the mission's path. */
 async function planMission(caseRef: string): Promise<string> {
   const page = await consoles.at('mona.monitor', `/returns/${caseRef}`);
   const summary = section(page, 'oversight:summary');
@@ -52,27 +50,27 @@ async function planMission(caseRef: string): Promise<string> {
   expect(await summary.innerText()).toMatch(/Forced return[^]*21-29[^]*Female[^]*Approved/);
   await checkStep(page, 'case-summary');
   await show(page, '/alerts');
-  await page.getByText(saying('alert-titles:alert.AL-61')).first().waitFor();
+  await page.getByText(textOf('alert-titles:alert.AL-61')).first().waitFor();
   await page
     .getByRole('navigation')
-    .getByRole('link', { name: saying('missions:menu') })
+    .getByRole('link', { name: textOf('missions:menu') })
     .click();
   await section(page, 'missions:coming').getByText('Forced').last().waitFor();
   await checkStep(page, 'coming-journeys');
   await press(page, 'missions:open');
   await page.waitForURL(/missions\/./);
   await page.getByText(/Departure from .VIE. with .XX 123/).waitFor();
-  await page.getByText(/10:00\sAM Central European/).waitFor();
+  await page.getByText(/10:00 .?\(Europe\/Vienna\)/).waitFor();
   return new URL(page.url()).pathname;
 }
 
 async function reachMorningOfTravel(caseRef: string, day: string): Promise<void> {
-  const { mesh } = consoles;
-  await consoles.leaveAll();
-  await mesh.advance({ minutes: (Date.parse(`${day}T06:00:00Z`) - mesh.clock.now().getTime()) / 60_000 });
-  const { revision } = await inState(mesh, caseRef, 'approved');
+  const { system } = consoles;
+  await consoles.closeAllPages();
+  await system.advance({ minutes: (Date.parse(`${day}T06:00:00Z`) - system.clock.now().getTime()) / 60_000 });
+  const { revision } = await waitForState(system, caseRef, 'approved');
   for (const kind of ['consent', 'fitness', 'litigation', 'papers-and-plan'])
-    await sent(mesh, 'olga.officer', `/api/returns/${caseRef}/rechecks`, { kind, outcome: 'holds' }, revision);
+    await postOrThrow(system, 'olga.officer', `/api/returns/${caseRef}/rechecks`, { kind, outcome: 'holds' }, revision);
 }
 
 async function observeOffline(page: Page, day: string): Promise<void> {
@@ -84,16 +82,16 @@ async function observeOffline(page: Page, day: string): Promise<void> {
   await field(page, 'monitoring:finding.serious').check();
   await field(page, 'monitoring:observations.note').fill(NOTE);
   await press(page, 'missions:observe.save');
-  await page.getByText(saying('missions:unsent')).waitFor();
-  await page.getByRole('button', { name: saying('case:stop.do') }).waitFor();
-  expect(await keptBy(page)).not.toContain('handcuffs');
+  await page.getByText(textOf('missions:unsent')).waitFor();
+  await page.getByRole('button', { name: textOf('case:stop.do') }).waitFor();
+  expect(await storedDataOf(page)).not.toContain('handcuffs');
   await checkStep(page, 'observation-unsent');
 }
 
-/** Each stop gets its own answer, which the monitor and the reconfirming officer then read. */
+/** Lifts each stop with its own reasons, which the monitor and the reconfirming officer then read. */
 async function liftStops(caseRef: string): Promise<void> {
   const path = `/returns/${caseRef}`;
-  await sent(consoles.mesh, 'mona.monitor', `/api${path}/stop`, { reasons: 'She asks for asylum.' });
+  await postOrThrow(consoles.system, 'mona.monitor', `/api${path}/stop`, { reasons: 'She asks for asylum.' });
   const monitor = await consoles.at('mona.monitor', path);
   await section(monitor, 'case:stop.end-title').getByText('She asks for asylum.').waitFor();
   const page = await consoles.at('sara.senior', path);
@@ -118,13 +116,13 @@ async function issueReport(page: Page): Promise<void> {
   await field(page, 'missions:summary').fill('The return was stopped at the gate.');
   await field(page, 'missions:issue').check();
   await press(page, 'app:form.save');
-  await page.getByText(saying('missions:issued')).waitFor();
+  await page.getByText(textOf('missions:issued')).waitFor();
 }
 
 async function answerRecommendation(): Promise<void> {
   const page = await consoles.at('sara.senior', '/returns');
-  await page.getByRole('link', { name: saying('officer:worklist.recommendations') }).click();
-  await page.getByRole('link', { name: saying('missions:report') }).click();
+  await page.getByRole('link', { name: textOf('officer:worklist.recommendations') }).click();
+  await page.getByRole('link', { name: textOf('missions:report') }).click();
   const report = section(page, 'missions:report');
   await report.getByText(NOTE).waitFor();
   expect(await report.innerText()).toMatch(
@@ -134,23 +132,23 @@ async function answerRecommendation(): Promise<void> {
   await field(page, 'monitoring:recommendation.accepted').check();
   await field(page, 'monitoring:recommendations.reasons').fill('The restraint was no longer needed.');
   await field(page, 'monitoring:recommendations.action').fill('Change the escorts’ instructions.');
-  await field(page, 'monitoring:recommendations.action-due').fill(dayFrom(consoles.mesh, 60));
+  await field(page, 'monitoring:recommendations.action-due').fill(dayFrom(consoles.system, 60));
   await press(page, 'app:form.save');
-  await page.getByRole('button', { name: saying('missions:answer.again') }).waitFor();
+  await page.getByRole('button', { name: textOf('missions:answer.again') }).waitFor();
   await checkStep(page, 'report');
 }
 
 test(
   'a monitored removal is stopped at the gate, reported and answered',
   async () => {
-    const { mesh } = consoles;
-    const day = dayFrom(mesh, 22);
+    const { system } = consoles;
+    const day = dayFrom(system, 22);
     const caseRef = await approvedAndBooked(day);
     const mission = await planMission(caseRef);
     await reachMorningOfTravel(caseRef, day);
 
     const monitor = await consoles.at('mona.monitor', '/nowhere', PHONE);
-    await monitor.clock.setSystemTime(mesh.clock.now());
+    await monitor.clock.setSystemTime(system.clock.now());
     await show(monitor, mission);
     await field(monitor, 'monitoring:observations.phase').waitFor();
     await monitor.context().setOffline(true);
@@ -161,14 +159,14 @@ test(
     expect(await checkAtGate(escort, gate)).toBe('GO');
     expect(await askForUrgentHelp(await oldPhone(consoles), card)).toContain('Received');
     expect(await checkAtGate(escort, gate)).toBe('STOP');
-    expect((await caseOf(mesh, caseRef)).body.state).toBe('suspended');
+    expect((await caseOf(system, caseRef)).body.state).toBe('suspended');
 
     await observeOffline(monitor, day);
-    expect((await mesh.get('sara.senior', `/api${mission}`)).status).toBe(404);
+    expect((await system.get('sara.senior', `/api${mission}`)).status).toBe(404);
     await monitor.context().setOffline(false);
     await section(monitor, 'missions:report.draft').getByText(NOTE).waitFor();
-    await monitor.getByText(saying('missions:unsent')).waitFor({ state: 'detached' });
-    await until(async () => JSON.stringify((await mesh.get('sara.senior', '/api/alerts')).body).includes('AL-62'));
+    await monitor.getByText(textOf('missions:unsent')).waitFor({ state: 'detached' });
+    await until(async () => JSON.stringify((await system.get('sara.senior', '/api/alerts')).body).includes('AL-62'));
 
     await issueReport(monitor);
     await answerRecommendation();
@@ -177,5 +175,5 @@ test(
     await checkStep(monitor, 'recommendations');
     await liftStops(caseRef);
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );

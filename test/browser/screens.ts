@@ -1,7 +1,10 @@
 import type { DemoUserName } from '@safeguard/identity';
 import type { Examples } from './examples.js';
 
-/** Every screen of the console, by who sees it; `:caseRef` and its like stand for an example (`examples.ts`). A test names a screen that is missing. */
+/**
+ * Every screen of the console, by the user who sees it. Placeholders such as `:caseRef` name an example in `examples.ts`. A test reports
+ * missing screens.
+ */
 export const SCREENS: readonly (readonly [DemoUserName, Readonly<Record<string, string>>])[] = [
   [
     'olga.officer',
@@ -19,10 +22,12 @@ export const SCREENS: readonly (readonly [DemoUserName, Readonly<Record<string, 
       'case-check': '/returns/:caseRef/check',
       'case-outcome': '/returns/:barred/outcome',
       task: '/returns/:caseRef/tasks/legal',
+      'risk-task': '/returns/:caseRef/tasks/risk',
+      'interview-guide': '/returns/:caseRef/assessment/guide',
       letter: '/returns/:decided/letter',
       'gate-sheet': '/returns/:decided/gate-sheet',
       'person-card': '/returns/:caseRef/card',
-      report: '/returns/:caseRef/report',
+      'decision-document': '/returns/:decided/decision-document',
       'identity-matches': '/returns/:namesake/matches',
       'case-held': '/returns/:held',
       'refer-from-return': '/returns/:caseRef/refer',
@@ -81,7 +86,6 @@ export const SCREENS: readonly (readonly [DemoUserName, Readonly<Record<string, 
       factor: '/rulebook/RF-01',
       'what-if': '/rulebook/try',
       readiness: '/readiness',
-      events: '/events',
       'import-indicators': '/imports',
       'indicators-of-file': '/imports/:indicatorsFile',
       publishers: '/publishers',
@@ -129,12 +133,32 @@ export const SCREENS: readonly (readonly [DemoUserName, Readonly<Record<string, 
       mechanism: '/mechanism',
     },
   ],
+  [
+    'aron.assessor',
+    {
+      'cases-to-assess': '/returns',
+      assessment: '/returns/:caseRef',
+      'facts-of-assessor': '/returns/:caseRef/documents',
+      'review-of-assessor': '/returns/:caseRef/review',
+      'assessment-page': '/returns/:caseRef/assessment',
+    },
+  ],
   ['dina.dpo', { retention: '/retention', accesses: '/accesses', 'one-person': '/one-person', 'referred-persons': '/referred-persons' }],
-  ['sara.senior', { 'who-pays': '/who-pays', 'mission-reports': '/missions', recommendations: '/recommendations' }],
+  [
+    'sara.senior',
+    {
+      overview: '/overview',
+      decisions: '/decisions',
+      'who-pays': '/who-pays',
+      letterhead: '/letterhead',
+      'mission-reports': '/missions',
+      recommendations: '/recommendations',
+    },
+  ],
 ];
 
-/** The same for others, who see or do something else there. */
-export const ALIKE: typeof SCREENS = [
+/** Screens from `SCREENS`, repeated for other roles that see different content or actions there. */
+export const ROLE_VARIANTS: typeof SCREENS = [
   [
     'rita.representative',
     {
@@ -151,12 +175,12 @@ export const ALIKE: typeof SCREENS = [
   ['gabor.guardian', { 'case-of-guardian': '/returns/:caseRef' }],
   ['ida.identifier', { 'case-of-identifier': '/returns/:caseRef' }],
   ['leo.liaison', { 'request-of-liaison': '/requests/:onBehalf' }],
-  ['casper.caseworker', { 'request-of-caseworker': '/requests/:promised', 'to-do-of-caseworker': '/follow-ups', plan: '/plans/:decided' }],
+  ['casper.caseworker', { 'request-of-caseworker': '/requests/:promised', 'to-do-of-caseworker': '/requests', plan: '/plans/:decided' }],
   ['selim.senior', { 'case-to-sign': '/returns/:proposed/check' }],
   ['ada.auditor', { 'record-of-auditor': '/record' }],
 ];
 
-/** Where a screen is found in a system with these examples. */
+/** Returns a screen's path with its placeholders replaced by the examples' ids. */
 export const addressOf = (path: string, examples: Examples): string =>
   path.replaceAll(/:(\w+)/g, (_, name: string) => {
     const example = examples[name];

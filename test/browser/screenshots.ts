@@ -1,13 +1,14 @@
+import { readFileSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
-import { baselineCase, inState, ready, registered } from '../e2e/cases.js';
+import { baselineCase, waitForState, createReadyCase, registerCase } from '../e2e/cases.js';
 import { ConsoleInBrowser, show } from './browser.js';
 import { examples, signedOnce } from './examples.js';
-import { letTimePass } from './past.js';
-import { addressOf, ALIKE, SCREENS } from './screens.js';
+import { addHistoricalData } from './past-statistics.js';
+import { addressOf, ROLE_VARIANTS, SCREENS } from './screens.js';
 
 const { SCREENSHOTS_FOLDER: folder = 'docs/screens', SCREENSHOTS_LOOK = '{}', SCREENSHOTS_ONLY = '' } = process.env;
-const look = JSON.parse(SCREENSHOTS_LOOK) as { language?: string; scheme?: 'light' | 'dark'; width?: number };
+const displayMode = JSON.parse(SCREENSHOTS_LOOK) as { language?: string; scheme?: 'light' | 'dark'; width?: number };
 
 /** Parts of a screen load after its heading. This resolves once the page has fetched nothing for a moment. */
 const HAS_LOADED = `new Promise((resolve) => {
@@ -18,13 +19,13 @@ const HAS_LOADED = `new Promise((resolve) => {
   }).observe({ type: 'resource' });
 })`;
 
-/** The generated names of other tests would distract in a picture. */
+/** Gives the person a readable name, because the generated names of other tests would distract in a picture. */
 const named = (body: object, given: string, family: string): object => ({
   ...body,
   persons: [{ role: 'principal', ageBand: '21-29', identity: { names: [{ given, family }], birthDate: '2001-05-06' } }],
 });
 
-/** Small enough to keep beside the text; as a PNG where somebody wants to look closely. */
+/** Saves a small WebP for the documentation, or a full-page PNG if another folder is set. */
 async function picture(page: Page, name: string): Promise<void> {
   await page.evaluate(HAS_LOADED);
   await page.evaluate('document.fonts.ready');
@@ -37,42 +38,44 @@ async function picture(page: Page, name: string): Promise<void> {
   await writeFile(`${folder}/${name}.webp`, data, 'base64');
 }
 
-test('a picture of every screen', async () => {
+test('retakes the manual’s pictures, or pictures every screen if another folder is set', async () => {
   const consoles = await ConsoleInBrowser.start();
   try {
-    const { mesh } = consoles;
+    const { system } = consoles;
     await mkdir(folder, { recursive: true });
-    const blocked = await registered(
-      mesh,
+    const blocked = await registerCase(
+      system,
       named(
-        baselineCase(mesh, { facts: { threatsReceived: 'yes', seriousIllness: 'unknown' }, without: ['EV-17', 'EV-04'] }),
+        baselineCase(system, { facts: { threatsReceived: 'yes', seriousIllness: 'unknown' }, without: ['EV-17', 'EV-04'] }),
         'Mirela',
         'Dorvani',
       ),
     );
-    await registered(mesh, baselineCase(mesh, { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB' } }));
-    await registered(mesh, baselineCase(mesh, { without: ['EV-12'] }));
-    await inState(mesh, await registered(mesh, baselineCase(mesh)), 'awaiting-support');
-    const approved = await ready(mesh, named(baselineCase(mesh), 'Teuta', 'Lesmiri'));
+    await registerCase(system, baselineCase(system, { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB' } }));
+    await registerCase(system, baselineCase(system, { without: ['EV-12'] }));
+    await waitForState(system, await registerCase(system, baselineCase(system)), 'awaiting-support');
+    const approved = await createReadyCase(system, named(baselineCase(system), 'Teuta', 'Lesmiri'));
     const reasons = 'Every safeguard is satisfied and support is confirmed.';
-    await mesh.send('olga.officer', 'post', `/api/returns/${approved}/decision`, { outcome: 'approve', reasons }, 1);
-    await inState(mesh, blocked, 'blocked');
-    await letTimePass(mesh);
-    const shown = { ...(await examples(mesh, blocked)), decided: approved, proposed: await signedOnce(mesh) };
-    const isWanted = (name: string): boolean => new RegExp(SCREENSHOTS_ONLY).test(name);
+    await system.send('olga.officer', 'post', `/api/returns/${approved}/decision`, { outcome: 'approve', reasons }, 1);
+    await waitForState(system, blocked, 'blocked');
+    await addHistoricalData(system);
+    const shown = { ...(await examples(system, blocked)), decided: approved, proposed: await signedOnce(system) };
+    const manual = readFileSync('docs/reference/screens.md', 'utf8');
+    const isWanted = (name: string): boolean =>
+      new RegExp(SCREENSHOTS_ONLY).test(name) && (folder !== 'docs/screens' || manual.includes(`/${name}.webp`));
     if (isWanted('signed-out')) {
-      const page = await consoles.visit('/', look);
+      const page = await consoles.visit('/', displayMode);
       await page.getByRole('heading', { level: 1 }).waitFor();
       await picture(page, 'signed-out');
     }
-    for (const [user, screens] of [...SCREENS, ...ALIKE]) {
+    for (const [user, screens] of [...SCREENS, ...ROLE_VARIANTS]) {
       const wanted = Object.entries(screens).filter(([name]) => isWanted(name));
       const isFirst = user === 'olga.officer' && isWanted('first-steps');
       if (wanted.length === 0 && !isFirst) continue;
-      const page = await consoles.signIn(user, '/', look);
+      const page = await consoles.signIn(user, '/', displayMode);
       await page.locator('nav a').first().waitFor({ state: 'attached' });
       if (isFirst) await picture(page, 'first-steps');
-      // They have read them.
+      // Marks the first-steps guide as read.
       await page.evaluate("localStorage.setItem('guided', 'yes')");
       await page.reload();
       await page.locator('nav a').first().waitFor({ state: 'attached' });

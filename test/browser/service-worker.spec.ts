@@ -1,18 +1,18 @@
 import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 
-const KEPT = '<script src="/assets/a.js">';
+const CACHED = '<script src="/assets/a.js">';
 const NEWER = '<script src="/assets/b.js">';
 
 test.each([
-  [502, 'Bad gateway', KEPT, KEPT, 2],
-  [429, 'Too many', KEPT, KEPT, 2],
-  [403, 'Forbidden', 'Forbidden', KEPT, 2],
-  [200, 'Hotel network', 'Hotel network', KEPT, 2],
+  [502, 'Bad gateway', CACHED, CACHED, 2],
+  [429, 'Too many', CACHED, CACHED, 2],
+  [403, 'Forbidden', 'Forbidden', CACHED, 2],
+  [200, 'Hotel network', 'Hotel network', CACHED, 2],
   [200, NEWER, NEWER, NEWER, 1],
-])('only a newer console takes the place of the one on the device: %i %s', async (status, body, shown, kept, count) => {
+])('only a newer console replaces the cached one: %i %s', async (status, body, shown, kept, count) => {
   const files = new Map([
-    ['/', new Response(KEPT)],
+    ['/', new Response(CACHED)],
     ['/assets/a.js', new Response('')],
   ]);
   const cache = Object.assign(files, { match: files.get.bind(files), put: files.set.bind(files) });

@@ -4,19 +4,19 @@ import { until } from '@safeguard/testing';
 import {
   baselineCase,
   caseOf,
-  changedByTwo,
-  confirmed,
+  changeVettedPartner,
+  confirmAllServices,
   dayFrom,
-  firstVisitDue,
-  inState,
-  ready,
-  registered,
+  makeFirstVisitDue,
+  waitForState,
+  createReadyCase,
+  registerCase,
   requestFor,
-  takenAway,
+  recordEarlyRemoval,
 } from '../e2e/cases.js';
-import { barriers, ConsoleInBrowser, show } from './browser.js';
-import { inLongList, saying } from './hands.js';
-import { left } from './support-cases.js';
+import { accessibilityViolations, ConsoleInBrowser, show } from './browser.js';
+import { inLongList, textOf } from './interactions.js';
+import { departedCaseRef } from './support-cases.js';
 import { nextStep, openTab } from './case-tabs.js';
 
 describe('arrival and follow-up', () => {
@@ -25,17 +25,17 @@ describe('arrival and follow-up', () => {
     consoles = await ConsoleInBrowser.start();
   });
   afterAll(() => consoles.stop());
-  afterEach(() => expect(consoles.complained()).toEqual([]));
-  beforeEach(() => consoles.lookAway());
+  afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
+  beforeEach(() => consoles.navigateAway());
 
   test('queues danger reports offline and sends each one', async () => {
-    const { mesh } = consoles;
-    const caseRef = await left(mesh);
-    const { id } = await requestFor(mesh, caseRef);
+    const { system } = consoles;
+    const caseRef = await departedCaseRef(system);
+    const { id } = await requestFor(system, caseRef);
     const page = await consoles.at('carla.coordinator', `/requests/${id}`, { width: 360 });
     const danger = page.getByRole('region', { name: 'Is the person in danger?' });
     await danger.waitFor();
-    await page.getByText(saying('partner:request.details')).click();
+    await page.getByText(textOf('partner:request.details')).click();
     await page.getByText('Albania, Tiranë').waitFor();
     await page.getByText('Accompanying dependants').waitFor();
     await page.context().setOffline(true);
@@ -45,13 +45,15 @@ describe('arrival and follow-up', () => {
       await page.getByText(`Not sent yet: ${turn + 1}`).waitFor();
     }
     await danger.getByText(/^No one has been alerted yet/).waitFor();
-    expect(await barriers(page)).toEqual([]);
-    // A proxy that answers in the gateway's place has delivered nothing.
+    expect(await accessibilityViolations(page)).toEqual([]);
+    // A response from a proxy instead of the gateway does not count as delivery.
     await page.route('**/concern', (route) => route.fulfill({ status: 502, headers: { 'content-length': '0' } }), { times: 2 });
     await page.context().setOffline(false);
     await danger.getByText('Recorded. The authority and the monitor have been alerted.').waitFor();
-    const said = await mesh.rows('reintegration-partner', 'SELECT safety FROM concern WHERE case_ref = $1 ORDER BY safety', [caseRef]);
-    expect(said).toEqual([{ safety: 'harmed' }, { safety: 'threatened' }]);
+    const concerns = await system.rows('reintegration-partner', 'SELECT safety FROM concern WHERE case_ref = $1 ORDER BY safety', [
+      caseRef,
+    ]);
+    expect(concerns).toEqual([{ safety: 'harmed' }, { safety: 'threatened' }]);
 
     // The gateway's key is replaced while a report waits.
     await page.route('**/concern', (route) => route.abort());
@@ -63,12 +65,12 @@ describe('arrival and follow-up', () => {
     await page.reload();
     const lost = page.getByRole('alert').filter({ hasText: 'was not sent and can no longer be opened' });
     await lost.getByText(caseNumberOf(caseRef)).waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await lost.getByRole('button', { name: 'Discard this report' }).click();
     await lost.waitFor({ state: 'detached' });
     await page.unroute('**/concern');
 
-    // A device that can keep nothing sends at once, and says where it could not.
+    // A device that cannot store reports sends them at once, and reports any that fail.
     await page.evaluate(`{
         const { put } = IDBObjectStore.prototype;
         IDBObjectStore.prototype.put = function (...kept) {
@@ -84,12 +86,13 @@ describe('arrival and follow-up', () => {
     await page.context().setOffline(false);
     await danger.getByRole('button', { name: 'Send', exact: true }).click();
     await danger.getByText('Recorded. The authority and the monitor have been alerted.').waitFor();
-    expect(await mesh.rows('reintegration-partner', 'SELECT FROM concern WHERE case_ref = $1', [caseRef])).toHaveLength(3);
+    expect(await system.rows('reintegration-partner', 'SELECT FROM concern WHERE case_ref = $1', [caseRef])).toHaveLength(3);
 
-    // Whose promise is over stays until another partner leads, unless it has a conflict of interest; nothing is left that could stand.
-    await page.getByText(saying('partner:request.details')).click();
+    // A partner whose confirmation has ended stays responsible until another partner takes the lead, unless it has a conflict of interest.
+    // No confirmation remains that could be reaffirmed.
+    await page.getByText(textOf('partner:request.details')).click();
     await page.getByText('Withdraw our confirmation').waitFor();
-    await mesh.rows(
+    await system.rows(
       'reintegration-partner',
       `UPDATE confirmation SET state = 'lapsed', ended_at = now(), valid_until = now(), due_at = NULL WHERE case_ref = $1`,
       [caseRef],
@@ -99,26 +102,26 @@ describe('arrival and follow-up', () => {
     expect(await page.getByText('Reconfirm support').count()).toBe(0);
     const reasons = page.getByLabel('Withdraw our confirmation').locator('option:not([value=""])');
     expect(await reasons.getAttribute('value')).toBe('conflict-of-interest');
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
 
     const profile = await consoles.at('ana.analyst', '/countries/AL');
     await profile.getByText(/^Cases reported by partners: up to 5, most recently in /).waitFor();
-    expect(await barriers(profile)).toEqual([]);
+    expect(await accessibilityViolations(profile)).toEqual([]);
   });
 
   test('shows withdrawn consent and review differences in the history', async () => {
-    const { mesh } = consoles;
+    const { system } = consoles;
     const facts = { destinationCountry: 'GE', destinationRegion: 'GE-TB' };
-    const caseRef = await registered(mesh, baselineCase(mesh, { facts }));
-    const { persons } = await inState(mesh, caseRef, 'awaiting-support');
+    const caseRef = await registerCase(system, baselineCase(system, { facts }));
+    const { persons } = await waitForState(system, caseRef, 'awaiting-support');
     const no = { personRef: persons[0].personRef as string, code: 'CN-06', given: false };
-    expect((await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/consents`, no)).status).toBe(201);
+    expect((await system.send('olga.officer', 'post', `/api/returns/${caseRef}/consents`, no)).status).toBe(201);
     const worse = {
       ...{ indicator: 'wgi-political-stability', value: '2', publisher: 'invented', edition: 'newer', referencePeriod: 'last year' },
-      ...{ referenceEnd: dayFrom(mesh, 0), licence: 'none', source: 'invented for this test' },
+      ...{ referenceEnd: dayFrom(system, 0), licence: 'none', source: 'invented for this test' },
     };
-    expect((await mesh.send('ana.analyst', 'post', '/api/countries/GE/indicators', worse)).status).toBe(201);
-    await until(async () => (await mesh.get('olga.officer', `/api/risk-reviews?caseRef=${caseRef}`)).body.items.length === 2);
+    expect((await system.send('ana.analyst', 'post', '/api/countries/GE/indicators', worse)).status).toBe(201);
+    await until(async () => (await system.get('olga.officer', `/api/risk-reviews?caseRef=${caseRef}`)).body.items.length === 2);
 
     const page = await consoles.at('olga.officer', `/returns/${caseRef}/history`);
     await page.getByText('Disclosing identity to the monitor: Refuses or withdraws').waitFor();
@@ -127,16 +130,16 @@ describe('arrival and follow-up', () => {
     const reviews = page.getByRole('region', { name: 'Risk reviews' });
     await reviews.getByText(/^Political stability and absence of violence, percentile rank: .* → .2 /).waitFor();
     expect(await reviews.getByRole('listitem').allInnerTexts()).not.toContainEqual(expect.stringMatching(/^(D\d|[a-z]+-)/));
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   test('records a missed contact and a later follow-up', async () => {
-    const { mesh } = consoles;
-    const caseRef = await left(mesh);
-    const arrival = { condition: 'safe', at: mesh.clock.now().toISOString() };
-    expect((await mesh.send('carla.coordinator', 'post', `/api/returns/${caseRef}/arrival`, arrival)).status).toBe(201);
-    await firstVisitDue(mesh, caseRef);
-    const page = await consoles.at('carla.coordinator', '/follow-ups');
+    const { system } = consoles;
+    const caseRef = await departedCaseRef(system);
+    const arrival = { condition: 'safe', at: system.clock.now().toISOString() };
+    expect((await system.send('carla.coordinator', 'post', `/api/returns/${caseRef}/arrival`, arrival)).status).toBe(201);
+    await makeFirstVisitDue(system, caseRef);
+    const page = await consoles.at('carla.coordinator', '/requests');
     const opened: string[] = [];
     const open = async () => {
       const link = page.locator(`li a[href^="/follow-ups/"]${opened.map((href) => `:not([href="${href}"])`).join('')}`).first();
@@ -144,7 +147,7 @@ describe('arrival and follow-up', () => {
       await link.click();
     };
     const send = async () => {
-      expect(await barriers(page)).toEqual([]);
+      expect(await accessibilityViolations(page)).toEqual([]);
       await page.getByRole('button', { name: 'Send the report' }).click();
       await page.getByText('Thank you. It has been recorded.').waitFor();
     };
@@ -156,13 +159,13 @@ describe('arrival and follow-up', () => {
     expect(await page.getByText('Is the person safe?').count()).toBe(0);
     await send();
 
-    // It stays on the list, for the day on which she is found.
+    // The follow-up stays on the list, in case the person is found later.
     await show(page, '/requests');
     await page.locator(`li a[href="${opened[0]!}"]`).getByText('Not reached').click();
     await page.getByLabel('Not reached').check();
     await page.getByText(/^This is already recorded/).waitFor();
     await page.getByRole('button', { name: 'Send the report', disabled: true }).waitFor();
-    // She is not found by a call whose hour nobody gave, or that was made before she was missed.
+    // A call does not count as finding the person if it has no time, or was made before the missed contact.
     await page.getByLabel('By telephone').check();
     await page.getByLabel('Safe', { exact: true }).check();
     await page.getByLabel('None', { exact: true }).check();
@@ -190,7 +193,7 @@ describe('arrival and follow-up', () => {
     await page.getByLabel('How does the person rate their reintegration').selectOption('4');
     await page.getByLabel('Psychosocial counselling').selectOption('Partly');
     await send();
-    const reports = await mesh.rows<{ report: object }>(
+    const reports = await system.rows<{ report: object }>(
       'reintegration-partner',
       `SELECT report FROM follow_up WHERE case_ref = $1 AND state = 'recorded' ORDER BY month DESC`,
       [caseRef],
@@ -208,13 +211,15 @@ describe('arrival and follow-up', () => {
       },
     ]);
 
-    // That was before its time, so the visit is still to be made. A report that comes too late for it is shown the way for danger.
+    // That contact was early, so the visit is still due. If a report is too late for the visit, the page offers the danger report.
     await show(page, '/requests');
     await show(page, opened[1]!);
     await page.getByLabel('By telephone').check();
-    await mesh.rows('reintegration-partner', `UPDATE follow_up SET state = 'stopped' WHERE case_ref = $1 AND state = 'planned'`, [caseRef]);
+    await system.rows('reintegration-partner', `UPDATE follow_up SET state = 'stopped' WHERE case_ref = $1 AND state = 'planned'`, [
+      caseRef,
+    ]);
     await until(async () => {
-      // Back in the network, a list that is some seconds old is fetched anew.
+      // When the network returns, even a list that is only seconds old is refetched.
       await page.context().setOffline(true);
       await page.context().setOffline(false);
       return page.getByText(/^This visit can be reported from/).isHidden();
@@ -233,7 +238,7 @@ describe('arrival and follow-up', () => {
   });
 
   test('uses the destination’s time zone for the arrival', async () => {
-    const caseRef = await ready(consoles.mesh);
+    const caseRef = await createReadyCase(consoles.system);
     const page = await consoles.at('olga.officer', '/returns');
     await page.getByRole('button', { name: 'Select several' }).click();
     await page.getByLabel(`Select case ${caseNumberOf(caseRef)}`).check();
@@ -245,29 +250,29 @@ describe('arrival and follow-up', () => {
     await page.getByRole('button', { name: 'Add a leg' }).click();
     await zones.last().waitFor();
     expect(await chosen()).toEqual(['', 'Europe/Tirane']);
-    // A stop is asked for its region too: it may be a place of risk.
+    // The form also asks for a stopover's region, because it may be a place of risk.
     const first = page.getByRole('group', { name: 'Leg 1' });
     await first.getByLabel('Country of arrival').selectOption('AL');
     await first.getByLabel('Region of arrival').selectOption('AL-02');
   });
 
-  test('lets a liaison answer for either of two partners', async () => {
-    const { mesh } = consoles;
-    const [past, future] = [dayFrom(mesh, -1), dayFrom(mesh, 700)];
-    const papers = { codeOfConductOn: past, conflictDeclaredOn: past, vettingExpiresOn: future, registrationExpiresOn: future };
-    const alike = { ...papers, dataProtectionUntil: future, hasAccount: false, languages: ['en'], specialisations: ['trafficking'] };
+  test('lets a liaison respond for either of two partners', async () => {
+    const { system } = consoles;
+    const [past, future] = [dayFrom(system, -1), dayFrom(system, 700)];
+    const vettingDates = { codeOfConductOn: past, conflictDeclaredOn: past, vettingExpiresOn: future, registrationExpiresOn: future };
+    const alike = { ...vettingDates, dataProtectionUntil: future, hasAccount: false, languages: ['en'], specialisations: ['trafficking'] };
     const names = ['Hamlet', 'Hearth'];
     for (const name of names) {
       const partner = { ...alike, name, organisation: `ngo-${name.toLowerCase()}`, places: [{ country: 'AM', label: 'Office' }] };
-      const { body } = await mesh.send('otto.operator', 'post', '/api/partners', partner);
+      const { body } = await system.send('otto.operator', 'post', '/api/partners', partner);
       const path = `/api/partners/${String(body.partnerId)}`;
-      expect((await mesh.send('otto.operator', 'post', `${path}/services`, { code: 'SV-01', places: 5 })).status).toBe(201);
-      await changedByTwo(mesh, (await mesh.get('otto.operator', path)).body as { partnerId: string; version: number }, {
+      expect((await system.send('otto.operator', 'post', `${path}/services`, { code: 'SV-01', places: 5 })).status).toBe(201);
+      await changeVettedPartner(system, (await system.get('otto.operator', path)).body as { partnerId: string; version: number }, {
         status: 'vetted',
       });
     }
     const facts = { destinationCountry: 'AM', destinationRegion: 'AM-ER', languages: ['en'] };
-    await requestFor(mesh, await registered(mesh, baselineCase(mesh, { facts })), 'leo.liaison');
+    await requestFor(system, await registerCase(system, baselineCase(system, { facts })), 'leo.liaison');
     for (const name of names) {
       const page = await consoles.at('leo.liaison', '/requests');
       await inLongList(page.getByRole('link', { name }), 'click');
@@ -276,36 +281,36 @@ describe('arrival and follow-up', () => {
   });
 
   test('records a meeting without handover, then re-trafficking', async () => {
-    const { mesh } = consoles;
-    const caseRef = await left(mesh);
-    const { id } = await requestFor(mesh, caseRef);
+    const { system } = consoles;
+    const caseRef = await departedCaseRef(system);
+    const { id } = await requestFor(system, caseRef);
     const page = await consoles.at('casper.caseworker', `/requests/${id}`, { width: 360 });
     await page.getByRole('button', { name: 'Met earlier?' }).click();
     await page.getByLabel('When was the person met?').fill('2002-01-01T10:00');
-    await page.getByText(saying('partner:arrival.other')).click();
+    await page.getByText(textOf('partner:arrival.other')).click();
     await page.getByRole('button', { name: 'Met, but not in our care' }).click();
     await until(async () =>
-      (await mesh.get('mona.monitor', `/api/alerts?caseRef=${caseRef}&code=AL-17`)).text.includes('handover-refused'),
+      (await system.get('mona.monitor', `/api/alerts?caseRef=${caseRef}&code=AL-17`)).text.includes('handover-refused'),
     );
     const danger = page.getByRole('region', { name: 'Is the person in danger?' });
     await danger.getByLabel('What has happened?').selectOption('Signs of re-trafficking: Suspected');
     await danger.getByRole('button', { name: 'Send', exact: true }).click();
     await danger.getByText('Recorded. The authority and the monitor have been alerted.').waitFor();
-    const said = 'SELECT state, safety, retrafficking FROM concern JOIN arrival USING (case_ref) WHERE case_ref = $1';
-    expect(await mesh.rows('reintegration-partner', said, [caseRef])).toEqual([
+    const concerns = 'SELECT state, safety, retrafficking FROM concern JOIN arrival USING (case_ref) WHERE case_ref = $1';
+    expect(await system.rows('reintegration-partner', concerns, [caseRef])).toEqual([
       { state: 'not-met', safety: 'unknown', retrafficking: 'suspected' },
     ]);
-    await until(async () => (await mesh.get('olga.officer', `/api/returns/${caseRef}/timeline`)).text.includes('arrival-concern'));
+    await until(async () => (await system.get('olga.officer', `/api/returns/${caseRef}/timeline`)).text.includes('arrival-concern'));
     const officer = await consoles.at('olga.officer', `/returns/${caseRef}/history`);
     await officer.locator('[aria-labelledby=timeline]').getByText('Signs of re-trafficking: Suspected').waitFor();
   });
 
   test('asks for the arrival time when the device clock is fast', async () => {
-    const { mesh } = consoles;
-    const caseRef = await ready(mesh);
-    await takenAway(mesh, caseRef, `${dayFrom(mesh, -2)}T08:00:00Z`);
-    const { id } = await requestFor(mesh, caseRef);
-    const rows = (sql: string) => mesh.rows('reintegration-partner', `${sql} WHERE case_ref = $1`, [caseRef]);
+    const { system } = consoles;
+    const caseRef = await createReadyCase(system);
+    await recordEarlyRemoval(system, caseRef, `${dayFrom(system, -2)}T08:00:00Z`);
+    const { id } = await requestFor(system, caseRef);
+    const rows = (sql: string) => system.rows('reintegration-partner', `${sql} WHERE case_ref = $1`, [caseRef]);
     const page = await consoles.at('casper.caseworker', `/requests/${id}`, { width: 360 });
     const [safe, hour] = [page.getByRole('button', { name: 'Arrived safely' }), page.getByLabel('When was the person met?')];
     await page.getByRole('button', { name: 'Met earlier?' }).click();
@@ -315,28 +320,28 @@ describe('arrival and follow-up', () => {
     await hour.waitFor({ state: 'detached' });
     expect(await rows('SELECT state FROM arrival')).toEqual([{ state: 'not-met' }]);
 
-    const at = new Date(mesh.clock.now().getTime() + 600_000).toISOString();
+    const at = new Date(system.clock.now().getTime() + 600_000).toISOString();
     await page.route('**/arrival', (route) => route.continue({ postData: { condition: 'safe', at } }), { times: 1 });
     await safe.click();
     const timeZone = await page.locator(`#${(await hour.getAttribute('aria-describedby'))!}`).innerText();
-    expect(await barriers(page)).toEqual([]);
-    const met = new Date(`${dayFrom(mesh, -2)}T14:30:00Z`);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    const met = new Date(`${dayFrom(system, -2)}T14:30:00Z`);
     await hour.fill(met.toLocaleString('sv', { timeZone }).slice(0, 16).replace(' ', 'T'));
     await safe.click();
-    await inState(mesh, caseRef, 'arrived');
+    await waitForState(system, caseRef, 'arrived');
     expect(await rows('SELECT arrived_at AS at FROM arrival')).toEqual([{ at: met }]);
   });
 
   test('reports a worrying arrival and a missing confirmation', async () => {
-    const { mesh } = consoles;
-    const caseRef = await left(mesh);
-    const { id } = await requestFor(mesh, caseRef);
+    const { system } = consoles;
+    const caseRef = await departedCaseRef(system);
+    const { id } = await requestFor(system, caseRef);
     const partner = await consoles.at('casper.caseworker', `/requests/${id}`);
-    await partner.getByText(saying('partner:arrival.other')).click();
+    await partner.getByText(textOf('partner:arrival.other')).click();
     await partner.getByRole('button', { name: 'Met, but not in our care' }).click();
-    await partner.getByText(saying('partner:arrival.recorded')).waitFor();
+    await partner.getByText(textOf('partner:arrival.recorded')).waitFor();
     await partner.getByRole('button', { name: 'In our care, but we have a concern' }).click();
-    await inState(mesh, caseRef, 'arrived');
+    await waitForState(system, caseRef, 'arrived');
     const worry = 'The person has arrived, but the partner reports a concern';
     const monitor = await consoles.at('mona.monitor', '/alerts');
     await monitor.getByRole('button', { name: `Acknowledge: ${worry}` }).waitFor();
@@ -354,81 +359,83 @@ describe('arrival and follow-up', () => {
     await partner.unroute(isOfCase);
     await again.click();
     await none.waitFor();
-    expect(await barriers(partner)).toEqual([]);
+    expect(await accessibilityViolations(partner)).toEqual([]);
   });
 
   test('asks about every traveller and a child’s guardian on arrival', async () => {
-    const { mesh } = consoles;
-    const caseRef = await ready(mesh);
-    await takenAway(mesh, caseRef, `${dayFrom(mesh, -2)}T08:00:00Z`);
-    const { id } = await requestFor(mesh, caseRef);
+    const { system } = consoles;
+    const caseRef = await createReadyCase(system);
+    await recordEarlyRemoval(system, caseRef, `${dayFrom(system, -2)}T08:00:00Z`);
+    const { id } = await requestFor(system, caseRef);
     const page = await consoles.at('casper.caseworker', '/requests', { width: 360 });
     await page.route(`**/api/support-requests/${id}`, async (route) => {
-      const { body } = await mesh.get('casper.caseworker', `/api/support-requests/${id}`);
+      const { body } = await system.get('casper.caseworker', `/api/support-requests/${id}`);
       await route.fulfill({ json: { ...body, dependants: 2, toGuardian: true } });
     });
     await show(page, `/requests/${id}`);
     const arrival = page.getByRole('region', { name: 'Expected: 3' });
     await arrival.getByRole('button', { name: 'safe with the confirmed guardian' }).waitFor();
-    await arrival.getByText(saying('partner:arrival.other')).click();
+    await arrival.getByText(textOf('partner:arrival.other')).click();
     for (const [name, reason] of [
       ['Not all travellers arrived', 'somebody-missing'],
       ['not handed to the confirmed guardian', 'handover-refused'],
     ] as const) {
       await arrival.getByRole('button', { name }).click();
-      await until(async () => (await mesh.get('mona.monitor', `/api/alerts?caseRef=${caseRef}`)).text.includes(reason));
+      await until(async () => (await system.get('mona.monitor', `/api/alerts?caseRef=${caseRef}`)).text.includes(reason));
     }
-    expect(await mesh.rows('reintegration-partner', 'SELECT state FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([
+    expect(await system.rows('reintegration-partner', 'SELECT state FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([
       { state: 'not-met' },
     ]);
     const worry = arrival.getByRole('button', { name: 'is with the confirmed guardian, but we have a concern' });
-    await arrival.getByRole('button', { name: saying('partner:arrival.earlier') }).click();
-    await arrival.getByLabel(saying('partner:arrival.hour')).fill(`${dayFrom(mesh, -1)}T08:00`);
+    await arrival.getByRole('button', { name: textOf('partner:arrival.earlier') }).click();
+    await arrival.getByLabel(textOf('partner:arrival.hour')).fill(`${dayFrom(system, -1)}T08:00`);
     await worry.click();
     await arrival.getByText('the arrival is not confirmed').waitFor();
-    await arrival.getByLabel(saying('partner:arrival.hour')).fill('');
+    await arrival.getByLabel(textOf('partner:arrival.hour')).fill('');
     await page.route(`**/api/support-requests/${id}`, (route) => route.abort());
     await worry.click();
-    await inState(mesh, caseRef, 'arrived');
+    await waitForState(system, caseRef, 'arrived');
     await page.getByRole('button', { name: 'Try again' }).waitFor();
-    expect(await arrival.getByRole('status').innerText()).toMatch(saying('partner:arrival.recorded'));
+    expect(await arrival.getByRole('status').innerText()).toMatch(textOf('partner:arrival.recorded'));
   });
 
   test('requires a new confirmation and decision for added services', async () => {
-    const { mesh } = consoles;
-    const caseRef = await ready(mesh);
+    const { system } = consoles;
+    const caseRef = await createReadyCase(system);
     const approval = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
-    await mesh.send(
+    await system.send(
       'olga.officer',
       'post',
       `/api/returns/${caseRef}/decision`,
       approval,
-      (await caseOf(mesh, caseRef)).body.revision as number,
+      (await caseOf(system, caseRef)).body.revision as number,
     );
-    await inState(mesh, caseRef, 'approved');
+    await waitForState(system, caseRef, 'approved');
     const page = await consoles.at('olga.officer', `/returns/${caseRef}/support`);
     for (const service of ['Trauma and mental health care', 'Specialist treatment and medicine']) {
       await page.getByLabel('Additional service needed').selectOption(service);
-      if (service.startsWith('Trauma')) await page.getByText(saying('case-page:suspends.will')).waitFor();
+      if (service.startsWith('Trauma')) await page.getByText(textOf('case-page:suspends.will')).waitFor();
       await page.getByRole('button', { name: 'Add the service' }).click();
       await page.locator('[aria-labelledby=support]').getByRole('row').filter({ hasText: service }).first().waitFor();
     }
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     expect(await page.getByLabel('Additional service needed').innerText()).not.toMatch(/tracing|guardian|Trauma/i);
-    expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'suspended', addedServices: ['SV-07', 'SV-06'] });
-    await confirmed(mesh, caseRef);
-    await until(async () => (await caseOf(mesh, caseRef)).body.support.uncovered.length === 0);
-    expect((await caseOf(mesh, caseRef)).body).toMatchObject({ state: 'suspended', turn: { about: 'decision-again' } });
+    expect((await caseOf(system, caseRef)).body).toMatchObject({ state: 'suspended', addedServices: ['SV-07', 'SV-06'] });
+    await confirmAllServices(system, caseRef);
+    await until(async () => (await caseOf(system, caseRef)).body.support.uncovered.length === 0);
+    expect((await caseOf(system, caseRef)).body).toMatchObject({ state: 'suspended', turn: { about: 'decision-again' } });
   });
 
   test('blocks signature and departure while a confirmation is in doubt', async () => {
-    const { mesh } = consoles;
-    const caseRef = await ready(mesh);
-    // Without the alert, on which an open page would fetch it.
+    const { system } = consoles;
+    const caseRef = await createReadyCase(system);
+    // Sets the doubt without raising the alert that would make an open page refetch.
     const doubt = () =>
-      mesh.rows('reintegration-partner', 'UPDATE confirmation SET in_doubt = true, times_doubted = times_doubted + 1 WHERE case_ref = $1', [
-        caseRef,
-      ]);
+      system.rows(
+        'reintegration-partner',
+        'UPDATE confirmation SET in_doubt = true, times_doubted = times_doubted + 1 WHERE case_ref = $1',
+        [caseRef],
+      );
     await doubt();
     const page = await consoles.at('olga.officer', `/returns/${caseRef}/check`);
     const awaited = 'A partner must reconfirm its support.';
@@ -440,14 +447,14 @@ describe('arrival and follow-up', () => {
     ]).toEqual([0, 0]);
 
     await show(page, `/returns/${caseRef}`);
-    await nextStep(page).getByText(saying('case-page:go.support')).waitFor();
-    const partner = await consoles.at('carla.coordinator', `/requests/${(await requestFor(mesh, caseRef)).id}`);
-    const stands = partner.getByRole('button', { name: 'Reconfirm support' });
-    await stands.waitFor();
-    // A second doubt looks like the first: the name tells that the page has fetched it.
+    await nextStep(page).getByText(textOf('case-page:go.support')).waitFor();
+    const partner = await consoles.at('carla.coordinator', `/requests/${(await requestFor(system, caseRef)).id}`);
+    const reconfirmButton = partner.getByRole('button', { name: 'Reconfirm support' });
+    await reconfirmButton.waitFor();
+    // A second doubt looks like the first, so a changed name shows that the page has refetched.
     await doubt();
     await partner.route('**/api/support-requests/*', async (route) => {
-      const { body } = await mesh.get('carla.coordinator', new URL(route.request().url()).pathname);
+      const { body } = await system.get('carla.coordinator', new URL(route.request().url()).pathname);
       await route.fulfill({ json: { ...body, confirmation: { ...body.confirmation, alternate: 'Fetched Behind' } } });
     });
     await partner.evaluate(`{
@@ -458,14 +465,14 @@ describe('arrival and follow-up', () => {
     }`);
     await partner.getByText('Fetched Behind').waitFor();
     await partner.unroute('**/api/support-requests/*');
-    await stands.click();
-    await partner.getByText(saying('refusals:doubt-not-seen')).waitFor();
-    await stands.click();
-    await partner.getByText(saying('partner:keep.in-doubt')).waitFor({ state: 'detached' });
+    await reconfirmButton.click();
+    await partner.getByText(textOf('refusals:doubt-not-seen')).waitFor();
+    await reconfirmButton.click();
+    await partner.getByText(textOf('partner:keep.in-doubt')).waitFor({ state: 'detached' });
 
     const approval = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
-    const { revision } = (await caseOf(mesh, caseRef)).body;
-    await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, approval, revision as number);
+    const { revision } = (await caseOf(system, caseRef)).body;
+    await system.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, approval, revision as number);
     await page.getByText('The return is approved.').waitFor();
     await openTab(page, 'decision');
     await doubt();
@@ -474,27 +481,27 @@ describe('arrival and follow-up', () => {
   });
 
   test('starts family tracing on consent and stops it on withdrawal', async () => {
-    const { mesh } = consoles;
-    const caseRef = await ready(mesh);
+    const { system } = consoles;
+    const caseRef = await createReadyCase(system);
     const page = await consoles.at('olga.officer', `/returns/${caseRef}/support`);
     const form = page.getByRole('form', { name: 'The person’s choice of services' });
     await form.getByLabel('Service').selectOption('SV-15');
     await form.getByLabel('Reference of the signed statement').fill('Form 7 of the file');
     await form.getByRole('button', { name: 'Record the choice' }).click();
-    await until(async () => (await caseOf(mesh, caseRef)).body.support?.uncovered.includes('SV-15'));
-    await confirmed(mesh, caseRef);
-    await takenAway(mesh, caseRef);
-    const handed = async () => (await mesh.get('carla.coordinator', `/api/returns/${caseRef}/handover`)).body.services as string[];
+    await until(async () => (await caseOf(system, caseRef)).body.support?.uncovered.includes('SV-15'));
+    await confirmAllServices(system, caseRef);
+    await recordEarlyRemoval(system, caseRef);
+    const handed = async () => (await system.get('carla.coordinator', `/api/returns/${caseRef}/handover`)).body.services as string[];
     await until(async () => (await handed()).includes('SV-15'));
 
     await page.reload();
     expect(await form.getByLabel('What is the person’s choice?').innerText()).not.toContain('Accepts');
     await form.getByRole('button', { name: 'Record the choice' }).click();
     await form.getByText(/This ends family tracing/).waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await until(async () => !(await handed()).includes('SV-15'));
     expect(await handed()).toContain('SV-23');
     const partner = await consoles.at('carla.coordinator', '/alerts');
-    await inLongList(partner.getByText(saying('alerts:do.tracing-over')), 'waitFor');
+    await inLongList(partner.getByText(textOf('alerts:do.tracing-over')), 'waitFor');
   });
 });

@@ -1,8 +1,8 @@
 import { until } from '@safeguard/testing';
-import { baselineCase, dayFrom, inState, registered, requestFor } from '../e2e/cases.js';
-import { barriers, ConsoleInBrowser } from './browser.js';
-import { choose, saying } from './hands.js';
-import { changedBeside } from './support-cases.js';
+import { baselineCase, dayFrom, waitForState, registerCase, requestFor } from '../e2e/cases.js';
+import { accessibilityViolations, ConsoleInBrowser } from './browser.js';
+import { choose, textOf } from './interactions.js';
+import { changeConcurrently } from './support-cases.js';
 import { openTab } from './case-tabs.js';
 
 describe('finding support at the destination', () => {
@@ -11,11 +11,11 @@ describe('finding support at the destination', () => {
     consoles = await ConsoleInBrowser.start();
   });
   afterAll(() => consoles.stop());
-  afterEach(() => expect(consoles.complained()).toEqual([]));
-  beforeEach(() => consoles.lookAway());
+  afterEach(() => expect(consoles.takePageErrors()).toEqual([]));
+  beforeEach(() => consoles.navigateAway());
 
   test('records which groups a partner and its services accept', async () => {
-    const { mesh } = consoles;
+    const { system } = consoles;
     const page = await consoles.at('otto.operator', '/partners');
     await page.getByRole('button', { name: 'Add a partner' }).click();
     const adding = page.getByRole('form', { name: 'Add a partner' });
@@ -24,14 +24,14 @@ describe('finding support at the destination', () => {
     await adding.getByLabel('Country of operation').selectOption('AL');
     await choose(adding.getByRole('combobox', { name: 'Regions served from this site' }), 'Tiranë', 'Tiran');
     await adding.getByLabel('Site name').fill('Centre');
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await adding.getByRole('button', { name: 'Add a partner' }).click();
 
     const suited = page.getByRole('form', { name: 'Groups supported' });
     for (const found of ['Licensed', 'Has a child safeguarding policy', 'Staff who work', 'Lesbian, gay', 'At-risk minorities']) {
       await suited.getByRole('checkbox', { name: new RegExp(`^${found}`) }).check();
     }
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await suited.getByRole('button', { name: 'Save' }).click();
     await suited.getByText('Saved.').waitFor();
     await page.getByRole('button', { name: 'Add a site' }).click();
@@ -48,12 +48,14 @@ describe('finding support at the destination', () => {
     await offers.getByRole('button', { name: /^Eligibility: Safe shelter/ }).click();
     await offers.getByRole('checkbox', { name: 'Female', exact: true }).check();
     await offers.getByRole('checkbox', { name: 'Families' }).check();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await offers.getByRole('button', { name: 'Save' }).click();
     await offers.getByText('Only for: Female · Not for families').waitFor();
 
     const partnerPath = `/api${new URL(page.url()).pathname}`;
-    const [partner, services] = await Promise.all([partnerPath, `${partnerPath}/services`].map((path) => mesh.get('otto.operator', path)));
+    const [partner, services] = await Promise.all(
+      [partnerPath, `${partnerPath}/services`].map((path) => system.get('otto.operator', path)),
+    );
     expect(partner!.body).toMatchObject({
       childLicensed: true,
       childPolicy: true,
@@ -65,9 +67,12 @@ describe('finding support at the destination', () => {
   });
 
   test('records and retracts places of risk and the route home', async () => {
-    const { mesh } = consoles;
-    const caseRef = await registered(mesh, baselineCase(mesh, { facts: { traffickingPlaces: [{ country: 'AD', stage: 'recruitment' }] } }));
-    const factsNow = async () => (await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body.facts as Record<string, unknown>;
+    const { system } = consoles;
+    const caseRef = await registerCase(
+      system,
+      baselineCase(system, { facts: { traffickingPlaces: [{ country: 'AD', stage: 'recruitment' }] } }),
+    );
+    const factsNow = async () => (await system.get('olga.officer', `/api/returns/${caseRef}`)).body.facts as Record<string, unknown>;
     const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
     const open = () => page.getByRole('button', { name: 'Edit travel dates or facts' }).click();
     const save = async () => {
@@ -79,7 +84,7 @@ describe('finding support at the destination', () => {
     const places = page.getByRole('group', { name: 'Trafficking locations' });
     await places.getByLabel('Country', { exact: true }).selectOption('AL');
     await places.getByLabel('Region').selectOption({ label: 'Tiranë' });
-    // What is chosen and not added yet would be lost.
+    // Saving is blocked, because a place that was selected but not added would be lost.
     await page.getByRole('button', { name: 'Save the changes' }).click();
     await places.locator('select:focus').waitFor();
     await places.getByRole('button', { name: 'Add location' }).click();
@@ -90,17 +95,17 @@ describe('finding support at the destination', () => {
     const danger = page.getByRole('group', { name: 'Locations unsafe for the person' });
     await danger.getByLabel('Reason (restricted access)').fill('Nobody would read this.');
     await page.getByRole('button', { name: 'Save the changes' }).click();
-    await danger.locator('input:focus:invalid').waitFor();
+    await danger.locator('input[aria-invalid=true]:invalid').waitFor();
     await danger.getByLabel('Region').selectOption({ label: 'Durrës' });
     await danger.getByLabel('Reason (restricted access)').fill('Her brother-in-law has a bar there.');
     await danger.getByRole('button', { name: 'Add location' }).click();
-    expect(await barriers(page)).toEqual([]);
-    await changedBeside(mesh, page, caseRef, {
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await changeConcurrently(system, page, caseRef, {
       placesOfRisk: [{ place: 'AL-03', reason: 'The recruiter.' }],
       facts: { transitCountries: ['ME'] },
     });
     await save();
-    expect((await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body.excludedPlaces.toSorted()).toEqual(['AL-02', 'AL-03']);
+    expect((await system.get('olga.officer', `/api/returns/${caseRef}`)).body.excludedPlaces.toSorted()).toEqual(['AL-02', 'AL-03']);
     expect(await factsNow()).toMatchObject({
       exploitationTypes: ['F_Construction'],
       transitCountries: expect.arrayContaining(['ME', 'RS']) as unknown,
@@ -117,67 +122,67 @@ describe('finding support at the destination', () => {
   });
 
   test('records an accompanying child and corrects a birth date', async () => {
-    const { mesh } = consoles;
+    const { system } = consoles;
     const persons = [{ role: 'principal', identity: { names: [{ given: 'Ada', family: 'Example' }] } }];
-    const caseRef = await registered(mesh, { ...baselineCase(mesh), persons, companionsKnown: false });
-    const caseNow = async () => (await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body;
+    const caseRef = await registerCase(system, { ...baselineCase(system), persons, companionsKnown: false });
+    const caseNow = async () => (await system.get('olga.officer', `/api/returns/${caseRef}`)).body;
     expect((await caseNow()).facts.dependentChildren).toBeUndefined();
-    // Only a senior officer makes a child of somebody who is on file as a brother.
+    // Only a senior officer can change a recorded sibling into the principal's child.
     const page = await consoles.at('sara.senior', `/returns/${caseRef}`);
-    const along = page.getByRole('region', { name: 'Accompanying persons' });
-    await along.getByText('Accompanying persons have not been recorded.').waitFor();
-    await along.getByRole('button', { name: 'Add an accompanying person' }).click();
-    // Whose child it is decides whether it may travel on this return: nobody is one because nothing was chosen.
-    expect(await along.getByLabel('Relationship').inputValue()).toBe('');
-    await along.getByLabel('Relationship').selectOption('Sibling');
-    await along.getByLabel('Given names').fill('Ben');
-    expect(await barriers(page)).toEqual([]);
-    await along.getByRole('button', { name: 'Add an accompanying person' }).click();
+    const companionsRegion = page.getByRole('region', { name: 'Accompanying persons' });
+    await companionsRegion.getByText('Accompanying persons have not been recorded.').waitFor();
+    await companionsRegion.getByRole('button', { name: 'Add an accompanying person' }).click();
+    // The relationship decides whether a child may travel on this return, so it has no default.
+    expect(await companionsRegion.getByLabel('Relationship').inputValue()).toBe('');
+    await companionsRegion.getByLabel('Relationship').selectOption('Sibling');
+    await companionsRegion.getByLabel('Given names').fill('Ben');
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await companionsRegion.getByRole('button', { name: 'Add an accompanying person' }).click();
     await page.getByText('is or may be a child, and has no parent on this return').first().waitFor();
-    await along.getByRole('button', { name: /^Individual assessment: Sibling/ }).click();
-    await along.getByLabel('Relationship').selectOption('child');
-    await along.getByLabel('Age', { exact: true }).selectOption('0-11');
-    await along.getByRole('button', { name: 'Save' }).click();
-    await along.getByRole('button', { name: 'Individual assessment: Child, 0-11' }).waitFor();
-    // A second one of that age is told apart, and called the same wherever somebody is asked of whom something is known.
-    await along.getByRole('button', { name: 'Add an accompanying person' }).click();
-    await along.getByLabel('Relationship').selectOption('child');
-    await along.getByLabel('Age', { exact: true }).selectOption('0-11');
-    await along.getByRole('button', { name: 'Add an accompanying person' }).click();
-    await along.getByRole('button', { name: 'Individual assessment: Child 2, 0-11' }).waitFor();
-    // A certificate says of whom: that of the child is none of the mother.
+    await companionsRegion.getByRole('button', { name: /^Individual assessment: Sibling/ }).click();
+    await companionsRegion.getByLabel('Relationship').selectOption('child');
+    await companionsRegion.getByLabel('Age', { exact: true }).selectOption('0-11');
+    await companionsRegion.getByRole('button', { name: 'Save' }).click();
+    await companionsRegion.getByRole('button', { name: 'Individual assessment: Child, 0-11' }).waitFor();
+    // A second child of the same age gets a distinct label, used in every form that asks whom a fact concerns.
+    await companionsRegion.getByRole('button', { name: 'Add an accompanying person' }).click();
+    await companionsRegion.getByLabel('Relationship').selectOption('child');
+    await companionsRegion.getByLabel('Age', { exact: true }).selectOption('0-11');
+    await companionsRegion.getByRole('button', { name: 'Add an accompanying person' }).click();
+    await companionsRegion.getByRole('button', { name: 'Individual assessment: Child 2, 0-11' }).waitFor();
+    // A certificate names its person, so the child's certificate does not apply to the mother.
     await openTab(page, 'documents');
-    const papers = page.getByRole('region', { name: 'Documents' });
-    await papers.getByLabel('Record a document').selectOption({ label: 'Fitness-to-travel certificate' });
-    const record = papers.getByRole('form', { name: 'Fitness-to-travel certificate' });
+    const documentsRegion = page.getByRole('region', { name: 'Documents' });
+    await documentsRegion.getByLabel('Record a document').selectOption({ label: 'Fitness-to-travel certificate' });
+    const record = documentsRegion.getByRole('form', { name: 'Fitness-to-travel certificate' });
     await record.getByLabel('What is the document’s finding?').selectOption('favourable');
     await record.getByLabel('Who does it concern?').selectOption({ label: 'Child 1, 0-11' });
     await record.getByLabel('Who issued it?').selectOption('physician');
-    await record.getByLabel('Date on the document').fill(dayFrom(mesh, 0));
-    await record.getByLabel(saying('case:evidence.document')).fill('Folder 12');
+    await record.getByLabel('Date on the document').fill(dayFrom(system, 0));
+    await record.getByLabel(textOf('case:evidence.document')).fill('Folder 12');
     await record.getByRole('button', { name: 'Save the document' }).click();
-    await papers.getByText('Fitness-to-travel certificate · Child 1, 0-11').waitFor();
+    await documentsRegion.getByText('Fitness-to-travel certificate · Child 1, 0-11').waitFor();
     const { persons: travelling, evidence } = await caseNow();
     const child = travelling.find(({ role }: { role: string }) => role === 'accompanying').personRef;
     const newest = evidence.findLast(({ kind }: { kind: string }) => kind === 'EV-17');
     expect(newest.persons).toEqual([child]);
     await openTab(page, 'overview');
-    await along.getByRole('button', { name: 'Individual assessment: Child 1, 0-11' }).click();
-    await along.getByLabel('Fitness to travel').selectOption('unfit');
-    expect(await barriers(page)).toEqual([]);
-    await along.getByRole('button', { name: 'Save' }).click();
+    await companionsRegion.getByRole('button', { name: 'Individual assessment: Child 1, 0-11' }).click();
+    await companionsRegion.getByLabel('Fitness to travel').selectOption('unfit');
+    expect(await accessibilityViolations(page)).toEqual([]);
+    await companionsRegion.getByRole('button', { name: 'Save' }).click();
     await until(async () => (await caseNow()).facts.travelFitness === 'unfit');
     expect((await caseNow()).facts.dependentChildren).toBe('yes');
-    // The return shows whoever is worst off: what is said of the mother is said where she is named.
+    // The return shows the worst value among the travellers. The mother's own facts are edited beside her name.
     await openTab(page, 'review');
     await page.getByRole('button', { name: /^Fitness to travel/ }).click();
     const where = page.getByRole('region', { name: /^Fitness to travel/ }).getByRole('link', { name: 'Go to this answer' });
     await where.click();
     await page.locator('#travellers:focus').waitFor();
-    await along.getByRole('button', { name: 'Individual assessment: Principal returnee' }).click();
-    expect(await along.getByLabel('Fitness to travel').inputValue()).toBe('fit');
-    await along.getByLabel('Fitness to travel').selectOption('fit-with-conditions');
-    await along.getByRole('button', { name: 'Save' }).click();
+    await companionsRegion.getByRole('button', { name: 'Individual assessment: Principal returnee' }).click();
+    expect(await companionsRegion.getByLabel('Fitness to travel').inputValue()).toBe('fit');
+    await companionsRegion.getByLabel('Fitness to travel').selectOption('fit-with-conditions');
+    await companionsRegion.getByRole('button', { name: 'Save' }).click();
     const principal = async () => (await caseNow()).persons.find(({ role }: { role: string }) => role === 'principal');
     await until(async () => (await principal()).travelFitness === 'fit-with-conditions');
 
@@ -196,31 +201,31 @@ describe('finding support at the destination', () => {
       role,
       ...(role === 'principal' && { identity }),
     }));
-    await changedBeside(mesh, page, caseRef, { persons: moved });
+    await changeConcurrently(system, page, caseRef, { persons: moved });
     await who.getByText('1 Shelter Street').waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await who.getByRole('button', { name: 'Save' }).click();
     await until(async () => (await caseNow()).facts.ageBand === '30-59');
     await who.getByText('Message, never call.').waitFor();
     expect(await who.first().innerText()).toContain('1 Shelter Street');
-    // While her form is open, the first button is her child's.
+    // While the mother's form is open, the first button belongs to her child.
     await who.getByRole('button', { name: 'Save' }).waitFor({ state: 'detached' });
-    // Under another name she is another person, and the first is no longer corrected.
+    // A different name makes this a different person, and the original person can no longer be corrected.
     const correct = who.getByRole('button', { name: /^Edit name, date of birth/ });
     await correct.first().click();
-    await who.getByLabel(saying('travellers:family')).fill('Married');
+    await who.getByLabel(textOf('travellers:family')).fill('Married');
     await who.getByLabel('Date or year of birth').fill('1985');
     await who.getByRole('button', { name: 'Save' }).click();
     const replace = who.getByRole('button', { name: /^Record as a different person/ });
     await replace.click();
-    await who.getByText(saying('travellers:replace-sure')).waitFor();
+    await who.getByText(textOf('travellers:replace-sure')).waitFor();
     expect((await principal()).personRef).toBe(moved.find(({ role }) => role === 'principal')?.personRef);
     await who.getByRole('button', { name: 'Yes, continue' }).click();
     await who.getByText('Ada Married').waitFor();
     await who.getByRole('button', { name: 'Save' }).waitFor({ state: 'detached' });
     await who.getByText('Ada Example').waitFor();
     await until(async () => (await correct.count()) === 3);
-    // Her child stays her child, and a yes is to what was asked about.
+    // The child's relationship is kept, and a confirmation applies only to the change that was shown.
     await who.getByText('Ben', { exact: true }).locator('xpath=following::button[1]').click();
     for (const given of ['Karim', 'Tomas']) {
       await who.getByLabel('Given names').fill(given);
@@ -255,11 +260,11 @@ describe('finding support at the destination', () => {
     expect(await notice.getByRole('listitem').allInnerTexts()).toEqual([`Monnaie, par exemple EUR ${sentence}`]);
     expect(await notice.innerText()).not.toMatch(/must|Some fields|#\//);
     expect(await page.getByText(sentence).count()).toBe(2);
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
   });
 
   test('shows funding terms to the partners asked later', async () => {
-    const { mesh } = consoles;
+    const { system } = consoles;
     const page = await consoles.at('sara.senior', '/who-pays', { width: 360 });
     await page.getByText('No funding terms are set.').waitFor();
     for (const [label, value] of [
@@ -269,12 +274,12 @@ describe('finding support at the destination', () => {
       ['Payment term in days', '30'],
     ] as const)
       await page.getByLabel(label).fill(value);
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByText(/^All other countries: Return Fund pays up to €4,000.00 in total, for 6 months/).waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
 
-    const { body } = await requestFor(mesh, await registered(mesh, baselineCase(mesh)));
+    const { body } = await requestFor(system, await registerCase(system, baselineCase(system)));
     expect(body.funding).toEqual({ payer: 'Return Fund', currency: 'EUR', most: 4000, months: 6, paidWithinDays: 30 });
     const officer = await consoles.at('olga.officer', '/who-pays');
     await officer.getByText('Only a senior officer can set funding terms.').waitFor();
@@ -282,16 +287,16 @@ describe('finding support at the destination', () => {
   });
 
   test('explains why each partner was not asked', async () => {
-    const { mesh } = consoles;
+    const { system } = consoles;
     const places = [{ country: 'GH', label: 'Office' }];
-    const made = await mesh.send('otto.operator', 'post', '/api/partners', { name: 'Anchor', organisation: 'ngo-anchor', places });
+    const made = await system.send('otto.operator', 'post', '/api/partners', { name: 'Anchor', organisation: 'ngo-anchor', places });
     expect(made.status).toBe(201);
     const facts = { destinationCountry: 'GH', destinationRegion: 'GH-AA', languages: ['en'] };
-    const page = await consoles.at('olga.officer', `/returns/${await registered(mesh, baselineCase(mesh, { facts }))}/support`);
+    const page = await consoles.at('olga.officer', `/returns/${await registerCase(system, baselineCase(system, { facts }))}/support`);
     const support = page.getByRole('region', { name: 'Partner matching' });
     await support.getByText('No partner can currently provide any of the required services.').waitFor();
     await support.getByText(/^Anchor: The partner has not been vetted\..* Its staff speak none of the person’s languages\./).waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     const monitor = await consoles.at('mona.monitor', new URL(page.url()).pathname);
     await monitor.getByText(/^Anchor: The partner has not been vetted\./).waitFor();
     await support.getByLabel('Which partner?').selectOption({ label: 'Anchor' });
@@ -302,18 +307,18 @@ describe('finding support at the destination', () => {
     await senior.getByText(/^Anchor: The partner has not been vetted\./).waitFor();
   });
 
-  test('moves a return to the dates a partner offers', async () => {
-    const { mesh } = consoles;
-    const caseRef = await registered(mesh, baselineCase(mesh));
-    const { id } = await requestFor(mesh, caseRef);
-    const proposed = { coversFrom: dayFrom(mesh, 23), coversTo: dayFrom(mesh, 30), persons: 1 };
-    expect((await mesh.send('carla.coordinator', 'post', `/api/support-requests/${id}/counter-offers`, proposed)).status).toBe(201);
+  test('reschedules a return to the dates that a partner offers', async () => {
+    const { system } = consoles;
+    const caseRef = await registerCase(system, baselineCase(system));
+    const { id } = await requestFor(system, caseRef);
+    const proposed = { coversFrom: dayFrom(system, 23), coversTo: dayFrom(system, 30), persons: 1 };
+    expect((await system.send('carla.coordinator', 'post', `/api/support-requests/${id}/counter-offers`, proposed)).status).toBe(201);
     const page = await consoles.at('olga.officer', `/returns/${caseRef}/support`);
     const notes = page.getByRole('region', { name: 'Questions from partners' });
     await notes.getByRole('button', { name: 'Yes, we will change the dates' }).click();
     await notes.waitFor({ state: 'detached' });
-    const { travelWindow } = (await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body;
-    expect(travelWindow).toEqual({ earliest: dayFrom(mesh, 23), latest: dayFrom(mesh, 23) });
-    await inState(mesh, caseRef, 'ready-for-decision');
+    const { travelWindow } = (await system.get('olga.officer', `/api/returns/${caseRef}`)).body;
+    expect(travelWindow).toEqual({ earliest: dayFrom(system, 23), latest: dayFrom(system, 23) });
+    await waitForState(system, caseRef, 'ready-for-decision');
   });
 });

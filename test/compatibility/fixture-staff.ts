@@ -2,8 +2,8 @@ import { Transactions } from '@safeguard/persistence';
 import { AdjustableClock } from '@safeguard/testing';
 import { randomUUID } from 'node:crypto';
 import { DataSource } from 'typeorm';
-import { OperatorLinks } from '../../apps/issuer/src/invitation/operator-link.service.js';
-import { sealOf } from '../../apps/issuer/src/issuer-seal.js';
+import { OperatorLinks } from '../../apps/issuer/src/account/invitation/operator-link.service.js';
+import { cipherOf } from '../../apps/issuer/src/issuer-cipher.js';
 import type { Tokens } from '../../apps/issuer/test/issuer-world.js';
 import { oneTimeCode, startIssuer } from './stored-issuer.js';
 
@@ -12,9 +12,9 @@ type IssuerData = Parameters<typeof startIssuer>[1];
 /** What `return-safeguard invite-operator` does on the server. */
 async function firstOperatorSecret(data: IssuerData, clock: AdjustableClock): Promise<string> {
   const source = await new DataSource({ type: 'postgres', url: data.DATABASE_URL }).initialize();
-  const seal = sealOf(data);
-  seal.onModuleInit();
-  const secret = await new OperatorLinks(new Transactions(source), seal, clock).create('office', 72);
+  const cipher = cipherOf(data);
+  cipher.onModuleInit();
+  const secret = await new OperatorLinks(new Transactions(source), cipher, clock).create('office', 72);
   await source.destroy();
   return secret;
 }

@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import pg from 'pg';
 import { SCHEMA } from '../../apps/country-risk/src/database/index.js';
 import { loadRulebook } from '../../apps/country-risk/src/rulebook/load-rulebook.js';
+import { SCHEMA as INTAKE_SCHEMA } from '../../apps/intake/src/database/index.js';
 
 async function query(url: string, sql: string) {
   const client = new pg.Client(url);
@@ -17,24 +18,36 @@ async function query(url: string, sql: string) {
   }
 }
 
-test('rulebook impact previews the shipped rulebook on the database of release 0.2.0, before any migration', async () => {
-  const dump = unzipSync(readFileSync(new URL('format-2/installation.zip', import.meta.url)))['databases/country-risk.sql'];
-  const database = await testDatabase('country-risk', SCHEMA);
+/** Restores one database of a release, without migrating it. */
+async function stored(format: number, service: 'country-risk' | 'intake', schema: typeof SCHEMA) {
+  const dump = unzipSync(readFileSync(new URL(`format-${format}/installation.zip`, import.meta.url)))[`databases/${service}.sql`];
+  const database = await testDatabase(service, schema);
   const name = new URL(database.superUrl).pathname.slice(1);
   await database.drop();
-  await query(process.env['TEST_DATABASE_URL']!, `CREATE DATABASE ${name} TEMPLATE template0 OWNER ${DATABASE_ROLES['country-risk'][0]}`);
+  await query(process.env['TEST_DATABASE_URL']!, `CREATE DATABASE ${name} TEMPLATE template0 OWNER ${DATABASE_ROLES[service][0]}`);
+  await query(database.superUrl, Buffer.from(dump).toString());
+  return database;
+}
+
+test.each([
+  ['0.2.0', 2, 0],
+  ['0.3.0', 3, 1],
+])('rulebook impact previews the upgrade on the databases of release %s, before any migration', async (_release, format, suspended) => {
+  const [database, intake] = [await stored(format, 'country-risk', SCHEMA), await stored(format, 'intake', INTAKE_SCHEMA)];
   try {
-    await query(database.superUrl, Buffer.from(dump).toString());
     const STORED = `SELECT digest AS "inForce", (SELECT count(*)::int FROM reviewed_return WHERE is_open AND review_id IS NOT NULL) AS open
                     FROM rulebook_in_force`;
-    const [stored] = (await query(database.superUrl, STORED)).rows;
+    const [before] = (await query(database.superUrl, STORED)).rows;
     const command = ['deploy/local/return-safeguard.mjs', 'rulebook', 'impact', '--json'];
-    const env = { ...process.env, NODE_OPTIONS: '', DATABASE_URL: database.url('country_risk_app') };
-    const { stdout } = await promisify(execFile)(process.execPath, command, { env });
-    expect(stored.open).toBeGreaterThan(0);
-    expect(JSON.parse(stdout)).toMatchObject({ ...stored, candidate: loadRulebook().digest });
-    expect((await query(database.superUrl, STORED)).rows).toEqual([stored]);
+    const urls = { DATABASE_URL: database.url('country_risk_app'), INTAKE_WORKER_DATABASE_URL: intake.url('intake_worker') };
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, command, { env: { ...process.env, NODE_OPTIONS: '', ...urls } });
+    expect(before.open).toBeGreaterThan(0);
+    expect(JSON.parse(stdout)).toMatchObject({ ...before, candidate: loadRulebook().digest });
+    expect((await query(database.superUrl, STORED)).rows).toEqual([before]);
+    expect(stderr).toContain(`has no file: ${suspended}
+`);
+    expect(stderr.match(/EV-01, EV-02$/gm) ?? []).toHaveLength(suspended);
   } finally {
-    await database.drop();
+    await Promise.all([database.drop(), intake.drop()]);
   }
 });

@@ -4,110 +4,124 @@ import { Browser, until } from '@safeguard/testing';
 import type { DatabaseService } from '@safeguard/testing';
 import { unzipSync } from 'fflate';
 import { decodeJwt } from 'jose';
-import { verificationReport } from '../../apps/country-risk/src/decision-record/verification-report.js';
-import { verifyRecord } from '../../apps/country-risk/src/decision-record/verify-record.service.js';
+import { verificationReport } from '../../apps/country-risk/src/review/decision-record/verification-report.js';
+import { verifyRecord } from '../../apps/country-risk/src/review/decision-record/verify-record.service.js';
 import type { Tokens } from '../../apps/issuer/test/issuer-world.js';
 import { bodyOf, refusalOf, WHY } from '../../apps/intake/test/referral-setup.js';
-import { baselineCase, caseOf, inState, registered } from '../e2e/cases.js';
-import type { Mesh } from '../e2e/mesh.js';
+import { attachFile, baselineCase, caseOf, waitForState, registerCase } from '../e2e/cases.js';
+import type { TestSystem } from '../e2e/test-system.js';
+import { testComplaintKeys, testComplaints } from './stored-complaints.js';
 import { StoredInstallation } from './stored-installation.js';
 import { oneTimeCode } from './stored-issuer.js';
+import { testRegisters } from './stored-registers.js';
+import { testReports } from './stored-reports.js';
 
 const RELEASES = [
   { version: '0.1.0', format: 1, reviewCount: 16 },
   { version: '0.2.0', format: 2, reviewCount: 19 },
+  { version: '0.3.0', format: 3, reviewCount: 25 },
 ];
 
 /** Members of a response that come from today's settings and rules, not from stored data. */
-const NOT_STORED = new Set([
-  'mechanism',
-  'roles',
-  'mayRetract',
-  'decidableBy',
-  'closingBlocks',
-  'nextStates',
-  'limitHints',
-  'fields',
-  'impact',
-]);
-const storedPartOf = (body: object) => JSON.parse(JSON.stringify(body, (key, value) => (NOT_STORED.has(key) ? undefined : value)));
+const NOT_STORED = ['mechanism', 'roles', 'mayRetract', 'decidableBy', 'closingBlocks', 'nextStates', 'limitHints', 'fields', 'impact'];
 
 // A release's tests share one installation and run in order: those that read come before those that change it.
 describe.each(RELEASES)('data stored by release $version', ({ format, reviewCount }) => {
   const installation = new StoredInstallation(new URL(`format-${format}/installation.zip`, import.meta.url));
   const { cases, file, alerts, logs, responses, officer } = installation.expected;
   const names = Object.keys(cases);
-  let mesh: Mesh;
+  let system: TestSystem;
   beforeAll(async () => {
     await installation.start();
-    mesh = installation.mesh;
+    system = installation.system;
   });
   afterAll(() => installation.stop());
 
   const act = ({ caseRef, view }: { caseRef: string; view: { revision: number } }, action: string, body = {}) =>
-    mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/${action}`, body, view.revision);
+    system.send('olga.officer', 'post', `/api/returns/${caseRef}/${action}`, body, view.revision);
+
+  /** Releases up to 0.3.0 left a refusal that was stated only as a fact out of the consent list. */
+  async function viewOf({ caseRef, view }) {
+    const { body } = await caseOf(system, caseRef);
+    const wasListed = ({ code, given }) => given || view.consents?.some((each) => each.code === code);
+    return { ...body, consents: body.consents?.filter(wasListed) };
+  }
 
   async function expectReviewsToReplay() {
     const reviews = names.filter((name) => name !== 'erased').flatMap((name) => cases[name].reviews);
     expect(reviews).toHaveLength(reviewCount);
     for (const { reviewId, outcomeDigest } of reviews) {
-      const { body } = await mesh.send('mona.monitor', 'post', `/api/risk-reviews/${reviewId}/replay`, {});
+      const { body } = await system.send('mona.monitor', 'post', `/api/risk-reviews/${reviewId}/replay`, {});
       expect(body).toMatchObject({ reviewId, identical: true, replayed: { outcomeDigest } });
     }
   }
 
-  test.each(names)('case "%s" keeps its state, facts, evidence and links', async (name) => {
+  test.each(names.filter((name) => name !== 'forced'))('case "%s" keeps its state, facts, evidence and links', async (name) => {
     const view = structuredClone(cases[name].view);
     // Release 0.1.0 wrongly reported a suspension after a cleared departure, once the evidence had expired.
     if (format === 1 && view.approval?.clearedReviewId) view.approval.suspendedBecause = null;
-    expect((await caseOf(mesh, cases[name].caseRef)).body).toMatchObject(view);
+    // A senior review without text or a file is no longer shown as verified.
+    for (const record of view.evidence) if (record.kind === 'EV-34' && record.verified) record.verified = false;
+    // A refused person who was never notified returns to the worklist.
+    if (name === 'refused') Object.assign(view, { dueOn: expect.any(String), turn: { about: 'refused', whose: 'officer' } });
+    expect(await viewOf(cases[name])).toMatchObject(view);
   });
 
-  test('identities decrypt, except the erased one', async () => {
+  test('identities can be decrypted, except the erased identity', async () => {
     for (const name of names) {
-      const { status, body } = await mesh.get('olga.officer', `/api/returns/${cases[name].caseRef}/identity?purpose=safeguard-review`);
+      const { status, body } = await system.get('olga.officer', `/api/returns/${cases[name].caseRef}/identity?purpose=safeguard-review`);
       expect({ name, status, body }).toMatchObject({ name, ...cases[name].identity });
     }
   });
 
   test('stored identities get the new tokens, and a stored link stays in force with an explanation', async () => {
     const waiting = 'SELECT FROM person_to_index UNION ALL SELECT FROM identity_match WHERE NOT is_scored';
-    await until(async () => (await mesh.rows('intake', waiting)).length === 0);
+    await until(async () => (await system.rows('intake', waiting)).length === 0);
     const { caseRef } = cases.linkedToRefused;
     const [{ names: [{ family }], birthDate }] = cases.linkedToRefused.identity.body.persons.map(({ identity }: { identity: object }) => identity); // prettier-ignore
-    const found = await mesh.send('olga.officer', 'post', '/api/returns/search', { q: `${family} ${birthDate}`, purpose: 'support' });
+    const found = await system.send('olga.officer', 'post', '/api/returns/search', { q: `${family} ${birthDate}`, purpose: 'support' });
     expect(found.body.items).toContainEqual(expect.objectContaining({ caseRef }));
-    expect((await mesh.get('olga.officer', `/api/returns/${caseRef}/identity-matches`)).body.items).toMatchObject([
+    expect((await system.get('olga.officer', `/api/returns/${caseRef}/identity-matches`)).body.items).toMatchObject([
       { otherCaseRef: cases.refused.caseRef, strength: 'strong', decided: null, comparison: [{ field: 'name' }, {}, {}] },
     ]);
   });
 
-  test('the evidence file opens', async () => {
-    const { body } = await mesh.get('olga.officer', `/api/returns/${cases.blocked.caseRef}/files/${file.fileId}?purpose=safeguard-review`);
+  test('the stored evidence file can be downloaded', async () => {
+    const { body } = await system.get(
+      'olga.officer',
+      `/api/returns/${cases.blocked.caseRef}/files/${file.fileId}?purpose=safeguard-review`,
+    );
     expect(body.toString()).toBe(file.content);
   });
 
-  test('reviews replay', expectReviewsToReplay);
+  test('stored reviews can be replayed', expectReviewsToReplay);
 
   test('each stored decision has a record that verifies, and that names what the release did not log', async () => {
-    const keys = (await mesh.get('mona.monitor', '/api/audit/intake/checkpoints')).body.keys.map(parseVerifierKey);
-    const headers = { authorization: `Bearer ${await mesh.tokenFor(DEMO_USERS['sara.senior'])}` };
+    const keys = (await system.get('mona.monitor', '/api/audit/intake/checkpoints')).body.keys.map(parseVerifierKey);
+    const headers = { authorization: `Bearer ${await system.tokenFor(DEMO_USERS['sara.senior'])}` };
     const reports: string[] = [];
     for (const name of names) {
       const path = `/api/returns/${cases[name].caseRef}/decision-record`;
-      for (const { actId } of (await mesh.get('sara.senior', `${path}s`)).body) {
-        const response = await fetch(`${mesh.address}${path}?decision=${actId}`, { headers });
+      for (const { actId } of (await system.get('sara.senior', `${path}s`)).body) {
+        const response = await fetch(`${system.address}${path}?decision=${actId}`, { headers });
         expect({ name, answer: response.ok || (await response.json()) }).toEqual({ name, answer: true });
         const files = Object.entries(unzipSync(new Uint8Array(await response.arrayBuffer())));
         reports.push(verificationReport(verifyRecord(new Map(files.map(([file, bytes]) => [file, Buffer.from(bytes)])), keys)));
       }
     }
-    expect(reports.filter((report) => !/^VERIFIED[^]*Absent[^]*before 0.3.0/.test(report))).toEqual([]);
+    const verified = format < 3 ? /^VERIFIED[^]*Absent[^]*before 0.3.0/ : /^VERIFIED[^]*Absent[^]*The decision document as it was signed/;
+    expect(reports.filter((report) => !verified.test(report))).toEqual([]);
     expect(reports.filter((report) => /the facts, travellers[^]*gives the same result/.test(report)).length).toBeGreaterThan(2);
   });
 
+  test('a stored approval prints as a decision document, with its reasons and the law, and says that it was compiled', async () => {
+    const { text } = await system.get('olga.officer', `/api/returns/${cases.approved.caseRef}/decision-document`);
+    expect(text).toMatch(/compiled from.*is approved.*Non-refoulement.*Convention against Torture/s);
+    expect(text).not.toMatch(/has been erased|\b(SG|RF|EV|SV)-\d/);
+  });
+
   test('alerts are still listed', async () => {
-    const { body } = await mesh.get('mona.monitor', '/api/alerts?limit=100&state=open,acknowledged,closed');
+    const { body } = await system.get('mona.monitor', '/api/alerts?limit=100&state=open,acknowledged,closed');
     expect(body.items).toEqual(expect.arrayContaining(alerts.map((alert: object) => expect.objectContaining(alert))));
   });
 
@@ -116,18 +130,30 @@ describe.each(RELEASES)('data stored by release $version', ({ format, reviewCoun
     expect(body).toMatchObject({ items: [{ name: 'Lea Lawyer', endedAt: null }] });
   });
 
+  if (format >= 3) {
+    test('a forced return without files is suspended and says why, and its files let an officer reconfirm it', async () => {
+      const { caseRef, view } = cases.forced;
+      expect(await viewOf(cases.forced)).toMatchObject({
+        ...{ state: 'suspended', facts: view.facts, evidence: view.evidence, turn: { about: 'content-missing' } },
+        approval: { suspensionCause: { codes: ['G-15'], documents: ['EV-01', 'EV-02'] } },
+      });
+      await attachFile(system, caseRef);
+      expect((await act(cases.forced, 'reconfirmation', { reasons: 'The files are attached and unchanged.' })).body.state).toBe('approved');
+    });
+    testComplaints(installation);
+    testReports(installation);
+    testRegisters(installation);
+  }
+
   if (format >= 2) {
     const referralIn = (state: string) => responses[`referral "${state}"`];
 
     const CLAIM = 'the compensation claim';
-    async function expectAsStored(name: string) {
-      const { user, path, body } = responses[name];
-      expect(bodyOf(await mesh.get(user, path))).toMatchObject(storedPartOf(body));
-    }
+    const expectAsStored = (name: string) => installation.expectAsStored(responses[name], NOT_STORED);
 
     test.each(Object.keys(responses).filter((name) => name !== CLAIM))('%s reads as it was stored', expectAsStored);
 
-    test('an officer signs in with a built-in account, and both operators keep theirs', async () => {
+    test('an officer signs in with a built-in account, and both operators keep their accounts', async () => {
       const [issuer, browser] = [await installation.issuer(), new Browser()];
       const { page, verifier } = await issuer.beginSignIn(browser);
       const code = oneTimeCode(officer.secret, new Date(installation.expected.storedAt));
@@ -138,41 +164,41 @@ describe.each(RELEASES)('data stored by release $version', ({ format, reviewCoun
         expect(body['items']).toContainEqual(expect.objectContaining({ name, roles: ['operator'], endedAt: null }));
     });
 
-    test('an officer cannot change what the linked referral filled', async () => {
+    test('an officer cannot change facts that came from the linked referral', async () => {
       const { caseRef, view } = cases.linkedToReferral;
       const change = { facts: { remedyStatus: 'waived' } };
-      expect(refusalOf(await mesh.send('olga.officer', 'patch', `/api/returns/${caseRef}`, change, view.revision))).toBe(
+      expect(refusalOf(await system.send('olga.officer', 'patch', `/api/returns/${caseRef}`, change, view.revision))).toBe(
         '409 kept-by-referral',
       );
     });
 
-    test('the compensation claim reads as it was stored and moves on, and the linked return follows', async () => {
+    test('a stored compensation claim reads unchanged, and continuing it from abroad updates the linked return', async () => {
       const { body } = responses[CLAIM];
       const { path } = referralIn('confirmed');
       // Only a lawyer reads claims. Account IDs contain the test issuer's port, so the stored invitation names another account.
       bodyOf(
-        await mesh.send('ida.identifier', 'post', `${path}/invitations`, {
-          userId: mesh.userIdOf('rita.representative'),
+        await system.send('ida.identifier', 'post', `${path}/invitations`, {
+          userId: system.userIdOf('rita.representative'),
           role: 'representative',
         }),
       );
       await expectAsStored(CLAIM);
       const arrangements = { representative: true, powerOfAttorney: true, safeContact: true, paymentRoute: true };
-      bodyOf(await mesh.send('rita.representative', 'post', `${path}/claims/${body.claims[0].claimId}/abroad`, arrangements));
-      await until(async () => (await caseOf(mesh, cases.linkedToReferral.caseRef)).body.facts.remedyStatus === 'continues-from-abroad');
+      bodyOf(await system.send('rita.representative', 'post', `${path}/claims/${body.claims[0].claimId}/abroad`, arrangements));
+      await until(async () => (await caseOf(system, cases.linkedToReferral.caseRef)).body.facts.remedyStatus === 'continues-from-abroad');
     });
 
     test('a stored referral gets its final decision', async () => {
       const decision = { step: 'final', outcome: 'positive', reasons: WHY };
-      const response = await mesh.send('ida.identifier', 'post', `${referralIn('reasonable-grounds').path}/decisions`, decision);
+      const response = await system.send('ida.identifier', 'post', `${referralIn('reasonable-grounds').path}/decisions`, decision);
       expect(bodyOf(response)).toMatchObject({ state: 'confirmed' });
     });
 
-    test('a stored referral holds a new return of the same person', async () => {
+    test('a stored referral puts a new return of the same person on hold', async () => {
       const { identity } = referralIn('reasonable-grounds').body.person;
       const persons = [{ role: 'principal', identity: { names: identity.names, birthDate: identity.birthDate } }];
-      const caseRef = await registered(mesh, { ...baselineCase(mesh), persons });
-      await until(async () => (await caseOf(mesh, caseRef)).body.halts.includes('referral'));
+      const caseRef = await registerCase(system, { ...baselineCase(system), persons });
+      await until(async () => (await caseOf(system, caseRef)).body.halts.includes('referral'));
     });
   }
 
@@ -181,29 +207,32 @@ describe.each(RELEASES)('data stored by release $version', ({ format, reviewCoun
   });
 
   test('a case is approved on its stored review and support confirmation', async () => {
+    await attachFile(system, cases.ready.caseRef);
     const { body } = await act(cases.ready, 'decision', { outcome: 'approve', reasons: 'Every safeguard is satisfied.' });
     expect(body).toMatchObject({ state: 'approved' });
   });
 
   test('a new case is linked to the stored cases of the same person', async () => {
     const [{ identity }] = cases.refused.identity.body.persons;
-    const caseRef = await registered(mesh, { ...baselineCase(mesh), persons: [{ role: 'principal', ageBand: '21-29', identity }] });
-    const { relatedFiles } = await inState(mesh, caseRef, 'blocked');
+    const caseRef = await registerCase(system, { ...baselineCase(system), persons: [{ role: 'principal', ageBand: '21-29', identity }] });
+    const { relatedFiles } = await waitForState(system, caseRef, 'blocked');
     expect(relatedFiles.map((each: { caseRef: string }) => each.caseRef).sort()).toEqual(
       [cases.refused.caseRef, cases.linkedToRefused.caseRef].sort(),
     );
   });
 
   test('the other approval is still valid after the background work has run', async () => {
-    expect((await caseOf(mesh, cases.approved.caseRef)).body).toMatchObject(cases.approved.view);
+    expect(await viewOf(cases.approved)).toMatchObject(cases.approved.view);
   });
 
   test('reviews replay after the shipped rulebook and country data take effect', async () => {
-    mesh.overrides = [];
-    await mesh.restartService('country-risk');
-    await mesh.restartService('gateway');
+    system.overrides = [];
+    await system.restartService('country-risk');
+    await system.restartService('gateway');
     await expectReviewsToReplay();
   });
+
+  if (format >= 3) testComplaintKeys(installation);
 
   test.each(Object.keys(logs) as DatabaseService[])('the audit log of %s verifies and extends its stored checkpoint', async (service) => {
     const keys = [parseVerifierKey(logs[service].key)];

@@ -14,8 +14,10 @@ import { SCHEMA as ISSUER } from '../../apps/issuer/src/database/index.js';
 import type { IssuerWorld } from '../../apps/issuer/test/issuer-world.js';
 import { SCHEMA as NOTIFICATION } from '../../apps/notification/src/database/index.js';
 import { SCHEMA as PARTNER } from '../../apps/reintegration-partner/src/database/index.js';
-import { Mesh } from '../e2e/mesh.js';
+import { bodyOf } from '../../apps/intake/test/referral-setup.js';
+import { TestSystem } from '../e2e/test-system.js';
 import { fixedCountryData } from './fixed-country-data.js';
+import type { StoredResponse } from './fixture-responses.js';
 import { startIssuer } from './stored-issuer.js';
 
 const SCHEMAS = {
@@ -40,9 +42,9 @@ async function execute(url: string, ...statements: string[]): Promise<void> {
 
 /** Today's services, running on the databases, keys and files that an earlier release stored. */
 export class StoredInstallation {
-  /** What that release answered: see make-fixture.ts. */
+  /** The API responses of that release: see make-fixture.ts. */
   readonly expected: ReturnType<typeof JSON.parse>;
-  mesh!: Mesh;
+  system!: TestSystem;
   private readonly entries: Record<string, Uint8Array>;
   private readonly closers: (() => unknown)[] = [];
   private folder = '';
@@ -56,20 +58,21 @@ export class StoredInstallation {
 
   async start(): Promise<void> {
     this.unpack();
-    this.mesh = await Mesh.start({
+    this.system = await TestSystem.start({
       environment: {
         COUNTRY_RISK_DEMONSTRATION: 'false',
         REINTEGRATION_PARTNER_DEMONSTRATION: 'false',
         INTAKE_FILES_FOLDER: join(this.folder, 'files'),
         ...('referrals/installation.yaml' in this.entries && { INTAKE_REFERRAL_FOLDER: join(this.folder, 'referrals') }),
+        ...('contacts.yaml' in this.entries && { INTAKE_CONTACTS_FILE: join(this.folder, 'contacts.yaml') }),
         INTAKE_PERSON_KEY_FILE: join(this.folder, 'keys/person.key'),
         GATEWAY_SESSION_KEY_FILE: join(this.folder, 'keys/session.key'),
         AUDIT_KEY_FILE: join(this.folder, 'keys/audit.key'),
         NOTIFICATION_KEYS: this.text('keys/notification.key'),
       },
-      beforeStart: (mesh) => this.restore(mesh),
+      beforeStart: (system) => this.restore(system),
     });
-    this.closers.push(() => this.mesh.stop());
+    this.closers.push(() => this.system.stop());
   }
 
   /** Starts the issuer on its stored database, unless it runs already. */
@@ -84,8 +87,19 @@ export class StoredInstallation {
     return (this.runningIssuer = issuer);
   }
 
-  database(service: DatabaseService, mesh = this.mesh): TestDatabase {
-    return service === 'issuer' ? this.issuerDatabase : mesh.database(service);
+  database(service: DatabaseService, system = this.system): TestDatabase {
+    return service === 'issuer' ? this.issuerDatabase : system.database(service);
+  }
+
+  /** Repeats a request and compares the responses, without the members named in `notStored`, at any depth. */
+  async expectAsStored({ user, path, body }: StoredResponse, notStored: readonly string[] = []): Promise<void> {
+    const stored = JSON.parse(JSON.stringify(body, (key, value) => (notStored.includes(key) ? undefined : value)));
+    expect(bodyOf(await this.system.get(user, path))).toMatchObject(stored);
+  }
+
+  /** An entry of the archive. */
+  bytes(name: string): Buffer {
+    return Buffer.from(this.entries[name]!);
   }
 
   async stop(): Promise<void> {
@@ -93,7 +107,7 @@ export class StoredInstallation {
   }
 
   private text(name: string): string {
-    return Buffer.from(this.entries[name]!).toString();
+    return this.bytes(name).toString();
   }
 
   private unpack(): void {
@@ -105,22 +119,25 @@ export class StoredInstallation {
     }
   }
 
-  private async restore(mesh: Mesh): Promise<void> {
+  private async restore(system: TestSystem): Promise<void> {
     this.issuerDatabase = await testDatabase('issuer', ISSUER);
     this.closers.push(() => this.issuerDatabase.drop());
     for (const service of Object.keys(SCHEMAS) as DatabaseService[]) {
-      const database = this.database(service, mesh);
+      const database = this.database(service, system);
       const name = new URL(database.superUrl).pathname.slice(1);
       await database.drop();
       await execute(process.env['TEST_DATABASE_URL']!, `CREATE DATABASE ${name} TEMPLATE template0 OWNER ${DATABASE_ROLES[service][0]}`);
       await execute(database.superUrl, this.text(`databases/${service}.sql`));
+      // A migration that suspends an approval logs that at the guards' time.
+      if (service === 'intake')
+        await execute(database.superUrl, `UPDATE guard_clock SET "offset" = '${this.expected.storedAt}'::timestamptz - now()`);
       await migrate(database.ownerUrl, SCHEMAS[service]);
     }
     // A restored dump suspends every approval unless the operator states that nothing was lost.
-    await execute(mesh.database('intake').ownerUrl, 'SELECT note_restore()');
-    // The services and the database's guards continue from the time of the dump. Retention alone goes by the host's clock.
-    await mesh.advance({ minutes: Math.ceil((Date.parse(this.expected.storedAt) - mesh.clock.now().getTime()) / 60_000) });
-    await mesh.rows('intake', 'UPDATE retention_clock SET reached = now()');
-    mesh.overrides = await fixedCountryData(mesh);
+    await execute(system.database('intake').ownerUrl, 'SELECT note_restore()');
+    // The services and the database's guards continue from the time of the dump. Only retention uses the host's clock.
+    await system.advance({ minutes: Math.ceil((Date.parse(this.expected.storedAt) - system.clock.now().getTime()) / 60_000) });
+    await system.rows('intake', 'UPDATE retention_clock SET reached = now()');
+    system.overrides = await fixedCountryData(system);
   }
 }

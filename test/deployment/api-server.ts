@@ -35,7 +35,7 @@ export async function startApiServer(programs: KubernetesPrograms, folder: strin
     { mode: 0o600 },
   );
 
-  // Nothing of the developer's environment: Helm must never find another cluster.
+  // Passes none of the developer's environment, so that Helm can never find another cluster.
   const env = { HOME: folder, KUBECONFIG: at('kubeconfig') };
   const log = openSync(at('servers.log'), 'a');
   const start = (program: string, values: Record<string, string | number>) =>

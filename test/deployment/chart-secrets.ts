@@ -9,6 +9,7 @@ export interface Secret {
 export const SERVERS = {
   DATABASE_URL: 'postgres://admin:admin-password@db.invalid:5432/postgres?sslmode=verify-full',
   AMQP_URL: 'amqps://safeguard:broker-password@broker.invalid/safeguard',
+  AMQP_MANAGEMENT_URL: 'https://broker.invalid:15671',
   NOTIFICATION_SMTP_URL: 'smtps://mail:mail-password@mail.invalid',
 };
 

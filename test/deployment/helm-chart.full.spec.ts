@@ -162,7 +162,14 @@ test('the migration job runs the provisioning program, with the key that it must
   const pod = (await api.call<Workload>('GET', JOB)).spec.template;
   const env = environmentOf(pod);
   expect(existsSync(pod.spec.containers[0]!.args[0]!)).toBe(true);
-  expect(Object.keys(env).toSorted()).toEqual(['AMQP_URL', 'DATABASE_PASSWORDS', 'DATABASE_URL', 'INTAKE_PERSON_KEY_FILE']);
+  expect(Object.keys(env).toSorted()).toEqual([
+    'AMQP_ACCOUNTS',
+    'AMQP_MANAGEMENT_URL',
+    'AMQP_URL',
+    'DATABASE_PASSWORDS',
+    'DATABASE_URL',
+    'INTAKE_PERSON_KEY_FILE',
+  ]);
   expectKeyFilesMounted(pod, filesNamedIn(env));
 });
 
@@ -171,6 +178,11 @@ test.each(SERVICES)('%s accepts its settings and has its key files', expectUsabl
 test('every pod meets the restricted Pod Security Standard', async () => {
   const admit = ({ spec }: { spec: object }) => api.call('POST', `${CORE}/pods?dryRun=All`, { metadata: { name: 'trial' }, spec });
   for (const { spec } of [...(await list<Workload>(DEPLOYMENTS)), await api.call<Workload>('GET', JOB)]) await admit(spec.template);
+  const backup = await api.call<{ spec: { jobTemplate: Workload } }>(
+    'GET',
+    '/apis/batch/v1/namespaces/safeguard/cronjobs/safeguard-backup',
+  );
+  await admit(backup.spec.jobTemplate.spec.template);
   await expect(admit({ spec: { containers: [{ name: 'plain', image: 'plain' }] } })).rejects.toThrow('violates PodSecurity');
 });
 
@@ -199,6 +211,16 @@ test('the ingress publishes only the gateway and the issuer, over TLS', async ()
   const hosts = ['safeguard.example.org', 'accounts.safeguard.example.org'] as const;
   expect(await list(`${NETWORKING}/ingresses`)).toMatchObject([
     { spec: { tls: [{ hosts }], rules: [rule(hosts[0], 'safeguard-gateway'), rule(hosts[1], 'safeguard-issuer')] } },
+  ]);
+});
+
+test('by default, feeds are fetched and the ingress takes large uploads, and the authorities’ States reach country-risk', async () => {
+  expect(environmentOf(await podOf('country-risk'))).toMatchObject({
+    COUNTRY_RISK_FEEDS: 'auto',
+    COUNTRY_RISK_AUTHORITY_STATES: '{"authority-north":"IT"}',
+  });
+  expect(await list(`${NETWORKING}/ingresses`)).toMatchObject([
+    { metadata: { annotations: { 'nginx.ingress.kubernetes.io/proxy-body-size': '64m' } } },
   ]);
 });
 
@@ -242,9 +264,10 @@ test('starts no service after a failed migration, and all after a successful one
   expect((await podOf('intake')).spec.containers[0]!.image).toMatch(/:0\.2\.0$/);
 });
 
-test('uninstalling keeps the keys and the evidence files', async () => {
+test('uninstalling keeps the keys, the evidence files and the backups', async () => {
   await api.helm('uninstall', 'safeguard', '--namespace', 'safeguard');
   expect(await replicas()).toEqual([]);
   expect(await list(`${CORE}/secrets`)).toHaveLength(secrets.length);
-  expect(await api.call('GET', `${CORE}/persistentvolumeclaims/evidence`)).not.toHaveProperty('metadata.deletionTimestamp');
+  for (const claim of ['evidence', 'safeguard-backup-data', 'safeguard-backup-keys'])
+    expect(await api.call('GET', `${CORE}/persistentvolumeclaims/${claim}`)).not.toHaveProperty('metadata.deletionTimestamp');
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import '@safeguard/messaging';
 import { metrics } from '@safeguard/platform';
 import { parse } from 'yaml';
-import '../../apps/country-risk/src/feed/feed-metrics.service.js';
+import '../../apps/country-risk/src/country-data/feed/feed-metrics.service.js';
 import '../../apps/notification/src/alert/alert-metrics.service.js';
 import '../../apps/notification/src/delivery/delivery-metrics.service.js';
 import { runToEnd } from '../../deploy/local/runtime/processes.mjs';

@@ -16,7 +16,7 @@ const CALLS = ['feed', 'webhook', 'signIn', 'signingKeys', 's3', 'vault', 'loopb
 
 const folder = mkdtempSync(join(tmpdir(), 'outgoing-'));
 const certificate = testCertificate('localhost', ...TUNNELS.map((tunnel) => tunnel.replace(/:\d+$/, '')));
-/** One document that serves as discovery, key set, Vault's answer, feed and file. */
+/** Serves one document that acts as the discovery document, key set, Vault response, feed and file. */
 const server = createServer(certificate, ({ headers: { host = '' } }, response) => {
   const keys = [createPublicKey(certificate.key).export({ format: 'jwk' })];
   const document = { issuer: `https://${host}`, jwks_uri: `https://${host}/jwks`, keys, data: { latest_version: 1 } };
@@ -57,6 +57,6 @@ test('every outgoing call but those to loopback uses the proxy, and trusts a pri
   expect(proxy.authorization).toBe(`Basic ${btoa('user:p@ss')}`);
 });
 
-test('no call accepts that certificate without the setting', async () => {
+test('no outgoing call accepts the private certificate without NODE_EXTRA_CA_CERTS', async () => {
   expect(await outcomesWith({})).toEqual(Object.fromEntries(CALLS.map((call) => [call, false])));
 });

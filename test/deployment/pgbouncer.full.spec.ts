@@ -3,8 +3,8 @@ import { PersistenceModule } from '@safeguard/persistence';
 import { DATABASE_ROLES, testDatabase, testSchema, until } from '@safeguard/testing';
 import pg from 'pg';
 import { DataSource } from 'typeorm';
-import { ready } from '../e2e/cases.js';
-import { Mesh } from '../e2e/mesh.js';
+import { createReadyCase } from '../e2e/cases.js';
+import { TestSystem } from '../e2e/test-system.js';
 import { startPgBouncer } from './pgbouncer.js';
 import type { PgBouncer } from './pgbouncer.js';
 
@@ -17,7 +17,7 @@ test('in session mode and with the smallest pools, a return is approved, and tim
   process.env['DATABASE_POOL_SIZE'] = '4';
   cleanUp.push(() => delete process.env['DATABASE_POOL_SIZE']);
   let bouncer!: PgBouncer;
-  const mesh = await Mesh.start({
+  const system = await TestSystem.start({
     beforeStart: async (starting, environment: Record<string, string>) => {
       const databases = Object.entries(DATABASE_ROLES).flatMap(([service, roles]) =>
         service === 'issuer' ? [] : [{ database: starting.database(service as never), roles }],
@@ -34,12 +34,14 @@ test('in session mode and with the smallest pools, a return is approved, and tim
       for (const [name, url] of Object.entries(environment)) if (name.endsWith('_DATABASE_URL')) environment[name] = bouncer.through(url);
     },
   });
-  cleanUp.push(() => mesh.stop());
+  cleanUp.push(() => system.stop());
 
   const approve = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
-  expect((await mesh.send('olga.officer', 'post', `/api/returns/${await ready(mesh)}/decision`, approve, 1)).body.state).toBe('approved');
+  expect((await system.send('olga.officer', 'post', `/api/returns/${await createReadyCase(system)}/decision`, approve, 1)).body.state).toBe(
+    'approved',
+  );
 
-  const intake = mesh.within('intake').get(DataSource);
+  const intake = system.within('intake').get(DataSource);
   const { url } = intake.options as { url: string };
   expect(url).toBe(bouncer.through(url));
   const names = ['statement_timeout', 'idle_in_transaction_session_timeout', 'jit', 'enable_seqscan', 'TimeZone'];

@@ -7,12 +7,12 @@ import { spawnServer, stopChild } from '../../deploy/local/runtime/processes.mjs
 import { librariesIn, unpackedPackages } from '../../deploy/local/servers/debian-packages.mjs';
 
 export interface PgBouncer {
-  /** The same database and role, through PgBouncer. */
+  /** Returns the URL of the same database and role through PgBouncer. */
   through(url: string): string;
   stop(): Promise<void>;
 }
 
-/** Debian's PgBouncer with its default settings, in front of the server of these URLs, for their roles. */
+/** Starts Debian's PgBouncer with default settings in front of the server that these URLs name, and admits their roles. */
 export async function startPgBouncer(mode: 'session' | 'transaction', urls: readonly string[]): Promise<PgBouncer> {
   const program = (root: string): string => join(root, 'usr/sbin/pgbouncer');
   const root = await unpackedPackages(

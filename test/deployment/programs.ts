@@ -18,9 +18,9 @@ const onPath = (name: string): string | undefined =>
     .map((folder) => join(folder, name))
     .find((file) => existsSync(file));
 
-/** The folder of these conda-forge packages, installed on the first call on this machine. */
+/** Returns the folder of these conda-forge packages, installing them on first use. */
 export async function condaPrefix(name: string, packages: readonly string[]): Promise<string> {
-  // As root, PostgreSQL runs as the user `postgres`, who cannot read root's home.
+  // Uses a shared cache folder when running as root. PostgreSQL then runs as the user `postgres`, who cannot read root's home.
   const cache = cacheFolder(process.getuid?.() === 0 ? { SAFEGUARD_CACHE: '/var/cache/return-safeguard' } : process.env);
   const prefix = join(cache, `${name}-${process.arch}`);
   const complete = join(prefix, 'complete');
@@ -49,6 +49,6 @@ export async function promtoolProgram(): Promise<string> {
       { name: 'promtool', title: 'promtool', packages: [name], complete: (root) => accessSync(inside(root)) },
       { onProgress: () => undefined, env: process.env },
     );
-  // Debian 12 ships it with Prometheus, and later releases in a package of its own.
+  // Debian 12 ships `promtool` in the Prometheus package. Later releases have a separate package.
   return onPath('promtool') ?? inside(await unpack('prometheus').catch(() => unpack('promtool')));
 }

@@ -31,6 +31,7 @@ const GUARDS: Readonly<Record<GuardCode, string>> = {
   'G-12': 'The objection period (T-08) is over.',
   'G-13': 'The approval has not expired (T-16).',
   'G-14': 'The family travels together, or a separation was decided.',
+  'G-15': 'The risk assessment, safety plan and senior review of a forced return were written here or have a file.',
 };
 
 const CONSENTS: Readonly<Record<(typeof CONSENT_CODES)[number] | ReferralConsentCode, readonly [purpose: string, withdrawal: string]>> = {
@@ -44,6 +45,7 @@ const CONSENTS: Readonly<Record<(typeof CONSENT_CODES)[number] | ReferralConsent
   'CN-08': ['The referral (recorded on a referral)', 'All sharing stops; identification goes on'],
   'CN-09': ['Giving trafficking and criminal-case facts from a referral to a return', 'They are no longer shared'],
   'CN-10': ['Sending a referral to a named recipient abroad', 'Nothing more is sent'],
+  'CN-11': ['Monitors may read the risk assessment', 'Monitors see only its outline again'],
 };
 
 /** `{ workingDays: 3 }` becomes "3 working days". */

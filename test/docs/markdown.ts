@@ -30,7 +30,9 @@ export function anchorsOf(markdown: string): string[] {
     .map(({ text }) => slugger.slug(text));
 }
 
-export const shellBlocksOf = (markdown: string): string[] =>
+export const shellBlocksOf = (markdown: string): string[] => blocksOf(markdown, 'sh');
+
+export const blocksOf = (markdown: string, language: string): string[] =>
   tokensOf(markdown)
-    .filter((token): token is Tokens.Code => token.type === 'code' && token.lang === 'sh')
+    .filter((token): token is Tokens.Code => token.type === 'code' && token.lang === language)
     .map(({ text }) => text);

@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { format } from 'oxfmt';
+import { backgroundTasksPage } from './background-tasks-page.js';
 import { codesPage } from './codes-page.js';
 import { filesIn } from './repository-files.js';
 import { rulebookPage } from './rulebook-page.js';
@@ -8,6 +9,7 @@ import { settingsPage } from './settings-page.js';
 const FOLDER = 'docs/reference/generated';
 
 test.each([
+  ['background-tasks.md', backgroundTasksPage],
   ['codes.md', codesPage],
   ['rulebook.md', rulebookPage],
   ['settings.md', settingsPage],

@@ -1,4 +1,4 @@
-import { DESTINATION_LEVELS, INDIVIDUAL_LEVELS, wordsIn } from '@safeguard/contracts';
+import { DESTINATION_LEVELS, INDIVIDUAL_LEVELS, vocabularyLabelsIn } from '@safeguard/contracts';
 import { citedSources, periodOf } from '../../apps/country-risk/src/rulebook/cited-sources.js';
 import { loadRulebook } from '../../apps/country-risk/src/rulebook/load-rulebook.js';
 import type { Bibliography, OverlayRules, SafeguardRule } from '../../apps/country-risk/src/rulebook/rulebook-content.js';
@@ -23,8 +23,8 @@ const cite = (citations: SafeguardRule['sources']): string =>
     })
     .join('; ');
 
-/** The console's wording; a State's own safeguards have only the rulebook's. */
-const WORDS = wordsIn('en');
+/** The console's wording of the rules. */
+const WORDS = vocabularyLabelsIn('en');
 const worded = (rule: SafeguardRule, part: 'question' | 'explanation' | 'remedy'): string =>
   WORDS.get(`${rule.code}.${part}`) ?? rule[part];
 
@@ -38,9 +38,10 @@ ${worded(rule, 'question')} ${worded(rule, 'explanation')}
 - **Satisfied when:** ${code(rule.met)}
 - **Sources:** ${cite(rule.sources)}`;
 
-function overlaySection([state, { title, adds = [], strengthens = [], validDays = {} }]: [string, OverlayRules]): string {
+function overlaySection([state, { title, adds = [], strengthens = [], cites = {}, validDays = {} }]: [string, OverlayRules]): string {
   const changes = [
     ...strengthens.map((rule) => `- **${rule.code} is stricter.** ${rule.reason} (${cite(rule.sources)})`),
+    ...Object.entries(cites).map(([rule, sources]) => `- **${rule}** also rests on ${cite(sources)}.`),
     ...Object.entries(validDays).map(([kind, days]) => `- **${kind}** is valid for ${String(days)} days.`),
   ];
   return [`## Overlay ${state}`, `${title}.`, changes.join('\n'), ...adds.map(safeguardSection)].join('\n\n');

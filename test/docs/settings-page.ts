@@ -3,11 +3,12 @@ import ts from 'typescript';
 import { table } from './markdown.js';
 import { filesIn } from './repository-files.js';
 
-/** Declared by each service's own class, and described once. */
+/** Connection settings, which each service declares in its own class. They are described once here. */
 const CONNECTIONS: Readonly<Record<string, string>> = {
   DATABASE_URL:
     'Connection as the service’s own role: `intake_acts`, `country_risk_app`, `reintegration_partner_app`, `notification_app`, `gateway_app` or `issuer_app`.',
-  AMQP_URL: 'Connection to RabbitMQ. `?failover=host:port,host:port` names further cluster nodes. The issuer does not use it.',
+  AMQP_URL:
+    'Connection to RabbitMQ. `?failover=host:port,host:port` names further cluster nodes, and `?declare=false` marks a limited account. The issuer does not use it.',
   OIDC_ISSUERS: 'JSON list of [trusted issuers](../../operations/sign-in.md).',
 };
 

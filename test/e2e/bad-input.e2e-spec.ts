@@ -1,37 +1,37 @@
 import { randomUUID } from 'node:crypto';
 import { DocumentSampleWorker } from '../../apps/intake/src/oversight/document-sample/document-sample.worker.js';
 import { StatisticsWorker } from '../../apps/intake/src/oversight/statistics/statistics.worker.js';
-import { baselineCase, inState, registered } from './cases.js';
-import { Mesh } from './mesh.js';
+import { baselineCase, waitForState, registerCase } from './cases.js';
+import { TestSystem } from './test-system.js';
 
-let mesh: Mesh;
+let system: TestSystem;
 let caseRef: string;
 beforeAll(async () => {
-  mesh = await Mesh.start();
-  caseRef = await registered(mesh, baselineCase(mesh));
-  await inState(mesh, caseRef, 'awaiting-support');
-  for (const Worker of [DocumentSampleWorker, StatisticsWorker]) await mesh.within('intake').get(Worker).runDue();
+  system = await TestSystem.start();
+  caseRef = await registerCase(system, baselineCase(system));
+  await waitForState(system, caseRef, 'awaiting-support');
+  for (const Worker of [DocumentSampleWorker, StatisticsWorker]) await system.within('intake').get(Worker).runDue();
   await settled();
 });
-afterAll(() => mesh.stop());
+afterAll(() => system.stop());
 
 type Contents = ReadonlyMap<string, string>;
 
-/** A row that was changed leaves the count as it was. */
+/** Includes a digest, because an updated row does not change the count. */
 const ROWS_AND_DIGEST = `SELECT concat(count(*), ' rows, digest ', sum(hashtextextended(whole::text, 0))) AS n FROM %I whole`;
 
 /**
- * Everything that could have changed: the rows of every table of every service. Tables in which the mesh works by itself do not count, nor who
- * has signed in; of the record of acts, everything but that somebody was refused.
+ * Summarises every table of every service, to detect changes. Ignores background-work tables, sign-ins, and the audit entries for refused
+ * access.
  */
-async function everything(): Promise<Contents> {
+async function databaseContents(): Promise<Contents> {
   const services = ['intake', 'country-risk', 'reintegration-partner', 'notification'] as const;
   const tables = await Promise.all(
     services.map(async (service) => {
-      const rows = await mesh.rows<{ name: string; n: string }>(
+      const rows = await system.rows<{ name: string; n: string }>(
         service,
         `SELECT relname AS name, (xpath('/row/n/text()', query_to_xml(format($1, relname), false, true, '')))[1]::text AS n
-         FROM pg_class WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace AND relname NOT IN ('inbox', 'outbox', 'sent_message', 'account', 'retention_clock') AND relname NOT LIKE 'audit\\_%'
+         FROM pg_class WHERE relkind = 'r' AND relnamespace = 'public'::regnamespace AND relname NOT IN ('inbox', 'outbox', 'sent_message', 'account', 'retention_clock', 'released_key') AND relname NOT LIKE 'audit\\_%'
          UNION ALL SELECT 'audit_entry', count(*)::text FROM audit_entry WHERE action <> 'access.refuse'`,
         [ROWS_AND_DIGEST],
       );
@@ -44,24 +44,24 @@ async function everything(): Promise<Contents> {
 const changes = (before: Contents, after: Contents): string[] =>
   [...after].filter(([table, n]) => before.get(table) !== n).map(([table, n]) => `${table}: ${before.get(table) ?? 'none'} → ${n}`);
 
-/** What the case set off has come to rest: from here on only the requests of the tests could change anything. */
+/** Waits until the case's background work has finished, so that only the tests' requests could change anything. */
 async function settled(): Promise<void> {
-  for (let quiet = 0, before = await everything(); quiet < 3;) {
+  for (let quiet = 0, before = await databaseContents(); quiet < 3;) {
     await new Promise((resolve) => setTimeout(resolve, 500));
-    const now = await everything();
+    const now = await databaseContents();
     quiet = changes(before, now).length === 0 ? quiet + 1 : 0;
     before = now;
   }
 }
 
-const base = (): Record<string, unknown> => baselineCase(mesh) as Record<string, unknown>;
+const base = (): Record<string, unknown> => baselineCase(system) as Record<string, unknown>;
 const facts = (differences: object): object => ({ ...base(), facts: { ...(base()['facts'] as object), ...differences } });
 const evidence = (differences: object): object => {
   const [first, ...others] = base()['evidence'] as object[];
   return { ...base(), evidence: [{ ...first, ...differences }, ...others] };
 };
 
-describe('a registration that breaks a rule is refused, naming field and rule', () => {
+describe('an invalid registration is rejected, naming the field and the rule', () => {
   test.each<[name: string, body: () => object, pointer: string, rule: string]>([
     ['a value that is none', () => facts({ pregnancy: 'perhaps' }), '#/facts/pregnancy', 'fact-value'],
     ['a fact nobody knows', () => facts({ hairColour: 'red' }), '#/facts/hairColour', 'fact-name'],
@@ -88,20 +88,20 @@ describe('a registration that breaks a rule is refused, naming field and rule', 
     ['a field nobody knows', () => ({ ...base(), approved: true }), '#/approved', 'unknown-field'],
     ['a list where an object belongs', () => ({ ...base(), facts: [] }), '#/facts', 'facts'],
   ])('%s', async (_, body, pointer, rule) => {
-    const before = await everything();
-    const response = await mesh.send('olga.officer', 'post', '/api/returns', body());
+    const before = await databaseContents();
+    const response = await system.send('olga.officer', 'post', '/api/returns', body());
     expect({ status: response.status, type: response.body.type }).toEqual({ status: 422, type: '/problems/invalid-fields' });
     expect(response.headers['content-type']).toMatch(/^application\/problem\+json/);
     const problems = response.body.errors as { pointer: string; rule: string; detail: string }[];
     const found = problems.find((each) => each.pointer === pointer);
     expect({ problems, found }).toMatchObject({ found: { rule, detail: expect.any(String) } });
-    expect(changes(before, await everything())).toEqual([]);
+    expect(changes(before, await databaseContents())).toEqual([]);
   });
 });
 
-describe('a request that is none is refused before it reaches anybody', () => {
+describe('a malformed or unauthorised request is rejected and changes nothing', () => {
   const post = async (content: string | Buffer, headers: Record<string, string> = {}, path = '/api/returns') =>
-    mesh.raw('olga.officer', 'post', path, content, { 'content-type': 'application/json', 'idempotency-key': randomUUID(), ...headers });
+    system.raw('olga.officer', 'post', path, content, { 'content-type': 'application/json', 'idempotency-key': randomUUID(), ...headers });
 
   test.each<[string, () => Promise<{ status: number; body: { type?: string } }>, number[]]>([
     ['broken JSON', () => post('{"facts": {'), [400]],
@@ -111,18 +111,18 @@ describe('a request that is none is refused before it reaches anybody', () => {
     ['no Idempotency-Key', () => post(JSON.stringify(base()), { 'idempotency-key': '' }), [400]],
     ['a forged token', () => post(JSON.stringify(base()), { authorization: 'Bearer e30.e30.e30' }), [401]],
     ['no token', () => post(JSON.stringify(base()), { authorization: '' }), [401]],
-    ['a case reference that is none', () => mesh.get('olga.officer', '/api/returns/1%20or%201'), [400, 404, 422]],
-    ['a case that does not exist', () => mesh.get('olga.officer', `/api/returns/${randomUUID()}`), [404]],
-    ["another authority's case", () => mesh.get('oskar.officer', `/api/returns/${caseRef}`), [404]],
-    ['a cursor of somebody’s invention', () => mesh.get('olga.officer', '/api/returns?cursor=e30'), [400, 422]],
-    ['a stale If-Match', () => mesh.send('olga.officer', 'patch', `/api/returns/${caseRef}`, { facts: { yearsAway: 3 } }, 7), [412]],
-    ['no If-Match', () => mesh.send('olga.officer', 'patch', `/api/returns/${caseRef}`, { facts: { yearsAway: 3 } }), [428]],
-    ['a role that may not', () => mesh.send('mona.monitor', 'post', '/api/returns', base()), [403]],
-    ['a file that is no table', () => mesh.upload('olga.officer', '/api/returns/imports', 'text/csv', '\u0000\u0001\u0002'), [400, 422]],
+    ['a case reference that is none', () => system.get('olga.officer', '/api/returns/1%20or%201'), [400, 404, 422]],
+    ['a case that does not exist', () => system.get('olga.officer', `/api/returns/${randomUUID()}`), [404]],
+    ["another authority's case", () => system.get('oskar.officer', `/api/returns/${caseRef}`), [404]],
+    ['a cursor of somebody’s invention', () => system.get('olga.officer', '/api/returns?cursor=e30'), [400, 422]],
+    ['a stale If-Match', () => system.send('olga.officer', 'patch', `/api/returns/${caseRef}`, { facts: { yearsAway: 3 } }, 7), [412]],
+    ['no If-Match', () => system.send('olga.officer', 'patch', `/api/returns/${caseRef}`, { facts: { yearsAway: 3 } }), [428]],
+    ['a role that may not', () => system.send('mona.monitor', 'post', '/api/returns', base()), [403]],
+    ['a file that is no table', () => system.upload('olga.officer', '/api/returns/imports', 'text/csv', '\u0000\u0001\u0002'), [400, 422]],
     [
       'a workbook that is none',
       () =>
-        mesh.upload(
+        system.upload(
           'olga.officer',
           '/api/returns/imports',
           'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',
@@ -130,29 +130,29 @@ describe('a request that is none is refused before it reaches anybody', () => {
         ),
       [400, 422],
     ],
-    ['a method that the address does not know', () => mesh.send('olga.officer', 'delete', '/api/returns', {}), [405]],
-    ['a path outside', () => mesh.get('olga.officer', '/api/../metrics'), [404]],
-    ['a service that is not there', () => mesh.get('olga.officer', '/api/unknown'), [404]],
+    ['a method that the address does not know', () => system.send('olga.officer', 'delete', '/api/returns', {}), [405]],
+    ['a path outside', () => system.get('olga.officer', '/api/../metrics'), [404]],
+    ['a service that is not there', () => system.get('olga.officer', '/api/unknown'), [404]],
   ])('%s', async (_, send, statuses) => {
-    const before = await everything();
+    const before = await databaseContents();
     const response = await send();
     expect(statuses).toContain(response.status);
     expect(response.body.type).toMatch(/^\/problems\/[a-z-]+$/);
-    expect(changes(before, await everything())).toEqual([]);
+    expect(changes(before, await databaseContents())).toEqual([]);
   });
 
-  test('an Idempotency-Key used again with another body is refused; with the same it answers the same', async () => {
+  test('a reused Idempotency-Key is rejected with a different body, and replays the response with the same body', async () => {
     const headers = { 'idempotency-key': randomUUID() };
     const body = JSON.stringify(base());
     const first = await post(body, headers);
     expect(first.status).toBe(201);
-    await inState(mesh, first.body.caseRef as string, 'awaiting-support');
+    await waitForState(system, first.body.caseRef as string, 'awaiting-support');
     await settled();
-    const before = await everything();
+    const before = await databaseContents();
     const again = await post(body, headers);
     expect(again.body).toEqual(first.body);
     const other = await post(JSON.stringify(facts({ yearsAway: 9 })), headers);
     expect(other).toMatchObject({ status: 409, body: { type: '/problems/idempotency-key-reused' } });
-    expect(changes(before, await everything())).toEqual([]);
+    expect(changes(before, await databaseContents())).toEqual([]);
   });
 });

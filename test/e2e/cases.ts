@@ -2,23 +2,24 @@ import { randomInt } from 'node:crypto';
 import { baselineEvidence, baselineFacts, SIGNED, until } from '@safeguard/testing';
 import type { EvidenceKind, Facts } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
-import type { Answer, Mesh } from './mesh.js';
+import type { Answer, TestSystem } from './test-system.js';
 
-/** A day so many days from the mesh's today. */
-export function dayFrom(mesh: Mesh, days: number): string {
-  return new Date(mesh.clock.now().getTime() + days * 86_400_000).toISOString().slice(0, 10);
+/** Returns the date that is `days` days from the test system's today. */
+export function dayFrom(system: TestSystem, days: number): string {
+  return new Date(system.clock.now().getTime() + days * 86_400_000).toISOString().slice(0, 10);
 }
 
 const CONSONANTS = 'bdfgklmnprstvz';
-/** Somebody nobody else is: files of one person are found, and wait for each other. */
-export function somebody(birthDate = '2001-05-06'): object {
+/** Returns a unique identity, because cases of the same person are linked and put each other on hold. */
+export function uniqueIdentity(birthDate = '2001-05-06'): object {
   const word = (length: number): string => Array.from({ length }, () => `${CONSONANTS.charAt(randomInt(CONSONANTS.length))}a`).join('');
-  // A shared given name with the same birthday would make every pair a candidate to score.
+  // Varies the given name too. A shared given name with the same birthday would make every pair of cases a candidate for duplicate
+  // detection.
   return { names: [{ given: `Invented${word(5)}`, family: word(9) }], birthDate };
 }
 
-/** V-0 of apps/country-risk/rulebook/cases/worked.yaml, to a demonstration destination, as an officer registers it. */
-export function baselineCase(mesh: Mesh, overrides: { facts?: Facts; without?: readonly EvidenceKind[] } = {}): object {
+/** Returns the registration of worked example V-0 (apps/country-risk/rulebook/cases/worked.yaml), to a demonstration destination. */
+export function baselineCase(system: TestSystem, overrides: { facts?: Facts; without?: readonly EvidenceKind[] } = {}): object {
   return {
     facts: baselineFacts({
       destinationCountry: 'AL',
@@ -27,13 +28,13 @@ export function baselineCase(mesh: Mesh, overrides: { facts?: Facts; without?: r
       gender: 'feminine',
       ...overrides.facts,
     }),
-    persons: [{ role: 'principal', ageBand: '21-29', identity: somebody() }],
-    evidence: baselineEvidence(dayFrom(mesh, 0), overrides.without),
-    travelWindow: { earliest: dayFrom(mesh, 21), latest: dayFrom(mesh, 23) },
+    persons: [{ role: 'principal', ageBand: '21-29', identity: uniqueIdentity() }],
+    evidence: baselineEvidence(dayFrom(system, 0), overrides.without),
+    travelWindow: { earliest: dayFrom(system, 21), latest: dayFrom(system, 23) },
   };
 }
 
-/** The one leg of a journey to the destination of the baseline; `hour` is local. */
+/** Returns a single leg to the baseline case's destination. `hour` is local time. */
 export function flightToTirana(day: string, hour: number): object {
   const at = (hours: number): string => `${day}T${String(hours).padStart(2, '0')}:00`;
   return {
@@ -44,23 +45,48 @@ export function flightToTirana(day: string, hour: number): object {
   };
 }
 
-/** Registers a case and gives its reference. */
-export async function registered(mesh: Mesh, body: object): Promise<string> {
-  const response = await mesh.send('olga.officer', 'post', '/api/returns', body);
+/** The kinds of evidence that need content (docs/concepts/evidence.md#what-counts). */
+const ESSENTIAL = ['EV-01', 'EV-02', 'EV-11', 'EV-12', 'EV-17', 'EV-18', 'EV-34'];
+
+/** Marks the case's essential evidence as written, which gives it content without adding a file or a history entry. */
+export async function giveContent(system: TestSystem, caseRef: string): Promise<void> {
+  await system.rows(
+    'intake',
+    `WITH written AS (
+       UPDATE evidence e SET is_written = true FROM planned_return p WHERE p.return_id = e.return_id AND p.case_ref = $1 AND e.kind = ANY ($2))
+     UPDATE planned_return SET next_change_at = guard_now() WHERE case_ref = $1`,
+    [caseRef, ESSENTIAL],
+  );
+}
+
+/** Attaches one file to all the case's essential evidence, as an officer would. */
+export async function attachFile(system: TestSystem, caseRef: string): Promise<void> {
+  const evidence: { kind: string; evidenceId: string }[] = (await caseOf(system, caseRef)).body.evidence;
+  const ids = evidence.filter(({ kind }) => ESSENTIAL.includes(kind)).map(({ evidenceId }) => evidenceId);
+  const path = `/api/returns/${caseRef}/files?evidence=${ids.join()}`;
+  const { status, body } = await system.upload('olga.officer', path, 'application/pdf', `%PDF-1.7\n${' '.repeat(1_000)}%%EOF\n`);
+  if (status !== 201) throw new Error(`not attached: ${JSON.stringify(body)}`);
+}
+
+/** Registers a case whose essential evidence has content, and returns its reference. */
+export async function registerCase(system: TestSystem, body: object): Promise<string> {
+  const response = await system.send('olga.officer', 'post', '/api/returns', body);
   if (response.status !== 201) throw new Error(`not registered: ${JSON.stringify(response.body)}`);
-  return (response.body as { caseRef: string }).caseRef;
+  const { caseRef } = response.body as { caseRef: string };
+  await giveContent(system, caseRef);
+  return caseRef;
 }
 
-export async function caseOf(mesh: Mesh, caseRef: string): Promise<Answer> {
-  return mesh.get('olga.officer', `/api/returns/${caseRef}`);
+export async function caseOf(system: TestSystem, caseRef: string): Promise<Answer> {
+  return system.get('olga.officer', `/api/returns/${caseRef}`);
 }
 
-/** The case in this state, once the risk review, the support request and the alerts have all caught up with it. */
-export async function inState(mesh: Mesh, caseRef: string, state: string): Promise<Answer['body']> {
+/** Returns the case once it is in this state and its risk review, support request and alerts have caught up. */
+export async function waitForState(system: TestSystem, caseRef: string, state: string): Promise<Answer['body']> {
   return until(
     async () => {
-      await mesh.settled();
-      const { body } = await caseOf(mesh, caseRef);
+      await system.settled();
+      const { body } = await caseOf(system, caseRef);
       return body.state === state ? body : undefined;
     },
     60_000,
@@ -68,27 +94,27 @@ export async function inState(mesh: Mesh, caseRef: string, state: string): Promi
   );
 }
 
-/** Says something of a vetted partner that takes two operators. */
-export async function changedByTwo(
-  mesh: Mesh,
+/** Changes a vetted partner, which requires two operators. */
+export async function changeVettedPartner(
+  system: TestSystem,
   partner: { readonly partnerId: string; readonly version: number },
   change: object,
 ): Promise<void> {
   const path = `/api/partners/${partner.partnerId}`;
-  const { body } = await mesh.send('otto.operator', 'patch', path, change, partner.version);
-  const { status } = await mesh.send('odile.operator', 'patch', path, { status: 'vetted' }, Number(body.version));
+  const { body } = await system.send('otto.operator', 'patch', path, change, partner.version);
+  const { status } = await system.send('odile.operator', 'patch', path, { status: 'vetted' }, Number(body.version));
   if (status !== 200) throw new Error(`not changed: ${JSON.stringify(body)}`);
 }
 
-/** The support request for the current revision, as the partner's coordinator finds it. */
+/** Returns the current revision's support request as the partner's coordinator sees it. */
 export async function requestFor(
-  mesh: Mesh,
+  system: TestSystem,
   caseRef: string,
   coordinator: DemoUserName = 'carla.coordinator',
 ): Promise<{ id: string; body: Answer['body'] }> {
-  await mesh.settled();
+  await system.settled();
   const [row] = await until(async () => {
-    const rows = await mesh.rows<{ id: string }>(
+    const rows = await system.rows<{ id: string }>(
       'reintegration-partner',
       'SELECT support_request_id AS id FROM support_request WHERE case_ref = $1 ORDER BY revision DESC LIMIT 1',
       [caseRef],
@@ -97,17 +123,21 @@ export async function requestFor(
   });
   const id = row!.id;
   const body = await until(async () => {
-    const response = await mesh.get(coordinator, `/api/support-requests/${id}`);
+    const response = await system.get(coordinator, `/api/support-requests/${id}`);
     return response.status === 200 ? response.body : undefined;
   });
   return { id, body };
 }
 
-/** The partner confirms everything that is asked for, for the whole window. */
-export async function confirmed(mesh: Mesh, caseRef: string, coordinator: DemoUserName = 'carla.coordinator'): Promise<void> {
-  const { id, body } = await requestFor(mesh, caseRef, coordinator);
-  const { body: planned } = await caseOf(mesh, caseRef);
-  const answer = await mesh.send(coordinator, 'post', `/api/support-requests/${id}/confirmation`, {
+/** Confirms all requested services for the whole travel window, as the partner. */
+export async function confirmAllServices(
+  system: TestSystem,
+  caseRef: string,
+  coordinator: DemoUserName = 'carla.coordinator',
+): Promise<void> {
+  const { id, body } = await requestFor(system, caseRef, coordinator);
+  const { body: planned } = await caseOf(system, caseRef);
+  const answer = await system.send(coordinator, 'post', `/api/support-requests/${id}/confirmation`, {
     services: body.services.map((service: { code: string }) => service.code),
     coversFrom: planned.travelWindow.earliest,
     coversTo: planned.travelWindow.latest,
@@ -117,61 +147,78 @@ export async function confirmed(mesh: Mesh, caseRef: string, coordinator: DemoUs
   if (answer.status !== 201) throw new Error(`not confirmed: ${JSON.stringify(answer.body)}`);
 }
 
-/** The person concerned agrees that the partner at the destination is told name and contact (CN-02). */
-export async function agreedToHandover(mesh: Mesh, caseRef: string): Promise<void> {
-  const { body } = await caseOf(mesh, caseRef);
+/** Records the principal's consent to giving name and contact details to the partner (CN-02). */
+export async function consentToHandover(system: TestSystem, caseRef: string): Promise<void> {
+  const { body } = await caseOf(system, caseRef);
   const [principal] = body.persons as readonly { personRef: string }[];
   const whose = body.facts.isChild === 'yes' ? 'guardian' : 'person';
   const consent = { personRef: principal?.personRef, code: 'CN-02', given: true, language: 'sq', ...SIGNED, whose };
-  const answer = await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/consents`, consent);
+  const answer = await system.send('olga.officer', 'post', `/api/returns/${caseRef}/consents`, consent);
   if (answer.status !== 201) throw new Error(`not agreed: ${JSON.stringify(answer.body)}`);
 }
 
-/** A case that nothing stands in the way of. */
-export async function ready(mesh: Mesh, body: object = baselineCase(mesh)): Promise<string> {
-  const caseRef = await registered(mesh, body);
-  await agreedToHandover(mesh, caseRef);
-  await inState(mesh, caseRef, 'awaiting-support');
-  await confirmed(mesh, caseRef);
-  await inState(mesh, caseRef, 'ready-for-decision');
+/** Creates a case that is ready for a decision. */
+export async function createReadyCase(system: TestSystem, body: object = baselineCase(system)): Promise<string> {
+  const caseRef = await registerCase(system, body);
+  await consentToHandover(system, caseRef);
+  await waitForState(system, caseRef, 'awaiting-support');
+  await confirmAllServices(system, caseRef);
+  await waitForState(system, caseRef, 'ready-for-decision');
   return caseRef;
 }
 
-/** Somebody for whom support is promised is put on the way before the day: the partner waits for them. */
-export async function takenAway(mesh: Mesh, caseRef: string, happenedAt?: string): Promise<void> {
-  const outside = { by: 'police', knownThrough: 'representative', account: 'Put on a plane in the night.', happenedAt };
-  const { status } = await mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/departure-outside`, outside);
-  expect(status).toBeLessThan(300);
-  await until(async () => (await mesh.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [caseRef])).length > 0);
+/** Creates a forced return that is ready for a decision. */
+export function createReadyForcedCase(system: TestSystem): Promise<string> {
+  const facts = { returnBasis: 'forced', returnDecision: 'enforceable', appealStatus: 'exhausted' } as const;
+  const base = baselineCase(system, { facts }) as { evidence: object[] };
+  const valid = { outcome: 'favourable', basis: 'shown', validFrom: dayFrom(system, 0), validUntil: dayFrom(system, 29) };
+  const evidence = [
+    ...base.evidence,
+    { kind: 'EV-02', issuerRole: 'counsellor', ...valid },
+    { kind: 'EV-10', issuerRole: 'lawyer', ...valid },
+  ];
+  return createReadyCase(system, { ...base, evidence });
 }
 
-/** One grave factor (threats received) with the file that answers it: level high, four eyes (docs/concepts/decisions.md). */
-export async function readyHigh(mesh: Mesh): Promise<{ caseRef: string; factors: string[] }> {
-  const today = dayFrom(mesh, 0);
+/** Records that a person with confirmed support was removed early, and waits until the partner expects the arrival. */
+export async function recordEarlyRemoval(system: TestSystem, caseRef: string, happenedAt?: string): Promise<void> {
+  const outside = { by: 'police', knownThrough: 'representative', account: 'Put on a plane in the night.', happenedAt };
+  const { status } = await system.send('olga.officer', 'post', `/api/returns/${caseRef}/departure-outside`, outside);
+  expect(status).toBeLessThan(300);
+  await until(async () => (await system.rows('reintegration-partner', 'SELECT FROM arrival WHERE case_ref = $1', [caseRef])).length > 0);
+}
+
+/**
+ * Creates a ready case with one grave factor (threats received) and the evidence that addresses it. Its high level needs two signatures
+ * (docs/concepts/decisions.md).
+ */
+export async function createReadyHighRiskCase(system: TestSystem): Promise<{ caseRef: string; factors: string[] }> {
+  const today = dayFrom(system, 0);
   const record = (kind: string, basis: string, issuerRole: string) => ({
     kind,
     outcome: 'favourable',
     basis,
     issuerRole,
     validFrom: today,
-    validUntil: dayFrom(mesh, 29),
+    validUntil: dayFrom(system, 29),
   });
-  const base = baselineCase(mesh, { facts: { threatsReceived: 'yes' } }) as { evidence: object[] };
+  const base = baselineCase(system, { facts: { threatsReceived: 'yes' } }) as { evidence: object[] };
   const more = [record('EV-02', 'shown', 'counsellor'), record('EV-31', 'shown', 'nrm-lead')];
-  const caseRef = await registered(mesh, { ...base, evidence: [...base.evidence, ...more] });
-  expect((await inState(mesh, caseRef, 'blocked')).reasons).toContain('SG-44');
-  // The senior note is written by a senior officer, in the own account; nobody else's paper will do.
+  const caseRef = await registerCase(system, { ...base, evidence: [...base.evidence, ...more] });
+  expect((await waitForState(system, caseRef, 'blocked')).reasons).toContain('SG-44');
+  // Only a senior officer can record the senior note, from their own account. A copy entered by anybody else is rejected.
   const note = { ...record('EV-34', 'issued', 'senior-officer'), safeguards: ['SG-44'] };
   const evidence = (user: DemoUserName, given: object) =>
-    mesh.send(user, 'post', `/api/returns/${caseRef}/evidence`, { evidence: [given] }, 1);
+    system.send(user, 'post', `/api/returns/${caseRef}/evidence`, { evidence: [given] }, 1);
   expect((await evidence('olga.officer', { ...note, basis: 'shown' })).status).toBe(422);
   expect((await evidence('olga.officer', note)).status).toBe(422);
   const written = await evidence('selim.senior', note);
   expect({ status: written.status, body: written.body }).toMatchObject({ status: 201 });
-  await inState(mesh, caseRef, 'awaiting-support');
-  await confirmed(mesh, caseRef);
-  await inState(mesh, caseRef, 'ready-for-decision');
-  const [review] = await mesh.rows<{ factors: string[] }>(
+  await giveContent(system, caseRef);
+  await waitForState(system, caseRef, 'awaiting-support');
+  await confirmAllServices(system, caseRef);
+  await waitForState(system, caseRef, 'ready-for-decision');
+  const [review] = await system.rows<{ factors: string[] }>(
     'intake',
     'SELECT factors FROM risk_review JOIN planned_return USING (return_id) WHERE case_ref = $1',
     [caseRef],
@@ -179,8 +226,8 @@ export async function readyHigh(mesh: Mesh): Promise<{ caseRef: string; factors:
   return { caseRef, factors: review!.factors };
 }
 
-/** The first visit to somebody who has just arrived is due, while everybody stays signed in. */
-export async function firstVisitDue(mesh: Mesh, caseRef: string): Promise<void> {
+/** Makes the first follow-up visit due without advancing the clock, so that all users stay signed in. */
+export async function makeFirstVisitDue(system: TestSystem, caseRef: string): Promise<void> {
   const due = 'UPDATE follow_up SET due_at = $2 WHERE case_ref = $1 AND position = 1 RETURNING due_at';
-  await until(async () => (await mesh.rows('reintegration-partner', due, [caseRef, mesh.clock.now()])).length > 0);
+  await until(async () => (await system.rows('reintegration-partner', due, [caseRef, system.clock.now()])).length > 0);
 }

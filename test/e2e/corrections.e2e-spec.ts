@@ -1,20 +1,20 @@
 import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
-import { baselineCase, caseOf, inState, ready } from './cases.js';
-import { Mesh } from './mesh.js';
+import { baselineCase, caseOf, waitForState, createReadyCase } from './cases.js';
+import { TestSystem } from './test-system.js';
 
-let mesh: Mesh;
+let system: TestSystem;
 beforeAll(async () => {
-  mesh = await Mesh.start();
+  system = await TestSystem.start();
 });
-afterAll(() => mesh.stop());
+afterAll(() => system.stop());
 
 const reasons = 'Every safeguard is satisfied and support is confirmed.';
 const send = async (user: DemoUserName, method: 'post' | 'patch', caseRef: string, path: string, body: object) =>
-  mesh.send(user, method, `/api/returns/${caseRef}${path}`, body, (await caseOf(mesh, caseRef)).body.revision);
+  system.send(user, method, `/api/returns/${caseRef}${path}`, body, (await caseOf(system, caseRef)).body.revision);
 
 async function approved(more: object = {}): Promise<string> {
-  const caseRef = await ready(mesh, { ...baselineCase(mesh), ...more });
+  const caseRef = await createReadyCase(system, { ...baselineCase(system), ...more });
   expect((await send('olga.officer', 'post', caseRef, '/decision', { outcome: 'approve', reasons })).body.state).toBe('approved');
   return caseRef;
 }
@@ -32,24 +32,24 @@ test.each([
       { role: 'principal', identity: { names: [{ given, family }], birthDate, numbers: [{ kind: 'passport', number: `P-${family}` }] } },
     ];
     const caseRef = await approved({ persons: persons({ given: 'Natakia', birthDate: '1995-05-18' }) });
-    const before = (await caseOf(mesh, caseRef)).body;
+    const before = (await caseOf(system, caseRef)).body;
     expect((await send('olga.officer', 'patch', caseRef, '', { persons: persons(right) })).status).toBe(200);
-    const after = await inState(mesh, caseRef, 'suspended');
+    const after = await waitForState(system, caseRef, 'suspended');
     expect([after.evidence, after.persons]).toEqual([before.evidence, before.persons]);
     await isReconfirmed('olga.officer', caseRef);
-    const { body } = await mesh.get('olga.officer', `/api/returns/${caseRef}/identity?purpose=support`);
+    const { body } = await system.get('olga.officer', `/api/returns/${caseRef}/identity?purpose=support`);
     expect(body.persons).toMatchObject([{ identity: { birthDate: right.birthDate }, beforeCorrection: first }]);
   },
 );
 
-test('a threat entered by mistake is restored: the assessment counts again, and a second person re-confirms', async () => {
+test('after a threat entered by mistake is corrected, the assessment counts again and a second person reconfirms', async () => {
   const caseRef = await approved();
   const alerts = async (): Promise<string[]> =>
-    (await mesh.get('mona.monitor', `/api/alerts?caseRef=${caseRef}`)).body.items.map(({ code }: { code: string }) => code);
+    (await system.get('mona.monitor', `/api/alerts?caseRef=${caseRef}`)).body.items.map(({ code }: { code: string }) => code);
   await send('olga.officer', 'patch', caseRef, '', { facts: { threatsReceived: 'yes' } });
   await until(async () => (await alerts()).includes('AL-03'));
   await send('olga.officer', 'patch', caseRef, '', { facts: { threatsReceived: 'no' } });
-  expect((await inState(mesh, caseRef, 'suspended')).facts.assessmentStatus).toBe('done');
+  expect((await waitForState(system, caseRef, 'suspended')).facts.assessmentStatus).toBe('done');
   await until(async () => (await send('olga.officer', 'post', caseRef, '/reconfirmation', { reasons })).status === 403);
   await isReconfirmed('omar.officer', caseRef);
   await until(async () => !(await alerts()).includes('AL-07'));

@@ -1,6 +1,6 @@
 import { ctdcRecords } from '@safeguard/testing';
 
-/** What this generator invents for load runs, because the records say nothing of it: where to, and when. */
+/** Destinations invented for load runs, because the records contain neither a destination nor travel dates. */
 const DESTINATIONS = [
   ['AL', 'AL-11'],
   ['MD', 'MD-CU'],
@@ -9,7 +9,7 @@ const DESTINATIONS = [
   ['NG', 'NG-LA'],
 ] as const;
 
-/** `rows` records as CSV with generated destinations, windows and file numbers beside them; everything else stays as unknown as it is. */
+/** Returns `rows` records as CSV, with generated destinations, travel windows and file numbers. All other unknown facts stay unknown. */
 export function recordsWithGeneratedDestinations(rows: number, window: { earliest: string; latest: string }): string {
   const [header = '', ...records] = ctdcRecords()
     .split(/\r?\n/)

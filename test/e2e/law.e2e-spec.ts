@@ -1,16 +1,16 @@
 import type { Facts } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
-import { agreedToHandover, baselineCase, caseOf, confirmed, dayFrom, inState, registered } from './cases.js';
-import { Mesh } from './mesh.js';
-import type { Answer } from './mesh.js';
+import { consentToHandover, baselineCase, caseOf, confirmAllServices, dayFrom, giveContent, waitForState, registerCase } from './cases.js';
+import { TestSystem } from './test-system.js';
+import type { Answer } from './test-system.js';
 
 type Body = Answer['body'];
 
-let mesh: Mesh;
+let system: TestSystem;
 beforeAll(async () => {
-  mesh = await Mesh.start();
+  system = await TestSystem.start({ environment: { COUNTRY_RISK_AUTHORITY_STATES: JSON.stringify({ 'authority-north': 'AT' }) } });
 });
-afterAll(() => mesh.stop());
+afterAll(() => system.stop());
 
 const FORCED: Facts = { returnBasis: 'forced', returnDecision: 'enforceable', appealStatus: 'exhausted' };
 const NO_NATIONAL: Facts = { nationalities: ['NG'], destinationAdmission: 'temporary-right' };
@@ -26,13 +26,13 @@ const COOK: Facts = {
 
 const record = (kind: string, issuerRole: string) => ({
   ...{ kind, issuerRole, outcome: 'favourable', basis: 'shown' },
-  ...{ validFrom: dayFrom(mesh, 0), validUntil: dayFrom(mesh, 29) },
+  ...{ validFrom: dayFrom(system, 0), validUntil: dayFrom(system, 29) },
 });
 
-/** The complete case with a safety plan and a litigation record, once it has been reviewed. */
+/** Registers a complete case with a safety plan and a litigation record, and waits for its review. */
 async function reviewed(facts: Facts): Promise<string> {
-  const base = baselineCase(mesh, { facts }) as { evidence: object[] };
-  const caseRef = await registered(mesh, {
+  const base = baselineCase(system, { facts }) as { evidence: object[] };
+  const caseRef = await registerCase(system, {
     ...base,
     evidence: [...base.evidence, record('EV-02', 'counsellor'), record('EV-10', 'lawyer')],
   });
@@ -41,39 +41,40 @@ async function reviewed(facts: Facts): Promise<string> {
 }
 const current = (caseRef: string) =>
   until(async () => {
-    const { body } = await caseOf(mesh, caseRef);
+    const { body } = await caseOf(system, caseRef);
     return body.review === null || body.reasons.includes('G-02') ? undefined : body;
   });
-/** Open safeguards with their standing, without those that wait only for a partner. */
+/** Returns the open safeguards with their status, except those that only await a partner. */
 async function openIn(caseRef: string): Promise<Record<string, string>> {
   const { review } = await current(caseRef);
-  const { safeguards } = (await mesh.get('olga.officer', `/api/risk-reviews/${review.reviewId}`)).body;
+  const { safeguards } = (await system.get('olga.officer', `/api/risk-reviews/${review.reviewId}`)).body;
   return Object.fromEntries(safeguards.filter(({ status }: Body) => status === 'open').map(({ code, standing }: Body) => [code, standing]));
 }
-async function act(user: Parameters<Mesh['send']>[0], method: 'post' | 'patch', caseRef: string, path: string, body: object) {
-  const { revision } = (await caseOf(mesh, caseRef)).body;
-  return mesh.send(user, method, `/api/returns/${caseRef}${path}`, body, revision);
+async function act(user: Parameters<TestSystem['send']>[0], method: 'post' | 'patch', caseRef: string, path: string, body: object) {
+  const { revision } = (await caseOf(system, caseRef)).body;
+  return system.send(user, method, `/api/returns/${caseRef}${path}`, body, revision);
 }
 async function seniorNote(caseRef: string, safeguards: string[]): Promise<void> {
   const note = { ...record('EV-34', 'senior-officer'), basis: 'issued', safeguards };
   expect((await act('selim.senior', 'post', caseRef, '/evidence', { evidence: [note] })).status).toBe(201);
+  await giveContent(system, caseRef);
 }
 const answer = async (caseRef: string, facts: Facts) =>
   expect((await act('olga.officer', 'patch', caseRef, '', { facts })).status).toBe(200);
-const approve = (caseRef: string, answered: string[] = [], user: Parameters<Mesh['send']>[0] = 'olga.officer') =>
+const approve = (caseRef: string, answered: string[] = [], user: Parameters<TestSystem['send']>[0] = 'olga.officer') =>
   act(user, 'post', caseRef, '/decision', {
     outcome: 'approve',
     reasons: 'Every safeguard is satisfied and support is confirmed.',
-    answers: answered.map((code) => ({ code, text: 'Weighed with the person and their lawyer.' })),
+    answers: answered.map((code) => ({ code, text: `${code} was weighed with the person and their lawyer.` })),
   });
 async function supported(caseRef: string): Promise<void> {
-  await agreedToHandover(mesh, caseRef);
-  await inState(mesh, caseRef, 'awaiting-support');
-  await confirmed(mesh, caseRef);
-  await inState(mesh, caseRef, 'ready-for-decision');
+  await consentToHandover(system, caseRef);
+  await waitForState(system, caseRef, 'awaiting-support');
+  await confirmAllServices(system, caseRef);
+  await waitForState(system, caseRef, 'ready-for-decision');
 }
 async function questionsFor(caseRef: string): Promise<string[]> {
-  const { body } = await mesh.get('olga.officer', `/api/returns/${caseRef}/tasks`);
+  const { body } = await system.get('olga.officer', `/api/returns/${caseRef}/tasks`);
   return body.items.flatMap(({ parts }: Body) => parts.flatMap(({ questions }: Body) => questions.map(({ id }: Body) => id)));
 }
 const NOT_CLEARED = { status: 409, body: { type: '/problems/not-cleared' } };
@@ -88,7 +89,7 @@ describe('a country that is not the person’s own', () => {
     expect(await approve(caseRef)).toMatchObject(NOT_CLEARED);
   });
 
-  test('without a claim, it needs the wider assessment and a senior note', async () => {
+  test('without an asylum claim, removal to such a country needs the wider assessment and a senior note', async () => {
     const caseRef = await reviewed({ ...FORCED, ...NO_NATIONAL });
     expect(await newQuestionsFor(caseRef)).toEqual(['newParent', 'onwardRiskAssessed', 'ownCountry']);
     await seniorNote(caseRef, ['SG-48']);
@@ -98,7 +99,7 @@ describe('a country that is not the person’s own', () => {
     expect((await approve(caseRef)).body).toMatchObject({ state: 'approved' });
   });
 
-  test('that one country was the person’s home says nothing about the next destination', async () => {
+  test('the fact that the destination is the person’s own country is cleared when the destination changes', async () => {
     const caseRef = await reviewed({ ...FORCED, ...NO_NATIONAL, ownCountry: 'yes' });
     expect(await openIn(caseRef)).toEqual({});
     await answer(caseRef, { destinationCountry: 'GE', destinationRegion: 'GE-TB' });
@@ -107,7 +108,7 @@ describe('a country that is not the person’s own', () => {
 });
 
 describe('going home to the town of recruitment', () => {
-  test('by choice, it reaches approval with a safety plan and a senior review, and without a waiver', async () => {
+  test('a voluntary return reaches approval with a safety plan and a senior review, and without a waiver', async () => {
     const caseRef = await reviewed({ ...COOK, relocationViable: 'no' });
     expect(await openIn(caseRef)).toEqual({ 'SG-49': 'unanswered' });
     expect(await newQuestionsFor(caseRef)).toEqual([]);
@@ -117,7 +118,7 @@ describe('going home to the town of recruitment', () => {
     expect((await approve(caseRef, ['RF-11', 'RF-12'])).body).toMatchObject({ state: 'approved' });
   });
 
-  test('enforced, it does not, although the file says that another region would be safe', async () => {
+  test('a forced return is not approved, even if another region would be safe', async () => {
     const caseRef = await reviewed({ ...COOK, ...FORCED, relocationViable: 'yes' });
     await seniorNote(caseRef, ['SG-09', 'SG-49', 'SG-50']);
     expect(await openIn(caseRef)).toEqual({ 'SG-09': 'adverse' });
@@ -129,9 +130,10 @@ describe('going home to the town of recruitment', () => {
 });
 
 describe('a forced return towards the traffickers', () => {
-  test('a transfer to the responsible State, where he was held on a farm and the gangmasters operate, needs a senior review', async () => {
+  test('a transfer to the responsible State needs a senior review if the person was exploited there and the traffickers still operate', async () => {
     const caseRef = await reviewed({
       ...{ ...FORCED, ...CLAIM_TAKEN_OVER, destinationCountry: 'IT', destinationRegion: 'IT-75', traffickersAtDestination: 'yes' },
+      ownCountry: 'no',
       traffickingPlaces: [
         { country: 'NG', stage: 'recruitment' },
         { country: 'IT', stage: 'exploitation' },
@@ -142,7 +144,7 @@ describe('a forced return towards the traffickers', () => {
     expect(JSON.stringify((await approve(caseRef)).body.obstacles)).toContain('SG-50');
   });
 
-  test('to the country of exploitation takes two people, also at the standard level', async () => {
+  test('a return to the country of exploitation needs two people, even at the standard level', async () => {
     const traffickingPlaces = [
       { country: 'NG', stage: 'recruitment' },
       { country: 'AL', stage: 'exploitation' },
@@ -156,9 +158,9 @@ describe('a forced return towards the traffickers', () => {
   });
 });
 
-test('the forced return of an unaccompanied child asks about the return decision, and only a newer one lets an officer change a no', async () => {
-  const base = baselineCase(mesh, { facts: { ...FORCED, childSituation: 'unaccompanied' }, without: ['EV-12', 'EV-30'] }) as Body;
-  const caseRef = await registered(mesh, { ...base, persons: [{ ...base.persons[0], ageBand: '16-17', identity: undefined }] });
+test('the forced return of an unaccompanied child asks about the return decision, and a negative answer changes only with newer evidence', async () => {
+  const base = baselineCase(system, { facts: { ...FORCED, childSituation: 'unaccompanied' }, without: ['EV-12', 'EV-30'] }) as Body;
+  const caseRef = await registerCase(system, { ...base, persons: [{ ...base.persons[0], ageBand: '16-17', identity: undefined }] });
   expect(await newQuestionsFor(caseRef)).toEqual(['decisionWeighedChild', 'newParent', 'receptionVerifiedFirst']);
   expect((await act('sara.senior', 'patch', caseRef, '', { facts: { decisionWeighedChild: 'no' } })).status).toBe(200);
   expect(await openIn(caseRef)).toMatchObject({ 'SG-30': 'adverse' });
@@ -172,7 +174,7 @@ test('consent that is signed in a transit zone needs a second signature', async 
   const caseRef = await reviewed({ detained: 'yes' });
   await supported(caseRef);
   expect((await approve(caseRef)).status).toBe(200);
-  expect((await caseOf(mesh, caseRef)).body.state).toBe('ready-for-decision');
+  expect((await caseOf(system, caseRef)).body.state).toBe('ready-for-decision');
 });
 
 test('the decision on a forced return after fifteen years must address private life', async () => {
@@ -182,18 +184,18 @@ test('the decision on a forced return after fifteen years must address private l
   expect((await approve(caseRef, ['SG-51'])).body).toMatchObject({ state: 'approved' });
 });
 
-test('the review marks the law that applies on its day, and the rulebook that of any day', async () => {
+test('a review marks the law in force on its date, and the rulebook marks the law in force on any requested date', async () => {
   const returnLaw = ({ safeguards }: Body) =>
     safeguards.find(({ code }: Body) => code === 'SG-14').sources.filter(({ instrument }: Body) => ['RD', 'RR'].includes(instrument));
-  const on = async (day: string) => returnLaw((await mesh.get('olga.officer', `/api/rulebook?on=${day}`)).body);
+  const on = async (day: string) => returnLaw((await system.get('olga.officer', `/api/rulebook?on=${day}`)).body);
   expect(await on('2027-10-16')).toMatchObject([
     { instrument: 'RD', until: '2027-10-16', inForce: true },
     { instrument: 'RR', from: '2027-10-17', inForce: false },
   ]);
   expect(await on('2027-10-17')).toMatchObject([{ inForce: false }, { inForce: true }]);
-  expect((await mesh.get('olga.officer', '/api/rulebook?on=2027-02-30')).status).toBe(422);
+  expect((await system.get('olga.officer', '/api/rulebook?on=2027-02-30')).status).toBe(422);
   const { review } = await current(await reviewed({}));
-  expect(returnLaw((await mesh.get('olga.officer', `/api/risk-reviews/${review.reviewId}`)).body)).toEqual(
+  expect(returnLaw((await system.get('olga.officer', `/api/risk-reviews/${review.reviewId}`)).body)).toEqual(
     await on(review.asOf.slice(0, 10)),
   );
 });

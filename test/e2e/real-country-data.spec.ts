@@ -1,20 +1,20 @@
 import { until } from '@safeguard/testing';
 import { FeedServer, gdacsFeed } from '../../apps/country-risk/test/feed-server.js';
-import { baselineCase, caseOf, confirmed, inState, registered, requestFor } from './cases.js';
-import { Mesh } from './mesh.js';
+import { baselineCase, caseOf, confirmAllServices, waitForState, registerCase, requestFor } from './cases.js';
+import { TestSystem } from './test-system.js';
 
 /** A day on which the shipped snapshot is current. */
 const START = Date.parse('2027-01-03T09:00:00Z');
 const APPROVE = { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' };
 
-let mesh: Mesh;
+let system: TestSystem;
 let feeds: FeedServer;
 let moldova: string;
 
 beforeAll(async () => {
   feeds = await FeedServer.start();
   feeds.serve('gdacs', gdacsFeed(new Date(START)));
-  mesh = await Mesh.start({
+  system = await TestSystem.start({
     // The partners, the person and the GDACS events are invented. The indicators are not.
     environment: {
       COUNTRY_RISK_DEMONSTRATION: 'false',
@@ -24,34 +24,34 @@ beforeAll(async () => {
     },
     beforeStart: (system) => system.advance({ minutes: Math.round((START - system.clock.now().getTime()) / 60_000) }),
   });
-  await until(async () => (await mesh.get('ana.analyst', '/api/country-feeds')).body.items[0].state === 'current');
+  await until(async () => (await system.get('ana.analyst', '/api/country-feeds')).body.items[0].state === 'current');
 });
 afterAll(async () => {
-  await mesh.stop();
+  await system.stop();
   await feeds.stop();
 });
 
 async function completeChecks(country: string): Promise<void> {
   const nothing = { finding: 'none', source: 'https://example.org/checked' };
-  const { status } = await mesh.send('ana.analyst', 'post', '/api/readiness/checks', {
+  const { status } = await system.send('ana.analyst', 'post', '/api/readiness/checks', {
     ...{ countries: [country], conflict: nothing, disasters: nothing, unhcrPosition: nothing, suspensionOrders: nothing },
     treaties: { notPartyTo: [], source: 'https://treaties.un.org/' },
   });
   expect(status).toBe(201);
 }
 const register = (destinationCountry: string, destinationRegion: string) =>
-  registered(mesh, baselineCase(mesh, { facts: { destinationCountry, destinationRegion, languages: ['ro', 'en'] } }));
-const decide = (caseRef: string) => mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1);
+  registerCase(system, baselineCase(system, { facts: { destinationCountry, destinationRegion, languages: ['ro', 'en'] } }));
+const decide = (caseRef: string) => system.send('olga.officer', 'post', `/api/returns/${caseRef}/decision`, APPROVE, 1);
 
 async function newestReview(caseRef: string) {
-  const { reviewId } = await until(async () => (await mesh.get('mona.monitor', `/api/risk-reviews?caseRef=${caseRef}`)).body.items?.[0]);
-  return (await mesh.get('mona.monitor', `/api/risk-reviews/${reviewId}`)).body;
+  const { reviewId } = await until(async () => (await system.get('mona.monitor', `/api/risk-reviews?caseRef=${caseRef}`)).body.items?.[0]);
+  return (await system.get('mona.monitor', `/api/risk-reviews/${reviewId}`)).body;
 }
 
 test('a return to Moldova is reviewed on real editions, supported and approved', async () => {
   await completeChecks('MD');
   moldova = await register('MD', 'MD-CU');
-  await inState(mesh, moldova, 'awaiting-support');
+  await waitForState(system, moldova, 'awaiting-support');
 
   const review = await newestReview(moldova);
   expect(review.levels.destination).toBe('moderate');
@@ -60,18 +60,18 @@ test('a return to Moldova is reviewed on real editions, supported and approved',
     expect(cited).toMatch(new RegExp(`"publisher":"[^"]*${publisher}`));
   expect(cited).toMatch(/"edition":"[^"]*Mid 2026/);
   expect(cited).not.toMatch(/demonstration|invented/i);
-  expect(await mesh.rows('country-risk', `SELECT FROM indicator_value WHERE publisher = 'demonstration'`)).toEqual([]);
+  expect(await system.rows('country-risk', `SELECT FROM indicator_value WHERE publisher = 'demonstration'`)).toEqual([]);
 
-  await requestFor(mesh, moldova);
-  await confirmed(mesh, moldova);
-  await inState(mesh, moldova, 'ready-for-decision');
+  await requestFor(system, moldova);
+  await confirmAllServices(system, moldova);
+  await waitForState(system, moldova, 'ready-for-decision');
   expect((await decide(moldova)).body).toMatchObject({ state: 'approved' });
 });
 
-test('the same file for Nigeria is not ready for one officer’s decision', async () => {
+test('the same case with Nigeria as destination is not ready for a single officer’s decision', async () => {
   await completeChecks('NG');
   const nigeria = await register('NG', 'NG-LA');
-  const { openSafeguards } = await inState(mesh, nigeria, 'blocked');
+  const { openSafeguards } = await waitForState(system, nigeria, 'blocked');
   expect((await newestReview(nigeria)).levels.destination).toBe('extreme');
   // Missing support (SG-34) is not the only reason.
   expect(openSafeguards.filter(({ code }: { code: string }) => code !== 'SG-34')).not.toEqual([]);
@@ -79,16 +79,16 @@ test('the same file for Nigeria is not ready for one officer’s decision', asyn
 });
 
 test('a red alert for Moldova on the GDACS feed suspends the approval without human action and alerts a monitor', async () => {
-  expect((await caseOf(mesh, moldova)).body.state).toBe('approved');
-  feeds.serve('gdacs', gdacsFeed(mesh.clock.now(), [{ id: 1_500_001, country: 'Moldova', level: 'Red' }]));
-  await mesh.advance({ minutes: 15 });
+  expect((await caseOf(system, moldova)).body.state).toBe('approved');
+  feeds.serve('gdacs', gdacsFeed(system.clock.now(), [{ id: 1_500_001, country: 'Moldova', level: 'Red' }]));
+  await system.advance({ minutes: 15 });
 
-  const { openSafeguards } = await inState(mesh, moldova, 'suspended');
+  const { openSafeguards } = await waitForState(system, moldova, 'suspended');
   expect(openSafeguards).toContainEqual(expect.objectContaining({ code: 'SG-11' }));
-  const alertsAt = async (path: string): Promise<{ code: string }[]> => (await mesh.get('mona.monitor', path)).body.items;
+  const alertsAt = async (path: string): Promise<{ code: string }[]> => (await system.get('mona.monitor', path)).body.items;
   const suspension = await until(async () => (await alertsAt(`/api/alerts?caseRef=${moldova}`)).find(({ code }) => code === 'AL-07'));
   expect(suspension).toMatchObject({ state: 'open', caseRef: moldova });
-  expect(await mesh.rows('country-risk', 'SELECT country, recorded_by FROM flag_entry')).toEqual([
+  expect(await system.rows('country-risk', 'SELECT country, recorded_by FROM flag_entry')).toEqual([
     { country: 'MD', recorded_by: 'system' },
   ]);
   expect(new Set(feeds.requests.map(({ url }) => url.pathname + url.search))).toEqual(new Set(['/gdacs']));

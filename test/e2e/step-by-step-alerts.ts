@@ -1,9 +1,18 @@
 import { baselineEvidence, baselineFacts, until } from '@safeguard/testing';
-import { agreedToHandover, caseOf, confirmed, dayFrom, inState, registered, somebody } from './cases.js';
-import type { Mesh } from './mesh.js';
+import {
+  consentToHandover,
+  caseOf,
+  confirmAllServices,
+  dayFrom,
+  giveContent,
+  waitForState,
+  registerCase,
+  uniqueIdentity,
+} from './cases.js';
+import type { TestSystem } from './test-system.js';
 
 /** A man of 35 who wants to go home, entered one save at a time. Runs on the services of the spec file that calls it. */
-export function stepByStepAlerts(started: () => Mesh): void {
+export function stepByStepAlerts(started: () => TestSystem): void {
   const DESTINATION = { destinationCountry: 'GE', destinationRegion: 'GE-TB' };
   const reviewed = (caseRef: string) =>
     until(async () => {
@@ -16,39 +25,40 @@ export function stepByStepAlerts(started: () => Mesh): void {
     expect(answer.body).toMatchObject({ caseRef });
   }
   const register = () =>
-    registered(started(), {
+    registerCase(started(), {
       facts: DESTINATION,
-      persons: [{ role: 'principal', identity: somebody(`${String(Number(dayFrom(started(), 0).slice(0, 4)) - 35)}-01-01`) }],
+      persons: [{ role: 'principal', identity: uniqueIdentity(`${String(Number(dayFrom(started(), 0).slice(0, 4)) - 35)}-01-01`) }],
       travelWindow: { earliest: dayFrom(started(), 21), latest: dayFrom(started(), 23) },
     });
   const alerts = async (caseRef: string, query: string): Promise<{ code: string; state: string; reasons: string[] }[]> =>
     (await started().get('mona.monitor', `/api/alerts?caseRef=${caseRef}&state=open,acknowledged,closed&${query}`)).body.items;
 
   test('a simple case entered step by step raises no high alert; its unverified evidence and a later edit are named', async () => {
-    const mesh = started();
+    const system = started();
     const caseRef = await register();
     const facts = Object.entries(baselineFacts({ languages: ['ka', 'en'] }));
     for (let from = 0; from < facts.length; from += 20)
       await save(caseRef, 'patch', '', { facts: Object.fromEntries(facts.slice(from, from + 20)) });
-    const evidence = baselineEvidence(dayFrom(mesh, 0)).map((record) =>
-      record.kind === 'EV-17' ? record : { ...record, document: 'File 7' },
+    const evidence = baselineEvidence(dayFrom(system, 0)).map((record) =>
+      record.kind === 'EV-16' ? record : { ...record, document: 'File 7' },
     );
     for (let from = 0; from < evidence.length; from += 3)
       await save(caseRef, 'post', '/evidence', { evidence: evidence.slice(from, from + 3) });
-    await agreedToHandover(mesh, caseRef);
-    await inState(mesh, caseRef, 'awaiting-support');
-    await confirmed(mesh, caseRef);
-    const ready = await inState(mesh, caseRef, 'ready-for-decision');
-    expect(ready.evidence.filter(({ verified }: { verified: boolean }) => !verified)).toMatchObject([{ kind: 'EV-17' }]);
+    await giveContent(system, caseRef);
+    await consentToHandover(system, caseRef);
+    await waitForState(system, caseRef, 'awaiting-support');
+    await confirmAllServices(system, caseRef);
+    const ready = await waitForState(system, caseRef, 'ready-for-decision');
+    expect(ready.evidence.filter(({ verified, referenceOnly }) => !verified && !referenceOnly)).toMatchObject([{ kind: 'EV-16' }]);
     await save(caseRef, 'post', '/decision', { outcome: 'approve', reasons: 'Every safeguard is satisfied and support is confirmed.' });
     // The warning is the last message, so any earlier alert has arrived with it.
-    expect(await until(async () => (await alerts(caseRef, 'code=AL-48'))[0])).toMatchObject({ reasons: ['EV-17'] });
+    expect(await until(async () => (await alerts(caseRef, 'code=AL-48'))[0])).toMatchObject({ reasons: ['EV-16'] });
     expect(
-      await mesh.rows('notification', `SELECT code FROM alert WHERE case_ref = $1 AND severity IN ('high', 'critical')`, [caseRef]),
+      await system.rows('notification', `SELECT code FROM alert WHERE case_ref = $1 AND severity IN ('high', 'critical')`, [caseRef]),
     ).toEqual([]);
 
     await save(caseRef, 'patch', '', { facts: { gender: 'masculine' } });
-    expect((await inState(mesh, caseRef, 'suspended')).approval.suspensionCause).toMatchObject({
+    expect((await waitForState(system, caseRef, 'suspended')).approval.suspensionCause).toMatchObject({
       kind: 'facts-changed',
       facts: ['gender'],
     });
@@ -57,7 +67,7 @@ export function stepByStepAlerts(started: () => Mesh): void {
     expect(reasons.join()).not.toContain('gender');
   });
 
-  test('a threat stated midway alerts at once, once however often the case is saved, and again for a further danger', async () => {
+  test('a threat entered midway raises one alert at once, however often the case is saved; a further danger raises another', async () => {
     const caseRef = await register();
     const high = (count: number) =>
       until(async () => {

@@ -19,7 +19,7 @@ export async function startCollector() {
   };
   return {
     url: `http://127.0.0.1:${String((server.address() as AddressInfo).port)}`,
-    /** Everything that it received, as sent. */
+    /** Every export that the collector received, as it was sent. */
     exports,
     spans: () => exports.flatMap((body) => JSON.parse(body).resourceSpans.flatMap(spansOf)),
     close: () => {

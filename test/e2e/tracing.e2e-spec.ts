@@ -1,7 +1,7 @@
 import { startTracing } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
-import { baselineCase, inState } from './cases.js';
-import { Mesh } from './mesh.js';
+import { baselineCase, waitForState } from './cases.js';
+import { TestSystem } from './test-system.js';
 import { startCollector } from './trace-collector.js';
 
 const CANARY = 'zqxjkvbwyp';
@@ -10,24 +10,24 @@ const CALLER = '00f067aa0ba902b7';
 
 const collector = await startCollector();
 const { exports, spans } = collector;
-let mesh: Mesh;
+let system: TestSystem;
 let caseRef: string;
 
 beforeAll(async () => {
-  mesh = await Mesh.start();
+  system = await TestSystem.start();
   process.env['OTEL_EXPORTER_OTLP_ENDPOINT'] = collector.url;
   process.env['OTEL_BSP_SCHEDULE_DELAY'] = '50';
   const stopTracing = await startTracing('all-services');
   try {
     const identity = { names: [{ given: CANARY, family: CANARY }], birthDate: '2001-05-06' };
-    const body = JSON.stringify({ ...baselineCase(mesh), persons: [{ role: 'principal', ageBand: '21-29', identity }] });
+    const body = JSON.stringify({ ...baselineCase(system), persons: [{ role: 'principal', ageBand: '21-29', identity }] });
     const headers = { 'content-type': 'application/json', 'user-agent': CANARY, tracestate: `name=${CANARY}`, baggage: `name=${CANARY}` };
     const traced = { ...headers, 'idempotency-key': `${CANARY}-${CANARY}`, traceparent: `00-${TRACE}-${CALLER}-01` };
-    ({ caseRef } = (await mesh.raw('olga.officer', 'post', '/api/returns', body, traced)).body);
-    await inState(mesh, caseRef, 'awaiting-support');
+    ({ caseRef } = (await system.raw('olga.officer', 'post', '/api/returns', body, traced)).body);
+    await waitForState(system, caseRef, 'awaiting-support');
     for (const path of [`/api/returns/${CANARY}`, `/api/returns?${CANARY}=${CANARY}`, `/api/${CANARY}`, '/health/ready', '/metrics'])
-      await mesh.get('olga.officer', path);
-    await mesh.send('olga.officer', 'post', '/api/returns', { [CANARY]: CANARY });
+      await system.get('olga.officer', path);
+    await system.send('olga.officer', 'post', '/api/returns', { [CANARY]: CANARY });
     await until(() => spans().some(({ name }) => name === 'process risk-review.completed'));
   } finally {
     await stopTracing();
@@ -36,7 +36,7 @@ beforeAll(async () => {
   }
 });
 afterAll(async () => {
-  await mesh.stop();
+  await system.stop();
   collector.close();
 });
 

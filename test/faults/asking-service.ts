@@ -1,4 +1,4 @@
-/** The least service on a database, as a process: says what came of each statement that its parent sends. */
+/** A minimal service process with a database. It runs each statement that its parent sends, and reports the result. */
 import 'reflect-metadata';
 import { Module } from '@nestjs/common';
 import { PersistenceModule } from '@safeguard/persistence';

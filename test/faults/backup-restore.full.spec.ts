@@ -157,14 +157,14 @@ describe('backup and restore', () => {
     await system.ready();
   }, 600_000);
 
-  test('identities and files open', async () => {
+  test('identities and files can be decrypted', async () => {
     const { caseRef, fileId } = stored;
     const { persons } = await call('olga.officer', `returns/${caseRef}/identity?purpose=safeguard-review`);
     expect(persons).toMatchObject([{ identity: IDENTITY }]);
     expect(await call('olga.officer', `returns/${caseRef}/files/${fileId}?purpose=safeguard-review`)).toBe(DOCUMENT);
   });
 
-  test('the approval is suspended', async () => {
+  test('a restored approval is suspended', async () => {
     await until(async () => (await call('olga.officer', `returns/${stored.approved}`)).state === 'suspended');
   });
 
@@ -181,7 +181,7 @@ describe('backup and restore', () => {
     );
   });
 
-  test('the blind index is rebuilt, so a new case is linked to a restored one', async () => {
+  test('the blind index is rebuilt, so a new case is linked to a restored case', async () => {
     const { caseRef } = await call('olga.officer', 'returns', registration());
     expect((await call('olga.officer', `returns/${caseRef}/identity-matches`)).items).toMatchObject([{ otherCaseRef: stored.caseRef }]);
   });
@@ -202,7 +202,7 @@ describe('backup and restore', () => {
     expect(await command(restored, ['restore', archives('data')[0], '--check'])).toEqual(succeeded(basename(archives('keys')[1])));
   });
 
-  test('on another server no superuser is needed, the blind indexes stay out, and existing databases are not overwritten', async () => {
+  test('restoring on another server needs no superuser, omits the blind indexes, and overwrites no existing database', async () => {
     const folders = [1, 2].map((number) => join(outside, `installation-${number}`));
     const server = await startPostgres({ dataDir: join(outside, 'postgres'), password: newPassword(), durable: false });
     try {

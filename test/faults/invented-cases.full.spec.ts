@@ -12,7 +12,7 @@ async function listed(): Promise<unknown[]> {
   return ((await (await fetch(`${system.address}/api/returns`, { headers })).json()) as { items: unknown[] }).items;
 }
 
-test('the first npm start loads the invented cases, and the next finishes an interrupted load', async () => {
+test('the first npm start loads the invented cases, and the next start finishes an interrupted load', async () => {
   system = await RunningSystem.start({ env });
   const { folder } = system;
   const isPending = (): boolean => existsSync(join(folder, 'demo-cases.pending'));

@@ -5,9 +5,9 @@ import { baselineEvidence, baselineFacts, baselineWindow, MailHost, SIGNED, unti
 import { RunningSystem } from './running-system.js';
 
 const MB = 1_048_576;
-const PATIENCE_MS = 900_000;
+const TIMEOUT_MS = 900_000;
 const today = dayOf(new Date());
-/** A cheap read that each service answers itself. */
+/** For each service, a cheap read request that it serves without calling another service. */
 const PROBES = {
   intake: ['olga.officer', '/api/returns/imports/mappings'],
   'country-risk': ['ana.analyst', '/api/indicator-imports/sources'],
@@ -19,13 +19,13 @@ let mail: MailHost;
 beforeAll(async () => {
   mail = await MailHost.start();
   system = await RunningSystem.start({ env: { NOTIFICATION_SMTP_URL: mail.url } });
-}, PATIENCE_MS);
+}, TIMEOUT_MS);
 afterAll(async () => {
   await system.remove();
   await mail.stop();
-}, PATIENCE_MS);
+}, TIMEOUT_MS);
 
-/** A GET, or with a body a POST. An object is sent as JSON. */
+/** Sends a GET, or a POST if there is a body. A plain object is sent as JSON. */
 async function ask(user: string | null, path: string, body?: object, type = 'application/octet-stream') {
   const isJson = body !== undefined && !Buffer.isBuffer(body) && !(body instanceof FormData);
   const headers = {
@@ -40,7 +40,7 @@ async function ask(user: string | null, path: string, body?: object, type = 'app
   return { status: response.status, body: isAnswerJson ? await response.json() : await response.text() };
 }
 
-/** Runs `work` while another user keeps asking the service. Every such request must succeed, and no process may restart. */
+/** Runs `work` while another user keeps sending requests to the service. Every such request must succeed, and no process may restart. */
 async function whileAnswering<T>(service: keyof typeof PROBES, work: () => Promise<T>): Promise<T> {
   const pids = () => [system.pid('gateway'), system.pid(service)];
   const [before, statuses, waits] = [pids(), new Set<number>(), [] as number[]];
@@ -58,7 +58,7 @@ async function whileAnswering<T>(service: keyof typeof PROBES, work: () => Promi
   return running;
 }
 
-/** A table of as many rows as fit into `bytes`, and `most` at most. */
+/** Builds a table with as many rows as fit into `bytes`, up to `most`. */
 function table(header: string, most: number, bytes: number, rowOf: (index: number) => string): Buffer {
   const file = Buffer.alloc(bytes);
   let size = file.write(`${header}\n`);
@@ -70,7 +70,7 @@ function table(header: string, most: number, bytes: number, rowOf: (index: numbe
   return file.subarray(0, size);
 }
 const padded = (start: string, bytes: number): Buffer => Buffer.from(start.padEnd(bytes));
-const slow = (name: string, run: () => Promise<void>) => test(name, run, PATIENCE_MS);
+const slow = (name: string, run: () => Promise<void>) => test(name, run, TIMEOUT_MS);
 
 describe("an added publisher's table", () => {
   const upload = (file: Buffer) => ask('ana.analyst', '/api/publishers/uploads', file);
@@ -124,7 +124,7 @@ async function posted(user: string, path: string, body: object) {
   return answer.body;
 }
 
-/** Takes a registered case to a payment in its reintegration plan. Returns the address for its receipt. */
+/** Advances a registered case until its reintegration plan has a payment. Returns the URL for the payment's receipt. */
 async function receiptAddress(caseRef: string): Promise<string> {
   const [path, partner] = [`/api/returns/${caseRef}`, 'carla.coordinator'];
   const request = await until(async () => (await ask(partner, '/api/support-requests?open=true')).body.items[0]);

@@ -7,7 +7,7 @@ import { ownBroker } from '../../deploy/local/servers/servers.mjs';
 
 const DECLARE = `rabbit_amqqueue:declare(rabbit_misc:r(<<"safeguard">>, queue, <<"young">>), true, false,
   [{<<"x-queue-type">>, longstr, <<"quorum">>}], none, <<"test">>), mnesia:sync_log().`;
-/** What a kill in its first second leaves of a queue: the broker knows of it, and Raft has nothing. */
+/** Simulates a kill in a queue's first second: the broker knows the queue, but Raft has no state for it. */
 const FORGET = 'ra:force_delete_server(quorum_queues, {safeguard_young, node()}).';
 const ROLE = 'ets:lookup_element(ra_state, safeguard_young, 2).';
 

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 
-/** 127.0.0.1, ::1 and 127.0.0.1 as an address of IPv6, as the kernel writes them. */
+/** Matches 127.0.0.1, ::1 and IPv4-mapped 127.0.0.1 in the kernel's notation. */
 const LOOPBACK = /^(0100007F|0{24}01000000|0{16}FFFF00000100007F):/;
 const LISTENS = '0A';
 
@@ -10,40 +10,41 @@ interface Listener {
   readonly isLoopback: boolean;
 }
 
-/** Processes come and go while one looks. */
-function orNothing<T>(look: () => T[]): T[] {
+/** Returns an empty list on failure, because a process may exit while it is being read. */
+function orEmpty<T>(read: () => T[]): T[] {
   try {
-    return look();
+    return read();
   } catch {
     return [];
   }
 }
 
-const numbered = (): number[] =>
+const allPids = (): number[] =>
   readdirSync('/proc')
     .map(Number)
     .filter((pid) => pid > 0);
 
 const parentOf = (pid: number): number => Number(/\) \S (\d+)/.exec(readFileSync(`/proc/${String(pid)}/stat`, 'utf8'))?.[1]);
 
-/** The process and everything it started, and what that started. */
-function familyOf(root: number): Set<number> {
-  const parents = numbered().flatMap((pid) => orNothing(() => [[pid, parentOf(pid)] as const]));
+/** Returns the process and all its descendants. */
+function processTreeOf(root: number): Set<number> {
+  const parents = allPids().flatMap((pid) => orEmpty(() => [[pid, parentOf(pid)] as const]));
   const family = new Set([root]);
-  for (const member of family) for (const [pid, parent] of parents) if (parent === member) family.add(pid); // a set grows while it is read
+  // Iterating a Set also visits the members added during the loop.
+  for (const member of family) for (const [pid, parent] of parents) if (parent === member) family.add(pid);
   return family;
 }
 
 const socketsOf = (pid: number): string[] => {
   const folder = `/proc/${String(pid)}/fd`;
-  return orNothing(() => readdirSync(folder)).flatMap((fd) =>
-    orNothing(() => [/^socket:\[(\d+)\]$/.exec(readlinkSync(`${folder}/${fd}`))?.[1] ?? '']),
+  return orEmpty(() => readdirSync(folder)).flatMap((fd) =>
+    orEmpty(() => [/^socket:\[(\d+)\]$/.exec(readlinkSync(`${folder}/${fd}`))?.[1] ?? '']),
   );
 };
 
-/** Where a process and its family take connections over TCP. */
+/** Lists the TCP addresses on which a process and its descendants listen. */
 export function listenersOf(root: number): Listener[] {
-  const owners = new Map([...familyOf(root)].flatMap((pid) => socketsOf(pid).map((socket) => [socket, pid] as const)));
+  const owners = new Map([...processTreeOf(root)].flatMap((pid) => socketsOf(pid).map((socket) => [socket, pid] as const)));
   return ['/proc/net/tcp', '/proc/net/tcp6'].filter(existsSync).flatMap((table) =>
     readFileSync(table, 'utf8')
       .split('\n')

@@ -3,12 +3,12 @@ import { baselineEvidence, baselineFacts, baselineWindow } from '@safeguard/test
 import pg from 'pg';
 import type { RunningSystem } from './running-system.js';
 
-const AT_ONCE = 16;
-/** A client that cares tries again, with the same key, for as long as a service may take to come back. */
+const CONCURRENCY = 16;
+/** How long a client retries with the same idempotency key, which covers a service's restart. */
 const TRY_FOR_MS = 90_000;
 const SYSTEM_NAME = 'fault-test';
 
-/** A complete, favourable file (V-0) under a file number of its own. */
+/** Returns a complete, favourable case (V-0) with its own file number. */
 function completeFile(number: string): string {
   const today = new Date().toISOString().slice(0, 10);
   return JSON.stringify({
@@ -32,8 +32,8 @@ async function machineToken(system: RunningSystem): Promise<string> {
 }
 
 /**
- * Registers `count` cases under `name`, repeating what is not answered; calls `onDone` after each with how many are in. Several
- * `gateways` are used in turn, as by a load balancer.
+ * Registers `count` cases under `name`, retrying requests that get no response. Calls `onDone` with the running total. Several `gateways`
+ * are used in turn, as by a load balancer.
  */
 export async function register(
   system: RunningSystem,
@@ -68,10 +68,10 @@ export async function register(
       onDone((done += 1));
     }
   };
-  await Promise.all(Array.from({ length: AT_ONCE }, worker));
+  await Promise.all(Array.from({ length: CONCURRENCY }, worker));
 }
 
-/** An analyst enters a crisis in the region to which all of them go. */
+/** Records a crisis, as an analyst, in the destination region of all these cases. */
 export async function enterCrisis(system: RunningSystem): Promise<void> {
   const crisis = { country: 'AL', region: 'AL-11', flag: 'crisisEvent', value: 'yes', source: 'invented for this test' };
   const response = await fetch(`${system.address}/api/country-events`, {
@@ -96,7 +96,7 @@ async function query<T extends pg.QueryResultRow>(system: RunningSystem, databas
   }
 }
 
-/** What came of the cases of `name`: everything once is what is wanted. */
+/** Counts for the cases registered under one name. Each step should have happened exactly once. */
 export interface Tally {
   readonly returns: number;
   /** Cases whose number of current reviews, in intake and in country-risk, is not one. */
@@ -104,13 +104,13 @@ export interface Tally {
   readonly askedOtherThanOnce: number;
   readonly alertedOtherThanOnce: number;
   readonly awaitingSupport: number;
-  /** Messages in queues, also those that failed and wait for their next try; NaN where nobody knows. */
+  /** Queued messages, including failed ones that await a retry. NaN if the count is unavailable. */
   readonly onTheWay: number;
   readonly deadLetters: number;
   readonly unsent: number;
 }
 
-/** Of all cases that were registered here: how many have a second review in country-risk, in intake, a third anywhere, and are blocked. */
+/** Counts the registered cases, and those that have a second review in country-risk or intake, have a third anywhere, or are blocked. */
 export async function renewals(system: RunningSystem): Promise<Record<'cases' | 'made' | 'arrived' | 'doubled' | 'blocked', number>> {
   const cases = await query<{ case_ref: string; reviews: number; state: string }>(
     system,

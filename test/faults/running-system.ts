@@ -6,21 +6,20 @@ import { until } from '@safeguard/testing';
 import { dataFolder } from '../../deploy/local/servers/postgres.mjs';
 import { ended, isAlive, stopChild } from '../../deploy/local/runtime/processes.mjs';
 
-/** What can be killed. */
+/** A process of the system that a test can kill. */
 export type Part = 'gateway' | 'intake' | 'country-risk' | 'reintegration-partner' | 'notification' | 'issuer' | 'postgres' | 'rabbitmq';
 
 const START_WITHIN_MS = 400_000;
-/** The system as `npm start` runs it: real processes, an own durable database and broker, in a data folder that goes with it. */
+/** The system as `npm start` runs it: real processes with their own durable database and broker, in a disposable data folder. */
 export class RunningSystem {
   private constructor(
     readonly folder: string,
     readonly address: string,
     readonly issuer: string,
-    /** The supervisor. */
     readonly supervisor: ReturnType<typeof spawn>,
   ) {}
 
-  /** Starts in `folder` (kept afterwards) or in one of its own; resolves when everything is ready. */
+  /** Starts the system in `folder`, which is kept afterwards, or in a temporary folder. Resolves when everything is ready. */
   static async start({
     folder = mkdtempSync(join(tmpdir(), 'safeguard-system-')),
     env = {},
@@ -28,13 +27,13 @@ export class RunningSystem {
   }: { folder?: string; env?: NodeJS.ProcessEnv; args?: readonly string[] } = {}): Promise<RunningSystem> {
     const terminal = join(folder, 'terminal.log');
     const output = openSync(terminal, 'a');
-    // Tied to the test: where that is killed, nobody else would stop it.
+    // The supervisor exits with the test process, because nothing else would stop it if the test were killed.
     const supervisor = spawn(
       process.execPath,
       ['--import', './deploy/local/runtime/exit-with-parent.mjs', 'deploy/local/start.mjs', ...args],
       {
         env: {
-          ...withoutTests(process.env),
+          ...withoutTestSettings(process.env),
           SAFEGUARD_DATA: folder,
           SAFEGUARD_DEMO_CASES: 'false',
           NO_COLOR: '1',
@@ -42,7 +41,7 @@ export class RunningSystem {
           ...env,
         },
         stdio: ['ignore', output, output, 'ipc'],
-        detached: true, // a process group of its own, as a shell gives it
+        detached: true, // Gives it its own process group, as a shell would.
       },
     );
     try {
@@ -52,12 +51,12 @@ export class RunningSystem {
       }, START_WITHIN_MS);
       return new RunningSystem(folder, address, issuer, supervisor);
     } catch (error) {
-      await stopChild(supervisor, { signal: 'SIGINT', graceMs: 60_000 }); // nothing stays behind of what did not start
+      await stopChild(supervisor, { signal: 'SIGINT', graceMs: 60_000 }); // A failed start must leave no processes behind.
       throw error;
     }
   }
 
-  /** What the terminal shows. */
+  /** Returns the terminal output so far. */
   terminal(): string {
     return readFileSync(join(this.folder, 'terminal.log'), 'utf8');
   }
@@ -79,7 +78,7 @@ export class RunningSystem {
     return Number(readFileSync(join(this.folder, `logs/${part}.pid`), 'utf8'));
   }
 
-  /** A crash: no farewell. Resolves once another process has taken the place. */
+  /** Kills the process with SIGKILL. Resolves once a new process has replaced it. */
   async crash(part: Part): Promise<void> {
     const pid = this.pid(part);
     if (pid === undefined) throw new Error(`${part} does not run`);
@@ -90,7 +89,7 @@ export class RunningSystem {
     });
   }
 
-  /** Every service answers that it is ready. */
+  /** Waits until every service reports that it is ready. */
   async ready(timeoutMs = 300_000): Promise<void> {
     const token = await until(() => this.token('otto.operator').catch(() => undefined), timeoutMs, 'a token of the issuer');
     const authorization = `Bearer ${token}`;
@@ -111,14 +110,14 @@ export class RunningSystem {
     return ((await response.json()) as { access_token: string }).access_token;
   }
 
-  /** A database of the system as superuser: to look from outside. */
+  /** Returns a superuser URL for one of the system's databases, for inspection. */
   databaseUrl(database: string): string {
     const { postgres } = JSON.parse(readFileSync(join(this.folder, 'secrets/passwords.json'), 'utf8')) as { postgres: string };
     const port = readFileSync(join(dataFolder(join(this.folder, 'postgres')), 'postmaster.pid'), 'utf8').split('\n')[3];
     return `postgres://postgres:${postgres}@127.0.0.1:${port ?? ''}/${database}`;
   }
 
-  /** As Ctrl-C, which goes to the whole process group; the data folder stays. */
+  /** Signals the whole process group, as Ctrl-C does. The data folder is kept. */
   async stop(signal: NodeJS.Signals = 'SIGINT'): Promise<number | null> {
     const { pid, exitCode, signalCode } = this.supervisor;
     if (pid !== undefined && exitCode === null && signalCode === null) process.kill(-pid, signal);
@@ -126,7 +125,7 @@ export class RunningSystem {
     return this.supervisor.exitCode;
   }
 
-  /** Stops and leaves nothing behind. */
+  /** Stops the system and deletes its data. */
   async remove(): Promise<void> {
     await this.stop();
     rmSync(dataFolder(join(this.folder, 'postgres')), { recursive: true, force: true });
@@ -134,8 +133,8 @@ export class RunningSystem {
   }
 }
 
-/** The system under test is a user's: nothing of the test run's settings reaches it. */
-function withoutTests(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+/** Removes the test run's settings, so that the system starts as it would for a user. */
+function withoutTestSettings(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const own = ['NODE_OPTIONS', 'NODE_ENV', 'DATABASE_URL', 'AMQP_URL', 'OIDC_ISSUERS', 'LOG_LEVEL'];
   return Object.fromEntries(
     Object.entries(env).filter(([name]) => !name.startsWith('TEST_') && !name.startsWith('JEST_') && !own.includes(name)),

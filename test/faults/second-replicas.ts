@@ -14,13 +14,16 @@ export interface Replica {
   readonly process: ChildProcess;
 }
 
-function settingsOf(system: RunningSystem, service: Service): NodeJS.ProcessEnv {
+export function settingsOf(system: RunningSystem, service: Part): NodeJS.ProcessEnv {
   const entries = readFileSync(`/proc/${String(system.pid(service))}/environ`, 'utf8').split('\0');
   const pairs = entries.map((entry) => [entry.slice(0, entry.indexOf('=')), entry.slice(entry.indexOf('=') + 1)] as const);
   return Object.fromEntries(pairs.filter(([name]) => name !== '' && !name.startsWith('NODE_CHANNEL')));
 }
 
-/** A second process of every service, with the settings of the first. The second gateway calls the second replicas. Nothing restarts them. */
+/**
+ * Starts a second process of every service, with the settings of the first. The second gateway calls the second replicas. Nothing restarts
+ * them.
+ */
 export async function startSecondReplicas(system: RunningSystem): Promise<Record<Service, Replica>> {
   const replicas = {} as Record<Service, Replica>;
   const upstreams: NodeJS.ProcessEnv = {};

@@ -30,7 +30,7 @@ async function administer(...statements: string[]): Promise<void> {
 }
 
 async function crashAndStart(): Promise<void> {
-  server.process.kill('SIGQUIT'); // without a checkpoint
+  server.process.kill('SIGQUIT'); // SIGQUIT stops the server without a checkpoint.
   await server.ended;
   server = await startPostgres({ ...options, port: server.port, samePort: true });
 }
@@ -45,7 +45,7 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-test('a database that was made anew under its name is not used', async () => {
+test('a service refuses a database that was recreated under the same name', async () => {
   await administer('CREATE DATABASE restored');
   const module = await Test.createTestingModule({
     imports: [PersistenceModule.forRoot({ url: urlOf('restored'), entities: [] })],
@@ -55,7 +55,7 @@ test('a database that was made anew under its name is not used', async () => {
   await module.close();
 });
 
-test('a service outlasts a crash of its database, reads from no standby, and ends before it uses one that took over', async () => {
+test('a service survives a database crash, never reads from a standby, and exits before using a promoted standby', async () => {
   const child = fork(new URL('./asking-service.ts', import.meta.url), {
     execArgv: ['--import', WITH_TYPESCRIPT],
     env: { ...process.env, DATABASE_URL: urlOf('postgres'), LOG_LEVEL: 'error' },
@@ -76,7 +76,7 @@ test('a service outlasts a crash of its database, reads from no standby, and end
   writeFileSync(join(server.dataDir, 'standby.signal'), '');
   await crashAndStart();
   expect([await ask(), await ask()]).toEqual(['unavailable', 'unavailable']);
-  const reader = PersistenceModule.forRoot({ url: urlOf('postgres'), entities: [], takesAnyCopy: true });
+  const reader = PersistenceModule.forRoot({ url: urlOf('postgres'), entities: [], allowsStandby: true });
   const command = await Test.createTestingModule({ imports: [reader] }).compile();
   expect(await command.get(DataSource).query('SELECT pg_is_in_recovery() AS standby')).toEqual([{ standby: true }]);
   await command.close();

@@ -9,7 +9,7 @@ import { createServer as createTlsServer } from 'node:tls';
 import { declareTopology } from '@safeguard/messaging';
 import { inFullRun, MailHost, testDatabase, testIssuer, testVhost } from '@safeguard/testing';
 import { REGULAR_CHECKS } from '../../apps/cli/src/doctor/country-data.service.js';
-import { examine } from '../../apps/cli/src/doctor/doctor.service.js';
+import { runCheck } from '../../apps/cli/src/doctor/doctor.service.js';
 import { endOfLife } from '../../apps/cli/src/doctor/end-of-life.js';
 import { SCHEMA as NOTIFICATION } from '../../apps/notification/src/database/index.js';
 import { SCHEMA as PARTNERS } from '../../apps/reintegration-partner/src/database/index.js';
@@ -20,7 +20,7 @@ import { claimPort } from '../../deploy/local/runtime/ports.mjs';
 
 const NOW = new Date('2027-03-01T12:00:00Z');
 const layout = dataLayout({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-doctor-')) });
-/** Reserved for this test, and nothing listens on it. */
+/** An address that is reserved for this test, and on which nothing listens. */
 let closed: string;
 beforeAll(async () => {
   makeDataFolder(layout);
@@ -29,11 +29,11 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(layout.root, { recursive: true }));
 
-/** The findings as lines of text. `url` stands for every server. */
+/** Returns the doctor's findings as lines of text. `url` is used as the address of every server. */
 async function findings(topic, settings = {}, { url = '', ...more }: Record<string, unknown> = {}): Promise<string> {
   const server = () => Promise.resolve(url as string);
   const servers = { running: undefined, databaseUrl: server, roleUrl: server, amqpUrl: server };
-  const found = await examine(topic, { layout, settings, servers, now: NOW, ...more });
+  const found = await runCheck(topic, { layout, settings, servers, now: NOW, ...more });
   return found.map((each) => `${each.status}: ${each.text}${'fix' in each ? ` Fix: ${each.fix}` : ''}`).join('\n');
 }
 
@@ -42,16 +42,16 @@ async function portOf(server: Server): Promise<string> {
   return String((server.address() as AddressInfo).port);
 }
 
-test('database: a wrong password names the setting, and is not shown', async () => {
+test('database: the report on a wrong password names the setting, but does not show the password', async () => {
   const url = new URL(process.env['TEST_DATABASE_URL']!);
   expect(await findings('Database', {}, { url: url.href })).toMatch(/^ok: PostgreSQL \d+/);
   url.password = 'not-to-be-shown';
-  const said = await findings('Database', {}, { url: url.href });
-  expect(said).toMatch(/^failed: password authentication failed.* Fix: .*DATABASE_URL/);
-  expect(said).not.toContain(url.password);
+  const report = await findings('Database', {}, { url: url.href });
+  expect(report).toMatch(/^failed: password authentication failed.* Fix: .*DATABASE_URL/);
+  expect(report).not.toContain(url.password);
 });
 
-test('broker: unreachable, without queues, and ready', async () => {
+test('broker: reports whether it is unreachable, lacks its queues, or is ready', async () => {
   expect(await findings('Broker', {}, { url: `amqp://${closed}` })).toMatch(/^failed: .*ECONNREFUSED.* Fix: .*AMQP_URL/);
   const vhost = await testVhost();
   expect(await findings('Broker', {}, { url: vhost.url })).toMatch(/^failed: The queues do not exist\. Fix: Start/);
@@ -110,7 +110,7 @@ test('partners and alerts: each organisation that nobody can reach is named, and
   await Promise.all([alerts.drop(), partners.drop()]);
 });
 
-test('mail: not set, unreachable, and reachable without sending anything', async () => {
+test('mail: reports whether the server is not set, unreachable or reachable, without sending anything', async () => {
   const mail = await MailHost.start();
   const withUrl = (url: string) => findings('Mail', { NOTIFICATION_SMTP_URL: url, NOTIFICATION_MAIL_FROM: 'a@b.example' });
   expect(await withUrl('')).toMatch(/^failed: .*only saved.* Fix: Set NOTIFICATION_SMTP_URL/);
@@ -119,7 +119,7 @@ test('mail: not set, unreachable, and reachable without sending anything', async
   await mail.stop();
 });
 
-test('sign-in: a demonstration, an unreachable provider, and each wrong claim', async () => {
+test('sign-in: reports demonstration mode, an unreachable provider, and each wrong claim', async () => {
   expect(await findings('Sign-in')).toMatch(/^failed: .*anybody can sign in.* Fix: .*init/);
   const unreachable = JSON.stringify([{ issuer: `http://${closed}`, audience: 'safeguard' }]);
   expect(await findings('Sign-in', { OIDC_ISSUERS: unreachable })).toMatch(
@@ -138,7 +138,7 @@ test('sign-in: a demonstration, an unreachable provider, and each wrong claim', 
   await provider.close();
 });
 
-test('keys: readable by others, damaged, and missing', async () => {
+test('keys: reports files that are readable by others, damaged or missing', async () => {
   expect(await findings('Keys')).toMatch(/^ok/);
   chmodSync(layout.personKeyFile, 0o644);
   writeFileSync(layout.issuerKeyFile, 'cut off');
@@ -148,7 +148,7 @@ test('keys: readable by others, damaged, and missing', async () => {
   );
 });
 
-test('keys: a transit engine that refuses the token, and one that accepts it', async () => {
+test('keys: reports whether the transit engine refuses or accepts the token', async () => {
   const engine = createServer(({ url, headers }, response) =>
     response.writeHead(url === '/v1/transit/keys/k' && headers['x-vault-token'] === 'right' ? 200 : 403).end('{}'),
   );
@@ -165,7 +165,7 @@ test('keys: a transit engine that refuses the token, and one that accepts it', a
   engine.close();
 });
 
-test('country data: nothing loaded, no checks, and a failed feed', async () => {
+test('country data: reports that nothing is loaded, that no checks exist, and that a feed has failed', async () => {
   const database = await testDatabase('country-risk', SCHEMA);
   await queryOnce(
     database.superUrl,
@@ -177,12 +177,23 @@ test('country data: nothing loaded, no checks, and a failed feed', async () => {
   await database.drop();
 });
 
+test('authorities: names each authority that has officers but no State', async () => {
+  const database = await testDatabase('country-risk', SCHEMA);
+  const ISSUER_STAFF = JSON.stringify({ north: ['officer'], south: ['officer'], operations: ['operator'] });
+  const report = (states: object) =>
+    findings('Authorities', { ISSUER_STAFF, COUNTRY_RISK_AUTHORITY_STATES: JSON.stringify(states) }, { url: database.ownerUrl });
+  expect(await report({ north: 'IT' })).toMatch(/^failed: No State is set for south,.* Fix: .*COUNTRY_RISK_AUTHORITY_STATES/);
+  expect(await report({ north: 'IT', south: 'FR' })).toMatch(/^ok/);
+  expect(await findings('Authorities', {}, { url: database.ownerUrl })).toMatch(/^failed: No State is set for any authority/);
+  await database.drop();
+});
+
 test.each(REGULAR_CHECKS)('country data: $indicator expires as in the rulebook', ({ indicator, months }) => {
   const rulebook = readFileSync('apps/country-risk/rulebook/core/destination.yaml', 'utf8');
   expect(new RegExp(`code: ${indicator}\\n[^]*?staleAfterMonths: (\\d+)`).exec(rulebook)?.[1]).toBe(String(months));
 });
 
-test('backup: none, too old, and recent', async () => {
+test('backup: reports whether the last backup is missing, too old or recent', async () => {
   const madeAt = (createdAt: string) => {
     writeFileSync(join(layout.root, 'last-backup.json'), JSON.stringify({ createdAt }));
     return findings('Backup');

@@ -5,9 +5,10 @@ import { SERVICE_CODES } from '@safeguard/contracts';
 import { baselineEvidence, baselineFacts, baselineWindow, MailHost, until } from '@safeguard/testing';
 import { chromium } from 'playwright-core';
 import type { Browser, Page } from 'playwright-core';
+import { INVENTED_DECISION_TEXTS } from '../../apps/demonstration/src/invented-decision-texts.js';
 import { chromium as findChromium } from '../../deploy/local/servers/chromium.mjs';
-import { barriers, sticksOut } from '../browser/browser.js';
-import { somebody } from '../e2e/cases.js';
+import { accessibilityViolations, overflowingElements } from '../browser/browser.js';
+import { uniqueIdentity } from '../e2e/cases.js';
 import { documented, freeAddress, Shell } from './shell.js';
 import { StaffMember } from './staff-member.js';
 
@@ -45,7 +46,7 @@ async function paste(form: string, ...lines: string[]): Promise<void> {
 }
 async function isUsable(name: string): Promise<void> {
   await page.setViewportSize({ width: 360, height: 740 });
-  expect([name, await barriers(page), await sticksOut(page)]).toEqual([name, [], []]);
+  expect([name, await accessibilityViolations(page), await overflowingElements(page)]).toEqual([name, [], []]);
   await page.setViewportSize(DESKTOP);
 }
 async function joinAs(name: string): Promise<void> {
@@ -60,7 +61,7 @@ async function mailed(name: string, codes: readonly string[]): Promise<void> {
 }
 
 beforeAll(async () => {
-  // The command of this clone stands in for the package, whose installation package.full.spec.ts tests.
+  // Uses this clone's command instead of the installed package. package.full.spec.ts tests installing the package.
   mkdirSync(join(folder, 'node_modules/.bin'), { recursive: true });
   writeFileSync(join(folder, 'package.json'), '{}');
   symlinkSync(resolve('deploy/local/return-safeguard.mjs'), join(folder, 'node_modules/.bin/return-safeguard'));
@@ -68,7 +69,7 @@ beforeAll(async () => {
   const answers = [address, 'Ministry of the Interior', 'IT', 'National Rapporteur', mail.url];
   const contacts = ['National Rapporteur, +39 06 5550 0100', '', '+39 06 5550 0101', 'National Rapporteur'];
   firstLink = linkIn(await action('server', shell.run(`${documented('npx return-safeguard init')} --no-feeds`, [...answers, ...contacts])));
-  // Everybody in this test signs in from one address.
+  // Raises the sign-in rate limit, because everybody in this test signs in from one address.
   writeFileSync(join(folder, '.data/settings.env'), 'ISSUER_ATTEMPTS_PER_MINUTE=200\n', { flag: 'a' });
   await action('server', shell.start());
   const { executablePath, env } = await findChromium();
@@ -96,7 +97,14 @@ test('the first administrator opens the link in a browser, finds the checklist a
   await action('accounts', press('Create a passkey'));
   await page.getByRole('link', { name: 'Sign in' }).click();
   await press('Sign in with a passkey');
-  expect(await stepsToDo()).toEqual(['People in each role', 'A vetted partner', 'Country checks', 'Duty contacts', 'Daily backup']);
+  expect(await stepsToDo()).toEqual([
+    'People in each role',
+    'A vetted partner',
+    'Country checks',
+    'Duty contacts',
+    'Letterhead and remedies',
+    'Daily backup',
+  ]);
   expect(await checklist().innerText()).toMatch(/Analyst: 0 of 2[^]*Who acts: Analyst\s+Send them this link: \S+\/readiness/);
   await isUsable('checklist');
   await checklist().getByRole('link', { name: 'People in each role' }).click();
@@ -188,7 +196,10 @@ test('the services are entered in one form, and the second operator is mailed ab
   await page.getByText('This partner is eligible for support requests.').waitFor();
 });
 
-/** The system runs on the real clock, on which the shipped snapshot will expire. So the analyst also enters figures dated today, uncounted. */
+/**
+ * The system runs on the real clock, so the shipped snapshot will expire. The analyst therefore also enters figures dated today, which do
+ * not count as actions.
+ */
 async function recordCountryData(): Promise<void> {
   const figures = readFileSync('apps/country-risk/embedded/demonstration-indicators.csv', 'utf8')
     .split('\n')
@@ -205,7 +216,7 @@ async function recordCountryData(): Promise<void> {
   await action('country', staff['analyst'].send('POST', 'readiness/checks', checks));
 }
 
-test('a return is approved within 25 actions, and everybody for whom work waits is mailed without having subscribed', async () => {
+test('a return is approved within 25 actions, and each user with waiting work is e-mailed without having subscribed', async () => {
   await recordCountryData();
   const { officer, senior, coordinator, monitor } = staff;
   const travelWindow = baselineWindow(day());
@@ -213,7 +224,7 @@ test('a return is approved within 25 actions, and everybody for whom work waits 
     'return',
     officer.send('POST', 'returns', {
       facts: baselineFacts({ destinationCountry: 'MD', destinationRegion: 'MD-CU', languages: ['ro', 'en'], gender: 'feminine' }),
-      persons: [{ role: 'principal', ageBand: '21-29', identity: somebody() }],
+      persons: [{ role: 'principal', ageBand: '21-29', identity: uniqueIdentity() }],
       evidence: baselineEvidence(day()),
       travelWindow,
     }),
@@ -267,10 +278,11 @@ test('the first operator approves the remaining staff from a list, and the check
   for (const name of ['other-analyst', 'other-senior']) await joinAs(name);
   for (const [name, role] of Object.entries({ second: 'operator', senior: 'senior-officer', monitor: 'monitor' }))
     await staff[name].send('POST', 'subscriptions/duty', { role, contacts: [{ channel: 'email', address: `desk-${name}@staff.example` }] });
+  await staff['senior'].send('PUT', 'decision-texts', INVENTED_DECISION_TEXTS);
   await page.goto(address);
   expect(await stepsToDo()).toEqual(['Daily backup']);
   expect((await staff['second'].get('authority-contacts')).items).toEqual([
-    { authority: AUTHORITY, dutyNumber: '+39 06 5550 0101', complaintsBody: MONITORS },
+    { authority: AUTHORITY, dutyNumber: '+39 06 5550 0101', complaintsBody: MONITORS, hasDecisionTexts: true },
   ]);
 });
 
@@ -289,7 +301,7 @@ test('a deactivated account is no longer mailed or counted', async () => {
   expect([before.people['partner-liaison'], (await ofOperators()).people['partner-liaison']]).toEqual([1, undefined]);
 });
 
-test('doctor misses only that backup, after which the checklist folds away, and the audit logs and reviews verify', async () => {
+test('doctor reports only the missing backup; after a backup the checklist collapses, and audit logs and reviews verify', async () => {
   const { output } = await shell.try('npx return-safeguard doctor');
   expect(output.match(/^FAILED.*/gm)).toEqual([expect.stringContaining('No backup is on record')]);
   await shell.run('npx return-safeguard backup backups');

@@ -8,7 +8,7 @@ import { dataFolder } from '../../deploy/local/servers/postgres.mjs';
 import { shellBlocksOf } from '../docs/markdown.js';
 
 const DOCUMENTED = shellBlocksOf(readFileSync('docs/operations/install.md', 'utf8')).flatMap((block) => block.split('\n'));
-const OF_THE_TEST_RUN =
+const TEST_RUN_VARIABLES =
   /^(?:TEST_|JEST_|SAFEGUARD_DATA$|NODE_OPTIONS$|NODE_ENV$|DATABASE_URL$|AMQP_URL$|OIDC_ISSUERS$|npm_(?!config_)|npm_config_local_prefix$)/;
 
 /** Returns the command, and fails if the installation page does not give it in these words. */
@@ -35,8 +35,8 @@ export class Shell {
   ) {}
 
   private spawn(command: string, input: readonly string[] = []) {
-    const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !OF_THE_TEST_RUN.test(name)));
-    // If the package is missing, npx must fail rather than fetch another of that name.
+    const inherited = Object.fromEntries(Object.entries(process.env).filter(([name]) => !TEST_RUN_VARIABLES.test(name)));
+    // If the package is missing, npx must fail rather than fetch another package of that name.
     const env = {
       ...inherited,
       npm_config_yes: 'false',

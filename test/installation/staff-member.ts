@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { Browser, SoftwareAuthenticator } from '@safeguard/testing';
-import { accept, form, questionOf } from '../e2e/invited.js';
+import { accept, form, passkeyChallengeOf } from '../e2e/invitations.js';
 
 type Json = ReturnType<typeof JSON.parse>;
 
@@ -17,11 +17,11 @@ export class StaffMember {
     const [browser, device] = [new Browser(), new SoftwareAuthenticator()];
     await accept(link, name, browser, device);
     const asked = await browser.navigate(`${address}/auth/sign-in?issuer=invited`);
-    const { options, ceremony } = questionOf((await asked.response?.text()) ?? '');
+    const { options, ceremony } = passkeyChallengeOf((await asked.response?.text()) ?? '');
     const answered = await browser.open(asked.url, form({ ceremony, answer: device.signIn(options, new URL(asked.url).origin) }));
     await browser.navigate(new URL(answered.headers.get('location') ?? '', asked.url).href, (url) => url === `${address}/`);
     const member = new StaffMember(address, browser, await (await browser.open(`${address}/auth/me`)).json());
-    await member.get('alerts'); // as every screen of the console does
+    await member.get('alerts'); // Every screen of the console makes this request.
     return member;
   }
 

@@ -101,7 +101,7 @@ test('no sequence of updates closes a safeguard without an officer', () => {
   expect(applied).toBeGreaterThan(200);
 });
 
-test.each(['voluntary', 'forced'])('nor does any single cell of a %s return, whatever the case said before', (returnBasis) => {
+test.each(['voluntary', 'forced'])('no single cell closes a safeguard of a %s return, whatever the earlier value', (returnBasis) => {
   const closed = CODED.flatMap((name) =>
     [undefined, ...valuesOf(name)].flatMap((was) => {
       const start = caseWith({ returnBasis, ...(was && { [name]: was }) }, was === undefined ? [name] : [], '21-29');

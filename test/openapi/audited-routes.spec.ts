@@ -6,24 +6,24 @@ import { AUDITED, NOT_AUDITED, SHARED } from './audited-routes.js';
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const SERVICES = /(?<=\/api\/(?:audit|dead-letters)\/)(?:intake|country-risk|reintegration-partner|notification|issuer|gateway)/;
 
-/** Whatever is kept about cases, in every service. */
-const OF_PERSONS =
+/** Matches the routes, in every service, that expose data about cases. */
+const PERSONAL_DATA_ROUTES =
   /^\/api\/(?:returns|referrals|journeys|suspensions|erasures|document-calls|document-samples|evidence-links|jobs\/intake|risk-reviews|support-requests|answers|follow-ups|alerts|dead-letters\/[^/]+\/\{)/;
 
 interface Route {
   readonly route: string;
-  /** Shows something about persons: one case, or a list of them. */
-  readonly isOfPersons: boolean;
+  /** Whether the route shows data about persons, for one case or a list. */
+  readonly showsPersonalData: boolean;
   readonly changes: boolean;
 }
 
-/** Kept up to date by its own test. */
+/** Another test keeps this document up to date. */
 const document = JSON.parse(readFileSync(join(ROOT, 'docs/openapi.json'), 'utf8')) as { paths: Record<string, Record<string, object>> };
 const routes: Route[] = Object.entries(document.paths).flatMap(([path, methods]) =>
   Object.keys(methods).map((method) => ({
     route: `${method.toUpperCase()} ${path.replace(SERVICES, '*')}`,
     changes: method !== 'get',
-    isOfPersons: OF_PERSONS.test(path),
+    showsPersonalData: PERSONAL_DATA_ROUTES.test(path),
   })),
 );
 
@@ -35,17 +35,17 @@ function sourcesBelow(folder: string): string[] {
 
 const known = { ...AUDITED, ...NOT_AUDITED, ...SHARED };
 
-test('every call that changes something or shows something about persons says what it leaves in the audit log', () => {
-  const silent = routes.filter(({ route, changes, isOfPersons }) => (changes || isOfPersons) && !(route in known));
+test('every route that changes data or shows personal data declares its audit entries', () => {
+  const silent = routes.filter(({ route, changes, showsPersonalData }) => (changes || showsPersonalData) && !(route in known));
   expect([...new Set(silent.map(({ route }) => route))]).toEqual([]);
 });
 
-test('the table names no call that is gone', () => {
+test('the table of audited routes names no route that no longer exists', () => {
   const there = new Set(routes.map(({ route }) => route));
   expect(Object.keys(known).filter((route) => !there.has(route))).toEqual([]);
 });
 
-test('every action it names is written somewhere', () => {
+test('every action in the table is written somewhere in the source', () => {
   const sources = ['apps', 'libs/messaging'].flatMap((folder) => sourcesBelow(join(ROOT, folder))).join('\n');
   const actions = [...Object.values(AUDITED), ...Object.values(SHARED)].flatMap((each) => (typeof each === 'string' ? [] : each));
   const isWritten = (action: string): boolean =>

@@ -1,7 +1,6 @@
 /**
- * What each call leaves in the audit log of its service: the actions of `audit_entry`. Every call that changes something stands
- * here, and every one that shows what concerns one person; a new one fails the test beside this file until somebody has said
- * what it leaves.
+ * The `audit_entry` actions that each route writes to its service's audit log. Every route that changes data or shows personal data must be
+ * listed. `audited-routes.spec.ts` fails for a new route until the route is listed.
  */
 export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   // intake
@@ -15,6 +14,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/referrals/{referralId}/emergency-bed': ['referral.request-bed'],
   'POST /api/referrals/{referralId}/emergency-bed/end': ['referral.request-bed'],
   'POST /api/referrals/{referralId}/urgent-help': ['referral.record'],
+  'POST /api/referrals/{referralId}/urgent-needs': ['referral.record'],
   'GET /api/assistance/{assistanceId}/contact': ['referral.read-contact'],
   'GET /api/referrals/{referralId}/packages': ['referral.read'],
   'POST /api/referrals/{referralId}/package-consents': ['referral.consent-to-send'],
@@ -46,6 +46,14 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/recommendations': ['recommendation.make'],
   'POST /api/recommendations/{recommendationId}/answers': ['recommendation.answer'],
   'POST /api/recommendations/{recommendationId}/closing': ['recommendation.close'],
+  'GET /api/returns/{caseRef}/assessment': ['return.read-assessment'],
+  'GET /api/returns/{caseRef}/assessment/versions/{version}': ['return.read-assessment'],
+  'PUT /api/returns/{caseRef}/assessment/parts/{partId}': ['return.assess'],
+  'POST /api/returns/{caseRef}/assessment/signature': ['return.sign-assessment'],
+  'GET /api/returns/{caseRef}/safety-plan': ['return.read'],
+  'POST /api/returns/{caseRef}/safety-plan': ['return.safety-plan'],
+  'GET /api/returns/{caseRef}/senior-review': ['return.read'],
+  'POST /api/returns/{caseRef}/senior-review': ['return.senior-review'],
   'GET /api/returns/{caseRef}/notes': ['return.read-notes'],
   'POST /api/returns/{caseRef}/notes': ['return.note'],
   'GET /api/returns/{caseRef}/plan': ['plan.read'],
@@ -63,7 +71,10 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/returns/{caseRef}/plan/claims': ['plan.approve'],
   'POST /api/returns/{caseRef}/plan/claims/{claimId}/decision': ['plan-claim.decide'],
   'POST /api/returns/{caseRef}/plan/claims/{claimId}/paid': ['plan-claim.decide'],
+  'POST /api/returns/{caseRef}/plan/claims/{claimId}/paid/retraction': ['plan-claim.decide'],
   'POST /api/returns/{caseRef}/plan/funding': ['plan.extend-funding'],
+  'POST /api/returns/{caseRef}/plan/funding-requests': ['plan.approve'],
+  'POST /api/returns/{caseRef}/plan/funding-requests/{requestId}/decline': ['plan.extend-funding'],
   'GET /api/plans/work': ['plan.list'],
   'GET /api/plans/claims': ['plan-claim.list'],
   'GET /api/returns/{caseRef}/decision': ['return.read'],
@@ -98,6 +109,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/referrals/{referralId}/claims/{claimId}/details': ['referral.justice'],
   'POST /api/referrals/{referralId}/claims/{claimId}/state': ['referral.justice'],
   'POST /api/referrals/{referralId}/claims/{claimId}/abroad': ['referral.justice'],
+  'POST /api/referrals/{referralId}/claims/{claimId}/check': ['referral.justice'],
   'POST /api/referrals/{referralId}/claims/{claimId}/payments': ['referral.justice'],
   'GET /api/referral-matches': ['referral.read-matches'],
   'GET /api/referrals/{referralId}/matches': ['referral.read-matches'],
@@ -163,6 +175,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/referrals/{referralId}/decisions': ['referral.decide'],
   'POST /api/referrals/{referralId}/opinions': ['referral.decide'],
   'POST /api/referrals/{referralId}/reopenings': ['referral.decide'],
+  'POST /api/referrals/{referralId}/date-corrections': ['referral.decide'],
   'POST /api/referrals/{referralId}/date-confirmations': ['referral.decide'],
   'POST /api/referrals/{referralId}/reflection': ['referral.decide'],
   'POST /api/referrals/{referralId}/disqualifications': ['referral.decide'],
@@ -220,6 +233,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/returns/{caseRef}/stop': ['return.stop'],
   'POST /api/returns/{caseRef}/stop/end': ['return.stop-end'],
   'GET /api/suspensions': ['suspension.read'],
+  'PUT /api/decision-texts': ['decision-texts.set'],
   'POST /api/suspensions': ['suspension.order'],
   'POST /api/suspensions/{suspensionId}/end': ['suspension.end'],
   'POST /api/returns/{caseRef}/service-choices': ['return.service-choice'],
@@ -234,11 +248,21 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/returns/{caseRef}/entry-refused': ['return.depart'],
   'POST /api/returns/{caseRef}/diverted': ['return.depart'],
   'POST /api/returns/{caseRef}/withdrawal': ['return.withdraw'],
+  'POST /api/returns/{caseRef}/protection-outcome': ['return.after-refusal'],
+  'POST /api/returns/{caseRef}/unreachable': ['return.after-refusal'],
   'POST /api/returns/{caseRef}/closing': ['return.close'],
   'POST /api/returns/{caseRef}/retraction': ['return.retract'],
   'GET /api/journeys/{journeyId}': ['return.read-identity', 'return.read'],
-  'GET /api/returns/{caseRef}/decision-record': ['return.decision-record', 'return.read-identity'],
+  'GET /api/returns/{caseRef}/decision-document': ['return.decision-document', 'return.read-identity', 'return.read-assessment'],
+  'POST /api/returns/{caseRef}/decision-document/preview': ['return.decision-document', 'return.read-identity', 'return.read-assessment'],
+  'GET /api/returns/{caseRef}/decision-record': [
+    'return.decision-record',
+    'return.decision-document',
+    'return.read-identity',
+    'return.read-assessment',
+  ],
   'GET /api/returns/{caseRef}/gate-sheets': ['return.gate-check'],
+  'POST /api/returns/{caseRef}/gate-sheets/cancellation': ['return.gate-check'],
   'POST /api/gate/{token}': ['return.gate-check', 'return.stop'],
   'POST /api/returns/{caseRef}/handover/receiver': ['handover.answer-receiver'],
   'POST /api/returns/{caseRef}/handover/calls': ['handover.call'],
@@ -253,6 +277,10 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/risk-reviews/what-if': ['risk-review.what-if'],
   'POST /api/rulebook/impact': ['rulebook.impact'],
   'POST /api/countries/{code}/indicators': ['indicator.enter'],
+  'POST /api/countries/{code}/brief': ['brief.add'],
+  'PUT /api/countries/{code}/brief/{entryId}': ['brief.edit'],
+  'POST /api/countries/{code}/brief/{entryId}/check': ['brief.check'],
+  'DELETE /api/countries/{code}/brief/{entryId}': ['brief.remove'],
   'POST /api/countries/{code}/region-notes': ['region-note.record'],
   'POST /api/countries/{code}/region-notes/{noteId}/confirmation': ['region-note.confirm'],
   'POST /api/countries/{code}/region-notes/{noteId}/retraction': ['region-note.ask-retract', 'region-note.retract'],
@@ -270,6 +298,10 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/country-events/{eventId}/keeping': ['country-event.keep'],
   'POST /api/indicator-imports': ['indicator.preview'],
   'POST /api/indicator-imports/{importId}/application': ['indicator.import'],
+  'POST /api/indicator-imports/{importId}/rejection': ['indicator.reject'],
+  'POST /api/country-reports': ['country-report.add', 'country-report.replace'],
+  'POST /api/country-reports/{reportId}/withdrawal': ['country-report.withdraw'],
+  'PUT /api/country-reports/{reportId}/kept-in-use': ['country-report.keep', 'country-report.retire'],
   'POST /api/publishers/uploads': ['publisher.upload'],
   'POST /api/publishers': ['publisher.propose'],
   'POST /api/publishers/{publisherId}/confirmation': ['publisher.confirm', 'indicator.import'],
@@ -301,6 +333,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/support-requests/{id}/send': ['support-request.send'],
   'POST /api/support-requests/{id}/bar': ['support-request.bar'],
   'POST /api/support-requests/{id}/bar/end': ['support-request.admit'],
+  'POST /api/support-requests/{id}/former-lead/end': ['support-request.end-access'],
   'POST /api/support-requests/{id}/questions': ['support-request.ask'],
   'POST /api/support-requests/{id}/counter-offers': ['support-request.ask'],
   'POST /api/support-requests/{id}/notes/{noteId}/answer': ['support-request.settle'],
@@ -308,6 +341,7 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /api/answers/{token}': ['support-request.confirm', 'support-request.decline', 'support-request.ask'],
   'POST /api/funding-terms': ['funding.write'],
   'POST /api/returns/{caseRef}/arrival': ['arrival.record'],
+  'POST /api/returns/{caseRef}/arrival/retraction': ['arrival.retract'],
   'POST /api/returns/{caseRef}/concern': ['concern.raise'],
   'GET /api/follow-ups': ['follow-up.read'],
   'POST /api/follow-ups/{id}/report': ['follow-up.record'],
@@ -344,15 +378,19 @@ export const AUDITED: Readonly<Record<string, readonly string[]>> = {
   'POST /auth/back-channel-logout/{issuer}': ['account.sign-out'],
 };
 
-/** What nobody would ask about later, and why. */
+/** Routes that are deliberately not audited, each with the reason. */
 export const NOT_AUDITED: Readonly<Record<string, string>> = {
   'GET /api/returns/counts': 'how many returns there are of each state',
+  'GET /api/returns/overview': 'counts of open returns; names no case',
   'GET /api/returns/figures': 'counts of open returns; names no case',
   'POST /api/referral-drafts': 'an unfinished form that only its author reads; the submission is on record',
   'PUT /api/referral-drafts/{draftId}': 'an unfinished form that only its author reads; the submission is on record',
   'DELETE /api/referral-drafts/{draftId}': 'an unfinished form that only its author reads; the submission is on record',
   'GET /api/returns/{caseRef}/decision-records': 'when a case was decided; the record itself is audited',
+  'GET /api/decision-texts': 'the authority’s letterhead and remedies texts, and no case',
   'GET /api/returns/assignees': 'colleagues, and no case',
+  'GET /api/accounts/names': 'names of colleagues and invited users, and no case',
+  'GET /api/support-requests/in-doubt': 'a badge for rows of the worklist, whose reading is on record',
   'GET /api/returns/authorities': 'authorities, and no case',
   'GET /api/returns/saved-filters': 'how the caller likes to see a list; says nothing about a case',
   'POST /api/info/complaint': 'the time of an entry could point to the sender; what monitors do with it is on record',
@@ -373,6 +411,7 @@ export const NOT_AUDITED: Readonly<Record<string, string>> = {
   'GET /api/jobs/intake/{jobId}': 'an import of the caller’s organisation, counted',
   'GET /api/jobs/intake/{jobId}/refusals': 'which rows of the organisation’s file were refused, and by which rule',
   'POST /api/returns/imports': 'a preview: only its sender applies it, which is on record',
+  'POST /api/countries/{code}/passages/search': 'reads only country information; the question may hold a name, so it is not recorded',
   'GET /api/returns/imports/template': 'an empty workbook',
   'POST /api/returns/imports/inspection': 'shows senders their own file, and stores nothing',
   'POST /api/returns/imports/{jobId}/refused-rows': 'shows senders their own file, and stores nothing',
@@ -387,7 +426,7 @@ export const NOT_AUDITED: Readonly<Record<string, string>> = {
   'GET /api/returns/{caseRef}/access': 'who has access, by account; says nothing about the person',
 };
 
-/** Each service's own: what it does to its dead letters, and what witnesses say under its checkpoints, which is kept as they said it. */
+/** Routes that every service has: dead-letter handling, and witnesses' cosignatures of checkpoints, which are stored as signed. */
 export const SHARED: Readonly<Record<string, readonly string[] | 'kept as signed'>> = {
   'GET /api/dead-letters/*/{deadLetterId}': ['dead-letters.shown'],
   'POST /api/dead-letters/*/replays': ['dead-letters.replayed'],

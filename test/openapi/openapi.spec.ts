@@ -19,7 +19,7 @@ const CONSOLE_TYPES = fileURLToPath(new URL('../../apps/console/src/shared/api/s
 
 class Described {}
 
-/** The document of a service whose providers are never made. */
+/** Builds a service's OpenAPI document without instantiating its providers. */
 async function describeService({ name, module }: ServiceOptions): Promise<{ service: string; document: OpenAPIObject }> {
   const root = { module: Described, imports: [PlatformModule, module] } as unknown as Type;
   const app = await NestFactory.create(root, new FastifyAdapter(), { preview: true, logger: false, abortOnError: false });
@@ -32,41 +32,41 @@ describe('the public API', () => {
     documents = await Promise.all(services().map(describeService));
   });
 
-  test('docs/openapi.json is what the code describes (UPDATE_DOCS=1 writes it)', async () => {
+  test('docs/openapi.json matches the code (UPDATE_DOCS=1 writes it)', async () => {
     const { code: text } = await format(FILE, JSON.stringify(mergeDocuments(documents)), { printWidth: 140 });
     if (process.env['UPDATE_DOCS'] === '1') writeFileSync(FILE, text);
     expect(readFileSync(FILE, 'utf8') === text ? 'up to date' : 'out of date: npm run openapi').toBe('up to date');
   });
 
-  test('the console is written against these types of it (UPDATE_DOCS=1 writes them)', async () => {
+  test('the console’s API types match the document (UPDATE_DOCS=1 writes them)', async () => {
     const text = await apiTypes(JSON.parse(readFileSync(FILE, 'utf8')));
     if (process.env['UPDATE_DOCS'] === '1') writeFileSync(CONSOLE_TYPES, text);
     expect(readFileSync(CONSOLE_TYPES, 'utf8') === text ? 'up to date' : 'out of date: npm run openapi').toBe('up to date');
   });
 
-  test('every path of a service is reached through the public door, at the service that serves it', () => {
-    const astray = documents
+  test('the gateway routes every path to the service that serves it', () => {
+    const misrouted = documents
       .filter(({ service }) => service !== 'gateway')
       .flatMap(({ service, document }) =>
         Object.keys(document.paths)
           .filter((path) => ownerOf(path) !== service)
           .map((path) => `${path} of ${service} goes to ${String(ownerOf(path))}`),
       );
-    expect(astray).toEqual([]);
+    expect(misrouted).toEqual([]);
   });
 
   test.each(services().map((service) => [service.name, service] as const))(
-    '%s: every handler says who may call it',
+    '%s: every handler declares who may call it',
     async (_, { module }) => {
       await assertEveryHandlerIsDeclared(module);
     },
   );
 
-  test('every operation says its act or that it is public', () => {
+  test('every operation declares its permission or that it is public', () => {
     expect(operationsWhere((operation) => operation['x-act'] === undefined && operation['x-public'] !== true)).toEqual([]);
   });
 
-  test('every body that is sent has named fields', () => {
+  test('every request body has named fields', () => {
     const isBare = ({ schema }: { readonly schema?: object }): boolean => schema === undefined || Object.keys(schema).length === 0;
     expect(operationsWhere(({ requestBody }) => Object.values(requestBody?.content ?? {}).some(isBare))).toEqual([]);
   });
@@ -85,7 +85,7 @@ describe('the public API', () => {
   }
 });
 
-/** What the gateway's router would do: the exact route first, then the longest prefix. */
+/** Mimics the gateway's router: the exact route first, then the longest prefix. */
 function ownerOf(path: string): string | undefined {
   const segments = path.split('/');
   const fits = (pattern: string): boolean =>
@@ -96,3 +96,13 @@ function ownerOf(path: string): string | undefined {
   const matching = ROUTES.filter((route) => fits(route.path) && (route.exact !== true || route.path.split('/').length === segments.length));
   return matching.sort((one, other) => other.path.split('/').length - one.path.split('/').length)[0]?.to;
 }
+
+test('every operation is grouped under one of the tasks, and the integrators’ tasks come first', () => {
+  const { tags, paths } = JSON.parse(readFileSync('docs/openapi.json', 'utf8'));
+  const names = tags.map(({ name }: { name: string }) => name);
+  const untagged = Object.entries<Record<string, { tags: string[] }>>(paths).filter(([, methods]) =>
+    Object.values(methods).some((operation) => !names.includes(operation.tags[0])),
+  );
+  expect(untagged.map(([path]) => path)).toEqual([]);
+  expect(names.slice(0, 2)).toEqual(['Register returns', 'Import and sync']);
+});

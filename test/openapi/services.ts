@@ -16,7 +16,7 @@ import { reintegrationPartnerOptions } from '../../apps/reintegration-partner/sr
 const NOWHERE = 'http://127.0.0.1:1';
 const DATABASE = 'postgres://nobody@127.0.0.1:1/nothing';
 
-/** Addresses that lead nowhere: whoever only describes the services connects to nothing. */
+/** Placeholder addresses. Describing the services opens no connection. */
 const ENV = {
   DATABASE_URL: DATABASE,
   INTAKE_PROJECTIONS_DATABASE_URL: DATABASE,
@@ -43,7 +43,7 @@ const ENV = {
   NOTIFICATION_MAIL_FROM: 'nobody@localhost.localdomain',
 };
 
-/** The services as they are started. */
+/** Returns the options with which each service is started. */
 export function services(): ServiceOptions[] {
   return [
     gatewayOptions(loadConfig(GatewayConfig, ENV)),

@@ -45,4 +45,21 @@ export function specFiles(isFull = process.env.TEST_FULL === '1') {
   return all.filter((path) => SPEC.test(path) && (isFull || !path.includes('.full.')));
 }
 
+/** What `npm test` runs besides the unit tests: the guards, the review, and the main job through the API and in a browser. */
+const CORE = [
+  'apps/intake/src/database/guard-',
+  'apps/intake/src/case/clearance/',
+  'apps/intake/src/decision/approval/',
+  'apps/intake/src/travel/departure/departure.',
+  'apps/country-risk/src/review/',
+  'apps/country-risk/src/country-risk.service.spec',
+  'test/database/schema-files',
+  'test/e2e/approval-flow',
+  'test/security/canary',
+  'test/browser/simple-return',
+];
+
+/** `npm test` runs the `core` suite, and `npm run test:extended` the other. */
+export const suiteOf = (spec) => (projectOf(spec) === 'unit' || CORE.some((start) => spec.startsWith(start)) ? 'core' : 'extended');
+
 export const inRepository = (path) => relative(ROOT, path);

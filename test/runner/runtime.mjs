@@ -6,7 +6,10 @@ import { createRequire, register } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { sourceMaps } from './compiled-typescript.mjs';
 
-register('./typescript.hooks.mjs', import.meta.url);
+const HOOKS = new URL('./typescript.hooks.mjs', import.meta.url).href;
+register(HOOKS);
+// A process that a service forks inherits these arguments, and so runs from the sources too.
+process.execArgv.push(`--import=data:text/javascript,import { register } from 'node:module'; register(${JSON.stringify(HOOKS)});`);
 
 // An interrupted run takes its workers along: connections of the tests would keep them alive. Looked for, as a listener would keep alive the others.
 if (process.connected) setInterval(() => process.connected || process.kill(process.pid, 'SIGKILL'), 1_000).unref();

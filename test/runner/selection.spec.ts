@@ -1,5 +1,5 @@
 import { quickSpecs } from './changes.mjs';
-import { projectOf, specFiles } from './projects.mjs';
+import { projectOf, specFiles, suiteOf } from './projects.mjs';
 
 const specs = specFiles(false);
 const serviceSpecsFor = (...changed) => quickSpecs(changed, specs).filter((spec) => projectOf(spec) !== 'unit');
@@ -7,10 +7,27 @@ const serviceSpecsFor = (...changed) => quickSpecs(changed, specs).filter((spec)
 test.each([
   ['libs/platform/src/new-id.spec.ts', 'unit'],
   ['apps/intake/src/decision/approval/decision.service.spec.ts', 'service'],
-  ['test/browser/roles.spec.ts', 'system'],
-  ['test/faults/one-command.spec.ts', 'system'],
+  ['test/browser/simple-return.spec.ts', 'system'],
+  ['test/faults/npm-start.spec.ts', 'system'],
 ])('%s belongs to the %s project', (spec, project) => {
   expect(projectOf(spec)).toBe(project);
+});
+
+test('the core suite holds the unit tests, the guards, the main job, the canary and one browser journey', () => {
+  const core = specs.filter((spec) => suiteOf(spec) === 'core');
+  expect(core).toEqual(
+    expect.arrayContaining([
+      'libs/platform/src/new-id.spec.ts',
+      'apps/intake/src/database/guard-departure.spec.ts',
+      'apps/intake/src/decision/approval/decision.service.spec.ts',
+      'apps/intake/src/travel/departure/departure.service.spec.ts',
+      'test/e2e/approval-flow.e2e-spec.ts',
+      'test/security/canary.spec.ts',
+    ]),
+  );
+  expect(core.filter((spec) => spec.startsWith('test/browser/') && projectOf(spec) !== 'unit')).toEqual([
+    'test/browser/simple-return.spec.ts',
+  ]);
 });
 
 test('only the full run lists the full specs', () => {

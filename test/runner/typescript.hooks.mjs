@@ -3,9 +3,10 @@ import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { compiled } from './compiled-typescript.mjs';
 
-/** `./case.js` is written where `./case.ts` lies. */
+/** `./case.js` is written where `./case.ts` lies. The program of a forked process has no parent. */
 export function resolve(specifier, context, next) {
-  if (specifier.startsWith('.') && specifier.endsWith('.js') && context.parentURL?.endsWith('.ts')) {
+  const isFromSource = context.parentURL === undefined || (specifier.startsWith('.') && context.parentURL.endsWith('.ts'));
+  if (isFromSource && specifier.endsWith('.js')) {
     const source = new URL(`${specifier.slice(0, -3)}.ts`, context.parentURL);
     if (existsSync(source)) return { url: source.href, format: 'module', shortCircuit: true };
   }

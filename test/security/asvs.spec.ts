@@ -5,7 +5,7 @@ import { GatewayConfig } from '../../apps/gateway/src/gateway.config.js';
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 const document = readFileSync(`${ROOT}docs/reference/asvs.md`, 'utf8');
 
-/** OWASP ASVS 5.0.0: how many requirements of levels 1 and 2 each section has. They are the first of their section. */
+/** The number of level 1 and 2 requirements in each section of OWASP ASVS 5.0.0. They come first in their section. */
 const SECTIONS: Readonly<Record<string, readonly number[]>> = {
   1: [2, 9, 11, 3, 2],
   2: [3, 3, 4, 1],
@@ -35,21 +35,21 @@ const lines = [...document.matchAll(/^\| (\d+\.\d+)\.(\d+)(?:–(\d+))? +\| (\S+
   return { ids, state, test };
 });
 
-test('every requirement of ASVS levels 1 and 2 has its line, once', () => {
+test('every requirement of ASVS levels 1 and 2 is listed exactly once', () => {
   expect(required).toHaveLength(253);
   expect(lines.flatMap(({ ids }) => ids)).toEqual(required);
   for (const { ids, state } of lines) expect({ ids, known: ['met', 'part', 'open', '–'].includes(state) }).toEqual({ ids, known: true });
-  const untold = lines.filter(({ state, test: proof }) => state !== '–' && !/`[^`]+\.ts`|not ours to test/.test(proof));
-  expect(untold.map(({ ids }) => ids)).toEqual([]);
+  const withoutProof = lines.filter(({ state, test: proof }) => state !== '–' && !/`[^`]+\.ts`|not ours to test/.test(proof));
+  expect(withoutProof.map(({ ids }) => ids)).toEqual([]);
 });
 
-test('every file that the document names is there', () => {
+test('every file that the document names exists', () => {
   const named = [...document.matchAll(/`((?:apps|libs|test|deploy)\/[\w./-]+)`/g)].map(([, path]) => path ?? '');
   expect(named.length).toBeGreaterThan(50);
   expect([...new Set(named)].filter((path) => !existsSync(ROOT + path))).toEqual([]);
 });
 
-test('every test that the document names by its words is there', () => {
+test('every test that the document quotes by name exists', () => {
   const lines = [...document.matchAll(/^\|[^|]+\|(.*“.*)\|$/gm)].map(([, proofs]) => proofs ?? '');
   const named = lines.flatMap((proofs) => {
     let file = '';
@@ -62,14 +62,14 @@ test('every test that the document names by its words is there', () => {
   expect(named.filter(({ file, title }) => !readFileSync(ROOT + file, 'utf8').includes(title))).toEqual([]);
 });
 
-test('7.1.1: sessions end when the operators are told that they do', () => {
+test('7.1.1: the session timeouts match the operators’ documentation', () => {
   const operators = readFileSync(`${ROOT}docs/operations/sign-in.md`, 'utf8');
   const { GATEWAY_SESSION_IDLE_SECONDS: idle, GATEWAY_SESSION_ABSOLUTE_SECONDS: absolute } = new GatewayConfig();
   expect(operators).toContain(`\`GATEWAY_SESSION_IDLE_SECONDS\` (${String(idle)})`);
   expect(operators).toContain(`\`GATEWAY_SESSION_ABSOLUTE_SECONDS\` (${String(absolute)})`);
 });
 
-test('15.3.2: no call to somebody else follows a redirect, or is waited for without end', () => {
+test('15.3.2: no outgoing call follows a redirect or waits without a timeout', () => {
   const sources = ['apps', 'libs'].flatMap((folder) =>
     readdirSync(ROOT + folder, { recursive: true, encoding: 'utf8' })
       .filter((name) => /\/src\/.*(?<!\.spec)\.ts$/.test(name) && !/^(console|testing)\//.test(name))
@@ -80,9 +80,9 @@ test('15.3.2: no call to somebody else follows a redirect, or is waited for with
   );
   expect(calls.length).toBeGreaterThan(4);
   // The feed client follows redirects within one origin and has its own deadlines. feed-http.client.spec.ts tests both.
-  const feeds = 'apps/country-risk/src/feed/feed-http.client.ts';
+  const feeds = 'apps/country-risk/src/country-data/feed/feed-http.client.ts';
   expect(calls.filter(({ call }) => !call.includes("redirect: 'error'")).map(({ name }) => name)).toEqual([feeds]);
-  // The bucket's deadline ends when its answer begins (file-store.spec.ts): a slow reader must not lose the download.
+  // The bucket's timeout ends when its response begins (file-store.spec.ts), so that a slow reader does not lose the download.
   expect(calls.filter(({ call }) => !call.includes('signal: AbortSignal.timeout(')).map(({ name }) => name)).toEqual([
     feeds,
     'apps/intake/src/documents/evidence-file/s3.store.ts',

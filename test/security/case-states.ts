@@ -4,10 +4,13 @@ import { APPROVE, REFUSE } from '../../apps/intake/test/acting-intake.js';
 import type { ActingIntake } from '../../apps/intake/test/acting-intake.js';
 import type { CaseFile } from '../../apps/intake/test/case-file.js';
 
-type Made = (intake: ActingIntake) => Promise<CaseFile>;
+type CaseFactory = (intake: ActingIntake) => Promise<CaseFile>;
 
-/** What only years, partners and journeys bring about, written past the guards as a superuser: these cases are to be looked at, not to be right. */
-async function written(
+/**
+ * Writes rows as a superuser, bypassing the guards, for states that need years, partners or journeys. The cases need only be readable, not
+ * valid.
+ */
+async function withRows(
   intake: ActingIntake,
   file: CaseFile,
   ...statements: readonly (readonly [string, readonly unknown[]])[]
@@ -25,7 +28,7 @@ async function approved(intake: ActingIntake): Promise<CaseFile> {
   return file;
 }
 
-/** Without one the state is not derived from acts at all. */
+/** The state is derived from actions only if the case has at least one. */
 const act = (kind: string): readonly [string, readonly unknown[]] => [
   `INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at)
    VALUES ($2, $1, $3, 'officer', 'somebody', 'authority-north', 'account', now(), now())`,
@@ -42,8 +45,8 @@ const arrival = (version: number, kind: string): readonly [string, readonly unkn
   [version, kind, randomUUID()],
 ];
 
-/** A case of authority-north in each state. */
-export const IN_STATE: Readonly<Record<ReturnState, Made>> = {
+/** Creates a case of authority-north in each state. */
+export const IN_STATE: Readonly<Record<ReturnState, CaseFactory>> = {
   draft: async (intake) => {
     const [returnId, caseRef] = [randomUUID(), randomUUID()];
     await intake.acts.query(
@@ -77,13 +80,13 @@ export const IN_STATE: Readonly<Record<ReturnState, Made>> = {
     await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', reasons: 'The plan is given up for the tests.' });
     return file;
   },
-  departed: async (intake) => written(intake, await approved(intake), departure(false)),
-  'departed-outside': async (intake) => written(intake, await intake.given(), act('depart-outside'), departure(true)),
-  arrived: async (intake) => written(intake, await approved(intake), departure(false), arrival(1, 'confirmed')),
+  departed: async (intake) => withRows(intake, await approved(intake), departure(false)),
+  'departed-outside': async (intake) => withRows(intake, await intake.given(), act('depart-outside'), departure(true)),
+  arrived: async (intake) => withRows(intake, await approved(intake), departure(false), arrival(1, 'confirmed')),
   'in-follow-up': async (intake) =>
-    written(intake, await approved(intake), departure(false), arrival(1, 'confirmed'), arrival(2, 'follow-up')),
+    withRows(intake, await approved(intake), departure(false), arrival(1, 'confirmed'), arrival(2, 'follow-up')),
   closed: async (intake) =>
-    written(intake, await intake.given(), act('close'), [
+    withRows(intake, await intake.given(), act('close'), [
       `INSERT INTO closing (closing_id, return_id, reason, closed_at, recorded_at, act_id) VALUES ($2, $1, 'duplicate', now(), now(), $2)`,
       [randomUUID()],
     ]),

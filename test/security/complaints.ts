@@ -1,21 +1,21 @@
 import { randomUUID } from 'node:crypto';
-import type { Mesh } from '../e2e/mesh.js';
+import type { TestSystem } from '../e2e/test-system.js';
 import type { RunningSystem } from '../faults/running-system.js';
-import type { Things } from './thing.js';
+import type { Resources } from './resource.js';
 
-/** A card, and a complaint whose body is an organisation that the rights test has monitors in. */
-export async function complaintThings(mesh: Mesh, caseRef: string): Promise<Things> {
+/** Creates a card, and a complaint that belongs to an organisation in which the permission tests have monitors. */
+export async function complaintResources(system: TestSystem, caseRef: string): Promise<Resources> {
   const post = async (path: string, body: object): Promise<Record<string, string>> => {
-    const answer = await mesh.send('mona.monitor', 'post', path, body);
+    const answer = await system.send('mona.monitor', 'post', path, body);
     if (answer.status >= 300) throw new Error(`${path}: ${JSON.stringify(answer.body)}`);
     return answer.body as Record<string, string>;
   };
-  const { persons } = (await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body as { persons: { personRef: string }[] };
+  const { persons } = (await system.get('olga.officer', `/api/returns/${caseRef}`)).body as { persons: { personRef: string }[] };
   const { cardId = '' } = await post(`/api/returns/${caseRef}/cards`, { personRef: persons[0]?.personRef });
   const { complaintId = '' } = await post('/api/complaints', { authority: 'authority-north', subject: 'partner', text: 'Nobody met me.' });
   await post(`/api/complaints/${complaintId}/entries`, { kind: 'note', text: 'Called back.' });
-  await mesh.rows('intake', `UPDATE complaint SET body = 'elsewhere' WHERE complaint_id = $1`, [complaintId]);
-  const [note] = await mesh.rows<{ id: string }>(
+  await system.rows('intake', `UPDATE complaint SET body = 'elsewhere' WHERE complaint_id = $1`, [complaintId]);
+  const [note] = await system.rows<{ id: string }>(
     'intake',
     `SELECT entry_id AS id FROM complaint_entry WHERE complaint_id = $1 AND kind = 'note'`,
     [complaintId],
@@ -35,7 +35,7 @@ interface World {
 }
 
 /** Writes the canary into every text of a complaint and an urgent request. Returns the codes that were handed out. */
-export async function complaintsAct({ system, send, caseRef, personRef, word }: World): Promise<string[]> {
+export async function writeComplaintCanaries({ system, send, caseRef, personRef, word }: World): Promise<string[]> {
   const text = `${word} took my passport, and I am afraid.`;
   const done = async (user: string, method: string, path: string, body?: object): Promise<Record<string, string>> => {
     const answer = await send(user, method, path, body);
@@ -53,8 +53,9 @@ export async function complaintsAct({ system, send, caseRef, personRef, word }: 
   const receipt = /(?:\d{4} ){4}\d{4}/.exec(await submit({ code, step: 'send-complaint', subject: 'officer', contact: word }))?.[0] ?? '';
   await submit({ code: receipt, step: 'send-message' });
 
-  const { items } = (await done('mona.monitor', 'GET', '/api/complaints')) as unknown as { items: Record<string, string>[] };
-  const own = items.filter((item) => item['caseRef'] === caseRef);
+  const list = async (query: string) =>
+    ((await done('mona.monitor', 'GET', `/api/complaints${query}`)) as unknown as { items: Record<string, string>[] }).items;
+  const own = await list(`?sameCardAs=${(await list('')).find((item) => item['caseRef'] === caseRef)?.['complaintId'] ?? ''}`);
   expect(own).toHaveLength(2);
   for (const { complaintId = '' } of own) {
     const path = `/api/complaints/${complaintId}`;

@@ -1,45 +1,45 @@
 import type { DemoUserName } from '@safeguard/identity';
 import { randomUUID } from 'node:crypto';
-import { baselineCase, confirmed, dayFrom, inState, ready, registered, requestFor } from '../e2e/cases.js';
-import type { Mesh } from '../e2e/mesh.js';
+import { baselineCase, confirmAllServices, dayFrom, waitForState, createReadyCase, registerCase, requestFor } from '../e2e/cases.js';
+import type { TestSystem } from '../e2e/test-system.js';
 
 /**
- * What nobody may, written by hand from the table of actors (docs/concepts/data-protection.md) and not from the policy, so
- * that table and code cannot be wrong together. Through the public door, with requests that would succeed for the right person.
+ * Forbidden actions, taken from the table of actors (docs/concepts/data-protection.md) instead of the policy, so that both cannot share a
+ * mistake. The requests go through the gateway and would succeed for an authorised user.
  */
-let mesh: Mesh;
+let system: TestSystem;
 let [caseRef, requestId, partnerId, objectionId, reviewId] = ['', '', '', '', ''];
 const REASONS = 'Long enough to be a reason that somebody wrote down.';
 
 async function prepare(): Promise<void> {
-  caseRef = await registered(mesh, baselineCase(mesh));
-  await inState(mesh, caseRef, 'awaiting-support');
-  const { id, body } = await requestFor(mesh, caseRef);
+  caseRef = await registerCase(system, baselineCase(system));
+  await waitForState(system, caseRef, 'awaiting-support');
+  const { id, body } = await requestFor(system, caseRef);
   [requestId, partnerId] = [id, (body as { partnerId: string }).partnerId];
-  await confirmed(mesh, caseRef);
-  await inState(mesh, caseRef, 'ready-for-decision');
-  reviewId = ((await mesh.get('olga.officer', `/api/returns/${caseRef}`)).body as { review: { reviewId: string } }).review.reviewId;
-  const decided = await mesh.send('sara.senior', 'post', `/api/returns/${caseRef}/decision`, { outcome: 'approve', reasons: REASONS }, 1);
+  await confirmAllServices(system, caseRef);
+  await waitForState(system, caseRef, 'ready-for-decision');
+  reviewId = ((await system.get('olga.officer', `/api/returns/${caseRef}`)).body as { review: { reviewId: string } }).review.reviewId;
+  const decided = await system.send('sara.senior', 'post', `/api/returns/${caseRef}/decision`, { outcome: 'approve', reasons: REASONS }, 1);
   expect(decided.status).toBe(200);
-  const objection = await mesh.send('mona.monitor', 'post', `/api/returns/${caseRef}/objections`, { grounds: REASONS });
+  const objection = await system.send('mona.monitor', 'post', `/api/returns/${caseRef}/objections`, { grounds: REASONS });
   objectionId = (objection.body as { objectionId: string }).objectionId;
 }
 
-type Act = (user: DemoUserName) => ReturnType<Mesh['get']>;
+type Act = (user: DemoUserName) => ReturnType<TestSystem['get']>;
 const onCase =
   (path: string, body: object, revision?: number): Act =>
   (user) =>
-    mesh.send(user, 'post', `/api/returns/${caseRef}/${path}`, body, revision);
+    system.send(user, 'post', `/api/returns/${caseRef}/${path}`, body, revision);
 
-/** Each would be done for somebody whose it is. */
+/** Each request would succeed for an authorised user. */
 const ACTS = {
-  'read a return': (user) => mesh.get(user, `/api/returns/${caseRef}`),
-  'list returns': (user) => mesh.get(user, '/api/returns'),
-  'read the timeline': (user) => mesh.get(user, `/api/returns/${caseRef}/timeline`),
-  'read who it is about': (user) => mesh.get(user, `/api/returns/${caseRef}/identity?purpose=safeguard-review`),
-  'read who looks after the person': (user) => mesh.get(user, `/api/returns/${caseRef}/access`),
-  'register a return': (user) => mesh.send(user, 'post', '/api/returns', baselineCase(mesh)),
-  'change the facts': (user) => mesh.send(user, 'patch', `/api/returns/${caseRef}`, { facts: { yearsAway: 3 } }, 1),
+  'read a return': (user) => system.get(user, `/api/returns/${caseRef}`),
+  'list returns': (user) => system.get(user, '/api/returns'),
+  'read the timeline': (user) => system.get(user, `/api/returns/${caseRef}/timeline`),
+  'read who it is about': (user) => system.get(user, `/api/returns/${caseRef}/identity?purpose=safeguard-review`),
+  'read who looks after the person': (user) => system.get(user, `/api/returns/${caseRef}/access`),
+  'register a return': (user) => system.send(user, 'post', '/api/returns', baselineCase(system)),
+  'change the facts': (user) => system.send(user, 'patch', `/api/returns/${caseRef}`, { facts: { yearsAway: 3 } }, 1),
   'record evidence': onCase('evidence', {
     evidence: [{ kind: 'EV-13', outcome: 'favourable', basis: 'shown', issuerRole: 'counsellor', validFrom: '2026-01-01' }],
   }),
@@ -61,10 +61,10 @@ const ACTS = {
   'co-sign a lift': onCase('lift/second', { safeguard: 'SG-04', reasons: REASONS }, 1),
   object: onCase('objections', { grounds: REASONS }),
   'put an objection aside': (user) =>
-    mesh.send(user, 'post', `/api/objections/${objectionId}/resolution`, { outcome: 'dismissed', reasons: REASONS }),
+    system.send(user, 'post', `/api/objections/${objectionId}/resolution`, { outcome: 'dismissed', reasons: REASONS }),
   'stop a return': onCase('stop', { reasons: REASONS }),
   'end a stop': onCase('stop/end', { reasons: REASONS }, 1),
-  'suspend an authority': (user) => mesh.send(user, 'post', '/api/suspensions', { source: 'authority', reasons: REASONS }),
+  'suspend an authority': (user) => system.send(user, 'post', '/api/suspensions', { source: 'authority', reasons: REASONS }),
   'end the plan': onCase('withdrawal', { by: 'authority', reasons: REASONS }, 1),
   'record a departure': onCase('departure', {}, 1),
   'tell of the decision': onCase('notified', { told: ['person'], language: 'fr', understood: true, copyHandedOver: true }, 1),
@@ -72,40 +72,40 @@ const ACTS = {
   'let a family travel apart': onCase('separation', { reasons: REASONS }, 1),
   'hand the case to another authority': onCase('hand-over', { to: 'authority-east', reasons: REASONS }, 1),
   'invite somebody to the case': onCase('access', { userId: 'https://id.example|friend', role: 'representative' }),
-  'read the handover': (user) => mesh.get(user, `/api/returns/${caseRef}/handover`),
-  'read a risk review': (user) => mesh.get(user, `/api/risk-reviews/${reviewId}`),
-  'replay a review': (user) => mesh.send(user, 'post', `/api/risk-reviews/${reviewId}/replay`),
-  'read a request for support': (user) => mesh.get(user, `/api/support-requests/${requestId}`),
+  'read the handover': (user) => system.get(user, `/api/returns/${caseRef}/handover`),
+  'read a risk review': (user) => system.get(user, `/api/risk-reviews/${reviewId}`),
+  'replay a review': (user) => system.send(user, 'post', `/api/risk-reviews/${reviewId}/replay`),
+  'read a request for support': (user) => system.get(user, `/api/support-requests/${requestId}`),
   'confirm support': (user) =>
-    mesh.send(user, 'post', `/api/support-requests/${requestId}/confirmation`, {
+    system.send(user, 'post', `/api/support-requests/${requestId}/confirmation`, {
       services: ['SV-01'],
-      coversFrom: dayFrom(mesh, 20),
-      coversTo: dayFrom(mesh, 30),
+      coversFrom: dayFrom(system, 20),
+      coversTo: dayFrom(system, 30),
     }),
-  'withdraw support': (user) => mesh.send(user, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'capacity' }),
+  'withdraw support': (user) => system.send(user, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'capacity' }),
   'confirm an arrival': (user) =>
-    mesh.send(user, 'post', `/api/returns/${caseRef}/arrival`, { condition: 'safe', at: new Date(mesh.clock.now()).toISOString() }),
-  'change a partner': (user) => mesh.send(user, 'patch', `/api/partners/${partnerId}`, { languages: ['sq'] }, 1),
+    system.send(user, 'post', `/api/returns/${caseRef}/arrival`, { condition: 'safe', at: new Date(system.clock.now()).toISOString() }),
+  'change a partner': (user) => system.send(user, 'patch', `/api/partners/${partnerId}`, { languages: ['sq'] }, 1),
   'add a partner': (user) =>
-    mesh.send(user, 'post', '/api/partners', { name: 'New', organisation: 'ngo-new', places: [{ country: 'AL', label: 'Tirana' }] }),
+    system.send(user, 'post', '/api/partners', { name: 'New', organisation: 'ngo-new', places: [{ country: 'AL', label: 'Tirana' }] }),
   'record a crisis': (user) =>
-    mesh.send(user, 'post', '/api/country-events', {
+    system.send(user, 'post', '/api/country-events', {
       country: 'GE',
       flag: 'crisisEvent',
       value: 'no',
       source: 'nobody',
       from: '2026-03-01',
     }),
-  'preview indicators': (user) => mesh.get(user, '/api/indicator-imports'),
-  'look into dead letters': (user) => mesh.get(user, '/api/dead-letters/intake'),
-  'read the audit log': (user) => mesh.get(user, '/api/audit/intake/entries'),
+  'preview indicators': (user) => system.get(user, '/api/indicator-imports'),
+  'look into dead letters': (user) => system.get(user, '/api/dead-letters/intake'),
+  'read the audit log': (user) => system.get(user, '/api/audit/intake/entries'),
   'say whose accounts are one person’s': (user) =>
-    mesh.send(user, 'post', '/api/accounts/links', { accounts: ['https://id.example|a', 'https://id.example|b'] }),
+    system.send(user, 'post', '/api/accounts/links', { accounts: ['https://id.example|a', 'https://id.example|b'] }),
 } as const satisfies Record<string, Act>;
 
-/** 403: not for this role. 404: not this one's, and whether it exists is not told. */
-const NEVER: readonly (readonly [DemoUserName, 403 | 404, readonly (keyof typeof ACTS)[]])[] = [
-  // Officer: never lifts, never signs second, resolves nothing; runs and oversees nothing.
+/** 403 means that the role is not allowed. 404 means that the resource belongs to others, and hides whether it exists. */
+const FORBIDDEN_ACTIONS: readonly (readonly [DemoUserName, 403 | 404, readonly (keyof typeof ACTS)[]])[] = [
+  // An officer never waives, signs second or resolves objections, and has no operating or oversight rights.
   [
     'olga.officer',
     403,
@@ -136,7 +136,7 @@ const NEVER: readonly (readonly [DemoUserName, 403 | 404, readonly (keyof typeof
     403,
     ['record a crisis', 'preview indicators', 'look into dead letters', 'read the audit log', 'say whose accounts are one person’s'],
   ],
-  // Scope is the organisation: another authority's case is not there.
+  // Access is scoped to the organisation, so another authority's case is not found.
   [
     'oskar.officer',
     404,
@@ -175,9 +175,9 @@ const NEVER: readonly (readonly [DemoUserName, 403 | 404, readonly (keyof typeof
       're-confirm an approval',
     ],
   ],
-  // Senior officer: no objection of the own side, no support in a partner's name.
+  // A senior officer cannot object to their own side's return, or confirm support for a partner.
   ['selim.senior', 403, ['object', 'confirm support', 'read the handover', 'record a crisis', 'look into dead letters']],
-  // Competent authority: identifies, never decides on the return.
+  // An identifier identifies victims, and never decides on the return.
   [
     'ida.identifier',
     403,
@@ -192,7 +192,8 @@ const NEVER: readonly (readonly [DemoUserName, 403 | 404, readonly (keyof typeof
       'register a return',
     ],
   ],
-  // Partner caseworker: the anonymous request, and after handover name and contact; no file, no decision, no other partner's case.
+  // A partner caseworker can read the anonymous request, and the name and contact details after handover. They cannot read cases, decisions
+  // or another partner's requests.
   [
     'casper.caseworker',
     403,
@@ -211,15 +212,15 @@ const NEVER: readonly (readonly [DemoUserName, 403 | 404, readonly (keyof typeof
   ['chidi.caseworker', 404, ['read the handover', 'read a request for support', 'stop a return']],
   ['carla.coordinator', 403, ['read a return', 'read who it is about', 'change the facts', 'approve a return', 'add a partner']],
   ['celia.coordinator', 404, ['confirm support', 'withdraw support', 'read the handover']],
-  // The directory of partners is known to all of them, so there is nothing to hide.
+  // All partners can see the partner directory, so there is nothing to hide with a 404.
   ['celia.coordinator', 403, ['change a partner']],
-  // Liaison: speaks for partners, takes no part in a decision.
+  // A liaison responds on behalf of partners, and takes no part in decisions.
   [
     'leo.liaison',
     403,
     ['approve a return', 'refuse a return', 'read a return', 'read who it is about', 'stop a return', 'change a partner'],
   ],
-  // Monitor: changes neither facts nor decisions, sees no identity.
+  // A monitor cannot change facts or decisions, and cannot read identity data.
   [
     'mona.monitor',
     403,
@@ -245,7 +246,7 @@ const NEVER: readonly (readonly [DemoUserName, 403 | 404, readonly (keyof typeof
       'read the handover',
     ],
   ],
-  // Legal representative, guardian, counsellor: this is not their client.
+  // This person is not a client of the representative, guardian or counsellor.
   [
     'rita.representative',
     404,
@@ -256,7 +257,7 @@ const NEVER: readonly (readonly [DemoUserName, 403 | 404, readonly (keyof typeof
   ['gabor.guardian', 403, ['approve a return', 'tell of the decision', 'invite somebody to the case']],
   ['konrad.counsellor', 404, ['read a return', 'read who it is about', 'check again before departure']],
   ['konrad.counsellor', 403, ['object', 'approve a return', 'record a departure']],
-  // Analyst: sees no case.
+  // An analyst cannot read cases.
   [
     'ana.analyst',
     403,
@@ -270,7 +271,7 @@ const NEVER: readonly (readonly [DemoUserName, 403 | 404, readonly (keyof typeof
       'approve a return',
     ],
   ],
-  // Operator: runs the system, sees neither identity nor facts.
+  // An operator runs the system, and cannot read identity data or facts.
   [
     'otto.operator',
     403,
@@ -285,7 +286,7 @@ const NEVER: readonly (readonly [DemoUserName, 403 | 404, readonly (keyof typeof
       'read the audit log',
     ],
   ],
-  // Auditor and data protection officer: change nothing, decide nothing.
+  // An auditor and a data protection officer neither change nor decide a case.
   [
     'ada.auditor',
     403,
@@ -302,15 +303,15 @@ const NEVER: readonly (readonly [DemoUserName, 403 | 404, readonly (keyof typeof
   ['dora.dpo', 403, ['read a return', 'approve a return', 'refuse a return', 'end the plan', 'lift a safeguard']],
 ];
 
-const DENIALS = NEVER.flatMap(([user, status, acts]) => acts.map((act) => [user, act, status] as const));
+const DENIALS = FORBIDDEN_ACTIONS.flatMap(([user, status, acts]) => acts.map((act) => [user, act, status] as const));
 
-export function denials(started: () => Mesh): void {
+export function denials(started: () => TestSystem): void {
   beforeAll(async () => {
-    mesh = started();
+    system = started();
     await prepare();
   }, 90_000);
 
-  test('there are more than sixty', () => {
+  test('the list has more than sixty distinct denials', () => {
     expect(DENIALS.length).toBeGreaterThan(60);
     expect(new Set(DENIALS.map(([user, act]) => `${user} ${act}`)).size).toBe(DENIALS.length);
   });
@@ -323,19 +324,19 @@ export function denials(started: () => Mesh): void {
     });
   });
 
-  test('who may not see a case does not find it by listing either', async () => {
+  test('a user who may not see a case does not find it in the list either', async () => {
     for (const user of ['oskar.officer', 'rita.representative', 'gabor.guardian', 'konrad.counsellor'] as const) {
-      const { body } = await mesh.get(user, '/api/returns');
+      const { body } = await system.get(user, '/api/returns');
       expect({ user, items: (body as { items: unknown[] }).items }).toEqual({ user, items: [] });
     }
   });
 
-  test('nobody acts twice on one case: who approved puts no objection to it aside', async () => {
+  test('the user who approved a case cannot dismiss an objection to it', async () => {
     const response = await ACTS['put an objection aside']('sara.senior');
     expect(response).toMatchObject({ status: 403, body: { type: '/problems/separation-of-duties' } });
   });
 
-  test('a bar is lifted by nobody', async () => {
+  test('no user can waive a legal bar', async () => {
     for (const safeguard of ['SG-01', 'SG-16', 'SG-30', 'SG-34']) {
       const body = {
         safeguard,
@@ -344,14 +345,14 @@ export function denials(started: () => Mesh): void {
         representativeHeard: 'in person',
         counselling: [randomUUID(), randomUUID()],
       };
-      expect((await mesh.send('selim.senior', 'post', `/api/returns/${caseRef}/lift`, body, 1)).status).toBe(422);
+      expect((await system.send('selim.senior', 'post', `/api/returns/${caseRef}/lift`, body, 1)).status).toBe(422);
     }
   });
 
-  test('a case that is ready is approved by its officer: the denials above refuse the person, not the request', async () => {
-    const other = await ready(mesh);
+  test('an officer can approve a ready case, which shows that the denials depend on the user and not the request', async () => {
+    const other = await createReadyCase(system);
     expect(
-      (await mesh.send('olga.officer', 'post', `/api/returns/${other}/decision`, { outcome: 'approve', reasons: REASONS }, 1)).status,
+      (await system.send('olga.officer', 'post', `/api/returns/${other}/decision`, { outcome: 'approve', reasons: REASONS }, 1)).status,
     ).toBe(200);
   });
 }

@@ -36,7 +36,7 @@ interface Bom {
   readonly dependencies: readonly { readonly ref: string; readonly dependsOn: readonly string[] }[];
 }
 
-test('npm run sbom: CycloneDX that names everything that runs in production, with version and digest, and nothing else', async () => {
+test('npm run sbom writes CycloneDX that lists exactly the production packages, with version and digest', async () => {
   const { stdout } = await run('npm', ['run', '-s', 'sbom'], { cwd: ROOT, maxBuffer: 1 << 26 });
   const bom = JSON.parse(stdout) as Bom;
   expect(bom).toMatchObject({ bomFormat: 'CycloneDX', specVersion: expect.stringMatching(/^1\.[5-9]$/) });
@@ -55,19 +55,19 @@ test('npm run sbom: CycloneDX that names everything that runs in production, wit
       !hashes.some(({ alg, content }) => alg === 'SHA-512' && /^[0-9a-f]{128}$/.test(content)),
   );
   expect(wrong.map(({ name }) => name)).toEqual([]);
-  const leadNowhere = bom.dependencies.flatMap(({ dependsOn }) => dependsOn).filter((ref) => !refs.includes(ref));
-  expect(leadNowhere).toEqual([]);
+  const danglingRefs = bom.dependencies.flatMap(({ dependsOn }) => dependsOn).filter((ref) => !refs.includes(ref));
+  expect(danglingRefs).toEqual([]);
   const needed = new Set(bom.dependencies.flatMap(({ dependsOn }) => dependsOn));
   expect(refs.filter((ref) => !needed.has(ref))).toEqual([]);
 });
 
-test('ASVS 11.2.1: cryptography is that of Node, and of these', () => {
+test('ASVS 11.2.1: cryptography comes only from Node and the listed packages', () => {
   const named = /crypt|cipher|hash|sodium|forge|elliptic|noble|nacl|jose|jw[st]|sha\d|ed25519|secp|pbkdf|argon|scrypt|x509|asn1/;
   const found = new Set(
     inProduction.map(([path]) => nameOf(path).replace(/^(@peculiar)\/.*/, '$1')).filter((name) => named.test(name) || name === '@peculiar'),
   );
-  // Signatures of tokens; certificates of passkeys; one-time codes; digests in a file format.
-  const ofServices = ['@noble/hashes', '@peculiar', 'asn1js', 'fast-sha256', 'jose'];
+  // These provide token signatures, passkey certificates, one-time codes, and digests in file formats.
+  const ofServices = ['@noble/hashes', '@peculiar', 'asn1js', 'fast-sha256', 'hash.js', 'jose'];
   const ofBackups = ['age-encryption', '@noble/ciphers', '@noble/curves', '@noble/post-quantum'];
   expect([...found].toSorted()).toEqual([...ofServices, ...ofBackups].toSorted());
 });
@@ -81,7 +81,7 @@ describe('npm run licences', () => {
     }
   };
 
-  test('names everything that runs in production, and all of it can be shipped', async () => {
+  test('lists every production package, and all their licences allow distribution', async () => {
     const { code, stdout } = await licences();
     expect({ code, marked: stdout.includes('NOT ON THE LIST') }).toEqual({ code: 0, marked: false });
     for (const [path, { version = '' }] of inProduction) expect(stdout).toContain(`${nameOf(path)}@${version}`);
@@ -92,7 +92,7 @@ describe('npm run licences', () => {
     ['(MIT AND SSPL-1.0)', 1],
     [undefined, 1],
     ['(GPL-2.0 OR MIT)', 0],
-  ])('a package under %s ends it with %i', async (license, expected) => {
+  ])('a package under %s gives exit code %i', async (license, expected) => {
     const folder = mkdtempSync(join(tmpdir(), 'licences-'));
     const planted = { version: '1.0.0', ...(license === undefined ? {} : { license }) };
     writeFileSync(join(folder, 'lock.json'), JSON.stringify({ packages: { ...lock.packages, 'node_modules/planted': planted } }));

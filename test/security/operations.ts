@@ -9,6 +9,7 @@ export interface Schema {
   readonly enum?: readonly unknown[];
   readonly format?: string;
   readonly minLength?: number;
+  readonly minItems?: number;
   readonly maxLength?: number;
   readonly minimum?: number;
   readonly maximum?: number;
@@ -25,18 +26,18 @@ interface Parameter {
   readonly schema?: Schema;
 }
 
-/** One call of the public API, as docs/openapi.json describes it (which its own test keeps current). */
+/** One operation of the public API, as described in docs/openapi.json, which another test keeps up to date. */
 export interface Operation {
   readonly name: string;
   readonly method: 'get' | 'post' | 'put' | 'patch' | 'delete';
   readonly path: string;
-  /** Undefined: public. */
+  /** The required permission, or undefined for a public operation. */
   readonly act: Act | undefined;
   readonly parameters: readonly Parameter[];
   readonly body: Schema | undefined;
-  /** What it says when it was done. */
+  /** The schemas of the operation's success responses. */
   readonly answers: readonly Schema[];
-  /** Media types of a file or a form, where it takes one. */
+  /** The media types of the file or form that it accepts, if any. */
   readonly files: readonly string[];
 }
 
@@ -73,7 +74,7 @@ export const OPERATIONS: readonly Operation[] = Object.entries(document.paths).f
   })),
 );
 
-/** What was answered. A live stream goes on for as long as somebody listens: of it one hears that it began. */
+/** Returns the response body. A live stream never ends, so it is closed and gives an empty string. */
 export async function textOf({ headers, body }: Dispatcher.ResponseData): Promise<string> {
   if (!String(headers['content-type']).startsWith('text/event-stream')) return body.text();
   body.on('error', () => undefined).destroy();
@@ -87,7 +88,7 @@ const TEXT = 'Written by a test of the rights, and long enough to be a reason.';
 const DAY_MS = 86_400_000;
 const dayIn = (days: number): string => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
 
-/** What a schema cannot say: formats of ours, by the name of the field. */
+/** Sample values, by field name, for formats that the schema cannot express. */
 const BY_NAME: Readonly<Record<string, () => unknown>> = {
   userId: () => 'https://id.example|somebody',
   officer: () => 'https://id.example|somebody',
@@ -113,11 +114,11 @@ const BY_NAME: Readonly<Record<string, () => unknown>> = {
   counselling: () => ['00000000-0000-4000-8000-000000000001', '00000000-0000-4000-8000-000000000002'],
   evidence: () => [{ kind: 'EV-14', outcome: 'favourable', basis: 'shown', issuerRole: 'lawyer', validFrom: dayIn(-2) }],
   legs: () => [],
-  // A yes of the person has more to name than a no.
+  // Uses a refusal, because consent needs more fields.
   given: () => false,
 };
 
-/** The smallest body that the schema accepts, with what `given` says. */
+/** Returns the smallest body that the schema accepts, using the values in `given`. */
 export function sampleOf(schema: Schema, given: Readonly<Record<string, unknown>> = {}, name = ''): unknown {
   const {
     type,
@@ -126,6 +127,7 @@ export function sampleOf(schema: Schema, given: Readonly<Record<string, unknown>
     minLength = 1,
     maxLength = 200,
     items,
+    minItems = 1,
     properties = {},
     required = [],
     minimum = 1,
@@ -133,7 +135,7 @@ export function sampleOf(schema: Schema, given: Readonly<Record<string, unknown>
   if (Object.hasOwn(given, name)) return given[name];
   if (Object.hasOwn(BY_NAME, name)) return BY_NAME[name]?.();
   if (values !== undefined) return values[0];
-  if (type === 'array') return items === undefined ? [] : [sampleOf(items, given)];
+  if (type === 'array') return items === undefined ? [] : Array.from({ length: Math.max(1, minItems) }, () => sampleOf(items, given));
   if (type === 'boolean') return true;
   if (type === 'number' || type === 'integer') return minimum;
   if (type === 'string') {

@@ -1,16 +1,16 @@
-/** What a machine with no time left answers, and that one is to come again. Every other 503 is a fault. */
+/** Matches the problems that an overloaded machine returns, which ask for a retry. Every other 503 is a fault. */
 const OVERLOADED = /"type":"\/problems\/(?:service-unavailable|standing-unknown)"/;
-/** Of a thousand answers so many; and a few of any number, since one moment without time meets everybody who asks then. */
-const OF_A_THOUSAND = 5;
-const AT_ONCE = 8;
+/** The overloads allowed per thousand responses. A few are always allowed, because one busy moment hits all concurrent requests. */
+const MAX_PER_THOUSAND = 5;
+const ALWAYS_ALLOWED = 8;
 
-/** Answers that somebody had to ask for again: they count, and are told, though what counts against a request is what it hears in the end. */
+/** Counts and reports the responses that needed a retry. A request itself is judged by its final response. */
 export class Overloads {
   private answers = 0;
   private readonly counts = new Map<string, number>();
 
-  /** Whether this answer is to be asked for again. */
-  isOne(name: string, status: number, text: string): boolean {
+  /** Counts the response, and returns whether it is an overload that should be retried. */
+  shouldRetry(name: string, status: number, text: string): boolean {
     this.answers += 1;
     if (status !== 503 || !OVERLOADED.test(text)) return false;
     this.counts.set(name, (this.counts.get(name) ?? 0) + 1);
@@ -21,9 +21,9 @@ export class Overloads {
     return [...this.counts.values()].reduce((sum, count) => sum + count, 0);
   }
 
-  /** More than that is no moment's overload. */
+  /** More overloads than this cannot be explained by a busy moment. */
   get limit(): number {
-    return Math.max(AT_ONCE, Math.floor((this.answers * OF_A_THOUSAND) / 1_000));
+    return Math.max(ALWAYS_ALLOWED, Math.floor((this.answers * MAX_PER_THOUSAND) / 1_000));
   }
 
   toString(): string {

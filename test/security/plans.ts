@@ -1,7 +1,7 @@
 import { SIGNED, until } from '@safeguard/testing';
-import { ready } from '../e2e/cases.js';
-import type { Mesh } from '../e2e/mesh.js';
-import type { Things } from './thing.js';
+import { createReadyCase } from '../e2e/cases.js';
+import type { TestSystem } from '../e2e/test-system.js';
+import type { Resources } from './resource.js';
 
 type Send = (
   user: string,
@@ -26,6 +26,8 @@ export async function fillPlan(send: Send, caseRef: string, words: string): Prom
     60_000,
     'arrival',
   );
+  const [requestId = ''] = await post(PARTNER, '/funding-requests', { currency: 'EUR', ceiling: 990_000, reasons: words });
+  await post(SENIOR, `/funding-requests/${requestId}/decline`, { reasons: words });
   await post(SENIOR, '/funding', { currency: 'EUR', ceiling: 900_000, months: 12, reasons: words });
   const line = { service: 'SV-02', amount: 5000 };
   const goals = [{ area: 'housing', actor: 'both', dueOn: '2040-01-01', words }];
@@ -45,18 +47,18 @@ export async function fillPlan(send: Send, caseRef: string, words: string): Prom
   await post(PARTNER, '/surveys', { economic: 0.5, social: 0.5, psychosocial: 0.5, composite: 0.5 });
   await post(PARTNER, '/report', { ending: 'moved', personsView: words });
   const timesSeenBy = async (user: string) => JSON.stringify((await send(user, 'GET', plan)).body).split(words).length - 1;
-  expect([await timesSeenBy(PARTNER), await timesSeenBy(SENIOR), await timesSeenBy('mona.monitor')]).toEqual([6, 3, 0]);
+  expect([await timesSeenBy(PARTNER), await timesSeenBy(SENIOR), await timesSeenBy('mona.monitor')]).toEqual([8, 5, 0]);
 }
 
 /** Records the consent to sharing on an arrived case, and fills its plan. */
-export async function addFilledPlan(mesh: Mesh, arrived: string): Promise<void> {
+export async function addFilledPlan(system: TestSystem, arrived: string): Promise<void> {
   const send: Send = (user, method, path, body) => {
-    const as = user as Parameters<Mesh['get']>[0];
-    if (typeof body === 'string') return mesh.upload(as, path, 'application/pdf', body) as never;
-    return (method === 'GET' ? mesh.get(as, path) : mesh.send(as, 'post', path, body)) as never;
+    const as = user as Parameters<TestSystem['get']>[0];
+    if (typeof body === 'string') return system.upload(as, path, 'application/pdf', body) as never;
+    return (method === 'GET' ? system.get(as, path) : system.send(as, 'post', path, body)) as never;
   };
-  const { persons } = (await mesh.get('olga.officer', `/api/returns/${arrived}`)).body as { persons: [{ personRef: string }] };
-  await mesh.send('olga.officer', 'post', `/api/returns/${arrived}/consents`, {
+  const { persons } = (await system.get('olga.officer', `/api/returns/${arrived}`)).body as { persons: [{ personRef: string }] };
+  await system.send('olga.officer', 'post', `/api/returns/${arrived}/consents`, {
     personRef: persons[0].personRef,
     code: 'CN-02',
     given: true,
@@ -65,10 +67,13 @@ export async function addFilledPlan(mesh: Mesh, arrived: string): Promise<void> 
   await fillPlan(send, arrived, 'Long enough to be a text that somebody wrote down.');
 }
 
-/** Writes are tried on a case that has not arrived: whoever may make them gets 409, whatever was tried before. */
-export async function planThings(mesh: Mesh, arrived: string): Promise<Things> {
-  await addFilledPlan(mesh, arrived);
-  const caseRef = await ready(mesh);
+/**
+ * Creates the plan resources. Write requests target a case that has not arrived, so that an authorised caller always gets 409, whatever ran
+ * before.
+ */
+export async function planResources(system: TestSystem, arrived: string): Promise<Resources> {
+  await addFilledPlan(system, arrived);
+  const caseRef = await createReadyCase(system);
   const of = { authority: 'authority-north', support: 'ngo-harbour' };
   return [
     [/^GET \/api\/plans\/claims$/, { of, at: { caseRef: arrived } }],

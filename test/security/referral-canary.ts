@@ -15,7 +15,7 @@ interface World {
 }
 
 /** Writes the canary into every free text of a referral, reads it back, and returns the link that was handed out. */
-export async function referralsAct({ system, send, identity, word }: World): Promise<string> {
+export async function writeReferralCanaries({ system, send, identity, word }: World): Promise<string> {
   const reasons = `She says that ${word} kept her passport.`;
   const done = async (user: string, method: string, path: string, body?: object): Promise<Record<string, string>> => {
     const answer = await send(user, method, path, body);
@@ -48,17 +48,18 @@ export async function referralsAct({ system, send, identity, word }: World): Pro
     ['rita.representative', 'details', { identity }],
     ['rita.representative', 'guardian', { name: word, appointedOn: today, appointedBy: 'court', document: word }],
     ['rita.representative', 'challenges', { type: 'review', reasons }],
+    ['rita.representative', 'urgent-needs', { needs: ['danger'], reasons }],
     ['rita.representative', 'urgent-help', { needs: ['danger'], reasons }],
     ['rita.representative', 'whereabouts', { isMissing: true, reasons }],
     ['rita.representative', 'offences', { category: 'other', compelled: true, status: 'charged', description: reasons }],
   ] as const)
     await done(user, 'POST', `${file}/${path}`, body);
 
-  const paper = `%PDF-1.7\n% ${word}\n${' '.repeat(1_000)}%%EOF\n`;
+  const pdfContent = `%PDF-1.7\n% ${word}\n${' '.repeat(1_000)}%%EOF\n`;
   const named = { 'content-type': 'application/pdf', 'content-disposition': `attachment; filename="${word}.pdf"` };
-  const { fileId } = (await send('ida.identifier', 'POST', `${file}/files`, paper, named)).body;
+  const { fileId } = (await send('ida.identifier', 'POST', `${file}/files`, pdfContent, named)).body;
   const headers = { authorization: `Bearer ${await system.token('rita.representative')}` };
-  expect(await (await fetch(`${system.address}${file}/files/${String(fileId)}`, { headers })).text()).toBe(paper);
+  expect(await (await fetch(`${system.address}${file}/files/${String(fileId)}`, { headers })).text()).toBe(pdfContent);
   for (const list of ['files', 'notes']) {
     expect(JSON.stringify(await done('ida.identifier', 'GET', `${file}/${list}`))).toContain(word);
     expect(JSON.stringify(await done('mona.monitor', 'GET', `${file}/${list}`))).not.toContain(word);

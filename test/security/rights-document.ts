@@ -2,9 +2,9 @@ import { RETURN_STATES, ROLES } from '@safeguard/contracts';
 import {
   ACTS,
   INDEPENDENT_OF,
-  NAMED_BY,
+  DUTIES_NAMED_BY_ROLE,
   PARTNER_SEES,
-  PARTS,
+  RESTRICTED_ACTION_PARTS,
   POLICY,
   PURPOSE_OF,
   RELATIONS,
@@ -30,7 +30,7 @@ const row = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
 const table = (head: readonly string[], rows: readonly (readonly string[])[]): string =>
   [row(head), row(head.map(() => '---')), ...rows.map(row)].join('\n');
 
-/** Grants in few words: roles that stand alike are named together. */
+/** Summarises who holds a permission, grouping roles that need the same relationship. */
 function whoMay(act: Act): string {
   const byRelation = new Map<string, string[]>();
   for (const role of ROLES) {
@@ -49,7 +49,7 @@ function when(act: Act): string {
   return during.states.length <= left.length ? during.states.join(', ') : `not ${left.join(', ')}`;
 }
 
-const asked = (act: Act): string => {
+const requirementsOf = (act: Act): string => {
   const { human, fresh } = POLICY[act] as Rule;
   return [...(human === true ? ['a person'] : []), ...(fresh === true ? ['recent sign-in'] : [])].join(', ');
 };
@@ -65,7 +65,7 @@ const callsOf = (act: Act): string =>
     .map((name) => `\`${name}\``)
     .join('<br>');
 
-/** docs/reference/generated/permissions.md: the policy as people read it. */
+/** Renders the policy as docs/reference/generated/permissions.md. */
 export function rightsDocument(): string {
   return `# Permissions
 
@@ -80,19 +80,19 @@ ${Object.entries(RELATIONS)
 
 ${table(
   ['action', 'roles', 'case states', 'requires', 'calls'],
-  ACTS.map((act) => [`\`${act}\``, whoMay(act), when(act), asked(act), callsOf(act)]),
+  ACTS.map((act) => [`\`${act}\``, whoMay(act), when(act), requirementsOf(act), callsOf(act)]),
 )}
 
 ## Parts of actions with further restrictions
 
 ${table(
   ['of', 'to', 'who'],
-  Object.values(PARTS).map(({ of, what, who }) => [`\`${of}\``, what, who.join(', ')]),
+  Object.values(RESTRICTED_ACTION_PARTS).map(({ of, what, who }) => [`\`${of}\``, what, who.join(', ')]),
 )}
 
 With \`duty.name\`, users name the duty contacts for their own role, and also for these:
 
-${Object.entries(NAMED_BY)
+${Object.entries(DUTIES_NAMED_BY_ROLE)
   .map(([role, duties]) => `- ${role}: ${duties.join(', ')}`)
   .join('\n')}
 

@@ -15,17 +15,17 @@ import { NOT_AUDITED } from '../openapi/audited-routes.js';
 import { IN_STATE } from './case-states.js';
 import { OPERATIONS, sampleOf } from './operations.js';
 import type { Operation } from './operations.js';
-import { ofThisRun } from './part.js';
-import { rehearseOnly } from './rehearsal.js';
+import { sampleEvery } from './sampling.js';
+import { startDryRun } from './dry-run.js';
 
 /**
- * Every call on a case × role × how the caller stands to it × state of the case, against the policy's table: thousands of requests,
- * none of which changes anything. TEST_PART=2/8 sends the second eighth of them.
+ * Checks every case operation against the policy, for each role, relationship and case state. None of the thousands of requests changes
+ * anything. TEST_PART=2/8 sends the second of eight shards.
  */
-const STANDS = ['own', 'elsewhere', 'invited', 'supporting'] as const;
-type Stands = (typeof STANDS)[number];
-const AT_ONCE = 6;
-const ORGANISATIONS: Readonly<Record<Stands, string>> = {
+const RELATIONSHIPS = ['own', 'elsewhere', 'invited', 'supporting'] as const;
+type Relationship = (typeof RELATIONSHIPS)[number];
+const CONCURRENCY = 6;
+const ORGANISATIONS: Readonly<Record<Relationship, string>> = {
   own: 'authority-north',
   elsewhere: 'elsewhere',
   invited: 'legal-aid',
@@ -39,23 +39,23 @@ const CALLS = OPERATIONS.filter(
     operation.act !== undefined && /^\/api\/returns\/\{caseRef\}(?!\/(arrival|concern))/.test(operation.path),
 );
 
-interface Try {
+interface Attempt {
   readonly call: Call;
   readonly role: Role;
-  readonly stands: Stands;
+  readonly stands: Relationship;
   readonly state: ReturnState;
 }
 
 let intake: ActingIntake;
 let pool: Pool;
-/** For a call that names a second case. */
+/** A second case, for operations that name one. */
 let relative: CaseFile;
 const folder = mkdtempSync(join(tmpdir(), 'rights-'));
 const files = new Map<ReturnState, CaseFile & { readonly actId: string }>();
 
-const userOf = ({ role, stands }: Pick<Try, 'role' | 'stands'>): TestUser => ({
-  sub: `${stands}.${role}`,
-  organisation: ORGANISATIONS[stands],
+const userOf = ({ role, stands: relationship }: Pick<Attempt, 'role' | 'stands'>): TestUser => ({
+  sub: `${relationship}.${role}`,
+  organisation: ORGANISATIONS[relationship],
   roles: [role],
 });
 
@@ -73,7 +73,7 @@ beforeAll(async () => {
       );
   }
   relative = await intake.given();
-  pool = new Pool(await intake.app.getUrl(), { connections: AT_ONCE });
+  pool = new Pool(await intake.app.getUrl(), { connections: CONCURRENCY });
 }, 120_000);
 afterAll(async () => {
   await pool.close();
@@ -81,18 +81,20 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-/** What the table says: the status and type of the refusal, or `through`. */
-function expected({ call, role, stands, state }: Try): string {
+/** Returns the outcome that the policy prescribes: the status and type of the refusal, or `through`. */
+function expected({ call, role, stands: relationship, state }: Attempt): string {
   const relations = relationsOf(role, call.act);
   if (relations.length === 0) return '403 forbidden';
-  // A partner stands to a case by the support that it keeps open, and in this state nobody does.
-  const isWithoutSupport = stands === 'supporting' && state === 'awaiting-support';
-  const holds = relations.some((relation) => (relation === 'mandate' ? stands !== 'own' : relation === stands && !isWithoutSupport));
-  if (!holds || (state === 'draft' && stands !== 'own')) return '404 not-found';
+  // A partner is related to a case through its active support, and in this state there is none.
+  const isWithoutSupport = relationship === 'supporting' && state === 'awaiting-support';
+  const holds = relations.some((relation) =>
+    relation === 'mandate' ? relationship !== 'own' : relation === relationship && !isWithoutSupport,
+  );
+  if (!holds || (state === 'draft' && relationship !== 'own')) return '404 not-found';
   // A draft can have neither a reintegration plan nor a journey.
   if (state === 'draft' && /\/plan(\/|$)/.test(call.path)) return '404 not-found';
   if (state === 'draft' && call.path.endsWith('/gate-sheets')) return '409 not-submitted';
-  // Drafts are registered, and an erasure says itself what it needs.
+  // Registration applies to drafts, and an erasure checks its own preconditions.
   const reads = call.method === 'get' || ['return.register', 'erasure.request'].includes(call.act);
   if (reads) return 'through';
   if (state === 'draft') return '409 not-submitted';
@@ -100,7 +102,7 @@ function expected({ call, role, stands, state }: Try): string {
   return refusal === undefined ? 'through' : `409 ${refusal}`;
 }
 
-async function answer(each: Try): Promise<string> {
+async function answer(each: Attempt): Promise<string> {
   const file = files.get(each.state);
   if (file === undefined) throw new Error(`no case is ${each.state}`);
   const { method, path, body } = each.call;
@@ -121,8 +123,8 @@ async function answer(each: Try): Promise<string> {
       body: content ?? null,
     });
   let response = await ask();
-  // A machine with no time left says so, whoever asks: what counts is what is answered when it has some.
-  for (let patience = 5; response.statusCode === 503 && patience > 0; patience -= 1) {
+  // An overloaded machine returns 503 to any caller, so the request is retried.
+  for (let retriesLeft = 5; response.statusCode === 503 && retriesLeft > 0; retriesLeft -= 1) {
     await response.body.dump();
     await setTimeout(2_000);
     response = await ask();
@@ -130,28 +132,28 @@ async function answer(each: Try): Promise<string> {
   const { statusCode: status } = response;
   const text = await response.body.text();
   const problem = (text.startsWith('{') ? JSON.parse(text) : {}) as { readonly type?: string; readonly detail?: string };
-  // Of a case that is theirs, some part may be missing: that is another answer than "no such case".
-  const said =
+  // A missing part of the caller's own case is a different outcome from "no such case".
+  const outcome =
     status === 404 && !/^(There is no such case|This case does not exist)/.test(problem.detail ?? '')
       ? 'no such part'
       : problem.type?.replace('/problems/', '');
-  return `${String(status)} ${said ?? 'done'}${status === 422 ? ` ${text}` : ''}`;
+  return `${String(status)} ${outcome ?? 'done'}${status === 422 ? ` ${text}` : ''}`;
 }
 
-/** What a call cannot do without, besides its body. */
+/** The required query parameters. */
 const QUERIES: readonly (readonly [of: RegExp, query: string])[] = [
   [/^get .*\/(identity|letter|files\/\{fileId\}|copy|journeys\/\{journeyId\})$/, '?purpose=oversight'],
   [/^post .*\/copy$/, '?redacted=true'],
   [/^get .*\/access\/elsewhere$/, '?userId=somebody'],
 ];
 const TAKES_A_FILE = /^post .*\/(files|copy|receipt)$/;
-/** It needs either `reasons` or `answers`, so its schema requires neither. */
+/** Ending a stop needs either `reasons` or `answers`, so the request schema marks neither as required. */
 const BODIES: Readonly<Record<string, object>> = {
   'POST /api/returns/{caseRef}/stop/end': { reasons: 'The threat was assessed, and no longer exists.' },
 };
 
 const REFUSALS = /^(403 forbidden|404 not-found|409 not-submitted|5\d\d)/;
-/** Whatever the log knows of ends in the rehearsal, also a look: what was simply answered left nothing there. */
+/** The dry run rolls back every audited request, including reads. A plain success therefore wrote no audit entry. */
 const UNAUDITED = /^(409 unaudited|2\d\d)/;
 
 interface Refused {
@@ -159,7 +161,7 @@ interface Refused {
   readonly act: Act;
   readonly caseRef: string;
 }
-/** Refusals that the log does not know of; of an account that was refused a hundred things, it only counts the others. */
+/** Returns the refusals that are missing from the audit log. After a hundred refusals of one account, the log only counts further ones. */
 async function unrecorded(refused: readonly Refused[]): Promise<unknown[]> {
   expect(refused.length).toBeGreaterThan(100);
   const { rows } = await intake.outside.query<Refused>(
@@ -172,23 +174,23 @@ async function unrecorded(refused: readonly Refused[]): Promise<unknown[]> {
   return rows;
 }
 
-test('each state has its case', async () => {
+test('there is a case in each state', async () => {
   for (const [state, { caseRef }] of files) {
     const { body } = await intake.get('olga.officer', `/api/returns/${caseRef}`);
     expect({ caseRef, state: (body as { state: string }).state }).toEqual({ caseRef, state });
   }
 });
 
-test('every call on a case does what the table says, for every role, relation and state', async () => {
+test('every case operation follows the permission table, for every role, relationship and state', async () => {
   const all = CALLS.flatMap((call) =>
     ROLES.flatMap((role) => {
-      // Without a right the guard refuses before anybody looks at a case: once is enough.
+      // Without the permission, the guard refuses before any case is read, so one attempt is enough.
       if (relationsOf(role, call.act).length === 0) return [{ call, role, stands: 'own', state: 'approved' } as const];
-      return STANDS.flatMap((stands) => RETURN_STATES.map((state) => ({ call, role, stands, state })));
+      return RELATIONSHIPS.flatMap((relationship) => RETURN_STATES.map((state) => ({ call, role, stands: relationship, state })));
     }),
   );
-  const chosen = all.filter(ofThisRun(1));
-  await rehearseOnly('intake', (sql) => intake.outside.query(sql));
+  const chosen = all.filter(sampleEvery(1));
+  await startDryRun('intake', (sql) => intake.outside.query(sql));
   const wrong: string[] = [];
   const tried = { count: 0 };
   const refused: Refused[] = [];
@@ -204,14 +206,14 @@ test('every call on a case does what the table says, for every role, relation an
       if (!fits) wrong.push(`${each.call.name} by ${each.role} (${each.stands}) while ${each.state}: ${is}, not ${should}`);
     }
   };
-  await Promise.all(Array.from({ length: AT_ONCE }, work));
+  await Promise.all(Array.from({ length: CONCURRENCY }, work));
   expect(wrong).toEqual([]);
   expect(tried.count).toBeGreaterThan(300);
   expect(await unrecorded(refused)).toEqual([]);
   process.stdout.write(`${String(tried.count)} requests about rights on cases\n`);
 }, 1_800_000);
 
-test('and nothing of it is on record', async () => {
+test('none of these requests recorded an action', async () => {
   const { rows } = await intake.outside.query<{ count: number }>(
     `SELECT count(*)::int AS count FROM act WHERE recorded_by LIKE '%|%.%' AND recorded_at > now() - interval '1 hour' AND organisation = 'elsewhere'`,
   );

@@ -3,36 +3,36 @@ import type { DatabaseService } from '@safeguard/testing';
 import { getDataSourceToken } from '@nestjs/typeorm';
 import pg from 'pg';
 import type { DataSource } from 'typeorm';
-import { baselineCase, registered } from '../e2e/cases.js';
-import type { Mesh, Service } from '../e2e/mesh.js';
-import { oneRowEach } from './one-row-each.js';
+import { baselineCase, registerCase } from '../e2e/cases.js';
+import type { TestSystem, Service } from '../e2e/test-system.js';
+import { insertPlaceholderRows } from './placeholder-rows.js';
 import { mayAdd, mayRead, mayWrite } from './row-exceptions.js';
 import type { Tie } from './row-exceptions.js';
-import { thingsIn } from './things.js';
-import { wholeFileIn } from './whole-file.js';
+import { resourcesIn } from './resources.js';
+import { completeCaseIn } from './complete-case.js';
 
 /**
- * Around the application: SQL with the services' own roles, in the context of an organisation that has nothing to do with what is on
- * record. For each table of each database and each role that is granted anything there, both as PostgreSQL lists them, and for each role of
- * people: nothing is read, and nothing changed, deleted or added, but for what `row-exceptions` declares of either.
+ * Bypasses the application and runs SQL with the services' own roles, in the context of an unrelated organisation. Covers every table and
+ * granted database role that PostgreSQL lists, and every user role. Nothing may be read, updated, deleted or inserted, except as
+ * `row-exceptions` declares.
  */
 const SERVICES = Object.keys(DATABASE_ROLES) as DatabaseService[];
 
 interface Stranger {
   readonly organisation: string;
   readonly roles: string;
-  /** Left out: none. */
+  /** Omitted if the caller has no relationship to the cases. */
   readonly tie?: Tie;
 }
 /**
- * Of an organisation that no other test gives accounts to: colleagues see each other. Roles that are granted alike are tried as one: what
- * any of them may, who holds all may.
+ * Callers from an unrelated organisation. It has no accounts in other tests, because colleagues can see each other. Roles with the same
+ * grants are tested together, since a user with all of them has the rights of each.
  */
 const STRANGERS: readonly Stranger[] = [
   ...['officer,senior-officer', 'partner-coordinator,partner-caseworker', 'partner-liaison', 'representative,guardian,counsellor'],
-  ...['identifier,first-responder', 'analyst', 'operator', 'monitor', 'auditor', 'dpo', ''],
+  ...['identifier,first-responder,assessor', 'analyst', 'operator', 'monitor', 'auditor', 'dpo', ''],
 ].map((roles) => ({ organisation: 'of-nobody-else', roles }));
-/** In the authority itself, those who are not of its officers; and the partner that keeps support open for most of the cases. */
+/** Members of the authority who are not its officers, and the partner that supports most of the cases. */
 const TIED_TO_CASES: readonly Stranger[] = [
   ...['analyst,operator,counsellor,partner-caseworker', 'monitor'].map(
     (roles) => ({ organisation: 'authority-north', roles, tie: 'in-house' }) as const,
@@ -40,17 +40,17 @@ const TIED_TO_CASES: readonly Stranger[] = [
   { organisation: 'ngo-harbour', roles: 'partner-coordinator,partner-caseworker', tie: 'supporting' },
 ];
 
-let mesh: Mesh;
-/** What takes out again what was put in to be looked for. */
-const emptied: (() => Promise<void>)[] = [];
+let system: TestSystem;
+/** Functions that remove the placeholder rows. */
+const cleanUps: (() => Promise<void>)[] = [];
 async function prepare(): Promise<void> {
-  await thingsIn(mesh);
-  await wholeFileIn(mesh);
-  await registered(mesh, { ...baselineCase(mesh), draft: true });
-  await mesh.send('mona.monitor', 'post', '/api/webhooks', { url: 'https://receiver.example/hook' });
-  await mesh.send('mona.monitor', 'post', '/api/subscriptions', { channel: 'email', address: 'mona@monitor.example' });
-  await mesh.send('olga.officer', 'patch', '/api/subscriptions/settings', { language: 'fr' });
-  await mesh.rows(
+  await resourcesIn(system);
+  await completeCaseIn(system);
+  await registerCase(system, { ...baselineCase(system), draft: true });
+  await system.send('mona.monitor', 'post', '/api/webhooks', { url: 'https://receiver.example/hook' });
+  await system.send('mona.monitor', 'post', '/api/subscriptions', { channel: 'email', address: 'mona@monitor.example' });
+  await system.send('olga.officer', 'patch', '/api/subscriptions/settings', { language: 'fr' });
+  await system.rows(
     'issuer',
     `INSERT INTO account (account_id, organisation, roles, sealed, invited_organisation, created_at)
      VALUES (gen_random_uuid(), 'law-firm', '{representative}', 'sealed', 'authority-north', now())`,
@@ -59,18 +59,18 @@ async function prepare(): Promise<void> {
 
 interface Table {
   readonly name: string;
-  /** One of its rows, as somebody would try to add it again. */
+  /** An existing row, which the test tries to insert again. */
   readonly row: object;
-  /** Without generated ones: a value for those is refused before any policy is asked. */
+  /** Excludes generated columns, because a value for them is rejected before any policy is checked. */
   readonly columns: string;
 }
 
-/** Tables, views and what else holds rows. */
+/** Matches tables, views and other relations that hold rows. */
 const HOLDS_ROWS = `c.relkind IN ('r', 'p', 'v', 'm', 'f') AND c.relnamespace = 'public'::regnamespace AND NOT c.relispartition`;
 
-/** Whoever is granted anything on a table or a column of it, but for its owner. */
+/** Returns the roles, other than the owner, that have any grant on a table or column. */
 const rolesOf = async (service: DatabaseService): Promise<string[]> => {
-  const rows = await mesh.rows<{ role: string }>(
+  const rows = await system.rows<{ role: string }>(
     service,
     `SELECT DISTINCT coalesce(r.rolname, 'public') AS role FROM (
        SELECT c.relowner, a.grantee FROM pg_class c, aclexplode(c.relacl) a WHERE ${HOLDS_ROWS}
@@ -80,16 +80,16 @@ const rolesOf = async (service: DatabaseService): Promise<string[]> => {
   return rows.map(({ role }) => role);
 };
 
-/** Every table, with what a superuser finds in it: a search in an empty one proves nothing. */
+/** Returns every table with a sample row, because searching an empty table proves nothing. */
 async function tablesOf(service: DatabaseService): Promise<Table[]> {
   // A view without grants serves only the owner's functions, and cannot be filled.
-  const names = await mesh.rows<{ name: string }>(
+  const names = await system.rows<{ name: string }>(
     service,
     `SELECT c.relname::text AS name FROM pg_class c WHERE ${HOLDS_ROWS} AND (c.relkind <> 'v' OR c.relacl IS NOT NULL) ORDER BY 1`,
   );
   expect(names.length).toBeGreaterThan(0);
   const rowOf = async ({ name }: { name: string }): Promise<Table | undefined> => {
-    const [first] = await mesh.rows<Omit<Table, 'name'>>(
+    const [first] = await system.rows<Omit<Table, 'name'>>(
       service,
       `SELECT to_jsonb(t) AS row, (SELECT string_agg(quote_ident(attname), ', ') FROM pg_attribute
          WHERE attrelid = '${name}'::regclass AND attnum > 0 AND NOT attisdropped AND attgenerated = '') AS columns FROM ${name} t LIMIT 1`,
@@ -97,17 +97,17 @@ async function tablesOf(service: DatabaseService): Promise<Table[]> {
     return first && { name, ...first };
   };
   const empty: string[] = [];
-  // What all may read is not filled: a checkpoint that nobody signed would stop the log.
+  // Tables that all may read are not filled, because an unsigned checkpoint would stop the audit log.
   for (const { name: table } of names) if (!mayRead({ service, table }) && (await rowOf({ name: table })) === undefined) empty.push(table);
-  emptied.push(await oneRowEach(empty, (sql, values) => mesh.rows(service, sql, values) as never));
+  cleanUps.push(await insertPlaceholderRows(empty, (sql, values) => system.rows(service, sql, values) as never));
   const found = await Promise.all(names.map(rowOf));
   return found.filter((table) => table !== undefined);
 }
 
-/** What a statement came to: how many rows it touched, or the SQLSTATE that refused it. Nothing of it stays. */
+/** Runs a statement and rolls it back. Returns the number of rows affected, or the SQLSTATE that rejected it. */
 async function outcome(client: pg.Client, sql: string): Promise<number | string> {
   try {
-    // Several statements answer with several results.
+    // A multi-statement query returns one result for each statement.
     const [, result] = (await client.query(`SAVEPOINT before; ${sql}; ROLLBACK TO SAVEPOINT before`)) as unknown as pg.QueryResult<{
       n?: number;
     }>[];
@@ -119,26 +119,26 @@ async function outcome(client: pg.Client, sql: string): Promise<number | string>
 }
 
 const DENIED = '42501';
-/** Refused by privilege or policy, or by a guard of the record that comes even before. 55000: a view that cannot be written. */
+/** Whether a privilege, a policy or an earlier integrity guard rejected the statement. 55000 means a view that cannot be written. */
 const isRefused = (result: number | string): boolean =>
   typeof result === 'string' && (result === DENIED || ['23514', '23001', 'P0001', '55000'].includes(result));
 
-/** As which role of the database, in whose context. */
-interface Way extends Stranger {
+/** The database role and the user context of an attempt. */
+interface AccessContext extends Stranger {
   readonly service: DatabaseService;
   readonly role: string;
   /** The columns that this role may change, by table. */
   readonly changeable: ReadonlyMap<string, string>;
 }
 
-async function trespasses(client: pg.Client, way: Way, table: Table): Promise<string[]> {
+async function violationsIn(client: pg.Client, context: AccessContext, table: Table): Promise<string[]> {
   const { name, row, columns } = table;
-  const column = way.changeable.get(name);
-  const access = { service: way.service, table: name, as: way.roles, tie: way.tie };
+  const column = context.changeable.get(name);
+  const access = { service: context.service, table: name, as: context.roles, tie: context.tie };
   const read = mayRead(access) ? 0 : await outcome(client, `SELECT count(*)::int AS n FROM ${name}`);
-  const said = `${way.service}.${name} with ${way.role} as "${way.roles}" of ${way.organisation}`;
-  if (mayWrite(access)) return read === 0 || isRefused(read) ? [] : [`${said} reads ${String(read)}`];
-  // A constant reads no column: the policy for reading does not help.
+  const description = `${context.service}.${name} with ${context.role} as "${context.roles}" of ${context.organisation}`;
+  if (mayWrite(access)) return read === 0 || isRefused(read) ? [] : [`${description} reads ${String(read)}`];
+  // Setting a constant reads no column, so the read policy cannot mask a missing update policy.
   const changed = column === undefined ? DENIED : await outcome(client, `UPDATE ${name} SET ${column} = NULL`);
   const deleted = await outcome(client, `DELETE FROM ${name}`);
   const copy = `SELECT ${columns} FROM jsonb_populate_record(NULL::${name}, ${client.escapeLiteral(JSON.stringify(row))})`;
@@ -149,17 +149,17 @@ async function trespasses(client: pg.Client, way: Way, table: Table): Promise<st
     ...(nothing(changed) ? [] : [`changes ${String(changed)}`]),
     ...(nothing(deleted) ? [] : [`deletes ${String(deleted)}`]),
     ...(isRefused(added) ? [] : [`adds: ${String(added)}`]),
-  ].map((what) => `${said} ${what}`);
+  ].map((what) => `${description} ${what}`);
 }
 
-/** Consumers and workers act for nobody: whoever asks with their roles is one like the other. */
+/** Consumers and workers act for no user, so one user context is enough for their roles. */
 function strangersTo(service: DatabaseService, role: string): readonly Stranger[] {
   if (role !== DATABASE_ROLES[service][1]) return STRANGERS.slice(0, 1);
   return service === 'intake' ? [...STRANGERS, ...TIED_TO_CASES] : STRANGERS;
 }
 
-async function trespassesOf(service: DatabaseService, role: string, tables: readonly Table[]): Promise<string[]> {
-  const client = new pg.Client({ connectionString: mesh.database(service).url(role), options: '-c jit=off' });
+async function violationsOf(service: DatabaseService, role: string, tables: readonly Table[]): Promise<string[]> {
+  const client = new pg.Client({ connectionString: system.database(service).url(role), options: '-c jit=off' });
   await client.connect();
   const found: string[] = [];
   try {
@@ -175,7 +175,7 @@ async function trespassesOf(service: DatabaseService, role: string, tables: read
         `SELECT set_config('app.organisation', $2, true), set_config('app.user_id', 'https://id.example|stranger', true), set_config('app.roles', $1, true)`,
         [stranger.roles, stranger.organisation],
       );
-      for (const table of tables) found.push(...(await trespasses(client, { ...stranger, service, role, changeable }, table)));
+      for (const table of tables) found.push(...(await violationsIn(client, { ...stranger, service, role, changeable }, table)));
     }
     await client.query('ROLLBACK');
   } finally {
@@ -184,32 +184,32 @@ async function trespassesOf(service: DatabaseService, role: string, tables: read
   return found;
 }
 
-export function rowLevelSecurity(started: () => Mesh): void {
+export function rowLevelSecurity(started: () => TestSystem): void {
   beforeAll(async () => {
-    mesh = started();
+    system = started();
     await prepare();
   }, 90_000);
   afterAll(async () => {
-    // Nobody sealed it: the issuer itself could not open it.
-    await mesh.rows('issuer', `DELETE FROM account WHERE sealed = 'sealed'`);
-    for (const empty of emptied) await empty();
+    // Deletes the placeholder account, which is not really encrypted, so the issuer could not decrypt it.
+    await system.rows('issuer', `DELETE FROM account WHERE sealed = 'sealed'`);
+    for (const empty of cleanUps) await empty();
   });
 
   test.each(SERVICES)(
-    '%s: no role of the service finds anything of another organisation',
+    '%s: no database role of the service can access another organisation’s rows',
     async (service) => {
       const [tables, roles] = [await tablesOf(service), await rolesOf(service)];
-      // All of them, and nobody besides: what PUBLIC were granted everybody had.
+      // Exactly the service's roles have grants. A grant to PUBLIC would apply to every role.
       expect(roles).toEqual(DATABASE_ROLES[service].slice(1).toSorted());
       const found: string[] = [];
-      for (const role of roles) found.push(...(await trespassesOf(service, role, tables)));
+      for (const role of roles) found.push(...(await violationsOf(service, role, tables)));
       expect(found).toEqual([]);
     },
     120_000,
   );
 
-  test.each(SERVICES)('%s: every other table has its policies, also one that is empty now', async (service) => {
-    const open = await mesh.rows<{ name: string; role: string; isWritten: boolean }>(
+  test.each(SERVICES)('%s: every table without an exception has policies, even if it is empty', async (service) => {
+    const open = await system.rows<{ name: string; role: string; isWritten: boolean }>(
       service,
       `SELECT c.relname::text AS name, r.role, NOT c.relrowsecurity
            AND (has_any_column_privilege(r.role, c.oid, 'INSERT, UPDATE') OR has_table_privilege(r.role, c.oid, 'DELETE')) AS "isWritten" FROM pg_class c CROSS JOIN unnest($1::text[]) AS r (role)
@@ -223,9 +223,9 @@ export function rowLevelSecurity(started: () => Mesh): void {
   });
 
   test.each(Object.entries(DATABASE_ROLES))(
-    '%s: no role of the running service goes around row-level security or owns a table',
+    '%s: no role of the running service bypasses row-level security or owns a table',
     async (service, [, ...roles]) => {
-      const rows = await mesh.rows<{ name: string }>(
+      const rows = await system.rows<{ name: string }>(
         service as DatabaseService,
         `SELECT rolname AS name FROM pg_roles r WHERE rolname = ANY ($1) AND (rolsuper OR rolbypassrls OR rolcreaterole OR rolreplication
        OR EXISTS (SELECT FROM pg_class c WHERE c.relowner = r.oid))`,
@@ -240,8 +240,8 @@ export function rowLevelSecurity(started: () => Mesh): void {
     ),
     ...['projections', 'worker', 'keys'].map((name) => ['intake', name] as const),
   ];
-  test.each(CONNECTIONS)('%s: no statement of the running service is waited for longer than a minute (%s)', async (service, name) => {
-    const database = mesh.within(service).get<DataSource>(getDataSourceToken(name), { strict: false });
+  test.each(CONNECTIONS)('%s: statements of the running service time out after a minute (%s)', async (service, name) => {
+    const database = system.within(service).get<DataSource>(getDataSourceToken(name), { strict: false });
     expect(await database.query('SHOW statement_timeout')).toEqual([{ statement_timeout: '1min' }]);
   });
 }

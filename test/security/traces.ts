@@ -2,16 +2,19 @@ import { closeSync, openSync, readdirSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
 const CHUNK = 1 << 24;
-const STRETCH = 4_096;
-/** Most of a write-ahead log and of a queue's files is room that nothing was written to yet. With the rest of what begins at a stretch's end. */
-const UNWRITTEN = Buffer.alloc(STRETCH + 3);
+const BLOCK_BYTES = 4_096;
+/**
+ * An all-zero block, which is skipped because most of a write-ahead log or queue file is unwritten. Three extra bytes cover a match that
+ * starts at the block's end.
+ */
+const UNWRITTEN = Buffer.alloc(BLOCK_BYTES + 3);
 
-/** A value in the clear and in the encodings in which systems write things down: wide text, hex, base64 wherever it begins, percent signs. */
+/** Returns a value in plain text and in common encodings: UTF-16, hex, base64 at each alignment, and percent-encoding. */
 export function encodingsOf(value: string): ReadonlyMap<string, Buffer> {
   const wide = Buffer.from(value, 'utf16le');
   const base64 = [0, 1, 2].map((before) => {
     const text = Buffer.concat([Buffer.alloc(before), Buffer.from(value)]).toString('base64');
-    // Characters that share bits with what stands around the value are left out.
+    // Characters that share bits with the surrounding bytes are left out.
     return text.slice(before === 0 ? 0 : before + 1, Math.floor(((before + value.length) * 8) / 6));
   });
   const texts = {
@@ -39,14 +42,17 @@ function* filesBelow(folder: string): Generator<string> {
   }
 }
 
-type Wanted = readonly [encoding: string, bytes: Buffer, value: string];
+type Pattern = readonly [encoding: string, bytes: Buffer, value: string];
 
-/** Few enough to stay in the processor's cache, enough that nearly all stay empty. */
+/** Sizes the hash table so that it fits the processor's cache, and nearly all slots still stay empty. */
 const SLOT_BITS = 18;
 const slotOf = (fourBytes: number): number => Math.imul(fourBytes, 0x9e3779b1) >>> (32 - SLOT_BITS);
 
-/** Adds the places from `from` up to `to` whose four bytes fall into a slot that is taken. By itself, since it sees every byte of a database. */
-function addLikely(places: number[], part: Buffer, from: number, to: number, taken: Uint8Array): void {
+/**
+ * Adds the offsets between `from` and `to` whose four bytes hash to an occupied slot. It is a separate function for speed, since it reads
+ * every byte of a database.
+ */
+function addCandidateOffsets(places: number[], part: Buffer, from: number, to: number, taken: Uint8Array): void {
   let last = part.readUIntBE(from, 3);
   for (let at = from; at < to; at += 1) {
     last = (last << 8) | (part[at + 3] as number);
@@ -54,10 +60,10 @@ function addLikely(places: number[], part: Buffer, from: number, to: number, tak
   }
 }
 
-/** Looks for everything wanted in one pass, however much that is. Each is called once, with where it is first. */
-function searcher(wanted: readonly Wanted[]): (part: Buffer, found: (one: Wanted, index: number) => void) => void {
+/** Returns a function that searches for all patterns in one pass. It reports each pattern once, at its first offset. */
+function searcher(wanted: readonly Pattern[]): (part: Buffer, found: (one: Pattern, index: number) => void) => void {
   const taken = new Uint8Array(1 << SLOT_BITS);
-  const beginning = new Map<number, Wanted[]>();
+  const beginning = new Map<number, Pattern[]>();
   for (const one of wanted) {
     const first = one[1].readInt32BE(0);
     taken[slotOf(first)] = 1;
@@ -65,9 +71,9 @@ function searcher(wanted: readonly Wanted[]): (part: Buffer, found: (one: Wanted
   }
   return (part, found) => {
     const places: number[] = [];
-    for (let from = 0; from < part.length - 3; from += STRETCH) {
+    for (let from = 0; from < part.length - 3; from += BLOCK_BYTES) {
       if (UNWRITTEN.equals(part.subarray(from, from + UNWRITTEN.length))) continue;
-      addLikely(places, part, from, Math.min(from + STRETCH, part.length - 3), taken);
+      addCandidateOffsets(places, part, from, Math.min(from + BLOCK_BYTES, part.length - 3), taken);
     }
     const seen = new Set<Buffer>();
     for (const at of places) {
@@ -88,7 +94,7 @@ interface Trace {
   readonly around: string;
 }
 
-/** Where any of these values is written down below a folder. */
+/** Finds every occurrence of these values in the files below a folder. */
 export function tracesBelow(folder: string, values: readonly string[]): Trace[] {
   const wanted = values.flatMap((value) => [...encodingsOf(value)].map((encoded) => [...encoded, value] as const));
   const overlap = Math.max(...wanted.map(([, bytes]) => bytes.length));

@@ -7,7 +7,7 @@ const NOT_FOUND = 404;
 /** The broker's version, and whether an installation has declared its exchanges in the virtual host. Changes nothing. */
 export async function inspectBroker(url: string): Promise<{ version: string; isDeclared: boolean }> {
   const connection = await amqp.connect(url, { timeout: TIMEOUT_MS });
-  connection.on('error', () => undefined); // the pending call rejects with it
+  connection.on('error', () => undefined); // The pending call rejects with the same error.
   try {
     const channel = await connection.createChannel();
     channel.on('error', () => undefined);

@@ -17,7 +17,7 @@ export function locateInstallation(env: Environment = process.env): Installation
 
 export const isInstalled = ({ layout }: Installation): boolean => existsSync(layout.passwordsFile);
 
-/** As `locateInstallation`, but fails if nothing is installed there. */
+/** Returns the installation that this command belongs to, or throws if nothing is installed. */
 export function findInstallation(env: Environment = process.env): Installation {
   const installation = locateInstallation(env);
   if (isInstalled(installation)) return installation;

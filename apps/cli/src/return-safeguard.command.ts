@@ -12,6 +12,7 @@ import { runProgram } from './run-program.js';
 import { addStartCommand } from './start/start.command.js';
 import { addSyncCommand } from './sync/sync.command.js';
 import { addToolCommands } from './tools/tools.command.js';
+import { addTranslationCommands } from './translations/translations.command.js';
 
 const { version, description } = JSON.parse(readFileSync(join(REPOSITORY, 'package.json'), 'utf8')) as Record<
   'version' | 'description',
@@ -33,8 +34,12 @@ addBackupCommands(program);
 addResendCommand(program);
 addSyncCommand(program);
 addToolCommands(program);
+addTranslationCommands(program);
 
-/** Node reads NODE_EXTRA_CA_CERTS only at its start, so a value from the settings file needs a new process. `start` passes it on itself. */
+/**
+ * Runs the command, in a new process if the settings file sets NODE_EXTRA_CA_CERTS, which Node reads only at startup. `start` passes the
+ * value to its own child processes.
+ */
 async function run(args: readonly string[]): Promise<void> {
   const { NODE_EXTRA_CA_CERTS } = locateInstallation().settings;
   if (NODE_EXTRA_CA_CERTS && !process.env['NODE_EXTRA_CA_CERTS'] && args[0] !== 'start')

@@ -15,7 +15,7 @@ export interface Servers {
   /** The URL of a service's role, such as `intake_owner`, in that role's database. */
   roleUrl(role: string): Promise<string>;
   amqpUrl(): Promise<string>;
-  /** Stops the bundled servers that were started for this work, before its end. */
+  /** Stops the bundled servers that were started for this operation, without waiting for the operation to end. */
   stop(): Promise<void>;
 }
 
@@ -24,7 +24,10 @@ function once<T>(make: () => Promise<T>): () => Promise<T> {
   return () => (made ??= make());
 }
 
-/** The operator's own server, if there is one. A forgotten setting must not start an empty bundled server in its place. */
+/**
+ * Returns the URL of the operator's own server, if there is one. Throws if that setting has gone missing, instead of starting an empty
+ * bundled server.
+ */
 function externalUrl({ layout, settings }: Installation, name: 'DATABASE_URL' | 'AMQP_URL'): string | undefined {
   if (settings[name]) return settings[name];
   if (readPasswords(layout)['started-with']?.includes(name) !== true) return undefined;
@@ -68,8 +71,8 @@ function serversOf(installation: Installation, running: LockHolder | undefined, 
 }
 
 /**
- * Gives `work` the installation's database and broker. If the installation is stopped, its data folder is locked meanwhile, and
- * each bundled server is started when its URL is first asked for and stopped afterwards.
+ * Runs `work` with the installation's database and broker. If the installation is stopped, its data folder is locked during the work. Each
+ * bundled server is then started on first use and stopped afterwards.
  */
 export async function withServers<T>(installation: Installation, work: (servers: Servers) => Promise<T>): Promise<T> {
   const { root } = installation.layout;

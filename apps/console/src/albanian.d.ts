@@ -1,4 +1,4 @@
-/** Made by `albanian.plugin.ts` when the console is built. */
+/** `albanian.plugin.ts` generates this module at build time. */
 declare module 'virtual:albanian' {
   const words: Readonly<Record<'region' | 'language', string>> & { readonly dateWords: Readonly<Record<string, string>> } & Readonly<
       Record<'spans' | 'ahead', Readonly<Record<string, readonly string[]>>>

@@ -1,19 +1,23 @@
 import { ALERTS } from './alerts/alerts/area.js';
 import { ANALYST } from './countries/analyst/area.js';
 import type { Area } from './shared/app/area.js';
+import { ASSESSMENT } from './cases/assessment/area.js';
+import { ASSESSOR } from './cases/assessor/area.js';
 import { CARD } from './cases/card/area.js';
 import { CLAIMS } from './cases/plans/area.js';
 import { COMPLAINTS } from './compliance/complaints/area.js';
-import { DASHBOARD } from './cases/dashboard/area.js';
+import { DASHBOARD, OVERVIEW } from './cases/dashboard/area.js';
+import { DECISION_DOCUMENT } from './cases/decision-document/area.js';
 import { DIRECTORY } from './partners/directory/area.js';
 import { FUNDING } from './partners/funding/area.js';
 import { IMPORTS } from './cases/imports/area.js';
+import { LETTERHEAD } from './admin/letterhead/area.js';
 import { MATCHES } from './cases/matches/area.js';
 import { MISSION_REPORTS, MISSIONS } from './cases/missions/area.js';
-import { OFFICER } from './cases/officer/area.js';
+import { OFFICER, REGISTRATION } from './cases/officer/area.js';
 import { OPERATOR } from './admin/operator/area.js';
 import { OVERSIGHT } from './cases/oversight/area.js';
-import { LETTER, REPORT } from './cases/papers/area.js';
+import { GATE_SHEET, LETTER } from './cases/printouts/area.js';
 import { PARTNER, PLACES, PLANS } from './partners/partner/area.js';
 import { PEOPLE } from './admin/people/area.js';
 import { PROTECTION } from './compliance/protection/area.js';
@@ -25,18 +29,24 @@ import { REFERRALS } from './referrals/referral-queue/area.js';
 import { REFER_FROM_RETURN, SENT_REFERRALS } from './referrals/sent-referrals/area.js';
 import { SAMPLES } from './cases/samples/area.js';
 import { REFERRAL_STATISTICS } from './compliance/referral-statistics/area.js';
-import { PLAN_FIGURES, STATISTICS } from './compliance/statistics/area.js';
+import { OWN_REPORT, PLAN_FIGURES, STATISTICS } from './compliance/statistics/area.js';
 import { SUSPENSIONS } from './compliance/suspensions/area.js';
 import { WORLD } from './countries/world/area.js';
 
 /** People with several roles see the areas of all of them, in this order. */
 export const AREAS: readonly Area[] = [
   OFFICER,
+  REGISTRATION,
   IMPORTS,
   OVERSIGHT,
+  ASSESSOR,
+  ASSESSMENT,
+  OVERVIEW,
   DASHBOARD,
+  OWN_REPORT,
+  DECISION_DOCUMENT,
   LETTER,
-  REPORT,
+  GATE_SHEET,
   MATCHES,
   CARD,
   REFERRALS,
@@ -60,6 +70,7 @@ export const AREAS: readonly Area[] = [
   COMPLAINTS,
   SUSPENSIONS,
   FUNDING,
+  LETTERHEAD,
   RECORD,
   WORLD,
   ANALYST,

@@ -44,3 +44,55 @@
   source: analyst-table
   origin: transcribed
   obtained: github.com/skywitness/map at d808091f95c5 (Canada, US) and github.com/harryy2510/geocoded at 020b40fd10b7 (UK)
+- file: un_treaties_2015-03.zip
+  source: un-treaties
+  edition: Status on 14 March 2015
+  asOf: '2015-03-14'
+  origin: transcribed
+  obtained: github.com/zmjones/untreaties at 003ce1309cc2; a ZIP of the seven tables that the source names
+  # These States are believed to have joined a further treaty since, so an analyst checks them. The list is model-written.
+  leaveOut:
+    [
+      AD,
+      AF,
+      AG,
+      AO,
+      BB,
+      BD,
+      BN,
+      BS,
+      BT,
+      CF,
+      CG,
+      CZ,
+      DM,
+      ER,
+      FJ,
+      GD,
+      GM,
+      JP,
+      KI,
+      KM,
+      KN,
+      KR,
+      LC,
+      LK,
+      MH,
+      MV,
+      NP,
+      OM,
+      PK,
+      PS,
+      PW,
+      QA,
+      SD,
+      SG,
+      SL,
+      SO,
+      SR,
+      SS,
+      ST,
+      TV,
+      UG,
+      WS,
+    ]

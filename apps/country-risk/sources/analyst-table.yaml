@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=source.schema.json
-# Our own small table: what an analyst fills in where a publisher has no file that can be read. Each row says where it comes from.
+# A table that an analyst fills in when a publisher offers no readable file. Each row cites its source.
 source: analyst-table
 title: Table of values with their sources, filled in by an analyst
 publisher: { column: publisher }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=source.schema.json
-# Red is a crisis, Orange may be one, Green is none and ends what was said of the same event. An event at sea names no country.
-# A Red one that is no longer current has happened all the same.
+# Red is a crisis, Orange is a possible one, and Green ends earlier alerts for the same event. An event at sea names no country. A Red
+# event that is no longer current still counts as a past crisis.
 source: gdacs
 title: GDACS alert feed
 publisher: GDACS (European Commission JRC, UN OCHA)
@@ -9,7 +9,7 @@ address: https://www.gdacs.org/xml/rss.xml
 edition: given
 looksUp: { indicator: disasters-looked-up, leastCountries: 10 }
 period: { given: true }
-# Something happens every day. A copy that stands still would count as a look at every country.
+# The feed changes daily. A frozen copy would otherwise count as a fresh check of every country.
 alive: { column: updated, withinDays: 14 }
 layouts:
   - format: xml

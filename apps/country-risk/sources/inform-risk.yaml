@@ -38,7 +38,7 @@ values:
   - { indicator: inform-risk-class, column: class, direction: higher-is-worse, unit: class }
   - { indicator: inform-conflict-intensity, column: conflict, direction: higher-is-worse, unit: score 0 to 10 }
   - { indicator: inform-access-to-health-care, column: care, direction: higher-is-worse, unit: score 0 to 10 }
-# A column that was shifted, swapped or rescaled does not agree with the sheet it is worked out on, nor with its own components.
+# Detects a shifted, swapped or rescaled column by comparing it with its calculation sheet and its components.
 checks:
   - { kind: same-as, column: conflict, sheet: Hazard & Exposure, key: B, header: Current Conflict Intensity, tolerance: 0.051 }
   - { kind: same-as, column: care, sheet: Lack of Coping Capacity, key: B, header: Access to health care Index, tolerance: 0.051 }

@@ -9,7 +9,7 @@ edition: given
 # The primary country and the GLIDE number name one country of a hurricane's five. Ask with fields[include][]=country.iso3.
 looksUp: { indicator: disasters-looked-up, leastCountries: 40, allCountriesIn: countries }
 period: { given: true }
-# Every month has disasters, and every form of the list has it in their names. An old list would count as a look at every country.
+# Every month has disasters, and every format names the month in their titles. An old list would otherwise count as a fresh check.
 alive: { column: month, withinDays: 75 }
 layouts:
   - format: json
@@ -50,7 +50,7 @@ flags:
         classes: { alert: 'yes', ongoing: 'yes', external: unknown, past: over, alert-archive: over }
     key: [id]
     text: [name]
-    # Of a drought of several years the day it was looked up: an assessment made before it does not count.
+    # A drought of several years is dated on the day of the check, so earlier assessments do not count.
     days: [{ column: date, as: [day] }, { column: month, as: [month-name] }, { given: true }]
 # The publisher allows 1 000 requests a day and requires an approved application name. The whole list has about five pages.
 fetch:

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=source.schema.json
-# The feed's Country-Tag mixes ISO and FIPS codes (NS is Suriname there): the ISO code stands in the link only.
+# The feed's Country-Tag mixes ISO and FIPS codes (NS is Suriname). Only the link holds the ISO code.
 source: travel-us
 title: Travel advisories of the United States
 publisher: US State Department
@@ -7,7 +7,7 @@ licence: public domain
 address: https://travel.state.gov/_res/rss/TAsTWs.xml
 edition: given
 period: { given: true }
-# A destination without a level of its own; a text of the feed without one is broken, not missing.
+# These values mark a destination without its own level. Any other text without a level is an error.
 missing: ['', Other, See Summaries]
 alive: { column: updated, withinDays: 60, values: 2 }
 layouts:
@@ -18,7 +18,7 @@ layouts:
       # Several pages can share one title, and then only the link says which place a level is for.
       page: { from: [link, Link], extract: '/(china|hong-kong|macau|[Gg]aza|west-bank)(?:-travel-advisory\d*)?\.html$', lower: true }
       name: { from: [title, Title], extract: '^(.*?)(?:(?: Travel Advisory| - See Summaries)? - (?:Level \d: .*|Other)| - See Summaries)$' }
-      # What does not end in a level stands for itself, and is none: an advisory is never lost in silence.
+      # A title that does not end in a level is kept whole and fails as a level, so no advisory is silently lost.
       level: { from: [title, Title], extract: '^(?:.* - )?(.*)$' }
       updated: [pubDate, Updated, Published]
   # https://cadataapi.state.gov/api/TravelAdvisories: the same entries as a list, with capitalised names.

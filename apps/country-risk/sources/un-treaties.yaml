@@ -31,4 +31,5 @@ values:
       - ['un_4-11\.csv$']
       - ['un_4-8\.csv$']
       - ['un_5-2\.csv$', 'un_5-5\.csv$']
+    treaties: [palermo-protocol, iccpr, cat, crc, cedaw, refugee-convention]
     party: '^\d{1,2} [A-Z][a-z]{2} \d{4}(?: (?:a|A|AA|d|c))?$'

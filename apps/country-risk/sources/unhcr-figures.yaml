@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=source.schema.json
-# Refugee Data Finder, by country of origin. "-" is a hidden small number, never a zero: a row of nothing else has no figure, and
-# the number beside one still counts.
+# Refugee Data Finder, by country of origin. "-" is a suppressed small number, not a zero. A row with only dashes has no figure, but any
+# number in the row counts.
 source: unhcr-figures
 title: UNHCR Refugee Data Finder, persons of concern by origin
 publisher: UNHCR

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=source.schema.json
-# A compiled list: UNHCR publishes its positions as documents only. What nobody verified, or is a framework rather than a position, is
-# reported as unknown, which is read as maybe. An advisory ends by an act only.
+# A compiled list, because UNHCR publishes its positions only as documents. An unverified entry or a mere framework is reported as
+# unknown, and treated as possible. An advisory ends only by an explicit action.
 source: unhcr-positions
 title: UNHCR positions on returns, compiled list
 publisher: UNHCR

@@ -68,7 +68,7 @@ values:
     unit: percentile
 checks:
   - { kind: one-of, column: indicator, values: [va, pv, ge, rq, rl, cc] }
-  # A rank outside its own margin of error stands in the wrong column.
+  # A rank outside its own margin of error indicates a wrong column.
   - { kind: between, column: rank, lower: lower, upper: upper }
 fetch:
   url: https://api.worldbank.org/v2/country/all/indicator/GOV_WGI_PV.EST;GOV_WGI_RL.EST;GOV_WGI_CC.EST

@@ -9,15 +9,18 @@ export class CountryRiskConfig extends AuditLogConfig {
   @IsString() readonly OIDC_ISSUERS!: string;
   /** Interval between checks for outdated reviews. */
   @Type(() => Number) @IsInt() @Min(10) @Max(600_000) readonly COUNTRY_RISK_SWEEP_MS: number = 1_000;
-  /** JSON object of authorities and the States (ISO 3166-1) they belong to: what a State adds to the core applies to their returns. */
+  /** JSON object that maps each authority to its State (ISO 3166-1). That State's overlay applies to the authority's returns. */
   @IsJSON() readonly COUNTRY_RISK_AUTHORITY_STATES: string = '{}';
-  /** `true` puts the rulebook of this program in force although a later one has followed it here. */
+  /** `true` activates this release's rulebook even if a later rulebook has replaced it in this installation. */
   @IsIn(['true', 'false']) readonly COUNTRY_RISK_RULEBOOK_ROLLBACK: string = 'false';
   /** `false` leaves the shipped snapshot of country figures unloaded, so that only analysts' imports are added. */
   @IsIn(['true', 'false']) readonly COUNTRY_RISK_SNAPSHOT: string = 'true';
-  /** `true` fills gaps in the demonstration destinations' data with invented values; never where real people are returned. */
+  /** `true` fills gaps in the demonstration destinations' data with invented values. Never use it with real cases. */
   @IsIn(['true', 'false']) readonly COUNTRY_RISK_DEMONSTRATION: string = 'false';
-  /** `true` fetches every feed on its schedule. A comma-separated list of source names fetches only those. */
+  /**
+   * `true` fetches every feed; a comma-separated list fetches only the listed feeds. `auto` skips feeds that lack a token, and skips all
+   * feeds in a demonstration.
+   */
   @IsString() readonly COUNTRY_RISK_FEEDS: string = 'false';
   /** JSON object of source names and the addresses of mirrors to fetch them from. */
   @IsJSON() readonly COUNTRY_RISK_FEED_URLS: string = '{}';

@@ -4,21 +4,25 @@ import { AuditLogModule } from '@safeguard/audit';
 import { IdentityModule, oidcIssuers } from '@safeguard/identity';
 import { erasedAmong, MessagingModule } from '@safeguard/messaging';
 import { PersistenceModule } from '@safeguard/persistence';
+import { CitationModule } from './information/citation/citation.module.js';
+import { BriefModule } from './information/brief/brief.module.js';
 import { CountryModule } from './country/country.module.js';
-import { CountryEventModule } from './country-event/country-event.module.js';
+import { CountryEventModule } from './country-data/country-event/country-event.module.js';
 import { CountryRiskConfig } from './country-risk.config.js';
 import { ENTITIES } from './entities.js';
-import { ErasureModule } from './erasure/erasure.module.js';
-import { FeedModule } from './feed/feed.module.js';
+import { ErasureModule } from './maintenance/erasure/erasure.module.js';
+import { FeedModule } from './country-data/feed/feed.module.js';
 import { ImpactModule } from './impact/impact.module.js';
-import { IndicatorModule } from './indicator/indicator.module.js';
-import { PublisherModule } from './publisher/publisher.module.js';
-import { ReReviewModule } from './re-review/re-review.module.js';
-import { ReadinessModule } from './readiness/readiness.module.js';
+import { IndicatorModule } from './country-data/indicator/indicator.module.js';
+import { PublisherModule } from './country-data/publisher/publisher.module.js';
+import { ReReviewModule } from './maintenance/re-review/re-review.module.js';
+import { ReadinessModule } from './analysis/readiness/readiness.module.js';
+import { ReportModule } from './information/report/report.module.js';
+import { SearchModule } from './information/search/search.module.js';
 import { ReviewModule } from './review/review.module.js';
 import { RulebookModule } from './rulebook/rulebook.module.js';
-import { WaysModule } from './ways/ways.module.js';
-import { WhatIfModule } from './what-if/what-if.module.js';
+import { ReturnOptionsModule } from './analysis/options/return-options.module.js';
+import { WhatIfModule } from './analysis/what-if/what-if.module.js';
 
 @Global()
 @Module({})
@@ -41,12 +45,16 @@ export class CountryRiskModule {
         IdentityModule.forRoot(oidcIssuers(config.OIDC_ISSUERS)),
         RulebookModule,
         CountryModule,
+        ReportModule,
+        SearchModule,
+        CitationModule,
+        BriefModule,
         IndicatorModule,
         FeedModule,
         CountryEventModule,
         ReadinessModule,
         ReviewModule,
-        WaysModule,
+        ReturnOptionsModule,
         WhatIfModule,
         ImpactModule,
         PublisherModule,

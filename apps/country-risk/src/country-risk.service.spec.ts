@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import {
   messageOf,
-  MOST_ON_RECORD,
+  MAX_EXPORT_ENTRIES,
   ReturnDeparted,
   ReturnRevised,
   ReturnSubmitted,
@@ -31,11 +31,11 @@ import { CountryRiskConfig } from './country-risk.config.js';
 import { CountryRiskModule } from './country-risk.module.js';
 import { reviewsIn } from '../test/running-service.js';
 import { countryRiskOptions } from './country-risk.service-options.js';
-import { EndedEventsWorker } from './country-event/ended-events.worker.js';
-import { IndicatorWatchService } from './indicator/indicator-watch.service.js';
-import { ReReviewWorker } from './re-review/re-review.worker.js';
+import { EndedEventsWorker } from './country-data/country-event/ended-events.worker.js';
+import { IndicatorWatchService } from './country-data/indicator/indicator-watch.service.js';
+import { ReReviewWorker } from './maintenance/re-review/re-review.worker.js';
 import { ReplayService } from './review/replay.service.js';
-import { databaseWithoutNeighbours } from '../test/database.js';
+import { databaseWithoutPeers } from '../test/database.js';
 
 const TODAY = '2026-11-20';
 const COUNTRY = 'GE';
@@ -53,7 +53,7 @@ describe('country-risk', () => {
   const published: { type: string; body: Record<string, unknown> }[] = [];
 
   beforeAll(async () => {
-    [database, vhost, issuer] = await Promise.all([databaseWithoutNeighbours(), testVhost(), testIssuer()]);
+    [database, vhost, issuer] = await Promise.all([databaseWithoutPeers(), testVhost(), testIssuer()]);
     clock = new AdjustableClock(`${TODAY}T09:00:00Z`);
     const config = loadConfig(CountryRiskConfig, {
       DATABASE_URL: database.url('country_risk_app'),
@@ -70,7 +70,7 @@ describe('country-risk', () => {
     await db.connect();
     broker = await connect(vhost.url, { noDelay: true });
     const channel = await broker.createChannel();
-    // The queue of a listener that stands for intake and notification.
+    // This queue stands in for intake and notification.
     const { queue } = await channel.assertQueue('', { exclusive: true });
     for (const key of ['risk-review.*', 'country-risk.changed', 'attention.*']) await channel.bindQueue(queue, EVENTS_EXCHANGE, key);
     await channel.consume(
@@ -149,7 +149,7 @@ describe('country-risk', () => {
       ...overrides,
     };
   }
-  /** Sends as intake does: through the outbox of a service of the mesh. */
+  /** Sends messages through a service's outbox, as intake does. */
   async function send(messages: readonly object[]): Promise<void> {
     await app.get(Transactions).run(SYSTEM, (tx) => app.get(Outbox).add(tx, messages));
   }
@@ -165,12 +165,12 @@ describe('country-risk', () => {
     await drain(app);
     return until(() => reviewsOf(caseRef).find(wanted));
   };
-  const ask = (caseRef: string, revision: number, reviewId: string, said: { recordedAt?: string } = {}) =>
+  const ask = (caseRef: string, revision: number, reviewId: string, overrides: { recordedAt?: string } = {}) =>
     app
       .get(RabbitMqClient)
-      .ask(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId, ...said }), StandingAnswer, { timeoutMs: 5_000 });
+      .ask(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId, ...overrides }), StandingAnswer, { timeoutMs: 5_000 });
 
-  test('every handler says who may ask for it', async () => {
+  test('every handler declares its access rule', async () => {
     const config = Object.assign(new CountryRiskConfig(), {
       DATABASE_URL: database.url('country_risk_app'),
       AUDIT_KEY_FILE: testAuditKeyFile(),
@@ -199,7 +199,7 @@ describe('country-risk', () => {
     await client.end();
   });
 
-  test('V-0 in a complete demonstration destination: nothing is open, services are left as residuals', async () => {
+  test('the baseline case (V-0) to a destination with complete data has no open safeguard, and only services remain', async () => {
     const caseRef = randomUUID();
     await send([submitted(facts(caseRef, 1))]);
     const review = await reviewOf(caseRef);
@@ -212,7 +212,7 @@ describe('country-risk', () => {
       factors: [],
       child: false,
     });
-    expect(review.safeguards).toHaveLength(51);
+    expect(review.safeguards).toHaveLength(52);
     expect(review.safeguards.filter(({ status }) => status === 'open')).toEqual([]);
     expect(review.safeguards.filter(({ status }) => status === 'residual').map(({ code }) => code)).toEqual(['SG-34']);
     expect(review.safeguards.find(({ code }) => code === 'SG-34')?.residual).toEqual({
@@ -224,7 +224,7 @@ describe('country-risk', () => {
     expect(await ask(caseRef, 1, review.reviewId)).toEqual({ stands: true, reasons: [] });
   });
 
-  test('a destination without a current profile is unknown, and says so: SG-15 open, level unknown', async () => {
+  test('a destination without a current profile has level unknown and opens SG-15', async () => {
     const caseRef = randomUUID();
     await send([submitted(facts(caseRef, 1, { destinationCountry: 'FR', destinationRegion: null }))]);
     const review = await reviewOf(caseRef);
@@ -232,7 +232,7 @@ describe('country-risk', () => {
     expect(review.safeguards.find(({ code }) => code === 'SG-15')).toMatchObject({ status: 'open', standing: 'unanswered' });
   });
 
-  test('no destination at all: every flag may be yes', async () => {
+  test('without a destination, every safeguard that depends on a flag is open', async () => {
     const caseRef = randomUUID();
     await send([submitted(facts(caseRef, 1, { destinationCountry: null, destinationRegion: null }))]);
     const review = await reviewOf(caseRef);
@@ -250,7 +250,7 @@ describe('country-risk', () => {
     }
   });
 
-  test('a revision that a restored intake gives again is not answered for by the review of the one that was lost', async () => {
+  test('the review of a lost revision is not valid for a revision with the same number from a restored intake', async () => {
     const lost = facts(randomUUID(), 2);
     await send([revised(lost)]);
     const { caseRef, reviewId } = await reviewOf(lost.caseRef);
@@ -259,7 +259,7 @@ describe('country-risk', () => {
     expect(await ask(caseRef, 2, reviewId, { recordedAt: lost.recordedAt })).toEqual({ stands: true, reasons: [] });
   });
 
-  test('late, twice and in the wrong order: the highest revision is reviewed once, lower ones are recorded as stale', async () => {
+  test('reviews the highest revision once and records lower ones as stale, when messages are late, duplicated or out of order', async () => {
     const cases = Array.from({ length: 20 }, () => randomUUID());
     const wave = cases.flatMap((caseRef) => [
       revised(facts(caseRef, 3)),
@@ -291,7 +291,7 @@ describe('country-risk', () => {
     expect(await ask(randomUUID(), 1, first.reviewId)).toEqual({ stands: false, reasons: ['review-unknown'] });
   });
 
-  test('an event changes the profile: the answer is no at once, open returns are reviewed again, AL-08 is raised; V-5 and V-5 later', async () => {
+  test('an event invalidates reviews at once, triggers new reviews of open returns and raises AL-08 (V-5 and V-5 later)', async () => {
     const [caseRef, ended] = [randomUUID(), randomUUID()];
     const withNote = baselineEvidence(TODAY, ['EV-06']);
     await send([
@@ -310,7 +310,7 @@ describe('country-risk', () => {
       .set(await as('ana.analyst'))
       .send({ country: 'AM', flag: 'crisisEvent', value: 'yes', source: 'GDACS Red, demonstration', from: TODAY })
       .expect(201);
-    expect(event.body.affectedReturns).toBe(5); // one, as an analyst is told it
+    expect(event.body.affectedReturns).toBe(5); // One return, rounded up for analysts.
     const first = await ask(caseRef, 1, before.reviewId);
     expect(first.stands).toBe(false);
     const again = await reviewOf(caseRef, ({ version }) => version === 2);
@@ -330,7 +330,7 @@ describe('country-risk', () => {
     ).toBe(true);
     expect(reviewsOf(ended)).toHaveLength(1);
 
-    // Without a crisis there and then, that a region is affected would hold nobody.
+    // Marking a region as affected requires a crisis there at that time, because the entry would otherwise block no return.
     for (const without of [
       { country: 'IS', from: TODAY },
       { country: 'AM', from: '2020-01-01', until: '2020-01-31' },
@@ -341,7 +341,7 @@ describe('country-risk', () => {
         .send({ ...without, flag: 'regionAffected', value: 'yes', source: 'field report, demonstration' });
       expect(refused.body.errors).toMatchObject([{ pointer: '#/flag', rule: 'crisis-first' }]);
     }
-    // The analyst shows that the region is not affected, and writes the region note: EV-06 joins the review without a revision.
+    // The analyst marks the region as unaffected and writes a regional assessment (EV-06), which the review uses without a new revision.
     const spared = await http()
       .post('/api/country-events')
       .set(await as('ana.analyst'))
@@ -358,7 +358,7 @@ describe('country-risk', () => {
         source: 'demonstration',
       })
       .expect(201);
-    // Neither counts before a second analyst agrees.
+    // Neither the event nor the assessment takes effect until a second analyst confirms it.
     expect(await ask(caseRef, 1, again.reviewId)).toEqual({ stands: true, reasons: [] });
     expect([spared.body.stands, noted.body.stands]).toEqual([false, false]);
     const awaiting = async () =>
@@ -381,7 +381,7 @@ describe('country-risk', () => {
       ({ safeguards, version }) => version > 2 && safeguards.some(({ code, status }) => code === 'SG-11' && status === 'satisfied'),
     );
     expect(later.safeguards.filter(({ status }) => status === 'open')).toEqual([]);
-    // Ending it brings the outcome back to the byte.
+    // Ending the event restores exactly the earlier outcome.
     await endEvent(event.body.eventId, 'The alert was lifted by its publisher.');
     const over = await reviewOf(caseRef, ({ version, outcomeDigest }) => version > later.version && outcomeDigest === before.outcomeDigest);
     expect(over.profileVersion).toBeGreaterThan(before.profileVersion);
@@ -396,7 +396,7 @@ describe('country-risk', () => {
       .expect(409);
   });
 
-  test('an assessment that a crisis overtook stays fallen when an act ends the crisis', async () => {
+  test('an assessment invalidated by a crisis stays invalid after an analyst ends the crisis', async () => {
     const dayBefore = (days: number): string => new Date(Date.parse(TODAY) - days * 86_400_000).toISOString().slice(0, 10);
     const enter = async (flag: string, region?: string, value = 'yes'): Promise<string> => {
       const { body } = await http()
@@ -440,7 +440,7 @@ describe('country-risk', () => {
     expect(await statusOf(unsaid)).toMatchObject({ status: 'open', standing: 'unanswered' });
   });
 
-  test('a crisis that meets somebody on the way, at the destination or before, is a critical alert for each of them', async () => {
+  test('a crisis at the destination or in transit raises a critical alert for each person who is travelling', async () => {
     const [travelling, passing, setsOut, later, arrived, unheardOf] = Array.from({ length: 6 }, () => randomUUID()) as string[];
     const to = { destinationCountry: 'XK', destinationRegion: null };
     const inDays = (days: number): string => new Date(Date.parse(TODAY) + days * 86_400_000).toISOString().slice(0, 10);
@@ -457,7 +457,7 @@ describe('country-risk', () => {
         ...{ departedAt: `${TODAY}T${hour}:00.000Z`, scheduledArrivalAt, outside: false, child: false, level: 'standard' as const },
       });
     await send([
-      departed(travelling!, 'XK', `${TODAY}T20:00:00.000Z`, '09:04'), // by a clock that is fast
+      departed(travelling!, 'XK', `${TODAY}T20:00:00.000Z`, '09:04'), // The sender's clock is fast.
       departed(passing!, COUNTRY, `${TODAY}T20:00:00.000Z`),
       departed(unheardOf!, 'XK', null),
       departed(arrived!, 'XK', `${inDays(-1)}T20:00:00.000Z`),
@@ -485,7 +485,7 @@ describe('country-risk', () => {
       dueAt: `${TODAY}T10:00:00.000Z`,
       audience: [{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }],
     });
-    // One stays after all before it ends: the alert about them ends with it like the others.
+    // One return is withdrawn before the event ends. Its alert is cleared with the event, like the others.
     await send([withdrawn(setsOut!, 'XK')]);
     const stays = 'SELECT FROM reviewed_return WHERE case_ref = $1 AND NOT is_open';
     await until(async () => ((await db.query(stays, [setsOut])).rowCount === 1 ? true : undefined));
@@ -498,7 +498,7 @@ describe('country-risk', () => {
     await until(() => Promise.resolve(cleared(body.eventId).length === 5 ? true : undefined));
     expect(cleared(body.eventId).toSorted()).toEqual(keys.toSorted());
 
-    // One with a last day ends by itself.
+    // An event with a last day ends automatically.
     const { body: brief } = await http()
       .post('/api/country-events')
       .set(await as('ana.analyst'))
@@ -511,7 +511,7 @@ describe('country-risk', () => {
     clock.set(`${TODAY}T09:00:00Z`);
   });
 
-  test('a removal that is heard of after the crisis that met it is the same alert; revised abroad, its case stays ended', async () => {
+  test('a removal reported after a crisis also alerts about the traveller, and a later revision does not reopen the case', async () => {
     const [removed, afterwards] = [randomUUID(), randomUUID()];
     const to = { destinationCountry: 'ME', destinationRegion: null, travelWindow: null };
     await send([submitted(facts(removed, 1, to))]);
@@ -538,29 +538,32 @@ describe('country-risk', () => {
   test.each([
     [ReturnSubmitted, 1, 'MK'],
     [ReturnRevised, 2, 'BA'],
-  ])('a crisis on the way is told when the facts that name the country come after it (%#)', async (type, revision, country) => {
-    const caseRef = randomUUID();
-    await send([
-      messageOf(ReturnDeparted, {
-        ...{ caseRef, revision, version: 2, authority: 'authority-north', destinationCountry: COUNTRY, at: clock.now().toISOString() },
-        ...{ departedAt: `${TODAY}T08:00:00.000Z`, scheduledArrivalAt: null, outside: true, child: false, level: null },
-      }),
-    ]);
-    await until(async () => (await db.query('SELECT FROM reviewed_return WHERE case_ref = $1', [caseRef])).rows[0]);
-    const { body } = await http()
-      .post('/api/country-events')
-      .set(await as('ana.analyst'))
-      .send({ country, flag: 'crisisEvent', value: 'yes', source: 'war, demonstration', from: TODAY })
-      .expect(201);
-    await send([messageOf(type, facts(caseRef, revision, {}, { transitCountries: [country] }))]);
-    const raised = await until(() => published.find(({ body: of }) => of['dedupeKey'] === `AL-08:${body.eventId}:${caseRef}`));
-    expect(raised.body).toMatchObject({ severity: 'critical', caseRef, country });
-  });
+  ])(
+    'raises the alert for a crisis in transit when the facts that name the country arrive after it (%#)',
+    async (type, revision, country) => {
+      const caseRef = randomUUID();
+      await send([
+        messageOf(ReturnDeparted, {
+          ...{ caseRef, revision, version: 2, authority: 'authority-north', destinationCountry: COUNTRY, at: clock.now().toISOString() },
+          ...{ departedAt: `${TODAY}T08:00:00.000Z`, scheduledArrivalAt: null, outside: true, child: false, level: null },
+        }),
+      ]);
+      await until(async () => (await db.query('SELECT FROM reviewed_return WHERE case_ref = $1', [caseRef])).rows[0]);
+      const { body } = await http()
+        .post('/api/country-events')
+        .set(await as('ana.analyst'))
+        .send({ country, flag: 'crisisEvent', value: 'yes', source: 'war, demonstration', from: TODAY })
+        .expect(201);
+      await send([messageOf(type, facts(caseRef, revision, {}, { transitCountries: [country] }))]);
+      const raised = await until(() => published.find(({ body: of }) => of['dedupeKey'] === `AL-08:${body.eventId}:${caseRef}`));
+      expect(raised.body).toMatchObject({ severity: 'critical', caseRef, country });
+    },
+  );
 
   test.each([
     ['departure', 'BG'],
     ['facts', 'HR'],
-  ])('a crisis and the %s that it meets do not miss each other when they are written at the same time', async (last, country) => {
+  ])('raises the alert when a crisis and the affected %s are written concurrently', async (last, country) => {
     const [open, caseRef] = [randomUUID(), randomUUID()];
     const departure = messageOf(ReturnDeparted, {
       ...{ caseRef, revision: 1, version: 2, authority: 'authority-north', destinationCountry: COUNTRY, at: clock.now().toISOString() },
@@ -574,7 +577,7 @@ describe('country-risk', () => {
     await send([alsoPasses!, before]);
     await reviewOf(open);
     await until(() => has('SELECT FROM reviewed_return WHERE case_ref = $1', caseRef));
-    // The event has looked for travellers, and is held before its commit.
+    // The event has already searched for travellers, and is blocked before its commit.
     await db.query('BEGIN; LOCK TABLE event_alert IN SHARE MODE');
     const entered = http()
       .post('/api/country-events')
@@ -600,14 +603,14 @@ describe('country-risk', () => {
     ['RS', 'RS-KM'],
     ['RS', 'RS-28'],
     ['XK', 'RS-28'],
-  ])('a crisis or a warning in Kosovo is refused as %s, %s: it would touch no return there', async (country, region) => {
-    const said = { region, source: 'war, demonstration' };
+  ])('rejects a crisis or warning for Kosovo entered as %s, %s, because it would affect no return there', async (country, region) => {
+    const overrides = { region, source: 'war, demonstration' };
     for (const [path, body] of [
-      ['/api/country-events', { ...said, country, flag: 'crisisEvent', value: 'yes', from: TODAY }],
-      [`/api/countries/${country}/region-overrides`, { ...said, dimension: 'D1', effect: 'raise', level: 'extreme', from: TODAY }],
+      ['/api/country-events', { ...overrides, country, flag: 'crisisEvent', value: 'yes', from: TODAY }],
+      [`/api/countries/${country}/region-overrides`, { ...overrides, dimension: 'D1', effect: 'raise', level: 'extreme', from: TODAY }],
       [
         `/api/countries/${country}/region-notes`,
-        { ...said, outcome: 'adverse', dated: TODAY, summary: 'Returns there are dangerous now.' },
+        { ...overrides, outcome: 'adverse', dated: TODAY, summary: 'Returns there are dangerous now.' },
       ],
     ] as const) {
       const refused = await http()
@@ -630,7 +633,7 @@ describe('country-risk', () => {
     },
   );
 
-  test('a review past its end is made again as of then, and evidence that ended opens its safeguard', async () => {
+  test('an expired review is repeated, and evidence that has expired by then opens its safeguard', async () => {
     const caseRef = randomUUID();
     await send([submitted(facts(caseRef, 1, { destinationCountry: 'AL', destinationRegion: 'AL-11' }))]);
     const before = await reviewOf(caseRef);
@@ -643,7 +646,7 @@ describe('country-risk', () => {
     clock.set(`${TODAY}T09:00:00Z`);
   });
 
-  test('a review is read with its trace, only by those whose case it is, and replays to the same bytes', async () => {
+  test('a review and its trace are visible only to users with access to the case, and replay identically', async () => {
     const caseRef = randomUUID();
     await send([submitted(facts(caseRef, 1, {}, { threatsReceived: 'unknown' }))]);
     const { reviewId } = await reviewOf(caseRef);
@@ -653,7 +656,7 @@ describe('country-risk', () => {
       .set(await as('olga.officer'))
       .expect(200);
     expect(body).toMatchObject({ reviewId, caseRef, revision: 1, identical: true });
-    // An unknown grave counts as one major; row and column of the matrix, and what stands where they meet.
+    // An unknown grave factor counts as one major. The response gives the matrix row, column and cell.
     expect(body).toMatchObject({
       counts: { graves: 0, majors: 1, minors: 0 },
       levels: { individual: 'moderate', destination: 'moderate', overall: 'elevated' },
@@ -678,7 +681,7 @@ describe('country-risk', () => {
       .get(url)
       .set(await as('mona.monitor'))
       .expect(200);
-    // Another authority's officer finds nothing; a representative may not ask here at all.
+    // Another authority's officer gets 404, and a representative may not use this route at all.
     for (const [stranger, status] of [
       ['oskar.officer', 404],
       ['rita.representative', 403],
@@ -693,8 +696,8 @@ describe('country-risk', () => {
       .set(await as('ana.analyst'))
       .expect(403);
     await http().get(url).expect(401);
-    // Whoever it is about may have the same (GDPR 15): intake asks for it.
-    const whole = await app.get(RabbitMqClient).ask(messageOf(ReviewsQuestion, { caseRef }), ReviewsAnswer, { timeoutMs: 5_000 });
+    // The person has a right to the same data (GDPR Art. 15), which intake requests for them.
+    const whole = await app.get(RabbitMqClient).ask(messageOf(ReviewsQuestion, { caseRef, skip: 0 }), ReviewsAnswer, { timeoutMs: 5_000 });
     expect(whole.reviews).toEqual([body]);
     const list = await http()
       .get(`/api/risk-reviews?caseRef=${caseRef}`)
@@ -709,17 +712,19 @@ describe('country-risk', () => {
     expect(replay.body.replayed).toEqual(replay.body.stored);
     const audit = await db.query('SELECT action FROM audit_entry WHERE subject = $1 ORDER BY audit_entry_id', [caseRef]);
     expect(audit.rows.map(({ action }) => action)).toEqual([...Array<string>(3).fill('risk-review.read'), 'risk-review.replay']);
-    // Reviewed for years, it is told more than a screen shows, and the newest first.
+    // For a case with years of reviews, the reply contains more reviews than the screen shows, newest first.
     await db.query(
       `INSERT INTO risk_review SELECT older.* FROM risk_review r, generate_series(1, 1100) n,
          jsonb_populate_record(r, jsonb_build_object('review_id', gen_random_uuid(), 'version', r.version - n)) older WHERE r.case_ref = $1`,
       [caseRef],
     );
-    const { reviews } = await app.get(RabbitMqClient).ask(messageOf(ReviewsQuestion, { caseRef }), ReviewsAnswer, { timeoutMs: 5_000 });
-    expect([reviews.length, reviews[0], reviews.at(-1)?.['version']]).toEqual([MOST_ON_RECORD, body, 2 - MOST_ON_RECORD]);
-    const older = messageOf(ReviewsQuestion, { caseRef, skip: MOST_ON_RECORD });
+    const { reviews } = await app
+      .get(RabbitMqClient)
+      .ask(messageOf(ReviewsQuestion, { caseRef, skip: 0 }), ReviewsAnswer, { timeoutMs: 5_000 });
+    expect([reviews.length, reviews[0], reviews.at(-1)?.['version']]).toEqual([MAX_EXPORT_ENTRIES, body, 2 - MAX_EXPORT_ENTRIES]);
+    const older = messageOf(ReviewsQuestion, { caseRef, skip: MAX_EXPORT_ENTRIES });
     const rest = await app.get(RabbitMqClient).ask(older, ReviewsAnswer, { timeoutMs: 5_000 });
-    expect([rest.reviews.length, rest.reviews[0]?.['version']]).toEqual([101, 1 - MOST_ON_RECORD]);
+    expect([rest.reviews.length, rest.reviews[0]?.['version']]).toEqual([101, 1 - MAX_EXPORT_ENTRIES]);
     await db.query('DELETE FROM risk_review WHERE case_ref = $1 AND version < 1', [caseRef]);
   });
 
@@ -736,16 +741,18 @@ describe('country-risk', () => {
       .set(await as('mona.monitor'))
       .expect(200);
     expect(body.identical).toBe(false);
-    await until(() => Promise.resolve(published.find(({ type, body: said }) => type === 'attention.raised' && said['code'] === 'AL-23')));
+    await until(() =>
+      Promise.resolve(published.find(({ type, body: overrides }) => type === 'attention.raised' && overrides['code'] === 'AL-23')),
+    );
   });
 
-  test('every stored review replays to the same bytes but the one that was tampered with', async () => {
-    const otherwise: string[] = [];
-    const { replayed, different } = await app.get(ReplayService).replayAll((reviewId) => otherwise.push(reviewId));
+  test('every stored review replays identically, except the one that was tampered with', async () => {
+    const differing: string[] = [];
+    const { replayed, different } = await app.get(ReplayService).replayAll((reviewId) => differing.push(reviewId));
     const { rows } = await db.query('SELECT count(*)::int AS n FROM risk_review');
     expect(replayed).toBe(rows[0].n);
     expect(replayed).toBeGreaterThan(40);
-    expect({ different, otherwise: otherwise.length }).toEqual({ different: 1, otherwise: 1 });
+    expect({ different, otherwise: differing.length }).toEqual({ different: 1, otherwise: 1 });
   });
 
   test('countries are listed with level and gaps; a profile shows every value with its provenance and age', async () => {
@@ -774,7 +781,7 @@ describe('country-risk', () => {
       .set(await as('olga.officer'))
       .expect(200);
     expect(then.body).toMatchObject({ profileVersion: 0, level: 'unknown' });
-    // Each day of the history shows the level that it names.
+    // The profile of each day in the history has the level that the history lists.
     const history = await http()
       .get('/api/countries/GE/levels')
       .set(await as('olga.officer'))
@@ -800,7 +807,7 @@ describe('country-risk', () => {
     }
   });
 
-  test('an analyst enters a value with its source; wrong ones are refused by field and change nothing', async () => {
+  test('an analyst enters a value with its source, and invalid values are rejected per field without any change', async () => {
     const good = {
       indicator: 'tip-tier',
       value: '2',
@@ -832,7 +839,7 @@ describe('country-risk', () => {
       [{ indicator: 'wgi-rule-of-law', value: '1e1' }, '#/value'],
       [{ referenceEnd: '2027-03-31' }, '#/referenceEnd'],
       [{ referenceEnd: '2026-02-30' }, '#/referenceEnd'],
-      // One analyst would lower it alone.
+      // A regional value would let a single analyst lower the level.
       [{ indicator: 'ucdp-deaths', value: '0', region: 'SE-AB' }, '#/region'],
       [{ more: 1 }, '#/more'],
     ] as const) {
@@ -847,16 +854,16 @@ describe('country-risk', () => {
     expect(after.body.profileVersion).toBe(version);
   });
 
-  test('an indicator whose every value is stale is told to the analysts, once a source (AL-22)', async () => {
+  test('alerts analysts once per source when every value of an indicator is stale (AL-22)', async () => {
     published.length = 0;
-    // And the looks: returns of these tests lead also where nobody looked.
-    const stale = await app.get(IndicatorWatchService).look();
+    // The stale indicators include the analysts' checks, because some returns in these tests go to unchecked destinations.
+    const stale = await app.get(IndicatorWatchService).check();
     expect(stale).toContain('inform-conflict-intensity');
-    const told = await until(() => {
+    const alerts = await until(() => {
       const found = published.filter(({ type, body }) => type === 'attention.raised' && body['code'] === 'AL-22');
       return Promise.resolve(found.length >= stale.length ? found : undefined);
     });
-    expect(told.map(({ body }) => body['dedupeKey'])).toEqual(stale.map((indicator) => `AL-22:${indicator}`));
+    expect(alerts.map(({ body }) => body['dedupeKey'])).toEqual(stale.map((indicator) => `AL-22:${indicator}`));
   });
 
   test('the rulebook is served with its sources resolved', async () => {
@@ -865,11 +872,11 @@ describe('country-risk', () => {
       .set(await as('carla.coordinator'))
       .expect(200);
     expect(body.digest).toMatch(/^[0-9a-f]{64}$/);
-    expect(body.safeguards).toHaveLength(51);
+    expect(body.safeguards).toHaveLength(52);
     expect(body.safeguards[0].sources.every(({ title }: { title: string }) => title.length > 5)).toBe(true);
   });
 
-  test('two analysts at once: both changes are in, versions follow each other', async () => {
+  test('concurrent changes by two analysts are both stored, in consecutive versions', async () => {
     const enter = async (indicator: string, value: string) =>
       http()
         .post('/api/countries/NO/indicators')
@@ -899,7 +906,7 @@ describe('country-risk', () => {
     );
   });
 
-  test('while a profile changes over and over, no review stays behind', async () => {
+  test('every review ends up current when a profile changes repeatedly', async () => {
     const cases = Array.from({ length: 60 }, () => randomUUID());
     const changes = (async () => {
       for (let index = 0; index < 10; index += 1) {

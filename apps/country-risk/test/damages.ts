@@ -6,13 +6,13 @@ import { zipOf } from './zip.js';
 export interface Damage {
   readonly title: string;
   readonly bytes: () => Buffer;
-  /** Row (as a spreadsheet counts) and column that the refusal has to name. */
+  /** The spreadsheet row and column that the refusal must name. */
   readonly names?: { readonly row?: number; readonly column?: string };
 }
 
-/** Row of data that is damaged, from the first one. */
-const HIT = 7;
-const HIT_ROW = HIT + 2;
+/** The index of the data row that is damaged. */
+const DAMAGED_INDEX = 7;
+const DAMAGED_ROW = DAMAGED_INDEX + 2;
 type Table = { header: string[]; rows: string[][] };
 
 function changed(sample: SampleTable, change: (table: Table) => void): Buffer {
@@ -26,10 +26,10 @@ const columnsRead = ({ country, numbers, classes, years }: SampleTable): string[
 ];
 const put = (sample: SampleTable, column: string, value: string) => (): Buffer =>
   changed(sample, ({ header, rows }) => {
-    rows[HIT]![header.indexOf(column)] = value;
+    rows[DAMAGED_INDEX]![header.indexOf(column)] = value;
   });
 
-/** What is no number of anything, whatever the publisher. */
+/** Texts that are not a valid number for any publisher. */
 const NO_NUMBERS = [
   'abc',
   'NaN',
@@ -67,7 +67,7 @@ function byBytes(sample: SampleTable): Damage[] {
     damaged('truncated in the header', () => header.subarray(0, Math.floor(header.length / 2))),
     damaged('a header and nothing else', () => header),
     damaged('truncated in a row', () => good.subarray(0, good.lastIndexOf(44)), { row: sample.rows.length + 1 }),
-    damaged('an open quotation mark', () => changed(sample, ({ rows }) => (rows[HIT]![0] = 'x')).fill('"', 0, 1)),
+    damaged('an open quotation mark', () => changed(sample, ({ rows }) => (rows[DAMAGED_INDEX]![0] = 'x')).fill('"', 0, 1)),
     damaged('a quotation mark in the middle', () => Buffer.concat([good, Buffer.from('\nab"c,"d"e')])),
     damaged('noise', () => Buffer.from(Array.from({ length: 4_096 }, (_, index) => (index * 7919 + 131) % 256))),
     damaged('a page instead of a table', () => Buffer.from('<!DOCTYPE html><html><body>Access denied</body></html>')),
@@ -108,12 +108,13 @@ function byShape(sample: SampleTable): Damage[] {
     change('no header', (table) => {
       table.header = table.rows.shift()!;
     }),
-    change('the header once more in the middle', ({ header, rows }) => rows.splice(HIT, 0, [...header]), { row: HIT_ROW }),
-    change('a cell too few', ({ rows }) => rows[HIT]!.pop(), { row: HIT_ROW }),
-    change('a cell too many', ({ rows }) => rows[HIT]!.push('extra'), { row: HIT_ROW }),
-    change('a row shifted to the left', ({ rows }) => rows[HIT]!.push(rows[HIT]!.shift()!), { row: HIT_ROW }),
-    change('a row shifted to the right', ({ rows }) => rows[HIT]!.unshift(rows[HIT]!.pop()!), { row: HIT_ROW }),
-    // Where a row without a country is left out, so is this one, and the preview says so.
+    change('the header once more in the middle', ({ header, rows }) => rows.splice(DAMAGED_INDEX, 0, [...header]), { row: DAMAGED_ROW }),
+    change('a cell too few', ({ rows }) => rows[DAMAGED_INDEX]!.pop(), { row: DAMAGED_ROW }),
+    change('a cell too many', ({ rows }) => rows[DAMAGED_INDEX]!.push('extra'), { row: DAMAGED_ROW }),
+    change('a row shifted to the left', ({ rows }) => rows[DAMAGED_INDEX]!.push(rows[DAMAGED_INDEX]!.shift()!), { row: DAMAGED_ROW }),
+    change('a row shifted to the right', ({ rows }) => rows[DAMAGED_INDEX]!.unshift(rows[DAMAGED_INDEX]!.pop()!), { row: DAMAGED_ROW }),
+    // Omits these damages for a source that skips rows without a country. Such a source skips the damaged rows too, and its preview reports
+    // that.
     ...(sample.mayNameNoCountry === true
       ? []
       : [
@@ -157,7 +158,7 @@ function byCell(sample: SampleTable): Damage[] {
   const cell = (column: string, value: string): Damage => ({
     title: `${column} is ${JSON.stringify(value)}`,
     bytes: put(sample, column, value),
-    names: { row: HIT_ROW, column },
+    names: { row: DAMAGED_ROW, column },
   });
   const all = (columns: readonly string[], values: readonly string[]): Damage[] =>
     columns.flatMap((column) => values.filter((value) => !sample.missing.includes(value)).map((value) => cell(column, value)));
@@ -175,26 +176,26 @@ function byCell(sample: SampleTable): Damage[] {
       bytes: () => {
         const lines = csvOf(sample.header, sample.rows).split('\n');
         return Buffer.concat([
-          Buffer.from(`${lines.slice(0, HIT + 1).join('\n')}\n`),
+          Buffer.from(`${lines.slice(0, DAMAGED_INDEX + 1).join('\n')}\n`),
           broken,
-          Buffer.from(lines.slice(HIT + 1).join('\n')),
+          Buffer.from(lines.slice(DAMAGED_INDEX + 1).join('\n')),
         ]);
       },
-      names: { row: HIT_ROW },
+      names: { row: DAMAGED_ROW },
     },
     ...(sample.repeatable === true
       ? []
       : [
           {
             title: 'a row twice',
-            bytes: () => changed(sample, ({ rows }) => rows.splice(HIT, 0, [...rows[HIT - 1]!])),
-            names: { row: HIT_ROW },
+            bytes: () => changed(sample, ({ rows }) => rows.splice(DAMAGED_INDEX, 0, [...rows[DAMAGED_INDEX - 1]!])),
+            names: { row: DAMAGED_ROW },
           },
           { title: 'every row twice', bytes: () => changed(sample, (table) => table.rows.push(...table.rows.map((row) => [...row]))) },
         ]),
   ];
 }
 
-/** Every way of spoiling a table that is tried on each source. */
+/** Returns all the damaged variants of a table that are tried on each source. */
 export const damagesOf = (sample: SampleTable): Damage[] =>
   [...byBytes(sample), ...byShape(sample), ...byCell(sample)].filter(({ title }) => sample.everyday?.test(title) !== true);

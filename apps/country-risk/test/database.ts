@@ -3,8 +3,11 @@ import type { TestDatabase } from '@safeguard/testing';
 import pg from 'pg';
 import { SCHEMA } from '../src/database/index.js';
 
-/** For a service that runs alone: what its neighbours say goes through its own outbox. */
-export async function databaseWithoutNeighbours(): Promise<TestDatabase> {
+/**
+ * Creates a database for running the service without its peer services. Tests can send the peers' messages through the service's own
+ * outbox.
+ */
+export async function databaseWithoutPeers(): Promise<TestDatabase> {
   const database = await testDatabase('country-risk', SCHEMA);
   const owner = new pg.Client({ connectionString: database.ownerUrl });
   await owner.connect();

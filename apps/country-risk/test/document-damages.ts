@@ -1,11 +1,11 @@
-import type { Given } from '../src/indicator/source/read-period.js';
+import type { Given } from '../src/country-data/indicator/source/read-period.js';
 import { readAs, refusalOf } from './read-source.js';
 
-/** A spoilt document, and a part of what its refusal has to point at. */
+/** A damaged document, with part of the position that the rejection message must name. */
 export type Variant = readonly [title: string, bytes: Buffer, names: string];
-export type Spoil = readonly [title: string, text: string, names: string];
+export type Corruption = readonly [title: string, text: string, names: string];
 
-/** Tries every variant; answers those that were taken, or whose refusal names another place. */
+/** Tries every variant. Returns those that were accepted, or whose refusal names another position. */
 export async function survivors(source: string, variants: readonly Variant[], given: Given): Promise<string[]> {
   const wrong: string[] = [];
   for (const [title, bytes, names] of variants) {
@@ -19,7 +19,7 @@ export async function survivors(source: string, variants: readonly Variant[], gi
   return wrong;
 }
 
-export const WHOLE: readonly (readonly [string, Buffer])[] = [
+export const INVALID_DOCUMENTS: readonly (readonly [string, Buffer])[] = [
   ['nothing', Buffer.alloc(0)],
   ['noise', Buffer.from(Array.from({ length: 2_000 }, (_, index) => (index * 7919 + 131) % 256))],
   ['a table', Buffer.from('a,b\n1,2\n')],
@@ -47,8 +47,8 @@ export const truncations = (text: string): Variant[] =>
     Buffer.from(text.slice(0, Math.floor(text.length * part))),
     '',
   ]);
-export const replaced = (text: string, spoils: readonly Spoil[]): Variant[] =>
-  spoils.map(([from, to, names]) => {
+export const replaced = (text: string, corruptions: readonly Corruption[]): Variant[] =>
+  corruptions.map(([from, to, names]) => {
     if (!text.includes(from)) throw new Error(`the sample has no ${from}`);
     return [`${from} → ${to}`, Buffer.from(text.replace(from, to)), names];
   });

@@ -3,17 +3,18 @@ import { createServer } from 'node:http';
 import type { IncomingHttpHeaders, Server, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { COUNTRIES } from '@safeguard/contracts';
-import { loadSources } from '../src/indicator/source/load-sources.js';
+import { UK_NOTES_FEED } from '../src/country-data/feed/uk-notes/uk-notes.js';
+import { loadSources } from '../src/country-data/indicator/source/load-sources.js';
 
 export interface FeedRequest {
   readonly url: URL;
   readonly headers: IncomingHttpHeaders;
   status?: number;
 }
-/** Returns a text or a JSON document, or answers by itself and returns nothing. */
+/** Returns a text or a JSON document, or writes the response itself and returns nothing. */
 export type Publisher = (url: URL, response: ServerResponse) => string | object | undefined | void;
 
-/** Stands in for all publishers on loopback. Each feed lies under its source's name; bodies get an ETag. */
+/** Stands in for all publishers on loopback. Each feed is served under its source's name, with an ETag. */
 export class FeedServer {
   readonly requests: FeedRequest[] = [];
   private readonly publishers = new Map<string, Publisher>();
@@ -41,9 +42,12 @@ export class FeedServer {
     return `http://127.0.0.1:${String((this.server.address() as AddressInfo).port)}`;
   }
 
-  /** Turns feeds on. Every described feed points to this server, on or off, so that no test can call a publisher. */
+  /**
+   * Returns the settings that enable feeds. Every described feed points to this server, enabled or not, so that no test can call a real
+   * publisher.
+   */
   settings(enabled: string): Record<string, string> {
-    const names = [...loadSources().byName.values()].flatMap(({ source, fetch }) => (fetch === undefined ? [] : [source]));
+    const names = [...loadSources().byName.values(), UK_NOTES_FEED].flatMap(({ source, fetch }) => (fetch === undefined ? [] : [source]));
     return {
       COUNTRY_RISK_FEEDS: enabled,
       COUNTRY_RISK_FEED_URLS: JSON.stringify(Object.fromEntries(names.map((name) => [name, `${this.origin}/${name}`]))),
@@ -71,7 +75,7 @@ export interface GdacsEvent {
   readonly from?: Date;
 }
 
-/** Invented events in the layout of the GDACS feed, among green ones in enough countries for a whole feed. */
+/** Builds a GDACS feed of invented events, padded with green alerts in enough countries to count as a complete feed. */
 export function gdacsFeed(at: Date, events: readonly GdacsEvent[] = []): string {
   const quiet = COUNTRIES.filter(([, , name]) => /^C[a-z]+$/.test(name)).map(([, , country], id): GdacsEvent => ({
     id,

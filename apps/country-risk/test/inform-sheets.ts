@@ -2,15 +2,15 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { COUNTRIES } from '@safeguard/contracts';
 import { zipEntries } from '@safeguard/uploads';
-import { readSheets } from '../src/indicator/source/workbook.loader.js';
-import type { Cell, Sheets } from '../src/indicator/source/workbook.loader.js';
+import { readSheets } from '../src/country-data/indicator/source/workbook.loader.js';
+import type { Cell, Sheets } from '../src/country-data/indicator/source/workbook.loader.js';
 import { shippedRulebook } from '../src/rulebook/load-rulebook.js';
 import { SHARED_DATA } from './read-source.js';
 
 const shared = join(SHARED_DATA, 'inform_risk/inform_risk_2025_v070.xlsx');
 export const MAIN = 'INFORM Risk 2025 (a-z)';
 
-/** A workbook of our own in the publisher's shape, for clones that lie beside no shared folder: the figures are invented and consistent. */
+/** Builds an invented but consistent workbook in the publisher's layout, for clones without the shared data folder. */
 function inventedSheets(): Sheets {
   const codes = readFileSync(join(dirname(shippedRulebook()), 'test/inform-risk-2025-v070.csv'), 'utf8')
     .split('\n')
@@ -47,6 +47,6 @@ function inventedSheets(): Sheets {
 const ALPHA3: Record<string, string> = {};
 for (const [alpha2, alpha3] of COUNTRIES) ALPHA3[alpha2] = alpha3;
 
-/** The publisher's workbook, where it lies beside the project. */
+/** The publisher's real workbook, if the shared data folder exists. */
 export const workbook = existsSync(shared) ? readFileSync(shared) : undefined;
-export const sheets: Sheets = workbook === undefined ? inventedSheets() : await readSheets(workbook, [...zipEntries(workbook, Error)]);
+export const sheets: Sheets = workbook === undefined ? inventedSheets() : await readSheets(await zipEntries(workbook, Error));

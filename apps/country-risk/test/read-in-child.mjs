@@ -9,9 +9,9 @@ import { Readable } from 'node:stream';
 
 const dist = new URL('../../../dist/apps/country-risk/src/', import.meta.url);
 const load = (path) => import(new URL(path, dist).href);
-const { loadSources } = await load('indicator/source/load-sources.js');
-const { readFile } = await load('indicator/source/read-file.loader.js');
-const { regionNames } = await load('indicator/source/region-names.loader.js');
+const { loadSources } = await load('country-data/indicator/source/load-sources.js');
+const { readFile } = await load('country-data/indicator/source/read-file.loader.js');
+const { regionNames } = await load('country-data/indicator/source/region-names.loader.js');
 const { loadRulebook } = await load('rulebook/load-rulebook.js');
 
 let bytes = 0;

@@ -1,22 +1,22 @@
 import { createReadStream } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
-import { RefusedImport } from '../src/indicator/import-format.js';
-import type { ImportProblem, ParsedEdition } from '../src/indicator/import-format.js';
-import { loadSources } from '../src/indicator/source/load-sources.js';
-import { readFile } from '../src/indicator/source/read-file.loader.js';
-import type { Given } from '../src/indicator/source/read-period.js';
-import { SourceReader } from '../src/indicator/source/read-source.js';
-import type { ReadingContext } from '../src/indicator/source/reading-context.js';
-import { regionNames } from '../src/indicator/source/region-names.loader.js';
-import type { SourceDescription } from '../src/indicator/source/source-description.js';
-import { sourceRows } from '../src/indicator/source/source-rows.loader.js';
+import { RefusedImport } from '../src/country-data/indicator/import-format.js';
+import type { ImportProblem, ParsedEdition } from '../src/country-data/indicator/import-format.js';
+import { loadSources } from '../src/country-data/indicator/source/load-sources.js';
+import { readFile } from '../src/country-data/indicator/source/read-file.loader.js';
+import type { Given } from '../src/country-data/indicator/source/read-period.js';
+import { SourceReader } from '../src/country-data/indicator/source/read-source.js';
+import type { ReadingContext } from '../src/country-data/indicator/source/reading-context.js';
+import { regionNames } from '../src/country-data/indicator/source/region-names.loader.js';
+import type { SourceDescription } from '../src/country-data/indicator/source/source-description.js';
+import { sourceRows } from '../src/country-data/indicator/source/source-rows.loader.js';
 import { loadRulebook, shippedRulebook } from '../src/rulebook/load-rulebook.js';
 
-/** The publishers' own files; clones of the project may lie beside none. */
+/** The folder with the publishers' real files. It lies outside the repository and may be absent. */
 export const SHARED_DATA = join(dirname(dirname(dirname(shippedRulebook()))), '../shared/data');
 export const TODAY = '2026-11-25';
-/** One population for all, where a test does not say which. */
+/** The default population of every country. */
 const TEN_MILLION = 10_000_000;
 
 const sources = loadSources();
@@ -38,7 +38,7 @@ const contextOf = (given: Given, population?: ReadonlyMap<string, number>): Read
   onFile: (_, country) => (population === undefined ? TEN_MILLION : population.get(country)),
 });
 
-/** Reads a file of the shared data, or bytes, as a source. */
+/** Reads a shared data file, or the given bytes, with a source description. */
 export async function readAs(
   source: string | SourceDescription,
   file: string | Buffer | AsyncIterable<Uint8Array>,
@@ -61,7 +61,7 @@ export async function readSheetsAs(
   return reader.end();
 }
 
-/** Why a reading is refused; fails if it is not. */
+/** Returns the problems for which a file is rejected, and fails if it is accepted. */
 export async function refusalOf(reading: Promise<ParsedEdition>): Promise<readonly ImportProblem[]> {
   try {
     await reading;

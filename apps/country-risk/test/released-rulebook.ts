@@ -3,6 +3,6 @@ import { gunzipSync } from 'node:zlib';
 import { compileRulebook } from '../src/rulebook/compile-rulebook.js';
 import type { Rulebook } from '../src/rulebook/compile-rulebook.js';
 
-/** The rulebook of release 0.2.0, as that release stored it. */
-export const releasedRulebook = (): Rulebook =>
-  compileRulebook(JSON.parse(gunzipSync(readFileSync(new URL('rulebook-0.2.0.json.gz', import.meta.url))).toString()));
+/** The rulebook of an earlier release, as that release stored it. */
+export const releasedRulebook = (release: '0.2.0' | '0.3.0' = '0.2.0'): Rulebook =>
+  compileRulebook(JSON.parse(gunzipSync(readFileSync(new URL(`rulebook-${release}.json.gz`, import.meta.url))).toString()));

@@ -27,11 +27,11 @@ import { CountryRiskConfig } from '../src/country-risk.config.js';
 import { countryRiskOptions } from '../src/country-risk.service-options.js';
 import type { Rulebook } from '../src/rulebook/compile-rulebook.js';
 import { SHIPPED_RULEBOOK } from '../src/rulebook/rulebook.service.js';
-import { databaseWithoutNeighbours } from './database.js';
+import { databaseWithoutPeers } from './database.js';
 
 export const TODAY = '2026-11-20';
 
-/** What intake derives for V-0. */
+/** The facts that intake derives for the baseline case (V-0). */
 export const DERIVED: Facts = {
   ageBand: '21-29',
   isChild: 'no',
@@ -41,7 +41,7 @@ export const DERIVED: Facts = {
   exposedGroup: 'not-disclosed',
 };
 
-/** V-0 as intake announces it, to a demonstration destination. */
+/** Builds the baseline case (V-0) as intake publishes it, with a demonstration destination. */
 export function onRecord(overrides: Partial<FactsOnRecord> = {}, facts: Facts = {}): FactsOnRecord {
   return {
     caseRef: randomUUID(),
@@ -65,16 +65,16 @@ export function onRecord(overrides: Partial<FactsOnRecord> = {}, facts: Facts = 
   };
 }
 
-/** The reviews that a message announces, whether made of one return or of many together. */
+/** Returns the reviews in a message, which may announce one or many. */
 export function reviewsIn(message: object): RiskReviewCompleted[] {
-  const said = message as RiskReviewCompleted | RiskReviewsRenewed;
-  return 'cases' in said ? said.cases.map((one) => ({ ...said, ...one })) : [said];
+  const announcement = message as RiskReviewCompleted | RiskReviewsRenewed;
+  return 'cases' in announcement ? announcement.cases.map((one) => ({ ...announcement, ...one })) : [announcement];
 }
 
-/** country-risk over a database and a broker of its own, with somebody listening where intake would. */
+/** Runs country-risk with its own database and broker, and a listener in place of intake. */
 export class RunningService {
   readonly clock = new AdjustableClock(`${TODAY}T09:00:00Z`);
-  readonly told: RiskReviewCompleted[] = [];
+  readonly published: RiskReviewCompleted[] = [];
   app!: NestFastifyApplication;
   private database!: TestDatabase;
   private vhost!: TestVhost;
@@ -85,7 +85,7 @@ export class RunningService {
 
   static async start(settings: Readonly<Record<string, string>> = {}): Promise<RunningService> {
     const service = new RunningService();
-    [service.database, service.vhost, service.issuer] = await Promise.all([databaseWithoutNeighbours(), testVhost(), testIssuer()]);
+    [service.database, service.vhost, service.issuer] = await Promise.all([databaseWithoutPeers(), testVhost(), testIssuer()]);
     await service.run(undefined, settings);
     service.db = new SharedClient({ connectionString: service.database.superUrl });
     await service.db.connect();
@@ -97,26 +97,31 @@ export class RunningService {
     await channel.consume(
       queue,
       (message) => {
-        if (message !== null) service.told.push(...reviewsIn(JSON.parse(message.content.toString()) as object));
+        if (message !== null) service.published.push(...reviewsIn(JSON.parse(message.content.toString()) as object));
       },
       { noAck: true },
     );
     return service;
   }
 
-  /** The alerts that are raised from now on. */
-  async alerts(): Promise<AttentionRaised[]> {
-    const raised: AttentionRaised[] = [];
-    const channel = this.listening;
-    const { queue } = await channel.assertQueue('', { exclusive: true });
-    await channel.bindQueue(queue, EVENTS_EXCHANGE, 'attention.raised');
-    await channel.consume(queue, (message) => message && raised.push(JSON.parse(message.content.toString()) as AttentionRaised), {
-      noAck: true,
-    });
-    return raised;
+  /** Collects the alerts that are raised from now on. */
+  alerts(): Promise<AttentionRaised[]> {
+    return this.collect('attention.raised');
   }
 
-  /** Starts the process, with the rulebook it ships or another one. */
+  /** Collects the events of one type that are published from now on. */
+  async collect<T>(type: string): Promise<T[]> {
+    const events: T[] = [];
+    const channel = this.listening;
+    const { queue } = await channel.assertQueue('', { exclusive: true });
+    await channel.bindQueue(queue, EVENTS_EXCHANGE, type);
+    await channel.consume(queue, (message) => message && events.push(JSON.parse(message.content.toString()) as T), {
+      noAck: true,
+    });
+    return events;
+  }
+
+  /** Starts the service with the given rulebook, or by default with the shipped rulebook. */
   async run(rulebook?: Rulebook, settings: Readonly<Record<string, string>> = {}): Promise<void> {
     const config = loadConfig(CountryRiskConfig, {
       DATABASE_URL: this.database.url('country_risk_app'),
@@ -158,9 +163,9 @@ export class RunningService {
     return Promise.all(messages.map(({ caseRef }) => this.reviewOf(caseRef)));
   }
 
-  /** The first review of a return that is as wanted. Background work runs if there is none yet. */
+  /** Returns the first review of a return that matches `wanted`. Runs background work if no review matches yet. */
   async reviewOf(caseRef: string, wanted: (review: RiskReviewCompleted) => boolean = () => true): Promise<RiskReviewCompleted> {
-    const find = () => this.told.find((review) => review.caseRef === caseRef && wanted(review));
+    const find = () => this.published.find((review) => review.caseRef === caseRef && wanted(review));
     if (find() === undefined) await this.drain();
     const review = find();
     if (review === undefined) throw new Error(`No review of the return is as wanted: ${wanted.toString()}`);
@@ -175,7 +180,14 @@ export class RunningService {
       .send(body);
   }
 
-  /** By two analysts, or the second alone, of whom intake says that they are two people. */
+  /** Sends an analyst's change of something whose revision they have read. */
+  async change(method: 'put' | 'post' | 'delete', path: string, revision: number, body?: object): Promise<request.Response> {
+    const token = await this.issuer.token('ana.analyst');
+    const headers = { authorization: `Bearer ${token}`, 'idempotency-key': randomUUID(), 'if-match': `"${String(revision)}"` };
+    return request(this.app.getHttpServer())[method](path).set(headers).send(body);
+  }
+
+  /** Ends an event on behalf of two analysts, or of only the second analyst. A stub for intake confirms that they are different people. */
   async endEvent(eventId: string, reason: string, by: readonly DemoUserName[] = ['ana.analyst', 'anton.analyst']): Promise<void> {
     const intake = await Probe.open(this.vhost.url);
     await intake.answerFor('intake', { same: false });
@@ -183,7 +195,18 @@ export class RunningService {
     await intake.close();
   }
 
-  /** Answers as intake would until closed: accounts belong to different people, and these returns are approved. */
+  /** Applies an import that waits for a second analyst, as that analyst. */
+  async applyAsSecondAnalyst(importId: string): Promise<request.Response> {
+    const intake = await this.asIntake();
+    const response = await this.enter(`/api/indicator-imports/${importId}/application`, {}, 'anton.analyst');
+    await intake.close();
+    return response;
+  }
+
+  /**
+   * Replies to requests in place of intake until closed. It reports that accounts belong to different people and that the given returns are
+   * approved.
+   */
   async asIntake(approved: ReadonlySet<string> = new Set()): Promise<{ close(): Promise<void> }> {
     const channel = await this.broker.createChannel();
     await channel.consume('intake.requests', (message) => {
@@ -228,7 +251,7 @@ export class RunningService {
       .ask(messageOf(RiskReviewStandingQuestion, { caseRef, revision, reviewId }), StandingAnswer, { timeoutMs: 5_000 });
   }
 
-  /** Runs background work until every open return is reviewed by what is in force now, and the listeners have every message. */
+  /** Runs background work until every open return has a current review and the listeners have every message. */
   async drain(): Promise<void> {
     await drain(this.app);
     await catchUp(this.listening);

@@ -1,35 +1,35 @@
 import { COUNTRIES } from '@safeguard/contracts';
-import type { Given } from '../src/indicator/source/read-period.js';
+import type { Given } from '../src/country-data/indicator/source/read-period.js';
 
-/** A table in a publisher's shape with invented figures, and which of its columns carry what. */
+/** A table in a publisher's format with invented figures, and the role of each column. */
 export interface SampleTable {
   readonly source: string;
   readonly given: Pick<Given, 'edition' | 'asOf'>;
   readonly header: readonly string[];
   readonly rows: readonly (readonly string[])[];
   readonly country: string;
-  /** Columns of figures that are read as such. */
+  /** The columns that are read as numbers. */
   readonly numbers: readonly string[];
   /** Columns of the publisher's classes. */
   readonly classes: readonly string[];
   readonly years: readonly string[];
   /** Cells that are read as missing. */
   readonly missing: readonly string[];
-  /** What may stand twice, because it is summed or the worst counts. */
+  /** Whether a row may occur twice, because values are summed or the worst counts. */
   readonly repeatable?: boolean;
   readonly mayNameNoCountry?: boolean;
-  /** Titles of damages that are everyday spellings in a table that people type. */
+  /** Matches the titles of damages that are acceptable spellings in a hand-typed table. */
   readonly everyday?: RegExp;
 }
 
-// Congo alone may be one of two.
+// "Congo" is omitted, because it could mean either of two countries.
 const STATES = COUNTRIES.filter(([, , name]) => name !== 'Congo').slice(0, 60);
-/** An edition of these publishers has to cover the world. */
+/** Enough countries for the publishers whose editions must cover the whole world. */
 const WORLD = COUNTRIES.slice(0, 170);
 const sample = (table: SampleTable): SampleTable => table;
 const rank = (index: number): string => String((index * 7) % 100);
 
-/** Every source that comes as a table in text. */
+/** A sample for every source that is published as a text table. */
 export const SAMPLE_TABLES: readonly SampleTable[] = [
   sample({
     source: 'wgi',

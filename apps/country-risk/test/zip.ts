@@ -3,13 +3,13 @@ import { deflateRawSync } from 'node:zlib';
 interface Entry {
   readonly name: string;
   readonly data: Buffer;
-  /** `data` is compressed already. */
+  /** Whether `data` is already compressed. */
   readonly packed?: boolean;
-  /** Size the directory claims; the true one otherwise. */
+  /** The size that the directory declares. The default is the true size. */
   readonly declared?: number;
 }
 
-/** A ZIP archive that says what it likes about itself. */
+/** Builds a ZIP archive whose declared sizes may be false. */
 export function zipOf(entries: readonly Entry[]): Buffer {
   const files: Buffer[] = [];
   const directory: Buffer[] = [];

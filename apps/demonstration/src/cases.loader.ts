@@ -1,7 +1,8 @@
-import type { ReturnState } from '@safeguard/contracts';
+import type { Facts, ReturnState } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { setTimeout as pause } from 'node:timers/promises';
-import { INVENTED_CASES, OUTSIDERS } from './invented-cases.js';
+import { AssessmentLoader } from './assessment.loader.js';
+import { INVENTED_CASES, EXTERNAL_USERS } from './invented-cases.js';
 import type { InventedCase } from './invented-cases.js';
 import { Refused } from './public-api.client.js';
 import type { PublicApi } from './public-api.client.js';
@@ -12,7 +13,9 @@ interface Case {
   readonly caseRef: string;
   readonly state: ReturnState;
   readonly revision: number;
+  readonly facts: Facts;
   readonly persons: readonly { readonly personRef: string }[];
+  readonly evidence: readonly { readonly evidenceId: string; readonly verified: boolean }[];
 }
 
 interface SupportRequest {
@@ -26,18 +29,26 @@ interface Page<T> {
 }
 
 const PARTNER = 'carla.coordinator';
+const PARTNER_IN_NIGERIA = 'celia.coordinator';
 const MONITOR = 'mona.monitor';
-/** A case gets about a minute to reach its goal. */
-const [POLL_MS, MOST_POLLS] = [250, 240];
+/** Each case has about a minute to reach its target state. */
+const [POLL_MS, MAX_POLLS] = [250, 240];
 
 const APPROVAL = { outcome: 'approve', reasons: 'All safeguards are satisfied, consent is informed and support is confirmed.' };
-const REFUSAL = { outcome: 'refuse', reasons: 'Victim identification is incomplete and the time limit for an appeal is still running.' };
+const REFUSAL = {
+  outcome: 'refuse',
+  referForProtection: true,
+  reasons: 'Victim identification is incomplete and the time limit for an appeal is still running.',
+};
 const WITHDRAWAL = { by: 'person', reasons: 'The person has decided to apply for a residence permit instead.' };
 const CLOSING = { reason: 'registered-in-error', explanation: 'The person had only asked for advice. No return was planned.' };
 const STOP = { reasons: 'The lawyer reports a new threat. The return must wait until it has been assessed.' };
 const OWN_DEPARTURE = { by: 'person', knownThrough: 'person', account: 'Bought a ticket and travelled before the planned date.' };
 
-/** Takes the invented cases to their goals. Each step follows from the case's current state, so an interrupted load can be repeated. */
+/**
+ * Moves the invented cases to their target states. Each step is chosen from the case's current state, so an interrupted load can be
+ * repeated.
+ */
 export class CasesLoader {
   constructor(
     private readonly api: PublicApi,
@@ -45,7 +56,10 @@ export class CasesLoader {
     private readonly now: () => Date,
   ) {}
 
-  /** Returns one line for each case that the API would not take to its goal. Throws if the system cannot be reached. */
+  /**
+   * Loads the cases, and returns one line for each case that the API refused to advance to its target state. Throws if the system cannot be
+   * reached.
+   */
   async load(cases: readonly InventedCase[] = INVENTED_CASES): Promise<string[]> {
     const failures: string[] = [];
     for (const [index, invented] of cases.entries()) {
@@ -60,7 +74,7 @@ export class CasesLoader {
     return failures;
   }
 
-  /** Takes one case to its goal, and returns its reference. `number` is its file number. */
+  /** Advances one case to its target state, and returns the case reference. `number` is the case's file number. */
   async loadOne(invented: InventedCase, number: string): Promise<string> {
     const { goal, officer = 'olga.officer', access = [], objection } = invented;
     const { items } = await this.api.get<Page<Case>>(officer, `/api/returns?system=${FILE_SYSTEM}&number=${number}`);
@@ -68,18 +82,30 @@ export class CasesLoader {
     const { caseRef } = items[0] ?? (await this.api.post<Case>(officer, '/api/returns', body, number));
     if (goal === 'draft') return caseRef;
     const path = `/api/returns/${caseRef}`;
+    if (items.length === 0) await this.attachFile(path, officer);
     for (const role of access)
-      await this.api.post(officer, `${path}/access`, { userId: this.api.userIdOf(OUTSIDERS[role]), role }, `${number}-${role}`);
+      await this.api.post(officer, `${path}/access`, { userId: this.api.userIdOf(EXTERNAL_USERS[role]), role }, `${number}-${role}`);
+    if (invented.isAssessed === true) {
+      await new AssessmentLoader(this.api, this.now).load(caseRef);
+      await this.attachFile(path, officer);
+    }
     if (objection !== undefined) await this.api.post(MONITOR, `${path}/objections`, { grounds: objection }, `${number}-objection`);
     for (let polls = 0; ; polls += 1) {
       const found = await this.api.get<Case>(officer, path);
       if (found.state === goal) return caseRef;
-      if (polls === MOST_POLLS) throw new Refused(`is ${found.state}, not ${goal}`);
+      if (polls === MAX_POLLS) throw new Refused(`is ${found.state}, not ${goal}`);
       if (!(await this.advance(found, goal, officer))) await pause(POLL_MS);
     }
   }
 
-  /** Takes the next step towards the goal. False if the case has to wait for a service. */
+  /** Attaches an invented file to the evidence, because a reference alone would need a second signature or block a forced return. */
+  private async attachFile(path: string, officer: DemoUserName): Promise<void> {
+    const { evidence } = await this.api.get<Case>(officer, path);
+    const ids = evidence.filter(({ verified }) => !verified).map(({ evidenceId }) => evidenceId);
+    if (ids.length > 0) await this.api.upload(officer, `${path}/files?evidence=${ids.join()}`, 'invented.pdf', this.baseline.document);
+  }
+
+  /** Takes the next step towards the target state. Returns false if the case has to wait for a service. */
   private async advance(found: Case, goal: ReturnState, officer: DemoUserName): Promise<boolean> {
     const { caseRef, state, revision } = found;
     const act = async (action: string, body: object, user = officer): Promise<boolean> => {
@@ -94,13 +120,14 @@ export class CasesLoader {
       case 'awaiting-support': {
         const consent = { code: 'CN-02', given: true, whose: 'person', language: 'en', document: 'Invented consent form' };
         await act('consents', { ...consent, personRef: found.persons[0]?.personRef });
-        await this.confirmSupport(caseRef, officer);
+        await this.confirmSupport(caseRef, officer, found.facts.destinationCountry === 'NG' ? PARTNER_IN_NIGERIA : PARTNER);
         return false;
       }
       case 'ready-for-decision':
         return act('decision', APPROVAL);
       case 'approved':
-        // A regular departure needs an objection period of five working days, which a demonstration cannot wait for.
+        // Records a departure outside the regular process, because a demonstration cannot wait for the objection period of five working
+        // days.
         return goal === 'suspended' ? act('stop', STOP, MONITOR) : act('departure-outside', OWN_DEPARTURE);
       case 'departed-outside':
         await this.confirmArrival(caseRef);
@@ -110,9 +137,9 @@ export class CasesLoader {
     }
   }
 
-  private async confirmSupport(caseRef: string, officer: DemoUserName): Promise<void> {
-    const [wanted] = (await this.api.get<Page<SupportRequest>>(officer, `/api/support-requests?caseRef=${caseRef}`)).items;
-    const open = await this.api.get<Page<SupportRequest>>(PARTNER, '/api/support-requests?open=true&limit=200');
+  private async confirmSupport(caseRef: string, officer: DemoUserName, partner: DemoUserName): Promise<void> {
+    const wanted = (await this.api.get<Page<SupportRequest>>(officer, `/api/support-requests?caseRef=${caseRef}`)).items.at(-1);
+    const open = await this.api.get<Page<SupportRequest>>(partner, '/api/support-requests?open=true&limit=200');
     const request = open.items.find(({ supportRequestId }) => supportRequestId === wanted?.supportRequestId);
     if (request === undefined) return;
     const { supportRequestId: id, services, plannedWeeks } = request;
@@ -123,10 +150,10 @@ export class CasesLoader {
       caseworker: 'Caseworker on duty',
       alternate: 'Caseworker on call',
     };
-    await this.api.post(PARTNER, `/api/support-requests/${id}/confirmation`, confirmation, `${id}-confirmation`);
+    await this.api.post(partner, `/api/support-requests/${id}/confirmation`, confirmation, `${id}-confirmation`);
   }
 
-  /** Refused until the partner's service has heard of the departure; the next poll tries again. */
+  /** The request is refused until the partner service knows of the departure. The next poll tries again. */
   private async confirmArrival(caseRef: string): Promise<void> {
     const at = this.now().toISOString();
     try {

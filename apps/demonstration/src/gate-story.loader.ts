@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { addHours, wordsIn } from '@safeguard/contracts';
+import { addHours, vocabularyLabelsIn } from '@safeguard/contracts';
 import { CasesLoader } from './cases.loader.js';
 import { DESTINATIONS, inventedWord } from './invented-cases.js';
 import { MissionsLoader, MONITOR } from './missions.loader.js';
@@ -43,7 +43,7 @@ export class GateStory {
     private readonly api: PublicApi,
     private readonly baseline: Baseline,
     private readonly now: Date,
-    private readonly tell: (line: string) => void,
+    private readonly narrate: (line: string) => void,
   ) {}
 
   async play(): Promise<void> {
@@ -51,7 +51,7 @@ export class GateStory {
     await this.book(caseRef);
     const gatePath = await this.checkAtGate(caseRef);
     await this.report(caseRef);
-    this.tell(`Open the escort's page yourself: ${this.api.address}${gatePath}`);
+    this.narrate(`Open the escort's page yourself: ${this.api.address}${gatePath}`);
   }
 
   private async approve(): Promise<string> {
@@ -59,7 +59,7 @@ export class GateStory {
     const invented = { name, age: 34, facts: { ...DESTINATIONS.tirana, gender: 'masculine' }, goal: 'approved', travelIn: 0 } as const;
     const caseRef = await new CasesLoader(this.api, this.baseline, () => this.now).loadOne(invented, `GATE-${randomUUID()}`);
     const { caseNumber } = await this.api.get<{ caseNumber: string }>(OFFICER, `/api/returns/${caseRef}`);
-    this.tell(`${OFFICER} approves case ${caseNumber}. Monitors and lawyers now have five working days to object.`);
+    this.narrate(`${OFFICER} approves case ${caseNumber}. Monitors and lawyers now have five working days to object.`);
     return caseRef;
   }
 
@@ -71,20 +71,22 @@ export class GateStory {
       contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
     };
     await this.api.post(OFFICER, '/api/journeys', { legs: [flight], returns: [caseRef] }, `${caseRef}-journey`);
-    this.tell(`${OFFICER} ignores that, books a flight that leaves in two hours, and prints the escort's sheet.`);
+    this.narrate(`${OFFICER} ignores that, books a flight that leaves in two hours, and prints the escort's sheet.`);
   }
 
-  /** Returns the path behind the sheet's QR code. */
+  /** Returns the path that the sheet's QR code links to. */
   private async checkAtGate(caseRef: string): Promise<string> {
     const { sheets } = await this.api.get<{ sheets: readonly { path: string }[] }>(OFFICER, `/api/returns/${caseRef}/gate-sheets`);
     const path = sheets[0]?.path ?? '';
     const [, outcome = 'unknown'] = /data-outcome="([\w-]+)"/.exec(await this.api.submit(path, { action: 'check' })) ?? [];
-    this.tell(`The escort scans the sheet, without an account. The gate check says ${outcome.toUpperCase()}, and gives no reason.`);
+    this.narrate(`The escort scans the sheet, without an account. The gate check says ${outcome.toUpperCase()}, and gives no reason.`);
     await waitFor('the alert', async () => {
       const { items } = await this.api.get<{ items: readonly Alert[] }>(MONITOR, `/api/alerts?caseRef=${caseRef}`);
       return items.find(({ code }) => code === STOPPED_AT_GATE);
     });
-    this.tell(`The officers and ${MONITOR} are alerted: "${wordsIn('en').get(`alert.${STOPPED_AT_GATE}`) ?? STOPPED_AT_GATE}".`);
+    this.narrate(
+      `The officers and ${MONITOR} are alerted: "${vocabularyLabelsIn('en').get(`alert.${STOPPED_AT_GATE}`) ?? STOPPED_AT_GATE}".`,
+    );
     return path;
   }
 
@@ -92,12 +94,12 @@ export class GateStory {
     const missionId = await new MissionsLoader(this.api, () => this.now).issue(caseRef, REPORT);
     const { summary, observations, gateChecks, recommendations } = await this.api.get<Mission>(SENIOR, `/api/missions/${missionId}`);
     const results = gateChecks.map(({ result }) => result.toUpperCase()).join(', ');
-    this.tell(`${MONITOR} issues a report with ${String(observations.length)} observations and the gate check (${results}):`);
-    this.tell(`  "${summary}"`);
+    this.narrate(`${MONITOR} issues a report with ${String(observations.length)} observations and the gate check (${results}):`);
+    this.narrate(`  "${summary}"`);
     for (const { recommendationId, text } of recommendations) {
       const answer = { ...ANSWER, actionDueOn: dayFrom(this.now, 30) };
       await this.api.post(SENIOR, `/api/recommendations/${recommendationId}/answers`, answer, `${recommendationId}-answer`);
-      this.tell(`${SENIOR} must answer its recommendation, and accepts it: "${text}"`);
+      this.narrate(`${SENIOR} must answer its recommendation, and accepts it: "${text}"`);
     }
   }
 }

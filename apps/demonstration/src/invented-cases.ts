@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import type { EvidenceKind, Facts, ReturnState } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
+import { ASSESSED_FACTS } from './invented-assessment.js';
 
 export const DESTINATIONS = {
   tirana: { destinationCountry: 'AL', destinationRegion: 'AL-11', languages: ['sq', 'en'] },
@@ -15,24 +16,27 @@ export interface InventedCase {
   readonly name: string;
   readonly age: number;
   readonly facts: Facts;
-  /** The state in which the case is left. */
+  /** The target state to which the loader advances the case. */
   readonly goal: ReturnState;
   /** Days until travel. */
   readonly travelIn: number;
-  /** Only registered: it has none of the baseline's facts and evidence. */
+  /** The case is only registered, without any of the baseline's facts and evidence. */
   readonly isNew?: true;
   readonly without?: readonly EvidenceKind[];
   /** By default Olga Officer. */
   readonly officer?: DemoUserName;
-  readonly access?: readonly (keyof typeof OUTSIDERS)[];
+  readonly access?: readonly (keyof typeof EXTERNAL_USERS)[];
+  /** A daughter accompanies the person, and the assessment, safety plan and senior review are written in the product. */
+  readonly isAssessed?: true;
   /** A monitor's grounds for objecting. */
   readonly objection?: string;
 }
 
-export const OUTSIDERS = {
+export const EXTERNAL_USERS = {
   representative: 'rita.representative',
   guardian: 'gabor.guardian',
   counsellor: 'konrad.counsellor',
+  assessor: 'asha.assessor',
 } as const satisfies Record<string, DemoUserName>;
 
 type Row = readonly [
@@ -65,9 +69,9 @@ const ROWS: readonly Row[] = [
   ['Mirela Tessaly', 'feminine', 31, 'tirana', 18, 'approved', { access: ADVISED }],
   ['Nino Brakuvel', 'feminine', 29, 'tbilisi', 27, 'blocked', { without: ['EV-16', 'EV-17'] }],
   ['Ilir Dunmarek', 'masculine', 38, 'tirana', 20, 'suspended', { access: ['representative'] }],
-  ['Blessing Quorane', 'feminine', 22, 'lagos', 25, 'blocked', { facts: { debtOutstanding: 'yes', boundByOath: 'yes' }, access: ADVISED }],
+  ['Blessing Quorane', 'feminine', 22, 'lagos', 25, 'ready-for-decision', { isAssessed: true, facts: ASSESSED_FACTS, without: ['EV-01'], access: [...ADVISED, 'assessor'] }],
   ['Sorin Paltevik', 'masculine', 16, 'chisinau', 60, 'blocked', { isNew: true, access: ['guardian', 'representative'] }],
-  ['Oksana Frimwald', 'feminine', 44, 'lviv', 40, 'blocked', { without: ['EV-01', 'EV-03', 'EV-04', 'EV-12', 'EV-16', 'EV-17', 'EV-22'] }],
+  ['Oksana Frimwald', 'feminine', 44, 'lviv', 40, 'blocked', { without: ['EV-01', 'EV-03', 'EV-04', 'EV-12', 'EV-16', 'EV-17', 'EV-22'], access: ['assessor'] }],
   ['Vasile Grennock', 'masculine', 52, 'chisinau', 22, 'awaiting-support'],
   ['Elira Sundovar', 'feminine', 33, 'tirana', 25, 'ready-for-decision'],
   ['Giorgi Maxtelo', 'masculine', 26, 'tbilisi', 12, 'refused', { facts: FORCED, without: ['EV-07', 'EV-08', 'EV-11', 'EV-12', 'EV-13'], officer: 'omar.officer' }],
@@ -94,7 +98,7 @@ export const INVENTED_CASES: readonly InventedCase[] = ROWS.map(([name, gender, 
   facts: { ...DESTINATIONS[to], gender, ...more?.facts },
 }));
 
-/** Part of a name that differs each time, so that a story can be told again without matching an earlier person. */
+/** Returns a random part of a name, so that a demo story can run again without matching an earlier person. */
 export const inventedWord = (): string =>
   Array.from({ length: 6 }, () => `${'bdklmnrs'.charAt(randomInt(8))}a`)
     .join('')

@@ -11,7 +11,7 @@ export interface InventedReferral {
   readonly form: object;
   readonly birthDate: (now: Date) => string;
   readonly invited?: readonly DemoUserName[];
-  /** `day` counts from the referral, so that a repeated load sends the same bodies. */
+  /** `day` gives dates relative to the referral, so that a repeated load sends the same request bodies. */
   readonly steps?: (day: (offset: number) => string) => readonly Step[];
 }
 
@@ -28,7 +28,7 @@ export const FORCED_LABOUR = {
 
 const member = (name: string, vote: string, reasons?: string) => ({ member: name, vote, reasons });
 
-/** Georgia's panel, by four votes to one. */
+/** The step in which Georgia's panel confirms the status, by four votes to one. */
 export const PANEL_CONFIRMS = {
   step: 'status',
   body: 'permanent-group',
@@ -47,7 +47,7 @@ const PANEL_REFUSES = {
   positions: [member('Ana Belkor', 'against'), member('Davit Cerumi', 'against'), member('Eka Dolmari', 'against')],
 };
 
-/** The person on this forced return is referred too, which holds the return. */
+/** The person on this forced return is also referred, which puts the return on hold. */
 const REMOVED = INVENTED_CASES.find(({ facts, goal }) => facts.returnBasis === 'forced' && goal === 'blocked');
 
 const bornYearsAgo = (years: number) => (now: Date) => String(now.getUTCFullYear() - years);

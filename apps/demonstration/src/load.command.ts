@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { CasesLoader } from './cases.loader.js';
 import { loadComplaint } from './complaint.loader.js';
 import { INVENTED_CASES } from './invented-cases.js';
+import { INVENTED_DECISION_TEXTS } from './invented-decision-texts.js';
 import { MissionsLoader } from './missions.loader.js';
 import { PlansLoader } from './plans.loader.js';
 import { PublicApi } from './public-api.client.js';
@@ -11,25 +12,28 @@ import type { Baseline } from './registration.js';
 
 const [address = '', issuer = '', file = ''] = process.argv.slice(2);
 const { baseline } = JSON.parse(readFileSync(file, 'utf8')) as { baseline: Baseline };
-const say = (line: string): boolean => process.stdout.write(`${line}\n`);
+const printLine = (line: string): boolean => process.stdout.write(`${line}\n`);
 
 const api = new PublicApi(address, issuer);
 // eslint-disable-next-line no-restricted-syntax -- a client of the API, with no service's clock
 const now = (): Date => new Date();
 
 try {
+  // Keeps what a user has set since the last start.
+  const { letterhead } = await api.get<{ letterhead: object | null }>('sara.senior', '/api/decision-texts');
+  if (letterhead === null) await api.put('sara.senior', '/api/decision-texts', INVENTED_DECISION_TEXTS);
   const plans = new PlansLoader(api, now);
   await plans.setTerms();
   const failures = await new CasesLoader(api, baseline, now).load();
-  for (const failure of failures) say(`An invented case did not reach its stage. ${failure}`);
-  say(`${String(INVENTED_CASES.length - failures.length)} invented cases are loaded.`);
-  for (const failure of await new MissionsLoader(api, now).load()) say(`The invented mission was not loaded. ${failure}`);
-  for (const failure of await plans.load()) say(`The invented reintegration plan was not loaded. ${failure}`);
+  for (const failure of failures) printLine(`An invented case did not reach its stage. ${failure}`);
+  printLine(`${String(INVENTED_CASES.length - failures.length)} invented cases are loaded.`);
+  for (const failure of await new MissionsLoader(api, now).load()) printLine(`The invented mission was not loaded. ${failure}`);
+  for (const failure of await plans.load()) printLine(`The invented reintegration plan was not loaded. ${failure}`);
   const referrals = await new ReferralsLoader(api, now).load();
-  for (const failure of referrals.failures) say(`An invented referral was not loaded. ${failure}`);
-  if (referrals.ids.length > 0) say(`${String(referrals.ids.length)} invented referrals are loaded.`);
+  for (const failure of referrals.failures) printLine(`An invented referral was not loaded. ${failure}`);
+  if (referrals.ids.length > 0) printLine(`${String(referrals.ids.length)} invented referrals are loaded.`);
   await loadComplaint(api);
 } catch (error) {
-  say(`Loading the invented cases was interrupted, and resumes at the next start: ${(error as Error).message}`);
+  printLine(`Loading the invented cases was interrupted, and resumes at the next start: ${(error as Error).message}`);
   process.exitCode = 1;
 }

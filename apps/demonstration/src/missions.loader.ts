@@ -24,18 +24,18 @@ const CALM_DEPARTURE: InventedReport = {
   recommendation: 'Keep an interpreter on call from pick-up until boarding, and give the escort the number.',
 };
 
-/** An issued report with an unanswered recommendation, on an invented case that has left. */
+/** Loads an issued report with an unanswered recommendation, on an invented case that has departed. */
 export class MissionsLoader {
   constructor(
     private readonly api: PublicApi,
     private readonly now: () => Date,
   ) {}
 
-  /** Can be repeated. Returns why the API refused the mission, if it did. */
+  /** Loads the mission, and is safe to repeat. Returns the API's reasons if it refused the mission. */
   async load(): Promise<string[]> {
     try {
       const { items } = await this.api.get<Page<{ caseRef: string }>>(MONITOR, '/api/returns?state=departed-outside&limit=100');
-      // The oldest, because visitors may have added cases since.
+      // Uses the oldest case, because visitors may have added newer cases.
       const caseRef = items.at(-1)?.caseRef;
       const earlier = await this.api.get<Page<unknown>>(MONITOR, '/api/recommendations?limit=1');
       if (caseRef !== undefined && earlier.items.length === 0) await this.issue(caseRef, CALM_DEPARTURE);

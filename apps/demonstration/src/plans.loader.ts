@@ -22,24 +22,24 @@ const FUNDED = { service: 'SV-04', amount: 120_000, funder: 'authority' };
 const DONATED = { service: 'SV-21', amount: 45_000, funder: 'donor', donor: 'Invented Foundation', currency: 'EUR' };
 const RENT = { amount: 30_000, noReceiptReason: 'The first month’s rent was paid in cash. The landlord gives no receipts.' };
 
-/** A plan with goals, a budget and a claim that waits for the authority, on the invented case that has arrived. */
+/** Loads a plan with goals, a budget and a claim that awaits the authority, on the invented case that has arrived. */
 export class PlansLoader {
   constructor(
     private readonly api: PublicApi,
     private readonly now: () => Date,
   ) {}
 
-  /** Call it before the cases are loaded: a partner is asked on the terms of that moment. */
+  /** Call this before the cases are loaded, because a support request uses the terms in force when it is made. */
   async setTerms(): Promise<void> {
     const { items } = await this.api.get<Page<unknown>>(SENIOR, '/api/funding-terms');
     if (items.length === 0) await this.api.post(SENIOR, '/api/funding-terms', TERMS, 'funding-terms');
   }
 
-  /** Can be repeated. Returns why the API refused the plan, if it did. */
+  /** Loads the plan, and is safe to repeat. Returns the API's reasons if it refused the plan. */
   async load(): Promise<string[]> {
     try {
       const { items } = await this.api.get<Page<{ caseRef: string }>>(SENIOR, '/api/returns?state=arrived&limit=100');
-      // The oldest, because visitors may have added cases since.
+      // Uses the oldest case, because visitors may have added newer cases.
       const caseRef = items.at(-1)?.caseRef;
       if (caseRef !== undefined) await this.plan(caseRef);
       return [];

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { DemoUserName } from '@safeguard/identity';
 
@@ -5,7 +6,7 @@ import type { DemoUserName } from '@safeguard/identity';
 export class Refused extends Error {}
 
 const SERVER_ERROR = 500;
-const [POLL_MS, MOST_POLLS] = [150, 200];
+const [POLL_MS, MAX_POLLS] = [150, 200];
 
 const send = (url: string, request: RequestInit): Promise<Response> =>
   fetch(url, { ...request, redirect: 'error', signal: AbortSignal.timeout(120_000) });
@@ -24,7 +25,7 @@ async function answerOf<T>(response: Response): Promise<T> {
 
 /** Polls until `find` has a result, for about half a minute. */
 export async function waitFor<T>(what: string, find: () => Promise<T | undefined>): Promise<T> {
-  for (let polls = 0; polls < MOST_POLLS; polls += 1) {
+  for (let polls = 0; polls < MAX_POLLS; polls += 1) {
     const found = await find();
     if (found !== undefined) return found;
     await pause(POLL_MS);
@@ -49,7 +50,7 @@ export class PublicApi {
     return answerOf(await send(`${this.address}${path}`, { headers: { authorization: await this.bearer(user) } }));
   }
 
-  /** `key` names the step, so that a repeated step has no second effect. */
+  /** `key` is the step's idempotency key, so that repeating the step has no further effect. */
   async post<T>(user: DemoUserName, path: string, body: object, key: string, revision?: number): Promise<T> {
     const headers = {
       authorization: await this.bearer(user),
@@ -60,13 +61,28 @@ export class PublicApi {
     return answerOf(await send(`${this.address}${path}`, { method: 'POST', headers, body: JSON.stringify(body) }));
   }
 
+  /** Uploads a PDF file. Uploading it again has no further effect. */
+  async upload(user: DemoUserName, path: string, name: string, body: string): Promise<void> {
+    const headers = {
+      authorization: await this.bearer(user),
+      'content-type': 'application/pdf',
+      'content-disposition': `attachment; filename="${name}"`,
+    };
+    await textOf(await send(`${this.address}${path}`, { method: 'POST', headers, body }));
+  }
+
+  async put(user: DemoUserName, path: string, body: object): Promise<void> {
+    const headers = { authorization: await this.bearer(user), 'content-type': 'application/json', 'idempotency-key': randomUUID() };
+    await textOf(await send(`${this.address}${path}`, { method: 'PUT', headers, body: JSON.stringify(body) }));
+  }
+
   /** Submits the form of a page that needs no account, and returns the resulting page. */
   async submit(path: string, form: Record<string, string>): Promise<string> {
     const response = await send(`${this.address}${path}`, { method: 'POST', body: new URLSearchParams(form) });
     return textOf(response);
   }
 
-  private async bearer(user: DemoUserName): Promise<string> {
+  async bearer(user: DemoUserName): Promise<string> {
     let token = this.tokens.get(user);
     if (token === undefined) {
       const body = new URLSearchParams({ grant_type: 'urn:safeguard:demo-user', client_id: 'safeguard-cli', user });

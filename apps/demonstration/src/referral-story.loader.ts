@@ -29,7 +29,7 @@ interface Page<T> {
 
 const [RESPONDER, SHELTER, OFFICER] = ['fiona.responder', 'carla.coordinator', 'omar.officer'] as const;
 
-/** The referral part of `npm run demo`: a referral holds a forced return, and then fills in its facts. */
+/** The referral part of `npm run demo`: a referral puts a forced return on hold, and then fills in the return's facts. */
 export class ReferralStory {
   private readonly identity = { names: [{ given: inventedWord(), family: inventedWord() }], birthDate: '1996-03-14' };
   private path = '';
@@ -37,7 +37,7 @@ export class ReferralStory {
   constructor(
     private readonly api: PublicApi,
     private readonly now: Date,
-    private readonly tell: (line: string) => void,
+    private readonly narrate: (line: string) => void,
   ) {}
 
   async play(): Promise<void> {
@@ -57,10 +57,10 @@ export class ReferralStory {
     const form = { ...FORCED_LABOUR, identity: this.identity, gender: 'feminine', language: 'en', encounteredAt: this.now.toISOString() };
     const { referralId, number } = await this.post<{ referralId: string; number: string }>(RESPONDER, '/api/referrals', form);
     this.path = `/api/referrals/${referralId}`;
-    this.tell(`${RESPONDER}, at an NGO, refers a woman who was held in forced labour: referral ${number}.`);
+    this.narrate(`${RESPONDER}, at an NGO, refers a woman who was held in forced labour: referral ${number}.`);
     for (const [user, path, body] of [COUNSELLOR, LAWYER].map((each) => invitationOf(this.api, each)))
       await this.post(user, `${this.path}/${path}`, body);
-    this.tell(`${IDENTIFIER} gives her counsellor and her lawyer access.`);
+    this.narrate(`${IDENTIFIER} gives her counsellor and her lawyer access.`);
   }
 
   private async shelter(): Promise<void> {
@@ -74,7 +74,7 @@ export class ReferralStory {
       services: services.map(({ code }) => code),
       ...{ coversFrom: plannedWeeks.from, coversTo: plannedWeeks.to, caseworker: 'Caseworker on duty', alternate: 'Caseworker on call' },
     });
-    this.tell(`${COUNSELLOR} asks for assistance, and ${SHELTER} confirms: ${services.map(({ title }) => title).join(', ')}.`);
+    this.narrate(`${COUNSELLOR} asks for assistance, and ${SHELTER} confirms: ${services.map(({ title }) => title).join(', ')}.`);
   }
 
   private returnWhere(caseRef: string, what: string, isReady: (found: Return) => boolean): Promise<Return> {
@@ -88,8 +88,8 @@ export class ReferralStory {
       travelWindow: { earliest: dayFrom(this.now, 14), latest: dayFrom(this.now, 15) },
     });
     const { caseNumber } = await this.returnWhere(caseRef, 'the hold', ({ halts }) => halts.includes('referral'));
-    this.tell(`${OFFICER} knows nothing of this, and registers her forced return as case ${caseNumber}.`);
-    this.tell('The return is held. The officer reads only "Protection check pending".');
+    this.narrate(`${OFFICER} knows nothing of this, and registers her forced return as case ${caseNumber}.`);
+    this.narrate('The return is held. The officer reads only "Protection check pending".');
     return caseRef;
   }
 
@@ -98,24 +98,24 @@ export class ReferralStory {
     const matchPath = `${this.path}/matches/${match?.matchId ?? ''}`;
     await this.api.get(IDENTIFIER, `${matchPath}/comparison`);
     await this.post(IDENTIFIER, `${matchPath}/answer`, { answer: 'same', reasons: 'The name and the date of birth agree.' });
-    this.tell(`${IDENTIFIER} compares the two identities and links the files.`);
+    this.narrate(`${IDENTIFIER} compares the two identities and links the files.`);
     await this.post(IDENTIFIER, `${this.path}/decisions`, PANEL_CONFIRMS);
-    this.tell('The panel confirms that she is a victim, by four votes to one. The dissent is kept.');
+    this.narrate('The panel confirms that she is a victim, by four votes to one. The dissent is kept.');
   }
 
   private async claim(): Promise<void> {
     const claim = { route: 'labour', country: 'GE', currency: 'GEL', limitationDate: 'unknown', amountClaimed: 1_200_000 };
     const { recordId } = await this.post<{ recordId: string }>(LAWYER, `${this.path}/claims`, claim);
     await this.post(LAWYER, `${this.path}/claims/${recordId}/state`, { state: 'lodged' });
-    this.tell(`${LAWYER} lodges a claim for GEL 12,000 in unpaid wages.`);
+    this.narrate(`${LAWYER} lodges a claim for GEL 12,000 in unpaid wages.`);
   }
 
   private async showReturn(caseRef: string): Promise<void> {
     const isFilled = ({ state, facts }: Return): boolean => state === 'blocked' && facts['remedyStatus'] === 'claim-pending';
     const { facts, openSafeguards } = await this.returnWhere(caseRef, 'the new review', isFilled);
     const filled = ['identificationStatus', 'reflectionStatus', 'remedyStatus'].map((fact) => `${fact}: ${String(facts[fact])}`);
-    this.tell(`Nobody typed it, but the return now says ${filled.join(', ')}.`);
+    this.narrate(`Nobody typed it, but the return now says ${filled.join(', ')}.`);
     const barring = openSafeguards.filter(({ code }) => ['SG-18', 'SG-40'].includes(code)).map(({ title }) => `"${title}"`);
-    this.tell(`It stays blocked, among other things by ${barring.join(' and ')}.`);
+    this.narrate(`It stays blocked, among other things by ${barring.join(' and ')}.`);
   }
 }

@@ -10,7 +10,10 @@ interface Referral {
   readonly referredAt: string;
 }
 
-/** The invented referrals follow Georgia's steps, so they do not fit an installation's own mechanisms. */
+/**
+ * Returns whether the demonstration mechanism is in use. The invented referrals use Georgia's steps, so they do not fit an installation's
+ * own mechanisms.
+ */
 export async function hasDemonstrationMechanism(api: PublicApi): Promise<boolean> {
   const { items } = await api.get<{ items: readonly { id: string }[] }>(IDENTIFIER, '/api/referral-mechanisms');
   return items.length === 1 && items[0]?.id === 'ge';

@@ -4,6 +4,8 @@ import type { InventedCase } from './invented-cases.js';
 /** The complete, favourable case of `deploy/local/demo-cases.json`. */
 export interface Baseline {
   readonly facts: Facts;
+  /** An invented PDF file, which stands for every document. */
+  readonly document: string;
   readonly evidence: readonly { kind: EvidenceKind; issuerRole: string; daysAgo: number; validDays: number }[];
 }
 
@@ -11,23 +13,31 @@ export const FILE_SYSTEM = 'demonstration';
 
 const DAY_MS = 86_400_000;
 
+const DAUGHTER = {
+  ...{ role: 'accompanying', relation: 'child', gender: 'feminine', destinationAdmission: 'national' },
+  ...{ travelFitness: 'fit', bestInterestsOutcome: 'for-return' },
+};
+const BEST_INTERESTS = { kind: 'EV-18', issuerRole: 'panel', daysAgo: 2, validDays: 60 } as const;
+
 export const dayFrom = (now: Date, offset: number): string => new Date(now.getTime() + offset * DAY_MS).toISOString().slice(0, 10);
 
 export const birthDateOf = ({ age, travelIn }: InventedCase, now: Date): string => dayFrom(now, -366 * age - 5 * travelIn);
 
 /** The body that registers an invented case. `number` is its file number, and dates count from `now`. */
 export function registrationOf(invented: InventedCase, number: string, baseline: Baseline, now: Date): object {
-  const { name, facts, goal, travelIn, isNew = false, without = [] } = invented;
+  const { name, facts, goal, travelIn, isNew = false, isAssessed = false, without = [] } = invented;
   const day = (offset: number): string => dayFrom(now, offset);
   const [given, family] = name.split(' ');
   const names = [{ given, family }];
   const externalReferences = [{ system: FILE_SYSTEM, number }];
-  // A draft cannot be found by its file number. Without dates its body never changes, so its idempotency key prevents a second one.
+  // Gives a draft no dates, so that its body never changes and its idempotency key prevents a duplicate. A draft cannot be looked up by its
+  // file number.
   if (goal === 'draft') return { draft: true, facts, persons: [{ role: 'principal', identity: { names } }], externalReferences };
+  const daughter = { ...DAUGHTER, identity: { names: [{ given: 'Joy', family }], birthDate: day(-500) } };
   return {
     facts: isNew ? { returnBasis: 'assisted-voluntary', ...facts } : { ...baseline.facts, ...facts },
-    persons: [{ role: 'principal', identity: { names, birthDate: birthDateOf(invented, now) } }],
-    evidence: baseline.evidence
+    persons: [{ role: 'principal', identity: { names, birthDate: birthDateOf(invented, now) } }, ...(isAssessed ? [daughter] : [])],
+    evidence: [...baseline.evidence, ...(isAssessed ? [BEST_INTERESTS] : [])]
       .filter(({ kind }) => !isNew && !without.includes(kind))
       .map(({ kind, issuerRole, daysAgo, validDays }, index) => ({
         kind,

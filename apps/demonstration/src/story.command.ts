@@ -1,4 +1,4 @@
-/** `story.command.js <gateway> <issuer> <demo-cases.json> referral|gate`: tells one story. `npm run demo` runs it. */
+/** `story.command.js <gateway> <issuer> <demo-cases.json> referral|gate`: runs one demo story. `npm run demo` calls this command. */
 import { readFileSync } from 'node:fs';
 import { GateStory } from './gate-story.loader.js';
 import { PublicApi } from './public-api.client.js';
@@ -9,15 +9,15 @@ import type { Baseline } from './registration.js';
 const [address = '', issuer = '', file = '', story = ''] = process.argv.slice(2);
 const { baseline } = JSON.parse(readFileSync(file, 'utf8')) as { baseline: Baseline };
 const api = new PublicApi(address, issuer);
-const tell = (line: string): void => void process.stdout.write(`  ${line}\n`);
+const narrate = (line: string): void => void process.stdout.write(`  ${line}\n`);
 // eslint-disable-next-line no-restricted-syntax -- a client of the API, with no service's clock
 const now = new Date();
 
 try {
-  if (story === 'gate') await new GateStory(api, baseline, now, tell).play();
-  else if (await hasDemonstrationMechanism(api)) await new ReferralStory(api, now, tell).play();
-  else tell('This system does not use the demonstration’s referral mechanism, so the story is left out.');
+  if (story === 'gate') await new GateStory(api, baseline, now, narrate).play();
+  else if (await hasDemonstrationMechanism(api)) await new ReferralStory(api, now, narrate).play();
+  else narrate('This system does not use the demonstration’s referral mechanism, so the story is left out.');
 } catch (error) {
-  tell((error as Error).message);
+  narrate((error as Error).message);
   process.exitCode = 1;
 }

@@ -2,39 +2,40 @@ import { Module } from '@nestjs/common';
 import type { DynamicModule } from '@nestjs/common';
 import { AuditLogModule } from '@safeguard/audit';
 import { IdentityModule, oidcIssuers, TokenVerifier } from '@safeguard/identity';
+import { WATCHED_EVENTS } from '@safeguard/contracts';
 import { LiveFeed } from '@safeguard/messaging';
 import { PersistenceModule } from '@safeguard/persistence';
-import { Clock, Seal } from '@safeguard/platform';
+import { Clock, KeyFileCipher } from '@safeguard/platform';
 import { ApiDocsController } from './api-docs/api-docs.controller.js';
-import { Documents } from './api-docs/documents.service.js';
+import { OpenApiDocuments } from './api-docs/open-api-documents.service.js';
 import { ConsoleFiles } from './console/console-files.service.js';
-import { Door } from './door/door.service.js';
-import { SessionDoor } from './door/session-door.service.js';
+import { AdmissionService } from './admission/admission.service.js';
+import { SessionAuthenticator } from './admission/session-authenticator.service.js';
 import { GatewayConfig } from './gateway.config.js';
-import { MeshHealth } from './health/mesh-health.service.js';
+import { SystemHealthService } from './health/system-health.service.js';
 import { InstallationService } from './health/installation.service.js';
 import { MeshHealthController } from './health/mesh-health.controller.js';
-import { WATCHED } from './live/live-event.service.js';
 import { LiveController } from './live/live.controller.js';
 import { LiveStreams } from './live/live-streams.service.js';
 import { RevokedStreams } from './live/revoked-streams.worker.js';
 import { DiscreetProxy } from './proxy/discreet-proxy.service.js';
+import { DutyNumbers } from './proxy/duty-numbers.worker.js';
 import { Proxy } from './proxy/proxy.service.js';
 import { Upstreams } from './proxy/upstreams.client.js';
 import { Sessions } from './session/session.service.js';
 import { BackChannelLogoutController } from './sign-in/back-channel-logout.controller.js';
-import { SignInIssuers } from './sign-in/issuers.client.js';
+import { SignInIssuers } from './session/issuers.client.js';
 import { LogoutTokens } from './sign-in/logout-token.client.js';
 import { PendingSignIns } from './sign-in/pending.service.js';
-import { SessionUpkeep } from './sign-in/session-upkeep.worker.js';
+import { SessionMaintenance } from './sign-in/session-maintenance.worker.js';
 import { SessionController } from './sign-in/session.controller.js';
 import { SignInController } from './sign-in/sign-in.controller.js';
 import { SignIn } from './sign-in/sign-in.service.js';
 import { SignOut } from './sign-in/sign-out.service.js';
-import { TokenRenewal } from './sign-in/token-renewal.service.js';
+import { TokenRenewal } from './session/token-renewal.service.js';
 
-const sealOf = ({ GATEWAY_SESSION_KEY_FILE: file }: GatewayConfig): Seal =>
-  new Seal({ file, variable: 'GATEWAY_SESSION_KEY_FILE', context: 'safeguard:gateway' });
+const cipherOf = ({ GATEWAY_SESSION_KEY_FILE: file }: GatewayConfig): KeyFileCipher =>
+  new KeyFileCipher({ file, variable: 'GATEWAY_SESSION_KEY_FILE', context: 'safeguard:gateway' });
 
 @Module({})
 export class GatewayModule {
@@ -59,30 +60,32 @@ export class GatewayModule {
         { provide: GatewayConfig, useValue: config },
         { provide: Upstreams, useFactory: () => new Upstreams(config) },
         {
-          provide: Door,
-          inject: [TokenVerifier, SessionDoor, Sessions],
-          useFactory: (tokens: TokenVerifier, door: SessionDoor, sessions: Sessions) => new Door(tokens, config, door, sessions),
+          provide: AdmissionService,
+          inject: [TokenVerifier, SessionAuthenticator, Sessions],
+          useFactory: (tokens: TokenVerifier, sessionAuthenticator: SessionAuthenticator, sessions: Sessions) =>
+            new AdmissionService(tokens, config, sessionAuthenticator, sessions),
         },
-        { provide: Seal, useFactory: () => sealOf(config) },
+        { provide: KeyFileCipher, useFactory: () => cipherOf(config) },
         { provide: SignInIssuers, useFactory: () => new SignInIssuers(issuers) },
         Sessions,
-        SessionDoor,
-        SessionUpkeep,
+        SessionAuthenticator,
+        SessionMaintenance,
         PendingSignIns,
         SignIn,
         SignOut,
         TokenRenewal,
         LogoutTokens,
-        { provide: LiveFeed, useFactory: () => new LiveFeed({ service: 'gateway', url: config.AMQP_URL, messages: WATCHED }) },
+        { provide: LiveFeed, useFactory: () => new LiveFeed({ service: 'gateway', url: config.AMQP_URL, messages: WATCHED_EVENTS }) },
         { provide: LiveStreams, inject: [LiveFeed], useFactory: (feed: LiveFeed) => new LiveStreams(feed, config) },
         {
-          provide: Documents,
+          provide: OpenApiDocuments,
           inject: [Upstreams, Clock],
-          useFactory: (upstreams: Upstreams, clock: Clock) => new Documents(upstreams, clock),
+          useFactory: (upstreams: Upstreams, clock: Clock) => new OpenApiDocuments(upstreams, clock),
         },
         InstallationService,
-        MeshHealth,
+        SystemHealthService,
         DiscreetProxy,
+        DutyNumbers,
         Proxy,
         RevokedStreams,
         { provide: ConsoleFiles, useFactory: () => new ConsoleFiles() },

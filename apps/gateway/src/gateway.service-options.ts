@@ -1,59 +1,72 @@
+import compress from '@fastify/compress';
+import helmet from '@fastify/helmet';
 import rateLimit from '@fastify/rate-limit';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
+import { forgivenAddress } from '@safeguard/pages';
 import { isFromInside, openApiDocument, Problem, readJson } from '@safeguard/platform';
 import type { ServiceOptions } from '@safeguard/platform';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { Documents } from './api-docs/documents.service.js';
+import { OpenApiDocuments } from './api-docs/open-api-documents.service.js';
 import { ConsoleFiles } from './console/console-files.service.js';
-import { Door, LIMITER_OPTIONS } from './door/door.service.js';
-import { SECURITY_HEADERS } from './door/security-headers.js';
+import { AdmissionService, LIMITER_OPTIONS } from './admission/admission.service.js';
+import { HELMET_OPTIONS, SECURITY_HEADERS } from './page/security-headers.js';
 import type { GatewayConfig } from './gateway.config.js';
 import { GatewayModule } from './gateway.module.js';
 import { Proxy } from './proxy/proxy.service.js';
+import { PUBLIC_PATHS } from './proxy/public-addresses.js';
 
-/** Addresses of the operators' inner network that the public door does not answer for. */
-const INNER = new Set(['/metrics', '/openapi.json']);
-/** Who comes in where the gateway answers itself; the routes of services look for themselves. */
-const WAYS_IN = [
+/** Paths that are served only to the operators' internal network. */
+const INTERNAL_PATHS = new Set(['/metrics', '/openapi.json']);
+/** The admission check for each route that the gateway serves itself. Proxied routes run their own checks. */
+const ADMISSION_BY_ROUTE = [
   [/^\/api\/(?:audit\/gateway|alerts\/stream|health)(?:$|\/)/, 'admit'],
-  [/^\/auth\/(?:me|step-up)$/, 'greetSession'],
-  [/^\/auth\/sign-out(?:-everywhere)?$/, 'seeOut'],
-  [/^(?:\/api\/(?:openapi\.json|docs)|\/auth)(?:$|\/)/, 'greet'],
-] as const satisfies readonly (readonly [RegExp, keyof Door])[];
+  [/^\/auth\/(?:me|step-up)$/, 'admitSessionRequest'],
+  [/^\/auth\/sign-out(?:-everywhere)?$/, 'admitSignOut'],
+  [/^(?:\/api\/(?:openapi\.json|docs)|\/auth)(?:$|\/)/, 'admitAnonymous'],
+] as const satisfies readonly (readonly [RegExp, keyof AdmissionService])[];
 
 async function configure(app: NestFastifyApplication): Promise<void> {
   const fastify = app.getHttpAdapter().getInstance();
-  const door = app.get(Door);
+  const admission = app.get(AdmissionService);
+  await app.register(helmet, HELMET_OPTIONS);
+  // Only responses above the threshold are compressed, because a shorter response fits into a packet or two anyway.
+  await app.register(compress, {
+    global: false,
+    globalDecompression: false,
+    encodings: ['gzip'],
+    threshold: 2_000,
+    zlibOptions: { level: 4 },
+  });
   await app.register(rateLimit, LIMITER_OPTIONS);
-  door.prepare(fastify);
+  admission.prepare(fastify);
   fastify.addHook('onRequest', (request, reply, done) => {
     reply.headers(SECURITY_HEADERS);
-    // The route that was found, not what was written: the router reads `%6Detrics` as well.
+    // Uses the matched route and not the raw path, because the router also accepts `%6Detrics`.
     const path = request.routeOptions.url ?? '';
-    if (INNER.has(path) && !isFromInside(request.socket.remoteAddress, request.headers)) {
+    if (INTERNAL_PATHS.has(path) && !isFromInside(request.socket.remoteAddress, request.headers)) {
       done(new Problem('not-found', 404, 'This resource does not exist, or you do not have access to it.'));
       return;
     }
-    const way = WAYS_IN.find(([paths]) => paths.test(path))?.[1];
-    if (way === undefined) done();
+    const check = ADMISSION_BY_ROUTE.find(([paths]) => paths.test(path))?.[1];
+    if (check === undefined) done();
     else {
-      door[way](request).then(() => {
+      admission[check](request).then(() => {
         done();
       }, done);
     }
   });
-  // Bodies pass through the gateway unread; a witness's line is for its own record.
+  // Bodies normally pass through the gateway unread. A witness's cosignature is for the gateway's own audit log, so it is parsed.
   fastify.addHook('preValidation', async (request) => {
     if (request.body instanceof Readable && request.routeOptions.url?.startsWith('/api/audit/gateway/') === true)
       request.body = readJson(await buffer(request.body));
   });
   app.get(Proxy).register(fastify);
   app.get(ConsoleFiles).register(fastify);
-  app.get(Documents).setOwn(() => openApiDocument(app, 'gateway'));
+  app.get(OpenApiDocuments).setOwn(() => openApiDocument(app, 'gateway'));
 }
 
-/** The gateway as a service; `main.ts` and the tests start it from here. */
+/** The service options of the gateway, used by `main.ts` and by the tests. */
 export function gatewayOptions(config: GatewayConfig): ServiceOptions {
   return {
     name: 'gateway',
@@ -61,6 +74,7 @@ export function gatewayOptions(config: GatewayConfig): ServiceOptions {
     module: GatewayModule.forRoot(config),
     traceContext: false,
     ...(config.GATEWAY_TRUSTED_PROXIES === undefined ? {} : { trustedProxies: config.GATEWAY_TRUSTED_PROXIES.split(',') }),
+    rewriteUrl: (url) => forgivenAddress(url, PUBLIC_PATHS),
     configure,
   };
 }

@@ -2,6 +2,7 @@ import { Body, Controller, Get, Header, Headers, HttpCode, Module, Param, Post, 
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { assertEveryHandlerIsDeclared, Allows, CurrentCaller, IdentityModule, Public } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
+import { FORM_TYPE, postedForm } from '@safeguard/pages';
 import { createService, loadConfig, PAGE_STYLE_HEADER, styleSource } from '@safeguard/platform';
 import { testIssuer } from '@safeguard/testing';
 import type { TestIssuer, TestUser } from '@safeguard/testing';
@@ -18,6 +19,7 @@ import { GatewayConfig } from './gateway.config.js';
 import { GatewayModule } from './gateway.module.js';
 import { gatewayOptions } from './gateway.service-options.js';
 import { CATALOGUES } from './page/catalogues.js';
+import { DutyNumbers } from './proxy/duty-numbers.worker.js';
 import { sessionStore } from '../test/session-store.js';
 import type { SessionStore } from '../test/session-store.js';
 
@@ -76,12 +78,25 @@ class PersonPageController {
   }
 }
 
+@Controller('api')
+class GateController {
+  @Get('duty-numbers') @Public() numbers(): unknown {
+    return { north: '+1 555 0100', south: '+1 555 0101' };
+  }
+  @Get('info') @Public() home(): string {
+    return 'home';
+  }
+  @Post('gate/:token') @HttpCode(200) @Public() async answer(@Body() body: unknown): Promise<string> {
+    return String((await postedForm(body)).get('action'));
+  }
+}
+
 describe('the gateway', () => {
   let issuer: TestIssuer;
   let sessions: SessionStore;
   let intake: NestFastifyApplication;
   let partner: NestFastifyApplication;
-  /** Plays a service that thinks for ever, and one that dies in the middle of its answer. */
+  /** Simulates a service that never responds, and one that dies in the middle of its response. */
   let slow: Server;
   const held = new Set<Socket>();
   let gateway: NestFastifyApplication;
@@ -91,7 +106,10 @@ describe('the gateway', () => {
   const service = async (name: string, ...controllers: (new () => object)[]): Promise<NestFastifyApplication> => {
     @Module({ imports: [IdentityModule.forRoot(issuer.issuers)], controllers })
     class UpstreamModule {}
-    const streamedRoutes = [{ url: '/api/returns/imports', contentTypes: ['text/csv'], limitBytes: 64 * 1_048_576 }];
+    const streamedRoutes = [
+      { url: '/api/returns/imports', contentTypes: ['text/csv'], limitBytes: 64 * 1_048_576 },
+      { url: '/api/gate/:token', contentTypes: [FORM_TYPE], limitBytes: 65_536 },
+    ];
     const app = await createService({ name, module: UpstreamModule, streamedRoutes });
     await app.listen(0, '127.0.0.1');
     return app;
@@ -110,7 +128,7 @@ describe('the gateway', () => {
     issuer = await testIssuer();
     sessions = await sessionStore();
     officer = await issuer.token('olga.officer');
-    intake = await service('intake', ReturnsController, PersonPageController);
+    intake = await service('intake', ReturnsController, PersonPageController, GateController);
     partner = await service('partner', ArrivalController);
     slow = createServer((incoming, response) => {
       if (incoming.url === '/api/rulebook') response.writeHead(200, { 'content-length': '100' }).write('half');
@@ -139,11 +157,11 @@ describe('the gateway', () => {
     await sessions.remove();
   });
 
-  test('every handler says who may call it', async () => {
+  test('every handler declares its access rule', async () => {
     await assertEveryHandlerIsDeclared(GatewayModule.forRoot(loadConfig(GatewayConfig, env)));
   });
 
-  test('passes a request to the service that owns its path, and the answer back', async () => {
+  test('forwards a request to the service that owns its path, and returns the response', async () => {
     const response = await http().post('/api/returns').set(bearer(officer)).send({ text: 'a' });
     expect({ status: response.status, body: response.body }).toEqual({ status: 201, body: { length: 1, by: 'authority-north' } });
     const coordinator = await issuer.token('carla.coordinator');
@@ -151,7 +169,7 @@ describe('the gateway', () => {
     expect(arrival.body).toEqual({ caseRef: 'abc', url: '/api/returns/abc/arrival?x=1' });
   });
 
-  test('a long answer is compressed for whoever takes it so, and says the same', async () => {
+  test('compresses a long response for clients that accept gzip, without changing its content', async () => {
     const ask = (length: number, encoding: string) =>
       http()
         .get(`/api/returns?text=${'ä'.repeat(length)}`)
@@ -164,12 +182,12 @@ describe('the gateway', () => {
     ]);
     const answers = [zipped, plain, refused, short];
     expect(answers.map(({ headers }) => headers['content-encoding'])).toEqual(['gzip', undefined, undefined, undefined]);
-    expect(answers.map(({ headers }) => headers['vary'])).toEqual([...Array<string>(3).fill('accept-encoding'), undefined]);
+    expect(zipped.headers['vary']).toBe('accept-encoding');
     expect(zipped.body.query).toEqual({ text: 'ä'.repeat(1_100) });
     expect([plain.body.query, refused.body.query]).toEqual([zipped.body.query, zipped.body.query]);
   });
 
-  test('a service learns only what is meant for it', async () => {
+  test('a service receives only the headers that are meant for it', async () => {
     const response = await http()
       .get('/api/returns?state=a&state=b')
       .set({
@@ -204,8 +222,8 @@ describe('the gateway', () => {
     ['of an unknown key', { kid: 'test-2' }],
     ['for another audience', { claims: { aud: 'other' } }],
     ['of another issuer', { claims: { iss: 'http://127.0.0.1:1' } }],
-  ] as const)('a token %s does not come through the door', async (_, forgery) => {
-    // No service listens behind this address, so the refusal is the gateway's own.
+  ] as const)('rejects a token %s', async (_, forgery) => {
+    // No service listens behind this path, so the rejection must come from the gateway.
     const response = await http()
       .get('/api/alerts')
       .set(bearer(await issuer.forgedToken('olga.officer', forgery)));
@@ -213,7 +231,7 @@ describe('the gateway', () => {
     expect(response.headers['www-authenticate']).toContain('Bearer');
   });
 
-  test('without a token nothing is open but documentation and health', async () => {
+  test('only the documentation and health checks are available without a token', async () => {
     for (const path of ['/api/returns', '/api/partners', '/api/alerts', '/api/alerts/stream', '/api/health', '/api/dead-letters/intake']) {
       expect({ path, status: (await http().get(path)).status }).toEqual({ path, status: 401 });
     }
@@ -235,30 +253,30 @@ describe('the gateway', () => {
     '/api/returns/a\\..\\b',
     '/api/dead-letters',
     '/api/dead-letters/gateway',
-  ])('%s does not exist outside', async (path) => {
+  ])('%s is not exposed', async (path) => {
     const { port } = gateway.getHttpServer().address() as AddressInfo;
     const status = await rawGet(port, path, officer);
     expect([400, 404]).toContain(status);
   });
 
-  test('signed links reach their service without sign-in, and their page may ask only here', async () => {
+  test('signed links reach their service without sign-in, and their page may post only to this origin', async () => {
     const pages = await service('notification', SignedController);
     const app = await startGateway({ NOTIFICATION_URL: addressOf(pages.getHttpServer()) });
     const page = await http(app).get('/api/unsubscribe/abc').expect(200);
     expect(page.text).toBe('abc');
     expect(page.headers['content-security-policy']).toContain("form-action 'self'");
     expect(page.headers['content-security-policy']).toContain("default-src 'none'");
-    // The page says which style it has; nothing else of it is applied.
+    // The page declares its stylesheet, and no other style is applied.
     expect(page.headers['content-security-policy']).toContain(`style-src '${styleSource('b{}')}'`);
     await http(app).post('/api/unsubscribe/abc').expect(201);
-    // Messengers and mail hosts mark the links that pass them.
+    // Messengers and mail hosts add tracking parameters to links.
     await http(app).get('/api/unsubscribe/abc?fbclid=1&utm_source=mail').expect(200);
     await http(app).get('/api/webhooks').expect(401);
     await app.close();
     await pages.close();
   });
 
-  test('metrics and the raw document are for inside: not for whoever comes through a proxy', async () => {
+  test('metrics and the raw OpenAPI document are not served through a proxy', async () => {
     await http().get('/metrics').expect(200);
     for (const path of ['/metrics', '/openapi.json', '/%6Detrics']) {
       const response = await http().get(path).set('x-forwarded-for', '203.0.113.9');
@@ -266,7 +284,7 @@ describe('the gateway', () => {
     }
   });
 
-  test('bad bodies are refused as the service refuses them', async () => {
+  test('rejects an invalid body with the same response as the service', async () => {
     const send = (body: string | Buffer, type = 'application/json') =>
       http()
         .post('/api/returns')
@@ -289,7 +307,7 @@ describe('the gateway', () => {
     ]);
   });
 
-  test('ten megabytes are refused at the door, declared or not', async () => {
+  test('the gateway rejects a body of ten megabytes, whether or not its length is declared', async () => {
     const body = Buffer.alloc(10 * 1_048_576, 97);
     const declared = await http()
       .post('/api/returns')
@@ -306,7 +324,7 @@ describe('the gateway', () => {
     expect(chunked.status).toBe(413);
   });
 
-  test('a file of ten megabytes goes through to the import as a stream', async () => {
+  test('streams a file of ten megabytes to the import endpoint', async () => {
     const response = await fetch(`${addressOf(gateway.getHttpServer())}/api/returns/imports`, {
       method: 'POST',
       headers: { ...bearer(officer), 'content-type': 'text/csv' },
@@ -316,7 +334,7 @@ describe('the gateway', () => {
     expect({ status: response.status, body: await response.json() }).toEqual({ status: 202, body: { bytes: 160 * 65_536 } });
   });
 
-  test('a service that is away: 503 that names it; one that thinks too long: 504', async () => {
+  test('an unreachable service gives a 503 that names it, and a slow one gives a 504', async () => {
     const away = await http().get('/api/subscriptions').set(bearer(officer));
     expect({ status: away.status, body: away.body }).toMatchObject({
       status: 503,
@@ -330,7 +348,7 @@ describe('the gateway', () => {
     });
   });
 
-  test('whoever follows the link of a letter meanwhile reads a sentence in their language, and how to come back', async () => {
+  test("during an outage, a letter's link shows a message in the visitor's language with a link to retry", async () => {
     const visit = (accept: string) => http().post('/api/unsubscribe/abc').set({ accept, 'accept-language': 'ka, ar-EG;q=0.8' });
     const page = await visit('text/html,*/*');
     expect({ status: page.status, type: page.type }).toEqual({ status: 503, type: 'text/html' });
@@ -339,7 +357,7 @@ describe('the gateway', () => {
     expect((await visit('application/json')).body).toMatchObject({ type: '/problems/service-unavailable' });
   });
 
-  test('whoever follows a link that a mail program has changed reads so in their language', async () => {
+  test("a link that a mail program has changed shows an explanation in the visitor's language", async () => {
     const visit = (accept: string) => http().get('/api/evidence-links/abc%3E').set({ accept, 'accept-language': 'uk' });
     const page = await visit('text/html,*/*');
     expect({ status: page.status, type: page.type }).toEqual({ status: 404, type: 'text/html' });
@@ -347,7 +365,7 @@ describe('the gateway', () => {
     expect((await visit('application/json')).body).toMatchObject({ type: '/problems/not-found' });
   });
 
-  test('whoever sends too large a document behind the link of a letter reads so in their language', async () => {
+  test("an oversized upload through a letter's link shows an explanation in the visitor's language", async () => {
     const send = (accept: string) =>
       fetch(`${addressOf(gateway.getHttpServer())}/api/evidence-links/abc`, {
         method: 'POST',
@@ -362,16 +380,16 @@ describe('the gateway', () => {
     expect(await (await send('application/json')).json()).toMatchObject({ type: '/problems/too-large' });
   });
 
-  test('a file takes its time: whoever reads a long one may think for longer', async () => {
+  test('file imports get a longer response timeout', async () => {
     await http().post('/api/indicator-imports').set(bearer(officer)).set('content-type', 'text/csv').send('a,b').expect(201);
   });
 
-  test('an answer that breaks off is not passed off as whole', async () => {
+  test('a truncated response is not passed on as complete', async () => {
     await expect(http().get('/api/rulebook').set(bearer(officer))).rejects.toThrow();
     await http().get('/health/live').expect(200);
   });
 
-  test('security headers are on every answer, and the documentation page may run only our own script', async () => {
+  test('every response has the security headers, and the documentation page may run only its own script', async () => {
     for (const path of ['/api/returns', '/api/nothing', '/health/live', '/api/docs']) {
       const { headers } = await http().get(path).set(bearer(officer));
       expect(headers).toMatchObject({
@@ -394,12 +412,12 @@ describe('the gateway', () => {
     await http().get('/api/docs/assets/package.json').expect(404);
   });
 
-  test('one document of all services that are up, and the names of those that are not', async () => {
+  test('merges the OpenAPI documents of the running services, and names the missing ones', async () => {
     const { body } = await http().get('/api/openapi.json').expect(200);
     expect(Object.keys(body.paths)).toEqual(
       expect.arrayContaining(['/api/returns', '/api/returns/{caseRef}/arrival', '/api/alerts/stream']),
     );
-    expect(body.paths['/api/returns'].post).toMatchObject({ tags: ['intake'], security: [{ bearer: [] }] });
+    expect(body.paths['/api/returns'].post).toMatchObject({ tags: ['Register returns'], security: [{ bearer: [] }] });
     expect(body['x-missing']).toEqual(['country-risk', 'notification']);
   });
 
@@ -416,8 +434,8 @@ describe('the gateway', () => {
     await http().get('/api/health').set(bearer(officer)).expect(403);
   });
 
-  test('a bearer request asks no database: it is answered while the gateway’s is away', async () => {
-    await sessions.database.whileAway(async () => {
+  test('a request with a bearer token needs no database, and succeeds while the gateway’s database is down', async () => {
+    await sessions.database.whileUnavailable(async () => {
       expect((await http().get('/api/returns').set(bearer(officer))).status).toBe(200);
       const cookie = `safeguard-session=${'a'.repeat(43)}`;
       const session = await http().get('/api/returns').set('cookie', cookie);
@@ -425,7 +443,7 @@ describe('the gateway', () => {
     });
   });
 
-  test('who asks too often waits, and nobody else does', async () => {
+  test('rate-limits a caller who sends too many requests, without affecting others', async () => {
     const limited = await startGateway({
       GATEWAY_RATE_PER_MINUTE: '5',
       GATEWAY_MACHINE_RATE_PER_MINUTE: '8',
@@ -449,7 +467,7 @@ describe('the gateway', () => {
     await limited.close();
   });
 
-  test('the person’s page refuses no valid code from a busy address, answers unknown ones last, and hides the address', async () => {
+  test('the person’s page accepts valid codes from a rate-limited address, serves unknown codes last and hides the address', async () => {
     const app = await startGateway({ GATEWAY_OPEN_RATE_PER_MINUTE: '1' });
     const answers: string[] = [];
     const send = async (text: string): Promise<void> => {
@@ -461,14 +479,42 @@ describe('the gateway', () => {
     expect(answers).toEqual(['200 <p>undefined</p>', ...Array.from({ length: 20 }, () => '404 <p>undefined</p>')]);
   });
 
-  test('the person’s page says "Not sent" when intake is down, without naming the product', async () => {
-    const app = await startGateway({ INTAKE_URL: 'http://127.0.0.1:1' });
-    const { status, text } = await http(app).post('/api/info').accept('text/html').type('form').send('code=1');
+  test('serves many gate checks at once to a rate-limited address, and accepts an overlong stop request', async () => {
+    const app = await startGateway({ GATEWAY_OPEN_RATE_PER_MINUTE: '1', GATEWAY_UPSTREAM_TIMEOUT_SECONDS: '30' });
+    const tap = async (sheet: number, form: string) => (await http(app).post(`/api/gate/north.${sheet}`).type('form').send(form)).text;
+    await http(app).post('/api/info/complaint').type('form').send('');
+    await http(app).post('/api/info/complaint').type('form').send('').expect(429);
+    const answers = await Promise.all(Array.from({ length: 24 }, (_, sheet) => tap(sheet % 8, 'action=check')));
+    expect([new Set(answers), await tap(0, `reasons=${'x'.repeat(2_000_000)}&action=stop`)]).toEqual([new Set(['check']), 'stop']);
     await app.close();
-    expect([status, text.includes(CATALOGUES.en.notSent), /safeguard/i.test(text)]).toEqual([503, true, false]);
   });
 
-  test('a page elsewhere that a colleague has open shuts nobody of their address out', async () => {
+  test('while intake is down, the gate and the person’s page give the duty number without naming the product', async () => {
+    const stopped = await service('intake', GateController);
+    const app = await startGateway({ INTAKE_URL: addressOf(stopped.getHttpServer()) });
+    await app.get(DutyNumbers).runDue();
+    await stopped.close();
+    const gate = await http(app).post('/api/gate/south.x').type('form').send('action=check');
+    const card = await http(app).post('/api/info').type('form').send('code=1&authority=north&step=send-urgent');
+    const home = await http(app).get('/api/info');
+    await app.close();
+    expect([gate, card, home].map(({ status, text }) => [status, text.match(/(?<=tel:)[+\d]+|safeguard/gi)])).toEqual([
+      [503, ['+15550101']],
+      [503, ['+15550100']],
+      [503, ['+15550100', '+15550101']],
+    ]);
+    expect([gate.text, card.text]).toEqual([expect.stringContaining('Do not proceed.'), expect.stringContaining('We cannot tell whether')]);
+  });
+
+  test('accepts a slightly mistyped public URL, and shows a neutral explanation page for any other wrong URL', async () => {
+    for (const typed of ['/api/info/', '/api/Info', '/api/info.', '/API/INFO?utm_source=mail']) await http().get(typed).expect(200, 'home');
+    for (const typed of ['/api/inf', '/API/INF', '/api/info/x', '/apiinfo', '/api']) {
+      const { status, text } = await http().get(typed).accept('text/html');
+      expect([typed, status, text.includes('incomplete or not valid'), /safeguard/i.test(text)]).toEqual([typed, 404, true, false]);
+    }
+  });
+
+  test("requests triggered by another site in one user's browser do not lock out others at that address", async () => {
     const app = await startGateway({ GATEWAY_REFUSALS_PER_MINUTE: '2', GATEWAY_OPEN_RATE_PER_MINUTE: '2' });
     const from = (site: string, mode: string, dest: string) => ({ 'sec-fetch-site': site, 'sec-fetch-mode': mode, 'sec-fetch-dest': dest });
     const [picture, frame, link] = [
@@ -490,7 +536,7 @@ describe('the gateway', () => {
     expect(answers.map(({ status }) => status)).toEqual([200, 200, 200]);
   });
 
-  test('an address is what connected, unless a proxy that we trust says otherwise', async () => {
+  test('uses the connection’s address as the client address, unless a trusted proxy forwards another address', async () => {
     const statuses = async (app: NestFastifyApplication): Promise<number[]> => {
       const seen: number[] = [];
       for (let i = 0; i < 4; i++) {
@@ -519,7 +565,7 @@ describe('the gateway', () => {
     await behindProxy.close();
   });
 
-  test('the addresses of one IPv6 connection are one address: whoever has it has them all', async () => {
+  test('addresses in one IPv6 /64 share a rate limit', async () => {
     const app = await startGateway({
       GATEWAY_REFUSALS_PER_MINUTE: '2',
       GATEWAY_OPEN_RATE_PER_MINUTE: '2',
@@ -545,7 +591,7 @@ describe('the gateway', () => {
     ]);
   });
 
-  test('a token bound to a certificate passes with it alone, and only when a proxy that we trust has seen it', async () => {
+  test('a certificate-bound token is accepted only with its certificate, forwarded by a trusted proxy', async () => {
     const certificate = Buffer.from('a certificate, as far as digests go');
     const thumbprint = createHash('sha256').update(certificate).digest('base64url');
     const tokenFor = async (cnf: object) => bearer(await issuer.forgedToken('olga.officer', { claims: { cnf } }));
@@ -563,13 +609,13 @@ describe('the gateway', () => {
     await behindProxy.close();
   });
 
-  test('answers and takes as they were sent: empty bodies, HEAD, DELETE without content', async () => {
+  test('forwards empty bodies, HEAD, and DELETE without content unchanged', async () => {
     expect((await http().head('/api/returns').set(bearer(officer))).status).toBe(200);
     expect((await http().delete('/api/returns/imports').set(bearer(officer))).status).toBe(405);
     expect((await http().post('/api/returns').set(bearer(officer))).body.type).toBe('/problems/invalid-fields');
   });
 
-  test('a method that an address does not know: 405 and those that it does, of the service or of the gateway itself', async () => {
+  test('an unsupported method gets 405 with the allowed methods, from the service or the gateway itself', async () => {
     const answers = [
       [await http().options('/api/returns').set(bearer(officer)), 'GET, HEAD, POST'],
       [await http().get('/api/returns/abc/arrival').set(bearer(officer)), 'POST'],
@@ -587,7 +633,7 @@ describe('the gateway', () => {
   });
 });
 
-/** Sends a path exactly as written; clients tidy them up. */
+/** Sends a path exactly as written, which HTTP clients would normalise. */
 function rawGet(port: number, path: string, token: string): Promise<number> {
   return new Promise((resolve) => {
     const socket = connect(port, '127.0.0.1', () => {

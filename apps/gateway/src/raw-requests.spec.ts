@@ -10,10 +10,14 @@ import type { AddressInfo, Socket } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { GatewayConfig } from './gateway.config.js';
 import { gatewayOptions } from './gateway.service-options.js';
+import { DutyNumbers } from './proxy/duty-numbers.worker.js';
 import { sessionStore } from '../test/session-store.js';
 import type { SessionStore } from '../test/session-store.js';
 
-/** Bytes as an attacker writes them, against an upstream that remembers what reached it. */
+/** Disables the gateway's own polling, because the tests count the requests that reach the upstream. */
+const NO_POLLING = [[DutyNumbers, { byAuthority: new Map() }]] as const;
+
+/** Sends hostile raw bytes to the gateway, in front of an upstream that records what reaches it. */
 describe('raw requests', () => {
   let issuer: TestIssuer;
   let sessions: SessionStore;
@@ -24,7 +28,7 @@ describe('raw requests', () => {
   const reached: { line: string; body: string; headers: IncomingMessage['headers'] }[] = [];
   const endless = new Set<ServerResponse>();
 
-  /** What is answered until the gateway ends the connection or, where it keeps it, until it has said no more for a while. */
+  /** Returns the response once the gateway closes the connection or, if it stays open, falls silent. */
   const send = (bytes: string, patienceMs = 60_000): Promise<string> =>
     new Promise((resolve) => {
       let answer = '';
@@ -78,7 +82,7 @@ describe('raw requests', () => {
       GATEWAY_UPSTREAM_CONNECTIONS: '16',
       OIDC_ISSUERS: JSON.stringify(issuer.issuers),
     });
-    gateway = await createService(gatewayOptions(config));
+    gateway = await createService(gatewayOptions(config), NO_POLLING);
     await gateway.listen(0, '127.0.0.1');
   });
   beforeEach(() => {
@@ -92,7 +96,7 @@ describe('raw requests', () => {
     await sessions.remove();
   });
 
-  test('a request hidden in the body of another never reaches a service as one of its own', async () => {
+  test('a request smuggled in the body of another never reaches a service', async () => {
     const hidden = head('GET /api/returns/hidden');
     await send(
       head('POST /api/returns', 'content-type: application/json', `content-length: 5`, 'transfer-encoding: chunked') + `0\r\n\r\n${hidden}`,
@@ -103,7 +107,7 @@ describe('raw requests', () => {
     expect(reached.map(({ line }) => line).filter((line) => line.includes('hidden'))).toEqual([]);
   });
 
-  test('strangers who never finish their bodies keep nobody from signed-in work, and hold only so many places', async () => {
+  test('anonymous clients with unfinished request bodies hold a limited number of slots, and block no signed-in user', async () => {
     const link = 'POST /api/evidence-links/x HTTP/1.1\r\nhost: x\r\ncontent-type: application/json\r\n';
     const answered = async (): Promise<number[]> => statuses(await send(`${link}connection: close\r\ncontent-length: 2\r\n\r\n{}`));
     let begun = 0;
@@ -118,7 +122,7 @@ describe('raw requests', () => {
     await until(async () => (await answered())[0] === 200);
   });
 
-  test('a guest who never finishes her bodies keeps no other organisation from its work', async () => {
+  test('an external user who never finishes sending request bodies blocks no other organisation', async () => {
     const guest = `authorization: Bearer ${await issuer.token('rita.representative')}`;
     let begun = 0;
     upstream.on('request', () => (begun += 1));
@@ -134,7 +138,7 @@ describe('raw requests', () => {
     expect(statuses(answer)).toEqual([200]);
   });
 
-  test('requests that wait behind another give their places back when their connection is dropped', async () => {
+  test('pipelined requests release their slots when their connection is dropped', async () => {
     const link = 'GET /api/evidence-links/x HTTP/1.1\r\nhost: x\r\n';
     const { port } = gateway.getHttpServer().address() as AddressInfo;
     const socket = connect(port, '127.0.0.1').on('error', () => undefined);
@@ -144,7 +148,7 @@ describe('raw requests', () => {
     await until(async () => statuses(await send(`${link}connection: close\r\n\r\n`))[0] === 200);
   });
 
-  test('downloads that wait behind another hold no connection to a service once theirs is dropped', async () => {
+  test('pipelined downloads release their service connections when the client’s connection is dropped', async () => {
     const { port } = gateway.getHttpServer().address() as AddressInfo;
     const socket = connect(port, '127.0.0.1').on('error', () => undefined);
     socket.write(head('GET /api/returns/endless').repeat(3));
@@ -154,7 +158,7 @@ describe('raw requests', () => {
     await until(() => endless.size === 0);
   });
 
-  test('a download that nobody reads is ended after a minute, and gives its connection back', async () => {
+  test('an unread download is ended after a minute, and releases its connection', async () => {
     const accepted = new Promise<Socket>((resolve) => gateway.getHttpServer().once('connection', resolve));
     const socket = connect((gateway.getHttpServer().address() as AddressInfo).port, '127.0.0.1').on('error', () => undefined);
     socket.write(head('GET /api/returns/endless'));
@@ -171,14 +175,14 @@ describe('raw requests', () => {
     }
   });
 
-  test('requests do not pile up without end behind one that is not answered', async () => {
+  test('limits the pipelined requests that queue behind a request still awaiting its response', async () => {
     const { port } = gateway.getHttpServer().address() as AddressInfo;
     const socket = connect(port, '127.0.0.1').on('error', () => undefined);
     socket.resume().write(head('GET /api/returns/never') + 'GET /health/live HTTP/1.1\r\nhost: x\r\n\r\n'.repeat(100));
     await until(() => socket.destroyed).finally(() => socket.destroy());
   });
 
-  test('a body on a GET stays here, and the next request of the connection is read from its own beginning', async () => {
+  test('a body on a GET is not forwarded, and the next request on the connection is parsed correctly', async () => {
     const answer = await send(
       head('GET /api/returns', 'content-type: application/json', 'content-length: 5') +
         'hello' +
@@ -189,7 +193,7 @@ describe('raw requests', () => {
     for (const { headers } of reached) expect(headers['content-length']).toBeUndefined();
   });
 
-  test('what follows a refused upload on its connection is not taken for a request', async () => {
+  test('data that follows a refused upload is not parsed as a request', async () => {
     const answer = await send(
       head('POST /api/returns', 'content-type: application/json', 'content-length: 2000000') + head('GET /api/returns/hidden'),
     );
@@ -197,7 +201,7 @@ describe('raw requests', () => {
     expect(reached).toEqual([]);
   });
 
-  test('a body that does not say its length is refused once it is too large, by the gateway itself', async () => {
+  test('the gateway itself rejects a body of undeclared length once it is too large', async () => {
     const post = head('POST /api/returns', 'content-type: application/json', 'transfer-encoding: chunked', 'connection: close');
     const chunked = (bytes: number): string => `${post}${bytes.toString(16)}\r\n${'x'.repeat(bytes)}\r\n0\r\n\r\n`;
     expect(statuses(await send(chunked(1_048_577)))).toEqual([413]);
@@ -205,7 +209,7 @@ describe('raw requests', () => {
     expect(reached.map(({ body }) => body.length)).toEqual([1_048_576]);
   });
 
-  test('line breaks in an address or a header cannot add headers of their own', async () => {
+  test('line breaks in a URL or a header cannot inject headers', async () => {
     await send(head('GET /api/returns/a%0d%0ax-inner:1'));
     await send(
       `GET /api/returns HTTP/1.1\r\nhost: x\r\nauthorization: Bearer ${token}\r\nif-match: "3"\nx-user: root\r\nconnection: close\r\n\r\n`,
@@ -213,7 +217,7 @@ describe('raw requests', () => {
     expect(reached.filter(({ headers }) => headers['x-inner'] !== undefined || headers['x-user'] !== undefined)).toEqual([]);
   });
 
-  test('heads that are too large or broken are refused, and the next client is served', async () => {
+  test('oversized or malformed request heads are refused, and the next client is served', async () => {
     expect(statuses(await send(head('GET /api/returns', `x-long: ${'a'.repeat(40_000)}`)))).toEqual([431]);
     expect(statuses(await send(head(`GET /api/returns?q=${'a'.repeat(40_000)}`)))[0]).toBeGreaterThanOrEqual(400);
     expect(statuses(await send('GET /api/returns HTTP/1.1\r\n\r\n'))).toEqual([400]);
@@ -225,9 +229,9 @@ describe('raw requests', () => {
     expect(statuses(await send(head('GET /api/returns', 'connection: close')))).toEqual([200]);
   });
 
-  test('a client that goes away in the middle of its body leaves no request behind, and no service is blamed', async () => {
+  test('a client that disconnects mid-body leaves no pending request, and no service failure is logged', async () => {
     const warnings: unknown[] = [];
-    gateway.useLogger({ log: () => undefined, warn: (said: unknown) => warnings.push(said), error: () => undefined });
+    gateway.useLogger({ log: () => undefined, warn: (entry: unknown) => warnings.push(entry), error: () => undefined });
     const half = (length: string) => send(head('POST /api/returns', 'content-type: application/json', length) + 'half', 200);
     await Promise.all([half('content-length: 1000'), half('content-length: 100000')]);
     expect(reached).toEqual([]);
@@ -235,9 +239,9 @@ describe('raw requests', () => {
     expect(warnings).not.toContainEqual(expect.objectContaining({ service: 'intake' }));
   });
 
-  test('a client that leaves wakes no operator: neither at once, nor before its answer has begun', async () => {
+  test('a client that disconnects, at once or before its response begins, causes no error log', async () => {
     const errors: unknown[] = [];
-    gateway.useLogger({ log: () => undefined, warn: () => undefined, error: (said: unknown) => errors.push(said) });
+    gateway.useLogger({ log: () => undefined, warn: () => undefined, error: (entry: unknown) => errors.push(entry) });
     const { port } = gateway.getHttpServer().address() as AddressInfo;
     const hasty = connect(port, '127.0.0.1', () => hasty.write(head('GET /api/returns'), () => hasty.resetAndDestroy()));
     await new Promise((resolve) => hasty.on('close', resolve));
@@ -257,7 +261,7 @@ describe('raw requests', () => {
     expect(errors).toEqual([]);
   });
 
-  test('a whole write is passed on though its client left while its token was checked', async () => {
+  test('a complete write is forwarded although its client disconnected during the token check', async () => {
     const unseen = await issuer.token('rita.representative');
     const socket = connect((gateway.getHttpServer().address() as AddressInfo).port, '127.0.0.1');
     socket
@@ -267,13 +271,13 @@ describe('raw requests', () => {
     expect(reached).toMatchObject([{ body: '{}', headers: { [CLIENT_NETWORK_HEADER]: '127.0.0.0/24' } }]);
   });
 
-  test('what a service says about itself stays inside', async () => {
+  test("a service's internal response headers are not forwarded", async () => {
     const answer = await send(head('GET /api/returns', 'connection: close'));
     expect(answer).toMatch(/etag: "3"/i);
     expect(answer).not.toMatch(/set-cookie|x-inner|server: inner/i);
   });
 
-  test('a token in the address or in a second header is no token', async () => {
+  test('ignores a token in the query or in a second Authorization header', async () => {
     const answer = await send(`GET /api/returns?access_token=${token} HTTP/1.1\r\nhost: x\r\nconnection: close\r\n\r\n`);
     expect(statuses(answer)).toEqual([401]);
     const twice = await send(
@@ -282,7 +286,7 @@ describe('raw requests', () => {
     expect(statuses(twice)).toEqual([401]);
   });
 
-  test('many requests at once on one connection are answered in their order', async () => {
+  test('many pipelined requests on one connection get their responses in order', async () => {
     const answer = await send(
       Array.from({ length: 20 }, (_, index) => head(`GET /api/returns/${String(index)}`)).join('') +
         head('GET /api/returns', 'connection: close'),
@@ -291,8 +295,8 @@ describe('raw requests', () => {
     await until(() => reached.length === 21);
   });
 
-  test('a stop answers what is in hand, and waits for no connection that is merely kept open', async () => {
-    const app = await createService(gatewayOptions(config));
+  test('a shutdown finishes the requests in progress, and does not wait for idle connections', async () => {
+    const app = await createService(gatewayOptions(config), NO_POLLING);
     await app.listen(0, '127.0.0.1');
     const server = app.getHttpServer();
     const open = () => connect((server.address() as AddressInfo).port, '127.0.0.1');
@@ -311,9 +315,9 @@ describe('raw requests', () => {
     expect(await answers).toEqual(['', expect.stringContaining('}\r\n0\r\n'), expect.stringMatching(/200 OK[^]*connection: close/)]);
   });
 
-  test('of what waits for a connection only a whole write is sent once its client has left, and it waits only so long', async () => {
+  test('forwards a disconnected client’s queued request only if it is a complete write, and limits the wait in the queue', async () => {
     const narrow = Object.assign(new GatewayConfig(), config, { GATEWAY_UPSTREAM_CONNECTIONS: 1, GATEWAY_UPSTREAM_TIMEOUT_SECONDS: 1 });
-    const app = await createService(gatewayOptions(narrow));
+    const app = await createService(gatewayOptions(narrow), NO_POLLING);
     await app.listen(0, '127.0.0.1');
     const server = app.getHttpServer();
     const ask = (line: string, more: string[] = [], body = ''): Socket => {
@@ -323,7 +327,7 @@ describe('raw requests', () => {
     };
     const json = ['content-type: application/json', 'content-length: 2'];
     const warnings: unknown[] = [];
-    app.useLogger({ log: () => undefined, warn: (said: unknown) => warnings.push(said), error: () => undefined });
+    app.useLogger({ log: () => undefined, warn: (entry: unknown) => warnings.push(entry), error: () => undefined });
     try {
       ask('GET /api/returns/imports/never').resume();
       const [, held] = (await once(upstream, 'request')) as [unknown, ServerResponse];

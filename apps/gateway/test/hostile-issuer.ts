@@ -5,8 +5,8 @@ import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 
-/** What is wrong with an id token, or with the access token beside it. */
-export interface Lie {
+/** The defects to put into an id token, or into the access token that comes with it. */
+export interface TokenForgery {
   readonly id?: JWTPayload;
   readonly access?: JWTPayload;
   readonly signature?: 'none' | 'hmac-of-public-key' | 'foreign-key' | 'unknown-key';
@@ -15,24 +15,25 @@ export interface Lie {
 const encode = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url');
 const seconds = (): number => Math.floor(Date.now() / 1_000);
 
-/** What Keycloak and Entra ID sign with. The issuer of this project signs with ES256. */
+/** The algorithm that Keycloak and Entra ID sign with. This project's issuer signs with ES256. */
 const ALGORITHM = 'RS256';
 
-/** An issuer that answers with whatever a test wants: real keys and addresses, no honesty. */
+/** An issuer with real keys and addresses that returns whatever a test wants. */
 export class HostileIssuer {
-  lie: Lie = {};
-  /** Of the sign-in under way; an honest issuer repeats it. */
+  forgery: TokenForgery = {};
+  /** The nonce of the sign-in in progress, which a valid id token repeats. */
   nonce = '';
-  /** The name under which it publishes its key, and signs. */
+  /** The key id under which the issuer publishes its key and signs. */
   kid = 'own';
   /** Paths that answer 503. */
-  away: readonly string[] = [];
-  /** The one that serves, once; undefined = it gives none. */
+  unavailablePaths: readonly string[] = [];
+  /** The currently valid single-use refresh token. Undefined if the issuer issues no refresh tokens. */
   refreshToken: string | undefined;
-  /** With which tokens were last asked for. */
+  lifeSeconds = 600;
+  /** The client credentials of the last token request. */
   clientSecret: string | null = null;
   clientAssertion: string | null = null;
-  /** The token endpoint's answer instead of tokens. */
+  /** The error that the token endpoint returns instead of tokens. */
   refusal: { readonly error: string; readonly error_description: string } | undefined;
   private constructor(
     private readonly server: Server,
@@ -51,7 +52,7 @@ export class HostileIssuer {
     const issuer = new HostileIssuer(server, address, jwk, { own: privateKey, foreign, publicPem: await exportSPKI(publicKey) });
     server.on('request', (request, response) => {
       const { url = '' } = request;
-      if (issuer.away.includes(url)) response.writeHead(503).end();
+      if (issuer.unavailablePaths.includes(url)) response.writeHead(503).end();
       else
         void text(request)
           .then((form) => issuer.answer(url, new URLSearchParams(form)))
@@ -72,14 +73,21 @@ export class HostileIssuer {
         if (form.get('refresh_token') !== this.refreshToken) return { error: 'invalid_grant' };
         this.refreshToken += '+';
       }
-      const base = { iss: this.address, sub: 'olga', iat: seconds(), exp: seconds() + 600, auth_time: seconds(), acr: 'phr' };
-      const access = { ...base, aud: 'safeguard', organisation: 'authority-north', roles: ['officer'], name: 'Olga', ...this.lie.access };
-      const idToken = await this.sign({ ...base, aud: 'safeguard-gateway', nonce: this.nonce, ...this.lie.id }, this.lie.signature);
+      const base = { iss: this.address, sub: 'olga', iat: seconds(), exp: seconds() + this.lifeSeconds, auth_time: seconds(), acr: 'phr' };
+      const access = {
+        ...base,
+        aud: 'safeguard',
+        organisation: 'authority-north',
+        roles: ['officer'],
+        name: 'Olga',
+        ...this.forgery.access,
+      };
+      const idToken = await this.sign({ ...base, aud: 'safeguard-gateway', nonce: this.nonce, ...this.forgery.id }, this.forgery.signature);
       return {
         access_token: await this.sign(access),
         id_token: idToken,
         token_type: 'Bearer',
-        expires_in: 600,
+        expires_in: this.lifeSeconds,
         refresh_token: this.refreshToken,
       };
     }
@@ -94,7 +102,7 @@ export class HostileIssuer {
     };
   }
 
-  sign(claims: JWTPayload, signature?: Lie['signature'], header: object = {}): Promise<string> {
+  sign(claims: JWTPayload, signature?: TokenForgery['signature'], header: object = {}): Promise<string> {
     const token = new SignJWT(claims);
     switch (signature) {
       case 'none':

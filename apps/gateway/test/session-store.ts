@@ -9,12 +9,12 @@ import { SCHEMA } from '../src/database/index.js';
 export interface SessionStore {
   readonly database: TestDatabase;
   readonly folder: string;
-  /** What a gateway needs to keep sessions. */
+  /** The settings that a gateway needs to store sessions. */
   readonly environment: Record<'DATABASE_URL' | 'AUDIT_KEY_FILE' | 'GATEWAY_SESSION_KEY_FILE' | 'GATEWAY_PUBLIC_URL', string>;
   remove(): Promise<void>;
 }
 
-/** A database and a key for sessions, of one test file. */
+/** Creates a session database and key for one test file. */
 export async function sessionStore(publicUrl = 'http://127.0.0.1:8080'): Promise<SessionStore> {
   const database = await testDatabase('gateway', SCHEMA);
   const folder = await mkdtemp(join(tmpdir(), 'safeguard-gateway-'));

@@ -12,7 +12,7 @@ import { gatewayOptions } from '../src/gateway.service-options.js';
 import { sessionStore } from './session-store.js';
 import type { SessionStore } from './session-store.js';
 
-/** Where a gateway is reached that stands behind a proxy with a certificate. */
+/** The public address of a gateway behind a TLS proxy. */
 export const SECURE_ADDRESS = 'https://safeguard.example';
 
 @Controller('api/returns')
@@ -39,7 +39,7 @@ export interface SignedIn {
   readonly csrf: string;
 }
 
-/** A gateway with sessions, two real issuers of sign-in, a service behind it that checks rights, and a clock that can be moved. */
+/** A test set-up with a gateway, two real sign-in issuers, a service that checks permissions, and an adjustable clock. */
 export class SignInWorld {
   readonly clock = new AdjustableClock();
   store!: SessionStore;
@@ -50,7 +50,7 @@ export class SignInWorld {
   private service!: NestFastifyApplication;
   private local: LocalIssuer[] = [];
 
-  /** `more`: settings of issuers besides the two. */
+  /** Starts the set-up. `more` holds the settings of further issuers. */
   static async start(more: readonly IssuerSettings[] = []): Promise<SignInWorld> {
     const world = new SignInWorld();
     const port = await claimPort();
@@ -61,7 +61,7 @@ export class SignInWorld {
     const own = world.local.map(({ address }, index) => ({
       issuer: address,
       audience: 'safeguard',
-      // The second speaks for the south alone.
+      // The second issuer may sign in users of the southern authority only.
       ...(index === 1 ? { organisations: ['authority-south'], claims: { roleNames: { officer: 'officer' } } } : {}),
       signIn: { id: ids[index], label: `Issuer ${String(index + 1)} <b>`, clientId: 'safeguard-gateway' },
     }));
@@ -103,7 +103,7 @@ export class SignInWorld {
     return app;
   }
 
-  /** Sends the browser from a page of the gateway, or of the issuer, back to the gateway; answers with the callback's address, not yet opened. */
+  /** Follows a sign-in from a gateway or issuer page up to the callback. Returns the callback's address without opening it. */
   async untilCallback(browser: Browser, path: string, user: string): Promise<string> {
     const isCallback = (url: string): boolean => [this.address, SECURE_ADDRESS].some((from) => url.startsWith(`${from}/auth/callback/`));
     const reached = await browser.navigate(new URL(path, this.address).href, isCallback);
@@ -122,7 +122,7 @@ export class SignInWorld {
     return (await (await browser.open(`${this.address}/auth/me`)).json()) as never;
   }
 
-  /** A write as a page of ours makes it; headers take the place of what would be sent. */
+  /** Sends a write as one of our pages would. `headers` overrides the defaults. */
   post({ browser, csrf }: SignedIn, path: string, headers: Record<string, string> = {}): Promise<Response> {
     const own = { origin: this.address, 'sec-fetch-site': 'same-origin', 'x-csrf-token': csrf };
     const kept = Object.entries({ ...own, ...headers }).filter(([, value]) => value !== '');

@@ -46,16 +46,25 @@ monitoring: { reportWorkingDays: 10, answerDays: 30, recommendationMonths: 120, 
 # `unfundedReportMonths` after arrival. A claim is due after `paidWithinDays` if a case was funded without terms.
 reintegration: { planMonths: 1, reportDays: 30, unfundedReportMonths: 12, paidWithinDays: 30, source: project policy }
 
+# After a refusal, the person is to be notified within `notifyWorkingDays`. The outcome of a referral for protection is due `outcomeDays`
+# after the refusal. An overdue step raises AL-133.
+afterRefusal: { notifyWorkingDays: 3, outcomeDays: 30, source: project policy }
+
+# The task to close a case (AL-100) begins `endedDays` after a refusal or withdrawal. After a return, it begins once no visit is left,
+# but no sooner than `arrivedMonths` after arrival.
+closingTask: { endedDays: 30, arrivedMonths: 12, source: project policy }
+
 # The person's card: this many wrong PINs in a row lock its status for this long.
 cards: { pinAttempts: 5, lockHours: 24, source: project policy }
 
 # Complaints: the first reply and the outcome count from receipt, by the complaints body's calendar. Retention counts from closing.
-complaints: { replyWorkingDays: 5, outcomeDays: 60, retentionMonths: 12, source: project policy }
+complaints: { urgentReplyDays: 1, replyWorkingDays: 5, outcomeDays: 60, retentionMonths: 12, source: project policy }
 
 # G-01: who signs an approval. The first row that matches applies; a row matches on any of its levels or cases.
-# Cases: `child` (also if the age is in doubt), `lifted` (a safeguard was waived), `refused` (the return was refused before),
+# Cases: `child` (also if the age is in doubt), `lifted` (a safeguard was waived), `refused` (this or a linked case was refused),
 # `constrained` (a voluntary return from detention or despite an interim measure), `unverified` (it rests on unverified evidence).
-# `unverified` applies only with the setting INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE, and the database guard does not repeat it.
+# `unverified` covers EV-01, EV-02, EV-11, EV-12, EV-17, EV-18 and EV-34 without content. INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE adds any
+# record that also lacks a reference; the database guard does not repeat that setting.
 signatures:
   - for: { levels: [critical] }
     first: [senior-officer]
@@ -81,6 +90,7 @@ retention:
   draft: { days: 30, source: project policy }
 
 # Which new risk outdates which evidence. A risk is a fact with the values that make it one.
+# `newDecision` is a return decision after none or an annulled one, and `newDocument` a further or replaced travel document.
 # Evidence recorded before the risk became known no longer counts.
 newRisks:
   groups:
@@ -93,6 +103,19 @@ newRisks:
       honourViolenceRisk: [yes]
       partnerViolenceRisk: [yes]
       criminalisationRisk: [yes]
+    # RF-11: the traffickers can reach the person, wherever they live.
+    locatable: &locatable { traffickersCanLocate: [yes] }
+    # RF-16.
+    unprotected: &unprotected { stateProtection: [no] }
+    # RF-08 to RF-10, RF-13, RF-14, RF-17. src/registration/evidence/new-risks.spec.ts lists the factors that outdate no assessment.
+    otherDangers: &other-dangers
+      debtOutstanding: [yes]
+      boundByOath: [yes]
+      organisedNetwork: [yes]
+      gaveInformation: [yes]
+      familySupport: [hostile]
+      ostracismRisk: [yes]
+      exposedGroup: [yes]
     # RF-07.
     withoutParent: &without-parent { childSituation: [separated, unaccompanied] }
     # The person proves to be a child (RF-07, RF-18), or a child accompanies them.
@@ -102,7 +125,7 @@ newRisks:
     # These two are new only if the case once had another value: filling in a blank changes no situation.
     forcedReturn: &forced-return { returnBasis: [forced] }
     emergencyDocument: &emergency-document { travelDocument: [emergency] }
-    safety: &safety { <<: [*grave-factors, *without-parent, *child, *place, *forced-return] }
+    safety: &safety { <<: [*grave-factors, *locatable, *unprotected, *other-dangers, *without-parent, *child, *place, *forced-return] }
     aroundBirth: &around-birth { pregnancy: [late, recent-birth] }
     health: &health { selfHarmRisk: [yes], seriousIllness: [yes], <<: *around-birth }
 
@@ -118,23 +141,31 @@ newRisks:
     # The earlier counselling stays, so detention does not restart the decision time (T-13).
     - { fact: coercionSigns, evidence: EV-13, reassuring: [no], awaited: unknown, risks: { detained: [yes] }, source: SG-24 }
     # The check of a lost passport stays: it still shows age and nationality.
-    - { fact: documentMarking, evidence: EV-28, reassuring: [no], awaited: unknown, risks: *emergency-document, source: SG-41 }
+    - fact: documentMarking
+      evidence: EV-28
+      reassuring: [no]
+      awaited: unknown
+      risks: { <<: *emergency-document, newDocument: [] }
+      source: SG-41
 
   # The evidence itself stops counting.
   evidence:
     - { kinds: [EV-02, EV-31, EV-34], risks: *safety, source: project policy }
-    # These are not grave factors, but the safety plan must address them.
-    - kinds: [EV-02]
-      risks: { traffickersCanLocate: [yes], debtOutstanding: [yes], gaveInformation: [yes], organisedNetwork: [yes], ostracismRisk: [yes] }
-      source: SG-03, SG-04, SG-05, SG-07
-    - { kinds: [EV-34], risks: { traffickersCanLocate: [yes] }, source: 'SG-49, SG-50' }
+    # Protection was confirmed against the danger that was known then.
+    - kinds: [EV-03]
+      risks: { <<: [*locatable, *unprotected], traffickersAtDestination: [yes], threatsReceived: [yes], organisedNetwork: [yes] }
+      source: SG-03, SG-05, SG-10
+    - { kinds: [EV-05], risks: { criminalisationRisk: [yes], compelledOffences: [yes] }, source: SG-08 }
+    # The regional assessment judged whether the person can live there, or relocate.
+    - { kinds: [EV-06], risks: { <<: [*place, *locatable], traffickersAtDestination: [yes] }, source: SG-09 }
+    - { kinds: [EV-10], risks: { newDecision: [] }, source: SG-21 }
     - { kinds: [EV-35], risks: *health, source: 'SG-28, SG-29' }
     - { kinds: [EV-18], risks: { <<: [*grave-factors, *without-parent, *forced-return] }, source: project policy }
     # Consent, the child's hearing and the travel plan assumed an accompanying parent.
     - { kinds: [EV-12, EV-21, EV-22], risks: *without-parent, source: 'SG-23, SG-31, SG-35' }
     - { kinds: [EV-08, EV-10, EV-27], risks: *forced-return, source: project policy }
     - { kinds: [EV-04, EV-20], risks: { familyInvolved: [yes], honourViolenceRisk: [yes] }, source: project policy }
-    # Treatment arranged for one condition says nothing about another.
+    # Treatment arranged for one condition does not cover another.
     - kinds: [EV-23]
       risks:
         { seriousIllness: [yes], selfHarmRisk: [yes], mentalHealthCondition: [yes], substanceDependence: [yes], treatmentOngoing: [yes] }
@@ -191,10 +222,10 @@ guidance:
     whose: lawyer
     nextStep: Obtain the opinion on prosecution risk (EV-05).
   SG-09:
-    question: Safety in the region of return. Is the region of return unknown, the place of recruitment, or the subject of an analyst’s warning?
-    sources: CETS 16(1), 16(2); UNHCR IFA; TD&AD; HD
+    question: Safety in the region of return. Is the region of return unknown, the place of recruitment, subject to an analyst’s warning or, on a forced return, within the traffickers’ reach?
+    sources: CETS 16(1), 16(2); UNHCR IFA; TD&AD; HD; 2020 FC 787; 2007 FC 792
     whose: analyst
-    nextStep: Obtain the regional assessment (EV-06); establish the region of return and whether another is safe and reasonable. A voluntary return may rest on EV-02, EV-03 and SV-18 instead.
+    nextStep: Obtain the regional assessment (EV-06); establish the region of return and whether another is safe and reasonable. A voluntary return may rest on EV-02, EV-03 and SV-18 instead. A forced return within the traffickers’ reach needs them too.
   SG-10:
     question: Effective State protection. Is State protection in doubt, or the anti-trafficking response weak?
     sources: Rantsev; UNHCR 7; ODIHR P1
@@ -382,7 +413,7 @@ guidance:
     whose: counsellor
     nextStep: Record the choices on sharing, monitoring and a safe way of contact (EV-30).
   SG-44:
-    question: Case conference (high risk or child). For a child, or at high or critical risk, was the person heard at a case conference and the case reviewed by a senior officer?
+    question: Senior review and case conference (high risk or the returned person is a child). For a child, or at high or critical risk, was the person heard at a case conference and the case reviewed by a senior officer?
     sources: NRM 2022; ODIHR P2, P7
     whose: nrm-lead
     nextStep: Hear the person at a case conference (EV-31), then write the senior note (EV-34). It must also cover every safeguard with an earlier adverse note.
@@ -425,3 +456,8 @@ guidance:
     sources: ECHR 8; C-69/21; ours
     whose: officer
     nextStep: Weigh the person’s private life in the reasons for the decision.
+  SG-52:
+    question: Destitution (forced return). Is the person to be removed to their own country without a supportive family or a network there?
+    sources: HD headnote 4; CETS 16(2), 16(5)
+    whose: counsellor
+    nextStep: Agree a safety plan (EV-02), and have safe housing and a livelihood confirmed.

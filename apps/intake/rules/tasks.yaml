@@ -5,7 +5,8 @@
 #
 # A task has one part for each document. A part lists its questions and the evidence records that the document provides.
 #   when, whenAny   the part, question or record applies if all, or any, of these facts have one of these values
-#   ifApplicable    the part appears once the tasks under `after` are filled in and the review applies one of these safeguards
+#   ifApplicable    the part appears once the tasks under `after` are filled in and the review applies one of these safeguards,
+#                   which may belong to a national overlay
 #   about           whom a question concerns: principal (default), everybody, each (asked per person) or each-child
 #   ifMissing       registration asks this; the task asks it only if it is still unknown
 #   otherwise       the value recorded when the question does not apply
@@ -72,10 +73,17 @@ tasks:
         issuer: competent-authority
         questions:
           - { fact: identificationStatus }
-          - { fact: identificationChallenge, when: { identificationStatus: [reasonable-grounds, confirmed, refused] } }
+          - { fact: identificationChallenge, when: { identificationStatus: [reasonable-grounds, confirmed, presumed-final, refused] } }
           - { fact: reflectionStatus }
           - { fact: traffickingPlaces }
         records: [{ kind: EV-07 }, { kind: EV-08 }]
+      - id: departure-period
+        ifApplicable: [SG-DE-01]
+        when: { returnBasis: [forced] }
+        questions:
+          - { fact: departurePeriod }
+          - { fact: departurePeriodFrom, when: { departurePeriod: [full-period] } }
+          - { fact: departurePeriodUntil, optional: true, when: { departurePeriod: [full-period, shortened] } }
 
   - id: legal
     owner: lawyer
@@ -90,6 +98,16 @@ tasks:
           - { fact: returnDecision, when: { returnBasis: [forced] } }
           - { fact: appealStatus, when: { returnBasis: [forced] } }
           - { fact: ownCountry, when: { returnBasis: [forced], isNational: [no] } }
+          - {
+              fact: ownCountry,
+              when:
+                {
+                  returnBasis: [voluntary, assisted-voluntary],
+                  isNational: [no],
+                  asylumStatus: [wishes-to-claim, pending, appeal-pending],
+                  responsibleStateTransfer: [yes],
+                },
+            }
           - { fact: decisionWeighedChild, when: { returnBasis: [forced], isChild: [yes] } }
           - { fact: decisionWeighedChild, when: { returnBasis: [forced], isChild: [no, unknown], dependentChildren: [yes] } }
           - { fact: receptionVerifiedFirst, when: { returnBasis: [forced], isChild: [yes], childSituation: [separated, unaccompanied] } }
@@ -110,6 +128,10 @@ tasks:
           - { checklist: family-here, facts: [familyInHostCountry, soleCarerInHost] }
           - { fact: newParent, when: { returnBasis: [forced] } }
         records: [{ kind: EV-14, favourableIf: { alternativesReviewed: [yes] } }]
+      - id: national-law
+        ifApplicable: [SG-DE-02, SG-DE-03]
+        when: { returnBasis: [forced] }
+        questions: [{ fact: asylumOfficeInvolved }, { fact: victimPermitExamined }]
 
   - id: legal-review
     owner: lawyer
@@ -152,6 +174,8 @@ tasks:
               - gaveInformation
               - retrafficked
           - { checklist: community, facts: [familyInvolved, honourViolenceRisk, partnerViolenceRisk, ostracismRisk] }
+          # A hostile family outdates the assessment, so the assessor can state it before the partner's visit does.
+          - { fact: familySupport, optional: true }
           - { fact: networkAtDestination }
           - { fact: witnessProtection }
           - { fact: stateProtection }
@@ -172,7 +196,7 @@ tasks:
     parts:
       - id: safety-plan
         issuer: counsellor
-        ifApplicable: [SG-03, SG-04, SG-05, SG-06, SG-07, SG-49]
+        ifApplicable: [SG-03, SG-04, SG-05, SG-06, SG-07, SG-49, SG-52]
         records: [{ kind: EV-02, askOutcome: true }]
       - id: protection
         issuer: assessor

@@ -1,6 +1,6 @@
 import type { ConstraintProblem } from '@safeguard/platform';
 
-/** What the database refuses, in the words of the API: the last guard speaks like the others. */
+/** Maps database constraints to API problems, so that a rejection by a database guard looks the same as a rejection by the service. */
 export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = {
   decision_cleared: {
     slug: 'not-cleared',
@@ -81,6 +81,7 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
     status: 409,
     detail: 'This person’s data has been erased, so nothing more can be recorded.',
   },
+  closing_while_waiting: { slug: 'not-closable', status: 409, detail: 'The person still waits after the refusal.' },
   erasure_of_closed: { slug: 'not-closed', status: 409, detail: 'Close the case before erasing a person’s data.' },
   emergency_access_few: {
     slug: 'too-many-emergencies',
@@ -158,6 +159,12 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
     slug: 'shared-journey',
     status: 409,
     detail: 'That return shares a planned journey with a family member. Remove those at risk from the journey first.',
+  },
+  kept_apart: {
+    slug: 'kept-apart',
+    status: 409,
+    detail:
+      'A removed relative and their former family cannot share a journey or partner. Change the journey, or bar the partner from the case of the person at risk.',
   },
   planned_return_tied_again: {
     slug: 'senior-required',

@@ -5,6 +5,8 @@ import { ExternalReference } from './registration/external-reference/external-re
 import { ApprovalSuspension } from './case/state/approval-suspension.entity.js';
 import { SuspensionOrderEnd } from './decision/suspension/suspension-order-end.entity.js';
 import { SuspensionOrder } from './decision/suspension/suspension-order.entity.js';
+import { StoredDecisionTexts } from './case/contacts/decision-texts.entity.js';
+import { ImportSource } from './casework/imports/import-source.entity.js';
 import { SavedMapping } from './casework/imports/saved-mapping.entity.js';
 import { CaseNote } from './casework/notes/case-note.entity.js';
 import { SavedFilter } from './casework/worklist/saved-filter.entity.js';
@@ -42,8 +44,10 @@ export const ENTITIES = [
   ReferralFill,
   ReferralMatch,
   ReferralToken,
+  StoredDecisionTexts,
   SavedFilter,
   SavedMapping,
+  ImportSource,
   StoredFile,
   StoredMechanism,
   StoredRecord,

@@ -4,7 +4,10 @@ import { EvidenceFileConfig } from './documents/evidence-file/evidence-file.conf
 const POSTGRES = { protocols: ['postgres', 'postgresql'], require_tld: false };
 
 export class IntakeConfig extends EvidenceFileConfig {
-  /** Role `intake_acts`: answers requests, records acts, writes no projections (docs/development/database.md). */
+  /**
+   * Connection as `intake_acts`, the role that serves requests and records case actions. It cannot write projections
+   * (docs/development/database.md).
+   */
   @IsUrl(POSTGRES) readonly DATABASE_URL!: string;
   /** Connection as `intake_projections`, the role of message consumers. It cannot record case actions. */
   @IsUrl(POSTGRES) readonly INTAKE_PROJECTIONS_DATABASE_URL!: string;
@@ -14,7 +17,9 @@ export class IntakeConfig extends EvidenceFileConfig {
   @IsString() readonly OIDC_ISSUERS!: string;
   /** Connection as `intake_keys_app` to the key store, a separate database with short-lived backups. */
   @IsUrl(POSTGRES) readonly INTAKE_KEYS_DATABASE_URL!: string;
-  /** File of base64 wrapping keys of 32 random bytes, one per line. The first wraps; all unwrap. */
+  /**
+   * File of base64 wrapping keys of 32 random bytes, one per line. The first key is used for wrapping, and any of the keys for unwrapping.
+   */
   @IsOptional() @IsString() @Length(1, 1024) readonly INTAKE_PERSON_KEY_FILE?: string;
   /** The wrapping keys themselves, instead of a file. */
   @IsOptional() @IsString() @Length(44, 4096) readonly INTAKE_PERSON_KEYS?: string;

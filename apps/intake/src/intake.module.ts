@@ -11,10 +11,12 @@ import { authoritiesOf } from './case/state/authorities.queries.js';
 import { CaseworkModule } from './casework/casework.module.js';
 import { CONSTRAINT_PROBLEMS } from './constraint-problems.js';
 import { DecisionModule } from './decision/decision.module.js';
+import { DecisionAssembler } from './decision/document/decision-assembler.service.js';
 import { DocumentsModule } from './documents/documents.module.js';
 import { ENTITIES } from './entities.js';
 import { IntakeConfig } from './intake.config.js';
 import { OversightModule } from './oversight/oversight.module.js';
+import { ContentAssembler } from './privacy/decision-document/content-assembler.service.js';
 import { erasedAmong } from './privacy/erasure/erasure.queries.js';
 import { outlastsErasure } from './privacy/erasure/outlasts-erasure.js';
 import { PrivacyModule } from './privacy/privacy.module.js';
@@ -23,6 +25,7 @@ import { RegistrationModule } from './registration/registration.module.js';
 import { TracingEndService } from './registration/service-choice/tracing-end.service.js';
 import { PROCESS_RULES } from './person/rules/process-rules.js';
 import { TravelModule } from './travel/travel.module.js';
+import { UpgradesModule } from './upgrades/upgrades.module.js';
 import { VaultModule } from './vault/vault.module.js';
 
 @Module({})
@@ -60,13 +63,15 @@ export class IntakeModule implements OnModuleInit {
         CaseworkModule,
         OversightModule,
         PrivacyModule,
+        UpgradesModule,
       ],
       providers: [
         { provide: IntakeConfig, useValue: config },
-        // The case layer declares this, and the registration layer above it implements it.
+        // The case layer declares `TracingEnd`, and the registration layer above it provides the implementation.
         { provide: TracingEnd, useExisting: TracingEndService },
+        { provide: DecisionAssembler, useExisting: ContentAssembler },
       ],
-      exports: [IntakeConfig, TracingEnd],
+      exports: [DecisionAssembler, IntakeConfig, TracingEnd],
     };
   }
 }

@@ -10,10 +10,10 @@ import type { IntakeConfig } from './intake.config.js';
 import { IntakeModule } from './intake.module.js';
 
 const IMPORT_LIMIT_BYTES = 64 * 1_048_576;
-/** Of a form whose file is too large the rest is read all the same: nobody fills it in a second time. */
+/** Twice the file limit, so that the rest of a form is still read if its file is too large and the issuer need not fill it in again. */
 const FORM_LIMIT_BYTES = 2 * FILE_LIMIT_BYTES;
 
-/** Intake as a service; `main.ts` and the tests start it from here. */
+/** Returns the options with which `main.ts` and the tests start intake. */
 export function intakeOptions(config: IntakeConfig): ServiceOptions {
   return {
     name: 'intake',

@@ -21,24 +21,26 @@ import { AgeingWorker } from '../src/registration/revision/ageing.worker.js';
 import { Connections, givenCase } from './case-file.js';
 import type { CaseFile, Given } from './case-file.js';
 import { MovingClock } from './moving-clock.js';
-import { startNeighbour } from './neighbours.js';
-import type { RunningNeighbour } from './neighbours.js';
+import { startPeer } from './peers.js';
+import type { RunningPeer } from './peers.js';
 
 export interface Sent {
+  /** By default, a write that replaces a colleague's entry is repeated with the current revision. */
+  readonly isBlind?: boolean;
   readonly revision?: number;
   readonly key?: string;
 }
 
-/** Intake as it runs, with two neighbours that answer, a clock that moves, and people who sign in. */
+/** A running intake service for tests, with stub peer services, an adjustable clock, and users who can sign in. */
 export class ActingIntake {
   private constructor(
     readonly app: NestFastifyApplication,
     readonly database: TestDatabase,
     readonly keys: TestDatabase,
     readonly clock: MovingClock,
-    readonly countryRisk: RunningNeighbour,
-    readonly partner: RunningNeighbour,
-    readonly notification: RunningNeighbour,
+    readonly countryRisk: RunningPeer,
+    readonly partner: RunningPeer,
+    readonly notification: RunningPeer,
     readonly issuer: TestIssuer,
     private readonly vhost: TestVhost,
     readonly connections: Connections,
@@ -71,13 +73,13 @@ export class ActingIntake {
     const clock = new MovingClock(database);
     const app = await serviceWithoutTimers(intakeOptions(config), [[Clock, clock]]);
     const [countryRisk, partner, notification] = await Promise.all([
-      startNeighbour('country-risk', vhost.url),
-      startNeighbour('reintegration-partner', vhost.url),
-      startNeighbour('notification', vhost.url),
+      startPeer('country-risk', vhost.url),
+      startPeer('reintegration-partner', vhost.url),
+      startPeer('notification', vhost.url),
     ]);
     await app.startAllMicroservices();
     await app.listen(0, '127.0.0.1');
-    // It would revise the cases that tests write as rows.
+    // The ageing worker is stopped, because it would revise the cases that tests insert as rows.
     await app.get(AgeingWorker).onModuleDestroy();
     const connections = new Connections(database);
     const acts = await connections.open('intake_acts');
@@ -101,7 +103,7 @@ export class ActingIntake {
     );
   }
 
-  /** Runs background work, and delivers the messages of intake and its peers, until nothing is left. */
+  /** Runs background work, and delivers the messages of intake and its peers, until no work or messages remain. */
   drain(): Promise<void> {
     const peers = [this.countryRisk.app, this.partner.app, this.notification.app];
     return drain(this.app, { peers, idle: () => this.app.get(ImportWorker).idle() });
@@ -122,13 +124,13 @@ export class ActingIntake {
     rmSync(this.folder, { recursive: true });
   }
 
-  /** Sends as somebody; a write carries a fresh Idempotency-Key unless one is given. */
+  /** Sends a request as this user, with a fresh Idempotency-Key unless one is given. */
   async send(
     method: 'post' | 'patch' | 'put' | 'delete',
     user: DemoUserName | TestUser,
     path: string,
     body: object,
-    { revision, key = randomUUID() }: Sent = {},
+    { revision, key = randomUUID(), isBlind = false }: Sent = {},
   ): Promise<Response> {
     const token = await this.issuer.token(user);
     const sending = request(this.app.getHttpServer())
@@ -136,7 +138,10 @@ export class ActingIntake {
       .agent(KEPT_ALIVE)
       .set('authorization', `Bearer ${token}`)
       .set('idempotency-key', key);
-    return revision === undefined ? sending.send(body) : sending.set('if-match', `"${String(revision)}"`).send(body);
+    if (revision !== undefined) return sending.set('if-match', `"${String(revision)}"`).send(body);
+    const answer = await sending.send(body);
+    const current = answer.status === 428 && !isBlind ? (answer.body as Sent).revision : undefined;
+    return current === undefined ? answer : this.send(method, user, path, body, { revision: current });
   }
 
   post(user: DemoUserName | TestUser, path: string, body: object, sent: Sent = {}): Promise<Response> {
@@ -150,12 +155,12 @@ export class ActingIntake {
       .set('authorization', `Bearer ${await this.issuer.token(user)}`);
   }
 
-  /** What an act says of what its author has read by now. */
+  /** Reads the case, and returns its change tokens for use in an action. */
   async read(user: DemoUserName, { caseRef }: CaseFile): Promise<{ readMarks: string[] }> {
     return { readMarks: ((await this.get(user, `/api/returns/${caseRef}`)).body as { marks: string[] }).marks };
   }
 
-  /** An act on a case at revision 1 unless said otherwise. */
+  /** Performs an action on a case, at revision 1 by default. */
   act(
     user: DemoUserName | TestUser,
     file: Pick<CaseFile, 'caseRef'>,
@@ -166,12 +171,12 @@ export class ActingIntake {
     return this.post(user, `/api/returns/${file.caseRef}/${act}`, body, sent);
   }
 
-  /** V-0, ready for decision, with differences. */
+  /** Creates the baseline case (V-0), ready for decision, with these differences. */
   given(differences: Given = {}): Promise<CaseFile> {
     return givenCase(this.acts, this.projections, differences);
   }
 
-  /** A prompt of another authority. */
+  /** Opens a database connection as another authority. */
   connectionsOf(organisation: string): Promise<pg.Client> {
     return this.connections.open('intake_acts', { organisation });
   }
@@ -180,7 +185,7 @@ export class ActingIntake {
     return givenCase(acts, this.projections, { ...differences, organisation });
   }
 
-  /** State as it is stored, seen from outside. */
+  /** Returns the stored state, bypassing row-level security. */
   async stateOf(file: Pick<CaseFile, 'returnId'>): Promise<string> {
     const { rows } = await this.outside.query<{ state: string }>('SELECT state FROM planned_return WHERE return_id = $1', [file.returnId]);
     return rows[0]?.state ?? 'gone';
@@ -194,15 +199,19 @@ export class ActingIntake {
     return rows[0]?.count ?? 0;
   }
 
-  /** The last message of a type about a case that has reached a peer, after a drain. */
-  async heard(by: RunningNeighbour, message: { readonly type: string }, file: Pick<CaseFile, 'caseRef'>): Promise<Record<string, unknown>> {
+  /** Drains pending messages, then returns the last message of this type about the case that reached the peer. */
+  async lastMessage(
+    by: RunningPeer,
+    message: { readonly type: string },
+    file: Pick<CaseFile, 'caseRef'>,
+  ): Promise<Record<string, unknown>> {
     await this.drain();
-    const heard = by.neighbour.of(message, file.caseRef).at(-1);
-    if (heard === undefined) throw new Error(`No ${message.type} was sent about the case.`);
-    return heard;
+    const lastMessage = by.neighbour.of(message, file.caseRef).at(-1);
+    if (lastMessage === undefined) throw new Error(`No ${message.type} was sent about the case.`);
+    return lastMessage;
   }
 
-  /** The first alert of a code about a case that has reached notification, after a drain. */
+  /** Drains pending messages, then returns the first alert with this code about the case that reached the notification service. */
   async alert(code: string, file: Pick<CaseFile, 'caseRef'>): Promise<Record<string, unknown>> {
     await this.drain();
     const alerts = this.notification.neighbour.of(AttentionRaised, file.caseRef);

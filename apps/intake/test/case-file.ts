@@ -4,7 +4,7 @@ import { SharedClient, testNow } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import type pg from 'pg';
 import type { ReviewedSafeguards } from '../src/case/projections/risk-review/reviewed-safeguards.js';
-import { EIGHT, safeguards } from './standing.js';
+import { BASELINE_SERVICES, safeguards } from './snapshots.js';
 
 export type IntakeRole = 'intake_acts' | 'intake_projections' | 'intake_worker';
 export const ROLES: readonly IntakeRole[] = ['intake_acts', 'intake_projections', 'intake_worker'];
@@ -26,7 +26,7 @@ const day = (offset: number): string =>
     .slice(0, 10);
 export const dayFromNow = day;
 
-/** A case as rows of the database: written like the services write them, one connection per role, like psql. */
+/** A case inserted directly as database rows, as the services would write them, with one connection per role. */
 export interface CaseFile {
   readonly returnId: string;
   readonly caseRef: string;
@@ -50,7 +50,7 @@ export interface Given {
   readonly window?: readonly [string, string] | null;
   readonly review?: boolean;
   readonly partyId?: string;
-  /** Kind and last day of validity; null = until changed. */
+  /** Each record's kind and last day of validity. Null means valid until changed. */
   readonly evidence?: readonly { readonly kind: string; readonly until: string | null }[];
   readonly evidenceEnds?: Readonly<Record<string, string | null>>;
 }
@@ -65,7 +65,9 @@ export class Connections {
   private readonly clients: pg.Client[] = [];
   constructor(readonly database: TestDatabase) {}
 
-  /** As `role`, in a context for the whole session, as somebody at a prompt would set it: an organisation's, or the system's for its own roles. */
+  /**
+   * Connects as `role` and sets the context for the whole session. That is an organisation's context, or the system's for background roles.
+   */
   async open(
     role: IntakeRole | 'super' | 'owner',
     context: { organisation?: string; user?: string; roles?: string } = {},
@@ -90,21 +92,21 @@ export class Connections {
   }
 }
 
-export async function becomes(client: pg.Client, signer: { user: string }): Promise<void> {
+export async function actAs(client: pg.Client, signer: { user: string }): Promise<void> {
   await client.query(`SELECT set_config('app.user_id', $1, false)`, [signer.user]);
 }
 
-/** Acts that the database refuses without reasons, and bytes that look like sealed ones. */
+/** The actions that the database refuses without reasons. `ENCRYPTED` imitates such encrypted reasons. */
 const REASONED = ['approve', 'second-approve', 'refuse'];
-const SEALED = Buffer.alloc(80, 1);
+const ENCRYPTED = Buffer.alloc(80, 1);
 
-/** One act of the given kind; returns its id. */
+/** Inserts one action of the given kind, and returns its id. */
 export async function act(acts: pg.Client, returnId: string, kind: string, retracts: string | null = null): Promise<string> {
   const id = randomUUID();
   await acts.query(
     `INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at, retracts, sealed)
      VALUES ($1, $2, $3, 'officer', current_setting('app.user_id'), current_setting('app.organisation'), 'account', $6, $6, $4, $5)`,
-    [id, returnId, kind, retracts, REASONED.includes(kind) ? SEALED : null, testNow()],
+    [id, returnId, kind, retracts, REASONED.includes(kind) ? ENCRYPTED : null, testNow()],
   );
   return id;
 }
@@ -206,7 +208,7 @@ export async function addConfirmation(
   return id;
 }
 
-/** V-0 with differences, up to ready-for-decision. */
+/** Inserts the baseline case (V-0) with these differences, up to ready-for-decision. */
 export async function givenCase(acts: pg.Client, projections: pg.Client, given: Given = {}): Promise<CaseFile> {
   const returnId = randomUUID();
   const caseRef = randomUUID();
@@ -224,25 +226,27 @@ export async function givenCase(acts: pg.Client, projections: pg.Client, given: 
   const actId = await act(acts, returnId, 'add-evidence');
   const evidence = given.evidence ?? ['EV-01', 'EV-12', 'EV-13', 'EV-17'].map((kind) => ({ kind, until: day(60) }));
   await acts.query(
-    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, valid_until, act_id)
-     SELECT $1, gen_random_uuid(), 1, e.kind, 'favourable', 'issued', 'assessor', $5, e.until, $2 FROM unnest($3::text[], $4::date[]) e (kind, until)`,
+    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, valid_until, act_id, is_written)
+     SELECT $1, gen_random_uuid(), 1, e.kind, 'favourable', 'issued', 'assessor', $5, e.until, $2, e.kind IN ('EV-01', 'EV-02', 'EV-34')
+       FROM unnest($3::text[], $4::date[]) e (kind, until)`,
     [returnId, actId, evidence.map(({ kind }) => kind), evidence.map(({ until }) => until), day(-30)],
   );
   const reviewId = given.review === false ? randomUUID() : await addReview(projections, { returnId }, given);
-  if (given.required !== null) await addRequest(projections, returnId, 1, given.required ?? EIGHT);
-  const confirmationId = given.confirmed === null ? randomUUID() : await addConfirmation(projections, returnId, given.confirmed ?? EIGHT);
+  if (given.required !== null) await addRequest(projections, returnId, 1, given.required ?? BASELINE_SERVICES);
+  const confirmationId =
+    given.confirmed === null ? randomUUID() : await addConfirmation(projections, returnId, given.confirmed ?? BASELINE_SERVICES);
   return { returnId, caseRef, reviewId, confirmationId, organisation };
 }
 
-/** A favourable paper that comes onto the file now, by the guard's clock, in an additive revision that is reviewed and supported as before. */
-export async function addPaper(
+/** Files favourable evidence now, by the guards' clock, in an additive revision that is reviewed and supported as before. */
+export async function addEvidence(
   { acts, projections, outside }: Clients,
   file: CaseFile,
   kind: string,
   {
     basis = 'issued',
     issuerRole = 'assessor',
-    required = EIGHT,
+    required = BASELINE_SERVICES,
     daysOld = 0,
     persons = [],
   }: {
@@ -272,8 +276,8 @@ export async function addPaper(
   await outside.query('UPDATE return_revision SET recorded_at = guard_now() WHERE return_id = $1 AND revision = $2', [returnId, revision]);
   await acts.query('BEGIN');
   await acts.query(
-    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id, persons)
-     VALUES ($1, gen_random_uuid(), $2, $3, 'favourable', $4, $9, $6::date - $7::int, $5, $8)`,
+    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id, persons, is_written)
+     VALUES ($1, gen_random_uuid(), $2, $3, 'favourable', $4, $9, $6::date - $7::int, $5, $8, true)`,
     [returnId, revision, kind, basis, await act(acts, returnId, 'add-evidence'), today, daysOld, persons, issuerRole],
   );
   await acts.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [returnId, revision]);
@@ -283,7 +287,7 @@ export async function addPaper(
   return revision;
 }
 
-/** Somebody of the case, known: by a token of our own in place of one of a name. Returns the person's reference. */
+/** Adds an identified person, using an arbitrary token instead of one derived from a name. Returns the person's reference. */
 export async function addPerson(acts: pg.Client, { returnId }: Pick<CaseFile, 'returnId'>, token = randomInt(2 ** 47)): Promise<string> {
   const personRef = randomUUID();
   await acts.query(
@@ -299,7 +303,7 @@ export async function addPerson(acts: pg.Client, { returnId }: Pick<CaseFile, 'r
   return personRef;
 }
 
-/** Its revisions name whoever is on the file now, as those of the service do. */
+/** Lists the case's current persons in its revisions, as the service does. */
 export async function listPersons(outside: pg.Client, { returnId }: CaseFile): Promise<void> {
   await outside.query(
     `UPDATE return_revision SET persons = (SELECT jsonb_agg(jsonb_build_object('personRef', person_ref, 'role', role, 'ageBand', '30-59'))
@@ -308,7 +312,7 @@ export async function listPersons(outside: pg.Client, { returnId }: CaseFile): P
   );
 }
 
-/** A later file of the same person, on which she agrees to the return; `clients` as an intake under test has them. */
+/** Creates a later case of the same person, on which they consent to the return. */
 export async function agreedElsewhere(
   { acts, projections, outside }: Clients,
   { returnId }: Pick<CaseFile, 'returnId'>,
@@ -331,9 +335,9 @@ export interface SignatureGiven {
   readonly reviewId?: string;
 }
 
-/** A signature, as its signer; returns the act's id. */
+/** Inserts a signature as its signer, and returns the action's id. */
 export async function sign(acts: pg.Client, file: CaseFile, signer: Signer, given: SignatureGiven = {}): Promise<string> {
-  await becomes(acts, signer);
+  await actAs(acts, signer);
   const actId = await act(acts, file.returnId, given.step === 'second' ? 'second-approve' : 'approve');
   await acts.query(
     `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, answers, review_id, outcome_digest, decided_at, act_id)
@@ -389,7 +393,7 @@ export async function insertApproval(
   return approvalId;
 }
 
-/** The honest way: signatures and the approval in one transaction with the last of them, then the state. */
+/** Approves as the service does: the signatures, the approval and the new state in one transaction. */
 export async function approve(
   acts: pg.Client,
   file: CaseFile,
@@ -418,12 +422,12 @@ export const residual = (...alternatives: Residual['alternatives'] & object): Re
   standingDeclined: 'adverse',
 });
 
-/** A favourable assessment of the danger (EV-01) by that account, as if it had come with the registration. */
+/** Adds a favourable risk assessment (EV-01) by that account, as if it had come with the registration. */
 export async function addAssessment({ acts, outside }: Clients, { returnId }: CaseFile, author: string): Promise<string> {
   const evidenceId = randomUUID();
   await outside.query(
-    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id)
-     VALUES ($1, $2, 1, 'EV-01', 'favourable', 'issued', 'assessor', $3, guard_now()::date, $4)`,
+    `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id, is_written)
+     VALUES ($1, $2, 1, 'EV-01', 'favourable', 'issued', 'assessor', $3, guard_now()::date, $4, true)`,
     [returnId, evidenceId, author, await act(acts, returnId, 'add-evidence')],
   );
   return evidenceId;

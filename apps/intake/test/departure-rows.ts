@@ -4,7 +4,7 @@ import { act, dayFromNow } from './case-file.js';
 import { setGuardClock } from './database.js';
 import type { CaseFile } from './case-file.js';
 
-export interface Way {
+export interface JourneyOptions {
   readonly countries?: readonly string[];
   readonly region?: string;
   readonly lastDay?: string;
@@ -12,17 +12,20 @@ export interface Way {
   readonly arrivesAt?: string;
 }
 
-/** Writes the rows of a departure directly, as the service would. `clients` is asked on each call, so it may be filled in `beforeAll`. */
+/**
+ * Writes the rows of a departure directly, as the service would. `clients` is called each time, so its connections may be set in
+ * `beforeAll`.
+ */
 export function departureRows(clients: () => Readonly<Record<'acts' | 'outside', pg.Client>>) {
   const clockAt = (offset: string): Promise<unknown> => setGuardClock(clients().outside, offset);
-  /** Noon of the first day of the window of V-0. */
+  /** Noon on the first day of the baseline case's travel window. */
   const BOARDING = `${dayFromNow(21)}T12:00:00Z`;
   const hours = (n: number): string => new Date(Date.parse(BOARDING) + n * 3_600_000).toISOString();
   const boarding = (at = BOARDING): Promise<unknown> =>
     clients().outside.query(`UPDATE guard_clock SET "offset" = $1::timestamptz - clock_timestamp()`, [at]);
 
-  /** Recorded at its hour, unless it is `typedLater`. */
-  async function told(
+  /** Records a notification at the time when it was made, unless it is `typedLater`. */
+  async function recordNotification(
     file: CaseFile,
     parties: readonly string[] = ['person'],
     given: { at?: string; understood?: boolean; typedLater?: boolean } = {},
@@ -59,8 +62,8 @@ export function departureRows(clients: () => Readonly<Record<'acts' | 'outside',
     }
   }
 
-  /** A further version of the journey of a case and of whoever travels with it; the first one when there is none. */
-  async function travels({ returnId }: CaseFile, way: Way = {}, alone = false): Promise<void> {
+  /** Adds a version of the journey of a case and its fellow travellers, or creates the journey if there is none. */
+  async function travels({ returnId }: CaseFile, way: JourneyOptions = {}, alone = false): Promise<void> {
     const { rows } = await clients().outside.query<{ id: string; version: number }>(
       'SELECT journey_id AS id, max(version) AS version FROM journey_return WHERE return_id = $1 GROUP BY 1',
       [returnId],
@@ -83,7 +86,7 @@ export function departureRows(clients: () => Readonly<Record<'acts' | 'outside',
       ],
     );
     await clients().acts.query(
-      `INSERT INTO journey_return (journey_id, version, return_id, sealed_key) SELECT $1, $2, p.return_id, $3 FROM planned_return p
+      `INSERT INTO journey_return (journey_id, version, return_id, sealed_key, to_accept) SELECT $1, $2, p.return_id, $3, '{}' FROM planned_return p
       WHERE p.return_id = $4 OR (NOT $5 AND p.party_id = (SELECT q.party_id FROM planned_return q WHERE q.return_id = $4))`,
       [id, version + 1, Buffer.alloc(80, 1), returnId, alone],
     );
@@ -102,5 +105,5 @@ export function departureRows(clients: () => Readonly<Record<'acts' | 'outside',
     return departureId;
   }
 
-  return { BOARDING, hours, clockAt, boarding, told, recheck, travels, depart };
+  return { BOARDING, hours, clockAt, boarding, told: recordNotification, recheck, travels, depart };
 }

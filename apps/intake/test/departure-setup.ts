@@ -2,12 +2,12 @@ import { randomUUID } from 'node:crypto';
 import { dayOf } from '@safeguard/contracts';
 import { testNow } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from './acting-intake.js';
-import { addPerson, becomes, dayFromNow, OLGA } from './case-file.js';
+import { addPerson, actAs, dayFromNow, OLGA } from './case-file.js';
 import type { CaseFile, Given } from './case-file.js';
-import { safeguards } from './standing.js';
+import { safeguards } from './snapshots.js';
 
 export let intake: ActingIntake;
-/** Everything of this file happens on one day of travel, three weeks after approval: cases are made ready for it together. */
+/** The single day of travel that all cases of a spec share, three weeks after approval. */
 export let travelDay: string;
 
 /** Registers the hooks for one spec file. A worker loads this module once, so each file assigns the variables above again. */
@@ -17,8 +17,8 @@ export function setUpDepartures(): void {
   });
   afterAll(() => intake.stop());
   beforeEach(async () => {
-    await becomes(intake.acts, OLGA);
-    // Else the travellers of all earlier tests are derived anew whenever the clock moves.
+    await actAs(intake.acts, OLGA);
+    // Clears the scheduled changes of earlier tests' cases, which would otherwise be re-evaluated whenever the clock moves.
     await intake.outside.query(`SET LOCAL session_replication_role = replica;
     UPDATE planned_return SET next_change_at = NULL WHERE return_id = ANY (ARRAY(
       SELECT return_id FROM planned_return WHERE next_change_at IS NOT NULL FOR UPDATE SKIP LOCKED))`);
@@ -59,13 +59,16 @@ export const journey = async (...files: CaseFile[]) => {
 interface Steps {
   readonly notified?: object | null;
   readonly rechecks?: readonly string[];
-  /** Who is on the journey; left out: all of them. */
+  /** How many of the cases are on the journey. Defaults to all. */
   readonly aboard?: number;
   readonly second?: boolean;
 }
 
-/** The last as an act, which derives the case anew; the others as its rows, since they were a quarter of all requests of this file. */
-async function givenLooks(file: CaseFile, kinds: readonly string[]): Promise<void> {
+/**
+ * Passes the pre-departure checks. Only the last goes through the API, which re-evaluates the case. The others are inserted as rows for
+ * speed.
+ */
+async function givenPassedChecks(file: CaseFile, kinds: readonly string[]): Promise<void> {
   await intake.acts.query(
     `WITH looked AS (
        INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at, payload)
@@ -78,7 +81,7 @@ async function givenLooks(file: CaseFile, kinds: readonly string[]): Promise<voi
   for (const kind of kinds.slice(-1)) await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
 }
 
-/** From approval to the morning of travel; the clock ends at the hour of departure. */
+/** Takes cases from approval to the morning of travel, and leaves the clock at the time of departure. */
 export async function givenTravellers(count: number, given: Given = {}, steps: Steps = {}): Promise<CaseFile[]> {
   await intake.clock.moveTo(testNow());
   planTravelDay();
@@ -94,7 +97,7 @@ export async function givenTravellers(count: number, given: Given = {}, steps: S
   for (const file of files) if (steps.notified !== null) await intake.act('olga.officer', file, 'notified', steps.notified ?? NOTIFIED);
   await intake.clock.moveTo(new Date(`${shifted(travelDay, -1)}T18:00:00Z`));
   if (steps.aboard !== 0) await journey(...files.slice(0, steps.aboard));
-  for (const file of files) await givenLooks(file, steps.rechecks ?? KINDS);
+  for (const file of files) await givenPassedChecks(file, steps.rechecks ?? KINDS);
   await intake.clock.moveTo(new Date(`${travelDay}T10:00:00Z`));
   return files;
 }
@@ -111,15 +114,15 @@ export const family = async (kind = 'family') => {
   return partyId;
 };
 
-export const says = ({ returnId }: CaseFile, facts: object) =>
+export const setFacts = ({ returnId }: CaseFile, facts: object) =>
   intake.outside.query('UPDATE return_revision SET facts = facts || $2 WHERE return_id = $1', [returnId, facts]);
-export const isWithParent = (child: CaseFile) => says(child, { childSituation: 'with-parent', ageBand: '0-11' });
-export const names = (child: CaseFile, { caseRef }: CaseFile) =>
+export const markWithParent = (child: CaseFile) => setFacts(child, { childSituation: 'with-parent', ageBand: '0-11' });
+export const nameParent = (child: CaseFile, { caseRef }: CaseFile) =>
   intake.act('sara.senior', child, 'separation', { ...REASONS, parent: caseRef, separates: false });
 export const withMother = async (): Promise<[CaseFile, CaseFile]> => {
   const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
-  await isWithParent(child);
-  await names(child, mother);
+  await markWithParent(child);
+  await nameParent(child, mother);
   return [mother, child];
 };
 
@@ -128,8 +131,8 @@ export const journeyOf = async ({ returnId }: CaseFile): Promise<string> => {
   return `/api/journeys/${String(rows[0].journey_id)}`;
 };
 
-/** Why people are called for each of them, once the work that is due after so many minutes is done. */
-export const calledFor = async (minutes: number, ...files: CaseFile[]): Promise<string[][]> => {
+/** Advances the clock, runs the due work, and returns each case's active AL-36 alerts. */
+export const transitAlertsAfter = async (minutes: number, ...files: CaseFile[]): Promise<string[][]> => {
   await intake.clock.advance({ minutes });
   await intake.drain();
   const { rows: settled } = await intake.outside.query<{ attention: string[] }>(
@@ -138,8 +141,8 @@ export const calledFor = async (minutes: number, ...files: CaseFile[]): Promise<
   );
   return settled.map(({ attention }) => attention.filter((key) => key.startsWith('AL-36')).map((key) => key.replace(/:\w{12}$/, '')));
 };
-/** As if her review had asked who is left behind (SG-27), and had the assessment. */
-export const isAssessed = async ({ returnId }: CaseFile): Promise<void> => {
+/** Changes the review as if it had assessed the family that stays behind (SG-27). */
+export const markFamilyAssessed = async ({ returnId }: CaseFile): Promise<void> => {
   const { met, na, ...rest } = safeguards();
   const assessed = { ...rest, met: [...met, 'SG-27'], na: na.filter((code) => code !== 'SG-27') };
   await intake.outside.query('UPDATE risk_review SET safeguards = $2 WHERE return_id = $1', [returnId, assessed]);

@@ -8,13 +8,13 @@ import type { ActingIntake } from './acting-intake.js';
 import { act, addPerson, dayFromNow } from './case-file.js';
 import type { CaseFile } from './case-file.js';
 import { pdf } from './file-services.js';
-import { EIGHT, safeguards } from './standing.js';
+import { BASELINE_SERVICES, safeguards } from './snapshots.js';
 
 type Answer = Response['body'];
-type Said = Readonly<Record<string, Answer>>;
-interface Line {
+type Responses = Readonly<Record<string, Answer>>;
+interface Step {
   readonly does: string;
-  readonly send: (said: Said) => Promise<Response>;
+  readonly send: (responses: Responses) => Promise<Response>;
 }
 
 const WHY = { reasons: REASONS };
@@ -28,7 +28,7 @@ const LEG = {
 };
 const AWAITED = { place: 'ACC', scheduledArrivalAt: `${dayFromNow(2)}T00:00:00Z` };
 
-/** Two counsellings on different days, as a lift asks for them. */
+/** Adds two counselling records on different days, as a waiver requires. */
 async function counselled({ acts, outside }: ActingIntake, { returnId }: CaseFile): Promise<string[]> {
   const ids = [randomUUID(), randomUUID()];
   await outside.query(
@@ -40,17 +40,17 @@ async function counselled({ acts, outside }: ActingIntake, { returnId }: CaseFil
 }
 
 /**
- * Everything that people do to a case, and every way to read one, each once and with a body that is taken: in this order, for one
- * needs what another left. But for a departure, which takes weeks and is in `whole-life.spec.ts`.
+ * Lists every action on a case and every way to read one, each once and with a valid body. The order matters, because later steps use
+ * earlier results. A cleared departure takes weeks, so it is covered in `full-lifecycle.spec.ts` instead.
  */
-export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
+export async function everyAct(intake: ActingIntake): Promise<readonly Step[]> {
   const { acts, issuer } = intake;
   const partyId = randomUUID();
   await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', guard_now())`, [
     partyId,
   ]);
   const [ready, high, apart, refused] = [
-    await intake.given({ confirmed: EIGHT }),
+    await intake.given({ confirmed: BASELINE_SERVICES }),
     await intake.given({ level: 'high' }),
     await intake.given({ partyId }),
     await intake.given(),
@@ -70,31 +70,36 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
     facts: { yearsAway: 2, lgbti: 'yes', nationalities: ['AL'], destinationCountry: 'AL' },
     persons: [{ identity: PERSON }],
   });
-  // Who has signed in can be named a deputy, and takes a case over.
+  // A user must have signed in before they can be named a deputy or take a case over.
   for (const user of ['omar.officer', 'oskar.officer'] as const) await intake.get(user, '/api/returns');
 
   const account = (user: DemoUserName): string => `${issuer.issuers[0]?.issuer ?? ''}|${user}`;
   const on = ({ caseRef }: Pick<CaseFile, 'caseRef'>, path = ''): string => `/api/returns/${caseRef}${path}`;
   const first = (path = ''): string => on(registered, path);
-  type Of<T> = T | ((said: Said) => T);
-  const of = <T>(value: Of<T>, said: Said): T => (typeof value === 'function' ? (value as (said: Said) => T)(said) : value);
-  const line = (
+  type Of<T> = T | ((responses: Responses) => T);
+  const of = <T>(value: Of<T>, responses: Responses): T =>
+    typeof value === 'function' ? (value as (responses: Responses) => T)(responses) : value;
+  const step = (
     does: string,
     user: DemoUserName,
     path: Of<string>,
     body: Of<object>,
     revision: number | null = 1,
     method = 'post',
-  ): Line => ({
+  ): Step => ({
     does,
-    send: (said) => intake.send(method as 'post', user, of(path, said), of(body, said), revision === null ? {} : { revision }),
+    send: (responses) =>
+      intake.send(method as 'post', user, of(path, responses), of(body, responses), revision === null ? {} : { revision }),
   });
-  const read = (does: string, user: DemoUserName, path: Of<string>): Line => ({ does, send: (said) => intake.get(user, of(path, said)) });
-  const upload = (does: string, path: Of<string>): Line => ({
+  const read = (does: string, user: DemoUserName, path: Of<string>): Step => ({
     does,
-    send: async (said) =>
+    send: (responses) => intake.get(user, of(path, responses)),
+  });
+  const upload = (does: string, path: Of<string>): Step => ({
+    does,
+    send: async (responses) =>
       request(intake.app.getHttpServer())
-        .post(of(path, said))
+        .post(of(path, responses))
         .set('authorization', `Bearer ${await issuer.token('olga.officer')}`)
         .set('content-type', 'application/pdf')
         .send(pdf(randomUUID())),
@@ -103,43 +108,50 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
   const another = { role: 'principal', identity: { names: [{ full: 'Somebody Else' }], birthDate: '1971' } };
   const consent = { personRef: nameless, given: true, ...SIGNED };
   const asking = { kinds: ['EV-17'], issuerRole: 'physician', language: 'fr', email: 'ada@practice.example', dueOn: dayFromNow(5) };
-  const asked = (path: string) => (said: Said) => on(ready, `/evidence-requests/${said['ask for evidence'].requestId}/${path}`);
-  const called = (path: string) => (said: Said) => first(`/document-calls/${said['call for a document'].callId}/${path}`);
-  const journey = (said: Said): string => `/api/journeys/${said['plan a journey'].journeyId}`;
+  const asked = (path: string) => (responses: Responses) =>
+    on(ready, `/evidence-requests/${responses['ask for evidence'].requestId}/${path}`);
+  const called = (path: string) => (responses: Responses) => first(`/document-calls/${responses['call for a document'].callId}/${path}`);
+  const journey = (responses: Responses): string => `/api/journeys/${responses['plan a journey'].journeyId}`;
   const draft =
     (path = '') =>
-    (said: Said) =>
-      on(said['begin a draft'], path);
+    (responses: Responses) =>
+      on(responses['begin a draft'], path);
   const lena = { userId: 'https://issuer.example|lena', role: 'representative' };
   const lift = { safeguard: 'SG-04', requestDocument: 'letter 12', representativeHeard: 'By phone on Monday, note on file.', counselling };
 
   return [
-    line('say that nobody knows', 'olga.officer', first(), { asked: ['threatsReceived'] }, 1, 'patch'),
-    line('revise', 'olga.officer', first(), { facts: { yearsAway: 3 } }, 1, 'patch'),
-    line('name a child', 'olga.officer', first(), { persons: [{ role: 'principal' }, child] }, 2, 'patch'),
-    line('put somebody else in her place', 'sara.senior', first(), { persons: [another] }, 3, 'patch'),
-    line('add evidence', 'olga.officer', first('/evidence'), { evidence: [RECORD, { ...RECORD, kind: 'EV-04' }] }, null),
-    line('take evidence back', 'olga.officer', (said) => first(`/evidence/${said['add evidence'].evidenceIds[0]}/retraction`), WHY, 5),
+    step('say that nobody knows', 'olga.officer', first(), { asked: ['threatsReceived'] }, 1, 'patch'),
+    step('revise', 'olga.officer', first(), { facts: { yearsAway: 3 } }, 1, 'patch'),
+    step('name a child', 'olga.officer', first(), { persons: [{ role: 'principal' }, child] }, 2, 'patch'),
+    step('put somebody else in her place', 'sara.senior', first(), { persons: [another] }, 3, 'patch'),
+    step('add evidence', 'olga.officer', first('/evidence'), { evidence: [RECORD, { ...RECORD, kind: 'EV-04' }] }, null),
+    step(
+      'take evidence back',
+      'olga.officer',
+      (responses) => first(`/evidence/${responses['add evidence'].evidenceIds[0]}/retraction`),
+      WHY,
+      5,
+    ),
     upload('file a document', first('/files')),
-    line(
+    step(
       'file it on another case',
       'olga.officer',
-      (said) => first(`/files/${said['file a document'].fileId}/attachments`),
+      (responses) => first(`/files/${responses['file a document'].fileId}/attachments`),
       { cases: [{ caseRef: refused.caseRef }] },
       null,
     ),
-    line(
+    step(
       'call for a document',
       'mona.monitor',
       first('/document-calls'),
-      (said) => ({ evidenceId: said['add evidence'].evidenceIds[1], ...WHY }),
+      (responses) => ({ evidenceId: responses['add evidence'].evidenceIds[1], ...WHY }),
       null,
     ),
     upload('supply it', called('copy?redacted=true')),
-    line('withdraw the copy', 'olga.officer', called('withdrawal'), WHY, null),
-    line('assign an officer', 'olga.officer', first('/assignment'), { officer: account('olga.officer') }, 6, 'put'),
-    line('assign a team', 'olga.officer', first('/assignment'), { team: 'returns-2' }, 6, 'put'),
-    line(
+    step('withdraw the copy', 'olga.officer', called('withdrawal'), WHY, null),
+    step('assign an officer', 'olga.officer', first('/assignment'), { officer: account('olga.officer') }, 6, 'put'),
+    step('assign a team', 'olga.officer', first('/assignment'), { team: 'returns-2' }, 6, 'put'),
+    step(
       'name a deputy',
       'olga.officer',
       first('/deputy'),
@@ -147,39 +159,39 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
       6,
       'put',
     ),
-    line('invite', 'olga.officer', first('/access'), lena, null),
-    line('end the invitation', 'sara.senior', first('/access/end'), lena, null),
-    line('open in an emergency', 'mona.monitor', first('/emergency-access'), WHY, null),
+    step('invite', 'olga.officer', first('/access'), lena, null),
+    step('end the invitation', 'sara.senior', first('/access/end'), lena, null),
+    step('open in an emergency', 'mona.monitor', first('/emergency-access'), WHY, null),
 
-    line(
+    step(
       'ask for evidence',
       'olga.officer',
       on(ready, '/evidence-requests'),
       { ...asking, persons: [{ personRef: nameless, label: 'patient 4711' }] },
       null,
     ),
-    line('ask again', 'olga.officer', asked('reminder'), {}, null),
-    line('end the request', 'olga.officer', asked('end'), {}, null),
-    line('plan a journey', 'olga.officer', '/api/journeys', { legs: [LEG], returns: [ready.caseRef] }, null),
+    step('ask again', 'olga.officer', asked('reminder'), {}, null),
+    step('end the request', 'olga.officer', asked('end'), {}, null),
+    step('plan a journey', 'olga.officer', '/api/journeys', { legs: [LEG], returns: [ready.caseRef] }, null),
     read('read the travel timeline', 'olga.officer', on(ready, '/travel')),
-    line(
+    step(
       'plan a journey with another receiver',
       'olga.officer',
       '/api/journeys',
       { legs: [{ ...LEG, contact: { ...LEG.contact, reason: 'The partner has no car.' } }], returns: [unlisted.caseRef] },
       null,
     ),
-    line(
+    step(
       'telephone a partner',
       'olga.officer',
       on(unlisted, '/handover/calls'),
-      (said) => ({
-        ...{ journeyId: said['plan a journey with another receiver'].journeyId, version: 1, partnerId: withoutAccount[0].partner_id },
+      (responses) => ({
+        ...{ journeyId: responses['plan a journey with another receiver'].journeyId, version: 1, partnerId: withoutAccount[0].partner_id },
         ...{ result: 'passed-on', spokeTo: 'Duty desk', receiver: 'accepted' },
       }),
       null,
     ),
-    line(
+    step(
       'change it',
       'olga.officer',
       journey,
@@ -187,33 +199,33 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
       1,
       'patch',
     ),
-    line('cancel it', 'olga.officer', journey, { reason: 'The carrier cancelled the flight.' }, 2, 'delete'),
-    line('choose a service', 'olga.officer', on(ready, '/service-choices'), {
+    step('cancel it', 'olga.officer', journey, { reason: 'The carrier cancelled the flight.' }, 2, 'delete'),
+    step('choose a service', 'olga.officer', on(ready, '/service-choices'), {
       service: 'SV-16',
       choice: 'accepted',
       document: 'Form 7 of the file',
     }),
-    line('approve', 'olga.officer', on(ready, '/decision'), APPROVE),
-    line('tell her', 'olga.officer', on(ready, '/notified'), {
+    step('approve', 'olga.officer', on(ready, '/decision'), APPROVE),
+    step('tell her', 'olga.officer', on(ready, '/notified'), {
       told: ['person'],
       language: 'fr',
       understood: true,
       copyHandedOver: true,
       interpreter: 'register 14',
     }),
-    line('check again', 'omar.officer', on(ready, '/rechecks'), { kind: 'fitness', outcome: 'holds', document: 'Certificate 4' }),
-    line('stop', 'mona.monitor', on(ready, '/stop'), { reasons: 'Her uncle waits for her at the airport.' }, null),
-    line('end the stop', 'sara.senior', on(ready, '/stop/end'), WHY),
-    line('re-confirm', 'omar.officer', on(ready, '/reconfirmation'), WHY),
-    line('object', 'mona.monitor', on(ready, '/objections'), { grounds: REASONS }, null),
-    line(
+    step('check again', 'omar.officer', on(ready, '/rechecks'), { kind: 'fitness', outcome: 'holds', document: 'Certificate 4' }),
+    step('stop', 'mona.monitor', on(ready, '/stop'), { reasons: 'Her uncle waits for her at the airport.' }, null),
+    step('end the stop', 'sara.senior', on(ready, '/stop/end'), WHY),
+    step('re-confirm', 'omar.officer', on(ready, '/reconfirmation'), WHY),
+    step('object', 'mona.monitor', on(ready, '/objections'), { grounds: REASONS }, null),
+    step(
       'put the objection aside',
       'selim.senior',
-      (said) => `/api/objections/${said['object'].objectionId}/resolution`,
+      (responses) => `/api/objections/${responses['object'].objectionId}/resolution`,
       { outcome: 'dismissed', ...WHY },
       null,
     ),
-    line(
+    step(
       're-confirm several',
       'omar.officer',
       '/api/returns/reconfirmations',
@@ -224,62 +236,70 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
     read('read the letter', 'olga.officer', on(ready, '/letter?purpose=safeguard-review')),
     read('read what happened', 'olga.officer', on(ready, '/timeline')),
     read('read when she could leave', 'olga.officer', on(ready, '/departure')),
-    line('consent', 'olga.officer', on(ready, '/consents'), { ...consent, code: 'CN-02', interpreter: 'register 14' }, null),
-    line('take the consent back', 'olga.officer', on(ready, '/consents'), { ...consent, code: 'CN-01', given: false }, null),
+    step('consent', 'olga.officer', on(ready, '/consents'), { ...consent, code: 'CN-02', interpreter: 'register 14' }, null),
+    step('take the consent back', 'olga.officer', on(ready, '/consents'), { ...consent, code: 'CN-01', given: false }, null),
 
-    line('propose', 'olga.officer', on(high, '/decision'), APPROVE),
+    step('propose', 'olga.officer', on(high, '/decision'), APPROVE),
     read('read the proposal', 'sara.senior', on(high, '/decision')),
-    line('ask back', 'sara.senior', on(high, '/decision/question'), { question: 'Who meets her when the flight is late?' }),
-    line('answer', 'olga.officer', on(high, '/decision'), {
+    step('ask back', 'sara.senior', on(high, '/decision/question'), { question: 'Who meets her when the flight is late?' }),
+    step('answer', 'olga.officer', on(high, '/decision'), {
       ...APPROVE,
       answers: [{ code: 'question', text: 'The duty desk of the partner waits.' }],
     }),
-    line('approve as the second', 'sara.senior', on(high, '/second-approval'), WHY),
-    line('left by other hands', 'olga.officer', on(high, '/departure-outside'), OUTSIDE, null),
-    line('diverted', 'olga.officer', on(high, '/diverted'), { reasons: 'Weather.', ...AWAITED }, null),
-    line('turned back', 'olga.officer', on(high, '/turned-back'), { reasons: 'Came back.' }, null),
-    line('left once more', 'olga.officer', on(high, '/departure-outside'), OUTSIDE, null),
-    line('entry refused', 'olga.officer', on(high, '/entry-refused'), { reasons: 'Came back.' }, null),
-    line('left a third time', 'olga.officer', on(high, '/departure-outside'), OUTSIDE, null),
-    line('departure aborted', 'olga.officer', on(high, '/departure-aborted'), { reasons: 'Came back.' }, null),
+    step('approve as the second', 'sara.senior', on(high, '/second-approval'), WHY),
+    step('left by other hands', 'olga.officer', on(high, '/departure-outside'), OUTSIDE, null),
+    step('diverted', 'olga.officer', on(high, '/diverted'), { reasons: 'Weather.', ...AWAITED }, null),
+    step('turned back', 'olga.officer', on(high, '/turned-back'), { reasons: 'Came back.' }, null),
+    step('left once more', 'olga.officer', on(high, '/departure-outside'), OUTSIDE, null),
+    step('entry refused', 'olga.officer', on(high, '/entry-refused'), { reasons: 'Came back.' }, null),
+    step('left a third time', 'olga.officer', on(high, '/departure-outside'), OUTSIDE, null),
+    step('departure aborted', 'olga.officer', on(high, '/departure-aborted'), { reasons: 'Came back.' }, null),
 
-    line('lift', 'sara.senior', on(indebted, '/lift'), { ...lift, ...WHY }),
-    line('lift as the second', 'selim.senior', on(indebted, '/lift/second'), { safeguard: 'SG-04', ...WHY }),
-    line('tie a family', 'olga.officer', on(apart, '/family'), { with: indebted.caseRef, ...WHY }, null),
-    line('name a parent', 'sara.senior', on(apart, '/separation'), { parent: indebted.caseRef, separates: false, ...WHY }),
-    line('let a family travel apart', 'sara.senior', on(apart, '/separation'), WHY),
-    line('take somebody out of a family', 'sara.senior', on(apart, '/family/removal'), { remove: indebted.caseRef, ...WHY }),
+    step('lift', 'sara.senior', on(indebted, '/lift'), { ...lift, ...WHY }),
+    step('lift as the second', 'selim.senior', on(indebted, '/lift/second'), { safeguard: 'SG-04', ...WHY }),
+    step('tie a family', 'olga.officer', on(apart, '/family'), { with: indebted.caseRef, ...WHY }, null),
+    step('name a parent', 'sara.senior', on(apart, '/separation'), { parent: indebted.caseRef, separates: false, ...WHY }),
+    step('let a family travel apart', 'sara.senior', on(apart, '/separation'), WHY),
+    step('take somebody out of a family', 'sara.senior', on(apart, '/family/removal'), { remove: indebted.caseRef, ...WHY }),
     read('read the later file', 'sara.senior', on(later)),
-    line('look at the earlier file', 'sara.senior', on(later, '/earlier-files/review'), (said) => ({
-      files: said['read the later file'].relatedFiles.map(({ fileRef, outcome, questions }: Answer) => ({ fileRef, outcome, questions })),
+    step('look at the earlier file', 'sara.senior', on(later, '/earlier-files/review'), (responses) => ({
+      files: responses['read the later file'].relatedFiles.map(({ fileRef, outcome, questions }: Answer) => ({
+        fileRef,
+        outcome,
+        questions,
+      })),
       ...WHY,
     })),
     read('read the identity matches', 'olga.officer', on(later, '/identity-matches')),
     ...(['different', 'same'] as const).map((answer) =>
-      line(
+      step(
         `answer an identity match: ${answer}`,
         'olga.officer',
-        (said) => on(later, `/identity-matches/${said['read the identity matches'].items[0].matchId}/decision`),
+        (responses) => on(later, `/identity-matches/${responses['read the identity matches'].items[0].matchId}/decision`),
         { answer, ...WHY },
         null,
       ),
     ),
-    line('refuse', 'omar.officer', on(refused, '/decision'), REFUSE),
-    line(
+    step('refuse', 'omar.officer', on(refused, '/decision'), REFUSE),
+    step('cannot reach the person', 'omar.officer', on(refused, '/unreachable'), () => ({
+      attempts: [2_000, 1_000].map((ago) => ({ at: new Date(intake.clock.now().getTime() - ago).toISOString(), way: 'call' })),
+    })),
+    step('record the protection', 'omar.officer', on(refused, '/protection-outcome'), { outcome: 'none', ...WHY }),
+    step(
       'take the refusal back',
       'sara.senior',
       on(refused, '/retraction'),
-      (said) => ({ actId: said['refuse'].actId, reason: 'wrong-details', explanation: REASONS }),
+      (responses) => ({ actId: responses['refuse'].actId, reason: 'wrong-details', explanation: REASONS }),
       null,
     ),
-    line('withdraw', 'olga.officer', on(refused, '/withdrawal'), { by: 'authority', ...WHY }),
-    line('close', 'olga.officer', on(refused, '/closing'), { reason: 'withdrawn', explanation: REASONS }),
-    line('hold the file', 'dina.dpo', on(refused, '/legal-hold'), { isHeld: true, ...WHY }, null),
-    line('release it', 'dina.dpo', on(refused, '/legal-hold'), { isHeld: false, ...WHY }, null),
-    line('hand over', 'sara.senior', on(apart, '/hand-over'), { to: 'authority-south', ...WHY }),
+    step('withdraw', 'olga.officer', on(refused, '/withdrawal'), { by: 'authority', ...WHY }),
+    step('close', 'olga.officer', on(refused, '/closing'), { reason: 'withdrawn', explanation: REASONS }),
+    step('hold the file', 'dina.dpo', on(refused, '/legal-hold'), { isHeld: true, ...WHY }, null),
+    step('release it', 'dina.dpo', on(refused, '/legal-hold'), { isHeld: false, ...WHY }, null),
+    step('hand over', 'sara.senior', on(apart, '/hand-over'), { to: 'authority-south', ...WHY }),
 
-    line('begin a draft', 'olga.officer', '/api/returns', { draft: true, persons: [{ identity: PERSON }] }, null),
-    line(
+    step('begin a draft', 'olga.officer', '/api/returns', { draft: true, persons: [{ identity: PERSON }] }, null),
+    step(
       'change the draft',
       'olga.officer',
       draft('/draft'),
@@ -288,6 +308,6 @@ export async function everyAct(intake: ActingIntake): Promise<readonly Line[]> {
       'put',
     ),
     read('read the draft', 'olga.officer', draft()),
-    line('submit it', 'olga.officer', draft('/submission'), {}, null),
+    step('submit it', 'olga.officer', draft('/submission'), {}, null),
   ];
 }

@@ -4,7 +4,7 @@ import type { IncomingMessage } from 'node:http';
 import { createServer } from 'node:net';
 import type { AddressInfo, Server } from 'node:net';
 
-/** The usual test signature of virus scanners, in two parts so that no scanner takes this file for one. */
+/** The standard test signature for virus scanners, split so that no scanner flags this file. */
 export const EICAR = ['X5O!P%@AP[4\\PZX54(P^)7CC)7}$', 'EICAR-STANDARD-ANTIVIRUS-TEST-FILE!$H+H*'].join('');
 
 const listening = async (server: Server): Promise<number> => {
@@ -15,13 +15,13 @@ const closed = (server: Server): Promise<void> => new Promise((resolve) => serve
 
 export interface TestClamd {
   readonly address: string;
-  /** What it answers instead of looking. */
+  /** A fixed reply to send instead of scanning. */
   says: string | undefined;
   readonly scannedBytes: () => number;
   close(): Promise<void>;
 }
 
-/** Speaks `INSTREAM` as clamd does, and finds the test signature. */
+/** A stub that speaks clamd's `INSTREAM` protocol and detects the test signature. */
 export async function testClamd(): Promise<TestClamd> {
   let scanned = 0;
   const clamd = { says: undefined as string | undefined };
@@ -66,7 +66,7 @@ export interface TestBucket {
 
 const hmac = (key: string | Buffer, text: string): Buffer => createHmac('sha256', key).update(text).digest();
 
-/** AWS Signature Version 4, worked out anew from what came. */
+/** Recomputes AWS Signature Version 4 from the request. */
 function isSignedWith(secret: string, { method = '', url = '', headers }: IncomingMessage): boolean {
   const scheme =
     /^AWS4-HMAC-SHA256 Credential=[^/]+\/((\d{8})\/([a-z0-9-]+)\/s3\/aws4_request), ?SignedHeaders=([a-z0-9;-]+), ?Signature=(\w+)$/;
@@ -79,7 +79,7 @@ function isSignedWith(secret: string, { method = '', url = '', headers }: Incomi
   return hmac(key, text).toString('hex') === signature;
 }
 
-/** A bucket `evidence`, as far as files need one: signed requests with a length, whole objects. */
+/** A minimal S3 bucket named `evidence`. It accepts signed requests with a length, and whole objects only. */
 export async function testBucket(secret: string): Promise<TestBucket> {
   const objects = new Map<string, Buffer>();
   const refusals: string[] = [];
@@ -113,7 +113,7 @@ export async function testBucket(secret: string): Promise<TestBucket> {
   return { url: `http://127.0.0.1:${String(port)}/evidence`, objects, refusals, close };
 }
 
-/** A PDF as far as its first bytes and its size say; `text` tells files apart. */
+/** Builds a file with a PDF's header and the given size. `text` makes files distinct. */
 export function pdf(text: string, bytes = 2_000): Buffer {
   const head = Buffer.from(`%PDF-1.7\n% ${text}\n`);
   return Buffer.concat([head, Buffer.alloc(Math.max(0, bytes - head.length - 6), 0x20), Buffer.from('%%EOF\n')]);

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { addDaysTo } from '@safeguard/contracts';
-import { seal } from '../src/referral/transnational/envelope.js';
+import { createEnvelope } from '../src/referral/transnational/envelope.js';
 import type { Envelope } from '../src/referral/transnational/envelope.js';
 import { keysFrom } from '../src/referral/transnational/package-keys.js';
 import type { PublicKeys } from '../src/referral/transnational/package-keys.js';
@@ -10,5 +10,5 @@ export const BRIDGE = keysFrom((use) => Buffer.alloc(32, `demonstration ${use}`)
 
 export function packageFromBridge(to: PublicKeys, now: Date, parts: object = {}): Promise<Envelope> {
   const body = { referral: { con_Consent: true, ageGroup: 'adult', ...parts } };
-  return seal({ packageId: randomUUID(), issuedAt: now, expiresAt: addDaysTo(now, 30), body }, BRIDGE, to);
+  return createEnvelope({ packageId: randomUUID(), issuedAt: now, expiresAt: addDaysTo(now, 30), body }, BRIDGE, to);
 }

@@ -1,9 +1,9 @@
 import type { TestDatabase } from '@safeguard/testing';
 import type pg from 'pg';
 import { intakeDatabase } from './database.js';
-import { act, becomes, Connections, givenCase, OLGA } from './case-file.js';
+import { act, actAs, Connections, givenCase, OLGA } from './case-file.js';
 import type { CaseFile, Given } from './case-file.js';
-import { safeguards } from './standing.js';
+import { safeguards } from './snapshots.js';
 
 let database: TestDatabase;
 export let connections: Connections;
@@ -30,7 +30,7 @@ export function setUpGuards(): void {
   });
   beforeEach(async () => {
     await Promise.all([acts, projections, worker].map((client) => client.query('ROLLBACK')));
-    await becomes(acts, OLGA);
+    await actAs(acts, OLGA);
   });
 }
 
@@ -44,7 +44,7 @@ interface Seen {
   readonly departed: number;
 }
 
-/** From outside, past row-level security. */
+/** Reads the case's status, bypassing row-level security. */
 export async function seen({ returnId }: CaseFile): Promise<Seen> {
   const { rows } = await outside.query<Seen>(
     `SELECT p.state, (SELECT count(*)::int FROM approval a WHERE a.return_id = p.return_id) AS approvals,
@@ -60,10 +60,13 @@ export async function seen({ returnId }: CaseFile): Promise<Seen> {
 
 export const NOTHING = { approvals: 0, standing: 0, departed: 0 };
 
-/** Not any error: an attack that is mistyped, or names a column that is gone, proves nothing. */
+/**
+ * The errors that count as a rejection by permissions or a guard. An attempt that fails on a typing error or a dropped column proves
+ * nothing.
+ */
 export const BY_RIGHTS_OR_GUARD = /permission denied|must be (owner|superuser)|is not cleared|do not justify the state/;
 
-/** The attempt fails, and the case is as it was. */
+/** Expects the attempt to fail and to leave the case unchanged. */
 export async function refused(attempt: Promise<unknown>, file: CaseFile, by = BY_RIGHTS_OR_GUARD): Promise<void> {
   const before = await seen(file);
   await expect(attempt).rejects.toThrow(by);
@@ -83,7 +86,7 @@ export const inTransaction = async (client: pg.Client, work: () => Promise<unkno
   }
 };
 
-/** A row of the case, with an act of its own. */
+/** Inserts a row for the case, and a new case action that the row refers to. */
 export async function record({ returnId }: CaseFile, table: string, row: object): Promise<string> {
   const whole = { ...row, return_id: returnId, act_id: await act(acts, returnId, 'revise') };
   const columns = Object.keys(whole).join();

@@ -1,13 +1,13 @@
 import { AttentionRaised } from '@safeguard/contracts';
 import { baselineFacts, SIGNED } from '@safeguard/testing';
 import { ActingIntake } from './acting-intake.js';
-import { addConfirmation, addRequest, addReview, becomes, dayFromNow, OLGA } from './case-file.js';
+import { addConfirmation, addRequest, addReview, actAs, dayFromNow, OLGA } from './case-file.js';
 import type { CaseFile } from './case-file.js';
-import { EIGHT } from './standing.js';
+import { BASELINE_SERVICES } from './snapshots.js';
 
 export let intake: ActingIntake;
 
-/** Somebody else each time: the same person twice is halted. */
+/** The birth year changes for each person, because registering the same person twice causes a hold. */
 export let born: number;
 
 /** Registers the hooks for one spec file. A worker loads this module once, so each file assigns the variables above again. */
@@ -17,14 +17,14 @@ export function setUpHandovers(): void {
     intake = await ActingIntake.start();
   });
   afterAll(() => intake.stop());
-  beforeEach(() => becomes(intake.acts, OLGA));
+  beforeEach(() => actAs(intake.acts, OLGA));
 }
 
 export const IDENTITY = {
   names: [{ kind: 'known-as', full: 'Invented Person' }],
   contact: { phones: ['+1 555 0199'], safeWay: 'Message, never call.' },
 };
-/** The birthday varies too, because the same one in the next year would match as a mistyped year. */
+/** Varies the birthday too, because the same birthday in the next year would match as a mistyped year. */
 export const birthDateIn = (year: number): string => `${String(year)}-02-${String(10 + (year % 19))}`;
 export const somebody = () => ({
   ...IDENTITY,
@@ -35,12 +35,12 @@ export const somebody = () => ({
 export interface Registered extends CaseFile {
   readonly principal: string;
 }
-export const say = (file: Registered, code: string, given: boolean, personRef = file.principal) =>
+export const recordConsent = (file: Registered, code: string, given: boolean, personRef = file.principal) =>
   intake.post('olga.officer', `/api/returns/${file.caseRef}/consents`, { personRef, code, given, ...(given ? SIGNED : {}) });
 
 /**
- * Registered through the front door, so that the identity is sealed as it always is; then answered by the neighbours. `agrees`: the person
- * said that the partner may know who comes.
+ * Registers a case through the API, so that the identity is encrypted as usual, and adds the peer services' replies. `agrees` records the
+ * person's consent to being identified to the partner.
  */
 export async function registered(
   facts: object = {},
@@ -58,11 +58,11 @@ export async function registered(
   const { rows } = await intake.outside.query<{ return_id: string }>('SELECT return_id FROM planned_return WHERE case_ref = $1', [caseRef]);
   const returnId = rows[0]!.return_id;
   const reviewId = await addReview(intake.projections, { returnId }, {});
-  await addRequest(intake.projections, returnId, 1, EIGHT);
-  const confirmationId = await addConfirmation(intake.projections, returnId, EIGHT);
+  await addRequest(intake.projections, returnId, 1, BASELINE_SERVICES);
+  const confirmationId = await addConfirmation(intake.projections, returnId, BASELINE_SERVICES);
   const principal = response.body.persons[0].personRef as string;
   const file = { returnId, caseRef, reviewId, confirmationId, organisation: 'authority-north', principal };
-  if (agrees) expect((await say(file, 'CN-02', true)).status).toBe(201);
+  if (agrees) expect((await recordConsent(file, 'CN-02', true)).status).toBe(201);
   return file;
 }
 export const read = (user: Parameters<ActingIntake['get']>[0], file: CaseFile) => intake.get(user, `/api/returns/${file.caseRef}/handover`);
@@ -71,7 +71,7 @@ export async function revise({ caseRef }: CaseFile, ...persons: object[]) {
   return intake.send('patch', 'sara.senior', `/api/returns/${caseRef}`, { persons }, { revision });
 }
 
-export const toldToDelete = ({ caseRef }: CaseFile) =>
+export const withdrawalAlertsOf = ({ caseRef }: CaseFile) =>
   intake.notification.neighbour.of(AttentionRaised, caseRef).filter(({ code }) => code === 'AL-15');
 export const TO_DELETE = {
   audience: [

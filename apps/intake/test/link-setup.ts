@@ -16,7 +16,7 @@ export function setUpLinks(): void {
   afterAll(() => intake.stop());
 }
 
-/** Does what the worker does, and fails where it would set a return aside. */
+/** Runs the worker's synchronisation, and fails where the worker would skip a return. */
 export async function catchUp(): Promise<void> {
   const portions = new Portions((_, error) => {
     throw error;
@@ -31,7 +31,7 @@ export async function registerReturn(identity: object, facts: object = {}, more:
   return bodyOf<{ caseRef: string }>(await intake.post('oskar.officer', '/api/returns', body)).caseRef;
 }
 
-/** As its officer sees it after the worker has run. */
+/** Returns the return as its officer sees it after the worker has run. */
 export async function returnOf(caseRef: string): Promise<ReturnView> {
   await catchUp();
   return bodyOf<ReturnView>(await intake.get('oskar.officer', `/api/returns/${caseRef}`));

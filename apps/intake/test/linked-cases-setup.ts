@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type pg from 'pg';
 import { ActingIntake } from './acting-intake.js';
-import { addPerson, becomes, OLGA } from './case-file.js';
+import { addPerson, actAs, OLGA } from './case-file.js';
 import type { CaseFile } from './case-file.js';
 
 export let intake: ActingIntake;
@@ -18,13 +18,13 @@ export function setUpLinkedCases(): void {
     south = await intake.connectionsOf('authority-south');
   });
   afterAll(() => intake.stop());
-  beforeEach(() => becomes(intake.acts, OLGA));
+  beforeEach(() => actAs(intake.acts, OLGA));
 }
 
 export const REASONS = 'The first refusal was for an illness that has since been treated.';
 export const newToken = (): number => (tokens += 1);
 
-/** What a registration writes about who somebody is. */
+/** Writes the identity rows that a registration would write. */
 export async function identify(acts: pg.Client, file: CaseFile, token: number): Promise<CaseFile> {
   await addPerson(acts, file, token);
   return file;
@@ -33,7 +33,7 @@ export const view = async (file: Pick<CaseFile, 'caseRef'>) => (await intake.get
 export type User = Parameters<ActingIntake['post']>[0];
 export const answer = (user: User, file: CaseFile, files: object[]) =>
   intake.act(user, file, 'earlier-files/review', { files, reasons: REASONS });
-/** Says of other files how they stand, as they are shown now. */
+/** Reviews the linked cases with these statuses and their current tokens. */
 export async function review(user: User, file: CaseFile, files: readonly { readonly fileRef: string; readonly outcome: string }[]) {
   const shown = (await view(file)).relatedFiles as readonly { fileRef: string; questions: string }[];
   const questionsOf = (of: string) => shown.find(({ fileRef }) => fileRef === of)?.questions;
@@ -52,10 +52,10 @@ export const partyOf = async (kind: string): Promise<string> => {
   ]);
   return partyId;
 };
-/** Somebody whom no other test knows, as a request names her. */
+/** Returns an identity that no other test uses, in the form of a request. */
 export function somebody() {
   born += 2;
-  // Each has another birthday too, or they would all be candidates for a mistyped year.
+  // Each identity also gets a different birthday, or they would all be candidates for a mistyped year.
   const birthDate = new Date(Date.UTC(born, 2, born - 1908)).toISOString().slice(0, 10);
   return { names: [{ given: 'Nadia', family: 'Once-Invented' }], birthDate };
 }
@@ -65,4 +65,4 @@ export const register = async (body: object): Promise<CaseFile> => {
   const { rows } = await intake.outside.query('SELECT return_id FROM planned_return WHERE case_ref = $1', [answer.caseRef]);
   return { ...answer, returnId: rows[0].return_id };
 };
-export const GIVEN_UP = { by: 'authority', reasons: 'The plan is given up and made anew.' };
+export const WITHDRAWAL_BY_AUTHORITY = { by: 'authority', reasons: 'The plan is given up and made anew.' };

@@ -3,14 +3,14 @@ import { testOffsetMs } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import pg from 'pg';
 
-/** Starts at the tests' fixed instant and runs on. The guards' clock in the database moves with it. */
+/** A clock that starts at the tests' fixed instant and keeps running. The guards' clock in the database moves with it. */
 export class MovingClock extends Clock {
   private aheadMs = testOffsetMs();
   private readonly outside: pg.Pool;
 
   constructor(database: TestDatabase) {
     super();
-    // Its connection ends with the database.
+    // Ignores errors, because the pool's connection is closed when the test database is dropped.
     this.outside = new pg.Pool({ connectionString: database.superUrl, max: 1, allowExitOnIdle: true }).on('error', () => undefined);
   }
 

@@ -7,13 +7,13 @@ import { ActingIntake } from './acting-intake.js';
 
 export const WHY = 'The account is consistent and the indicators are present.';
 
-/** With the mechanisms `gb`, `be`, `ge` and `template`, all kept by authority-north. */
+/** Starts intake with the mechanisms `gb`, `be`, `ge`, `template` and `de`, all kept by authority-north. */
 export const startWithMechanisms = (environment: Record<string, string> = {}): Promise<ActingIntake> =>
   ActingIntake.start({ INTAKE_REFERRAL_FOLDER: 'apps/intake/test/mechanisms', ...environment });
 
 const inventedName = (): string => Array.from({ length: 4 }, () => `${'bdfgklmnprst'.charAt(randomInt(12))}a`).join('');
 
-/** An adult who consents, under the British mechanism. Each has another name. */
+/** A referral form for a consenting adult under the British mechanism. Each call generates a new name. */
 export const referralForm = (differences: object = {}): Record<string, unknown> => ({
   mechanism: 'gb',
   encounteredAt: '2026-01-05T09:00:00Z',
@@ -34,7 +34,7 @@ export const referralForm = (differences: object = {}): Record<string, unknown> 
   ...differences,
 });
 
-/** The body of a response that succeeded. */
+/** Returns the body of a successful response, and throws for any other. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the test names what it expects
 export function bodyOf<T = { recordId: string; state: string }>({ status, body }: Response): T {
   if (status >= 300) throw new Error(`${String(status)}: ${JSON.stringify(body)}`);
@@ -52,7 +52,7 @@ export async function refer(intake: ActingIntake, differences: object = {}, user
 export const attempt = (intake: ActingIntake, user: DemoUserName, id: string, path: string, body: object): Promise<Response> =>
   intake.post(user, `/api/referrals/${id}/${path}`, body);
 
-/** Fails unless it is accepted. */
+/** Submits an action on a referral, and fails unless the action is accepted. */
 export const record = async (intake: ActingIntake, user: DemoUserName, id: string, path: string, body: object) =>
   bodyOf(await attempt(intake, user, id, path, body));
 
@@ -66,14 +66,14 @@ export async function accountOf(intake: ActingIntake, user: DemoUserName): Promi
 export const invite = async (intake: ActingIntake, id: string, user: DemoUserName, role = user.split('.')[1]) =>
   record(intake, 'ida.identifier', id, 'invitations', { userId: await accountOf(intake, user), role });
 
-/** By ida.identifier. */
+/** Records a decision as ida.identifier. */
 export const decide = (intake: ActingIntake, id: string, step: string, outcome: string, differences: object = {}) =>
   record(intake, 'ida.identifier', id, 'decisions', { step, outcome, reasons: WHY, ...differences });
 
 export const fileOf = async (intake: ActingIntake, id: string, user: DemoUserName = 'ida.identifier'): Promise<ReferralView> =>
   bodyOf<ReferralView>(await intake.get(user, `/api/referrals/${id}`));
 
-/** Moves the clock and waits until every referral has followed it. */
+/** Moves the clock and waits until every referral has been updated. */
 export async function passTo(intake: ActingIntake, instant: string | Date): Promise<void> {
   await intake.clock.moveTo(new Date(instant));
   await intake.drain();

@@ -13,10 +13,10 @@ export function setUpReturns(): void {
     intake = await RunningIntake.start();
     http = supertest(intake.app.getHttpServer());
     tokens.clear();
-    await intake.listen();
+    await intake.recordMessages();
   });
   afterAll(() => intake.stop());
-  beforeEach(() => intake.forget());
+  beforeEach(() => intake.clearMessages());
 }
 
 const tokens = new Map<string, string>();
@@ -71,34 +71,39 @@ export const record = (overrides: Record<string, unknown> = {}): Record<string, 
   validFrom: today(),
   ...overrides,
 });
-export const add = async (
+/** Adds evidence. A record that supersedes a colleague's finding is sent again with the current revision. */
+export async function add(
   caseRef: string,
   body: Record<string, unknown>,
   user: DemoUserName = 'olga.officer',
   more: Record<string, string> = {},
-) =>
-  http
-    .post(`/api/returns/${caseRef}/evidence`)
-    .set({ ...(await as(user)), ...more })
-    .send(body);
-export const lawyers = (kind: string, more: object = {}) => record({ kind, issuerRole: 'lawyer', ...more });
+) {
+  const send = async (headers: Record<string, string>) =>
+    http
+      .post(`/api/returns/${caseRef}/evidence`)
+      .set({ ...(await as(user)), ...headers })
+      .send(body);
+  const answer = await send(more);
+  return answer.status === 428 ? send({ ...more, 'if-match': String(answer.body.revision) }) : answer;
+}
+export const lawyerRecord = (kind: string, more: object = {}) => record({ kind, issuerRole: 'lawyer', ...more });
 export const viewOf = async (caseRef: string) => (await http.get(`/api/returns/${caseRef}`).set(await as('olga.officer'))).body;
-export const says = async (caseRef: string, body: Record<string, unknown>, user?: DemoUserName) =>
+export const patchLatest = async (caseRef: string, body: Record<string, unknown>, user?: DemoUserName) =>
   (await patch(caseRef, (await viewOf(caseRef)).revision as number, body, user)).body;
-export const withdraws = async (caseRef: string, evidenceId: string) =>
+export const retractRecord = async (caseRef: string, evidenceId: string) =>
   http
     .post(`/api/returns/${caseRef}/evidence/${evidenceId}/retraction`)
     .set({ ...(await as('olga.officer')), 'if-match': String((await viewOf(caseRef)).revision) })
     .send({ reasons: 'It was filed on the wrong case.' })
     .expect(201);
-/** A return of which somebody who was let in has said this. */
-export async function toldBy(user: DemoUserName, facts: object, body?: Record<string, unknown>) {
+/** Registers a return, invites the user, and has them report these facts. */
+export async function reportedBy(user: DemoUserName, facts: object, body?: Record<string, unknown>) {
   const file = await registered(body);
   await invite(file.caseRef, user, user.split('.')[1] ?? '');
-  expect(await says(file.caseRef, { facts }, user)).toMatchObject({ changed: true });
+  expect(await patchLatest(file.caseRef, { facts }, user)).toMatchObject({ changed: true });
   return file;
 }
-export const lifted = { facts: { interimMeasure: 'no' } };
+export const MEASURE_LIFTED = { facts: { interimMeasure: 'no' } };
 
 export async function invite(caseRef: string, user: DemoUserName, role: string, path = 'access'): Promise<supertest.Response> {
   const userId = `${intake.issuer.issuers[0]!.issuer}|${user}`;

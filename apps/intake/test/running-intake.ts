@@ -27,9 +27,9 @@ import { intakeOptions } from '../src/intake.service-options.js';
 import { SCHEMA as KEY_SCHEMA } from '../src/database/keys/index.js';
 import type { ReviewedSafeguards } from '../src/case/projections/risk-review/reviewed-safeguards.js';
 import { Connections, DIGEST } from './case-file.js';
-import { EIGHT, safeguards } from './standing.js';
+import { BASELINE_SERVICES, safeguards } from './snapshots.js';
 
-/** Intake with its real database, broker and roles; its clock and the guard's are moved together. */
+/** Intake with its real database, broker and roles. Its clock and the guards' clock are moved together. */
 export class RunningIntake {
   private constructor(
     readonly app: NestFastifyApplication,
@@ -67,7 +67,7 @@ export class RunningIntake {
     return new RunningIntake(app, clock, database, keys, issuer, connections, await connections.open('super'), vhost);
   }
 
-  /** Both clocks to the same instant. */
+  /** Moves both clocks to the same instant. */
   async moveTo(at: Date): Promise<void> {
     this.clock.set(at);
     await this.outside.query('UPDATE guard_clock SET "offset" = $1::timestamptz - clock_timestamp()', [at]);
@@ -87,8 +87,8 @@ export class RunningIntake {
     await this.vhost.remove();
   }
 
-  /** Messages that left or are leaving, by type, oldest first: the audit of what was said. */
-  async said(type?: string): Promise<{ type: string; body: Record<string, unknown> }[]> {
+  /** Returns the messages written to the outbox, optionally of one type, oldest first. */
+  async sentMessages(type?: string): Promise<{ type: string; body: Record<string, unknown> }[]> {
     const { rows } = await this.outside.query<{ type: string; body: Record<string, unknown> }>(
       'SELECT type, body FROM said WHERE $1::text IS NULL OR type = $1 ORDER BY nr',
       [type ?? null],
@@ -96,8 +96,8 @@ export class RunningIntake {
     return rows;
   }
 
-  /** Keeps a copy of every message. */
-  async listen(): Promise<void> {
+  /** Starts storing a copy of every outgoing message. */
+  async recordMessages(): Promise<void> {
     await this.outside.query(`
       CREATE TABLE said (nr bigint GENERATED ALWAYS AS IDENTITY, type text, body jsonb, traceparent text);
       CREATE FUNCTION keep_said() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
@@ -109,12 +109,12 @@ export class RunningIntake {
       CREATE TRIGGER keep_said AFTER INSERT ON outbox FOR EACH ROW EXECUTE FUNCTION keep_said();`);
   }
 
-  async forget(): Promise<void> {
+  async clearMessages(): Promise<void> {
     await this.outside.query('TRUNCATE said');
   }
 }
 
-/** As the transport hands it to a handler. */
+/** Wraps a message as the transport passes it to a handler. */
 export function received<T extends object>(message: T & { caseRef?: string }, id: string = randomUUID()): Received<T> {
   const { type } = message.constructor as unknown as { type: string };
   return { id, type, subject: message.caseRef ?? '', time: '2026-01-01T00:00:00Z', attempt: 1, data: message };
@@ -158,7 +158,7 @@ export function reviewMessage(
   });
 }
 
-/** The world has changed, and a safeguard that blocks is open for all of these cases. */
+/** Builds a renewal in which a country event opens a blocking safeguard for all these cases. */
 export function renewalMessage(files: readonly { readonly caseRef: string }[], at: Date, version: number): RiskReviewsRenewed {
   const compact = safeguards({ open: [{ code: 'SG-11', effect: 'blocks' }] });
   const { reviewId: _, caseRef: __, ...outcome } = reviewMessage(randomUUID(), at, { compact, outcomeDigest: 'e'.repeat(64) });
@@ -176,7 +176,7 @@ export function requestMessage(caseRef: string, differences: Partial<SupportRequ
     country: 'NG',
     region: null,
     travelWindow: null,
-    services: EIGHT.map((code) => ({ code, reasons: ['always'] })),
+    services: BASELINE_SERVICES.map((code) => ({ code, reasons: ['always'] })),
     partnersAsked: 1,
     ...differences,
   });
@@ -195,7 +195,7 @@ export function confirmationMessage(
     revision: 1,
     partnerId: randomUUID(),
     organisation: 'ngo-harbour',
-    services: [...EIGHT] as ServiceCode[],
+    services: [...BASELINE_SERVICES] as ServiceCode[],
     coversFrom: window[0],
     coversTo: window[1],
     country: 'NG',

@@ -10,8 +10,8 @@ interface Entry {
 }
 
 /**
- * The transit engine of a HashiCorp Vault as its API documentation describes it: keys with versions, batches, associated data,
- * tokens; 400 as soon as one entry of a batch fails, with a result for each.
+ * A stub of HashiCorp Vault's transit engine, following its API documentation. It supports key versions, batches, associated data and
+ * tokens. A batch gets status 400 if any entry fails, with a result for each.
  */
 export class TransitServer {
   readonly token = `hvs.${randomBytes(12).toString('hex')}`;
@@ -37,8 +37,8 @@ export class TransitServer {
     this.versions.push(randomBytes(32));
   }
 
-  /** `min_decryption_version`: earlier versions open nothing any more. */
-  forgetEarlier(): void {
+  /** Simulates `min_decryption_version`, after which earlier versions decrypt nothing. */
+  disallowEarlierVersions(): void {
     this.versions.fill(Buffer.alloc(0), 0, -1);
   }
 
@@ -64,19 +64,19 @@ export class TransitServer {
     const version = this.versions.length;
     const nonce = randomBytes(12);
     const cipher = createCipheriv('aes-256-gcm', this.versions.at(-1) as Buffer, nonce).setAAD(Buffer.from(data, 'base64'));
-    const sealed = Buffer.concat([nonce, cipher.update(plaintext, 'base64'), cipher.final(), cipher.getAuthTag()]);
-    return { ciphertext: `vault:v${String(version)}:${sealed.toString('base64')}`, key_version: version };
+    const encrypted = Buffer.concat([nonce, cipher.update(plaintext, 'base64'), cipher.final(), cipher.getAuthTag()]);
+    return { ciphertext: `vault:v${String(version)}:${encrypted.toString('base64')}`, key_version: version };
   }
 
   private decrypt({ ciphertext = '', associated_data: data = '' }: Entry): object {
     const [, version, text = ''] = /^vault:v(\d+):(.+)$/.exec(ciphertext) ?? [];
     const key = this.versions[Number(version) - 1];
     if (key === undefined || key.length === 0) return { error: 'ciphertext or signature version is disallowed by policy (too old)' };
-    const sealed = Buffer.from(text, 'base64');
-    const decipher = createDecipheriv('aes-256-gcm', key, sealed.subarray(0, 12)).setAAD(Buffer.from(data, 'base64'));
-    decipher.setAuthTag(sealed.subarray(-16));
+    const encrypted = Buffer.from(text, 'base64');
+    const decipher = createDecipheriv('aes-256-gcm', key, encrypted.subarray(0, 12)).setAAD(Buffer.from(data, 'base64'));
+    decipher.setAuthTag(encrypted.subarray(-16));
     try {
-      return { plaintext: Buffer.concat([decipher.update(sealed.subarray(12, -16)), decipher.final()]).toString('base64') };
+      return { plaintext: Buffer.concat([decipher.update(encrypted.subarray(12, -16)), decipher.final()]).toString('base64') };
     } catch {
       return { error: 'cipher: message authentication failed' };
     }

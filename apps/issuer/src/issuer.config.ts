@@ -4,22 +4,22 @@ import { IsIn, IsInt, IsJSON, IsOptional, IsString, IsUrl, Length, Matches, Max,
 
 const HTTP = { protocols: ['http', 'https'], require_tld: false, require_protocol: true };
 
-/** The issuer of sign-in for people whom no directory knows. */
+/** Settings of the issuer, which signs in users who are not in any organisation's directory. */
 export class IssuerConfig extends AuditLogConfig {
   @IsUrl({ protocols: ['postgres', 'postgresql'], require_tld: false }) readonly DATABASE_URL!: string;
-  /** Trusted issuers, this one among them: who may invite signs in at any of them. */
+  /** Trusted issuers, including this one. Users who send invitations may sign in at any of them. */
   @IsString() readonly OIDC_ISSUERS!: string;
-  /** Public address of this issuer, and the `iss` of its tokens. Passkeys depend on its host, so it must never change. */
+  /** Public address of this issuer, and the `iss` of its tokens. It must never change, because passkeys are bound to its host name. */
   @IsUrl(HTTP) readonly ISSUER_URL!: string;
   /** File of base64 keys of 32 random bytes, one per line. The first encrypts stored data; all decrypt. */
   @IsString() @Length(1, 1_024) readonly ISSUER_KEY_FILE!: string;
-  /** The `aud` of its access tokens. */
+  /** The `aud` claim of this issuer's access tokens. */
   @IsString() @Length(1, 100) readonly ISSUER_AUDIENCE: string = 'safeguard';
-  /** Where a browser returns to after sign-in, separated by commas: `/auth/callback/<id>` of the gateway. */
+  /** The gateway's `/auth/callback/<id>` addresses, to which a browser returns after sign-in, separated by commas. */
   @IsString() @Length(1, 2_000) readonly ISSUER_REDIRECT_URIS!: string;
   /** Gateway address that is notified of sign-outs. */
   @IsOptional() @IsUrl(HTTP) readonly ISSUER_BACK_CHANNEL_LOGOUT_URI?: string;
-  /** The gateway's secret, as in its `signIn.clientSecretFile`. Only the demonstration signs people in without one. */
+  /** File with the gateway's secret, as in its `signIn.clientSecretFile`. Only the demonstration signs users in without this secret. */
   @IsOptional() @IsString() @Length(1, 1_024) readonly ISSUER_CLIENT_SECRET_FILE?: string;
   /** Internal address of intake, which authorises invitations to cases. */
   @IsUrl(HTTP) readonly ISSUER_INTAKE_URL!: string;
@@ -33,11 +33,16 @@ export class IssuerConfig extends AuditLogConfig {
   @IsUrl({ protocols: ['smtp', 'smtps'], require_tld: false }) readonly ISSUER_SMTP_URL!: string;
   /** Sender of invitations. */
   @IsString() @Length(3, 200) readonly ISSUER_MAIL_FROM!: string;
-  /** Organisations nobody is invited into, besides those that other issuers are bound to; separated by commas. */
+  /** Organisations into which no user can be invited, separated by commas. Those bound to other issuers are always closed. */
   @IsOptional() @IsString() @Matches(/^[a-z0-9-]+(,[a-z0-9-]+)*$/) readonly ISSUER_CLOSED_ORGANISATIONS?: string;
   /** JSON object of the organisations whose staff sign in here, each with the roles that operators may give them. */
   @IsOptional() @IsJSON() readonly ISSUER_STAFF?: string;
-  /** Systems of partners, and registers, that sign in here: a JWK set of their public keys, each with `kid` (the client id), `organisation` and `roles`. */
+  /** Set to the same value as in the gateway. The invitation page takes the organisation's name from this setting. */
+  @IsOptional() @IsString() @Length(2, 100_000) readonly GATEWAY_ORGANISATION_NAMES?: string;
+  /**
+   * Partner systems and registers that sign in here. A JWK set of their public keys, each with `kid` (the client id), `organisation` and
+   * `roles`.
+   */
   @IsOptional() @IsString() @Length(2, 100_000) readonly ISSUER_SYSTEMS?: string;
   /** Limit per address on attempts to sign in, recover an account or accept an invitation. */
   @Type(() => Number) @IsInt() @Min(1) readonly ISSUER_ATTEMPTS_PER_MINUTE: number = 20;
@@ -47,7 +52,7 @@ export class IssuerConfig extends AuditLogConfig {
   @IsOptional() @IsString() @Matches(/^[0-9a-fA-F.:/]+(,[0-9a-fA-F.:/]+)*$/) readonly ISSUER_TRUSTED_PROXIES?: string;
   /** `true` lets anybody sign in as any invented user. It works only on a loopback address. */
   @IsIn(['true', 'false']) readonly ISSUER_DEMONSTRATION: 'true' | 'false' = 'false';
-  /** File with the private key of the demonstration's machines; made when missing. */
+  /** File with the private key of the demonstration's machine clients. It is created if missing. */
   @IsOptional() @IsString() @Length(1, 1_024) readonly ISSUER_DEMONSTRATION_KEY_FILE?: string;
 
   get redirectUris(): string[] {

@@ -1,20 +1,21 @@
 import rateLimit from '@fastify/rate-limit';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
+import { forgivenAddress } from '@safeguard/pages';
 import type { ServiceOptions } from '@safeguard/platform';
-import { IssuerDoor, LIMITER_OPTIONS } from './door/issuer-door.service.js';
+import { IssuerEntryPoint, LIMITER_OPTIONS } from './oidc/issuer-entry-point.service.js';
 import type { IssuerConfig } from './issuer.config.js';
 import { IssuerModule } from './issuer.module.js';
-import { FORM_BYTES } from './sign-in/read-form.js';
+import { FORM_BYTES } from './page/read-form.js';
 
 const FORMS = ['/sign-in/:uid', '/invitation/:secret', '/recovery'];
 
 async function configure(app: NestFastifyApplication): Promise<void> {
   const fastify = app.getHttpAdapter().getInstance();
   await app.register(rateLimit, LIMITER_OPTIONS);
-  app.get(IssuerDoor).register(fastify);
+  app.get(IssuerEntryPoint).register(fastify);
 }
 
-/** The issuer as a service; `main.ts` and the tests start it from here. */
+/** Returns the service options with which `main.ts` and the tests start the issuer. */
 export function issuerOptions(config: IssuerConfig): ServiceOptions {
   return {
     name: 'issuer',
@@ -22,6 +23,7 @@ export function issuerOptions(config: IssuerConfig): ServiceOptions {
     module: IssuerModule.forRoot(config),
     streamedRoutes: FORMS.map((url) => ({ url, contentTypes: ['application/x-www-form-urlencoded'], limitBytes: FORM_BYTES })),
     ...(config.ISSUER_TRUSTED_PROXIES === undefined ? {} : { trustedProxies: config.ISSUER_TRUSTED_PROXIES.split(',') }),
+    rewriteUrl: (url) => forgivenAddress(url, ['/invitation/', '/recovery']),
     configure,
   };
 }

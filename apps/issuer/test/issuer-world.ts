@@ -10,8 +10,8 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import pg from 'pg';
 
-/** What intake was asked, by whom; it plays no judge here: `test/e2e/invited-lawyer` asks the real one. */
-export interface AskedOfIntake {
+/** A request that the intake stub received. The stub makes no decisions; `test/e2e/invited-lawyer` tests the real service. */
+export interface IntakeRequest {
   readonly path: string;
   readonly authorization: string;
   readonly body: Readonly<Record<string, string>>;
@@ -25,14 +25,14 @@ export interface Answer {
 const CLIENT_SECRET = randomUUID();
 export const REDIRECT = 'http://127.0.0.1:8080/auth/callback/outside';
 
-const SAID: Readonly<Record<number, object>> = {
+const INTAKE_PROBLEMS: Readonly<Record<number, object>> = {
   403: { type: '/problems/senior-required', title: 'Senior required', status: 403, detail: 'A senior officer does this.' },
   404: { type: '/problems/not-found', title: 'Not found', status: 404, detail: 'There is no such case.' },
 };
 
 const unescaped = (text: string): string => text.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));
 
-/** A page as its browser got it. */
+/** A page as the browser received it. */
 export class Page {
   constructor(
     readonly url: string,
@@ -44,7 +44,7 @@ export class Page {
     return new Page(url, response.status, await response.text());
   }
 
-  /** The question for a device, and the name under which its answer is taken. */
+  /** The passkey options for a device, and the ceremony that the device's response must name. */
   get question(): { readonly options: never; readonly ceremony: string } {
     const options = /data-options="([^"]*)"/.exec(this.text)?.[1] ?? '';
     return { options: JSON.parse(unescaped(options)) as never, ceremony: this.field('ceremony') };
@@ -59,20 +59,20 @@ export class Page {
   }
 }
 
-/** Our own issuer without the demonstration, a directory of an authority that it trusts, and people who are let in. */
+/** The built-in issuer without the demonstration, together with a trusted authority directory and helpers for invited users. */
 export class IssuerWorld {
   issuer!: LocalIssuer;
   directory!: TestIssuer;
   mail!: MailHost;
-  readonly asked: AskedOfIntake[] = [];
-  /** What intake was told about invitations that wait for a second operator. */
+  readonly asked: IntakeRequest[] = [];
+  /** The notifications that intake received about invitations that wait for a second operator. */
   readonly waiting: object[] = [];
   intakeAnswers = 200;
-  /** What intake says of any account: whether another case needs it. */
+  /** What the intake stub returns when asked whether another case needs an account. */
   isElsewhere = false;
-  /** What intake says of any case: who is let in, and who cannot be. */
+  /** What the intake stub returns when asked who has access to a case, and which roles are full. */
   accessList = (): object => ({});
-  /** What intake says of any two accounts. */
+  /** What the intake stub returns when asked whether two accounts are the same person. */
   isSamePerson = false;
   private intake!: Server;
 
@@ -128,13 +128,13 @@ export class IssuerWorld {
         }
         response
           .writeHead(this.intakeAnswers, { 'content-type': 'application/json' })
-          .end(JSON.stringify(SAID[this.intakeAnswers] ?? { isElsewhere: this.isElsewhere, ...this.accessList() }));
+          .end(JSON.stringify(INTAKE_PROBLEMS[this.intakeAnswers] ?? { isElsewhere: this.isElsewhere, ...this.accessList() }));
       });
     });
     await new Promise<void>((resolve) => this.intake.listen(0, '127.0.0.1', resolve));
   }
 
-  /** A call of the API by somebody of the directory. */
+  /** Calls the API as a user of the directory. */
   async ask(
     user: DemoUserName | TestUser,
     method: 'GET' | 'POST',
@@ -154,7 +154,7 @@ export class IssuerWorld {
     return { status: response.status, body: (await response.json()) as Record<string, never> };
   }
 
-  /** An invitation as whoever sent it sees it, and the link as the invited does. */
+  /** Returns the invitation as its sender sees it, and the link from the invited person's mail. */
   async invite(
     dto: object = { roles: ['partner-caseworker'], organisation: 'ngo-harbour' },
     by: DemoUserName = 'carla.coordinator',
@@ -165,7 +165,7 @@ export class IssuerWorld {
     return { body, email, link: /\S+\/invitation\/\S+/.exec(await this.mail.textTo(email))?.[0] ?? '' };
   }
 
-  /** The link of a new invitation, of a partner's caseworker unless said otherwise. */
+  /** Returns the link of a new invitation, by default for a partner's caseworker. */
   async link(dto?: object, by?: DemoUserName): Promise<string> {
     return (await this.invite(dto, by)).link;
   }
@@ -183,7 +183,7 @@ export class IssuerWorld {
     return Page.of(await browser.open(url, { method: 'POST', body: new URLSearchParams(fields), headers }), url);
   }
 
-  /** Accepts with a passkey; the page says what came of it. */
+  /** Accepts an invitation with a passkey, and returns the resulting page. */
   async accept(
     link: string,
     device = new SoftwareAuthenticator(),
@@ -194,7 +194,7 @@ export class IssuerWorld {
     return { device, page: await this.send(link, { name, ceremony, answer }) };
   }
 
-  /** Sends a browser to sign in, up to the page that asks who it is. */
+  /** Starts a sign-in in the browser, and stops at the sign-in page. */
   async beginSignIn(
     browser: Browser,
     more: Readonly<Record<string, string>> = {},
@@ -215,7 +215,7 @@ export class IssuerWorld {
     return { verifier, page: await Page.of(reached.response, reached.url) };
   }
 
-  /** Answers the sign-in page; the tokens when it let somebody in, else the page it showed. */
+  /** Submits the sign-in page. Returns the tokens on success, or else the page that was shown. */
   async finishSignIn(browser: Browser, url: string, verifier: string, fields: Readonly<Record<string, string>>): Promise<Page | Tokens> {
     const response = await browser.open(url, { method: 'POST', body: new URLSearchParams(fields) });
     const next = response.headers.get('location');
@@ -239,7 +239,7 @@ export class IssuerWorld {
     return { status: response.status, ...((await response.json()) as object) } as Tokens;
   }
 
-  /** Rows as the superuser sees them. */
+  /** Runs a query as the superuser. */
   async rows(sql: string, values: unknown[] = []): Promise<Record<string, never>[]> {
     const client = new pg.Client({ connectionString: this.issuer.database.superUrl });
     await client.connect();

@@ -18,15 +18,15 @@ export class NotificationConfig extends AuditLogConfig {
   @IsString() @Length(3, 200) readonly NOTIFICATION_MAIL_FROM!: string;
   /** Address of an SMS provider that accepts JSON. Without it, no text messages are sent. */
   @IsOptional() @IsUrl({ protocols: ['http', 'https'], ...WITHOUT_TLD }) readonly NOTIFICATION_SMS_URL?: string;
-  /** Body for that provider: JSON with {to}, {text} and {id} inside its texts. */
+  /** Request body for the SMS provider: JSON with the placeholders {to}, {text} and {id} in its strings. */
   @IsJSON() readonly NOTIFICATION_SMS_BODY: string = '{"to":"{to}","text":"{text}","reference":"{id}"}';
-  /** Headers for that provider, with its secret: a JSON object. */
+  /** Request headers for the SMS provider, including its secret, as a JSON object. */
   @IsJSON() readonly NOTIFICATION_SMS_HEADERS: string = '{}';
   /** Hosts (name or name:port, separated by commas) that webhooks may reach although they are private, or speak plain HTTP. */
   @IsOptional() @IsString() @Matches(/^[A-Za-z0-9.:[\]-]+(,[A-Za-z0-9.:[\]-]+)*$/) readonly NOTIFICATION_WEBHOOK_PRIVATE_HOSTS?: string;
   /** Where people sign in; links in mails begin with it. */
   @IsUrl({ protocols: ['http', 'https'], ...WITHOUT_TLD }) readonly NOTIFICATION_PUBLIC_URL: string = 'http://127.0.0.1:8080';
-  /** Number of similar alerts within ten minutes from which they are grouped. */
+  /** Similar alerts are grouped once this many are raised within ten minutes. */
   @Type(() => Number) @IsInt() @Min(2) @Max(10_000) readonly NOTIFICATION_STORM_SIZE: number = 20;
   /** Interval for checking deadlines and deliveries. Only tests may set 0, which disables it. */
   @Type(() => Number) @IsInt() @IsPositiveOutsideTests() @Max(60_000) readonly NOTIFICATION_DUE_POLL_MS: number = 1_000;

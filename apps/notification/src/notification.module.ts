@@ -5,22 +5,23 @@ import { AuditLogModule } from '@safeguard/audit';
 import { AttentionRaised } from '@safeguard/contracts';
 import { IdentityModule, oidcIssuers } from '@safeguard/identity';
 import { erasedAmong, ErasedCases, ErasedCasesConsumer, MessagingModule } from '@safeguard/messaging';
-import { ANSWER_SEAL, DIGEST_KEYING, keyedBy, PersistenceModule } from '@safeguard/persistence';
+import { ANSWER_CIPHER, DIGEST_KEYING, keyedBy, PersistenceModule } from '@safeguard/persistence';
 import { AlertConsumer } from './alert/alert.consumer.js';
 import { AlertController } from './alert/alert.controller.js';
 import { AlertMetrics } from './alert/alert-metrics.service.js';
-import { AlertTelling } from './alert/alert-telling.service.js';
+import { AlertNotifier } from './alert/alert-notifier.service.js';
 import { AlertService } from './alert/alert.service.js';
 import { EscalationService } from './alert/escalation.service.js';
 import { ExpiryService } from './alert/expiry.service.js';
 import { outlastsErasure } from './alert/outlasts-erasure.js';
 import { BarService } from './alert/bar.service.js';
 import { ClearingService } from './alert/clearing.service.js';
+import { DepartureService } from './alert/departure.service.js';
 import { HandOverService } from './alert/hand-over.service.js';
 import { NewcomerService } from './alert/newcomer.service.js';
 import { StormService } from './alert/storm.service.js';
-import { CalendarFeedController } from './calendar-feed/calendar-feed.controller.js';
-import { CalendarFeedService } from './calendar-feed/calendar-feed.service.js';
+import { CalendarFeedController } from './subscriber/calendar-feed/calendar-feed.controller.js';
+import { CalendarFeedService } from './subscriber/calendar-feed/calendar-feed.service.js';
 import { LetterClient } from './channel/letter.client.js';
 import { MailClient } from './channel/mail.client.js';
 import { SmsClient } from './channel/sms.client.js';
@@ -37,42 +38,45 @@ import { MisdatedWaits } from './delivery/misdated-waits.service.js';
 import { Receivers } from './delivery/receivers.service.js';
 import { Sender } from './delivery/sender.service.js';
 import { Wake } from './delivery/wake.service.js';
-import { ErasureService } from './erasure/erasure.service.js';
-import { LeaverController } from './leaver/leaver.controller.js';
-import { LeaverService } from './leaver/leaver.service.js';
-import { LetterConsumer } from './letter/letter.consumer.js';
+import { ErasureService } from './maintenance/erasure/erasure.service.js';
+import { LeaverController } from './maintenance/leaver/leaver.controller.js';
+import { LeaverService } from './maintenance/leaver/leaver.service.js';
+import { LetterConsumer } from './delivery/letter/letter.consumer.js';
 import { NotificationConfig } from './notification.config.js';
 import { OnDuty } from './organisation/on-duty.service.js';
 import { OrganisationController } from './organisation/organisation.controller.js';
 import { OrganisationService } from './organisation/organisation.service.js';
-import { AbsenceService } from './presence/absence.service.js';
-import { PresenceInterceptor } from './presence/presence.interceptor.js';
-import { Presence } from './presence/presence.service.js';
-import { RecipientController } from './recipient/recipient.controller.js';
-import { RecipientService } from './recipient/recipient.service.js';
-import { SecretBox } from './secret/secret-box.service.js';
-import { OwnSubscriptions } from './subscription/own-subscriptions.service.js';
-import { SubscriptionController } from './subscription/subscription.controller.js';
-import { SubscriptionService } from './subscription/subscription.service.js';
-import { Subscriptions } from './subscription/subscriptions.service.js';
-import { DueWorker } from './timer/due.worker.js';
-import { UnsubscribeController } from './unsubscribe/unsubscribe.controller.js';
-import { UnsubscribeService } from './unsubscribe/unsubscribe.service.js';
-import { WebhookController } from './webhook/webhook.controller.js';
-import { WebhookAddresses } from './webhook/webhook-addresses.service.js';
-import { WebhookSecrets } from './webhook/webhook-secrets.service.js';
-import { WebhookState } from './webhook/webhook-state.service.js';
-import { WebhookService } from './webhook/webhook.service.js';
+import { AbsenceService } from './maintenance/absence/absence.service.js';
+import { PresenceInterceptor } from './routing/presence/presence.interceptor.js';
+import { Presence } from './routing/presence/presence.service.js';
+import { RecipientController } from './routing/recipient/recipient.controller.js';
+import { RecipientService } from './routing/recipient/recipient.service.js';
+import { SecretBox } from './channel/secret-box.service.js';
+import { OwnSubscriptions } from './routing/subscription/own-subscriptions.service.js';
+import { SubscriptionController } from './routing/subscription/subscription.controller.js';
+import { SubscriptionService } from './routing/subscription/subscription.service.js';
+import { Subscriptions } from './routing/subscription/subscriptions.service.js';
+import { UpgradesWorker } from './upgrades/upgrades.worker.js';
+import { DueWorker } from './maintenance/timer/due.worker.js';
+import { UnsubscribeController } from './subscriber/unsubscribe/unsubscribe.controller.js';
+import { UnsubscribeService } from './subscriber/unsubscribe/unsubscribe.service.js';
+import { WebhookController } from './subscriber/webhook/webhook.controller.js';
+import { WebhookAddresses } from './channel/webhook/webhook-addresses.service.js';
+import { WebhookSecrets } from './channel/webhook/webhook-secrets.service.js';
+import { WebhookStore } from './channel/webhook/webhook.store.js';
+import { WebhookState } from './channel/webhook/webhook-state.service.js';
+import { WebhookService } from './subscriber/webhook/webhook.service.js';
 import { ENTITIES } from './entities.js';
 
 const ALERTING = [
   AlertMetrics,
   AlertService,
-  AlertTelling,
+  AlertNotifier,
   ClearingService,
   EscalationService,
   ExpiryService,
   NewcomerService,
+  DepartureService,
   HandOverService,
   BarService,
   StormService,
@@ -85,7 +89,7 @@ export class NotificationModule {
       module: NotificationModule,
       imports: [
         PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: ENTITIES }),
-        // One batch after the other: two at a time would wait for the same counters of storms, each with half the messages.
+        // Batches run one at a time. Two parallel batches, each with half the messages, would only wait for the same storm counters.
         MessagingModule.forRoot({
           service: 'notification',
           url: config.AMQP_URL,
@@ -137,20 +141,22 @@ export class NotificationModule {
         Wake,
         RecipientService,
         SecretBox,
-        // Secrets of webhooks and addresses of calendars are answered once, and remembered for repetitions.
-        { provide: ANSWER_SEAL, useExisting: SecretBox },
+        // Webhook secrets and calendar URLs are returned once, and stored encrypted for idempotent retries.
+        { provide: ANSWER_CIPHER, useExisting: SecretBox },
         { provide: DIGEST_KEYING, inject: [SecretBox], useFactory: keyedBy },
         UnsubscribeService,
         WebhookAddresses,
         WebhookSecrets,
         WebhookService,
         WebhookState,
+        WebhookStore,
         OwnSubscriptions,
         SubscriptionService,
         Subscriptions,
         ErasedCases,
         ErasureService,
         DueWorker,
+        UpgradesWorker,
       ],
     };
   }

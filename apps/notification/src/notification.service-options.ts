@@ -3,10 +3,10 @@ import type { ServiceOptions } from '@safeguard/platform';
 import type { NotificationConfig } from './notification.config.js';
 import { NotificationModule } from './notification.module.js';
 
-/** RFC 8058 lets a mail program send either; what it says is that it was pressed. */
+/** Content types of a one-click unsubscribe request. RFC 8058 allows both. The body only says that the button was pressed. */
 const FORMS = ['application/x-www-form-urlencoded', 'multipart/form-data'];
 
-/** notification as a service; `main.ts` and the tests start it from here. */
+/** The options with which `main.ts` and the tests start the notification service. */
 export function notificationOptions(config: NotificationConfig): ServiceOptions {
   return {
     name: 'notification',

@@ -2,7 +2,7 @@ import { assertEveryHandlerIsDeclared } from '@safeguard/identity';
 import { NotificationConfig } from './notification.config.js';
 import { NotificationModule } from './notification.module.js';
 
-test('every handler says who may call it', async () => {
+test('every handler declares who may call it', async () => {
   const config = Object.assign(new NotificationConfig(), {
     DATABASE_URL: 'postgres://nobody@127.0.0.1:1/x',
     AMQP_URL: 'amqp://127.0.0.1:1',

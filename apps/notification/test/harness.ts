@@ -4,16 +4,17 @@ import { sqlStateOf } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { emptyTables, MailHost, testAuditKeyFile } from '@safeguard/testing';
 import { ServiceHarness } from '../../../libs/messaging/test/service-harness.js';
-import type { Ground } from '../../../libs/messaging/test/service-harness.js';
+import type { TestEnvironment } from '../../../libs/messaging/test/service-harness.js';
 import { SCHEMA } from '../src/database/index.js';
 import { NotificationConfig } from '../src/notification.config.js';
 import { notificationOptions } from '../src/notification.service-options.js';
 import { Sender } from '../src/delivery/sender.service.js';
-import { DueWorker } from '../src/timer/due.worker.js';
+import { UpgradesWorker } from '../src/upgrades/upgrades.worker.js';
+import { DueWorker } from '../src/maintenance/timer/due.worker.js';
 
-const OF_ONE_TEST = [
+const TABLES_TO_RESET = [
   ...['alert', 'invited_now', 'storm', 'attention_cleared', 'subscription', 'recipient', 'delivery'],
-  ...['receiver', 'webhook', 'duty_contact', 'organisation_calendar', 'calendar_feed', 'partner_out'],
+  ...['receiver', 'webhook', 'duty_contact', 'organisation_calendar', 'calendar_feed', 'partner_out', 'booked_departure'],
 ];
 
 export const NOW = '2027-03-01T09:00:00.000Z'; // a Monday
@@ -37,10 +38,10 @@ export function attention(overrides: Partial<AttentionRaised> = {}): AttentionRa
 export const cleared = (dedupeKey: string, at = '2027-03-01T10:00:00.000Z'): AttentionCleared =>
   messageOf(AttentionCleared, { dedupeKey, at });
 
-/** The service on ground of its own, with a mail host. */
+/** Runs the service on its own test infrastructure, with a mail host. */
 export class NotificationHarness extends ServiceHarness {
   private constructor(
-    ground: Ground,
+    ground: TestEnvironment,
     readonly mail: MailHost,
   ) {
     super(ground);
@@ -48,7 +49,7 @@ export class NotificationHarness extends ServiceHarness {
 
   static async start(more: Partial<NotificationConfig> = {}): Promise<NotificationHarness> {
     const mail = await MailHost.start();
-    const ground = await ServiceHarness.groundOf('notification', SCHEMA, NOW, ({ database, vhost, issuer }) =>
+    const ground = await ServiceHarness.createEnvironment('notification', SCHEMA, NOW, ({ database, vhost, issuer }) =>
       notificationOptions(
         Object.assign(new NotificationConfig(), {
           DATABASE_URL: database.url('notification_app'),
@@ -77,19 +78,20 @@ export class NotificationHarness extends ServiceHarness {
     return this.watchAt('safeguard.live', types);
   }
 
-  /** Sends messages, no order promised among them, and waits until they are handled. */
+  /** Sends messages in no guaranteed order, and waits until they are handled. */
   async send(...messages: readonly object[]): Promise<void> {
     for (const message of messages) await this.probe.sendEvent(message);
     await this.settled();
   }
 
-  /** One after the other, each handled before the next is sent. */
+  /** Sends each message after the previous one has been handled. */
   async sendInOrder(...messages: readonly object[]): Promise<void> {
     for (const message of messages) await this.send(message);
   }
 
-  /** Everything that is due now is done and told, as far as those who are told take it. */
+  /** Runs all due work and sends all due deliveries that their receivers accept. */
   async due(): Promise<void> {
+    await this.app.get(UpgradesWorker).runDue();
     await this.app.get(DueWorker).runDue();
     await this.idle();
   }
@@ -98,7 +100,7 @@ export class NotificationHarness extends ServiceHarness {
     return this.app.get(Sender).idle();
   }
 
-  /** Messages from the previous test are handled first, so that they raise no alert in the next one. */
+  /** Resets the service. Handles the previous test's messages first, so that they raise no alert in the next test. */
   async reset(): Promise<void> {
     await this.settled();
     this.clock.set(NOW);
@@ -108,9 +110,11 @@ export class NotificationHarness extends ServiceHarness {
     await this.empty();
   }
 
-  /** A sender that is still at work may hold what this locks in another order: the database then picks one of the two. */
+  /** Empties the tables. Retries on deadlock, because a sender that is still running may lock the same tables in another order. */
   private async empty(attempts = 5): Promise<void> {
-    const emptied = emptyTables(this.db, OF_ONE_TEST).then(() => this.db.query('UPDATE subscription_version SET version = version + 1'));
+    const emptied = emptyTables(this.db, TABLES_TO_RESET).then(() =>
+      this.db.query('UPDATE subscription_version SET version = version + 1'),
+    );
     await emptied.catch(async (error: unknown) => {
       if (attempts === 0 || sqlStateOf(error) !== '40P01') throw error;
       await this.empty(attempts - 1);

@@ -9,7 +9,7 @@ export interface Received {
 
 type Behaviour = (response: ServerResponse, request: IncomingMessage) => void;
 
-export const takes: Behaviour = (response) => {
+export const accepts: Behaviour = (response) => {
   response.writeHead(204).end();
 };
 export const answers =
@@ -17,14 +17,14 @@ export const answers =
   (response) => {
     response.writeHead(status, headers).end();
   };
-/** Never says anything. */
+/** Never responds. */
 export const hangs: Behaviour = () => undefined;
 export const closesMidResponse: Behaviour = (response) => {
   response.writeHead(200, { 'content-length': '1000' });
   response.write('part of');
   setTimeout(() => response.destroy(), 10);
 };
-/** Answers without end. */
+/** Sends an endless response. */
 export const floods: Behaviour = (response) => {
   response.writeHead(200);
   const more = (): void => {
@@ -34,10 +34,10 @@ export const floods: Behaviour = (response) => {
   more();
 };
 
-/** A receiver of webhooks that behaves as it is told, and remembers everything it was sent. */
+/** A webhook receiver with configurable behaviour, which records every request. */
 export class Receiver {
   readonly received: Received[] = [];
-  behaviour: Behaviour = takes;
+  behaviour: Behaviour = accepts;
 
   private constructor(private readonly server: Server) {}
 

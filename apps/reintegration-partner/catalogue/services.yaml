@@ -1,6 +1,6 @@
 # Support services (docs/reference/generated/codes.md#services): when each is required, and what a confirmation of it keeps.
 #   requiredWhen  CEL over the coded facts with the helpers of docs/development/rulebook.md#conditions; true when the rule cannot know better
-#   counts        what one reservation takes: persons, children, adults, or once for the party (8.2 Units)
+#   counts        what one reservation takes: persons, children, adults, or once for the party
 #   keptDays      days from arrival for which the place is kept; capacity is counted for each of them
 #   genderMatters the partner learns the person's gender with the offer (docs/concepts/support.md)
 #   treatment     named to the confirming partner as treatment need by service type (docs/concepts/support.md)
@@ -48,7 +48,7 @@ services:
   SV-19: { requiredWhen: 'maybe(f.otherDebts)', counts: party, keptDays: 30 }
   SV-20: { requiredWhen: 'notshown(f.incomePlan)', counts: party, keptDays: 30 }
   SV-21: { requiredWhen: "!is(f.isChild, ['yes']) && notshown(f.incomePlan)", counts: adults, keptDays: 90 }
-  # Never by rule: the person's choice, which the officer adds.
+  # No rule requires this service. The officer adds it at the person's request.
   SV-22: { requiredWhen: 'false', counts: party, keptDays: 30 }
   SV-23: { requiredWhen: 'true', counts: party, keptDays: 90 }
   SV-24: { requiredWhen: 'true', counts: party, keptDays: 14 }

@@ -40,7 +40,7 @@ partners:
       - { country: NG, label: Demonstration house, premises: [NG-LA] }
       - { country: MD, label: Demonstration flat, premises: [MD-BA] }
       - { country: AL, label: Demonstration flat, regions: [AL-11, AL-02], premises: [AL-02] }
-  # Has no account: it is asked by mail and answers from there. Serves where load runs send nobody, so that these write no letters.
+  # This partner has no account and answers by email. It serves no destination of the load runs, so they send no mail.
   - organisation: ngo-village
     name: Village (demonstration)
     contactPhone: '+1 555 0103'

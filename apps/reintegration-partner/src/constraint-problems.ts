@@ -1,6 +1,6 @@
 import type { ConstraintProblem } from '@safeguard/platform';
 
-/** What the database refuses, in the words of the API. */
+/** Maps database constraint violations to API problems. */
 export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = {
   partner_organisation_once: {
     slug: 'organisation-taken',
@@ -20,6 +20,8 @@ export const CONSTRAINT_PROBLEMS: Readonly<Record<string, ConstraintProblem>> = 
     status: 409,
     detail: 'This partner is not eligible: its vetting is incomplete or has expired, or it has a conflict of interest.',
   },
+  // The partner must not learn that two of its requests concern one family.
+  partner_kept_apart: { slug: 'partner-not-eligible', status: 409, detail: 'This request is no longer open to this partner. Decline it.' },
   capacity_month_capacity: {
     slug: 'capacity-below-held',
     status: 409,

@@ -8,7 +8,7 @@ export class ReintegrationPartnerConfig extends AuditLogConfig {
   @IsUrl({ protocols: ['amqp', 'amqps'], require_tld: false }) readonly AMQP_URL!: string;
   /** Trusted issuers of sign-in: a JSON list. */
   @IsString() readonly OIDC_ISSUERS!: string;
-  /** The same value as the gateway's. E-mails and pages for partners name the authority by it. */
+  /** Set to the same value as in the gateway. E-mails and pages for partners take the authority's name from this setting. */
   @IsOptional() @IsString() @Length(2, 100_000) readonly GATEWAY_ORGANISATION_NAMES?: string;
   /** The number that partners call to confirm an arrival or in an emergency, usually the liaisons' desk. Example: +41 22 555 0100. */
   @IsOptional()
@@ -16,7 +16,7 @@ export class ReintegrationPartnerConfig extends AuditLogConfig {
   readonly REINTEGRATION_PARTNER_CONTACT_PHONE?: string;
   /** Interval for checking deadlines. Only tests may set 0, which disables it. */
   @Type(() => Number) @IsInt() @IsPositiveOutsideTests() @Max(60_000) readonly REINTEGRATION_PARTNER_DUE_POLL_MS: number = 5_000;
-  /** Loads invented partners for demonstration at start. Never where real people are served. */
+  /** Loads invented partners at start-up, for demonstrations. Never enable it where real people are served. */
   @Transform(({ value }) => (value === 'true' ? true : value === 'false' ? false : (value as unknown)))
   @IsBoolean()
   readonly REINTEGRATION_PARTNER_DEMONSTRATION: boolean = false;

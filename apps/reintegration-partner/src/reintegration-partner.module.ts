@@ -16,6 +16,7 @@ import { MatchingModule } from './matching/matching.module.js';
 import { ReintegrationPartnerConfig } from './reintegration-partner.config.js';
 import { authoritiesOf } from './support/support-request/authorities.queries.js';
 import { SupportModule } from './support/support.module.js';
+import { UpgradesModule } from './upgrades/upgrades.module.js';
 
 registerConstraintProblems(CONSTRAINT_PROBLEMS);
 
@@ -28,25 +29,26 @@ export class ReintegrationPartnerModule {
       global: true,
       imports: [
         PersistenceModule.forRoot({ url: config.DATABASE_URL, entities: ENTITIES }),
-        // One batch after the other: two at a time are two of half the size, which cost nearly as much each.
+        // Batches run one at a time. Two parallel batches would each be half the size but cost nearly as much.
         MessagingModule.forRoot({
           service: 'reintegration-partner',
           url: config.AMQP_URL,
           authoritiesOf,
           erasedAmong,
-          // It keeps a partner from her family and her other files.
+          // This message extends a partner's bar to the person's family and linked cases.
           outlastsErasure: (type) => type === ReturnRelated.type,
           tuning: { parallelBatches: 1 },
         }),
         AuditLogModule.forRoot({ service: 'reintegration-partner', config }),
         IdentityModule.forRoot(oidcIssuers(config.OIDC_ISSUERS)),
-        // Lowest layer first: each imports only those before it.
+        // Modules are listed lowest layer first. Each module imports only the modules listed before it.
         CatalogueModule,
         MatchingModule,
         SupportModule,
         DirectoryModule,
         LinksModule,
         MaintenanceModule,
+        UpgradesModule,
       ],
       providers: [{ provide: ReintegrationPartnerConfig, useValue: config }],
       exports: [ReintegrationPartnerConfig],

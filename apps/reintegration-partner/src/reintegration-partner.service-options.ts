@@ -4,7 +4,7 @@ import { PARTNER_FILE } from './directory/partner/hsds/partner-import.controller
 import type { ReintegrationPartnerConfig } from './reintegration-partner.config.js';
 import { ReintegrationPartnerModule } from './reintegration-partner.module.js';
 
-/** reintegration-partner as a service; `main.ts` and the tests start it from here. */
+/** The service options that `main.ts` and the tests start reintegration-partner with. */
 export function reintegrationPartnerOptions(config: ReintegrationPartnerConfig): ServiceOptions {
   return {
     name: 'reintegration-partner',

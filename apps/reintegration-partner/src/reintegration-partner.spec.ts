@@ -11,7 +11,7 @@ import { reintegrationPartnerOptions } from './reintegration-partner.service-opt
 
 const ISSUERS = JSON.stringify([{ issuer: 'http://127.0.0.1:1', audience: 'safeguard' }]);
 
-test('every handler says who may call it', async () => {
+test('every handler declares who may call it', async () => {
   const config = Object.assign(new ReintegrationPartnerConfig(), {
     DATABASE_URL: 'postgres://nobody@127.0.0.1:1/x',
     AMQP_URL: 'amqp://127.0.0.1:1',
@@ -20,7 +20,7 @@ test('every handler says who may call it', async () => {
   await assertEveryHandlerIsDeclared(ReintegrationPartnerModule.forRoot(config));
 });
 
-test('demonstration partners are loaded once with enough for every service, and suspended outside a demonstration', async () => {
+test('demonstration partners are loaded once, can provide every service, and are suspended outside a demonstration', async () => {
   const [database, vhost] = await Promise.all([testDatabase('reintegration-partner', SCHEMA), testVhost()]);
   const config = Object.assign(new ReintegrationPartnerConfig(), {
     DATABASE_URL: database.url('reintegration_partner_app'),
@@ -53,7 +53,7 @@ test('demonstration partners are loaded once with enough for every service, and 
     );
     expect(services.rows).toEqual(['AL', 'BE', 'GB', 'GE', 'MD', 'NG', 'UA'].map((country) => ({ country, services: 26 })));
 
-    // Outside a demonstration they are suspended once, except where a real partner has taken over the organisation id.
+    // Outside a demonstration, the invented partners are suspended once, except where a real partner has taken over the organisation id.
     await client.query(`UPDATE partner SET name = 'Real village', registration_number = 'R-1' WHERE organisation = 'ngo-village'`);
     Object.assign(config, { REINTEGRATION_PARTNER_DEMONSTRATION: false });
     for (const start of ['2028-03-02T09:00:00Z', '2028-03-03T09:00:00Z'])

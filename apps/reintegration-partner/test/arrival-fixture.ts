@@ -1,6 +1,7 @@
 import {
   ArrivalConfirmed,
   ArrivalMissed,
+  ArrivalRetracted,
   AttentionCleared,
   AttentionRaised,
   ConcernRaised,
@@ -11,6 +12,7 @@ import {
   SupportConfirmed,
   SupportLapsed,
   SupportStandingQuestion,
+  SupportWithdrawn,
 } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
@@ -29,6 +31,7 @@ export function useArrivalFixture(): void {
     await service.watch(
       ArrivalConfirmed,
       ArrivalMissed,
+      ArrivalRetracted,
       FollowUpRecorded,
       FollowUpOverdue,
       ConcernRaised,
@@ -36,6 +39,7 @@ export function useArrivalFixture(): void {
       AttentionCleared,
       SupportConfirmed,
       SupportLapsed,
+      SupportWithdrawn,
     );
   });
   afterAll(() => service.stop());
@@ -47,17 +51,24 @@ export function useArrivalFixture(): void {
 
 export const about = (caseRef: string) => (message: { caseRef: string | null }) => message.caseRef === caseRef;
 export const alarm = (caseRef: string, code: string, severity?: string) =>
-  service.expectLeft(
+  service.expectPublished(
     AttentionRaised,
     (each) => each.caseRef === caseRef && each.code === code && (severity === undefined || each.severity === severity),
   );
 
-/** What the live answer about a related case names. */
-export const liveAnswer = (caseRef: string) => {
-  const question = messageOf(SupportStandingQuestion, { caseRef: newId(), revision: 1, confirmationIds: [], related: [caseRef] });
+/** Returns the freshness check's result for a case that is linked to this case. */
+export const freshnessAnswer = (caseRef: string) => {
+  const question = messageOf(SupportStandingQuestion, {
+    heardConditions: [],
+    departing: false,
+    caseRef: newId(),
+    revision: 1,
+    confirmationIds: [],
+    related: [caseRef],
+  });
   return service.app.get(FreshnessCheckService).answer(question);
 };
-export const lastDanger = async (caseRef: string) => (await liveAnswer(caseRef)).dangers?.[0]?.version;
+export const lastDanger = async (caseRef: string) => (await freshnessAnswer(caseRef)).dangers?.[0]?.version;
 
 export const departed = (caseRef: string, overrides: Partial<ReturnDeparted> = {}) =>
   messageOf<ReturnDeparted>(ReturnDeparted, {
@@ -75,7 +86,7 @@ export const departed = (caseRef: string, overrides: Partial<ReturnDeparted> = {
     ...overrides,
   });
 
-export const said = (caseRef: string, version: number) => ({
+export const returnEvent = (caseRef: string, version: number) => ({
   ...{ caseRef, version, revision: 1, authority: 'authority-north', destinationCountry: 'MD' },
   at: service.clock.now().toISOString(),
 });
@@ -116,7 +127,7 @@ export const arrived = async (): Promise<string> => {
 
 export const isCleared = async ({ dedupeKey }: AttentionRaised) => {
   await service.settled();
-  return service.left<AttentionCleared>(AttentionCleared, (each) => each.dedupeKey === dedupeKey).length > 0;
+  return service.published<AttentionCleared>(AttentionCleared, (each) => each.dedupeKey === dedupeKey).length > 0;
 };
 
 export const states = async (caseRef: string) => {

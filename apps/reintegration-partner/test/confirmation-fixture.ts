@@ -12,11 +12,11 @@ import {
   SupportRequested,
   SupportWithdrawn,
 } from '@safeguard/contracts';
-import { OtherEyes } from '@safeguard/messaging';
+import { SecondPersonCheck } from '@safeguard/messaging';
 import { facts, PartnerHarness, TODAY } from './harness.js';
 
 export let service: PartnerHarness;
-/** Intake knows who is behind accounts: its answer whether two are one person. */
+/** Intake's answer to whether two accounts belong to the same person. */
 export const intake = { same: false };
 
 /** Starts the service for the calling spec file, and resets it before each test. */
@@ -47,7 +47,7 @@ export function useConfirmationFixture(): void {
 }
 
 export const about = (caseRef: string) => (message: { caseRef: string | null }) => message.caseRef === caseRef;
-/** On the fullest day. */
+/** Returns the reserved places of a service on its fullest day. */
 export const held = async (code: string): Promise<number> =>
   (
     await service.rows<{ held: number }>(
@@ -56,9 +56,9 @@ export const held = async (code: string): Promise<number> =>
     )
   )[0]?.held ?? -1;
 
-/** Lets something happen while a call-back waits to hear whether it is made by a second person. */
+/** Runs an action while a call-back waits for the check that its caller is a second person. */
 export const duringCallBack = (happen: () => Promise<unknown>) =>
-  mock.method(service.app.get(OtherEyes), 'areTwo', () => happen().then(() => true), { times: 1 });
+  mock.method(service.app.get(SecondPersonCheck), 'areDifferentPeople', () => happen().then(() => true), { times: 1 });
 
 export const event = (message: ReturnType<typeof facts>, version: number, revision = 1) => ({
   caseRef: message.caseRef,

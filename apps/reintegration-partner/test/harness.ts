@@ -10,6 +10,7 @@ import type { User } from '../../../libs/messaging/test/service-harness.js';
 import { SCHEMA } from '../src/database/index.js';
 import { ReintegrationPartnerConfig } from '../src/reintegration-partner.config.js';
 import { reintegrationPartnerOptions } from '../src/reintegration-partner.service-options.js';
+import { UpgradesWorker } from '../src/upgrades/upgrades.worker.js';
 import { DueWorker } from '../src/maintenance/timer/due.worker.js';
 
 export const TODAY = '2027-03-01';
@@ -18,7 +19,7 @@ export const COORDINATOR: User = 'carla.coordinator';
 export const OTHER: User = 'celia.coordinator';
 export const OPERATOR: User = 'otto.operator';
 
-/** Facts of a case that requires the eight, on record at the test's day. */
+/** Builds the facts of a case that requires the eight `BASELINE_SERVICES`, recorded on the test's day. */
 export function facts(overrides: Partial<ReturnSubmitted> = {}): ReturnSubmitted {
   return messageOf(ReturnSubmitted, {
     caseRef: newId(),
@@ -51,13 +52,13 @@ export function person(overrides: Partial<ReturnSubmitted['persons'][number]> = 
   };
 }
 
-export const EIGHT = ['SV-01', 'SV-02', 'SV-05', 'SV-08', 'SV-16', 'SV-23', 'SV-24', 'SV-26'];
+export const BASELINE_SERVICES = ['SV-01', 'SV-02', 'SV-05', 'SV-08', 'SV-16', 'SV-23', 'SV-24', 'SV-26'];
 
-/** The service on ground of its own. */
+/** Runs the service with its own database, broker vhost and token issuer. */
 export class PartnerHarness extends ServiceHarness {
   static async start(): Promise<PartnerHarness> {
     return new PartnerHarness(
-      await ServiceHarness.groundOf('reintegration-partner', SCHEMA, `${TODAY}T09:00:00.000Z`, ({ database, vhost, issuer }) =>
+      await ServiceHarness.createEnvironment('reintegration-partner', SCHEMA, `${TODAY}T09:00:00.000Z`, ({ database, vhost, issuer }) =>
         reintegrationPartnerOptions(
           Object.assign(new ReintegrationPartnerConfig(), {
             DATABASE_URL: database.url('reintegration_partner_app'),
@@ -75,16 +76,20 @@ export class PartnerHarness extends ServiceHarness {
     return this.watchAt('safeguard.events', types);
   }
 
-  /** Waits for a message that left. */
-  async expectLeft<T extends object>(messageClass: MessageClass<T>, holds: (message: T) => boolean): Promise<T> {
-    return until(() => this.left(messageClass, holds)[0], undefined, `${messageClass.type} that ${holds.toString().slice(0, 120)}`);
+  /** Waits until the service has published a matching message. */
+  async expectPublished<T extends object>(messageClass: MessageClass<T>, matches: (message: T) => boolean): Promise<T> {
+    return until(
+      () => this.published(messageClass, matches)[0],
+      undefined,
+      `${messageClass.type} that ${matches.toString().slice(0, 120)}`,
+    );
   }
 
   send(message: object, id?: string): Promise<string> {
     return this.probe.sendEvent(message, id === undefined ? {} : { id });
   }
 
-  /** Sends facts and waits for the request of their revision. */
+  /** Sends the facts and waits for the support request of their revision. */
   async requested(message: ReturnSubmitted): Promise<{ requestId: string }> {
     await this.send(message);
     return until(
@@ -100,7 +105,7 @@ export class PartnerHarness extends ServiceHarness {
     );
   }
 
-  /** A vetted partner with one place in a country that gives `services`, `places` units of each. */
+  /** Creates a vetted partner with one location, which offers `services` with a capacity of `places` each. */
   async partner(
     organisation: string,
     overrides: {
@@ -133,13 +138,16 @@ export class PartnerHarness extends ServiceHarness {
       ...overrides.partner,
     });
     if (created.status !== 201) throw new Error(`partner: ${JSON.stringify(created.body)}`);
-    // The second operator's word, which `partner.spec` has said by one.
+    // Skips the second operator's confirmation, which `partner.spec` covers.
     await this.db.query(`UPDATE partner SET status = 'vetted' WHERE partner_id = $1 AND checked_by IS NOT NULL`, [created.body.partnerId]);
     const { partnerId } = created.body;
-    return { partnerId, serviceIds: await this.offer(partnerId, overrides.services ?? EIGHT, overrides.places ?? 20) };
+    return { partnerId, serviceIds: await this.offer(partnerId, overrides.services ?? BASELINE_SERVICES, overrides.places ?? 20) };
   }
 
-  /** The last one by the API, which does whatever follows from a changed directory; a call for each would take most of a test's time. */
+  /**
+   * Adds the last service through the API, which triggers the effects of a directory change. The others are inserted directly, because a
+   * call for each is slow.
+   */
   private async offer(partnerId: string, codes: readonly string[], places: number): Promise<Record<string, string>> {
     const code = codes.at(-1);
     if (code === undefined) return {};
@@ -155,15 +163,15 @@ export class PartnerHarness extends ServiceHarness {
   }
 
   confirm(user: User, requestId: string, body: object = {}, headers: Record<string, string> = {}): Promise<request.Response> {
-    const yes = { services: EIGHT, coversFrom: '2027-03-22', coversTo: '2027-03-28', ...body };
-    return this.call(user, 'post', `/api/support-requests/${requestId}/confirmation`, yes, headers);
+    const confirmation = { services: BASELINE_SERVICES, coversFrom: '2027-03-22', coversTo: '2027-03-28', ...body };
+    return this.call(user, 'post', `/api/support-requests/${requestId}/confirmation`, confirmation, headers);
   }
 
   asSystem<T>(work: (tx: Tx) => Promise<T>): Promise<T> {
     return this.app.get(Transactions).run(SYSTEM, work);
   }
 
-  /** `second` begins before `first` has committed, and waits a minute for one of its locks. */
+  /** Starts `second` before `first` commits. The clock advances a minute while `second` waits for a lock that `first` holds. */
   async race(first: (tx: Tx) => Promise<unknown>, second: () => Promise<unknown>): Promise<void> {
     const { waiting } = await this.asSystem(async (tx) => {
       await first(tx);
@@ -175,9 +183,10 @@ export class PartnerHarness extends ServiceHarness {
     await waiting;
   }
 
-  /** Does what is due at the test's time. */
+  /** Runs the work that is due at the test's current time. */
   async due(): Promise<void> {
     await this.emptyPeerQueues();
+    await this.app.get(UpgradesWorker).runDue();
     await this.app.get(DueWorker).runDue();
   }
 
@@ -186,7 +195,7 @@ export class PartnerHarness extends ServiceHarness {
     await super.drain();
   }
 
-  /** Due work waits for peer services that are behind, and nobody takes their messages here. */
+  /** Purges the peer services' queues. Due work waits for peers that lag behind, and no peer consumes messages in these tests. */
   private async emptyPeerQueues(): Promise<void> {
     for (const peer of ['intake', 'country-risk', 'notification']) await this.probe.channel.purgeQueue(`${peer}.events`);
   }

@@ -19,6 +19,8 @@ mailFrom: ''
 trustedProxies: []
 # Required. The issuers of your staff (docs/operations/sign-in.md). The chart adds the built-in issuer.
 oidcIssuers: []
+# The State of each authority, such as { ministry: IT }. Without it, no national or EU rules apply to that authority's returns.
+authorityStates: {}
 
 # Runs no replica and no migration. Set it before changing the image.
 stopped: false
@@ -74,10 +76,21 @@ services:
 migration:
   timeoutSeconds: 1800
 
+# An encrypted backup (docs/operations/backup-restore.md). Its key is backup.key in the key folder.
+backup:
+  enabled: true
+  schedule: 17 2 * * * # UTC
+  # Name existing claims on separate storage. If `claim` is empty, the chart creates one of `size`, which uninstalling keeps.
+  data: { claim: '', size: 50Gi, keepDays: 7 }
+  keys: { claim: '', size: 5Gi, keepDays: 7 }
+
 ingress:
   enabled: true
   className: ''
-  annotations: {}
+  annotations:
+    # ingress-nginx allows only 1 MB and one minute by default. Other controllers ignore these.
+    nginx.ingress.kubernetes.io/proxy-body-size: 64m
+    nginx.ingress.kubernetes.io/proxy-read-timeout: '600'
   # A TLS Secret whose certificate covers both host names. If empty, the controller uses its default certificate.
   tlsSecret: ''
 

@@ -1,18 +1,18 @@
 import { spawnSync } from 'node:child_process';
 import { SERVICES } from '../runtime/services.mjs';
 
-/** Prints, when the program ends, every file of a library that Node itself was asked for. */
-const TELL_LOADED = `
+/** Prints, when the program exits, every library file that Node loaded itself. */
+const PRINT_LOADED = `
   import { createRequire } from 'node:module';
   process.on('exit', () => console.log(Object.keys(createRequire('/').cache).join('\\n')));`;
 
-const OF_PG = /node_modules\/(pg|pg-[\w-]+|pgpass|postgres-\w+|split2|xtend)\//;
+const PG_FILES = /node_modules\/(pg|pg-[\w-]+|pgpass|postgres-\w+|split2|xtend)\//;
 
-// A second copy has a second store of decorators, and what is missing from the first goes unchecked without a word.
-test.each(SERVICES)('%s loads no library beside those it carries, but the database driver', (service) => {
-  const args = ['--import', `data:text/javascript,${encodeURIComponent(TELL_LOADED)}`, `dist/apps/${service}/src/main.js`];
+// Each copy of a library has its own decorator store, so rules registered in a second copy would silently go unchecked.
+test.each(SERVICES)('%s loads no library outside its bundle, except the database driver', (service) => {
+  const args = ['--import', `data:text/javascript,${encodeURIComponent(PRINT_LOADED)}`, `dist/apps/${service}/src/main.js`];
   const { stdout, stderr } = spawnSync(process.execPath, args, { env: {}, encoding: 'utf8' });
-  expect(stderr).toContain('configuration is not usable'); // so everything was loaded
+  expect(stderr).toContain('configuration is not usable'); // This message shows that everything was loaded.
   const loaded = stdout.trim().split('\n');
-  expect(loaded.filter((file) => !OF_PG.test(file))).toEqual([]);
+  expect(loaded.filter((file) => !PG_FILES.test(file))).toEqual([]);
 });

@@ -12,7 +12,7 @@ import { abandonPrograms } from '../runtime/processes.mjs';
 const NAME = '@some/part';
 const USUAL = '/@some/part/-/part-1.0.0.tgz';
 
-describe('installing what is locked', () => {
+describe('installing locked packages', () => {
   const usualEnvironment = { ...process.env };
   const served = new Map<string, Buffer | string>();
   const asked: string[] = [];
@@ -65,7 +65,7 @@ describe('installing what is locked', () => {
     await once(registry.close(), 'close');
   });
 
-  test('asks for nothing but the packages, and leaves the lock file without an address', async () => {
+  test('requests only the packages, and writes no registry URL to the lock file', async () => {
     publish(USUAL, archive);
     await install(root);
     expect(installIsCurrent(root)).toBe(true);
@@ -73,13 +73,13 @@ describe('installing what is locked', () => {
     expect(readFileSync(join(root, 'package-lock.json'), 'utf8')).toBe(lock);
   });
 
-  test('finds them in a registry that keeps them elsewhere', async () => {
+  test('finds packages in a registry that uses other download paths', async () => {
     publish('/downloads/1.tgz', archive);
     await install(root);
     expect(installIsCurrent(root)).toBe(true);
   });
 
-  test('ends at once, and is not begun again, when it is stopped while it unpacks', async () => {
+  test('ends at once and does not retry when it is stopped while unpacking', async () => {
     publish(USUAL, archive);
     registry.prependOnceListener('request', () => {
       abandonPrograms();
@@ -88,7 +88,7 @@ describe('installing what is locked', () => {
     expect(asked).toEqual([USUAL]);
   });
 
-  test('takes no other content than the locked one', async () => {
+  test('rejects content that differs from the lock file', async () => {
     publish(USUAL, pack('changed since'));
     await expect(install(root)).rejects.toThrow('EINTEGRITY');
     expect(existsSync(join(root, 'node_modules', NAME, 'package.json'))).toBe(false);

@@ -1,1 +1,1 @@
-export function replaceFile(file: string, content: string, mode?: number): void;
+export function replaceFile(file: string, content: string | Uint8Array, mode?: number): void;

@@ -2,6 +2,7 @@ export interface Layout {
   readonly root: string;
   readonly settingsFile: string;
   readonly contactsFile: string;
+  readonly referralFolder: string;
   readonly lastBackupFile: string;
   readonly secrets: string;
   readonly passwordsFile: string;

@@ -5,7 +5,7 @@ import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { auditKeyFile, auditKeyFiles, makeAuditKey, makeAuditKeys } from './audit-keys.mjs';
 import { REPOSITORY } from '../install.mjs';
-import { DATABASE_ROLES } from './services.mjs';
+import { BROKER_CLIENTS, DATABASE_ROLES } from './services.mjs';
 import { dataFolder, newPassword } from '../servers/postgres.mjs';
 import { makeKey, replaceFile } from './atomic-file.mjs';
 
@@ -34,6 +34,7 @@ export function dataLayout(env = process.env) {
     root,
     settingsFile: at('settings.env'),
     contactsFile: at('contacts.yaml'),
+    referralFolder: at('referrals'),
     lastBackupFile: at('last-backup.json'),
     secrets: at('secrets'),
     passwordsFile: at('secrets/passwords.json'),
@@ -75,7 +76,7 @@ export function readPasswords({ passwordsFile }) {
 const writePasswords = ({ passwordsFile }, known) => replaceFile(passwordsFile, `${JSON.stringify(known, undefined, 2)}\n`);
 
 /**
- * Passwords of the database roles and the broker's user, the keys that seal personal data and accounts, and those that sign the
+ * Passwords of the database roles and the broker's accounts, the keys that seal personal data and accounts, and those that sign the
  * audit logs. With data on record and no secrets the start stops: a new key would leave every name and birth date unreadable, and every
  * audit log without a signer, without anybody noticing.
  */
@@ -99,7 +100,8 @@ export function secretsOf(layout) {
   // The key of sessions, lost, signs everybody out; partners are told to write again what had not left their devices.
   for (const file of [layout.personKeyFile, layout.issuerKeyFile, layout.sessionKeyFile, layout.clientSecretFile])
     makeKey(file, () => `${randomBytes(32).toString('base64')}\n`);
-  const missing = ['postgres', 'broker', 'notification-keys', ...DATABASE_ROLES].filter((name) => !known[name]);
+  const ofBroker = ['broker', ...BROKER_CLIENTS.map((service) => `broker-${service}`)];
+  const missing = ['postgres', ...ofBroker, 'notification-keys', ...DATABASE_ROLES].filter((name) => !known[name]);
   if (missing.length > 0) {
     for (const name of missing) known[name] = newPassword();
     writePasswords(layout, known);

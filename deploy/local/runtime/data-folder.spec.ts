@@ -11,54 +11,54 @@ import {
   rememberSettings,
 } from './data-folder.mjs';
 
-describe('a data folder that ran with issuers and servers of yours', () => {
+describe('a data folder that was used with the operator’s own issuers and servers', () => {
   const layout = dataLayout({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-settings-')) });
-  const yours = { OIDC_ISSUERS: '[]', DATABASE_URL: 'postgres://127.0.0.1:1/x', AMQP_URL: 'amqp://127.0.0.1:1' };
+  const operatorSettings = { OIDC_ISSUERS: '[]', DATABASE_URL: 'postgres://127.0.0.1:1/x', AMQP_URL: 'amqp://127.0.0.1:1' };
   beforeEach(() => {
     makeDataFolder(layout);
-    rememberSettings(layout, yours);
+    rememberSettings(layout, operatorSettings);
   });
   afterAll(() => {
     rmSync(layout.root, { recursive: true });
   });
 
-  test('does not become a demonstration, in which anybody is a monitor, by a start from another shell', () => {
+  test('refuses to start in demonstration mode, where anybody can be a monitor, from a shell without those settings', () => {
     const { status, stdout } = spawnSync(process.execPath, ['deploy/local/start.mjs'], {
-      env: { ...yours, OIDC_ISSUERS: '', SAFEGUARD_DATA: layout.root },
+      env: { ...operatorSettings, OIDC_ISSUERS: '', SAFEGUARD_DATA: layout.root },
       encoding: 'utf8',
     });
     expect([status, stdout]).toEqual([1, expect.stringContaining('was last started with OIDC_ISSUERS, ')]);
   });
 
-  test('nor by a reset from there, which would delete the keys and leave the data', () => {
+  test('cannot be reset from a shell without those settings, which would delete the keys but not the data', () => {
     const { status, stdout } = spawnSync(process.execPath, ['deploy/local/start.mjs', '--reset', '--yes'], {
       env: { SAFEGUARD_DATA: layout.root },
       encoding: 'utf8',
-      timeout: 30_000, // one that starts after all would never return
+      timeout: 30_000, // A start that succeeded would never return.
     });
     expect([status, stdout]).toEqual([1, expect.stringContaining('was last started with OIDC_ISSUERS, DATABASE_URL')]);
   });
 
-  test('nor by damaged passwords, of which it says what to do', () => {
+  test('refuses to start with a damaged password file, and says what to do', () => {
     writeFileSync(layout.passwordsFile, '{"postgres": secret');
     expect(() => refuseForgottenSettings(layout, {})).toThrow(/passwords\.json is damaged\. Restore/);
     clearDataFolder(layout);
   });
 
-  test('nor by a restore on another machine', () => {
+  test('refuses to start in demonstration mode after a restore on another machine', () => {
     const restored = dataLayout({ SAFEGUARD_DATA: join(layout.root, 'elsewhere') });
     makeDataFolder(restored);
     copyFileSync(layout.passwordsFile, restored.passwordsFile);
     expect(() => refuseForgottenSettings(restored, {})).toThrow('OIDC_ISSUERS');
   });
 
-  test('nor by an upgrade from a version that kept the names in a file of their own', () => {
+  test('refuses to start in demonstration mode after an upgrade from a version that kept setting names in a separate file', () => {
     clearDataFolder(layout);
     writeFileSync(join(layout.root, 'started-with'), 'OIDC_ISSUERS\n');
     expect(() => refuseForgottenSettings(layout, {})).toThrow('OIDC_ISSUERS');
   });
 
-  test('does not start with a secret in the shell that it would not use, and says where its own lies', () => {
+  test('refuses an environment secret that would be ignored, and says where the secret in use is stored', () => {
     const { status, stdout } = spawnSync(process.execPath, ['deploy/local/start.mjs'], {
       env: { NOTIFICATION_KEYS: 'not-to-be-shown', ISSUER_KEY_FILE: 'mine.key', SAFEGUARD_DATA: layout.root },
       encoding: 'utf8',
@@ -67,15 +67,16 @@ describe('a data folder that ran with issuers and servers of yours', () => {
     expect(stdout).not.toContain('not-to-be-shown');
   });
 
-  test('misses each of them, until its data is cleared', () => {
-    refuseForgottenSettings(layout, yours);
-    for (const name of Object.keys(yours)) expect(() => refuseForgottenSettings(layout, { ...yours, [name]: '' })).toThrow(name);
+  test('requires the settings for those issuers and servers until its data is cleared', () => {
+    refuseForgottenSettings(layout, operatorSettings);
+    for (const name of Object.keys(operatorSettings))
+      expect(() => refuseForgottenSettings(layout, { ...operatorSettings, [name]: '' })).toThrow(name);
     clearDataFolder(layout);
     refuseForgottenSettings(layout, {});
   });
 });
 
-test('a first start without room leaves no empty key; one that is there is named, and not replaced', () => {
+test('a first start on a full disk leaves no empty key, and an existing empty key is reported, not replaced', () => {
   const layout = dataLayout({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-keys-')) });
   makeDataFolder(layout);
   const code = "import('./deploy/local/runtime/data-folder.mjs').then(({ secretsOf, dataLayout }) => secretsOf(dataLayout()))";
@@ -90,7 +91,7 @@ test('a first start without room leaves no empty key; one that is there is named
   rmSync(layout.root, { recursive: true });
 });
 
-test('a data folder that was moved says where its queues work, instead of starting for ever', () => {
+test('a moved data folder reports where its queues were created, instead of hanging at start', () => {
   const layout = dataLayout({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-moved-')) });
   const queues = 'rabbitmq/mnesia/rabbit@localhost/quorum/rabbit@localhost';
   mkdirSync(join(layout.root, queues, 'QUEUE'), { recursive: true });

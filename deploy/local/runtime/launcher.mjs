@@ -17,7 +17,7 @@ import {
 import { loadDemoCases, planDemoCases } from './demo-cases.mjs';
 import { build, buildIsCurrent, install, InstallRefused, installIsCurrent, IS_PACKAGE } from '../install.mjs';
 import { AlreadyRunning, takeLock } from './lock.mjs';
-import { PORTS, SERVICES } from './services.mjs';
+import { brokerAccounts, PORTS, SERVICES } from './services.mjs';
 import { claimPort } from './ports.mjs';
 import { claimPublicPorts, PortRefused } from './public-ports.mjs';
 import { abandonPrograms, killServers, pause, ProgramFailed } from './processes.mjs';
@@ -79,22 +79,23 @@ async function startServers(layout, secrets, undo, goOn) {
     undo.add(name, () => server.keeper.stop(), { kill: () => server.keeper.kill() });
     goOn();
     if (lost) throw lost; // without the other this one is not prepared: what is missing is told at once
-    return server.url;
+    return server;
   };
   const database = async () => {
-    const url = DATABASE_URL || (await own('PostgreSQL', (doing) => ownDatabase(layout, secrets.postgres, doing)));
+    const url = DATABASE_URL || (await own('PostgreSQL', (doing) => ownDatabase(layout, secrets.postgres, doing))).url;
     await step('Preparing the databases', () => prepareDatabases(layout, url));
     return url;
   };
   const broker = async () => {
-    const url = AMQP_URL || (await own('RabbitMQ', (doing) => ownBroker(layout, secrets.broker, doing)));
-    await step('Preparing the queues', () => prepareQueues(url));
-    return url;
+    const { url, control } = AMQP_URL ? { url: AMQP_URL } : await own('RabbitMQ', (doing) => ownBroker(layout, secrets.broker, doing));
+    const accounts = control && brokerAccounts(url, secrets);
+    await step('Preparing the queues', () => prepareQueues(url, accounts, control));
+    return { amqpUrl: url, amqpAccounts: accounts };
   };
   const results = await Promise.allSettled([database(), broker()]);
   const failed = results.find(({ status }) => status === 'rejected');
   if (failed) throw failed.reason;
-  return { databaseUrl: results[0].value, amqpUrl: results[1].value };
+  return { databaseUrl: results[0].value, ...results[1].value };
 }
 
 async function claimPorts(layout) {

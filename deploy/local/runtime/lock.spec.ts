@@ -6,7 +6,7 @@ import { ended, stopChild } from './processes.mjs';
 
 const LOCK = resolve('deploy/local/runtime/lock.mjs');
 
-/** A starter as the lock sees one: a process whose command line names the program. Says what it got, then holds on. */
+/** Spawns a process whose command line looks like the start program. It reports whether it got the lock, and then holds it. */
 function starter(folder: string, before = '') {
   const code = `
     import { takeLock } from ${JSON.stringify(LOCK)};
@@ -20,12 +20,12 @@ function starter(folder: string, before = '') {
   const child = spawn(process.execPath, ['--input-type=module', '-e', code, 'deploy/local/start.mjs'], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
-  const said = new Promise<string>((done) => {
+  const firstOutput = new Promise<string>((done) => {
     child.stdout.once('data', (chunk: Buffer) => {
       done(chunk.toString().trim());
     });
   });
-  return { child, said };
+  return { child, said: firstOutput };
 }
 
 describe('one npm start per data folder', () => {
@@ -37,7 +37,7 @@ describe('one npm start per data folder', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('a second one is told who runs; after a clean end there is no lock', async () => {
+  test('a second start is told which process runs, and a clean exit removes the lock', async () => {
     const first = starter(folder);
     expect(await first.said).toBe('holds');
     const second = starter(folder);
@@ -46,7 +46,7 @@ describe('one npm start per data folder', () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  test('a holder that sees another boot id keeps its lock', async () => {
+  test('a lock holder that reads a different boot id keeps its lock', async () => {
     const otherBootId = `import fs from 'node:fs';
       import { syncBuiltinESMExports } from 'node:module';
       const { readFileSync } = fs;
@@ -55,25 +55,25 @@ describe('one npm start per data folder', () => {
     const service = starter(folder, otherBootId);
     await service.said;
     const command = starter(folder);
-    const said = await command.said;
+    const firstOutput = await command.said;
     await Promise.all([stopChild(service.child), stopChild(command.child)]);
-    expect(said).toContain(`running already (process ${String(service.child.pid)}`);
+    expect(firstOutput).toContain(`running already (process ${String(service.child.pid)}`);
   });
 
-  test('a lock whose holder was killed is taken over, by exactly one of many', async () => {
+  test('a killed holder’s lock is taken over by exactly one of many starts', async () => {
     const killed = starter(folder);
     expect(await killed.said).toBe('holds');
     killed.child.kill('SIGKILL');
     await ended(killed.child);
     const many = Array.from({ length: 6 }, () => starter(folder));
-    const said = await Promise.all(many.map((each) => each.said));
+    const firstOutput = await Promise.all(many.map((each) => each.said));
     const { pid } = JSON.parse(readFileSync(join(folder, 'start.lock'), 'utf8')) as { pid: number };
     await Promise.all(many.map(({ child }) => stopChild(child)));
-    expect(said.filter((text) => text === 'holds')).toHaveLength(1);
-    expect(many[said.indexOf('holds')]?.child.pid).toBe(pid);
+    expect(firstOutput.filter((text) => text === 'holds')).toHaveLength(1);
+    expect(many[firstOutput.indexOf('holds')]?.child.pid).toBe(pid);
   });
 
-  test('nor is it held by a thread of the next start that got the number of the killed one', async () => {
+  test('a killed holder’s lock is free even if a thread of the next start reuses the holder’s process id', async () => {
     const killed = starter(folder);
     await killed.said;
     await stopChild(killed.child, { signal: 'SIGKILL' });
@@ -81,8 +81,8 @@ describe('one npm start per data folder', () => {
     const renumber = `import fs from 'node:fs';
       const pid = fs.readdirSync('/proc/self/task').map(Number).find((id) => id !== process.pid);
       fs.writeFileSync(${file}, JSON.stringify({ ...JSON.parse(fs.readFileSync(${file})), pid }));`;
-    const { child, said } = starter(folder, process.platform === 'linux' ? renumber : '');
-    expect(await said).toBe('holds');
+    const { child, said: firstOutput } = starter(folder, process.platform === 'linux' ? renumber : '');
+    expect(await firstOutput).toBe('holds');
     await stopChild(child);
   });
 
@@ -90,10 +90,10 @@ describe('one npm start per data folder', () => {
     ['names a process that is somebody else’s', JSON.stringify({ pid: process.pid, since: 'yesterday' })],
     ['was cut off by a crash', '{"pid": 12'],
     ['is empty', ''],
-  ])('a lock that %s holds nobody up', async (_what, content) => {
+  ])('a lock that %s blocks no start', async (_what, content) => {
     writeFileSync(join(folder, 'start.lock'), content);
-    const { child, said } = starter(folder);
-    expect(await said).toBe('holds');
+    const { child, said: firstOutput } = starter(folder);
+    expect(await firstOutput).toBe('holds');
     await stopChild(child);
   });
 });

@@ -4,7 +4,7 @@
  */
 import { copyFileSync, fstatSync, ftruncateSync, openSync, readSync } from 'node:fs';
 
-const LOOK_EVERY_MS = 100;
+const LOOK_EVERY_MS = 500;
 const LARGEST_LOG = 20 * 1024 * 1024;
 const PIECE = 64 * 1024;
 
@@ -22,7 +22,9 @@ export class LogFile {
 
   /** Hands on what was written since the last look; keeps the last file as `.1` once it is large. */
   drain() {
-    if (fstatSync(this.fd).size < this.#offset) this.#offset = 0; // emptied by hand
+    const { size } = fstatSync(this.fd);
+    if (size === this.#offset) return;
+    if (size < this.#offset) this.#offset = 0; // emptied by hand
     const piece = Buffer.alloc(PIECE);
     for (let read = readSync(this.fd, piece, 0, PIECE, this.#offset); read > 0; read = readSync(this.fd, piece, 0, PIECE, this.#offset)) {
       this.#offset += read;

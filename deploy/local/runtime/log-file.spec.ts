@@ -22,9 +22,9 @@ describe('the log of a service', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('is shown line by line, from now on, whole characters only', () => {
+  test('shows new output line by line, without splitting multi-byte characters', () => {
     const bytes = Buffer.from('ready – schön\n');
-    appendFileSync(path, bytes.subarray(0, 7)); // in the middle of the dash
+    appendFileSync(path, bytes.subarray(0, 7)); // The cut is in the middle of the dash.
     log.drain();
     expect(lines).toEqual([]);
     appendFileSync(path, bytes.subarray(7));
@@ -36,7 +36,7 @@ describe('the log of a service', () => {
     expect(lines).toEqual(['ready – schön', 'one', 'two']);
   });
 
-  test('above 20 MB is kept as .1 and begun anew, losing no line', () => {
+  test('is rotated to .1 above 20 MB without losing a line', () => {
     const line = 'x'.repeat(1_023);
     appendFileSync(path, `${line}\n`.repeat(21 * 1_024));
     log.drain();
@@ -48,20 +48,20 @@ describe('the log of a service', () => {
     expect(lines.at(-1)).toBe('after');
   });
 
-  test('is begun anew also where somebody has deleted it', () => {
+  test('is truncated at the size limit even if the file was deleted', () => {
     rmSync(path);
     appendFileSync(log.fd, `${'x'.repeat(1_023)}\n`.repeat(21 * 1_024));
     log.drain();
     expect(fstatSync(log.fd).size).toBe(0);
   });
 
-  test('is still shown where somebody has emptied it', () => {
+  test('is still shown after it was emptied', () => {
     writeFileSync(path, 'after\n');
     log.drain();
     expect(lines).toEqual(['after']);
   });
 
-  test('is begun anew also where no copy of it can be kept', () => {
+  test('is truncated at the size limit even if no rotated copy can be written', () => {
     mkdirSync(`${path}.1`);
     appendFileSync(path, `${'x'.repeat(1_023)}\n`.repeat(21 * 1_024));
     log.drain();
@@ -70,7 +70,7 @@ describe('the log of a service', () => {
   });
 });
 
-test('a service whose supervisor is killed stops in order, though it still has something to log', async () => {
+test('a service whose supervisor is killed stops cleanly, although it still has something to log', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'follow-parent-'));
   const service = `
     const pino = require(${JSON.stringify(resolve('node_modules/pino'))});

@@ -19,7 +19,7 @@ const close = (server: Server): Promise<void> =>
     });
   });
 
-/** A starter as another one meets it: a process that wants these ports, says which it got, and keeps them. */
+/** Spawns a competing start that requests these ports, reports which it got, and keeps them. */
 function starter(wanted: readonly number[]) {
   const code = `
     import { claimPort } from ${JSON.stringify(resolve('deploy/local/runtime/ports.mjs'))};
@@ -36,21 +36,21 @@ function starter(wanted: readonly number[]) {
   return { child, got };
 }
 
-test('starters of the same second, none of them listening yet, never get the same port', async () => {
+test('concurrent starts never get the same port, even before any of them listens', async () => {
   const wanted = [await claimPort(), await claimPort(), await claimPort()];
   wanted.forEach(releasePort);
   const starters = Array.from({ length: 6 }, () => starter([...wanted, 0, 0]));
   try {
     const got = await Promise.all(starters.map((each) => each.got));
     expect(new Set(got.flat()).size).toBe(6 * 5);
-    for (const port of wanted) expect(got.flat()).toContain(port); // somebody has the usual one
+    for (const port of wanted) expect(got.flat()).toContain(port); // One of them got the preferred port.
   } finally {
     await Promise.all(starters.map(({ child }) => stopChild(child, { signal: 'SIGKILL' })));
   }
-  expect(await claimPort(wanted[0])).toBe(wanted[0]); // a killed starter keeps nothing
+  expect(await claimPort(wanted[0])).toBe(wanted[0]); // A killed process keeps no claim.
 });
 
-test('a port somebody listens on is not given out, and not claimed by the attempt', async () => {
+test('a port in use is not handed out, and the failed attempt does not claim it', async () => {
   const server = await listenOn(0);
   const { port } = server.address() as AddressInfo;
   expect(await claimPort(port)).not.toBe(port);
@@ -59,7 +59,7 @@ test('a port somebody listens on is not given out, and not claimed by the attemp
   expect(await claimThisPort(port)).toBe(port);
 });
 
-test('a server that comes back gets its port again, and nobody else of the same process', async () => {
+test('a restarted server gets its port again, and no other caller in the process does', async () => {
   const port = await claimPort();
   expect(await claimThisPort(port)).toBe(port);
   expect(await claimPort(port)).not.toBe(port);
@@ -67,7 +67,7 @@ test('a server that comes back gets its port again, and nobody else of the same 
   expect(await claimPort(port)).toBe(port);
 });
 
-test('a spare port is none that the system gives to an outgoing connection meanwhile', async () => {
+test('a spare port lies outside the range that the system uses for outgoing connections', async () => {
   const port = await claimPort();
   releasePort(port);
   expect(port).toBeLessThan(32_768);

@@ -16,5 +16,6 @@ async function provision(env) {
 export const prepareDatabases = (layout, url) =>
   provision({ DATABASE_URL: url, DATABASE_PASSWORDS_FILE: layout.passwordsFile, INTAKE_PERSON_KEY_FILE: layout.personKeyFile });
 
-/** Declares the exchanges and queues. */
-export const prepareQueues = (url) => provision({ AMQP_URL: url });
+/** Declares the exchanges and queues. With the `control` of the bundled broker, it also creates the services' `accounts`. */
+export const prepareQueues = (url, accounts, control) =>
+  provision({ AMQP_URL: url, AMQP_ACCOUNTS: JSON.stringify(accounts), AMQP_CONTROL: JSON.stringify(control) });

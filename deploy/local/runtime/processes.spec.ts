@@ -14,7 +14,7 @@ test.each([
   ['server --port 4370', false],
   ['postgres -D FOLDER -p 5432', true],
   ['tail -f FOLDER/server.log', false],
-])('"%s" has the number in an old pid file, and is ended: %s', async (line, isEnded) => {
+])('"%s" has the process id from an old pid file, and is ended: %s', async (line, isEnded) => {
   const folder = mkdtempSync(join(tmpdir(), 'leftover-'));
   const child = spawn('sh', ['-c', 'echo up; read never', line.replace('FOLDER', folder)]);
   await once(child.stdout, 'data');

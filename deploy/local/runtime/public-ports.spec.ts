@@ -10,7 +10,7 @@ let layout: Layout;
 let first: { gateway: number; issuer: number };
 let warnings: string[];
 
-/** Starts and stops, as far as ports are concerned. */
+/** Claims and releases the ports, as a start and a stop would. */
 async function start(env = {}) {
   const ports = await claimPublicPorts(layout, env, (message) => warnings.push(message));
   Object.values(ports).forEach(releasePort);
@@ -27,12 +27,12 @@ beforeEach(async () => {
 });
 afterEach(() => rmSync(layout.root, { recursive: true }));
 
-test('a restart takes the ports of the first start', async () => {
+test('a restart reuses the ports of the first start', async () => {
   expect([await start(), await start()]).toEqual([first, first]);
   expect(warnings).toEqual([]);
 });
 
-test('warns while the issuer’s port is in use, and returns to it afterwards', async () => {
+test('uses another port with a warning while the issuer’s port is taken, and the original port once it is free', async () => {
   await claimPort(first.issuer);
   expect((await start()).issuer).not.toBe(first.issuer);
   expect(warnings).toEqual([expect.stringContaining(`port ${String(first.issuer)} is in use`)]);

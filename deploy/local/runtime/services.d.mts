@@ -17,6 +17,7 @@ export function environmentOf(
     database: (role: string) => string;
     at: (service: string) => string;
     amqpUrl: string;
+    amqpAccounts?: Readonly<Record<string, string>>;
     issuers: readonly object[];
     personKeyFile: string;
     sessionKeyFile: string;
@@ -30,3 +31,5 @@ export function environmentOf(
     demonstration: boolean;
   },
 ): Record<string, string>;
+export const BROKER_CLIENTS: readonly string[];
+export function brokerAccounts(adminUrl: string, passwords: Readonly<Record<string, string | undefined>>): Record<string, string>;

@@ -61,6 +61,21 @@ export const PORTS = {
 /** Services in the order they are started; they are stopped the other way round, so the door closes first. */
 export const SERVICES = ['issuer', 'country-risk', 'reintegration-partner', 'notification', 'intake', 'gateway'];
 
+/** The services that have an account at the broker. */
+export const BROKER_CLIENTS = SERVICES.filter((service) => service !== 'issuer');
+
+/** Each service's own URL on the broker of `adminUrl`. Accounts are named after the virtual host, since all virtual hosts share them. */
+export function brokerAccounts(adminUrl, passwords) {
+  const urlOf = (service) => {
+    const url = new URL(adminUrl);
+    url.username = `${url.pathname.slice(1).replaceAll(/%\w\w|[^\w.-]/g, '') || 'safeguard'}-${service}`;
+    url.password = encodeURIComponent(passwords[`broker-${service}`]);
+    url.searchParams.set('declare', 'false');
+    return url.toString();
+  };
+  return Object.fromEntries(BROKER_CLIENTS.map((service) => [service, urlOf(service)]));
+}
+
 /**
  * How every process of the mesh is run. A service idles at 165 MB with Node's defaults and at 120 to 128 MB with these:
  * a young generation of 8 MB a space instead of 16, and no source maps kept in memory (swc's output reads well enough).
@@ -103,13 +118,14 @@ const OPERATORS_SETTINGS = {
   notification: prefixed('NOTIFICATION', 'SMS_URL SMS_BODY SMS_HEADERS WEBHOOK_PRIVATE_HOSTS STORM_SIZE DUE_POLL_MS'),
   gateway: [
     ...prefixed('GATEWAY', 'TRUSTED_PROXIES ORGANISATION_NAMES SESSION_IDLE_SECONDS SESSION_ABSOLUTE_SECONDS'),
-    ...prefixed('GATEWAY', 'MAIL_SERVER LAST_BACKUP_FILE'),
+    ...prefixed('GATEWAY', 'MAIL_SERVER LAST_BACKUP_FILE ORGANISATION_LANGUAGES'),
     ...prefixed('GATEWAY', 'RATE_PER_MINUTE MACHINE_RATE_PER_MINUTE OPEN_RATE_PER_MINUTE REFUSALS_PER_MINUTE'),
     ...prefixed('GATEWAY', 'UPSTREAM_TIMEOUT_SECONDS UPSTREAM_CONNECTIONS STREAMS STREAMS_PER_CALLER HEARTBEAT_SECONDS'),
   ],
   issuer: [
     ...prefixed('ISSUER', 'TRUSTED_PROXIES CLOSED_ORGANISATIONS STAFF SYSTEMS AUDIENCE CLIENT_SECRET_FILE'),
     ...prefixed('ISSUER', 'KEY_DAYS INVITATION_HOURS ATTEMPTS_PER_MINUTE RATE_PER_MINUTE'),
+    'GATEWAY_ORGANISATION_NAMES',
   ],
 };
 
@@ -145,6 +161,7 @@ export function environmentOf(
     database,
     at,
     amqpUrl,
+    amqpAccounts = {},
     issuers,
     personKeyFile,
     filesFolder,
@@ -162,7 +179,12 @@ export function environmentOf(
     demonstration,
   },
 ) {
-  const common = { PORT: String(ports[service]), HOST: '127.0.0.1', AMQP_URL: amqpUrl, OIDC_ISSUERS: JSON.stringify(issuers) };
+  const common = {
+    PORT: String(ports[service]),
+    HOST: '127.0.0.1',
+    AMQP_URL: amqpAccounts[service] ?? amqpUrl,
+    OIDC_ISSUERS: JSON.stringify(issuers),
+  };
   switch (service) {
     case 'intake':
       return {

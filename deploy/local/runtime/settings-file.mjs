@@ -15,7 +15,7 @@ export function settingsOf(layout, env = process.env) {
   const fromFile = Object.entries(readSettingsFile(layout)).filter(([name]) => !env[name]);
   const settings = { ...env, ...Object.fromEntries(fromFile) };
   // The services run in another working directory.
-  for (const name of ['NODE_EXTRA_CA_CERTS', 'INTAKE_CONTACTS_FILE'])
+  for (const name of ['NODE_EXTRA_CA_CERTS', 'INTAKE_CONTACTS_FILE', 'INTAKE_REFERRAL_FOLDER'])
     if (settings[name]) settings[name] = resolve(env[name] ? '.' : layout.root, settings[name]);
   return settings;
 }

@@ -32,7 +32,7 @@ function keep(name, options, undo) {
   return { keeper: kept, crashes: () => crashes, cause: () => cause };
 }
 
-export async function startMesh({ layout, secrets, ports, undo, goOn, databaseUrl: adminUrl, amqpUrl }) {
+export async function startMesh({ layout, secrets, ports, undo, goOn, databaseUrl: adminUrl, amqpUrl, amqpAccounts }) {
   const at = addressesAt(ports);
   const { own, trusted, demonstration } = issuersAt(ports);
   const clientSecretFile = process.env.ISSUER_CLIENT_SECRET_FILE || layout.clientSecretFile;
@@ -50,6 +50,7 @@ export async function startMesh({ layout, secrets, ports, undo, goOn, databaseUr
     ports,
     at,
     amqpUrl,
+    amqpAccounts,
     issuers: trusted.map((each) => (each.issuer === own && each.signIn ? { ...each, signIn: { clientSecretFile, ...each.signIn } } : each)),
     demonstration,
     issuerUrl: own,

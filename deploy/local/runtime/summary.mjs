@@ -6,7 +6,7 @@ const seconds = (ms) => `${(ms / 1000).toFixed(1)} s`;
 
 const FIRST_USERS = {
   'olga.officer': 'officer: registers, assesses and approves returns',
-  'carla.coordinator': 'NGO coordinator: confirms reintegration support',
+  'carla.coordinator': 'partner coordinator: confirms reintegration support',
   'mona.monitor': 'human-rights monitor: follows alerts and can stop a return',
 };
 

@@ -7,7 +7,7 @@ import { Undo } from './shutdown.mjs';
 
 const children: ChildProcess[] = [];
 
-/** A throw-away program: runs `code` and then, unless it ended itself, until it is told to stop. */
+/** A throw-away program that runs `code` and then stays alive until it is stopped. */
 function program(code: string) {
   return () => {
     const child = spawn(process.execPath, ['-e', `${code}; setInterval(() => undefined, 1e6)`], { stdio: ['ignore', 'pipe', 'ignore'] });
@@ -37,7 +37,7 @@ describe('Keeper', () => {
     expect(restartDelay(restarts)).toBe(delay);
   });
 
-  test('starts a crashed program again, waiting longer each time, and no more once stopped', async () => {
+  test('restarts a crashed program with growing delays until it is stopped', async () => {
     const delays: number[] = [];
     let twice: () => void = () => undefined;
     const crashedTwice = new Promise<void>((resolve) => (twice = resolve));
@@ -51,12 +51,12 @@ describe('Keeper', () => {
     });
     await keeper.up();
     await crashedTwice;
-    await keeper.stop(); // in the middle of the wait before the next start
+    await keeper.stop(); // This happens during the wait before the next start.
     expect(delays).toEqual([500, 1_000]);
     expect(children.filter(({ exitCode, signalCode }) => exitCode === null && signalCode === null)).toEqual([]);
   });
 
-  test('a start that fails counts as a crash; the first one is the caller’s', async () => {
+  test('a failed restart counts as a crash, and a failed first start is thrown to the caller', async () => {
     const failing = new Keeper({ name: 'failing', start: () => Promise.reject(new Error('no port')) });
     await expect(failing.up()).rejects.toThrow('no port');
     const start = program('');
@@ -85,17 +85,17 @@ describe('Keeper', () => {
     expect(isAlive(pid ?? 0)).toBe(false);
   });
 
-  test('a program deaf to SIGTERM is killed after the grace', async () => {
+  test('a program that ignores SIGTERM is killed after the grace period', async () => {
     const keeper = new Keeper({ name: 'deaf', start: program("process.on('SIGTERM', () => undefined); console.log('deaf')") });
     const { process: child } = await keeper.up();
-    await once(child.stdout, 'data'); // it has turned deaf
+    await once(child.stdout, 'data'); // The program now ignores SIGTERM.
     await keeper.stop();
     expect(child.signalCode).toBe('SIGKILL');
   });
 });
 
 describe('Undo', () => {
-  test('undoes last in first out, neighbours of a group side by side, each once, and goes on after a failure', async () => {
+  test('runs each entry once in reverse order, runs a group’s entries concurrently, and continues after a failure', async () => {
     const order: string[] = [];
     const undo = new Undo();
     const entry =
@@ -118,7 +118,7 @@ describe('Undo', () => {
     ]);
   });
 
-  test('what comes up while everything stops is stopped too', async () => {
+  test('stops a program that starts during the shutdown', async () => {
     const undo = new Undo();
     await undo.run();
     let stopped = false;
@@ -129,7 +129,7 @@ describe('Undo', () => {
     expect(stopped).toBe(true);
   });
 
-  test('in a hurry kills also what a clean stop is waiting for', async () => {
+  test('a hurried shutdown also kills the processes that a clean shutdown is waiting for', async () => {
     const undo = new Undo();
     let release: () => void = () => undefined;
     const hangs = new Promise<void>((resolve) => (release = resolve));

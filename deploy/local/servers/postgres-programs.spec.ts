@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { startPostgres } from './postgres.mjs';
 
-test('data of a PostgreSQL that this machine does not have is left alone, and the way out is said', async () => {
+test('data from a PostgreSQL version that is not installed is not modified, and the error explains what to do', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'safeguard-programs-'));
   const dataDir = join(folder, 'postgres');
   mkdirSync(dataDir);

@@ -31,6 +31,8 @@ export function startBroker(options: {
   node?: string;
   joins?: BrokerControl;
   erlangFlags?: readonly string[];
+  /** Serves the management API on loopback, as the broker under Compose does. */
+  managementPort?: number;
 }): Promise<Broker>;
 export function endLeftoverBroker(dataDir: string): Promise<void>;
 export function testControl(env?: NodeJS.ProcessEnv): BrokerControl;

@@ -85,12 +85,12 @@ async function managementCall({ managementUrl }, method, name) {
 export const healLeaderlessQueues = (control) =>
   evaluate(control, '[ra:trigger_election({N, node()}) || {N, S} <- ets:tab2list(ra_state), S =:= follower].');
 
-function configuration(dataDir, user, password, node, joins) {
+function configuration(dataDir, { user, password, node, joins, managementPort }) {
   mkdirSync(dirname(dataDir), { recursive: true }); // its mode is not ours to close: others may live there
   mkdirSync(dataDir, { recursive: true, mode: 0o700 });
   mkdirSync(join(dataDir, 'log'), { recursive: true });
   const write = (name, text) => writeFileSync(join(dataDir, name), text, { mode: 0o600 });
-  write('enabled_plugins', '[].\n');
+  write('enabled_plugins', managementPort ? '[rabbitmq_management].\n' : '[].\n');
   write('advanced.config', '[].\n');
   write(
     'rabbitmq.conf',
@@ -103,6 +103,7 @@ function configuration(dataDir, user, password, node, joins) {
       'log.file.level = info',
       'log.file.rotation.size = 10485760',
       'log.file.rotation.count = 3',
+      ...(managementPort ? ['management.tcp.ip = 127.0.0.1', `management.tcp.port = ${managementPort}`] : []),
       ...(joins ? [joins.node, node].map((each, index) => `cluster_formation.classic_config.nodes.${index + 1} = ${each}`) : []),
       '',
     ].join('\n'),
@@ -203,10 +204,11 @@ export async function startBroker({
   node = NODE,
   joins,
   erlangFlags = [],
+  managementPort,
 }) {
   const programs = await brokerPrograms({ onProgress });
   await endLeftoverBroker(dataDir);
-  configuration(dataDir, user, password, node, joins);
+  configuration(dataDir, { user, password, node, joins, managementPort });
   hidePlugins(programs, dataDir);
   const ports = {
     amqp: await (samePort ? claimThisPort : claimPort)(amqpPort),
@@ -214,6 +216,7 @@ export async function startBroker({
     epmd: joins?.epmdPort ?? (await claimPort(epmdPort)),
   };
   const env = environment(programs, dataDir, ports, node, erlangFlags);
+  if (managementPort) env.RABBITMQ_PLUGINS_DIR = dirname(programs.application);
   const output = openSync(join(dataDir, 'log', 'start.log'), 'a');
   const options = { env, cwd: dataDir, stdio: ['ignore', output, output], detached: true }; // detached: Ctrl-C is ours to hand on
   const epmd = spawnServer('TERM', programs.epmd, ['-port', String(ports.epmd), '-address', '127.0.0.1'], options);

@@ -1,9 +1,8 @@
 import { Global, Inject, Injectable, Module } from '@nestjs/common';
 import type { DynamicModule } from '@nestjs/common';
-import { HOUR_MS } from '@safeguard/contracts';
 import type { LoggingService } from '@safeguard/contracts';
 import { Transactions, transactionsToken } from '@safeguard/persistence';
-import { atMostEvery, Clock, DueTasks } from '@safeguard/platform';
+import { Clock, DueTasks } from '@safeguard/platform';
 import type { AuditLogConfig } from './log/audit-log.config.js';
 import { auditLogController } from './log/audit-log.controller.js';
 import { AuditLogService } from './log/audit-log.service.js';
@@ -14,51 +13,61 @@ import type { LogKeys } from './log/log-keys.js';
 import { Sequencer } from './log/sequencer.service.js';
 import { parseVerifierKey } from './note/verifier-key.js';
 import { RecordSigner } from './record/record-signer.service.js';
-import { Refusals } from './refusal/refusals.service.js';
+import { Refusals } from './access-denial/access-denial-recorder.service.js';
 import { CheckpointSender } from './witness/checkpoint-sender.service.js';
 
-/** Of a log that grows every second, its witnesses get a checkpoint a minute. */
-const SEND_EVERY_MS = 60_000;
-const RETENTION_EVERY_MS = HOUR_MS;
-const words = (setting = ''): string[] => setting.split(/\s+/).filter(Boolean);
+const splitOnSpaces = (setting = ''): string[] => setting.split(/\s+/).filter(Boolean);
 
 export interface AuditLogOptions {
   readonly service: LoggingService;
   readonly config: AuditLogConfig;
-  /** The named role that numbers and signs, where it is not the one that answers requests. */
+  /** The named database role that numbers and signs entries, if it differs from the role that serves requests. */
   readonly sequencer?: string;
 }
 
 const KEYS = Symbol('audit log keys');
-const SEQUENCE_EVERY = Symbol('milliseconds between two rounds of the sequencer');
-const SEND_EVERY = Symbol('milliseconds between two checkpoints to witnesses');
+const CONFIG = Symbol('audit log settings');
 
-/** About once a second, and once an hour what is over. What several replicas try, one does. */
+/**
+ * Sequences new entries about once a second and deletes expired ones once an hour. If several replicas try at once, only one does the work.
+ */
 @Injectable()
 export class AuditLogWorker extends DueTasks {
-  constructor(sequencer: Sequencer, retention: EntryRetention, @Inject(SEQUENCE_EVERY) everyMs: number) {
-    super(everyMs, [
-      { name: 'audit log', run: () => sequencer.sequenceDue(), byAnyClock: true },
-      { name: 'end of audit entries', run: atMostEvery(RETENTION_EVERY_MS, () => retention.endOldest()) },
+  constructor(sequencer: Sequencer, retention: EntryRetention, @Inject(CONFIG) { AUDIT_EVERY_MS }: AuditLogConfig) {
+    super(AUDIT_EVERY_MS, [
+      {
+        id: 'audit log',
+        description: 'Numbers and signs new audit entries.',
+        run: () => sequencer.sequenceDue(),
+        runsWhileClockInDoubt: true,
+      },
+      {
+        id: 'end of audit entries',
+        every: '1h',
+        description: 'Deletes audit entries after their retention period.',
+        run: () => retention.deleteOldestTile(),
+      },
     ]);
   }
 }
 
-/** Every replica sends: a witness that has a checkpoint already takes it again. */
+/** Sends checkpoints from every replica. A witness accepts a checkpoint that it already has. */
 @Injectable()
 export class CheckpointWorker extends DueTasks {
-  constructor(sender: CheckpointSender, @Inject(SEND_EVERY) everyMs: number) {
-    super(everyMs, [{ name: 'checkpoints to witnesses', run: () => sender.send() }]);
+  constructor(sender: CheckpointSender, @Inject(CONFIG) { AUDIT_SEND_TO }: AuditLogConfig) {
+    super(splitOnSpaces(AUDIT_SEND_TO).length > 0 ? '1m' : 0, [
+      { id: 'checkpoints to witnesses', description: 'Sends the audit log’s checkpoint to its witnesses.', run: () => sender.send() },
+    ]);
   }
 }
 
-/** The audit log of one service: numbers and signs what `recordAudit` wrote, and answers under /api/audit/<service>. */
+/** The audit log of one service. It numbers and signs what `recordAudit` wrote, and serves it under /api/audit/<service>. */
 @Global()
 @Module({})
 export class AuditLogModule {
   static forRoot({ service, config, sequencer }: AuditLogOptions): DynamicModule {
-    const witnesses = words(config.AUDIT_WITNESSES).map(parseVerifierKey);
-    const receivers = words(config.AUDIT_SEND_TO);
+    const witnesses = splitOnSpaces(config.AUDIT_WITNESSES).map(parseVerifierKey);
+    const receivers = splitOnSpaces(config.AUDIT_SEND_TO);
     return {
       module: AuditLogModule,
       controllers: [auditLogController(service)],
@@ -72,7 +81,7 @@ export class AuditLogModule {
           inject: [transactionsToken(sequencer), KEYS],
           useFactory: async (transactions: Transactions, keys: LogKeys) => {
             const numbering = new Sequencer(transactions, keys);
-            await numbering.requireOwnLog(words(config.AUDIT_LOST_KEYS));
+            await numbering.requireOwnLog(splitOnSpaces(config.AUDIT_LOST_KEYS));
             return numbering;
           },
         },
@@ -92,8 +101,7 @@ export class AuditLogModule {
           inject: [Transactions],
           useFactory: (transactions: Transactions) => new CheckpointSender(transactions, witnesses, receivers),
         },
-        { provide: SEQUENCE_EVERY, useValue: config.AUDIT_EVERY_MS },
-        { provide: SEND_EVERY, useValue: receivers.length === 0 ? 0 : SEND_EVERY_MS },
+        { provide: CONFIG, useValue: config },
         AuditLogWorker,
         CheckpointWorker,
       ],

@@ -1,9 +1,9 @@
 import type pg from 'pg';
 
-/** One change by somebody who may do everything in the database, and what the verifier has to name. */
+/** One change by a database superuser, and what the verifier must report about it. */
 export interface Tampering {
   readonly what: string;
-  /** Regular expressions that findings have to match, each one at least. */
+  /** Regular expressions, each of which must match at least one finding. */
   readonly names: readonly string[];
   readonly apply: () => Promise<void>;
   readonly undo: () => Promise<void>;
@@ -12,7 +12,7 @@ export interface Tampering {
 type Random = (below: number) => number;
 type Row = Readonly<Record<string, unknown>>;
 
-/** Other values of each column, as SQL over the column itself. */
+/** For each column, SQL that changes its value. */
 const COLUMNS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   audit_entry: {
     audit_entry_id: 'audit_entry_id + 100000',
@@ -54,7 +54,7 @@ const COLUMNS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 const TABLES = Object.keys(COLUMNS);
 const at = (row: Row, column: string): string => String(row[column]);
 
-/** What names a row in a finding. */
+/** Returns the pattern by which a finding names the row. */
 function nameOf(table: string, row: Row): string {
   switch (table) {
     case 'audit_entry':
@@ -71,24 +71,24 @@ function nameOf(table: string, row: Row): string {
   }
 }
 
-/** Where it was signed under, or kept as, one entry more. */
+/** Returns the row with its size increased by one. */
 const oneMore = (row: Row): Row => ({ ...row, size: Number(row['size']) + 1 });
 
 const sameRow = (row: Row): [string, string[]] => [`ctid = $1`, [at(row, 'ctid')]];
 
-/** What waits for its number is under no checkpoint yet: only that it is there can be told. */
+/** A pending entry is not yet covered by a checkpoint, so only its existence can be verified. */
 const LOGGED = 'WHERE audit_entry_id IN (SELECT audit_entry_id FROM audit_leaf)';
-/** Rows that have nothing to give each other. */
+/** Tables whose rows have nothing to swap. */
 const NOT_SWAPPED = ['audit_tile', 'audit_pending'];
 
-/** A random row, and a random way to falsify the record with it. */
+/** Picks a random row and a random way to tamper with it. */
 export async function randomTampering(client: pg.Client, random: Random): Promise<Tampering> {
   const table = TABLES[random(TABLES.length)] as string;
   const { rows } = await client.query<Row>(
     `SELECT ctid, * FROM ${table} ${table === 'audit_entry' ? LOGGED : ''} ORDER BY ${table === 'audit_pending' ? '2' : '2, 3'}`,
   );
   const row = rows[random(rows.length)] as Row;
-  // Nothing says that a witness ever signed: a cosignature that is gone is missed by the witness alone.
+  // A deleted cosignature leaves no trace, so only the witness itself could notice it.
   const gone = table === 'audit_cosignature' ? [] : ['delete'];
   const kinds = [...Object.keys(COLUMNS[table] ?? {}), ...gone, 'insert', ...(NOT_SWAPPED.includes(table) ? [] : ['swap'])];
   const kind = kinds[random(kinds.length)] as string;
@@ -113,7 +113,7 @@ export async function randomTampering(client: pg.Client, random: Random): Promis
   if (kind === 'insert') return inserted(client, table, row, tampering);
   if (kind === 'swap') return swapped(client, table, rows, row, random, tampering);
   const set = `${kind} = ${COLUMNS[table]?.[kind] ?? ''}`;
-  // An identity column takes a value of its own only by being dropped first.
+  // An identity column can be updated only after its identity is dropped.
   const identity = kind === 'audit_entry_id' && table === 'audit_entry';
   const found = table === 'audit_cosignature' && kind === 'size' ? oneMore(row) : row;
   return tampering([nameOf(table, found)], async () => {
@@ -125,7 +125,7 @@ export async function randomTampering(client: pg.Client, random: Random): Promis
 
 type Make = (names: readonly string[], change: () => Promise<unknown>) => Tampering;
 
-/** A copy under a key of its own. */
+/** Inserts a copy of the row under a new key. */
 function inserted(client: pg.Client, table: string, row: Row, make: Make): Tampering {
   const [where, values] = sameRow(row);
   const copy = (columns: string, select: string, identity = ''): Promise<unknown> =>
@@ -151,7 +151,7 @@ function inserted(client: pg.Client, table: string, row: Row, make: Make): Tampe
   }
 }
 
-/** Two rows change their places. */
+/** Swaps two rows. */
 function swapped(client: pg.Client, table: string, rows: readonly Row[], row: Row, random: Random, make: Make): Tampering {
   const others = rows.filter((each) => each !== row);
   const other = others[random(others.length)] as Row;
@@ -166,7 +166,7 @@ function swapped(client: pg.Client, table: string, rows: readonly Row[], row: Ro
   if (table === 'audit_checkpoint') return make(names, () => swap('root, note'));
   if (table === 'audit_cosignature') return make(names, () => swap('line'));
   return make(names, async () => {
-    // The unique entry id goes with the row: first out of the way.
+    // The unique entry id moves with the row, so the constraint is dropped during the swap.
     await client.query('ALTER TABLE audit_leaf DROP CONSTRAINT audit_leaf_once');
     await swap('audit_entry_id, leaf_hash, entry');
     await client.query('ALTER TABLE audit_leaf ADD CONSTRAINT audit_leaf_once UNIQUE (audit_entry_id)');

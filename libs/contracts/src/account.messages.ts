@@ -1,6 +1,6 @@
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsBoolean, IsString, Length } from 'class-validator';
 
-/** Asked before a second signature anywhere: whether two accounts are one person's. Who is behind accounts is on record in intake. */
+/** Asks whether two accounts belong to one person, before any second signature. Intake knows who owns each account. */
 export class SamePersonQuestion {
   static readonly type = 'account.same-person';
   static readonly version = 1;

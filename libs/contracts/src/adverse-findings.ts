@@ -1,122 +1,145 @@
 import type { FieldProblem } from './coded-facts.js';
 import type { EvidenceRecord } from './vocabulary/evidence.js';
-import { ADVERSE_SETS, FACTS } from './vocabulary/facts.js';
-import type { FactDeclaration, FactName, Facts } from './vocabulary/facts.js';
+import { ADVERSE_FINDING_FACTS, FACTS } from './vocabulary/facts.js';
+import type { FactName, Facts } from './vocabulary/facts.js';
+import type { FactDeclaration } from './vocabulary/facts/declaration.js';
 
-/** Somebody who travels, as far as findings are about her. */
-export interface PersonFound {
+/** The fields of a traveller that adverse findings concern. */
+export interface FindingSubject {
   readonly personRef: string;
   readonly role: 'principal' | 'accompanying';
   readonly travelFitness?: string;
   readonly bestInterestsOutcome?: string;
 }
 
-/** Whether the record says something about that person: about everybody where it names nobody. */
+/** Whether the record concerns that person. A record that names no person concerns everybody. */
 export function concerns(record: EvidenceRecord, personRef: string): boolean {
   return record.persons === undefined || record.persons.length === 0 || record.persons.includes(personRef);
 }
 
-/** Whom a finding names. A consent is the word of somebody who travels; a danger stays one when the person it was found for has left. */
+/**
+ * Returns the persons to whom a finding still applies. A consent (EV-12) counts only for current travellers. A finding of danger still
+ * applies after its person has been removed from the return.
+ */
 function stillNamed({ kind, persons = [] }: EvidenceRecord, travelling: readonly { readonly personRef: string }[]): readonly string[] {
   if (kind !== 'EV-12' || travelling.length === 0) return persons;
   return persons.filter((named) => travelling.some(({ personRef }) => personRef === named));
 }
 
-/** Everybody whom some finding among the records is against; also who was taken off the list since, unless it is about consent. */
-export function foundAgainst(persons: readonly { readonly personRef: string }[], records: readonly EvidenceRecord[]): string[] {
+/**
+ * Returns everybody whom an adverse record concerns. This includes persons since removed from the return, unless the finding is about
+ * consent.
+ */
+export function personsWithAdverseFindings(
+  persons: readonly { readonly personRef: string }[],
+  records: readonly EvidenceRecord[],
+): string[] {
   const against = records.filter(({ outcome }) => outcome === 'adverse');
   if (against.length === 0) return [];
   const refs = new Set([...persons.map(({ personRef }) => personRef), ...against.flatMap((record) => stillNamed(record, persons))]);
   return [...refs].filter((personRef) => against.some((record) => concerns(record, personRef)));
 }
 
-/** A withdrawn consent says more than a refused one. */
-const SAYS_MORE: readonly string[] = ['withdrawn'];
+/** Values that an adverse finding does not overwrite. A withdrawn consent is stronger than a refused one. */
+const STRONGER_VALUES: readonly string[] = ['withdrawn'];
 
-/** Findings about a person of her own. */
-const PERSONAL: readonly FactName[] = ['travelFitness', 'bestInterestsOutcome'];
+/** The facts that each traveller has separately. */
+const PER_PERSON_FACTS: readonly FactName[] = ['travelFitness', 'bestInterestsOutcome'];
 
 interface Finding {
   readonly name: FactName;
   readonly value: string;
   readonly record: EvidenceRecord;
-  /** Whether it is about that person, and no later finding of its kind about her is favourable. undefined: whoever it is. */
+  /** Whether the finding concerns that person and no later favourable finding overrides it. Pass undefined for any person. */
   concerns(personRef: string | undefined): boolean;
-  /** Whether it speaks against the return itself: one about a person of her own where it is the principal, every other whomever it is about. */
+  /**
+   * Whether the finding applies to the return's own facts. A per-person finding applies only if it concerns the principal. Any other
+   * finding always applies.
+   */
   readonly setsFact: boolean;
 }
 
-/** What adverse records say of the facts until they are answered. At once: east of Greenwich a paper of tonight bears tomorrow's date. */
-function findings(evidence: readonly EvidenceRecord[], asOf: string, travelling: readonly PersonFound[]): Finding[] {
+/**
+ * Returns the facts that adverse records set until they are overridden. A record applies at once even if dated tomorrow, because it may
+ * already be tomorrow east of Greenwich.
+ */
+function findings(evidence: readonly EvidenceRecord[], asOf: string, travelling: readonly FindingSubject[]): Finding[] {
   const principal = travelling.find(({ role }) => role === 'principal')?.personRef;
   const everybody = travelling.length === 0 ? [undefined] : travelling.map(({ personRef }) => personRef);
   const isAbout = (record: EvidenceRecord, personRef: string | undefined): boolean =>
     personRef === undefined || concerns(record, personRef);
   return evidence.flatMap((record) => {
-    const [name, value] = ADVERSE_SETS[record.kind] ?? [];
+    const [name, value] = ADVERSE_FINDING_FACTS[record.kind] ?? [];
     if (record.outcome !== 'adverse' || name === undefined || value === undefined) return [];
-    // Run out, it still outweighs what is older. Where another kind shows the fact, no reading of that kind would know of it.
+    // An expired finding still outweighs older evidence. If another kind of evidence shows the fact, a check of that kind would miss the
+    // finding.
     const { evidence: shownBy }: FactDeclaration = FACTS[name];
-    const hasRunOut = record.validUntil !== null && record.validUntil < asOf;
-    if (hasRunOut && shownBy === record.kind) return [];
-    // Somebody's word answers no finding: most are behind an absolute bar (docs/concepts/evidence.md).
-    const answers = evidence.filter(
+    const hasExpired = record.validUntil !== null && record.validUntil < asOf;
+    if (hasExpired && shownBy === record.kind) return [];
+    // A mere statement overrides no finding, because most findings lead to a legal bar (docs/concepts/evidence.md).
+    const overriding = evidence.filter(
       ({ kind, outcome, basis, validFrom }) =>
-        (kind === record.kind || (hasRunOut && kind === shownBy)) &&
+        (kind === record.kind || (hasExpired && kind === shownBy)) &&
         outcome === 'favourable' &&
         basis !== 'stated' &&
         validFrom > record.validFrom &&
         validFrom <= asOf,
     );
     const stillConcerns = (personRef: string | undefined): boolean =>
-      isAbout(record, personRef) && !answers.some((later) => isAbout(later, personRef));
+      isAbout(record, personRef) && !overriding.some((later) => isAbout(later, personRef));
     const named = record.persons === undefined || record.persons.length === 0 ? everybody : stillNamed(record, travelling);
-    const setsFact = PERSONAL.includes(name) ? stillConcerns(principal) : named.some(stillConcerns);
+    const setsFact = PER_PERSON_FACTS.includes(name) ? stillConcerns(principal) : named.some(stillConcerns);
     return [{ name, value, record, concerns: stillConcerns, setsFact }];
   });
 }
 
-export interface Told<P extends PersonFound = PersonFound> {
+export interface StatedFacts<P extends FindingSubject = FindingSubject> {
   readonly facts: Facts;
   readonly persons: readonly P[];
 }
 
 /** The companions that a personal finding is about. */
-const companions = <P extends PersonFound>(finding: Finding, { persons }: Told<P>): readonly P[] =>
-  PERSONAL.includes(finding.name) ? persons.filter(({ role, personRef }) => role === 'accompanying' && finding.concerns(personRef)) : [];
+const companions = <P extends FindingSubject>(finding: Finding, { persons }: StatedFacts<P>): readonly P[] =>
+  PER_PERSON_FACTS.includes(finding.name)
+    ? persons.filter(({ role, personRef }) => role === 'accompanying' && finding.concerns(personRef))
+    : [];
 
 /**
- * Stated facts that a standing adverse finding says otherwise about: refused at entry, naming fact and kind of evidence.
- * @param travelling everybody on record, where `told` names only whom a request changes
+ * Returns a problem, naming the fact and the kind of evidence, for each stated fact that contradicts an active adverse finding.
+ * @param travelling everybody on record, if `stated` lists only the persons that a request changes
  */
-export function deniedByFindings(
-  told: Told,
+export function contradictionsWithFindings(
+  stated: StatedFacts,
   evidence: readonly EvidenceRecord[],
   asOf: string,
-  travelling: readonly PersonFound[] = told.persons,
+  travelling: readonly FindingSubject[] = stated.persons,
 ): FieldProblem[] {
   return findings(evidence, asOf, travelling).flatMap((finding) => {
     const { name, value, record } = finding;
     const denies = (stated: unknown): boolean =>
-      typeof stated === 'string' && stated !== 'unknown' && stated !== value && !SAYS_MORE.includes(stated);
+      typeof stated === 'string' && stated !== 'unknown' && stated !== value && !STRONGER_VALUES.includes(stated);
     const detail = `${name} contradicts the adverse ${record.kind} of ${record.validFrom}: it says ${value}`;
-    const own = finding.setsFact && denies(told.facts[name]) ? [{ pointer: `/facts/${name}`, rule: 'adverse-finding', detail }] : [];
-    const others = companions(finding, told)
+    const own = finding.setsFact && denies(stated.facts[name]) ? [{ pointer: `/facts/${name}`, rule: 'adverse-finding', detail }] : [];
+    const others = companions(finding, stated)
       .filter((person) => denies(person[name as 'travelFitness']))
-      .map((person) => ({ pointer: `/persons/${String(told.persons.indexOf(person))}/${name}`, rule: 'adverse-finding', detail }));
+      .map((person) => ({ pointer: `/persons/${String(stated.persons.indexOf(person))}/${name}`, rule: 'adverse-finding', detail }));
     return [...own, ...others];
   });
 }
 
-/** Facts and persons with what the standing adverse findings say. */
-export function withFindings<P extends PersonFound>(told: Told<P>, evidence: readonly EvidenceRecord[], asOf: string): Told<P> {
-  return findings(evidence, asOf, told.persons).reduce<Told<P>>((so, finding) => {
+/** Applies the active adverse findings to the facts and persons. */
+export function withFindings<P extends FindingSubject>(
+  stated: StatedFacts<P>,
+  evidence: readonly EvidenceRecord[],
+  asOf: string,
+): StatedFacts<P> {
+  return findings(evidence, asOf, stated.persons).reduce<StatedFacts<P>>((current, finding) => {
     const { name, value } = finding;
-    const concerned = companions(finding, so);
-    const setsFact = finding.setsFact && !SAYS_MORE.includes(so.facts[name] as string);
+    const concerned = companions(finding, current);
+    const setsFact = finding.setsFact && !STRONGER_VALUES.includes(current.facts[name] as string);
     return {
-      facts: setsFact ? { ...so.facts, [name]: value } : so.facts,
-      persons: so.persons.map((person) => (concerned.includes(person) ? { ...person, [name]: value } : person)),
+      facts: setsFact ? { ...current.facts, [name]: value } : current.facts,
+      persons: current.persons.map((person) => (concerned.includes(person) ? { ...person, [name]: value } : person)),
     };
-  }, told);
+  }, stated);
 }

@@ -15,20 +15,28 @@ import {
   ValidateNested,
 } from 'class-validator';
 import { IsCountryCode } from './validators.js';
-import { ALERT_CODES, SEVERITIES } from './vocabulary/alerts.js';
-import type { AlertCode, Severity } from './vocabulary/alerts.js';
+import { ALERT_CODES } from './vocabulary/alerts.js';
+import { SEVERITIES } from './vocabulary/alerts/declaration.js';
+import type { AlertCode } from './vocabulary/alerts.js';
+import type { Severity } from './vocabulary/alerts/declaration.js';
 
-/** Entries of the audience of one alert at most. */
-export const MOST_AUDIENCE = 20;
+/** The maximum number of audience entries of one alert. */
+export const MAX_AUDIENCE = 20;
 
-/** Who is to be told: a role, everywhere or in one organisation; of those of `INVITED_AS` one account, by its mark (`accountMark`). */
+/**
+ * The recipients to notify: a role, everywhere or in one organisation. For a role of `INVITED_AS`, it names one account by its
+ * `accountPseudonym`.
+ */
 export class Audience {
   @IsString() @Length(1, 40) role!: string;
   @IsOptional() @IsString() @Length(1, 64) organisation?: string;
   @IsOptional() @Matches(/^[0-9a-f]{16}$/) account?: string;
 }
 
-/** Raised by the owner of the cause (docs/concepts/alerts.md); notification groups, delivers, escalates, and derives nothing. */
+/**
+ * Reports an alert condition. The service that owns the cause sends it (docs/concepts/alerts.md). Notification groups, delivers and
+ * escalates alerts, but derives none itself.
+ */
 export class AttentionRaised {
   static readonly type: string = 'attention.raised';
   static readonly version: number = 1;
@@ -37,22 +45,22 @@ export class AttentionRaised {
   }
   @IsIn(ALERT_CODES) code!: AlertCode;
   @IsIn(SEVERITIES) severity!: Severity;
-  /** Same key = same alert; a second raise changes nothing while it is open. */
+  /** Identifies the alert. Raising the same key again changes nothing while the alert is open. */
   @IsString() @Length(1, 120) dedupeKey!: string;
-  /** A new report of the same: an alert that was taken on is raised anew, unless it is only minutes old. */
+  /** Marks a new report of the same cause. An open alert shows it. An acknowledged alert is raised again, at most every 15 minutes. */
   @IsOptional() @IsBoolean() callsAgain?: boolean;
   @IsOptional() @IsUUID() caseRef!: string | null;
   @IsOptional() @IsCountryCode() country!: string | null;
   @IsOptional() @IsISO8601() dueAt!: string | null;
-  @IsArray() @ArrayMaxSize(MOST_AUDIENCE) @ValidateNested({ each: true }) @Type(() => Audience) audience!: Audience[];
-  /** Whose case it is: what goes up, goes up there. Left out where it is nobody's. */
+  @IsArray() @ArrayMaxSize(MAX_AUDIENCE) @ValidateNested({ each: true }) @Type(() => Audience) audience!: Audience[];
+  /** The authority that owns the case, within which the alert escalates. Omitted if there is none. */
   @IsOptional() @IsString() @Length(1, 64) authority?: string | null;
   /** Codes that explain it (SG-xx, SV-xx, G-xx). */
   @IsArray() @ArrayMaxSize(60) @Matches(/^[A-Za-z0-9-]{1,40}$/, { each: true }) reasons!: string[];
   @IsISO8601() at!: string;
 }
 
-/** The cause is gone: its alert closes by itself. */
+/** Reports that the cause is gone, which closes its alert. */
 export class AttentionCleared {
   static readonly type: string = 'attention.cleared';
   static readonly version: number = 1;
@@ -70,7 +78,7 @@ abstract class AboutAlert {
   @IsIn(SEVERITIES) severity!: Severity;
   @IsOptional() @IsUUID() caseRef!: string | null;
   @IsOptional() @IsCountryCode() country!: string | null;
-  @IsArray() @ArrayMaxSize(MOST_AUDIENCE) @ValidateNested({ each: true }) @Type(() => Audience) audience!: Audience[];
+  @IsArray() @ArrayMaxSize(MAX_AUDIENCE) @ValidateNested({ each: true }) @Type(() => Audience) audience!: Audience[];
   @IsISO8601() at!: string;
   static subjectOf(message: AboutAlert): string {
     return message.alertId;

@@ -1,15 +1,15 @@
 import { ArrayMaxSize, IsArray, IsInt, IsUUID, Min } from 'class-validator';
 
-export const MOST_CASES_COUNTED = 2_000;
+export const MAX_CASES_COUNTED = 2_000;
 
-/** Asked for an impact preview: how many of these returns are approved and have not departed. Only intake knows approvals. */
+/** Asks, for an impact preview, how many of these returns are approved and have not departed. Only intake knows about approvals. */
 export class ApprovalCountQuestion {
   static readonly type = 'return.approval-count';
   static readonly version = 1;
   static subjectOf(): string {
     return 'approvals';
   }
-  @IsArray() @ArrayMaxSize(MOST_CASES_COUNTED) @IsUUID(undefined, { each: true }) caseRefs!: string[];
+  @IsArray() @ArrayMaxSize(MAX_CASES_COUNTED) @IsUUID(undefined, { each: true }) caseRefs!: string[];
 }
 
 export class ApprovalCountAnswer {

@@ -1,3 +1,4 @@
+import { Type } from 'class-transformer';
 import {
   ArrayMaxSize,
   IsArray,
@@ -11,19 +12,24 @@ import {
   IsUUID,
   Length,
   Min,
+  ValidateNested,
 } from 'class-validator';
-import { MOST_ON_RECORD } from './message.js';
+import { MAX_EXPORT_ENTRIES } from './message.js';
+import { CheckedMeasure } from './safety-measures.js';
 
-/** What a partner can report between two follow-ups; `unknown`: something is wrong, and it does not know what. */
+/**
+ * The dangers that a partner can report between two follow-ups. `unknown` means that something is wrong, but the partner does not know
+ * what.
+ */
 export const DANGERS = ['threatened', 'contacted-by-traffickers', 'harmed', 'unknown'] as const;
 export const SAFETIES = ['safe', ...DANGERS] as const;
-/** `unknown` where nobody could find out; it never counts as `none`. */
+/** `unknown` means that it could not be established. It never counts as `none`. */
 export const TRAFFICKING_SIGNS = ['none', 'suspected', 'confirmed', 'unknown'] as const;
 export const FOLLOW_UP_ACTIONS = ['none', 'more-support', 'case-conference', 'protection-transfer'] as const;
 
 abstract class AboutArrival {
   @IsUUID() caseRef!: string;
-  /** Counts the arrival and follow-up events of a case: the highest wins. */
+  /** Numbers the arrival and follow-up events of a case. The highest version wins. */
   @IsInt() @Min(1) version!: number;
   @IsUUID() partnerId!: string;
   @IsISO8601() at!: string;
@@ -38,11 +44,16 @@ export class ArrivalConfirmed extends AboutArrival {
   static readonly version: number = 1;
   @IsIn(['safe', 'concern']) condition!: 'safe' | 'concern';
   @IsBoolean() handoverAccepted!: boolean;
-  /** Of several on the return, not all came. */
+  /** The answers about the safety plan's measures. */
+  @IsOptional() @IsArray() @ArrayMaxSize(40) @ValidateNested({ each: true }) @Type(() => CheckedMeasure) measures?: CheckedMeasure[];
+  /** Some of the return's travellers did not arrive. */
   @IsOptional() @IsBoolean() somebodyMissing?: boolean;
 }
 
-/** No arrival goes on record: not met, T-10 passed without a word, met and not taken over, or met although the journey was called off. */
+/**
+ * No arrival is recorded. The person was not met, the time to confirm arrival (T-10) passed, the handover was refused, or the journey had
+ * been cancelled.
+ */
 export class ArrivalMissed extends AboutArrival {
   static readonly type: string = 'arrival.missed';
   static readonly version: number = 1;
@@ -51,32 +62,44 @@ export class ArrivalMissed extends AboutArrival {
     | 'no-answer'
     | 'handover-refused'
     | 'met-unawaited';
-  /** The partner did not take her over, and something worries it. */
+  /** The partner did not accept the handover and has a concern. */
   @IsOptional() @IsIn(['concern']) condition?: 'concern';
-  /** Of several on the return, not all came. */
+  /** Some of the return's travellers did not arrive. */
   @IsOptional() @IsBoolean() somebodyMissing?: boolean;
+}
+
+/** The partner had confirmed the arrival by mistake. The person is awaited again. */
+export class ArrivalRetracted extends AboutArrival {
+  static readonly type: string = 'arrival.retracted';
+  static readonly version: number = 1;
+  /** The time from the `arrival.confirmed` that no longer counts. */
+  @IsISO8601() arrivedAt!: string;
 }
 
 export class FollowUpRecorded extends AboutArrival {
   static readonly type: string = 'follow-up.recorded';
   static readonly version: number = 1;
   @IsUUID() followUpId!: string;
-  /** Months after arrival, 0 for the extra ones of T-11. */
+  /** Months after arrival, or 0 for an extra early visit (T-11). */
   @IsInt() @Min(0) month!: number;
   @IsBoolean() adverse!: boolean;
-  /** Nobody saw or heard the person: it is no sign of her. */
+  /** The person was neither seen nor heard, so the visit is not a sign of life. */
   @IsOptional() @IsBoolean() notReached?: boolean;
-  /** Nor at the visit before. */
+  /** Whether the person was also not reached at the previous visit. */
   @IsOptional() @IsBoolean() secondInARow?: boolean;
-  /** More is known than that nobody answered: others may say what became of somebody who cannot be reached. */
+  /**
+   * There are signs of danger beyond the failure to reach the person. Others may report what happened to a person who cannot be reached.
+   */
   @IsOptional() @IsBoolean() signsOfDanger?: boolean;
-  /** Harm, a threat, contact by traffickers or signs of re-trafficking: more than that nobody knows. Marks the destination. */
+  /** Harm, a threat, contact by traffickers or signs of re-trafficking, as opposed to an unknown situation. Flags the destination. */
   @IsOptional() @IsBoolean() harm?: boolean;
-  /** With `retrafficking`, only where the visit tells of danger. */
+  /** `safety` and `retrafficking` are set only if the visit reports danger. */
   @IsOptional() @IsIn(SAFETIES) safety?: (typeof SAFETIES)[number];
   @IsOptional() @IsIn(TRAFFICKING_SIGNS) retrafficking?: (typeof TRAFFICKING_SIGNS)[number];
   /** What the partner says has to happen next. */
   @IsOptional() @IsIn(FOLLOW_UP_ACTIONS) action?: (typeof FOLLOW_UP_ACTIONS)[number];
+  /** The answers about the safety plan's measures. */
+  @IsOptional() @IsArray() @ArrayMaxSize(40) @ValidateNested({ each: true }) @Type(() => CheckedMeasure) measures?: CheckedMeasure[];
   /** The plan has no further follow-up. */
   @IsBoolean() last!: boolean;
   /** The person ended monitoring (CN-05). */
@@ -91,23 +114,23 @@ export class FollowUpOverdue extends AboutArrival {
   @IsOptional() @IsBoolean() secondInARow?: boolean;
 }
 
-/** Any partner that promised something says that the person is not safe. The alarm (AL-19) is a message of its own. */
+/** A partner that confirmed a service reports that the person is not safe. The alert (AL-19) is a separate message. */
 export class ConcernRaised extends AboutArrival {
   static readonly type: string = 'concern.raised';
   static readonly version: number = 1;
-  /** Whose word it is: whom to ask what happened. */
+  /** The reporting organisation, which can be asked what happened. */
   @IsString() @Length(1, 64) organisation!: string;
   @IsIn(DANGERS) safety!: (typeof DANGERS)[number];
-  /** Of several on the return, not all came. */
+  /** Some of the return's travellers did not arrive. */
   @IsOptional() @IsBoolean() somebodyMissing?: boolean;
   @IsOptional() @IsIn(TRAFFICKING_SIGNS) retrafficking?: (typeof TRAFFICKING_SIGNS)[number];
   /** What the partner says has to happen next. */
   @IsOptional() @IsIn(FOLLOW_UP_ACTIONS) action?: (typeof FOLLOW_UP_ACTIONS)[number];
-  /** Harm, a threat, contact by traffickers or signs of re-trafficking: more than that nobody knows. Marks the destination. */
+  /** Harm, a threat, contact by traffickers or signs of re-trafficking, as opposed to an unknown situation. Flags the destination. */
   @IsOptional() @IsBoolean() harm?: boolean;
 }
 
-/** Asked when somebody is to have all that is known of them (GDPR 15): the support that was sought, and what was found after the return. */
+/** Asks, for a subject access request (GDPR Article 15), which support was sought and what was found after the return. */
 export class FindingsQuestion {
   static readonly type: string = 'findings.of-case';
   static readonly version: number = 1;
@@ -115,14 +138,17 @@ export class FindingsQuestion {
     return message.caseRef;
   }
   @IsUUID() caseRef!: string;
-  /** How many of the newest of each kind were told already. */
-  @IsOptional() @IsInt() @Min(0) skip?: number;
+  /** How many of the newest items of each kind were already sent. */
+  @IsInt() @Min(0) skip!: number;
 }
 
-/** Codes and times alone, in the order in which they were recorded; of more than fit, the newest that were not told yet. */
+/**
+ * The reply to a `FindingsQuestion`. It holds only codes and times, in recording order. If not all items fit, it holds the newest that were
+ * not sent yet.
+ */
 export class FindingsAnswer {
   /** Arrival, follow-ups and concerns. */
-  @IsArray() @ArrayMaxSize(MOST_ON_RECORD) @IsObject({ each: true }) findings!: Record<string, unknown>[];
-  /** What was needed, whom it was asked of, their questions with the answers, and their promises. */
-  @IsArray() @ArrayMaxSize(MOST_ON_RECORD) @IsObject({ each: true }) support!: Record<string, unknown>[];
+  @IsArray() @ArrayMaxSize(MAX_EXPORT_ENTRIES) @IsObject({ each: true }) findings!: Record<string, unknown>[];
+  /** The needs, the partners asked, their questions with the answers, and their confirmations. */
+  @IsArray() @ArrayMaxSize(MAX_EXPORT_ENTRIES) @IsObject({ each: true }) support!: Record<string, unknown>[];
 }

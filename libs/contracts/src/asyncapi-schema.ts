@@ -1,9 +1,9 @@
-import { defaultMetadataStorage } from 'class-transformer/cjs/storage.js';
 import { getMetadataStorage, ValidationTypes } from 'class-validator';
+import { nestedClassOf } from './nested-class.js';
 import { EVIDENCE_BASES, EVIDENCE_KINDS, EVIDENCE_OUTCOMES, ISSUER_ROLES } from './vocabulary/evidence.js';
 import { FACTS } from './vocabulary/facts.js';
-import type { FactDeclaration } from './vocabulary/facts.js';
-import { SAFEGUARD_OF_A_STATE, SAFEGUARDS, STANDINGS } from './vocabulary/safeguards.js';
+import type { FactDeclaration } from './vocabulary/facts/declaration.js';
+import { STATE_SAFEGUARD_CODE, SAFEGUARDS, OPEN_SAFEGUARD_STATUSES } from './vocabulary/safeguards.js';
 import { SERVICE_CODES } from './vocabulary/services.js';
 
 export type Schema = Readonly<Record<string, unknown>>;
@@ -28,6 +28,8 @@ function factSchema(fact: FactDeclaration): Schema {
       return oneOf([...fact.values, 'unknown']);
     case 'integer':
       return { anyOf: [{ type: 'integer', minimum: 0, maximum: 150 }, { const: 'unknown' }] };
+    case 'day':
+      return { anyOf: [{ type: 'string', format: 'date' }, { const: 'unknown' }] };
     case 'text':
       return CODE;
     case 'country':
@@ -45,7 +47,7 @@ function factSchema(fact: FactDeclaration): Schema {
   }
 }
 
-/** Facts by their vocabulary; an absent name is unknown. */
+/** The schema of the facts, from their vocabulary. An absent fact is unknown. */
 const CODED_FACTS: Schema = {
   type: 'object',
   additionalProperties: false,
@@ -63,7 +65,7 @@ const CODED_EVIDENCE: Schema = listOf({
     issuerRole: oneOf(ISSUER_ROLES),
     validFrom: DAY,
     validUntil: { type: ['string', 'null'], format: 'date' },
-    safeguards: listOf({ anyOf: [oneOf(Object.keys(SAFEGUARDS)), { type: 'string', pattern: SAFEGUARD_OF_A_STATE.source }] }),
+    safeguards: listOf({ anyOf: [oneOf(Object.keys(SAFEGUARDS)), { type: 'string', pattern: STATE_SAFEGUARD_CODE.source }] }),
     persons: listOf(UUID),
     writtenAt: { type: 'string', format: 'date-time' },
   },
@@ -75,12 +77,12 @@ const RESIDUAL: Schema = {
   properties: {
     requiredServices: { const: true },
     alternatives: listOf(listOf(listOf(oneOf(SERVICE_CODES)))),
-    standingUnasked: oneOf(STANDINGS),
-    standingDeclined: oneOf(STANDINGS),
+    standingUnasked: oneOf(OPEN_SAFEGUARD_STATUSES),
+    standingDeclined: oneOf(OPEN_SAFEGUARD_STATUSES),
   },
 };
 
-/** What each validation rule says in JSON Schema. A rule that is not here fails the generation: the document hides nothing. */
+/** The JSON Schema of each validation rule. An unlisted rule fails the generation, so that the document omits nothing. */
 const RULES: Readonly<Record<string, (constraints: readonly unknown[]) => Schema>> = {
   isUuid: () => UUID,
   isInt: () => ({ type: 'integer' }),
@@ -131,7 +133,7 @@ function fieldSchema(messageClass: Constructor, name: string, rules: readonly Me
   }
   const nested = rules.find(({ type }) => type === ValidationTypes.NESTED_VALIDATION);
   if (nested !== undefined) {
-    const inner = schemaOf(defaultMetadataStorage.findTypeMetadata(messageClass, name)?.typeFunction() as Constructor);
+    const inner = schemaOf(nestedClassOf(messageClass, name));
     if (nested.each) items = inner;
     else own = { ...own, ...inner };
   }
@@ -139,7 +141,7 @@ function fieldSchema(messageClass: Constructor, name: string, rules: readonly Me
   return { schema: optional ? { anyOf: [whole, { type: 'null' }] } : whole, optional };
 }
 
-/** JSON Schema of a message class, from the very decorators that check it. Fields may be added: receivers ignore what they do not know. */
+/** Builds a message class's JSON Schema from its validation decorators. Fields may be added, because receivers ignore unknown ones. */
 export function schemaOf(messageClass: Constructor): Schema {
   const storage = getMetadataStorage();
   const byName = storage.groupByPropertyName(storage.getTargetValidationMetadatas(messageClass, '', false, false));

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
 import { asyncApiText } from './index.js';
 
-/** Writes docs/asyncapi.json anew after a message has changed: `npm run asyncapi`. */
+/** Regenerates docs/asyncapi.json after a message has changed: `npm run asyncapi`. */
 writeFileSync('docs/asyncapi.json', asyncApiText());

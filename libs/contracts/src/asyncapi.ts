@@ -3,7 +3,7 @@ import type { Schema } from './asyncapi-schema.js';
 import type { MessageClass } from './message.js';
 import { CONSUMERS, EVENTS, laneOf, LIVE_EVENTS, QUESTIONS } from './messages.js';
 
-/** CloudEvents 1.0 binary mode and W3C trace context, as every message carries them. */
+/** The headers of every message: CloudEvents 1.0 binary mode and W3C trace context. */
 function headersSchema({ type, version }: MessageClass): Schema {
   return {
     type: 'object',
@@ -85,7 +85,7 @@ function questionOperations(): [string, Schema][] {
     `${answeredBy}.answers${nameOf(question)}`,
     {
       action: 'receive',
-      summary: `A request with a deadline. ${answeredBy} responds by direct reply-to. A missing response never counts as confirmation.`,
+      summary: `A request with a deadline. ${answeredBy} responds on safeguard.answers. A missing response never counts as confirmation.`,
       ...refs(question, nameOf(question)),
       reply: {
         address: { location: '$message.header#/replyTo' },
@@ -96,7 +96,7 @@ function questionOperations(): [string, Schema][] {
   ]);
 }
 
-/** The AsyncAPI 3 document of the mesh, generated: `docs/asyncapi.json` is its checked-in text. */
+/** Generates the system's AsyncAPI 3 document, which is checked in as `docs/asyncapi.json`. */
 export function asyncApiDocument(): Schema {
   const events = EVENTS.map(({ message: event }) => event);
   const questions = QUESTIONS.map(({ message: question }) => question);
@@ -142,7 +142,7 @@ export function asyncApiDocument(): Schema {
   };
 }
 
-/** As it is checked in. */
+/** Returns the document's text exactly as it is checked in. */
 export function asyncApiText(): string {
   return `${JSON.stringify(asyncApiDocument(), null, 2)}\n`;
 }

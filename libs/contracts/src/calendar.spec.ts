@@ -11,12 +11,12 @@ test.each([
   expect(addWorkingDays(new Date(since), days)).toEqual(new Date(expected));
 });
 
-test('months end where months end', () => {
+test('adding months stops at the last day of a shorter month', () => {
   expect(addMonths(new Date('2026-01-31T10:00:00Z'), 1)).toEqual(new Date('2026-02-28T10:00:00Z'));
   expect(addMonths(new Date('2026-03-15T10:00:00Z'), 12)).toEqual(new Date('2027-03-15T10:00:00Z'));
 });
 
-test('days are those of UTC', () => {
+test('days are counted in UTC', () => {
   expect(dayOf(new Date('2026-03-02T23:59:59.999Z'))).toBe('2026-03-02');
   expect(dayOf(startOf('2026-03-02'))).toBe('2026-03-02');
 });

@@ -2,18 +2,18 @@ export const MINUTE_MS = 60_000;
 export const HOUR_MS = 60 * MINUTE_MS;
 export const DAY_MS = 24 * HOUR_MS;
 
-/** Days are few and asked for often; making and reading their text was a twentieth of the time of an answer. */
+/** Caches conversions between days and their text, because few distinct days are converted very often. */
 const dayTexts = new Map<number, string>();
 const dayStarts = new Map<string, number>();
-const MOST_REMEMBERED = 5_000;
+const MAX_CACHED_DAYS = 5_000;
 
-function remember<K, V>(memory: Map<K, V>, key: K, value: V): V {
-  if (memory.size >= MOST_REMEMBERED) memory.clear();
-  memory.set(key, value);
+function remember<K, V>(cache: Map<K, V>, key: K, value: V): V {
+  if (cache.size >= MAX_CACHED_DAYS) cache.clear();
+  cache.set(key, value);
   return value;
 }
 
-/** Calendar day of an instant, UTC: days of the process are counted there, like in the database guard. */
+/** Returns the UTC calendar day of an instant. The procedure counts days in UTC, as the database guard does. */
 export function dayOf(instant: Date): string {
   const number = Math.floor(instant.getTime() / DAY_MS);
   return dayTexts.get(number) ?? remember(dayTexts, number, new Date(number * DAY_MS).toISOString().slice(0, 10));
@@ -38,12 +38,12 @@ export function addHours(instant: Date, hours: number): Date {
   return new Date(instant.getTime() + hours * HOUR_MS);
 }
 
-/** Days of 24 hours. */
+/** Adds days of exactly 24 hours. */
 export function addDaysTo(instant: Date, days: number): Date {
   return new Date(instant.getTime() + days * DAY_MS);
 }
 
-/** The same day of a later month, or that month's last: 31 January and one month is 28 February. */
+/** Returns the same day of a later month, or that month's last day. For example, 31 January plus one month is 28 February. */
 export function addMonths(instant: Date, months: number): Date {
   const at = new Date(instant);
   at.setUTCMonth(at.getUTCMonth() + months, 1);

@@ -5,16 +5,16 @@ import { EVIDENCE_BASES, EVIDENCE_KINDS, EVIDENCE_OUTCOMES, ISSUER_ROLES } from 
 import { isSafeguardCode } from './vocabulary/safeguards.js';
 
 const FIELDS = new Set(['kind', 'outcome', 'basis', 'issuerRole', 'validFrom', 'validUntil', 'safeguards', 'persons', 'writtenAt']);
-/** One form only: moments are compared as text. */
-const MOMENT = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/;
+/** Only one format is allowed, because timestamps are compared as text. */
+const TIMESTAMP = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}\.\d{3}Z$/;
 const ISSUER_RULE = `must be one of ${ISSUER_ROLES.join(', ')}`;
 
 function recordProblems(record: unknown, at: string): FieldProblem[] {
   if (typeof record !== 'object' || record === null) return [{ pointer: at, rule: 'evidence', detail: 'must be an object' }];
   const fields = record as Record<string, unknown>;
   const problems: FieldProblem[] = [];
-  const check = (name: string, holds: boolean, detail: string): void => {
-    if (!holds) problems.push({ pointer: `${at}/${name}`, rule: `evidence-${name}`, detail });
+  const check = (name: string, isValid: boolean, detail: string): void => {
+    if (!isValid) problems.push({ pointer: `${at}/${name}`, rule: `evidence-${name}`, detail });
   };
   for (const name of Object.keys(fields)) check(name.slice(0, 80), FIELDS.has(name), 'is not a field of an evidence record');
   check('kind', typeof fields['kind'] === 'string' && Object.hasOwn(EVIDENCE_KINDS, fields['kind']), 'must be a kind EV-01 to EV-35');
@@ -31,7 +31,7 @@ function recordProblems(record: unknown, at: string): FieldProblem[] {
   const { safeguards, persons, writtenAt } = fields;
   check(
     'writtenAt',
-    writtenAt === undefined || (typeof writtenAt === 'string' && MOMENT.test(writtenAt)),
+    writtenAt === undefined || (typeof writtenAt === 'string' && TIMESTAMP.test(writtenAt)),
     'must be a moment in UTC, with milliseconds',
   );
   check(
@@ -43,7 +43,7 @@ function recordProblems(record: unknown, at: string): FieldProblem[] {
   return problems;
 }
 
-/** Every field of the records that breaks the vocabulary. Empty = well formed. */
+/** Returns a problem for each field of the records that violates the vocabulary. */
 export function evidenceProblems(records: unknown): FieldProblem[] {
   if (!Array.isArray(records)) return [{ pointer: '', rule: 'evidence', detail: 'must be a list' }];
   return records.flatMap((record, index) => recordProblems(record, `/${String(index)}`));

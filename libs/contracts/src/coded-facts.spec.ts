@@ -1,10 +1,10 @@
 import { evidenceProblems } from './coded-evidence.js';
-import { factProblems, travellingFacts } from './coded-facts.js';
+import { factProblems, shareableFacts } from './coded-facts.js';
 import { FACTS, FACT_NAMES, PENDING_VALUES } from './vocabulary/facts.js';
-import type { FactDeclaration } from './vocabulary/facts.js';
+import type { FactDeclaration } from './vocabulary/facts/declaration.js';
 
 describe('coded facts', () => {
-  test('an empty file is well formed: every fact left out is unknown', () => {
+  test('an empty set of facts is valid, because an omitted fact is unknown', () => {
     expect(factProblems({})).toEqual([]);
   });
 
@@ -26,16 +26,16 @@ describe('coded facts', () => {
     expect(factProblems(facts)).toEqual([expect.objectContaining({ pointer, rule })]);
   });
 
-  test.each([[null], ['text'], [[]]])('%j is no set of facts', (facts) => {
+  test.each([[null], ['text'], [[]]])('%j is not a set of facts', (facts) => {
     expect(factProblems(facts)).toHaveLength(1);
   });
 
-  test('every breach is named, not only the first', () => {
+  test('every violation is reported, not only the first', () => {
     expect(factProblems({ pregnancy: 'maybe', disability: 1, x: 1 })).toHaveLength(3);
   });
 
-  test('disclosures that stay in intake are taken out before facts travel', () => {
-    expect(travellingFacts({ lgbti: 'yes', minorityAtRisk: 'yes', exposedGroup: 'yes', detained: 'no' })).toEqual({
+  test('disclosures that must stay in intake are removed before facts are shared', () => {
+    expect(shareableFacts({ lgbti: 'yes', minorityAtRisk: 'yes', exposedGroup: 'yes', detained: 'no' })).toEqual({
       exposedGroup: 'yes',
       detained: 'no',
     });
@@ -43,7 +43,7 @@ describe('coded facts', () => {
 });
 
 describe('the vocabulary', () => {
-  test('codes are unique and unknown is a full answer to everything but a disclosure', () => {
+  test('codes are unique, and every fact except a disclosure accepts unknown', () => {
     const codes = FACT_NAMES.map((name) => FACTS[name].code);
     expect(new Set(codes).size).toBe(codes.length);
     for (const name of FACT_NAMES) {

@@ -1,5 +1,7 @@
+import { isDay } from './day.js';
 import { FACTS, FACTS_KEPT_IN_INTAKE } from './vocabulary/facts.js';
-import type { FactDeclaration, FactName, Facts } from './vocabulary/facts.js';
+import type { FactName, Facts } from './vocabulary/facts.js';
+import type { FactDeclaration } from './vocabulary/facts/declaration.js';
 import { isCountryCode, isLanguageCode, isRegionCode } from './vocabulary/places.js';
 
 /** A field that breaks a rule; `pointer` is a JSON pointer from the value that was checked. */
@@ -28,8 +30,11 @@ function isPlace(value: unknown): boolean {
   );
 }
 
-/** What a value of the declared kind must be, or null when it is. `unknown` is always a full answer. */
-function breach(declaration: FactDeclaration, value: unknown): string | null {
+/**
+ * Describes what a value of the declared kind must be, or returns null if it is valid. `unknown` is valid for every kind except a
+ * disclosure.
+ */
+function violationOf(declaration: FactDeclaration, value: unknown): string | null {
   if (value === 'unknown' && declaration.kind !== 'disclosure') return null;
   switch (declaration.kind) {
     case 'tri':
@@ -40,6 +45,8 @@ function breach(declaration: FactDeclaration, value: unknown): string | null {
       return declaration.values.includes(value as string) ? null : oneOf([...declaration.values, 'unknown']);
     case 'integer':
       return Number.isInteger(value) && (value as number) >= 0 && (value as number) <= 150 ? null : 'a whole number from 0 to 150';
+    case 'day':
+      return isDay(value) && value.startsWith('20') ? null : 'a day from 2000 to 2099, written as YYYY-MM-DD';
     case 'text':
       return isCode(value) ? null : 'a code of at most 80 letters, digits, spaces and -_/';
     case 'set':
@@ -59,7 +66,7 @@ function breach(declaration: FactDeclaration, value: unknown): string | null {
   }
 }
 
-/** Every fact that breaks the vocabulary: unknown name, or a value that is not of its kind. Empty = well formed. */
+/** Returns a problem for each fact with an unknown name or a value of the wrong kind. */
 export function factProblems(facts: unknown): FieldProblem[] {
   if (typeof facts !== 'object' || facts === null || Array.isArray(facts)) {
     return [{ pointer: '', rule: 'facts', detail: 'must be an object of fact names and values' }];
@@ -74,15 +81,15 @@ export function factProblems(facts: unknown): FieldProblem[] {
       });
       continue;
     }
-    const expected = breach(FACTS[name as FactName], value);
+    const expected = violationOf(FACTS[name as FactName], value);
     if (expected !== null) problems.push({ pointer: `/${name}`, rule: 'fact-value', detail: `must be ${expected}` });
   }
   return problems;
 }
 
 /**
- * Facts travel unsealed, and words in the place of a code may name somebody. What is `onFile` from before this rule may be repeated, and
- * is well formed in a message.
+ * Rejects unlisted codes, because facts are sent unencrypted and free text could name a person. Values already `onFile` from before this
+ * rule may be repeated, and remain valid in messages.
  */
 export function unlistedCodes(stated: Facts, onFile: Facts = {}): FieldProblem[] {
   return (Object.keys(stated) as FactName[]).flatMap((name) => {
@@ -94,8 +101,8 @@ export function unlistedCodes(stated: Facts, onFile: Facts = {}): FieldProblem[]
   });
 }
 
-/** The facts that may leave intake: classes B to D without the disclosures kept there. */
-export function travellingFacts(facts: Facts): Facts {
+/** Returns the facts that may leave intake: classes B to D, without the disclosures that stay there. */
+export function shareableFacts(facts: Facts): Facts {
   const kept: readonly string[] = FACTS_KEPT_IN_INTAKE;
   return Object.fromEntries(Object.entries(facts).filter(([name]) => !kept.includes(name)));
 }

@@ -3,7 +3,7 @@ import { IsCountryCode, IsRegionCode } from './validators.js';
 import { DESTINATION_LEVELS } from './vocabulary/process.js';
 import type { DestinationLevel } from './vocabulary/process.js';
 
-/** A destination's profile changed; the reviews it touches are redone by country-risk itself. */
+/** A destination's profile changed. Country-risk itself repeats the affected reviews. */
 export class CountryRiskChanged {
   static readonly type: string = 'country-risk.changed';
   static readonly version: number = 1;
@@ -15,7 +15,7 @@ export class CountryRiskChanged {
   @IsInt() @Min(1) profileVersion!: number;
   @IsIn(DESTINATION_LEVELS) from!: DestinationLevel;
   @IsIn(DESTINATION_LEVELS) to!: DestinationLevel;
-  /** What changed it: an import, an event, an analyst's entry. */
+  /** What changed the profile: an import, an event or an analyst's entry. */
   @IsString() @Length(1, 40) cause!: string;
   @IsISO8601() at!: string;
 }

@@ -1,6 +1,6 @@
 import { isDay } from './index.js';
 
-test('every day of three centuries exists, and no other', () => {
+test('accepts exactly the real days of three centuries', () => {
   for (let year = 1900; year < 2200; year += 1) {
     for (let month = 1; month <= 12; month += 1) {
       const last = new Date(Date.UTC(year, month, 0)).getUTCDate();
@@ -25,6 +25,6 @@ test.each([
   null,
   20260301,
   undefined,
-])('%p is no day', (value) => {
+])('%p is not a day', (value) => {
   expect(isDay(value)).toBe(false);
 });

@@ -2,8 +2,8 @@ const DAY = /^(19|20|21)\d\d-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])$/;
 const DAYS_OF_MONTH = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
 /**
- * A calendar day that exists, `YYYY-MM-DD`, between 1900 and 2199. By arithmetic: a message carries dozens of days, and asking
- * `Date` for each took longer than everything else about checking it.
+ * Whether the value is a real calendar day, `YYYY-MM-DD`, between 1900 and 2199. Uses arithmetic, because a message carries dozens of days
+ * and `Date` is slow.
  */
 export function isDay(value: unknown): value is string {
   if (typeof value !== 'string' || !DAY.test(value)) return false;

@@ -22,13 +22,13 @@ import { HOST_SERVICES } from './vocabulary/host-services.js';
 import type { ServiceCode } from './vocabulary/services.js';
 
 /**
- * Stands in for the authority of a host request. No organisation can have this id, so no officer passes a check or a
- * row-level policy for such a request, and its alerts never escalate to one.
+ * Stands in for the authority of a host request. No organisation can have this id, so no officer passes a check or a row-level policy for
+ * such a request, and its alerts never escalate to an officer.
  */
 export const HOST_AUTHORITY = '(host)';
 
 abstract class AboutHostSupport {
-  /** Random, and used for this request only: it names neither a referral nor a return. */
+  /** A random id, used only for this request. It identifies neither a referral nor a return. */
   @IsUUID() caseRef!: string;
   static subjectOf(message: AboutHostSupport): string {
     return message.caseRef;
@@ -45,7 +45,7 @@ export class HostSupportRequested extends AboutHostSupport {
   @IsDay() from!: string;
   @IsDay() until!: string;
   @IsArray() @ArrayNotEmpty() @ArrayUnique() @IsIn(HOST_SERVICES, { each: true }) services!: ServiceCode[];
-  /** Partners have hours to answer, instead of working days. */
+  /** Partners have hours to reply, instead of working days. */
   @IsBoolean() urgent!: boolean;
   /** An emergency bed, needed from tonight. */
   @IsOptional() @IsBoolean() emergency?: boolean;
@@ -79,7 +79,7 @@ export class HostProvider {
 export class HostSupportChanged extends AboutHostSupport {
   static readonly type: string = 'support.host-changed';
   static readonly version: number = 1;
-  /** The highest wins. */
+  /** The highest version wins. */
   @IsInt() @Min(1) version!: number;
   @Matches(/^SR-\d{6,19}$/) number!: string;
   /** One entry for each valid confirmation. */

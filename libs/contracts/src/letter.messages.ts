@@ -1,8 +1,8 @@
 import { IsBoolean, IsEmail, IsOptional, IsString, IsUUID, Length, Matches, ValidateIf } from 'class-validator';
 
 /**
- * There is something to write to somebody outside. Names the letter and nothing of it: what it says, and to whom, is asked for when
- * it is sent, and is kept nowhere on the way. Letters may hold links that open something for whoever has them.
+ * A letter to an external recipient is due. The message carries only its id, because a letter may contain access links. Its text and
+ * address are requested at sending time and are never stored in transit.
  */
 export class LetterDue {
   static readonly type: string = 'letter.due';
@@ -13,7 +13,7 @@ export class LetterDue {
   @IsUUID() letterId!: string;
 }
 
-/** The same of a letter of intake, which asks somebody outside for a record. */
+/** A letter from intake is due, which asks an external party for an evidence record. */
 export class EvidenceLetterDue extends LetterDue {
   static override readonly type = 'evidence-letter.due';
 }
@@ -30,7 +30,7 @@ export class EvidenceLetterUndelivered {
   @IsBoolean() undelivered!: boolean;
 }
 
-/** Asked by who carries the letter, each time it is carried; answered with `LetterText`. */
+/** Asks for a letter's text. The sending service asks at every delivery attempt, and the reply is a `LetterText`. */
 export class LetterQuestion {
   static readonly type: string = 'letter.text';
   static readonly version: number = 1;
@@ -40,23 +40,28 @@ export class LetterQuestion {
   @IsUUID() letterId!: string;
 }
 
-/** The same of an `EvidenceLetterDue`. */
+/** Asks for the text of an `EvidenceLetterDue`. */
 export class EvidenceLetterQuestion extends LetterQuestion {
   static override readonly type = 'evidence-letter.text';
 }
 
 const isWanted = ValidateIf((letter: LetterText) => letter.wanted);
 
-/** A letter as it is sent. In its texts `{application}` stands for the public address, which only who sends it knows. */
+/**
+ * A letter ready for sending. In its texts, `{application}` is a placeholder for the public address, which only the sending service knows.
+ */
 export class LetterText {
-  /** No when there is nothing to say any more: it was answered, or has nobody to go to. The rest is then absent. */
+  /**
+   * False if the letter is no longer needed, because the recipient has already replied or there is no recipient. The other fields are then
+   * absent.
+   */
   @IsBoolean() wanted!: boolean;
   @isWanted @IsEmail() address?: string;
   @isWanted @Matches(/^[a-z]{2}$/) language?: string;
   @isWanted @IsString() @Length(1, 200) subject?: string;
   @isWanted @IsString() @Length(1, 20_000) text?: string;
   @isWanted @IsString() @Length(1, 60_000) html?: string;
-  /** The case that it is about, and whose officers are told if it cannot be delivered. Neither is sent with it. */
+  /** The letter's case, and the authority whose officers are notified if delivery fails. Neither is sent with the letter. */
   @IsOptional() @IsUUID() caseRef?: string;
   @IsOptional() @IsString() @Length(1, 64) authority?: string;
 }

@@ -4,12 +4,14 @@ import { ApprovalCountAnswer, ApprovalCountQuestion } from './approval.messages.
 import {
   ArrivalConfirmed,
   ArrivalMissed,
+  ArrivalRetracted,
   ConcernRaised,
   FindingsAnswer,
   FindingsQuestion,
   FollowUpOverdue,
   FollowUpRecorded,
 } from './arrival.messages.js';
+import { CitationAnswer, CitationQuestion, CountryReportOutdated } from './country-information.messages.js';
 import { CountryRiskChanged } from './country-risk.messages.js';
 import { HostSupportChanged, HostSupportEnded, HostSupportRequested } from './host-support.messages.js';
 import {
@@ -71,7 +73,9 @@ import {
   SupportWithdrawn,
 } from './support.messages.js';
 
-/** Every event of the mesh and the service that publishes it: the one list that topology, validation and AsyncAPI read. */
+const ANY_SERVICE = 'the service that detects the condition';
+
+/** Every event of the system with its publishing service. The topology, broker accounts, validation and AsyncAPI read this list. */
 export const EVENTS: readonly { readonly message: MessageClass; readonly from: string }[] = [
   ...[
     ReturnSubmitted,
@@ -97,7 +101,10 @@ export const EVENTS: readonly { readonly message: MessageClass; readonly from: s
     HostSupportRequested,
     HostSupportEnded,
   ].map((message) => ({ message, from: 'intake' })),
-  ...[RiskReviewCompleted, RiskReviewsRenewed, CountryRiskChanged].map((message) => ({ message, from: 'country-risk' })),
+  ...[RiskReviewCompleted, RiskReviewsRenewed, CountryRiskChanged, CountryReportOutdated].map((message) => ({
+    message,
+    from: 'country-risk',
+  })),
   ...[
     SupportRequested,
     SupportConfirmed,
@@ -110,42 +117,56 @@ export const EVENTS: readonly { readonly message: MessageClass; readonly from: s
     PartnerKeptAway,
     ArrivalConfirmed,
     ArrivalMissed,
+    ArrivalRetracted,
     FollowUpRecorded,
     FollowUpOverdue,
     ConcernRaised,
     LetterDue,
     HostSupportChanged,
   ].map((message) => ({ message, from: 'reintegration-partner' })),
-  ...[AttentionRaised, AttentionCleared].map((message) => ({ message, from: 'the service that detects the condition' })),
+  ...[AttentionRaised, AttentionCleared].map((message) => ({ message, from: ANY_SERVICE })),
   ...[AlertRaised, AlertAcknowledged, AlertEscalated, OrganisationCalendarArranged, EvidenceLetterUndelivered].map((message) => ({
     message,
     from: 'notification',
   })),
 ];
 
-/** Questions answered within a deadline (request and reply), by the service that answers. */
-export const QUESTIONS: readonly { readonly message: MessageClass; readonly answeredBy: string; readonly answer: new () => object }[] = [
-  { message: RiskReviewStandingQuestion, answeredBy: 'country-risk', answer: StandingAnswer },
-  { message: RiskReviewReasonsQuestion, answeredBy: 'country-risk', answer: RiskReviewReasonsAnswer },
-  { message: ReviewBasisQuestion, answeredBy: 'country-risk', answer: ReviewBasisAnswer },
-  { message: ReviewsQuestion, answeredBy: 'country-risk', answer: ReviewsAnswer },
-  { message: SupportStandingQuestion, answeredBy: 'reintegration-partner', answer: SupportStandingAnswer },
-  { message: PartnerNameQuestion, answeredBy: 'reintegration-partner', answer: PartnerNameAnswer },
-  { message: FindingsQuestion, answeredBy: 'reintegration-partner', answer: FindingsAnswer },
-  { message: LetterQuestion, answeredBy: 'reintegration-partner', answer: LetterText },
-  { message: EvidenceLetterQuestion, answeredBy: 'intake', answer: LetterText },
-  { message: SamePersonQuestion, answeredBy: 'intake', answer: SamePersonAnswer },
-  { message: ApprovalCountQuestion, answeredBy: 'intake', answer: ApprovalCountAnswer },
+/** The events that a service may publish. */
+export const eventsFrom = (service: ServiceName): MessageClass[] =>
+  EVENTS.filter(({ from }) => from === service || from === ANY_SERVICE).map(({ message }) => message);
+
+interface Question {
+  readonly message: MessageClass;
+  /** The services that may ask this question. The broker refuses it from any other service. */
+  readonly askedBy: readonly ServiceName[];
+  readonly answeredBy: string;
+  readonly answer: new () => object;
+}
+
+/** Request-and-reply questions with a deadline. */
+export const QUESTIONS: readonly Question[] = [
+  { message: RiskReviewStandingQuestion, askedBy: ['intake'], answeredBy: 'country-risk', answer: StandingAnswer },
+  { message: RiskReviewReasonsQuestion, askedBy: ['intake'], answeredBy: 'country-risk', answer: RiskReviewReasonsAnswer },
+  { message: ReviewBasisQuestion, askedBy: ['intake'], answeredBy: 'country-risk', answer: ReviewBasisAnswer },
+  { message: ReviewsQuestion, askedBy: ['intake'], answeredBy: 'country-risk', answer: ReviewsAnswer },
+  { message: CitationQuestion, askedBy: ['intake'], answeredBy: 'country-risk', answer: CitationAnswer },
+  { message: SupportStandingQuestion, askedBy: ['intake'], answeredBy: 'reintegration-partner', answer: SupportStandingAnswer },
+  { message: PartnerNameQuestion, askedBy: ['intake'], answeredBy: 'reintegration-partner', answer: PartnerNameAnswer },
+  { message: FindingsQuestion, askedBy: ['intake'], answeredBy: 'reintegration-partner', answer: FindingsAnswer },
+  { message: LetterQuestion, askedBy: ['notification'], answeredBy: 'reintegration-partner', answer: LetterText },
+  { message: EvidenceLetterQuestion, askedBy: ['notification'], answeredBy: 'intake', answer: LetterText },
+  { message: SamePersonQuestion, askedBy: ['country-risk', 'reintegration-partner'], answeredBy: 'intake', answer: SamePersonAnswer },
+  { message: ApprovalCountQuestion, askedBy: ['country-risk'], answeredBy: 'intake', answer: ApprovalCountAnswer },
 ];
 
-export const SERVICES_OF_THE_MESH = ['intake', 'country-risk', 'reintegration-partner', 'notification'] as const;
-export type ServiceName = (typeof SERVICES_OF_THE_MESH)[number];
-/** A service with calls and an audit log of its own; the issuer of sign-in takes no messages. */
+export const SERVICE_NAMES = ['intake', 'country-risk', 'reintegration-partner', 'notification'] as const;
+export type ServiceName = (typeof SERVICE_NAMES)[number];
+/** A service with its own HTTP API and audit log. This includes the sign-in issuer, although it consumes no messages. */
 export type AnsweringService = ServiceName | 'issuer';
-/** The gateway answers for itself, about who signed in. */
+/** A service with an audit log. This includes the gateway, which keeps a log of sign-ins. */
 export type LoggingService = AnsweringService | 'gateway';
 
-/** Which service consumes which event, durably. Topology and the check of handlers at start read it; so does AsyncAPI. */
+/** The events that each service consumes durably. The topology, the start-up check of handlers and AsyncAPI read this. */
 export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> = {
   intake: [
     RiskReviewCompleted,
@@ -160,12 +181,14 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
     PartnerOut,
     ArrivalConfirmed,
     ArrivalMissed,
+    ArrivalRetracted,
     FollowUpRecorded,
     FollowUpOverdue,
     ConcernRaised,
     HostSupportChanged,
     OrganisationCalendarArranged,
     EvidenceLetterUndelivered,
+    CountryReportOutdated,
   ],
   'country-risk': [
     ReturnSubmitted,
@@ -202,6 +225,7 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
     AttentionCleared,
     ReturnInvited,
     ReturnHandedOver,
+    ReturnHourChanged,
     BarsChanged,
     PartnerKeptAway,
     LetterDue,
@@ -215,10 +239,13 @@ export const CONSUMERS: Readonly<Record<ServiceName, readonly MessageClass[]>> =
 };
 
 /**
- * The queue of its consumer in which an event waits. What one change of the world says of thousands of cases has one of its own, so that
- * nothing that is said of a single case, least of all that its support fell away, stands behind it (ADR 0040).
+ * Returns the consumer's queue for an event. Bulk events about thousands of cases have their own queue, so that they never delay a single
+ * case's event, such as lost support (ADR 0040).
  */
 export const laneOf = (message: MessageClass): 'events' | 'bulk' => (message === RiskReviewsRenewed ? 'bulk' : 'events');
 
-/** Hints for open browsers: what they hint at is already stored by their publisher, so nobody need be listening. */
+/** Hints for open browsers. The publisher has already stored the change, so these events need no listener. */
 export const LIVE_EVENTS: readonly MessageClass[] = [AlertRaised, AlertAcknowledged, AlertEscalated, ReturnUpdated];
+
+/** The events that the gateway passes on to open browsers. */
+export const WATCHED_EVENTS: readonly MessageClass[] = [...LIVE_EVENTS, ReturnStatusChanged];

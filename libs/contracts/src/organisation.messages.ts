@@ -1,7 +1,7 @@
 import { ArrayMaxSize, IsArray, IsIn, IsInt, IsString, Length, Min } from 'class-validator';
 import { IsDay } from './validators.js';
 
-/** When an organisation works, as it has said itself. Said again every hour, so that whoever missed it learns it. */
+/** An organisation's working calendar, as it configured it. It is republished every hour, so that a consumer that missed it catches up. */
 export class OrganisationCalendarArranged {
   static readonly type: string = 'organisation.calendar-arranged';
   static readonly version: number = 1;
@@ -9,7 +9,7 @@ export class OrganisationCalendarArranged {
     return message.organisation;
   }
   @IsString() @Length(1, 64) organisation!: string;
-  /** The highest is the one that counts. */
+  /** The highest version wins. */
   @IsInt() @Min(1) calendarVersion!: number;
   /** IANA name. */
   @IsString() @Length(1, 64) timeZone!: string;

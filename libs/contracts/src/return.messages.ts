@@ -16,6 +16,7 @@ import {
   Min,
   ValidateNested,
 } from 'class-validator';
+import { SafetyMeasures } from './safety-measures.js';
 import { AreCodedEvidence, AreCodedFacts, IsCountryCode, IsDay, IsRegionCode } from './validators.js';
 import { INVITED_AS } from './vocabulary/alerts.js';
 import type { EvidenceRecord } from './vocabulary/evidence.js';
@@ -26,20 +27,20 @@ import type { OverallLevel, ReturnState } from './vocabulary/process.js';
 import { SERVICE_CODES } from './vocabulary/services.js';
 import type { ServiceCode } from './vocabulary/services.js';
 
-/** Accounts that one message names at most. */
-export const MOST_INVITED = 100;
-/** Cases that one message names as related to another at most. */
-export const MOST_RELATED = 1_000;
-/** Evidence records that a revision is judged by at most. */
-export const MOST_EVIDENCE = 500;
+/** The maximum number of accounts in one message. */
+export const MAX_INVITED = 100;
+/** The maximum number of related cases in one message. */
+export const MAX_RELATED = 1_000;
+/** The maximum number of evidence records by which a revision is reviewed. */
+export const MAX_EVIDENCE = 500;
 
-/** Earliest and latest day of travel; "planned date" means every day of it (F-DT-04). */
+/** The earliest and latest day of travel. "Planned date" means every day of this window (F-DT-04). */
 export class TravelWindow {
   @IsDay() earliest!: string;
   @IsDay() latest!: string;
 }
 
-/** A person of a return, coded: what beds, determinations and fitness are counted for (docs/concepts/risk-review.md). */
+/** A traveller in coded form. Beds, determinations and fitness are counted per person (docs/concepts/risk-review.md). */
 export class CodedPerson {
   @IsUUID() personRef!: string;
   @IsIn(['principal', 'accompanying']) role!: 'principal' | 'accompanying';
@@ -50,39 +51,47 @@ export class CodedPerson {
   @IsIn([...FACTS.travelFitness.values, 'unknown']) travelFitness!: string;
   @IsIn([...FACTS.bestInterestsOutcome.values, 'unknown']) bestInterestsOutcome!: string;
   @IsIn(['yes', 'no', 'unknown']) childHeard!: string;
-  /** Of somebody who travels along and turned 18 in the process less than six months ago (docs/concepts/lifecycle.md). */
+  /** Set for a companion who turned 18 during the procedure, less than six months ago (docs/concepts/lifecycle.md). */
   @IsOptional() @IsIn(['yes']) countsAsChild?: 'yes';
 }
 
-/** Facts of `revision` are on record (docs/concepts/data-protection.md). Pseudonymous: names nobody outside intake. */
+/**
+ * The facts of `revision` were recorded (docs/concepts/data-protection.md). The message is pseudonymous and identifies nobody outside
+ * intake.
+ */
 export class FactsOnRecord {
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
-  /** When the revision was recorded; the review's `asOf` day is taken from it and later re-reviews from the clock. */
+  /** When the revision was recorded. The first review takes its `asOf` day from this, and later reviews use the clock. */
   @IsISO8601() recordedAt!: string;
   /** Organisation id of the migration authority. */
   @IsString() @Length(1, 64) authority!: string;
-  /** null = unknown: the destination then has the profile `unknown`. */
+  /** Null means unknown, in which case the destination has the profile `unknown`. */
   @IsOptional() @IsCountryCode() destinationCountry!: string | null;
   @IsOptional() @IsRegionCode() destinationRegion!: string | null;
   @IsOptional() @ValidateNested() @Type(() => TravelWindow) travelWindow!: TravelWindow | null;
   @IsArray() @ArrayMaxSize(40) @ValidateNested({ each: true }) @Type(() => CodedPerson) persons!: CodedPerson[];
-  /** Classes B to D; an absent name is unknown. */
+  /** The coded facts of classes B to D. An absent fact is unknown. */
   @IsObject() @AreCodedFacts() facts!: Facts;
-  @IsArray() @ArrayMaxSize(MOST_EVIDENCE) @AreCodedEvidence() evidence!: EvidenceRecord[];
+  @IsArray() @ArrayMaxSize(MAX_EVIDENCE) @AreCodedEvidence() evidence!: EvidenceRecord[];
   /** Services the officer added to those the rules require. */
   @IsArray() @ArrayUnique() @IsIn(SERVICE_CODES, { each: true }) addedServices!: ServiceCode[];
-  /** Gazetteer ids near which support must not be offered; without reason (docs/concepts/support.md). */
+  /** Gazetteer ids of places near which support must not be offered. No reason is given (docs/concepts/support.md). */
   @IsArray() @ArrayMaxSize(200) @IsString({ each: true }) excludedPlaces!: string[];
-  /** The refusal of that revision still stands: those since hold only the person's own word, and nobody is asked for support. */
+  /**
+   * The refused revision whose refusal still applies. Later revisions hold only the person's own statements, and no partner is asked for
+   * support.
+   */
   @IsOptional() @IsInt() @Min(1) refusedRevision?: number;
-  /** As in `ReturnRelated`, where there are any: a partner that is kept from one of them is not even asked for this one. */
-  @IsOptional() @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related?: string[];
+  /** The related cases, if any, as in `ReturnRelated`. A partner that is barred from any of them is not asked for this case. */
+  @IsOptional() @IsArray() @ArrayMaxSize(MAX_RELATED) @IsUUID(undefined, { each: true }) related?: string[];
   /** Intake will say whether support is paused once this revision is reviewed. No partner is newly asked before that. */
   @IsOptional() @IsBoolean() pauseCheckFollows?: boolean;
+  /** Set if this revision may have changed the safety plan. Otherwise the earlier measures still apply. */
+  @IsOptional() @ValidateNested() @Type(() => SafetyMeasures) safetyMeasures?: SafetyMeasures;
 }
 
-/** First revision is on record: review it, and ask for support. */
+/** The first revision was recorded. Consumers review it and request support. */
 export class ReturnSubmitted extends FactsOnRecord {
   static readonly type: string = 'return.submitted';
   static readonly version: number = 1;
@@ -91,7 +100,7 @@ export class ReturnSubmitted extends FactsOnRecord {
   }
 }
 
-/** A later revision is on record; what was answered for earlier ones is stale. */
+/** A later revision was recorded. Other services' results for earlier revisions are stale. */
 export class ReturnRevised extends FactsOnRecord {
   static readonly type: string = 'return.revised';
   static readonly version: number = 1;
@@ -103,7 +112,7 @@ export class ReturnRevised extends FactsOnRecord {
 abstract class AboutReturn {
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
-  /** Counts the events of this return, assigned under its lock: the highest wins. */
+  /** Numbers the events of this return, and is assigned under its lock. The highest version wins. */
   @IsInt() @Min(1) version!: number;
   @IsString() @Length(1, 64) authority!: string;
   @IsOptional() @IsCountryCode() destinationCountry!: string | null;
@@ -113,17 +122,19 @@ abstract class AboutReturn {
   }
 }
 
-/** An account that was let into one case, by its mark (`accountMark`): who it is, only whoever knows the account can tell. */
+/**
+ * An account with access to one case, named by its pseudonym (`accountPseudonym`). Only a reader who already knows the account can recognise it.
+ */
 export class InvitedAccount {
   @IsIn(INVITED_AS) role!: string;
   @Matches(/^[0-9a-f]{16}$/) account!: string;
 }
 
 abstract class NewsOfReturn extends AboutReturn {
-  /** Who hears of it besides the authority and its monitors; nobody where it is not said. */
+  /** The accounts to notify besides the authority and its monitors. Absent means none. */
   @IsOptional()
   @IsArray()
-  @ArrayMaxSize(MOST_INVITED)
+  @ArrayMaxSize(MAX_INVITED)
   @ValidateNested({ each: true })
   @Type(() => InvitedAccount)
   invited?: InvitedAccount[];
@@ -138,7 +149,10 @@ export class ReturnStatusChanged extends NewsOfReturn {
   @IsIn(RETURN_STATES) to!: ReturnState;
   /** Codes only: SG-xx, G-xx, SV-xx, T-xx or a keyword. */
   @IsArray() @ArrayMaxSize(100) @Matches(/^[A-Za-z0-9-]{1,40}$/, { each: true }) reasons!: string[];
-  /** As in `return.support-checked`, which this message then replaces. Absent while unknown, after departure, and in earlier versions. */
+  /**
+   * Whether the support request is paused. If present, this message replaces `return.support-checked`. Absent while unknown, after
+   * departure, and in messages of earlier versions.
+   */
   @IsOptional() @IsBoolean() supportPaused?: boolean;
   /** Present together with `supportPaused`. */
   @IsOptional() @IsBoolean() arrivalShared?: boolean;
@@ -153,13 +167,13 @@ export class ReturnSupportChecked extends AboutReturn {
   @IsBoolean() arrivalShared!: boolean;
 }
 
-/** Something on file is new although the state is the same: a signature, a promise of support, a journey. Says nothing of it. */
+/** The case changed without a change of state, for example by a signature, a support confirmation or a journey. Carries no details. */
 export class ReturnUpdated extends NewsOfReturn {
   static readonly type: string = 'return.updated';
   static readonly version: number = 1;
 }
 
-/** The last required signature is in. */
+/** The last required signature was given. */
 export class ReturnApproved extends AboutReturn {
   static readonly type: string = 'return.approved';
   static readonly version: number = 1;
@@ -172,7 +186,7 @@ export class ReturnRefused extends AboutReturn {
   static readonly version: number = 1;
 }
 
-/** An approval no longer stands; nobody travels until somebody entitled re-confirms it. */
+/** An approval is suspended. Nobody travels until an authorised user reconfirms it. */
 export class ReturnSuspended extends AboutReturn {
   static readonly type: string = 'return.suspended';
   static readonly version: number = 1;
@@ -185,22 +199,25 @@ export class ReturnWithdrawn extends AboutReturn {
   @IsIn(['authority', 'person']) by!: 'authority' | 'person';
 }
 
-/** Ended for good before anybody left, or after whoever left turned out not to have, or has died: nothing is prepared or kept up any more. */
+/**
+ * The return ended for good: before departure, after a departure proved false, or after the person's death. Consumers stop all preparation
+ * and follow-up.
+ */
 export class ReturnClosed extends AboutReturn {
   static readonly type: string = 'return.closed';
   static readonly version: number = 1;
 }
 
 /**
- * Goes on before departure after all: a refusal, a closing or a departure was taken back, or somebody who had left is here again. Whoever
- * had let go of it, or waited for the person, begins anew.
+ * The return is pending departure again. A refusal, closing or departure was retracted, or a person who had left is back. Consumers that
+ * had dropped the case, or were awaiting the person, start again.
  */
 export class ReturnReopened extends AboutReturn {
   static readonly type: string = 'return.reopened';
   static readonly version: number = 1;
 }
 
-/** The person travels, or has left outside clearance (`outside`): support, arrival and follow-up go on either way. */
+/** The person departed, possibly without clearance (`outside`). Support, arrival and follow-up continue either way. */
 export class ReturnDeparted extends AboutReturn {
   static readonly type: string = 'return.departed';
   static readonly version: number = 1;
@@ -211,7 +228,7 @@ export class ReturnDeparted extends AboutReturn {
   @IsOptional() @IsIn(OVERALL_LEVELS) level!: OverallLevel | null;
 }
 
-/** An hour of arrival was planned or changed: whoever leads at the destination says whether somebody will be there. */
+/** An arrival time was planned or changed. The lead partner replies whether somebody will be there. */
 export class ReturnHourChanged {
   static readonly type: string = 'return.hour-changed';
   static readonly version: number = 1;
@@ -221,17 +238,22 @@ export class ReturnHourChanged {
   @IsUUID() caseRef!: string;
   @IsString() @Length(1, 64) authority!: string;
   @IsISO8601() arrivesAt!: string;
-  /** Of the place of arrival, by its IANA name: the hour is shown as the clocks there show it. */
+  /** When the journey starts. The case's alerts are due before then. Absent if the journey is cancelled. */
+  @IsOptional() @IsISO8601() departsAt?: string;
+  /** The IANA time zone of the place of arrival, in which the time is shown. */
   @IsOptional() @IsString() @Length(1, 64) timeZone?: string;
-  /** No other hour was ever planned: the partner is asked under conditions only. */
+  /** This is the first planned arrival time. The partner is then asked only if its confirmation is conditional. */
   @IsOptional() @IsBoolean() first?: boolean;
-  /** No journey serves the return any more: nobody is asked for the hour, which is that of the last one. */
+  /** The return no longer has a journey, so no partner is asked. `arrivesAt` is the arrival time of the last journey. */
   @IsOptional() @IsBoolean() cancelled?: boolean;
-  /** When it was planned or cancelled: the latest wins. */
+  /** When the arrival time was planned or cancelled. The latest message wins. */
   @IsISO8601() at!: string;
 }
 
-/** All who look after the person of a case now, each time somebody comes or goes: its alerts are theirs, and nobody else's of their roles. */
+/**
+ * Lists all accounts that currently look after a case's person, and is sent on every change. Among the users in their roles, only these
+ * accounts receive the case's alerts.
+ */
 export class ReturnInvited {
   static readonly type: string = 'return.invited';
   static readonly version: number = 1;
@@ -239,12 +261,15 @@ export class ReturnInvited {
     return message.caseRef;
   }
   @IsUUID() caseRef!: string;
-  @IsArray() @ArrayMaxSize(MOST_INVITED) @ValidateNested({ each: true }) @Type(() => InvitedAccount) invited!: InvitedAccount[];
-  /** The latest wins. What is raised later says itself whom it is for. */
+  @IsArray() @ArrayMaxSize(MAX_INVITED) @ValidateNested({ each: true }) @Type(() => InvitedAccount) invited!: InvitedAccount[];
+  /** The latest message wins. Alerts raised later name their own recipients. */
   @IsISO8601() at!: string;
 }
 
-/** The cases of the same party and the other files of the same people: a partner that is kept from one is kept from all. */
+/**
+ * Lists the cases of the same family group and the linked cases of the same people. A partner that is barred from one of these cases is
+ * barred from all.
+ */
 export class ReturnRelated {
   static readonly type: string = 'return.related';
   static readonly version: number = 1;
@@ -252,12 +277,17 @@ export class ReturnRelated {
     return message.caseRef;
   }
   @IsUUID() caseRef!: string;
-  /** Who has just been kept from the case; absent where it has joined a family, or the person has left outside clearance. */
+  /** The partner that was just barred from the case. Absent if the case joined a family group, or the person left without clearance. */
   @IsOptional() @IsUUID() partnerId?: string;
-  @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related!: string[];
+  @IsArray() @ArrayMaxSize(MAX_RELATED) @IsUUID(undefined, { each: true }) related!: string[];
+  /**
+   * All cases of relatives who were removed from the case's family as a danger. They never share a partner with this case. Absent if
+   * unchanged.
+   */
+  @IsOptional() @IsArray() @ArrayMaxSize(MAX_RELATED) @IsUUID(undefined, { each: true }) removedRelatives?: string[];
 }
 
-/** Another authority has the case from now on: what is still to be seen to is theirs. */
+/** The case was transferred to another authority, which takes over its open alerts. */
 export class ReturnHandedOver {
   static readonly type: string = 'return.handed-over';
   static readonly version: number = 1;
@@ -267,7 +297,7 @@ export class ReturnHandedOver {
   @IsUUID() caseRef!: string;
   @IsString() @Length(1, 64) authority!: string;
   @IsString() @Length(1, 64) former!: string;
-  /** The latest says who has it. */
+  /** The latest message determines the authority. */
   @IsISO8601() at!: string;
 }
 
@@ -282,19 +312,21 @@ export class ReturnObjectionResolved extends AboutReturn {
   static readonly type: string = 'return.objection-resolved';
   static readonly version: number = 1;
   @IsUUID() objectionId!: string;
-  /** `answered`: one that was upheld, also in part, is answered by what changed since. */
+  /** `answered` means that later changes have addressed an upheld or partly upheld objection. */
   @IsIn(['upheld', 'partly-upheld', 'dismissed', 'answered']) outcome!: 'upheld' | 'partly-upheld' | 'dismissed' | 'answered';
 }
 
-/** What is left of a case, from most to least. */
+/** What remains of a case after an erasure, from most to least. */
 export const LEFT_OF_CASE = ['facts', 'codes', 'nothing'] as const;
 export type LeftOfCase = (typeof LEFT_OF_CASE)[number];
 
 /**
- * The person of a closed return was erased, or its record has had its time (docs/concepts/data-protection.md): whoever holds anything of it
- * reduces it to `left`. `facts`: coded facts stay, enough others are like them; `codes`: only how the procedure stood and what was decided;
- * `nothing`.
- * What was reduced further stays so, and what still arrives of the return is not kept.
+ * The person of a closed return was erased, or its retention period ended (docs/concepts/data-protection.md). Every consumer reduces its
+ * data to `left`:
+ * - `facts`: the coded facts stay, because enough other cases are alike.
+ * - `codes`: only the procedure's state and the decision stay.
+ * - `nothing`: everything is deleted.
+ * Data that was already reduced further stays so, and late messages about the return are not stored.
  */
 export class ReturnErased {
   static readonly type: string = 'return.erased';

@@ -16,27 +16,26 @@ import {
   Min,
   ValidateNested,
 } from 'class-validator';
-import { MOST_ON_RECORD } from './message.js';
+import { MAX_EXPORT_ENTRIES } from './message.js';
 import { IsCountryCode, IsResidual } from './validators.js';
 import { DESTINATION_LEVELS, INDIVIDUAL_LEVELS, OVERALL_LEVELS } from './vocabulary/process.js';
 import type { DestinationLevel, IndividualLevel, OverallLevel } from './vocabulary/process.js';
-import { SAFEGUARD_EFFECTS, SAFEGUARD_STATUSES, STANDINGS } from './vocabulary/safeguards.js';
-import type { SafeguardEffect, SafeguardStatus, Standing } from './vocabulary/safeguards.js';
+import { SAFEGUARD_EFFECTS, SAFEGUARD_STATUSES, OPEN_SAFEGUARD_STATUSES } from './vocabulary/safeguards.js';
+import type { SafeguardEffect, SafeguardStatus, OpenSafeguardStatus } from './vocabulary/safeguards.js';
 import type { ServiceCode } from './vocabulary/services.js';
 
 /**
- * What a safeguard still waits for. `alternatives`: any one of them; inside, every group must hold; a group (`svcAny`)
- * holds when at least one of its services is required and every required one of them is confirmed
- * (docs/reference/generated/codes.md#services).
- * `requiredServices`: SG-34, every required service.
+ * The services that a safeguard still needs (docs/reference/generated/codes.md#services). One of the `alternatives` must be satisfied,
+ * which needs all its groups. A group (`svcAny`) is satisfied if at least one of its services is required and all its required services are
+ * confirmed. `requiredServices` means every required service (SG-34).
  */
 export interface Residual {
   readonly requiredServices?: true;
   readonly alternatives?: readonly (readonly (readonly ServiceCode[])[])[];
-  /** Standing while the services are merely not asked or not answered. */
-  readonly standingUnasked: Standing;
-  /** Standing once a needed service was declined. */
-  readonly standingDeclined: Standing;
+  /** Why the safeguard is open while the services are not yet requested, or partners have not replied. */
+  readonly standingUnasked: OpenSafeguardStatus;
+  /** Why the safeguard is open once a needed service was declined. */
+  readonly standingDeclined: OpenSafeguardStatus;
 }
 
 export class ReviewedSafeguard {
@@ -44,31 +43,40 @@ export class ReviewedSafeguard {
   @IsIn(SAFEGUARD_STATUSES) status!: SafeguardStatus;
   @IsIn(SAFEGUARD_EFFECTS) effect!: SafeguardEffect;
   /** Only for `open`. */
-  @IsOptional() @IsIn(STANDINGS) standing?: Standing;
-  /** Only for `open` ones that can be lifted: stands for the region notes (EV-06) that speak against it, also while it is not sure to apply. */
+  @IsOptional() @IsIn(OPEN_SAFEGUARD_STATUSES) standing?: OpenSafeguardStatus;
+  /**
+   * A digest of the adverse regional assessments (EV-06), even while it is uncertain whether the safeguard applies. Only for `open`
+   * safeguards that can be waived.
+   */
   @IsOptional() @Matches(/^[0-9a-f]{16}$/) notedAgainst?: string;
   /** Only for `residual`. */
   @IsOptional() @IsObject() @IsResidual() residual?: Residual;
 }
 
-/** What a review came to, by what. */
+/** A review's outcome and its basis. */
 class ReviewOutcome {
   @IsISO8601() asOf!: string;
   @IsInt() @Min(0) profileVersion!: number;
   @IsString() @Length(64, 64) rulebookDigest!: string;
-  /** Over levels, safeguards and residuals: an approval is given for it. */
+  /** A digest of the levels, safeguards and residuals. An approval is given for this digest. */
   @IsString() @Length(64, 64) outcomeDigest!: string;
   @IsIn(DESTINATION_LEVELS) destinationLevel!: DestinationLevel;
   @IsIn(INDIVIDUAL_LEVELS) individualLevel!: IndividualLevel;
   @IsIn(OVERALL_LEVELS) overallLevel!: OverallLevel;
-  /** `RF-02?` = unknown, counted one class lower. */
+  /** The risk factors. A trailing `?`, as in `RF-02?`, marks an unknown factor, which is counted one class lower. */
   @IsArray() @ArrayMaxSize(100) @Matches(/^RF-[0-9]{2}\??$/, { each: true }) factors!: string[];
-  /** Stated risk factors, and `destination`, that amount to a danger without counting any unknown. Older versions do not send it. */
+  /**
+   * The stated risk factors, and `destination`, that amount to a danger without counting any unknown factor. Older versions do not send
+   * this field.
+   */
   @IsOptional() @IsArray() @ArrayMaxSize(100) @Matches(/^(RF-[0-9]{2}|destination)$/, { each: true }) statedDangers?: string[];
-  /** The transit country with the latest crisis, and the day on which that began. An earlier risk assessment no longer counts. */
+  /**
+   * The transit country with the latest crisis, and the day on which that crisis began. A risk assessment from before that day no longer
+   * counts.
+   */
   @IsOptional() @IsCountryCode() transitCrisisCountry?: string;
   @IsOptional() @IsISO8601() transitCrisisSince?: string;
-  /** Children need four eyes (docs/concepts/decisions.md); age in doubt counts as a child. */
+  /** A child's return needs two signatures (docs/concepts/decisions.md). A person whose age is in doubt counts as a child. */
   @IsBoolean() child!: boolean;
   /** Every safeguard of the rulebook, once. */
   @IsArray() @ArrayMaxSize(300) @ValidateNested({ each: true }) @Type(() => ReviewedSafeguard) safeguards!: ReviewedSafeguard[];
@@ -82,15 +90,18 @@ export class RiskReviewCompleted extends ReviewOutcome {
     return message.caseRef;
   }
   @IsUUID() reviewId!: string;
-  /** Counts the reviews of a case: the highest wins. */
+  /** Numbers the reviews of a case. The highest version wins. */
   @IsInt() @Min(1) version!: number;
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
-  /** Not relied on after this instant (T-02, or the first relied-on evidence or indicator that ends earlier). */
+  /**
+   * The review expires at this instant: after its validity period (T-02), or earlier with the first evidence or indicator that it relies
+   * on.
+   */
   @IsISO8601() validUntil!: string;
 }
 
-/** One of the cases that came out alike; each field as in a review of its own. */
+/** One of the cases that share an outcome. The fields are as in `RiskReviewCompleted`. */
 export class RenewedCase {
   @IsUUID() reviewId!: string;
   @IsInt() @Min(1) version!: number;
@@ -99,9 +110,9 @@ export class RenewedCase {
   @IsISO8601() validUntil!: string;
 }
 
-export const MOST_RENEWED_CASES = 50;
+export const MAX_RENEWED_CASES = 50;
 
-/** A change of the world made these cases come out otherwise, all alike: their outcome is said once, and counts as if said for each. */
+/** A general change gave all these cases the same new outcome. It is sent once and applies to each case. */
 export class RiskReviewsRenewed extends ReviewOutcome {
   static readonly type: string = 'risk-review.renewed';
   static readonly version: number = 1;
@@ -110,13 +121,13 @@ export class RiskReviewsRenewed extends ReviewOutcome {
   }
   @IsArray()
   @ArrayMinSize(1)
-  @ArrayMaxSize(MOST_RENEWED_CASES)
+  @ArrayMaxSize(MAX_RENEWED_CASES)
   @ValidateNested({ each: true })
   @Type(() => RenewedCase)
   cases!: RenewedCase[];
 }
 
-/** Asked at decision and departure (docs/concepts/decisions.md#guards). */
+/** Checks at decision and departure that a review is still valid (docs/concepts/decisions.md#guards). */
 export class RiskReviewStandingQuestion {
   static readonly type: string = 'risk-review.standing';
   static readonly version: number = 1;
@@ -125,22 +136,25 @@ export class RiskReviewStandingQuestion {
   }
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
-  /** When that revision was recorded: an intake that was restored from a backup gives numbers again. Absent in questions of earlier versions. */
+  /**
+   * When that revision was recorded, because an intake restored from a backup reuses revision numbers. Absent in questions of earlier
+   * versions.
+   */
   @IsOptional() @IsISO8601() recordedAt?: string;
   @IsUUID() reviewId!: string;
 }
 
-/** Whether a question is about other facts than those that came under its revision, which were recorded at `heard`. */
-export const isOfOtherFacts = (heard: Date | null, { recordedAt }: { readonly recordedAt?: string | null }): boolean =>
-  heard !== null && recordedAt != null && heard.getTime() !== Date.parse(recordedAt);
+/** Whether a question is about different facts from those received under the same revision number, judged by their recording times. */
+export const isAboutOtherFacts = (receivedRecordedAt: Date | null, { recordedAt }: { readonly recordedAt?: string | null }): boolean =>
+  receivedRecordedAt !== null && recordedAt != null && receivedRecordedAt.getTime() !== Date.parse(recordedAt);
 
-/** Answer to both standing questions. `no` says why in codes. */
+/** The reply to both freshness checks (review and support). A negative reply gives its reasons as codes. */
 export class StandingAnswer {
   @IsBoolean() stands!: boolean;
   @IsArray() @ArrayMaxSize(50) @Matches(/^[A-Za-z0-9-]{1,60}$/, { each: true }) reasons!: string[];
 }
 
-/** Why safeguards stand, for whoever was let into a case: whom that is, intake alone knows, so it asks for them. */
+/** Asks why safeguards are open, on behalf of a user with access to the case. Intake asks, because only it knows who has access. */
 export class RiskReviewReasonsQuestion {
   static readonly type: string = 'risk-review.reasons';
   static readonly version: number = 1;
@@ -151,14 +165,33 @@ export class RiskReviewReasonsQuestion {
   @IsUUID() reviewId!: string;
 }
 
-/** Codes, conditions and what they saw, as the trace of the review has them; empty where it is generalised, or of another case. */
+export class CitedLaw {
+  /** The instrument's short name. */
+  @IsString() instrument!: string;
+  @IsOptional() @IsString() article!: string | null;
+  @IsString() title!: string;
+  @IsBoolean() isUnverified!: boolean;
+}
+
+export class AppliedRule {
+  @IsString() code!: string;
+  @IsString() title!: string;
+  /** The sources in force on the day of the review. */
+  @IsArray() @ArrayMaxSize(300) @ValidateNested({ each: true }) @Type(() => CitedLaw) law!: CitedLaw[];
+}
+
+/** The codes, conditions and observed values from the review's trace. Empty if the review is generalised or belongs to another case. */
 export class RiskReviewReasonsAnswer {
   @IsArray() @ArrayMaxSize(300) @IsObject({ each: true }) safeguards!: Record<string, unknown>[];
-  /** The profile that the review looked at. */
+  /** The risk factors that are established or unknown. */
+  @IsOptional() @IsArray() @ArrayMaxSize(300) @IsObject({ each: true }) factors?: Record<string, unknown>[];
+  /** Every safeguard that applies, for the decision document. */
+  @IsOptional() @IsArray() @ArrayMaxSize(300) @ValidateNested({ each: true }) @Type(() => AppliedRule) applied?: AppliedRule[];
+  /** The destination profile that the review used. */
   @IsObject() destination!: Record<string, unknown>;
 }
 
-/** Asked when somebody is to have all that is known of them (GDPR 15). */
+/** Asks for a case's reviews, for a subject access request (GDPR Article 15). */
 export class ReviewsQuestion {
   static readonly type: string = 'risk-review.of-case';
   static readonly version: number = 1;
@@ -166,16 +199,16 @@ export class ReviewsQuestion {
     return message.caseRef;
   }
   @IsUUID() caseRef!: string;
-  /** How many of the newest were told already. */
-  @IsOptional() @IsInt() @Min(0) skip?: number;
+  /** How many of the newest reviews were already sent. */
+  @IsInt() @Min(0) skip!: number;
 }
 
-/** Every review of the case, newest first; the newest with its trace, unless the person was erased. */
+/** Every review of the case, newest first. The newest includes its trace, unless the person was erased. */
 export class ReviewsAnswer {
-  @IsArray() @ArrayMaxSize(MOST_ON_RECORD) @IsObject({ each: true }) reviews!: Record<string, unknown>[];
+  @IsArray() @ArrayMaxSize(MAX_EXPORT_ENTRIES) @IsObject({ each: true }) reviews!: Record<string, unknown>[];
 }
 
-/** Asked for a decision record: everything that is needed to make one review again. */
+/** Asks for everything that is needed to reproduce one review, for a decision record. */
 export class ReviewBasisQuestion {
   static readonly type: string = 'risk-review.basis';
   static readonly version: number = 1;

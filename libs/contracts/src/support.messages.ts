@@ -16,7 +16,7 @@ import {
   Min,
   ValidateNested,
 } from 'class-validator';
-import { MOST_RELATED, TravelWindow } from './return.messages.js';
+import { MAX_RELATED, TravelWindow } from './return.messages.js';
 import { StandingAnswer } from './risk-review.messages.js';
 import { IsCountryCode, IsDay, IsRegionCode } from './validators.js';
 import { DECLINE_REASONS } from './vocabulary/process.js';
@@ -28,11 +28,11 @@ import type { AuthorityCondition } from './vocabulary/support-conditions.js';
 
 export class RequiredService {
   @IsIn(SERVICE_CODES) code!: ServiceCode;
-  /** The facts (names) or rule that require it; `added` when the officer did. */
+  /** The names of the facts, or the rule, that require the service. `added` means that the officer added the service. */
   @IsArray() @ArrayMaxSize(20) @Matches(/^[A-Za-z0-9-]{1,60}$/, { each: true }) reasons!: string[];
 }
 
-/** What a revision needs at its destination. Sent for every revision, also unchanged or empty (docs/concepts/support.md). */
+/** What a revision needs at its destination. It is sent for every revision, even if unchanged or empty (docs/concepts/support.md). */
 export class SupportRequested {
   static readonly type: string = 'support.requested';
   static readonly version: number = 1;
@@ -47,9 +47,9 @@ export class SupportRequested {
   @IsOptional() @IsRegionCode() region!: string | null;
   @IsOptional() @ValidateNested() @Type(() => TravelWindow) travelWindow!: TravelWindow | null;
   @IsArray() @ArrayMaxSize(40) @ValidateNested({ each: true }) @Type(() => RequiredService) services!: RequiredService[];
-  /** Partners asked; 0 = nobody suitable, said on the day of submission. */
+  /** The number of partners asked. Zero shows, on the day of submission, that no partner is suitable. */
   @IsInt() @Min(0) partnersAsked!: number;
-  /** Shared by all revisions of a return to one country. Absent in messages of earlier versions. */
+  /** The request number, shared by all revisions of a return to one country. Absent in messages of earlier versions. */
   @IsOptional() @Matches(/^SR-\d{6,19}$/) number?: string;
   /** Needs are not assessed yet: partners can confirm, but have not been notified. Absent in messages of earlier versions. */
   @IsOptional() @IsBoolean() provisional?: boolean;
@@ -67,7 +67,7 @@ export class FundingTerms {
   @IsInt() @Min(0) paidWithinDays!: number;
 }
 
-/** A partner keeps these services open for these days and this place; capacity is reserved in the same transaction. */
+/** A partner commits to these services for these days and this place. Capacity is reserved in the same transaction. */
 export class SupportConfirmed {
   static readonly type: string = 'support.confirmed';
   static readonly version: number = 1;
@@ -75,13 +75,13 @@ export class SupportConfirmed {
     return message.caseRef;
   }
   @IsUUID() confirmationId!: string;
-  /** Counts the events of this confirmation: the highest wins, a withdrawal seen first leaves a tombstone. */
+  /** Numbers the events of this confirmation. The highest version wins, and a withdrawal that arrives first leaves a tombstone. */
   @IsInt() @Min(1) version!: number;
   @IsUUID() supportRequestId!: string;
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
   @IsUUID() partnerId!: string;
-  /** Organisation id of the partner, for rights. */
+  /** The partner's organisation id, for access checks. */
   @IsString() @Length(1, 64) organisation!: string;
   @IsArray() @ArrayNotEmpty() @ArrayUnique() @IsIn(SERVICE_CODES, { each: true }) services!: ServiceCode[];
   /** Arrival days it covers. */
@@ -90,17 +90,22 @@ export class SupportConfirmed {
   @IsCountryCode() country!: string;
   @IsOptional() @IsRegionCode() region!: string | null;
   @IsISO8601() validUntil!: string;
-  /** Holds SV-23 and leads (docs/concepts/support.md). */
+  /** The partner provides case management (SV-23) and is therefore the lead partner (docs/concepts/support.md). */
   @IsBoolean() lead!: boolean;
-  /** The partner has no account: what it is to hear is told to the liaisons. Absent in messages of earlier versions. */
+  /** The partner has no account, so its notifications go to the liaisons. Absent in messages of earlier versions. */
   @IsOptional() @IsBoolean() byLiaison?: boolean;
-  /** It was given on conditions, or leads others that have some about the hour: of whoever leads, the first hour of arrival is asked too. Absent in messages of earlier versions. */
+  /**
+   * Whether the confirmation is conditional, or is the lead's while other confirmations have conditions about the arrival time. The lead
+   * partner must then accept the first arrival time too. Absent in messages of earlier versions.
+   */
   @IsOptional() @IsBoolean() conditional?: boolean;
-  /** Those of its conditions that the authority has to meet before departure (G-11). Absent in messages of earlier versions. */
+  /** The confirmation's conditions that the authority must meet before departure (G-11). Absent in messages of earlier versions. */
   @IsOptional() @IsArray() @ArrayUnique() @IsIn(AUTHORITY_CONDITIONS, { each: true }) authorityConditions?: AuthorityCondition[];
-  /** The hour of arrival at which the partner has said that it will be there; null: none, or not any more. */
+  /** The arrival time that the partner has accepted. Null if it has accepted none, or no longer does. */
   @IsOptional() @IsISO8601() acceptedArrivalAt?: string | null;
-  /** Of a promise of housing: the same for the same place to live. Random, so that it says nothing of where that is. */
+  /**
+   * Identifies the accommodation of a housing confirmation. It is the same for the same site, and random so that it reveals no location.
+   */
   @IsOptional() @IsUUID() siteId?: string | null;
   /** Absent if the offer had no terms, and in messages of earlier versions. */
   @IsOptional() @ValidateNested() @Type(() => FundingTerms) funding?: FundingTerms;
@@ -129,14 +134,14 @@ abstract class SupportEnded {
   @IsUUID() partnerId!: string;
   @IsArray() @ArrayUnique() @IsIn(SERVICE_CODES, { each: true }) services!: ServiceCode[];
   @IsISO8601() at!: string;
-  /** The partner is suspended, or has a conflict of interest: it is to see nothing of the case any more. */
+  /** The partner is suspended or has a conflict of interest, and must no longer see the case. */
   @IsOptional() @IsBoolean() partnerOut?: boolean;
   static subjectOf(message: SupportEnded): string {
     return message.caseRef;
   }
 }
 
-/** Its date passed, or it was not re-affirmed. */
+/** The confirmation expired or was not reaffirmed. */
 export class SupportLapsed extends SupportEnded {
   static readonly type: string = 'support.lapsed';
   static readonly version: number = 1;
@@ -149,8 +154,8 @@ export class SupportWithdrawn extends SupportEnded {
 }
 
 /**
- * An authority keeps this partner from the case, or it has itself stated a conflict of interest in it. Intake answers with `ReturnRelated`
- * where the case has related ones.
+ * An authority barred this partner from the case, or the partner declared a conflict of interest in it. Intake replies with `ReturnRelated`
+ * if there are related cases.
  */
 export class PartnerBarred {
   static readonly type: string = 'support.partner-barred';
@@ -162,7 +167,7 @@ export class PartnerBarred {
   @IsUUID() partnerId!: string;
 }
 
-/** Who is kept from the case now, after a bar, one that was passed on, or the end of one. The latest counts. */
+/** Lists the partners now barred from the case, after a bar was added, inherited or ended. The latest message wins. */
 export class BarsChanged {
   static readonly type: string = 'support.bars-changed';
   static readonly version: number = 1;
@@ -174,12 +179,15 @@ export class BarsChanged {
   @IsArray() @ArrayUnique() @IsString({ each: true }) @Length(1, 64, { each: true }) organisations!: string[];
   /** A bar was ended, and none was added. */
   @IsOptional() @IsBoolean() admitted?: boolean;
-  /** Whose bar began with this change, or ended. Absent in messages of earlier versions. */
+  /** The partners whose bar began or ended with this change. Absent in messages of earlier versions. */
   @IsOptional() @IsArray() @IsUUID(undefined, { each: true }) partnerIds?: string[];
   @IsISO8601() at!: string;
 }
 
-/** A partner that works in this country was suspended, or has a conflict of interest: it must keep away from every case, promised or not. */
+/**
+ * A partner that works in this country was suspended or has a conflict of interest. It is excluded from every case, whether or not it
+ * confirmed support.
+ */
 export class PartnerOut {
   static readonly type: string = 'support.partner-out';
   static readonly version: number = 1;
@@ -189,12 +197,15 @@ export class PartnerOut {
   @IsCountryCode() country!: string;
   /** Absent in messages of earlier versions. */
   @IsOptional() @IsUUID() partnerId?: string;
-  /** That is over: it is back in the directory. */
+  /** The exclusion has ended, and the partner is back in the directory. */
   @IsOptional() @IsBoolean() admitted?: boolean;
   @IsISO8601() at!: string;
 }
 
-/** Whether the people of a partner are told of no case. Unlike `PartnerOut` it halts nothing, and is repeated. The latest counts. */
+/**
+ * Says whether a partner's staff must receive no notifications about cases. Unlike `PartnerOut`, it places no hold and is sent repeatedly.
+ * The latest message wins.
+ */
 export class PartnerKeptAway {
   static readonly type: string = 'support.partner-kept-away';
   static readonly version: number = 1;
@@ -202,18 +213,18 @@ export class PartnerKeptAway {
     return message.organisation;
   }
   @IsString() @Length(1, 64) organisation!: string;
-  /** Suspended, or in a conflict of interest; false: that is over. */
+  /** True while the partner is suspended or has a conflict of interest. */
   @IsBoolean() isOut!: boolean;
   @IsISO8601() at!: string;
 }
 
-/** What intake knows the authority has to meet for the promises that stand in a case. */
+/** The conditions that, as far as intake knows, the authority must meet for a case's active confirmations. */
 export class HeardConditions {
   @IsUUID() caseRef!: string;
   @IsArray() @ArrayUnique() @IsIn(AUTHORITY_CONDITIONS, { each: true }) conditions!: AuthorityCondition[];
 }
 
-/** Asked at decision and departure: do these confirmations still stand? Answered with `SupportStandingAnswer`. */
+/** Checks at decision and departure that these confirmations are still valid. The reply is a `SupportStandingAnswer`. */
 export class SupportStandingQuestion {
   static readonly type: string = 'support.standing';
   static readonly version: number = 1;
@@ -222,61 +233,78 @@ export class SupportStandingQuestion {
   }
   @IsUUID() caseRef!: string;
   @IsInt() @Min(1) revision!: number;
-  /** When that revision was recorded, as in the question about the review. */
+  /** When that revision was recorded. It is needed because an intake restored from a backup reuses revision numbers. */
   @IsOptional() @IsISO8601() recordedAt?: string;
   @IsArray() @ArrayMaxSize(40) @IsUUID(undefined, { each: true }) confirmationIds!: string[];
-  /** At a departure: of this case and of the approved ones of its family. Empty at a decision; absent in questions of earlier versions. */
-  @IsOptional()
+  /**
+   * At a departure, the conditions that intake knows the authority must meet for this case and its family's approved cases. Empty at a
+   * decision.
+   */
   @IsArray()
-  @ArrayMaxSize(MOST_RELATED + 1)
+  @ArrayMaxSize(MAX_RELATED + 1)
   @ValidateNested({ each: true })
   @Type(() => HeardConditions)
-  heardConditions?: HeardConditions[];
+  heardConditions!: HeardConditions[];
   /** Services that count as covered because the person declined them (docs/concepts/support.md). */
   @IsOptional() @IsArray() @ArrayMaxSize(40) @IsIn(SERVICE_CODES, { each: true }) declined?: ServiceCode[];
-  /** Asked at the departure: whoever leads must stand by the hour of arrival too. */
-  @IsOptional() @IsBoolean() departing?: boolean;
-  /** Cases of the same party, and other files of the same people: a partner that is kept from one of them is kept from this one. */
-  @IsOptional() @IsArray() @ArrayMaxSize(MOST_RELATED) @IsUUID(undefined, { each: true }) related?: string[];
-  /** Partners that favourable papers of the case name as their issuer. */
+  /** Set at departure, when the lead partner must also have accepted the arrival time. */
+  @IsBoolean() departing!: boolean;
+  /**
+   * The cases of the same family group and the linked cases of the same people. A partner that is barred from any of them is barred from
+   * this case.
+   */
+  @IsOptional() @IsArray() @ArrayMaxSize(MAX_RELATED) @IsUUID(undefined, { each: true }) related?: string[];
+  /** The partners that the case's favourable evidence records name as their issuer. */
   @IsOptional() @IsArray() @IsUUID(undefined, { each: true }) issuerIds?: string[];
-  /** No favourable paper of a partner leaves open which one. Unless that is said, any at the destination may have issued one. */
+  /**
+   * True if every favourable record from a partner names its issuer. Otherwise any partner at the destination may have issued such a
+   * record.
+   */
   @IsOptional() @IsBoolean() issuersNamed?: boolean;
 }
 
 /** The last report of danger about a case. */
 export class ReportedDanger {
   @IsUUID() caseRef!: string;
-  /** Of the event that told of it: a concern, an arrival or a follow-up. */
+  /** The version of the event that reported the danger: a concern, an arrival or a follow-up. */
   @IsInt() @Min(1) version!: number;
 }
 
-/** The last word of the partner that awaited somebody. */
+/** The last arrival report of the partner that awaited the person. */
 export class ReportedArrival {
   @IsUUID() caseRef!: string;
-  /** Of the last event about the case. */
+  /** The version of the last event about the case. */
   @IsInt() @Min(1) version!: number;
-  /** It has met her and taken her over. */
+  /** The partner met the person and accepted the handover. */
   @IsBoolean() confirmed!: boolean;
-  /** As in `arrival.confirmed`; else when it was reported. */
+  /** The time from `arrival.confirmed`, or else the time of the report. */
   @IsISO8601() at!: string;
 }
 
 export class SupportStandingAnswer extends StandingAnswer {
   /**
-   * Who has to keep away from the case: barred, in a conflict of interest in it, or out of the directory after a promise in it or a related one,
-   * or where a paper may be theirs. Support may stand without them, but not the papers that they issued. Absent in answers of earlier versions.
+   * The partners excluded from the case: barred, in a conflict of interest, or excluded from the directory. A partner excluded from the
+   * directory is listed only if it confirmed support in this or a related case, or may have issued evidence. Support may remain valid
+   * without these partners, but their evidence does not.
    */
-  @IsOptional() @IsArray() @IsUUID(undefined, { each: true }) partnersOut?: string[];
-  /** When a partner last went out: one that was out before may have been back since, and issued papers. Absent where that is not known. */
+  @IsArray() @IsUUID(undefined, { each: true }) partnersOut!: string[];
+  /**
+   * When a partner was last excluded. A partner that was excluded earlier may have returned since and issued evidence. Absent if unknown.
+   */
   @IsOptional() @IsISO8601() lastOutAt?: string;
-  /** About this case and the `related` ones. Intake halts once for each, whatever became of its message. Absent where there are none. */
+  /**
+   * The dangers reported for this case and the `related` cases. Intake places one hold for each danger, even if its message was lost.
+   * Absent if there are none.
+   */
   @IsOptional() @IsArray() @ValidateNested({ each: true }) @Type(() => ReportedDanger) dangers?: ReportedDanger[];
-  /** Likewise. Intake halts for a confirmed one that no departure on its record accounts for, and the family for any other. */
+  /**
+   * The arrivals reported for this case and the `related` cases. Intake places a hold for a confirmed arrival that no recorded departure
+   * explains, and holds the family's returns for any other arrival.
+   */
   @IsOptional() @IsArray() @ValidateNested({ each: true }) @Type(() => ReportedArrival) arrivals?: ReportedArrival[];
 }
 
-/** How a partner is called: people who are told of a decision read who receives them. */
+/** Asks for a partner's name, so that a person who is notified of a decision learns who will receive them. */
 export class PartnerNameQuestion {
   static readonly type: string = 'partner.name';
   static readonly version: number = 1;
@@ -284,15 +312,15 @@ export class PartnerNameQuestion {
     return message.partnerId;
   }
   @IsUUID() partnerId!: string;
-  /** The case about which it is to be sent a link. */
+  /** The case about which the partner is to be sent a link. */
   @IsOptional() @IsUUID() caseRef?: string;
 }
 
 export class PartnerNameAnswer {
-  /** null: there is no such partner. */
+  /** The partner's name, or null if the partner does not exist. */
   @IsOptional() @IsString() @Length(1, 500) name!: string | null;
-  /** Its number in the directory; null if it has none. Absent in answers of earlier versions. */
-  @IsOptional() @IsString() @Length(1, 100) phone?: string | null;
-  /** It is in the directory and need not keep away from the case that was named. Absent where none was, and in answers of earlier versions. */
+  /** The partner's phone number in the directory, or null. */
+  @IsOptional() @IsString() @Length(1, 100) phone!: string | null;
+  /** The partner is in the directory and is not excluded from the named case. Absent if no case was named. */
   @IsOptional() @IsBoolean() mayBeAsked?: boolean;
 }

@@ -5,7 +5,7 @@ import { factProblems } from './coded-facts.js';
 import { isDay } from './day.js';
 import { isCountryCode, isRegionCode } from './vocabulary/places.js';
 import { SERVICE_CODES } from './vocabulary/services.js';
-import { STANDINGS } from './vocabulary/safeguards.js';
+import { OPEN_SAFEGUARD_STATUSES } from './vocabulary/safeguards.js';
 
 function decorator(name: string, validate: (value: unknown) => boolean, message: (args: ValidationArguments) => string) {
   return (options?: ValidationOptions): PropertyDecorator =>
@@ -22,7 +22,9 @@ function decorator(name: string, validate: (value: unknown) => boolean, message:
 
 export const IsDay = decorator('isDay', isDay, (args) => `${args.property} must be an existing calendar day, YYYY-MM-DD`);
 
-/** One address that a letter's message takes. None in quotes, between which a comma or a line break could stand. */
+/**
+ * Whether the text is one address that a letter's message accepts. Quotes are rejected, because they could enclose a comma or a line break.
+ */
 export const isMailAddress = (text: string): boolean => isEmail(text) && !text.includes('"');
 
 export const IsMailAddress = decorator(
@@ -37,7 +39,7 @@ export const IsCountryCode = decorator('isCountryCode', isCountryCode, (args) =>
 /** ISO 3166-2 subdivision code. */
 export const IsRegionCode = decorator('isRegionCode', isRegionCode, (args) => `${args.property} must be an ISO 3166-2 code`);
 
-/** Known names and values of the fact vocabulary; the message names the first fact that fails and its rule. */
+/** Validates that all fact names and values are in the vocabulary. The error message names the first fact that fails and its rule. */
 export const AreCodedFacts = decorator(
   'areCodedFacts',
   (value) => factProblems(value).length === 0,
@@ -47,7 +49,7 @@ export const AreCodedFacts = decorator(
       .join('; '),
 );
 
-/** Evidence records of the vocabulary with existing dates. */
+/** Validates that evidence records follow the vocabulary and have real calendar dates. */
 export const AreCodedEvidence = decorator(
   'areCodedEvidence',
   (value) => evidenceProblems(value).length === 0,
@@ -60,19 +62,19 @@ export const AreCodedEvidence = decorator(
 function isResidual(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
   const { requiredServices, alternatives, standingUnasked, standingDeclined } = value as Record<string, unknown>;
-  const isStanding = (standing: unknown): boolean => (STANDINGS as readonly unknown[]).includes(standing);
+  const isSafeguardStatus = (status: unknown): boolean => (OPEN_SAFEGUARD_STATUSES as readonly unknown[]).includes(status);
   const isService = (code: unknown): boolean => (SERVICE_CODES as readonly unknown[]).includes(code);
   const isListOf = (list: unknown, member: (item: unknown) => boolean): boolean =>
     Array.isArray(list) && list.length > 0 && list.every(member);
   const namesServices =
     requiredServices === true || isListOf(alternatives, (conjunction) => isListOf(conjunction, (group) => isListOf(group, isService)));
-  return namesServices && isStanding(standingUnasked) && isStanding(standingDeclined);
+  return namesServices && isSafeguardStatus(standingUnasked) && isSafeguardStatus(standingDeclined);
 }
 
 export const IsResidual = decorator('isResidual', isResidual, (args) => `${args.property} must name services and both standings`);
 
 /**
- * ISO 8601 also knows weeks, days of the year and times of no zone: JavaScript reads the first two as no time, the last in the server's zone.
- * The years are those of `isDay`, the offsets those that PostgreSQL takes.
+ * Matches a date and time with a UTC offset. Excludes ISO 8601's week dates and ordinal dates, which JavaScript cannot parse, and times
+ * without a zone, which it would read in the server's zone. Allows the same years as `isDay`, and the offsets that PostgreSQL accepts.
  */
 export const DAY_TIME_AND_OFFSET = /^(19|20|21)\d\d-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d{1,9})?)?(Z|[+-](0\d|1[0-5]):?\d\d)$/;

@@ -16,11 +16,11 @@ test.each([
   expect(addWorkingDays(new Date(from), count, calendar(overrides)).toISOString()).toBe(expected);
 });
 
-test('a calendar without working days ends all the same', () => {
+test('adding working days terminates even for a calendar without working days', () => {
   expect(addWorkingDays(new Date('2026-01-01T00:00:00Z'), 1, calendar({ weekend: [1, 2, 3, 4, 5, 6, 7] })).getTime()).toBeGreaterThan(0);
 });
 
-test('an instant and its local time agree in every zone', () => {
+test('converting between an instant and its local time is consistent in every time zone', () => {
   const zones = ['UTC', 'Europe/Berlin', 'Asia/Kathmandu', 'America/St_Johns', 'Pacific/Apia'];
   fc.assert(
     fc.property(fc.constantFrom(...zones), fc.integer({ min: 1_700_000_000, max: 2_000_000_000 }), (zone, seconds) => {

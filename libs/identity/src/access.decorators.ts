@@ -6,20 +6,20 @@ import type { Act } from './policy.js';
 export const ALLOWED_ACT = 'safeguard:act';
 export const IS_PUBLIC = 'safeguard:public';
 
-/** The caller needs a role that POLICY names for this act. */
+/** Requires a role that `POLICY` lists for this action. */
 export function Allows(act: Act): MethodDecorator {
   return applyDecorators(SetMetadata(ALLOWED_ACT, act), ApiBearerAuth(), ApiExtension('x-act', act));
 }
 
-/** Answers without sign-in: for what tells nothing about anybody. */
+/** Allows a route without sign-in. Use it only for routes that reveal nothing about any person. */
 export const Public = (): MethodDecorator => applyDecorators(SetMetadata(IS_PUBLIC, true), ApiExtension('x-public', true));
 
-/** A request that the guard let pass. */
+/** A request that the guard admitted. */
 export interface IdentifiedRequest {
   caller?: Caller;
 }
 
-/** A request of somebody known, whether or not the guard lets it pass. */
+/** A request of an authenticated caller, whether or not the guard admits it. */
 export interface AttemptingRequest {
   attempt?: { readonly caller: Caller; readonly act: Act };
 }

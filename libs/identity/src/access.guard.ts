@@ -1,7 +1,7 @@
 import { Injectable, Logger } from '@nestjs/common';
 import type { CanActivate, ExecutionContext } from '@nestjs/common';
 import { Reflector } from '@nestjs/core';
-import { accountMark } from '@safeguard/contracts';
+import { accountPseudonym } from '@safeguard/contracts';
 import { Problem, SystemClock } from '@safeguard/platform';
 import type { FastifyRequest } from 'fastify';
 import { ALLOWED_ACT, IS_PUBLIC } from './access.decorators.js';
@@ -12,7 +12,7 @@ import type { Act } from './policy.js';
 import { refuseUnlessFresh } from './step-up.js';
 import { invalidToken, TokenVerifier } from './token-verifier.js';
 
-/** The bearer token of an `Authorization` header; 401 without a usable one. */
+/** Returns the bearer token of an `Authorization` header. Throws a 401 problem if there is no usable token. */
 export function bearerToken(authorization: string | undefined): string {
   if (authorization === undefined) {
     throw new Problem('token-required', 401, 'Send an access token in the Authorization header, as Bearer.').withHeaders({
@@ -24,11 +24,11 @@ export function bearerToken(authorization: string | undefined): string {
   return token;
 }
 
-/** A handler without a declared act answers 403: forgetting the declaration closes a door, never opens one. */
+/** Authenticates and authorises requests. A handler without a declared action returns 403, so a forgotten declaration fails closed. */
 @Injectable()
 export class AccessGuard implements CanActivate {
   private readonly logger = new Logger('Access');
-  // Real time, as for tokens: how long ago somebody signed in is no domain question.
+  // Uses real time, as tokens do, because the age of a sign-in is not domain time.
   private readonly clock = new SystemClock();
 
   constructor(
@@ -37,7 +37,7 @@ export class AccessGuard implements CanActivate {
   ) {}
 
   async canActivate(context: ExecutionContext): Promise<boolean> {
-    // Messages come from the mesh itself, over a broker with its own accounts.
+    // Skips the check for broker messages, which come from the system itself. The broker has its own accounts.
     if (context.getType() !== 'http') return true;
     const handler = context.getHandler();
     if (this.reflector.get<boolean | undefined>(IS_PUBLIC, handler) === true) return true;
@@ -50,7 +50,7 @@ export class AccessGuard implements CanActivate {
       refuseUnlessAllowed(caller, act);
       refuseUnlessFresh(caller, act, this.tokens.stepUpOf(caller), this.clock.now());
     } catch (error) {
-      if (error instanceof Problem) this.logger.log({ act, refusal: error.slug, account: accountMark(caller) }, 'an act was refused');
+      if (error instanceof Problem) this.logger.log({ act, refusal: error.slug, account: accountPseudonym(caller) }, 'an act was refused');
       throw error;
     }
     request.caller = caller;
@@ -60,7 +60,8 @@ export class AccessGuard implements CanActivate {
 
 function refuseUnlessAllowed(caller: Caller, act: Act): void {
   if (!isAllowed(caller.roles, act)) throw new Problem('forbidden', 403, 'Your roles do not allow this.', { act });
-  // What is not known to be a person signing in decides nothing; where the sign-in must be recent besides, that is asked for below.
+  // Only a caller known to be a signed-in person may take a human decision. If the action also needs a recent sign-in, `refuseUnlessFresh`
+  // checks that.
   const isPerson = caller.machine !== true && (caller.authenticatedAt !== undefined || isFreshAct(act));
   if (isHumanAct(act) && !isPerson)
     throw new Problem('human-decision', 403, 'A machine account cannot take this decision. A person must sign in and take it.', { act });

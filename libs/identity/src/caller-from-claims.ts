@@ -7,7 +7,7 @@ import { claimAt } from './claim-rules.js';
 import { ORGANISATION_ID, speaksFor } from './oidc-issuer.js';
 import type { OidcIssuer } from './oidc-issuer.js';
 
-/** A directory may list every group of a person. */
+/** The limit is high, because a directory may list every group that a person belongs to. */
 const MAX_FOREIGN_ROLES = 500;
 const SUBJECT = /^[^\u0000-\u0020\u007f|]{1,200}$/;
 
@@ -22,16 +22,22 @@ function isRoleList(value: unknown): value is Role[] {
 }
 
 /**
- * Whether a client acts for itself. RFC 9068 makes the client its subject, and ours says so besides. Keycloak gives it a user named
- * `service-account-…`; Entra ID an object whose id is the subject, and with the optional claim `idtyp` the word itself.
+ * Whether the token belongs to a machine client rather than a person. Under RFC 9068 the subject is the client id, and our issuer also sets
+ * `machine`. Keycloak gives the client a user named `service-account-…`, but includes that name only with the `profile` scope. Entra ID
+ * makes `oid` the subject and may set `idtyp` to `app`.
  */
 function isMachine(claims: Readonly<Record<string, unknown>>): boolean {
   const { sub, machine, idtyp, preferred_username: name } = claims;
   if (machine === true || idtyp === 'app' || (typeof name === 'string' && name.startsWith('service-account-'))) return true;
+  // Keycloak sets `typ` to `Bearer`, and adds `client_id` only for a service account. Other issuers add it for people too.
+  if (claims['typ'] === 'Bearer' && typeof claims['client_id'] === 'string' && claims['auth_time'] === undefined) return true;
   return [claims['client_id'], claims['azp'], claims['oid']].includes(sub);
 }
 
-/** The roles a token grants: ours as they are, or those its issuer's names stand for. Null when it grants none, or speaks in other terms. */
+/**
+ * Returns the roles that a token grants, mapped through the issuer's role names if configured. Returns null if it grants none or they are
+ * unknown.
+ */
 function rolesOf(value: unknown, names: Readonly<Record<string, string>> | undefined): readonly Role[] | null {
   if (names === undefined) return isRoleList(value) ? [...value] : null;
   if (!Array.isArray(value) || value.length > MAX_FOREIGN_ROLES) return null;
@@ -50,7 +56,7 @@ function organisationOf(value: unknown, issuer: OidcIssuer): string | null {
 
 const textsOf = (value: unknown): string[] => [value].flat().filter((each) => typeof each === 'string');
 
-/** What a token says about when and how its person signed in. Anything else than a time is no time: unknown, never "just now". */
+/** Reads when and how the user signed in. An invalid time counts as unknown, never as "just now". */
 function signInOf(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer): Pick<Caller, 'authenticatedAt' | 'acr'> {
   const { auth_time: at } = claims;
   const acr = textsOf(claimAt(claims, issuer.claims.acr));
@@ -60,30 +66,36 @@ function signInOf(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer)
   };
 }
 
-/** An unusable or unverified address is left out. It is no reason to refuse the token. */
+/** Returns the user's e-mail address and locale. An unusable or unverified address is omitted, and the token is still accepted. */
 function mailboxOf(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer): Pick<Caller, 'email' | 'locale'> {
   const [email, { locale, email_verified: isVerified }] = [claimAt(claims, issuer.claims.email), claims];
   if (typeof email !== 'string' || !isMailAddress(email) || isVerified === false) return {};
   return { email, ...(typeof locale === 'string' ? { locale } : {}) };
 }
 
-/** What else a token's holder has to show (RFC 7800). Null: something that nobody here asks for, so that the token would pass without it. */
+/**
+ * Reads the proof of possession that the token requires (RFC 7800). Returns null for an unsupported kind, because the token would otherwise
+ * be accepted without that proof.
+ */
 function bindingOf({ cnf }: Readonly<Record<string, unknown>>): Pick<Caller, 'certificate'> | null {
   if (cnf === undefined) return {};
   const certificate = (cnf as Readonly<Record<string, unknown>> | null)?.['x5t#S256'];
   return typeof certificate === 'string' && Object.keys(cnf as object).length === 1 ? { certificate } : null;
 }
 
-/** Whose word is seconded by somebody else's. */
-const WITH_FOUR_EYES: readonly Role[] = ['officer', 'senior-officer', 'analyst', 'operator', 'partner-liaison'];
+/** The roles whose decisions need a second person. */
+const SECOND_PERSON_CHECK_ROLES: readonly Role[] = ['officer', 'senior-officer', 'analyst', 'operator', 'partner-liaison'];
 
-/** Who is behind the account. Null: the issuer is to say so and does not, so that two accounts of one signer would count as two people. */
+/**
+ * Identifies the person behind the account. Returns null if a required claim is missing, because two accounts of one signer would then
+ * count as two people.
+ */
 function personOf(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer, roles: readonly Role[]): Pick<Caller, 'person'> | null {
   if (issuer.claims.person === undefined) return {};
-  const said = claimAt(claims, issuer.claims.person);
-  const person = typeof said === 'string' || Number.isSafeInteger(said) ? String(said) : '';
+  const claimed = claimAt(claims, issuer.claims.person);
+  const person = typeof claimed === 'string' || Number.isSafeInteger(claimed) ? String(claimed) : '';
   if (person !== '') return { person: createHash('sha256').update(person).digest('hex') };
-  return roles.some((role) => WITH_FOUR_EYES.includes(role)) ? null : {};
+  return roles.some((role) => SECOND_PERSON_CHECK_ROLES.includes(role)) ? null : {};
 }
 
 function organisationProblem(value: unknown, { claims }: OidcIssuer): string {
@@ -101,7 +113,10 @@ function rolesProblem(value: unknown, { claims }: OidcIssuer): string {
   return `${claim} is empty or its roles are not mapped; check the user's roles, and claims.roleNames in OIDC_ISSUERS`;
 }
 
-/** The caller of a token whose signature holds. If the claims are not as agreed: a sentence for the log, without any claim's value. */
+/**
+ * Builds the caller from a token with a valid signature. If the claims are unusable, it returns a message for the log that contains no
+ * claim values.
+ */
 export function callerFromClaims(claims: Readonly<Record<string, unknown>>, issuer: OidcIssuer): Caller | string {
   const { sub, scope, iat } = claims;
   if (typeof sub !== 'string' || !SUBJECT.test(sub)) return 'the claim sub must have 1 to 200 characters, without spaces or |';

@@ -3,13 +3,13 @@ import type { Observable } from 'rxjs';
 import type { IdentifiedRequest } from './access.decorators.js';
 import type { Caller } from './caller.js';
 
-/** What a service notes about whoever is signed in before they do anything there. */
+/** Lets a service record something about the signed-in caller before the handler runs. */
 export abstract class CallerInterceptor implements NestInterceptor {
-  protected abstract meet(caller: Caller): Promise<void>;
+  protected abstract onCaller(caller: Caller): Promise<void>;
 
   async intercept(context: ExecutionContext, next: CallHandler): Promise<Observable<unknown>> {
     const caller = context.getType() === 'http' ? context.switchToHttp().getRequest<IdentifiedRequest>().caller : undefined;
-    if (caller !== undefined) await this.meet(caller);
+    if (caller !== undefined) await this.onCaller(caller);
     return next.handle();
   }
 }

@@ -1,32 +1,32 @@
 import type { Role } from '@safeguard/contracts';
 import type { AccessContext } from '@safeguard/persistence';
 
-/** Who is calling: taken from a verified token, never from the request. */
+/** The caller, taken from a verified token and never from the request. */
 export interface Caller extends AccessContext {
   readonly issuer: string;
-  /** `${issuer}|${subject}`: the same name at two issuers is two users. */
+  /** `${issuer}|${subject}`. The same subject at two issuers is two users. */
   readonly userId: string;
   readonly organisation: string;
   readonly roles: readonly Role[];
   readonly name: string;
-  /** Where alerts are sent until the user chooses otherwise; absent = the issuer does not say. */
+  /** Where alerts are sent until the user chooses otherwise. Absent if the issuer does not provide it. */
   readonly email?: string;
   /** The user's language tag (`locale`), for those alerts. */
   readonly locale?: string;
-  /** Digest of what the issuer calls the person behind the account, where it does. */
+  /** A digest of the issuer's id for the person behind the account, if it provides one. */
   readonly person?: string;
-  /** Somebody without account and role, let in by a signed link: the capacity in which they were asked (`physician`). */
+  /** For an external user who came by a signed link, without account or role, the capacity in which they were asked (`physician`). */
   readonly actsAs?: string;
-  /** A client acting for itself (client credentials): takes no human decision. */
+  /** True for a client acting for itself (client credentials), which cannot take human decisions. */
   readonly machine?: boolean;
-  /** Digest of the certificate that the token is bound to (`x5t#S256`): the gateway asks for it. */
+  /** The digest of the certificate that the token is bound to (`x5t#S256`). The gateway requires that certificate. */
   readonly certificate?: string;
-  /** Scopes of a machine's token; absent = the issuer knows none, and roles alone decide. */
+  /** The scopes of a machine's token. If absent, only the roles determine access. */
   readonly scopes?: readonly string[];
-  /** When the token was made, in seconds since 1970 (`iat`); absent = the issuer does not say. */
+  /** When the token was issued, in seconds since 1970 (`iat`), if the issuer says. */
   readonly issuedAt?: number;
-  /** When this person last proved who they are, in seconds since 1970 (`auth_time`); absent = the issuer does not say. */
+  /** When the user last authenticated, in seconds since 1970 (`auth_time`), if the issuer says. */
   readonly authenticatedAt?: number;
-  /** How they did, in the issuer's words (`acr`). */
+  /** How the user authenticated, in the issuer's terms (`acr`). */
   readonly acr?: readonly string[];
 }

@@ -5,29 +5,31 @@ import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsInt, IsObject, IsOp
 const CLAIM_PATH = /^[\x21-\x7e]{1,200}$/;
 const ACR = /^[\x21\x23-\x5b\x5d-\x7e]{1,200}$/;
 
-/** Where an issuer's tokens say what we need to know. */
+/** The claims in which an issuer's tokens hold each value. */
 export class ClaimRules {
   @Matches(CLAIM_PATH) readonly organisation: string = 'organisation';
   @Matches(CLAIM_PATH) readonly roles: string = 'roles';
   @Matches(CLAIM_PATH) readonly name: string = 'name';
   @Matches(CLAIM_PATH) readonly email: string = 'email';
   @Matches(CLAIM_PATH) readonly acr: string = 'acr';
-  /** Who is behind the account, the same at every issuer (a staff number): two accounts of one person sign once. */
+  /**
+   * The claim that identifies the person across issuers, such as a staff number. Two accounts of one person then count as one signatory.
+   */
   @IsOptional() @Matches(CLAIM_PATH) readonly person?: string;
-  /** The issuer's name of a role or group → ours. With it, names that are not listed grant nothing; without it they are ours. */
+  /** Maps the issuer's role or group names to ours. Unlisted names grant nothing. Without this map, tokens must use our role names. */
   @IsOptional() @IsObject() readonly roleNames?: Readonly<Record<string, string>>;
-  /** The issuer's id of an organisation (a tenant, a group) → ours. With it, others are refused. */
+  /** Maps the issuer's organisation ids, such as tenants or groups, to ours. If set, unlisted ids are refused. */
   @IsOptional() @IsObject() readonly organisationNames?: Readonly<Record<string, string>>;
 }
 
-/** How recently, and how strongly, somebody must have signed in for what the policy calls `fresh`. */
+/** How recent and how strong a sign-in must be for the actions that the policy marks `fresh`. */
 export class StepUpRule {
   @IsInt() @Min(60) @Max(86_400) readonly maxAgeSeconds: number = 900;
-  /** One of these must be the token's `acr`; absent = how they signed in is the issuer's affair. */
+  /** The token's `acr` must be one of these. If absent, any sign-in method is accepted. */
   @IsOptional() @IsArray() @ArrayMinSize(1) @ArrayMaxSize(10) @ArrayUnique() @Matches(ACR, { each: true }) readonly acrValues?: string[];
 }
 
-/** The value at a path; own properties only, so that `constructor` is no claim. */
+/** Returns the value at a path. Reads own properties only, so that `constructor` is not a claim. */
 export function claimAt(claims: Readonly<Record<string, unknown>>, path: string): unknown {
   return path
     .split(/(?<!\\)\./)
@@ -38,6 +40,6 @@ export function claimAt(claims: Readonly<Record<string, unknown>>, path: string)
     }, claims);
 }
 
-/** Whether the right sides of `roleNames` are roles that people may hold. */
-export const namesKnownRoles = (names: Readonly<Record<string, string>> | undefined): boolean =>
+/** Whether every value of `roleNames` is a role that users may hold. */
+export const mapsToKnownRoles = (names: Readonly<Record<string, string>> | undefined): boolean =>
   Object.values(names ?? {}).every((role) => (ROLES as readonly unknown[]).includes(role));

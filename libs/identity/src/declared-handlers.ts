@@ -25,7 +25,7 @@ async function handlersOf(module: Type | DynamicModule): Promise<{ name: string;
   });
 }
 
-/** For the spec of every application: throws with the names of handlers that say neither `@Allows` nor `@Public`. */
+/** Throws with the names of handlers that declare neither `@Allows` nor `@Public`. Every application's spec calls it. */
 export async function assertEveryHandlerIsDeclared(module: Type | DynamicModule): Promise<void> {
   const handlers = await handlersOf(module);
   const undeclared = handlers.filter((handler) => !handler.isDeclared).map((handler) => handler.name);

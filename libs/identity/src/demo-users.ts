@@ -1,7 +1,7 @@
 import type { Role } from '@safeguard/contracts';
 
 export interface DemoUser {
-  /** Subject and user name. Invented; named after nobody. */
+  /** The subject and user name. It is invented and refers to no real person. */
   readonly sub: string;
   readonly name: string;
   readonly organisation: string;
@@ -18,7 +18,7 @@ const user = (sub: string, organisation: string, ...roles: readonly Role[]): Dem
   roles,
 });
 
-/** People of the demonstration: every role, and enough of each for two pairs of eyes. Only the local issuer knows them. */
+/** The demonstration's users: every role, with enough of each for the four-eyes principle. Only the local issuer knows them. */
 export const DEMO_USERS = {
   'olga.officer': user('olga.officer', 'authority-north', 'officer'),
   'omar.officer': user('omar.officer', 'authority-north', 'officer'),
@@ -51,6 +51,8 @@ export const DEMO_USERS = {
   'rita.representative': user('rita.representative', 'legal-aid', 'representative'),
   'gabor.guardian': user('gabor.guardian', 'child-guardianship', 'guardian'),
   'konrad.counsellor': user('konrad.counsellor', 'legal-aid', 'counsellor'),
+  'asha.assessor': user('asha.assessor', 'victim-support', 'assessor'),
+  'aron.assessor': user('aron.assessor', 'authority-north', 'assessor'),
 } as const satisfies Record<string, DemoUser>;
 
 export type DemoUserName = keyof typeof DEMO_USERS;
@@ -59,11 +61,11 @@ export interface DemoMachine {
   readonly clientId: string;
   readonly organisation: string;
   readonly roles: readonly Role[];
-  /** Signs in with a key of its own (private_key_jwt) instead of a secret. */
+  /** The client authenticates with a private key (private_key_jwt) instead of a secret. */
   readonly hasKey?: true;
 }
 
-/** Clients that act for themselves: a case system that registers, a partner's system that answers. */
+/** Clients that act for themselves, such as an authority's case system or a partner's system. */
 export const DEMO_MACHINES: readonly DemoMachine[] = [
   { clientId: 'authority-north-case-system', organisation: 'authority-north', roles: ['officer'] },
   { clientId: 'authority-south-case-system', organisation: 'authority-south', roles: ['officer'] },

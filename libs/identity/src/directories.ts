@@ -1,7 +1,7 @@
 import { domainToASCII } from 'node:url';
 import type { OidcIssuer } from './oidc-issuer.js';
 
-/** The directories behind the issuers, by the mail of their people. */
+/** The issuers' user directories, recognised by their mail domains. */
 export class Directories {
   private readonly domains: readonly string[];
 
@@ -9,10 +9,10 @@ export class Directories {
     this.domains = issuers.flatMap(({ mailDomains = [] }) => mailDomains);
   }
 
-  /** Whether an address belongs to somebody who can sign in: then no link takes the place of their account. */
-  have(address: string): boolean {
+  /** Whether an address belongs to a user who can sign in. Such a user must use their account instead of a link. */
+  includesAddress(address: string): boolean {
     const written = address.slice(address.lastIndexOf('@') + 1);
-    // As mail reads it (UTS 46): a letter to `ⓜinistry.example` arrives at `ministry.example`.
+    // Normalises the domain as mail does (UTS 46). A letter to `ⓜinistry.example` arrives at `ministry.example`.
     const domain = (domainToASCII(written) || written.toLowerCase()).replace(/\.$/, '');
     return this.domains.some((each) => domain === each || domain.endsWith(`.${each}`));
   }

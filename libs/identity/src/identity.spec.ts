@@ -15,6 +15,7 @@ import {
   speaksFor,
 } from './index.js';
 import type { Caller } from './index.js';
+import { callerFromClaims } from './caller-from-claims.js';
 
 @Controller('api')
 class ActsController {
@@ -41,7 +42,7 @@ class ForgottenController {
   }
 }
 
-describe('who is calling', () => {
+describe('authentication and authorisation', () => {
   let issuer: TestIssuer;
   let app: NestFastifyApplication;
   const start = async (own: TestIssuer, settings: object = {}): Promise<NestFastifyApplication> => {
@@ -64,7 +65,7 @@ describe('who is calling', () => {
     await issuer.close();
   });
 
-  test('a good token says who calls, from which organisation, with which roles', async () => {
+  test('a valid token yields the caller, organisation and roles', async () => {
     const response = await get('/api/mine', await issuer.token('olga.officer')).expect(200);
     const url = issuer.issuers[0]?.issuer ?? '';
     expect(response.body).toEqual({
@@ -79,7 +80,7 @@ describe('who is calling', () => {
     });
   });
 
-  test('no token: 401 with the scheme to use, but what is public answers', async () => {
+  test('a request without a token gets 401 with a Bearer challenge, unless the route is public', async () => {
     const response = await get('/api/mine');
     expect({ status: response.status, type: response.body.type }).toEqual({ status: 401, type: '/problems/token-required' });
     expect(response.headers['www-authenticate']).toBe('Bearer realm="safeguard"');
@@ -116,7 +117,7 @@ describe('who is calling', () => {
     expect(response.headers['www-authenticate']).toContain('invalid_token');
   });
 
-  test('a token signed with RS256 is good; the same public key as a secret (HS256) signs nothing', async () => {
+  test('an RS256 token is accepted, but not one that uses the public key as an HS256 secret', async () => {
     const rsa = await testIssuer('RS256');
     const server = await start(rsa);
     expect((await get('/api/mine', await rsa.token('olga.officer'), server)).status).toBe(200);
@@ -126,11 +127,11 @@ describe('who is calling', () => {
     await rsa.close();
   });
 
-  test.each(['x', 'a.b.c', '', 'x'.repeat(9000), '..', 'e30.e30.e30'])('nonsense instead of a token is refused, %#', async (nonsense) => {
+  test.each(['x', 'a.b.c', '', 'x'.repeat(9000), '..', 'e30.e30.e30'])('a malformed token is refused, %#', async (nonsense) => {
     expect((await get('/api/mine', nonsense)).status).toBe(401);
   });
 
-  test('a token changed by one character is refused though the untouched one was just accepted', async () => {
+  test('a modified token is refused although the original was just accepted', async () => {
     const token = await issuer.token('olga.officer');
     await get('/api/mine', token).expect(200);
     const [head, claims, signature] = token.split('.') as [string, string, string];
@@ -138,7 +139,7 @@ describe('who is calling', () => {
     expect((await get('/api/letters', `${head}.${senior}.${signature}`)).status).toBe(401);
   });
 
-  test('a role without the act is refused with 403, and so is a handler nobody declared', async () => {
+  test('a role without the permission gets 403, and so does any call to an undeclared handler', async () => {
     const response = await get('/api/letters', await issuer.token('olga.officer'));
     expect({ status: response.status, body: response.body }).toMatchObject({
       status: 403,
@@ -150,7 +151,7 @@ describe('who is calling', () => {
     }
   });
 
-  test('an account holds roles of one side only: who runs the system, or oversees, decides nothing besides', async () => {
+  test('an account with conflicting roles is refused, so operators and overseers cannot also decide', async () => {
     const both = (roles: readonly string[]): TestUser => ({ sub: 'both', organisation: 'operations', roles });
     for (const roles of [
       ['operator', 'officer'],
@@ -163,10 +164,21 @@ describe('who is calling', () => {
     await get('/api/mine', await issuer.token('sonja.senior')).expect(200);
   });
 
-  test('a machine account takes no human decision, whatever its roles', async () => {
-    const asKeycloakSays = { preferred_username: 'service-account-cases', azp: 'cases' };
-    const asEntraSays = [{ oid: 'olga.officer', azp: 'cases' }, { idtyp: 'app' }];
-    for (const claims of [{ machine: true }, { client_id: 'olga.officer' }, asKeycloakSays, ...asEntraSays]) {
+  test.each([
+    ['a service account without the profile scope', { typ: 'Bearer', client_id: 'cases' }, true],
+    ['a person', { typ: 'Bearer', auth_time: 1 }, false],
+    ['a person whose client maps client_id', { typ: 'Bearer', client_id: 'cases', auth_time: 1 }, false],
+    ['a person at another issuer', { client_id: 'cases' }, false],
+  ])('recognises Keycloak’s machines by client_id: %s', (_, claims, machine) => {
+    const all = { sub: 'f3a1', azp: 'cases', organisation: 'authority-north', roles: ['officer'], ...claims };
+    const [trusted] = oidcIssuers(JSON.stringify(issuer.issuers));
+    expect(callerFromClaims(all, trusted!)).toMatchObject({ machine });
+  });
+
+  test('a machine account cannot take a human decision, whatever its roles', async () => {
+    const keycloakClaims = { preferred_username: 'service-account-cases', azp: 'cases' };
+    const entraClaims = [{ oid: 'olga.officer', azp: 'cases' }, { idtyp: 'app' }];
+    for (const claims of [{ machine: true }, { client_id: 'olga.officer' }, keycloakClaims, ...entraClaims]) {
       const token = await issuer.forgedToken('olga.officer', { claims });
       await get('/api/mine', token).expect(200);
       const response = await request(app.getHttpServer()).post('/api/decision').set('authorization', `Bearer ${token}`);
@@ -176,7 +188,7 @@ describe('who is calling', () => {
     await request(app.getHttpServer()).post('/api/decision').set('authorization', `Bearer ${human}`).expect(201);
     const withdraw = (token: string) => request(app.getHttpServer()).post('/api/withdrawal').set('authorization', `Bearer ${token}`);
     await withdraw(human).expect(201);
-    // Whoever never signed in is no person, whatever else the issuer leaves out.
+    // A token without a sign-in time does not count as a person's, whatever else the issuer omits.
     await withdraw(await issuer.forgedToken('olga.officer', { without: ['auth_time'] })).expect(403);
   });
 
@@ -185,7 +197,7 @@ describe('who is calling', () => {
     ['at a time the issuer does not tell', { without: ['auth_time'] }],
     ['at a time that is none', { claims: { auth_time: 'now' } }],
     ['tomorrow', { claims: { auth_time: Math.floor(Date.now() / 1000) + 86_400 } }],
-  ] as const)('who signed in %s decides nothing before signing in again (RFC 9470)', async (_, forgery: Forgery) => {
+  ] as const)('a user who signed in %s must sign in again before deciding (RFC 9470)', async (_, forgery: Forgery) => {
     const token = await issuer.forgedToken('olga.officer', forgery);
     await get('/api/mine', token).expect(200);
     const response = await request(app.getHttpServer()).post('/api/decision').set('authorization', `Bearer ${token}`);
@@ -196,7 +208,7 @@ describe('who is calling', () => {
     expect(response.headers['www-authenticate']).toMatch(/error="insufficient_user_authentication".*max_age="900"/);
   });
 
-  test('an issuer may ask for a stronger sign-in, and how recent it must be', async () => {
+  test('an issuer can be configured to require a stronger and more recent sign-in', async () => {
     const strict = await start(issuer, { stepUp: { maxAgeSeconds: 60, acrValues: ['phr', 'phrh'] } });
     const decide = async (claims: NonNullable<Forgery['claims']>) =>
       request(strict.getHttpServer())
@@ -211,7 +223,7 @@ describe('who is calling', () => {
     await strict.close();
   });
 
-  test('where an issuer is to say who is behind an account, nobody who signs with another comes in without that', async () => {
+  test('if a person claim is configured, users in four-eyes roles are refused without it', async () => {
     const naming = await start(issuer, { claims: { person: 'staff' } });
     const mine = async (user: 'olga.officer' | 'omar.officer' | 'mona.monitor', claims = {}) =>
       get('/api/mine', await issuer.forgedToken(user, { claims }), naming);
@@ -223,7 +235,7 @@ describe('who is calling', () => {
     await naming.close();
   });
 
-  test('the scopes of a machine narrow its roles; a scope we do not know allows nothing', async () => {
+  test('a machine’s scopes narrow its roles, and an unknown scope allows nothing', async () => {
     const status = async (scope: string) =>
       (await get('/api/mine', await issuer.forgedToken('olga.officer', { claims: { machine: true, scope } }))).status;
     expect(await status('api')).toBe(200);
@@ -236,7 +248,7 @@ describe('who is calling', () => {
     expect(denied.headers['www-authenticate']).toContain('insufficient_scope');
   });
 
-  test('roles and organisation come from the claims an issuer has, by its own names', async () => {
+  test('roles and organisation are read from the issuer’s own claims and mapped by name', async () => {
     const claims = {
       organisation: 'tid',
       roles: 'realm_access.roles',
@@ -257,7 +269,7 @@ describe('who is calling', () => {
     await foreign.close();
   });
 
-  test('settings that would let a token pass for another are refused', () => {
+  test('issuer settings that would let one token be mistaken for another are refused', () => {
     const read =
       (...issuers: object[]) =>
       () =>
@@ -274,7 +286,7 @@ describe('who is calling', () => {
   });
 
   test.each([{ organisations: ['ngo-harbour'] }, { claims: { organisationNames: { tenant: 'ngo-harbour' } } }])(
-    'an issuer of one organisation is not left to give any role, a monitor’s too: %j',
+    'an issuer bound to an organisation must list its roles, so that it cannot grant any role: %j',
     (bound) => {
       const issuers = JSON.stringify([{ issuer: 'https://a.example', audience: 'safeguard', ...bound }]);
       expect(() => oidcIssuers(issuers)).toThrow('OIDC_ISSUERS[0].claims.roleNames must name the roles');
@@ -283,14 +295,14 @@ describe('who is calling', () => {
 
   const OF_THE_NORTH = { organisations: ['authority-north'], claims: { roleNames: { officer: 'officer' } } };
 
-  test('an issuer speaks only for its own organisations', async () => {
+  test('an issuer’s tokens are accepted only for the organisations that it is bound to', async () => {
     const bound = await start(issuer, OF_THE_NORTH);
     await get('/api/mine', await issuer.token('olga.officer'), bound).expect(200);
     expect((await get('/api/mine', await issuer.token('oskar.officer'), bound)).status).toBe(401);
     await bound.close();
   });
 
-  test('who is bound to no organisation speaks for none that another issuer is bound to', () => {
+  test('an unbound issuer cannot authenticate users of an organisation that another issuer is bound to', () => {
     const [open, ministry] = oidcIssuers(
       JSON.stringify([
         { issuer: 'https://open.example', audience: 'safeguard' },
@@ -301,7 +313,7 @@ describe('who is calling', () => {
     expect([speaksFor(ministry!, 'authority-north'), speaksFor(ministry!, 'ngo-harbour')]).toEqual([true, false]);
   });
 
-  test('keys out of reach: 503 and nobody is let in', async () => {
+  test('a request gets 503 and is not admitted if the issuer’s keys are unreachable', async () => {
     const away = await testIssuer();
     const token = await away.token('olga.officer');
     const server = await start(away);
@@ -311,14 +323,14 @@ describe('who is calling', () => {
     await server.close();
   });
 
-  test('a token stops being valid when it ends, though it was accepted before', async () => {
-    // Four seconds are left, beyond the tolerance of five: -1 + 5.
+  test('a token is refused once it expires, although it was accepted before', async () => {
+    // The token expired a second ago, so four of the five seconds of tolerance remain.
     const token = await issuer.forgedToken('olga.officer', { expiresIn: -1 });
     expect((await get('/api/mine', token)).status).toBe(200);
     await until(async () => (await get('/api/mine', token)).status === 401);
   });
 
-  test('a handler that declares nothing is found by name', async () => {
+  test('a handler without a declaration is reported by name', async () => {
     @Module({ controllers: [ActsController] })
     class Declared {}
     @Module({ imports: [Declared], controllers: [ForgottenController] })

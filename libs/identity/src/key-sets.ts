@@ -7,11 +7,11 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { OidcIssuer } from './oidc-issuer.js';
 
 const TIMEOUT_MS = 3_000;
-/** Keys are read again after this, so that one that was withdrawn ends soon. */
+/** Keys are fetched again after this time, so that a withdrawn key soon stops working. */
 const FRESH_MS = 5 * 60_000;
-/** While they cannot be read they serve for this long: an issuer that is away must keep no officer from stopping a return. */
+/** If keys cannot be fetched, they stay usable for this long. An unreachable issuer must not keep an officer from stopping a return. */
 const USABLE_MS = 60 * 60_000;
-/** Between two readings, failed ones too: forged tokens must not become load on the issuer. */
+/** The minimum time between two fetches, including failed ones, so that forged tokens cannot overload the issuer. */
 const COOLDOWN_MS = 1_000;
 
 async function discoverKeys(issuer: string): Promise<URL> {
@@ -29,17 +29,17 @@ export class KeySet {
   private readonly logger = new Logger('Identity');
   private remote: ReturnType<typeof createRemoteJWKSet> | undefined;
   private reading: Promise<JWTVerifyGetKey> | undefined;
-  /** When the last reading began, and the last that succeeded. */
+  /** When the last fetch began (`triedAt`), and when the last successful one began (`readAt`). */
   private triedAt = -Infinity;
   private readAt = -Infinity;
-  private isAway = false;
+  private isUnreachable = false;
 
   constructor(
     private readonly issuer: Pick<OidcIssuer, 'issuer' | 'jwksUri'>,
     private readonly clock: Clock = new SystemClock(),
   ) {}
 
-  /** A key is unknown only by a reading that began after its token came: the issuer may have made it a moment ago. */
+  /** Reports a key as unknown only after a fetch that began after its token arrived, because the issuer may have just created it. */
   readonly keyOf: JWTVerifyGetKey = async (header, token) => {
     const askedAt = this.now();
     try {
@@ -58,31 +58,31 @@ export class KeySet {
     if (this.remote === undefined || age >= USABLE_MS) return this.read();
     if (age >= FRESH_MS) {
       const tried = this.read().catch(() => undefined);
-      if (!this.isAway) await tried;
+      if (!this.isUnreachable) await tried;
     }
     return this.remote;
   }
 
   private read(): Promise<JWTVerifyGetKey> {
-    this.reading ??= this.readInTurn().finally(() => (this.reading = undefined));
+    this.reading ??= this.readAfterCooldown().finally(() => (this.reading = undefined));
     return this.reading;
   }
 
-  private async readInTurn(): Promise<JWTVerifyGetKey> {
+  private async readAfterCooldown(): Promise<JWTVerifyGetKey> {
     const early = Math.min(COOLDOWN_MS, this.triedAt + COOLDOWN_MS - this.now());
     if (early > 0) await pause(early);
     this.triedAt = this.now();
     const { jwksUri, issuer } = this.issuer;
     try {
-      // The library reads only when it is told to.
+      // These options make the library fetch only on `reload`.
       const options = { timeoutDuration: TIMEOUT_MS, cacheMaxAge: Infinity, cooldownDuration: Infinity };
       this.remote ??= createRemoteJWKSet(jwksUri === undefined ? await discoverKeys(issuer) : new URL(jwksUri), options);
       await this.remote.reload();
       this.readAt = this.triedAt;
-      this.isAway = false;
+      this.isUnreachable = false;
       return this.remote;
     } catch (error) {
-      this.isAway = true;
+      this.isUnreachable = true;
       this.logger.warn({ err: error, issuer }, 'the keys of an issuer are out of reach');
       throw error;
     }

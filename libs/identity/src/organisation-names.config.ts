@@ -1,9 +1,9 @@
 import { ConfigError } from '@safeguard/platform';
 import { ORGANISATION_ID } from './oidc-issuer.js';
 
-const MOST_LETTERS = 200;
+const MAX_NAME_LENGTH = 200;
 
-/** Reads GATEWAY_ORGANISATION_NAMES: what people call the organisations that tokens name by an id. Says what is wrong, not what it holds. */
+/** Parses GATEWAY_ORGANISATION_NAMES, the display names of the organisation ids in tokens. Errors never include the value. */
 export function organisationNames(text = '{}'): Readonly<Record<string, string>> {
   let parsed: unknown;
   try {
@@ -14,8 +14,8 @@ export function organisationNames(text = '{}'): Readonly<Record<string, string>>
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed))
     throw new ConfigError(['GATEWAY_ORGANISATION_NAMES must be an object of ids and names']);
   const names = Object.entries(parsed);
-  const isName = (name: unknown): boolean => typeof name === 'string' && name.trim() !== '' && name.length <= MOST_LETTERS;
+  const isName = (name: unknown): boolean => typeof name === 'string' && name.trim() !== '' && name.length <= MAX_NAME_LENGTH;
   if (!names.every(([id, name]) => ORGANISATION_ID.test(id) && isName(name)))
-    throw new ConfigError([`GATEWAY_ORGANISATION_NAMES must name each id of an organisation in up to ${String(MOST_LETTERS)} letters`]);
+    throw new ConfigError([`GATEWAY_ORGANISATION_NAMES must name each id of an organisation in up to ${String(MAX_NAME_LENGTH)} letters`]);
   return parsed as Readonly<Record<string, string>>;
 }

@@ -1,6 +1,6 @@
 import { organisationNames } from './organisation-names.config.js';
 
-test('organisations have the names that were given to them, and a setting that names none stops the start', () => {
+test('returns the configured organisation names, and rejects a malformed setting at start', () => {
   expect(organisationNames()).toEqual({});
   expect(organisationNames('{"authority-north":"Return Authority North"}')).toEqual({ 'authority-north': 'Return Authority North' });
   for (const wrong of ['authority-north', '[]', 'null', '{"Authority North":"x"}', '{"authority-north":" "}', '{"authority-north":7}'])

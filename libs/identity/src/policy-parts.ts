@@ -10,8 +10,8 @@ interface Part {
 }
 const SENIOR: readonly Role[] = ['senior-officer'];
 
-/** What of an act takes more than the right to the act; whoever has only that is told `senior-required`. */
-export const PARTS = {
+/** The parts of an action that need more than the action's own permission. Other callers get `senior-required`. */
+export const RESTRICTED_ACTION_PARTS = {
   'leave-somebody-out': {
     of: 'return.revise',
     what: 'remove or replace a person on the return',
@@ -50,16 +50,19 @@ export const PARTS = {
   },
 } as const satisfies Record<string, Part>;
 
-export const mayDoPart = (part: keyof typeof PARTS, roles: readonly string[]): boolean =>
-  PARTS[part].who.some((role) => roles.includes(role));
+export const mayDoPart = (part: keyof typeof RESTRICTED_ACTION_PARTS, roles: readonly string[]): boolean =>
+  RESTRICTED_ACTION_PARTS[part].who.some((role) => roles.includes(role));
 
-/** Contacts of docs/reference/generated/alerts.md that are no roles. */
+/** The alert contacts that are not roles (docs/reference/generated/alerts.md). */
 const OUTSIDE_CONTACTS = ['authority-head', 'monitor-lead', 'oversight-body', 'supervisory-authority', 'leg-contact'] as const;
-/** Whom an alert may call. */
+/** Every audience that an alert can have. */
 export const DUTIES: readonly string[] = [...ROLES, ...OUTSIDE_CONTACTS];
 
-/** Whose contacts somebody with `duty.name` names besides those of the own role: of people they answer for in the same organisation. */
-export const NAMED_BY: Readonly<Partial<Record<Role, readonly string[]>>> = {
+/**
+ * The duties, besides its own, for which a role with `duty.name` may name a contact. The role is responsible for these people in the same
+ * organisation.
+ */
+export const DUTIES_NAMED_BY_ROLE: Readonly<Partial<Record<Role, readonly string[]>>> = {
   'senior-officer': ['officer', 'authority-head'],
   monitor: ['monitor-lead', 'oversight-body'],
   dpo: ['supervisory-authority'],
@@ -67,7 +70,7 @@ export const NAMED_BY: Readonly<Partial<Record<Role, readonly string[]>>> = {
   operator: ['partner-liaison'],
 };
 
-/** Whether somebody in these roles says who is called for this duty in the own organisation. */
-export function mayName(roles: readonly Role[], duty: string): boolean {
-  return roles.some((role) => isAllowed([role], 'duty.name') && (role === duty || NAMED_BY[role]?.includes(duty) === true));
+/** Whether a user in these roles may name the contact for this duty in their own organisation. */
+export function mayNameDutyContact(roles: readonly Role[], duty: string): boolean {
+  return roles.some((role) => isAllowed([role], 'duty.name') && (role === duty || DUTIES_NAMED_BY_ROLE[role]?.includes(duty) === true));
 }

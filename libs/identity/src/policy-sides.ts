@@ -4,12 +4,12 @@ import { relationsOf } from './policy.js';
 import type { Act, Relation } from './policy.js';
 
 /**
- * Sides that one account does not stand on together (docs/concepts/data-protection.md): whoever returns
- * people does not oversee it, whoever runs the system sees no case. A token that names roles of two sides is refused at the door.
+ * Groups of roles that one account must not combine (docs/concepts/data-protection.md). Those who return people do not oversee returns, and
+ * operators see no case. A token with roles of two sides is refused at authentication.
  */
 export const SIDES = {
   authority: ['officer', 'senior-officer'],
-  identification: ['identifier', 'first-responder'],
+  identification: ['identifier', 'first-responder', 'assessor'],
   support: PARTNER_ROLES,
   person: ['representative', 'guardian', 'counsellor'],
   oversight: ['monitor', 'auditor', 'dpo'],
@@ -19,7 +19,9 @@ export const SIDES = {
 
 export type Side = keyof typeof SIDES;
 
-/** A partner is in the country of origin, and is told less than anybody else (docs/concepts/support.md). */
+/**
+ * Whether the caller works for a partner. Partners are in the country of origin and see less than anybody else (docs/concepts/support.md).
+ */
 export const isPartner = ({ roles }: { readonly roles: readonly Role[] }): boolean => SIDES.support.some((role) => roles.includes(role));
 
 /** The sides that these roles belong to, in the order of the table. */
@@ -28,8 +30,8 @@ export function sidesOf(roles: readonly Role[]): Side[] {
 }
 
 /**
- * Relations in which a role counts for nothing on a case: monitor and authority are different organisations, counsellor and
- * lawyer are not under enforcement, and a guardian besides is not employed by the receiving partner.
+ * The relations in which a role has no rights on a case. Monitors, counsellors, lawyers and guardians must be independent of the authority.
+ * A guardian must also be independent of the receiving partner.
  */
 export const INDEPENDENT_OF: Readonly<Partial<Record<Role, readonly Relation[]>>> = {
   monitor: ['own'],
@@ -38,18 +40,18 @@ export const INDEPENDENT_OF: Readonly<Partial<Record<Role, readonly Relation[]>>
   guardian: ['own', 'supporting'],
 };
 
-/** Acts that somebody else does: another person, not another account of the same one nor, on a case, their deputy. */
+/** Actions that a different person must take. Another account of the same person does not count, nor does their deputy on the case. */
 export interface Separation {
   readonly acts: readonly Act[];
-  /** Whom it must not be. */
+  /** The people who must not take the action. */
   readonly than: readonly string[];
-  /** Trigger or constraint that refuses it in the database, whatever code asks. */
+  /** The trigger or constraint that enforces this in the database, whatever code sends the request. */
   readonly guard: string;
-  /** What whoever tries is told. */
+  /** The problem type that a violation returns. */
   readonly problem: string;
 }
 
-/** Separation of duties (docs/concepts/data-protection.md): who must be two people. */
+/** Separation of duties (docs/concepts/data-protection.md): the actions that need two different people. */
 export const SEPARATIONS: readonly Separation[] = [
   {
     acts: ['return.decide', 'return.second-approve'],
@@ -61,6 +63,7 @@ export const SEPARATIONS: readonly Separation[] = [
       'who ended a hold or a suspension',
       'who waived a safeguard',
       'who retracted an adverse record, a failed pre-departure check or a “not understood”',
+      'who dropped a grave fact without newer evidence, unless as its author on the day of entry',
       'who re-opened the case after a refusal',
       'who was given access on the person’s behalf',
     ],
@@ -180,15 +183,15 @@ export const SEPARATIONS: readonly Separation[] = [
   },
 ];
 
-/** How somebody stands to one case, as the service that owns the case knows it. */
-export interface StandingTo {
+/** A user's relations to one case, as known to the service that owns the case. */
+export interface CaseRelations {
   readonly relations: readonly Relation[];
   /** Roles in which the account was invited to the case. */
   readonly invitedAs: readonly string[];
 }
 
-/** Those of `roles` in which somebody who stands to a case like this may do the act to it. */
-export function rolesOn(roles: readonly Role[], act: Act, { relations, invitedAs }: StandingTo): Role[] {
+/** Filters `roles` to the roles that permit the action, given the user's relations to the case. */
+export function rolesOnCaseFor(roles: readonly Role[], act: Act, { relations, invitedAs }: CaseRelations): Role[] {
   const holds = (relation: Relation, role: Role): boolean =>
     relation === 'any' || relation === 'mandate' || (relation === 'invited' ? invitedAs.includes(role) : relations.includes(relation));
   return roles

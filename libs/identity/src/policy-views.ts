@@ -1,72 +1,89 @@
 import type { Purpose, Role } from '@safeguard/contracts';
 
-/** With the data protection officer, who answers the person's questions with all there is. */
+/** Includes the data protection officer, who needs all data to handle the person's requests. */
 const AUTHORITY = ['officer', 'senior-officer', 'dpo'] as const;
-/** The client's own side sees the whole file; identity is read apart, with a purpose. */
+/** The person's representative and guardian also see the whole case. Identity is read separately, with a purpose. */
 const WHOLE_FILE = [...AUTHORITY, 'representative', 'guardian'] as const;
 const CASE = [...WHOLE_FILE, 'monitor'] as const;
+/** An assessor also sees everything that bears on the person's risks. */
+const RISKS = [...WHOLE_FILE, 'assessor'] as const;
 
 /**
- * Parts of a case that not everybody is shown who may read it (docs/concepts/data-protection.md). Whatever is not named here
- * is shown to everybody with `return.read` on the case; of an identity, names and contact to everybody with `return.read-identity`.
+ * The parts of a case that only some of its readers see (docs/concepts/data-protection.md). Anything unlisted is shown to everybody with
+ * `return.read` on the case. Names and contact details are shown to everybody with `return.read-identity`.
  */
 export const VIEWS = {
   /** Responsible officer, deputy, team, the authority's file numbers, hints left by an import. */
   'return.own-notes': AUTHORITY,
-  /** Age and gender of the other adults of a child's family: for whoever names its parent, and in nobody's copy of their own file. */
+  /**
+   * The age and gender of the other adults in a child's family. They serve to name the child's parent, and never appear in a person's copy
+   * of their case.
+   */
   'return.family-adults': ['senior-officer'],
-  'return.excluded-places': WHOLE_FILE,
+  'return.excluded-places': RISKS,
   'return.evidence-document': AUTHORITY,
-  /** Documents behind nothing but records that were taken back: a paper that was on the wrong case is about somebody else. */
+  /** Documents that support only retracted records. A document filed on the wrong case is about somebody else. */
   'return.files-taken-back': [...AUTHORITY, 'monitor'],
-  /** Files are named after people and what they have. */
+  /** File names can reveal people's names and conditions. */
   'return.file-name': WHOLE_FILE,
-  /** Name and number of whoever receives the person at the end of a leg; others read the organisation. Read with a purpose. */
+  /** The risks and text of the safety plan. Monitors see only the partners' services, and whether those are in place. */
+  'return.safety-plan-text': [...RISKS, 'counsellor'],
+  /** A senior review's reasons may quote the person's account. */
+  'return.senior-review-text': WHOLE_FILE,
+  /** The name and phone number of the receiver at the end of a leg, read with a purpose. Other roles see only the organisation. */
   'journey.receiver': WHOLE_FILE,
-  /** Beside a case, which returns share its journey: for whoever changes it for all of them. */
+  /** The other returns that share a case's journey, for users who change it for all of them. */
   'journey.returns': ['officer', 'senior-officer'],
-  /** Others see the facts that are theirs to establish, and where the return leads. */
-  'return.all-facts': CASE,
-  'return.review': CASE,
+  /** Other roles see only the destination and the facts that they establish themselves. */
+  'return.all-facts': [...RISKS, 'monitor'],
+  'return.review': [...RISKS, 'monitor'],
   'return.support': CASE,
-  /** Birth, numbers and papers, beside names and contact. */
+  /** Identities, signers' names, file numbers and safety measures in a decision document. Other readers get the monitor's copy. */
+  'decision-document.names': WHOLE_FILE,
+  /** Retracted versions of the risk assessment, which may be about somebody else. */
+  'assessment.retracted': ['officer', 'senior-officer', 'assessor'],
+  /** Birth details, identity numbers and documents, in addition to names and contact details. */
   'identity.birth-and-papers': WHOLE_FILE,
   /** Where the person is in danger, and why. */
-  'identity.places-of-risk': WHOLE_FILE,
-  /** By name, whoever issued the evidence. */
+  'identity.places-of-risk': RISKS,
+  /** The names of the evidence's issuers. */
   'identity.issuers': WHOLE_FILE,
   /** What the person disclosed of sexual orientation, faith or minority. */
-  'identity.disclosures': WHOLE_FILE,
-  /** Whoever is not on the return any more, and what was recorded while somebody else was its person. */
+  'identity.disclosures': RISKS,
+  /** Persons who were removed from the return, and what was recorded while somebody else was its principal. */
   'identity.former-persons': ['officer', 'senior-officer'],
   'timeline.document': WHOLE_FILE,
-  /** Free text that may speak of the person. */
+  /** Free text that may mention the person. */
   'timeline.reasons': WHOLE_FILE,
-  /** Reasons of decisions, objections and what ended them: written for the person concerned and for whoever oversees. */
+  /** The reasons for decisions, objections and their resolutions. They are written for the person concerned and for oversight. */
   'timeline.reasons-of-decisions': CASE,
-  /** Why a journey was changed or called off: one text in the file of everybody on it, also of whom another must be kept from. */
+  /**
+   * Why a journey was changed or cancelled. The same text appears in every traveller's case, including those who must not learn about each
+   * other.
+   */
   'timeline.reasons-of-journeys': ['officer', 'senior-officer'],
 } as const satisfies Record<string, readonly Role[]>;
 
 export type Part = keyof typeof VIEWS;
 
-/** Whether somebody who stands to the case in these roles is shown this part of it. */
+/** Whether a user with these roles on the case sees this part of it. */
 export function isShown(part: Part, rolesOnCase: readonly Role[]): boolean {
   return (VIEWS[part] as readonly Role[]).some((role) => rolesOnCase.includes(role));
 }
 
 /**
- * For what each role looks at a case. Nobody is asked: it follows from how somebody stands to the case, and is on record with the look.
- * Whoever opens an identity, a file or a letter says it themselves.
+ * The purpose for which each role reads a case. It follows from the role and is logged with the access. A user who opens an identity, a
+ * file or a letter states the purpose explicitly.
  */
 export const PURPOSE_OF = {
   officer: 'safeguard-review',
   'senior-officer': 'safeguard-review',
   identifier: 'safeguard-review',
   guardian: 'safeguard-review',
+  assessor: 'safeguard-review',
   counsellor: 'support',
   representative: 'legal-claim',
-  // Answers what a person asks about the own data.
+  // The data protection officer handles a person's requests about their own data.
   dpo: 'legal-claim',
   monitor: 'oversight',
   auditor: 'oversight',
@@ -75,7 +92,7 @@ export const PURPOSE_OF = {
   'partner-liaison': 'support',
 } as const satisfies Partial<Record<Role, Purpose>>;
 
-/** Of somebody who stands to the case in these roles. */
+/** Returns the purpose of a user with these roles on the case. */
 export function purposeOf(rolesOnCase: readonly Role[]): Purpose | undefined {
   return (Object.keys(PURPOSE_OF) as (keyof typeof PURPOSE_OF)[])
     .filter((role) => rolesOnCase.includes(role))
@@ -89,31 +106,39 @@ const OFFER = [
 ] as const;
 
 /**
- * What a partner is told of a request for support, by moment (docs/concepts/support.md): needs and weeks while it is asked, the planned
- * date once it has confirmed. Name and contact come with `handover.read` alone.
+ * The fields of a support request that are shown to a partner at each stage (docs/concepts/support.md). The offer shows needs and weeks,
+ * and the planned date is added after confirmation. Name and contact details need `handover.read`.
  */
 export const PARTNER_SEES = {
   offered: OFFER,
   confirmed: [
     ...OFFER,
     'caseRef',
+    'confirmedServices',
+    'remainingServices',
     'plannedDates',
     'scheduledArrivalAt',
     'hasLeft',
     'arrivalCalledOff',
+    'arrivalRetractable',
+    'safetyMeasures',
     'travelSuspended',
     'arrivalHour',
     'bookedArrival',
     'dependants',
     'toGuardian',
     'treatmentNeeds',
+    'shelterNeeds',
   ],
 } as const satisfies Record<string, readonly string[]>;
 
-export function toldToPartner<T extends object>(moment: keyof typeof PARTNER_SEES, view: T): Partial<T> {
-  const told: readonly string[] = PARTNER_SEES[moment];
-  return Object.fromEntries(Object.entries(view).filter(([field]) => told.includes(field))) as Partial<T>;
+export function visibleToPartner<T extends object>(stage: keyof typeof PARTNER_SEES, view: T): Partial<T> {
+  const visibleFields: readonly string[] = PARTNER_SEES[stage];
+  return Object.fromEntries(Object.entries(view).filter(([field]) => visibleFields.includes(field))) as Partial<T>;
 }
 
-/** Who is shown the incident marks of a profile. A partner or an authority that knows of one return to a country would know whose harm it is. */
+/**
+ * The roles that see a profile's incident flags. A partner or authority that knows of a single return to a country could tell who was
+ * harmed.
+ */
 export const SEE_INCIDENTS: readonly Role[] = ['analyst', 'monitor'];

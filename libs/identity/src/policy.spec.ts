@@ -9,7 +9,7 @@ import {
   refusedDuring,
   relationsOf,
   rolesFor,
-  rolesOn,
+  rolesOnCaseFor,
   SIDES,
   sidesOf,
 } from './index.js';
@@ -23,7 +23,7 @@ const JUDGEMENTS = [
   'objection.resolve',
 ] as const;
 
-test('every act is for somebody, and no right is granted without a relation', () => {
+test('every action has a role, and every grant has a relation', () => {
   for (const act of ACTS) {
     const roles = rolesFor(act);
     expect({ act, some: roles.length > 0, known: roles.every((role) => ROLES.includes(role)) }).toEqual({ act, some: true, known: true });
@@ -31,7 +31,7 @@ test('every act is for somebody, and no right is granted without a relation', ()
   }
 });
 
-test('judgements are human acts of the authority; who runs or analyses sees no case', () => {
+test('judgements are human actions of the authority, and operators and analysts see no case', () => {
   expect(rolesFor('return.second-approve')).toEqual(['senior-officer']);
   for (const act of JUDGEMENTS) {
     expect(isHumanAct(act)).toBe(true);
@@ -43,12 +43,13 @@ test('judgements are human acts of the authority; who runs or analyses sees no c
   for (const role of ['monitor', 'identifier'] as const) expect(isAllowed([role], 'return.read-identity')).toBe(false);
 });
 
-test('what asks for a fresh sign-in is for people', () => {
+test('every action that needs a recent sign-in is for people only', () => {
   const acts = [
     'return.export',
     'return.invite',
     'person.export',
     'identity.emergency',
+    'return.sign-assessment',
     'return.decide',
     'return.second-approve',
     'return.reconfirm',
@@ -61,14 +62,14 @@ test('what asks for a fresh sign-in is for people', () => {
   for (const act of ACTS.filter(isFreshAct)) expect(isHumanAct(act)).toBe(true);
 });
 
-test('every role stands on one side, and two sides are seen as two', () => {
+test('every role belongs to one side, and roles of two sides are detected', () => {
   expect(Object.values(SIDES).flat().sort()).toEqual([...ROLES].sort());
   for (const one of ROLES)
     for (const other of ROLES) expect(sidesOf([one, other]).length).toBe(sidesOf([one])[0] === sidesOf([other])[0] ? 1 : 2);
 });
 
 const on = (role: Role, relations: readonly ('own' | 'supporting')[], invitedAs: readonly string[] = []): Role[] =>
-  rolesOn([role], 'return.read', { relations, invitedAs });
+  rolesOnCaseFor([role], 'return.read', { relations, invitedAs });
 
 test('a role counts on a case only in the relation that the policy names', () => {
   expect(on('officer', ['own'])).toEqual(['officer']);
@@ -82,7 +83,7 @@ test('a role counts on a case only in the relation that the policy names', () =>
   expect(on('operator', ['own', 'supporting'], ['operator'])).toEqual([]);
 });
 
-test('who must be independent of the authority or of the partner is nobody on its cases', () => {
+test('a role that must be independent of the authority or partner has no rights on their cases', () => {
   expect(on('monitor', ['own'])).toEqual([]);
   expect(on('counsellor', ['own'], ['counsellor'])).toEqual([]);
   expect(on('representative', ['own'], ['representative'])).toEqual([]);
@@ -90,7 +91,7 @@ test('who must be independent of the authority or of the partner is nobody on it
   expect(on('guardian', [], ['guardian'])).toEqual(['guardian']);
 });
 
-test('nothing is decided or lifted once somebody is on the way, and a draft is nothing yet', () => {
+test('decisions and waivers are refused for a draft and after departure', () => {
   for (const state of RETURN_STATES) {
     const gone = ['draft', 'closed', 'withdrawn', 'in-follow-up', 'arrived', 'departed', 'departed-outside'].includes(state);
     for (const act of ['return.decide', 'return.second-approve', 'return.lift', 'return.object'] as const)
@@ -101,7 +102,7 @@ test('nothing is decided or lifted once somebody is on the way, and a draft is n
   expect(refusedDuring('return.read', 'draft')).toBeUndefined();
 });
 
-test('the demonstration has people for every role and two pairs of eyes', () => {
+test('the demonstration has users for every role, and enough for the four-eyes principle', () => {
   const users = Object.values(DEMO_USERS);
   for (const role of ROLES) expect(users.filter((user) => (user.roles as readonly string[]).includes(role)).length).toBeGreaterThan(0);
   for (const user of users) expect(sidesOf(user.roles)).toHaveLength(1);

@@ -6,18 +6,18 @@ import type { Act } from './policy.js';
 
 const CLOCK_TOLERANCE_S = 5;
 
-/** Seconds for which the caller's sign-in is still recent and strong enough; 0 when it is not, or nothing says that it is. */
+/** Returns the seconds for which the caller's sign-in stays recent and strong enough. Returns 0 if it is not, or if that is unknown. */
 export function freshForSeconds(caller: Caller, rule: StepUpRule, now: Date): number {
   const { authenticatedAt, acr } = caller;
   if (authenticatedAt === undefined) return 0;
   const age = now.getTime() / 1000 - authenticatedAt;
-  // A sign-in that is still to come is no sign-in.
+  // A sign-in time in the future is invalid.
   if (age < -CLOCK_TOLERANCE_S) return 0;
   if (rule.acrValues !== undefined && !rule.acrValues.some((value) => acr?.includes(value))) return 0;
   return Math.max(0, Math.ceil(rule.maxAgeSeconds - age));
 }
 
-/** RFC 9470: tells the client to have its person sign in again, how recently and how. */
+/** Throws a challenge (RFC 9470) that tells the client how recently and how strongly its user must sign in. */
 export function refuseUnlessFresh(caller: Caller, act: Act, rule: StepUpRule, now: Date): void {
   if (!isFreshAct(act) || freshForSeconds(caller, rule, now) > 0) return;
   const acr = rule.acrValues === undefined ? '' : `, acr_values="${rule.acrValues.join(' ')}"`;

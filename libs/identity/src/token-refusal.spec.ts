@@ -46,6 +46,6 @@ test.each<[Forgery, string]>([
   expect(lines.join()).not.toMatch(/canary|olga/i);
 });
 
-test('a repeated cause is logged once, and hides no other', async () => {
+test('a repeated cause of token refusal is logged once, and does not suppress another cause', async () => {
   expect(await loggedFor({ claims: { aud: 'a' } }, { claims: { aud: 'b' } }, { without: ['roles'] })).toHaveLength(2);
 });

@@ -3,7 +3,7 @@ import type { OidcIssuer } from './oidc-issuer.js';
 
 export const TOKEN_EXPIRED = 'the token has expired; if it is new, compare the clocks of issuer and server';
 
-/** Why jose refused a token, and what to check. Holds nothing from the token, which anybody can make up. */
+/** Explains why jose refused a token, and what to check. Includes nothing from the token, which anybody can forge. */
 export function refusalOf(error: unknown, { audience }: OidcIssuer): string {
   if (error instanceof errors.JWTExpired) return TOKEN_EXPIRED;
   if (error instanceof errors.JWTClaimValidationFailed) {

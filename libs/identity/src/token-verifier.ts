@@ -1,5 +1,5 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { Problem, roomFor, SystemClock } from '@safeguard/platform';
+import { Problem, lruCapacity, SystemClock } from '@safeguard/platform';
 import { decodeJwt, errors, jwtVerify } from 'jose';
 import type { JWTPayload } from 'jose';
 import { LRUCache } from 'lru-cache';
@@ -14,12 +14,12 @@ import { Revocations, REVOCATIONS_CLAIM } from './revocations.js';
 import { freshForSeconds } from './step-up.js';
 import { refusalOf, TOKEN_EXPIRED } from './token-refusal.js';
 
-/** Asymmetric only: with HS256 whoever reads the public key could sign. */
+/** Only asymmetric algorithms are allowed. With HS256, anybody with the public key could sign. */
 const ALGORITHMS = ['RS256', 'ES256', 'EdDSA', 'Ed25519'];
 const CLOCK_TOLERANCE_S = 5;
 const MAX_TOKEN_LENGTH = 8_192;
-/** A verified token is believed without a second look for at most this long, so that a key that was withdrawn ends soon. */
-const BELIEVED_FOR_S = 300;
+/** A verified token is cached for at most this long, so that a withdrawn key soon stops working. */
+const TOKEN_CACHE_S = 300;
 const CACHED_TOKENS = 10_000;
 /** Each cause of refusal is logged once in this time, so that bad tokens cannot flood the log. */
 const LOG_EVERY_MS = 60_000;
@@ -29,16 +29,18 @@ interface Verified {
   readonly until: number;
 }
 
-/** Turns a bearer token into a caller. Anything doubtful: 401 `invalid-token`; keys out of reach: 503, never "let in". */
+/** Turns a bearer token into a caller. Any doubt gives 401 `invalid-token`. Unreachable keys give 503 and never admit the caller. */
 @Injectable()
 export class TokenVerifier {
   private readonly logger = new Logger('Identity');
   private readonly issuers: ReadonlyMap<string, { readonly issuer: OidcIssuer; readonly keys: KeySet }>;
-  private readonly verified = new LRUCache<string, Verified>(roomFor(CACHED_TOKENS));
-  /** By issuer, from its first token that announces them. Outside providers are never asked. */
+  private readonly verified = new LRUCache<string, Verified>(lruCapacity(CACHED_TOKENS));
+  /**
+   * The revocation list of each issuer, created when one of its tokens first announces such a list. External providers are never queried.
+   */
   private readonly revocations = new Map<string, Revocations>();
   private readonly refusalLoggedAt = new Map<string, number>();
-  // Real time, also in tests that move the clock of the domain: whether a token is valid is no domain question.
+  // Uses real time, even in tests that move the domain clock, because token validity is not domain time.
   private readonly clock = new SystemClock();
 
   constructor(issuers: readonly OidcIssuer[]) {
@@ -65,7 +67,7 @@ export class TokenVerifier {
     );
   }
 
-  /** The `revocationMark` of each deactivated officer, among others. */
+  /** Returns the `revocationDigest` of each deactivated account, which always includes all deactivated officers. */
   async endedAccounts(): Promise<string[]> {
     return (await Promise.all([...this.revocations.values()].map((each) => each.endedAccounts()))).flat();
   }
@@ -76,16 +78,16 @@ export class TokenVerifier {
     const known = this.verified.get(key);
     if (known !== undefined && known.until > now) return known.caller;
     const { caller, expires } = await this.check(token);
-    this.verified.set(key, { caller, until: Math.min(expires, now + BELIEVED_FOR_S) });
+    this.verified.set(key, { caller, until: Math.min(expires, now + TOKEN_CACHE_S) });
     return caller;
   }
 
-  /** How recently and strongly this caller's issuer is to have seen them for what needs a fresh sign-in. */
+  /** Returns how recent and strong a sign-in this caller's issuer requires for `fresh` actions. */
   stepUpOf(caller: Caller): StepUpRule {
     return this.issuers.get(caller.issuer)?.issuer.stepUp ?? new StepUpRule();
   }
 
-  /** For how many seconds this caller may still do what needs a fresh sign-in. */
+  /** Returns for how many more seconds this caller may take `fresh` actions. */
   freshSecondsOf(caller: Caller): number {
     return freshForSeconds(caller, this.stepUpOf(caller), this.clock.now());
   }
@@ -98,13 +100,13 @@ export class TokenVerifier {
     const payload = await this.verifySignature(token, trusted.issuer, trusted.keys);
     const caller = callerFromClaims(payload, trusted.issuer);
     if (typeof caller === 'string') throw this.refuse(caller, trusted.issuer);
-    refuseTwoSides(caller);
+    refuseConflictingRoles(caller);
     if (payload[REVOCATIONS_CLAIM] === true && !this.revocations.has(caller.issuer))
       this.revocations.set(caller.issuer, new Revocations(trusted.issuer));
     return { caller, expires: payload.exp ?? 0 };
   }
 
-  /** The response is the same for every cause. The log names it, and so does the problem's `cause`. */
+  /** Builds the refusal, whose HTTP response is the same for every cause. The log and the problem's `cause` name the actual cause. */
   private refuse(cause: string, trusted?: OidcIssuer): Problem {
     const [issuer, now] = [trusted?.issuer, this.clock.now().getTime()];
     const key = `${issuer ?? ''} ${cause}`;
@@ -126,14 +128,14 @@ export class TokenVerifier {
       });
       return payload;
     } catch (error) {
-      if (isTokensFault(error)) throw this.refuse(refusalOf(error, issuer), issuer);
+      if (isTokenError(error)) throw this.refuse(refusalOf(error, issuer), issuer);
       this.logger.warn({ err: error }, 'a token cannot be checked');
       throw new Problem('service-unavailable', 503, 'Your sign-in cannot be verified at present. Try again later.');
     }
   }
 }
 
-/** Unverified, and only used to pick whose keys verify it. */
+/** Reads the issuer without verification, only to select the verification keys. */
 function issuerOf(token: string): string {
   try {
     return decodeJwt(token).iss ?? '';
@@ -142,8 +144,8 @@ function issuerOf(token: string): string {
   }
 }
 
-/** What jose throws about the token itself; what is left is about reaching the keys. */
-export function isTokensFault(error: unknown): boolean {
+/** Whether jose rejected the token itself. Any other error concerns fetching the keys. */
+export function isTokenError(error: unknown): boolean {
   return (
     error instanceof errors.JWTClaimValidationFailed ||
     error instanceof errors.JWTExpired ||
@@ -157,7 +159,7 @@ export function isTokensFault(error: unknown): boolean {
   );
 }
 
-function refuseTwoSides({ roles }: Caller): void {
+function refuseConflictingRoles({ roles }: Caller): void {
   const sides = sidesOf(roles);
   if (sides.length > 1)
     throw new Problem('incompatible-roles', 403, 'This account combines incompatible roles. Ask your administrator to separate them.', {

@@ -1,8 +1,8 @@
-import { SERVICES_OF_THE_MESH } from '@safeguard/contracts';
+import { SERVICE_NAMES } from '@safeguard/contracts';
 import type { ServiceName } from '@safeguard/contracts';
 import type { ChannelModel } from 'amqplib';
 import { connectToAnyNode } from './broker-nodes.js';
-import { ended } from './connection.js';
+import { closeConnection } from './connection.js';
 import { declareOn } from './declare-topology.js';
 import { DEFAULT_TUNING } from './messaging.options.js';
 import { pause } from './pause.js';
@@ -17,22 +17,22 @@ async function connected<T>(url: string, work: (model: ChannelModel) => Promise<
   try {
     return await work(model);
   } finally {
-    await ended(model);
+    await closeConnection(model);
   }
 }
 
 /**
- * Declares missing queues, and makes every service send its kept messages again. Returns the services that have not begun within
- * `waitMs`. They do so when they next connect.
+ * Declares missing queues, and makes every service resend its stored messages. Returns the services that have not begun resending within
+ * `waitMs`. These services resend when they next connect.
  */
 export function requestResend(url: string, waitMs: number): Promise<ServiceName[]> {
   return connected(url, async (model) => {
     await onChannel(model, async (channel) => {
       await declareOn(channel, TOPOLOGY);
-      for (const service of SERVICES_OF_THE_MESH) await channel.deleteExchange(resendMarker(service));
+      for (const service of SERVICE_NAMES) await channel.deleteExchange(resendMarker(service));
     });
     const deadline = performance.now() + waitMs;
-    let waiting: ServiceName[] = [...SERVICES_OF_THE_MESH];
+    let waiting: ServiceName[] = [...SERVICE_NAMES];
     while (waiting.length > 0 && performance.now() < deadline) {
       await pause(POLL_MS);
       const begun = await Promise.all(waiting.map((service) => hasMarker(model, service)));
@@ -57,7 +57,7 @@ export function hasConsumers(url: string): Promise<boolean> {
 export function clearQueues(url: string): Promise<void> {
   return connected(url, (model) =>
     onChannel(model, async (channel) => {
-      for (const name of [...SERVICES_OF_THE_MESH.map(resendMarker), ...TOPOLOGY.exchanges]) await channel.deleteExchange(name);
+      for (const name of [...SERVICE_NAMES.map(resendMarker), ...TOPOLOGY.exchanges]) await channel.deleteExchange(name);
       for (const { name } of TOPOLOGY.queues) await channel.deleteQueue(name);
     }),
   );

@@ -1,7 +1,7 @@
 import { testVhost } from '@safeguard/testing';
 import { claimPort } from '../../../deploy/local/runtime/ports.mjs';
 import { brokerNodes, connectToAnyNode } from './broker-nodes.js';
-import { BrokerConnection, ended } from './connection.js';
+import { BrokerConnection, closeConnection } from './connection.js';
 
 test('failover nodes share the credentials, virtual host and parameters of the URL', () => {
   const shared = { protocol: 'amqps', username: 'safe guard', password: 'p@ss', vhost: 'a%2Fb', heartbeat: '5' };
@@ -24,7 +24,7 @@ test('connects to the next node when the first is down', async () => {
   const connection = new BrokerConnection(url.href, 'failover test');
   try {
     await expect(connection.start()).resolves.toBeUndefined();
-    await ended(await connectToAnyNode(url.href));
+    await closeConnection(await connectToAnyNode(url.href));
   } finally {
     await connection.close();
     await vhost.remove();

@@ -20,7 +20,10 @@ export function brokerNodes(amqpUrl: string): Options.Connect[] {
   return hosts.map((each) => ({ ...shared, ...addressOf(each) }));
 }
 
-/** One connection, without recovery, to the first node that answers. */
+/** `?declare=false` marks an account that may not create the system's queues and exchanges. */
+export const mayDeclare = (amqpUrl: string): boolean => new URL(amqpUrl).searchParams.get('declare') !== 'false';
+
+/** Opens one connection, without recovery, to the first node that responds. */
 export async function connectToAnyNode(amqpUrl: string): Promise<ChannelModel> {
   let failure: unknown;
   for (const node of brokerNodes(amqpUrl)) {

@@ -9,21 +9,21 @@ interface Cause {
 
 const causes = new AsyncLocalStorage<ReadonlyMap<string, Trace>>();
 
-/** Runs the handling of a batch: each message has a trace of its own, the log lines carry the first. */
+/** Runs a batch handler. Each message has its own trace, and log lines carry the first one. */
 export function runWithCauses<T>(batch: readonly Cause[], work: () => T): T {
   const bySubject = new Map(batch.map(({ subject, trace }) => [subject, trace]));
   return causes.run(bySubject, () => runInTrace(batch[0]?.trace ?? traceFrom(undefined), work));
 }
 
 /**
- * The trace a new message continues: that of the incoming message about the same subject (a batch serves many cases at once),
- * else that of the request or message being handled, else a new one.
+ * Returns the trace that a new message continues. A batch serves many cases, so the trace of the incoming message with the same subject
+ * takes priority. Falls back to the current request's or message's trace, then to a new trace.
  */
 export function traceFor(subject: string): Trace {
   return causes.getStore()?.get(subject) ?? currentTrace() ?? scheduledTrace();
 }
 
-/** A message that no request caused. The span gives its consumers a parent. */
+/** Starts a trace for a message that no request caused. The span gives its consumers a parent. */
 function scheduledTrace(): Trace {
   const trace = traceFrom(undefined);
   recordSpan?.(trace, { name: 'scheduled work', kind: 'INTERNAL', durationMs: 0, hasFailed: false });

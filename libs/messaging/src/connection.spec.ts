@@ -9,9 +9,10 @@ import { CountryRiskConsumer, Probe, RECORD_EFFECT, serviceUnderTest, submitted,
 import type { ServiceUnderTest } from '../test/harness.js';
 import { BrokerConnection } from './connection.js';
 import { declareTopology, Inbox, RabbitMqClient, RabbitMqServer, Reject } from './index.js';
-import { KeptChannel } from './kept-channel.js';
+import { RecoveringChannel } from './recovering-channel.js';
 import { Publisher } from './publisher.js';
 import { within } from './within.js';
+import { ANSWERS_EXCHANGE } from './topology.js';
 
 let vhost: TestVhost;
 let database: TestDatabase;
@@ -60,7 +61,7 @@ const isConsuming = (): boolean => risk.app.get(RabbitMqServer).consuming;
 const effects = async (): Promise<number> => (await db.query('SELECT 1 FROM effect')).rowCount ?? 0;
 const consumers = async (queue: string): Promise<number> => (await probe.channel.checkQueue(queue)).consumerCount;
 
-test('a connection that breaks comes back, with its consumers, and nothing is lost or done twice', async () => {
+test('a broken connection recovers with its consumers, and nothing is lost or handled twice', async () => {
   const messages = Array.from({ length: 400 }, () => submitted());
   const sending = (async () => {
     for (const message of messages) await probe.sendEvent(message);
@@ -76,7 +77,7 @@ test('a connection that breaks comes back, with its consumers, and nothing is lo
   expect((await db.query('SELECT 1 FROM dead_letter')).rowCount).toBe(0);
 });
 
-test('not ready while it does not consume, ready again when every queue has answered', async () => {
+test('the service is not ready while it does not consume, and is ready again once every queue has responded', async () => {
   const readiness = risk.app.get(ReadinessChecks);
   await until(async () => (await readiness.run()).checks['messaging'] === 'up');
   proxy.refuse();
@@ -85,22 +86,22 @@ test('not ready while it does not consume, ready again when every queue has answ
   await until(async () => (await readiness.run()).checks['messaging'] === 'up');
 });
 
-test('not ready while its database is away, and it says which of the two it lacks', async () => {
+test('the service is not ready while its database is down, and reports which dependency failed', async () => {
   const readiness = risk.app.get(ReadinessChecks);
-  await database.whileAway(async () => {
-    expect(await readiness.run()).toEqual({ ready: false, checks: { database: 'down', messaging: 'up' } });
+  await database.whileUnavailable(async () => {
+    expect(await readiness.run()).toEqual({ ready: false, checks: { database: 'down', messaging: 'up', publishing: 'up' } });
   });
   await until(async () => (await readiness.run()).ready);
 });
 
-test('the broker cancels the consumer (its queue was deleted): declared, bound and consumed again', async () => {
+test('a queue that was deleted is declared, bound and consumed again', async () => {
   await probe.channel.deleteQueue('country-risk.events');
   await until(async () => {
     const fresh = await Probe.open(vhost.url);
     try {
       return (await fresh.channel.checkQueue('country-risk.events')).consumerCount === 1;
     } catch {
-      return false; // not there yet
+      return false; // The queue does not exist yet.
     } finally {
       await fresh.close();
     }
@@ -109,7 +110,7 @@ test('the broker cancels the consumer (its queue was deleted): declared, bound a
   await until(async () => (await effects()) === 1);
 });
 
-test('a channel that dies alone is opened again', async () => {
+test('a channel that fails on a live connection is reopened', async () => {
   for (const queue of ['country-risk.dead', 'country-risk.requests']) {
     await probe.channel.deleteQueue(queue);
     await until(async () => {
@@ -125,35 +126,35 @@ test('a channel that dies alone is opened again', async () => {
   await until(isConsuming);
 });
 
-/** One channel on a connection and a line of its own; `prepare` is told which time it is. */
+/** Runs one channel on its own connection and proxy. `prepare` receives the attempt number. */
 async function withOneChannel(
-  prepare: (time: number, line: Proxy, channel: Channel) => Promise<void>,
-  work: (channel: KeptChannel, line: Proxy) => Promise<void>,
+  prepare: (time: number, brokerProxy: Proxy, channel: Channel) => Promise<void>,
+  work: (channel: RecoveringChannel, brokerProxy: Proxy) => Promise<void>,
 ): Promise<void> {
-  const line = await proxyTo(vhost.url);
-  const connection = new BrokerConnection(line.url, 'one channel');
+  const brokerProxy = await proxyTo(vhost.url);
+  const connection = new BrokerConnection(brokerProxy.url, 'one channel');
   let times = 0;
-  const channel = new KeptChannel(connection, {
+  const channel = new RecoveringChannel(connection, {
     name: 'one',
-    prepare: (opened) => prepare((times += 1), line, opened),
+    prepare: (opened) => prepare((times += 1), brokerProxy, opened),
     lost: () => undefined,
   });
   connection.start().catch(() => undefined);
   try {
     await until(() => channel.current);
-    await work(channel, line);
+    await work(channel, brokerProxy);
   } finally {
     await connection.close();
-    await line.close();
+    await brokerProxy.close();
   }
 }
 
-test('a broker that refuses a channel and then goes without a word is connected to again', async () => {
-  const refusedAtFirst = (time: number, line: Proxy): Promise<void> => {
+test('reconnects to a broker that refuses a channel and then disappears silently', async () => {
+  const refusedAtFirst = (time: number, brokerProxy: Proxy): Promise<void> => {
     if (time > 1) return Promise.resolve();
-    line.freeze();
+    brokerProxy.freeze();
     setTimeout(() => {
-      line.cut();
+      brokerProxy.cut();
     }, 50);
     return Promise.reject(new Error('its queue has no leader'));
   };
@@ -163,16 +164,16 @@ test('a broker that refuses a channel and then goes without a word is connected 
   });
 });
 
-test('a channel that dies on a new connection is opened again, also while a try for the old one was still to come', async () => {
+test('reopens a channel that fails on a new connection while a retry for the old one is pending', async () => {
   let tries = 0;
   const failingAWhile = (time: number): Promise<void> => {
     tries = time;
     return time > 1 && time <= 4 ? Promise.reject(new Error('its queue has no leader')) : Promise.resolve();
   };
-  await withOneChannel(failingAWhile, async (channel, line) => {
+  await withOneChannel(failingAWhile, async (channel, brokerProxy) => {
     await channel.current?.close();
     await until(() => tries >= 4);
-    line.cut();
+    brokerProxy.cut();
     const first = await until(() => channel.current);
     await channel.current?.close();
     await until(() => channel.current !== undefined && channel.current !== first);
@@ -180,43 +181,43 @@ test('a channel that dies on a new connection is opened again, also while a try 
   });
 });
 
-test('a connection is closed although the broker falls silent while it is set up', async () => {
-  const line = await proxyTo(vhost.url);
-  const connection = new BrokerConnection(line.url, 'falls silent');
+test('closes a connection although the broker stops responding during set-up', async () => {
+  const brokerProxy = await proxyTo(vhost.url);
+  const connection = new BrokerConnection(brokerProxy.url, 'falls silent');
   await new Promise<void>((frozen) => {
     const open = async (model: ChannelModel): Promise<void> => {
-      line.freeze();
+      brokerProxy.freeze();
       frozen();
       await model.createChannel();
     };
-    connection.keep({ open, close: () => Promise.resolve() });
+    connection.register({ open, close: () => Promise.resolve() });
     connection.start().catch(() => undefined);
   });
   const closed = await within(
     BEFORE_HEARTBEATS_FAIL_MS,
     connection.close().then(() => true),
   );
-  await line.close();
+  await brokerProxy.close();
   expect(closed).toBe(true);
 });
 
-test('a broker that goes with its last answer to the set-up is connected to again', async () => {
-  const line = await proxyTo(vhost.url);
-  const connection = new BrokerConnection(line.url, 'goes at once');
+test('reconnects to a broker that closes the connection as it sends its last set-up reply', async () => {
+  const brokerProxy = await proxyTo(vhost.url);
+  const connection = new BrokerConnection(brokerProxy.url, 'goes at once');
   let times = 0;
   const open = async (model: ChannelModel): Promise<void> => {
     if ((times += 1) > 1) return;
-    line.cut();
+    brokerProxy.cut();
     await new Promise((closed) => model.once('close', closed));
   };
-  connection.keep({ open, close: () => Promise.resolve() });
+  connection.register({ open, close: () => Promise.resolve() });
   await connection.start();
   await connection.close();
-  await line.close();
+  await brokerProxy.close();
   expect(times).toBe(2);
 });
 
-test('a consumer that is cancelled in the moment of subscribing subscribes again', async () => {
+test('a consumer that is cancelled while subscribing subscribes again', async () => {
   const cancelledAtFirst = async (time: number, _: Proxy, channel: Channel): Promise<void> => {
     await channel.assertQueue('short-lived');
     await channel.consume('short-lived', () => undefined);
@@ -227,7 +228,7 @@ test('a consumer that is cancelled in the moment of subscribing subscribes again
   });
 });
 
-test('a broker that lost everything gets its topology from whoever connects first', async () => {
+test('the first service to connect redeclares the topology on a broker that lost it', async () => {
   proxy.refuse();
   await until(() => !isConsuming());
   for (const kind of ['events', 'dead', 'requests', 'retry.60ms', 'retry.120ms', 'retry.180ms', 'retry.240ms']) {
@@ -241,7 +242,7 @@ test('a broker that lost everything gets its topology from whoever connects firs
   expect(await consumers('country-risk.requests')).toBe(1);
 });
 
-test('what was delivered on a channel that is gone is settled on no other: its tags mean other messages there', async () => {
+test('a delivery from a closed channel is not settled on another, where its tag means a different message', async () => {
   let release: () => void = () => undefined;
   let starts = 0;
   const seen: number[] = [];
@@ -256,19 +257,22 @@ test('what was delivered on a channel that is gone is settled on no other: its t
   proxy.cut();
   await until(() => !isConsuming());
   await until(isConsuming);
-  await until(() => starts === 2); // delivered again on the new channel, while the old one still runs
-  release(); // the old handler ends now: its acknowledgement must go nowhere
+  await until(() => starts === 2); // The message is redelivered on the new channel while the old handler still runs.
+  release(); // The old handler ends now, and its acknowledgement must be dropped.
   await until(() => seen.length === 2);
   for (let revision = 2; revision <= 40; revision += 1) await probe.sendEvent(submitted({ revision }));
   await until(() => seen.length === 41);
-  expect(isConsuming()).toBe(true); // a tag of the wrong channel would have closed it (406)
+  expect(isConsuming()).toBe(true); // A tag from the wrong channel would have closed this one (406).
   await until(async () => (await probe.depth('country-risk.events')) === 0);
 });
 
-/** A frozen line is given up after that, and a new one would hide what it held up. */
+/**
+ * A frozen connection is dropped after this time. Tests must finish sooner, because a new connection would hide what the frozen one
+ * blocked.
+ */
 const BEFORE_HEARTBEATS_FAIL_MS = 25_000;
 
-test('a broker that stops reading from whoever publishes is still relieved of its messages, after an answer and behind failures', async () => {
+test('consuming continues while the broker blocks publishers, even after sending a reply and after handler failures', async () => {
   await until(() => isConsuming() && risk.app.get(Publisher).ready);
   const record = risk.script.events;
   let failures = 0;
@@ -280,9 +284,10 @@ test('a broker that stops reading from whoever publishes is still relieved of it
   proxy.freezePublishers();
   try {
     const { queue } = await probe.channel.assertQueue('', { exclusive: true, durable: false });
+    await probe.channel.bindQueue(queue, ANSWERS_EXCHANGE, queue);
     await probe.send('', 'country-risk.requests', Buffer.from('{}'), { replyTo: queue, correlationId: '1' });
     await until(() => probe.get(queue));
-    // As many as there are batches at a time, and then more than are delivered without an acknowledgement.
+    // Sends as many failures as there are concurrent batches, then more messages than the prefetch limit.
     for (const failed of [1, 2]) {
       await probe.sendEvent(submitted({ revision: 2 }));
       await until(() => failures >= failed, BEFORE_HEARTBEATS_FAIL_MS);
@@ -295,7 +300,7 @@ test('a broker that stops reading from whoever publishes is still relieved of it
   await until(async () => (await db.query('SELECT DISTINCT message_id FROM dead_letter')).rowCount === 2);
 });
 
-test('a stop lets running handlers finish, acknowledges them, and takes nothing new', async () => {
+test('a shutdown lets running handlers finish, acknowledges their messages and takes no new ones', async () => {
   let release: () => void = () => undefined;
   let finished = 0;
   let started = 0;
@@ -308,9 +313,9 @@ test('a stop lets running handlers finish, acknowledges them, and takes nothing 
   await probe.sendEvent(submitted());
   await until(() => started === 1);
   const stopping = risk.app.close();
-  // The broker counts a cancelled consumer as long as it holds messages, so its dead-letter consumer, which holds none, tells.
+  // Checks the dead-letter consumer, which holds no messages. The broker still counts a cancelled consumer while it holds messages.
   await until(async () => (await consumers('country-risk.dead')) === 0);
-  await probe.sendEvent(submitted()); // for the next one
+  await probe.sendEvent(submitted()); // This message is left for the next process.
   expect(finished).toBe(0);
   release();
   await stopping;
@@ -321,7 +326,7 @@ test('a stop lets running handlers finish, acknowledges them, and takes nothing 
   await until(() => risk.app.get(RabbitMqServer).isIdle());
 });
 
-test('a stop waits no longer than its grace; what was not finished was not acknowledged, and is delivered again', async () => {
+test('a shutdown waits only for its grace period, and unfinished messages are redelivered', async () => {
   await new Promise<void>((started) => {
     risk.script.events = () => new Promise(() => started());
     void probe.sendEvent(submitted());
@@ -332,10 +337,10 @@ test('a stop waits no longer than its grace; what was not finished was not ackno
   await until(() => risk.app.get(RabbitMqServer).isIdle());
 });
 
-test('a connection that comes back during a stop brings no new work', async () => {
+test('a connection that recovers during a shutdown delivers no new messages', async () => {
   await risk.app.close();
   risk = await start({ graceMs: 60_000 });
-  const inHand = await new Promise<() => void>((started) => {
+  const inProgress = await new Promise<() => void>((started) => {
     risk.script.events = () => new Promise<void>((finish) => started(finish));
     void probe.sendEvent(submitted());
   });
@@ -348,13 +353,13 @@ test('a connection that comes back during a stop brings no new work', async () =
   proxy.mend();
   await until(() => server.consuming);
   const subscribed = await consumers('country-risk.dead');
-  inHand();
+  inProgress();
   await stopping;
   risk = await start();
   expect(subscribed).toBe(0);
 });
 
-test('a stop ends although the broker answers nothing', async () => {
+test('a shutdown completes although the broker does not respond', async () => {
   await until(() => risk.app.get(Publisher).ready);
   proxy.freeze();
   const stopped = await within(
@@ -366,7 +371,7 @@ test('a stop ends although the broker answers nothing', async () => {
   expect(stopped).toBe(true);
 });
 
-test('not ready while it consumes and can publish nothing, since the queue of another service contradicts what is declared', async () => {
+test('the service is not ready while it cannot publish because another service’s queue conflicts with the declaration', async () => {
   await risk.app.close();
   await probe.channel.deleteQueue('notification.events');
   await probe.channel.assertQueue('notification.events');
@@ -389,7 +394,7 @@ test('a service that starts before the broker waits for it and then consumes', a
   await until(async () => (await probe.depth('country-risk.events')) === 0);
 });
 
-test('a broker whose queues contradict what is declared stops the start', async () => {
+test('the service fails to start if the broker’s queues conflict with the declaration', async () => {
   const other = await testVhost();
   await declareTopology(other.url, { deliveryLimit: 3 });
   await expect(
@@ -404,7 +409,7 @@ test('a broker whose queues contradict what is declared stops the start', async 
   await other.remove();
 });
 
-test('questions are answered by a service that also reconnected', async () => {
+test('questions are answered after a reconnection', async () => {
   proxy.cut();
   await until(() => !isConsuming());
   await until(isConsuming);
@@ -418,11 +423,11 @@ test('questions are answered by a service that also reconnected', async () => {
   expect(answer.stands).toBe(true);
 });
 
-test('a probe is closed although the broker drops the connection instead of answering', async () => {
-  const line = await proxyTo(vhost.url);
-  const dropped = await Probe.open(line.url);
-  line.freeze();
+test('a probe is closed although the broker drops the connection instead of replying', async () => {
+  const brokerProxy = await proxyTo(vhost.url);
+  const dropped = await Probe.open(brokerProxy.url);
+  brokerProxy.freeze();
   const closing = dropped.close().then(() => true);
-  await line.close();
+  await brokerProxy.close();
   expect(await within(BEFORE_HEARTBEATS_FAIL_MS, closing)).toBe(true);
 });

@@ -3,34 +3,34 @@ import { Logger } from '@nestjs/common';
 import { connect } from 'amqplib';
 import type { Channel, ChannelModel, RecoveringChannelModel } from 'amqplib';
 import { brokerNodes } from './broker-nodes.js';
-import { LAST_WORD_MS, within } from './within.js';
+import { SHUTDOWN_REPLY_MS, within } from './within.js';
 
-/** What lives on a connection and is opened again with it. */
-export interface Kept {
+/** A resource that lives on a connection and is reopened with it. */
+export interface Reopenable {
   open(model: ChannelModel): Promise<void>;
   close(): Promise<void>;
 }
 
-/** A heartbeat finds a peer that has gone without closing the connection. */
+/** Heartbeats detect a peer that disappeared without closing the connection. */
 const HEARTBEAT_SECONDS = 15;
-/** How long a stop waits for what is being declared. */
+/** How long a shutdown waits for declarations in progress. */
 const SET_UP_WITHIN_MS = 10_000;
 
-/** amqplib has no public way to it. */
+/** amqplib has no public access to the socket. */
 export const socketOf = ({ connection }: Channel | ChannelModel): Duplex => (connection as unknown as { stream: Duplex }).stream;
 
-/** Closes a connection. By itself amqplib waits for ever for the answer of a broker that goes meanwhile. */
-export function ended(model: ChannelModel): Promise<unknown> {
+/** Closes a connection. amqplib by itself would wait for ever for the reply of a broker that disappears meanwhile. */
+export function closeConnection(model: ChannelModel): Promise<unknown> {
   return new Promise((resolve) => {
     model.once('close', resolve);
     model.close().catch(resolve);
   });
 }
 
-/** One connection that comes back by itself, with jitter, and then opens again every channel that was kept on it. */
+/** A connection that reconnects automatically, with jitter, and then reopens every registered channel. */
 export class BrokerConnection {
   private readonly logger = new Logger('BrokerConnection');
-  private readonly channels: Kept[] = [];
+  private readonly channels: Reopenable[] = [];
   private recovering: RecoveringChannelModel | undefined;
   private model: ChannelModel | undefined;
   private refuse: ((error: Error) => void) | undefined;
@@ -52,13 +52,13 @@ export class BrokerConnection {
     return this.closing;
   }
 
-  keep(channel: Kept): void {
+  register(channel: Reopenable): void {
     this.channels.push(channel);
   }
 
   /**
-   * Resolves when the first connection stands and every kept channel is prepared. Keeps trying while the broker is away;
-   * rejects only when the broker refuses what we declare, which no waiting cures.
+   * Resolves when the first connection is open and every registered channel is prepared. Retries while the broker is unreachable. Rejects
+   * only if the broker refuses a declaration, which retrying cannot fix.
    */
   async start(): Promise<void> {
     const refused = new Promise<never>((_, reject) => {
@@ -102,7 +102,7 @@ export class BrokerConnection {
   }
 
   private async setUp(model: ChannelModel): Promise<void> {
-    model.on('error', () => undefined); // reported by `recovering`; without a listener here the process would end
+    model.on('error', () => undefined); // `recovering` reports the error. Without a listener here, the process would exit.
     model.on('blocked', (reason) => {
       this.isBlocked = true;
       this.logger.warn({ connection: this.name, reason }, 'the broker asks publishers to wait');
@@ -113,38 +113,42 @@ export class BrokerConnection {
     });
     this.isBlocked = false;
     this.model = model;
-    const line = { isGone: false };
-    model.once('close', () => (line.isGone = true));
+    const socketState = { isGone: false };
+    model.once('close', () => (socketState.isGone = true));
     try {
       for (const channel of this.channels) {
         if (this.closing) return;
         await channel.open(model);
       }
-      // The last answer and the broker's close can come in one read. amqplib listens only from here on, and would never connect again.
-      if (line.isGone) throw new Error('The connection closed while it was set up');
+      // Throws if the connection closed during set-up. The last reply and the broker's close can arrive in one read. amqplib starts
+      // listening only after this point, and would never reconnect.
+      if (socketState.isGone) throw new Error('The connection closed while it was set up');
     } catch (error) {
       this.model = undefined;
       if (error instanceof Error && (error as { code?: unknown }).code === 406) this.refuse?.(error);
-      await ended(model);
+      await closeConnection(model);
       throw error;
     }
     this.logger.log({ connection: this.name }, 'broker connected');
   }
 
-  /** Is this still the connection a channel was opened on? */
-  carries(model: ChannelModel): boolean {
+  /** Whether this is still the connection on which a channel was opened. */
+  isCurrent(model: ChannelModel): boolean {
     return !this.closing && this.model === model;
   }
 
-  /** Ends also what is just being opened: a queue declared while its virtual host goes leaves the broker with half of it. */
+  /**
+   * Waits for a set-up in progress before closing. Declaring a queue while its virtual host is deleted leaves the broker with a partial
+   * queue.
+   */
   async close(): Promise<void> {
     const { model } = this;
     this.closing = true;
     this.model = undefined;
     await within(SET_UP_WITHIN_MS, this.beingSetUp).catch(() => undefined);
     await Promise.all(this.channels.map((channel) => channel.close()));
-    await within(LAST_WORD_MS, this.recovering?.close()).catch(() => undefined);
-    // Only an error makes amqplib give up a line on which nobody answers.
+    await within(SHUTDOWN_REPLY_MS, this.recovering?.close()).catch(() => undefined);
+    // Destroys the socket with an error, because amqplib otherwise keeps a socket that gets no reply.
     if (model !== undefined && socketOf(model).writable) socketOf(model).destroy(new Error('The broker did not answer the close'));
   }
 }

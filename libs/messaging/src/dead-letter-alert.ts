@@ -5,23 +5,23 @@ import { declaredFields, isRecord } from '@safeguard/platform';
 import { isUUID } from 'class-validator';
 import { eventClass } from './topology.js';
 
-/** What a message that was given up says of itself. */
+/** The identifying parts of a dead-lettered message. */
 export interface LostMessage {
   readonly type: string;
   readonly subject: string | null;
   readonly body: Buffer;
 }
 
-/** Whom it is about, in codes. */
-export interface LostMatter {
+/** The case and authority that a dead-lettered message concerns. */
+export interface LostMessageContext {
   readonly caseRef: string | null;
-  /** The authority that has the case, where the message says so. */
+  /** The case's authority, if the message names it. */
   readonly authority: string | null;
-  /** Somebody may be on the way whom nobody awaits, or the lost message was itself a critical alert. */
+  /** True if a traveller may arrive unexpected, or if the lost message was itself a critical alert. */
   readonly isCritical: boolean;
 }
 
-const OF_AUTHORITY: readonly unknown[] = ['officer', 'senior-officer', 'authority-head'];
+const AUTHORITY_ROLES: readonly unknown[] = ['officer', 'senior-officer', 'authority-head'];
 
 export function fieldsOf(body: Buffer): Readonly<Record<string, unknown>> {
   if (!isUtf8(body)) return {};
@@ -36,14 +36,14 @@ export function fieldsOf(body: Buffer): Readonly<Record<string, unknown>> {
 const nameOf = (value: unknown): string | null => (typeof value === 'string' && value.length >= 1 && value.length <= 64 ? value : null);
 export const caseOf = (value: unknown): string | null => (isUUID(value) ? String(value).toLowerCase() : null);
 
-/** An alert names its authority among those whom it was for. */
+/** Reads the authority from an alert's audience. */
 function addressedAuthority(audience: unknown): string | null {
   const entries = Array.isArray(audience) ? audience.filter(isRecord) : [];
-  return nameOf(entries.find(({ role, organisation }) => OF_AUTHORITY.includes(role) && organisation !== undefined)?.['organisation']);
+  return nameOf(entries.find(({ role, organisation }) => AUTHORITY_ROLES.includes(role) && organisation !== undefined)?.['organisation']);
 }
 
-/** Nothing here relies on the message being what it should: it may lie here because it is not. */
-export function matterOf({ type, subject, body }: LostMessage): LostMatter {
+/** Reads the message defensively, because it may have been dead-lettered for being malformed. */
+export function lostMessageContextOf({ type, subject, body }: LostMessage): LostMessageContext {
   const fields = fieldsOf(body);
   const messageClass = eventClass(type);
   const isOfCase = type === RiskReviewsRenewed.type || (messageClass !== undefined && declaredFields(messageClass).has('caseRef'));
@@ -54,18 +54,20 @@ export function matterOf({ type, subject, body }: LostMessage): LostMatter {
   };
 }
 
-/** One alert for a service, a type of message and a case. */
-export const alertKeyOf = (service: ServiceName, type: string, { caseRef, isCritical }: LostMatter): string =>
+/** Returns the alert key, so that there is one alert per service, message type and case. */
+export const alertKeyOf = (service: ServiceName, type: string, { caseRef, isCritical }: LostMessageContext): string =>
   ['AL-33', service, type, ...(caseRef === null ? [] : [caseRef]), ...(isCritical ? ['critical'] : [])].join(':');
 
-/** AL-33: to operators, and to the authority that has the case; which service and which type, nothing of what it said. */
-export function lostMessageAlert(service: ServiceName, type: string, matter: LostMatter, at: Date): AttentionRaised {
-  const { caseRef, authority, isCritical } = matter;
+/**
+ * Builds the lost-message alert (AL-33) for operators and the case's authority. It names the service and the type, but none of the content.
+ */
+export function lostMessageAlert(service: ServiceName, type: string, context: LostMessageContext, at: Date): AttentionRaised {
+  const { caseRef, authority, isCritical } = context;
   return messageOf(AttentionRaised, {
     code: 'AL-33',
     severity: isCritical ? 'critical' : ALERTS['AL-33'].severity,
-    dedupeKey: alertKeyOf(service, type, matter),
-    // Of nobody's authority it would go up to the senior officers of all.
+    dedupeKey: alertKeyOf(service, type, context),
+    // Omits the case if its authority is unknown. Otherwise the alert would escalate to the senior officers of every authority.
     caseRef: authority === null ? null : caseRef,
     country: null,
     dueAt: null,

@@ -1,4 +1,4 @@
-import { MOST_RENEWED_CASES, RiskReviewsRenewed } from '@safeguard/contracts';
+import { MAX_RENEWED_CASES, RiskReviewsRenewed } from '@safeguard/contracts';
 import { isRecord, newId } from '@safeguard/platform';
 import { caseOf, fieldsOf } from './dead-letter-alert.js';
 
@@ -12,30 +12,30 @@ interface Letter {
   readonly body: Buffer;
 }
 
-/** Far beyond what any message declares. */
-const DEEPEST = 32;
+/** The maximum nesting depth, which far exceeds the depth of any declared message. */
+const MAX_DEPTH = 32;
 
-/** Null for what lies deeper: JSON is read to any depth, but writing it overflows the stack. */
-function cutOff(value: unknown, levels = DEEPEST): unknown {
+/** Replaces values nested below the depth limit with null. JSON can be parsed to any depth, but serialising it overflows the stack. */
+function limitDepth(value: unknown, levels = MAX_DEPTH): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (levels === 0) return null;
-  if (Array.isArray(value)) return value.map((item) => cutOff(item, levels - 1));
-  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, cutOff(member, levels - 1)]));
+  if (Array.isArray(value)) return value.map((item) => limitDepth(item, levels - 1));
+  return Object.fromEntries(Object.entries(value).map(([name, member]) => [name, limitDepth(member, levels - 1)]));
 }
 
 /**
- * A message about many cases lies as one letter for each: then every authority hears of its own, an erasure finds what is its person's, and
- * the one case that is broken keeps no other from being sent again. What cannot be taken apart stays whole.
+ * Splits a message about many cases into one dead letter per case. Each authority is then alerted about its own cases, an erasure can find
+ * its case, and one broken case does not block replaying the others. A message that cannot be split stays whole.
  */
-export function lettersByCase<L extends Letter>(letter: L): L[] {
+export function splitByCase<L extends Letter>(letter: L): L[] {
   if (letter.type !== RiskReviewsRenewed.type) return [letter];
-  const fields = cutOff(fieldsOf(letter.body)) as Readonly<Record<string, unknown>>;
+  const fields = limitDepth(fieldsOf(letter.body)) as Readonly<Record<string, unknown>>;
   const cases: readonly unknown[] = Array.isArray(fields['cases']) ? fields['cases'] : [];
   const refs = cases.flatMap((one) => (isRecord(one) ? (caseOf(one['caseRef']) ?? []) : []));
-  if (refs.length === 0 || refs.length !== cases.length || refs.length > MOST_RENEWED_CASES) return [letter];
+  if (refs.length === 0 || refs.length !== cases.length || refs.length > MAX_RENEWED_CASES) return [letter];
   const headers = JSON.parse(letter.headers) as object;
   return refs.map((caseRef, index) => {
-    // Under one id the inbox would take the first that is sent again for all of them.
+    // Each part needs its own id. Otherwise the inbox would treat all but the first replayed part as duplicates.
     const messageId = newId();
     return {
       ...letter,

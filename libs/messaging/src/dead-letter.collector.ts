@@ -6,7 +6,7 @@ import { databaseErrorOf, isRecord, newId } from '@safeguard/platform';
 import type { Clock } from '@safeguard/platform';
 import type { DataSource } from 'typeorm';
 import type { DeadLetterAlerts } from './dead-letter-alerts.service.js';
-import { lettersByCase } from './dead-letter-parts.js';
+import { splitByCase } from './dead-letter-parts.js';
 import type { DeadLetterRow } from './dead-letter.queries.js';
 import { insertDeadLetters } from './dead-letter.queries.js';
 import { Session } from './delivery.js';
@@ -19,13 +19,13 @@ import { DEATH } from './settlement.js';
 import { deadQueue, eventClass } from './topology.js';
 import { within } from './within.js';
 
-const AT_A_TIME = 128;
+const BATCH_SIZE = 128;
 const FIRST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 10_000;
 
 /**
- * Moves dead letters from their queue into the table where operators find them; acknowledged after the commit, and told of. What cannot
- * be stored stays in hand and is tried again: here is nowhere else to go.
+ * Moves dead letters from their queue into the table that operators see. It acknowledges them after the commit and then raises alerts. A
+ * batch that cannot be stored is retried, because there is no further queue.
  */
 export class DeadLetterCollector {
   private readonly logger = new Logger('DeadLetterCollector');
@@ -44,7 +44,7 @@ export class DeadLetterCollector {
   async consume(channel: ConfirmChannel): Promise<string> {
     const session = new Session(channel);
     this.session = session;
-    await channel.prefetch(AT_A_TIME);
+    await channel.prefetch(BATCH_SIZE);
     const { consumerTag } = await channel.consume(deadQueue(this.messaging.service), (message) => {
       if (message === null) return;
       session.delivered(message);
@@ -69,7 +69,7 @@ export class DeadLetterCollector {
   private pump(): void {
     if (this.working !== undefined || this.waiting.length === 0 || this.stop.signal.aborted) return;
     const { session } = this;
-    const batch = this.waiting.splice(0, AT_A_TIME);
+    const batch = this.waiting.splice(0, BATCH_SIZE);
     this.working = (session === undefined ? Promise.resolve() : this.store(session, batch)).finally(() => {
       this.working = undefined;
       this.pump();
@@ -77,10 +77,10 @@ export class DeadLetterCollector {
   }
 
   private async store(session: Session, batch: readonly ConsumeMessage[]): Promise<void> {
-    const rows = batch.flatMap((message) => lettersByCase(this.rowOf(message)));
+    const rows = batch.flatMap((message) => splitByCase(this.rowOf(message)));
     for (let wait = FIRST_PAUSE_MS; session.isAlive && !this.stop.signal.aborted; wait = Math.min(LONGEST_PAUSE_MS, wait * 2)) {
       try {
-        for (let from = 0; from < rows.length; from += AT_A_TIME) await this.insert(rows.slice(from, from + AT_A_TIME));
+        for (let from = 0; from < rows.length; from += BATCH_SIZE) await this.insert(rows.slice(from, from + BATCH_SIZE));
         session.done(batch);
         await this.alerts.raise();
         return;
@@ -91,7 +91,7 @@ export class DeadLetterCollector {
     }
   }
 
-  /** A row the database refuses for what is in it is stored without its headers: no dead letter may hold up the others. */
+  /** If the database rejects a row's content, the row is stored without its headers, so that no dead letter blocks the others. */
   private async insert(rows: readonly DeadLetterRow[]): Promise<void> {
     try {
       await insertDeadLetters(this.dataSource, rows);
@@ -123,7 +123,7 @@ export class DeadLetterCollector {
       attempts: countOf(headers[DEATH.attempts]) ?? countOf(failuresOf(headers)) ?? 0,
       headers: storable(headers),
       body: message.content,
-      diedAt: diedAt.getTime() > 0 ? diedAt : now, // JavaScript knows earlier times than PostgreSQL stores
+      diedAt: diedAt.getTime() > 0 ? diedAt : now, // JavaScript can represent earlier times than PostgreSQL can store.
       collectedAt: now,
     };
   }
@@ -133,19 +133,25 @@ function isDeathReason(reason: string | undefined): reason is DeathReason {
   return (DEATH_REASONS as readonly (string | undefined)[]).includes(reason);
 }
 
-/** The broker lists the latest first. The end of a wait for a retry is a death to it too, so the first says nothing. */
+/**
+ * Reads the latest `x-death` entry, which the broker lists first. The earliest entry would mislead, because the end of a retry delay also
+ * counts as a death.
+ */
 function lastDeathOf(headers: Record<string, unknown>): { readonly reason: DeathReason; readonly queue: string | undefined } {
   const last: unknown = Array.isArray(headers['x-death']) ? headers['x-death'][0] : undefined;
   const { reason, queue } = isRecord(last) ? last : {};
   return { reason: reason === 'delivery_limit' ? 'delivery-limit' : 'broker', queue: typeof queue === 'string' ? queue : undefined };
 }
 
-const MOST_ATTEMPTS = 1_000_000;
+const MAX_ATTEMPTS = 1_000_000;
 
 const countOf = (value: unknown): number | undefined =>
-  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= MOST_ATTEMPTS ? value : undefined;
+  typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= MAX_ATTEMPTS ? value : undefined;
 
-/** Ours carry the id of their death. Set aside by the broker itself: the same death has the same message, number and time. */
+/**
+ * Returns the key that identifies a death. Our own dead letters carry a death id. For messages that the broker dead-lettered, it is a
+ * digest of the message and its death count and time.
+ */
 function keyOf(message: ConsumeMessage, deathId: string | undefined): string {
   if (isUuid(deathId)) return deathId;
   const deaths = JSON.stringify(message.properties.headers?.['x-death'] ?? null);
@@ -153,6 +159,6 @@ function keyOf(message: ConsumeMessage, deathId: string | undefined): string {
 }
 
 function storable(headers: Record<string, unknown>): string {
-  // JSON writes both as escapes, in names as well as in values.
+  // Replaces NUL and unpaired surrogates, which JSON writes as escapes in both names and values.
   return JSON.stringify(headers).replace(/\\u0000|\\ud[89a-f][0-9a-f]{2}/gi, '\\ufffd');
 }

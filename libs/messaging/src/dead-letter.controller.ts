@@ -1,6 +1,6 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
 import type { Type } from '@nestjs/common';
-import { ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiNoContentResponse, ApiOkResponse } from '@nestjs/swagger';
 import type { ServiceName } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -16,9 +16,11 @@ import {
 } from './dead-letter.dto.js';
 import { DeadLetterService } from './dead-letter.service.js';
 
-/** The operator's calls of one service, under /api/dead-letters/<service>. Repeating one changes nothing: a settled letter answers 409. */
+/**
+ * Creates one service's operator API at /api/dead-letters/<service>. Repeating a call changes nothing, because a call on a settled dead
+ * letter returns 409.
+ */
 export function deadLetterController(service: ServiceName): Type {
-  @ApiTags('dead letters')
   @Controller(`api/dead-letters/${service}`)
   class DeadLetterController {
     constructor(private readonly deadLetters: DeadLetterService) {}
@@ -32,7 +34,7 @@ export function deadLetterController(service: ServiceName): Type {
       return this.deadLetters.list(caller, query);
     }
 
-    /** One of them, its payload without values. Looking is on record. */
+    /** One dead letter, with its payload's values hidden. The access is logged. */
     @Get(':deadLetterId')
     @Allows('dead-letters.read')
     @ApiOkResponse({ type: DeadLetterDetail })
@@ -41,7 +43,7 @@ export function deadLetterController(service: ServiceName): Type {
       return this.deadLetters.show(caller, id);
     }
 
-    /** Sends all that match to the queue they died in. */
+    /** Replays all matching dead letters to their original queue. */
     @Post('replays')
     @HttpCode(200)
     @Allows('dead-letters.replay')
@@ -59,7 +61,7 @@ export function deadLetterController(service: ServiceName): Type {
       await this.deadLetters.replay(caller, id, dto.why);
     }
 
-    /** Gives up one that cannot be read, or has died again after a replay. */
+    /** Discards a dead letter that is unreadable or has failed again after a replay. */
     @Post(':deadLetterId/discard')
     @HttpCode(204)
     @Allows('dead-letters.discard')

@@ -6,11 +6,11 @@ import { DEATH_REASONS } from './failure.js';
 
 const TYPES = [...EVENTS.map(({ message }) => message.type), 'unknown'];
 
-/** Which dead letters. */
+/** Selects dead letters. */
 export class DeadLetterFilterDto {
   @ApiPropertyOptional({ enum: DEATH_REASONS }) @IsOptional() @IsIn(DEATH_REASONS) reason?: string;
   @ApiPropertyOptional({ enum: TYPES }) @IsOptional() @IsIn(TYPES) type?: string;
-  /** Only those that died longer ago. */
+  /** Only dead letters older than this. */
   @ApiPropertyOptional({ minimum: 0 }) @IsOptional() @Type(() => Number) @IsInt() @Min(0) @Max(5_256_000) olderThanMinutes?: number;
 }
 
@@ -20,7 +20,7 @@ export class DeadLetterListDto extends DeadLetterFilterDto {
 }
 
 export class ReplayDto {
-  /** Why it is expected to work now; kept with the act. */
+  /** Why the replay is expected to succeed now. Stored with the action. */
   @ApiProperty({ minLength: 10, maxLength: 1000 }) @IsString() @Length(10, 1000) why!: string;
 }
 
@@ -29,7 +29,7 @@ export class ReplayAllDto extends DeadLetterFilterDto {
 }
 
 export class DiscardDto {
-  /** Why nothing is lost by it; kept with the act. */
+  /** Why discarding the dead letter loses nothing. Stored with the action. */
   @ApiProperty({ minLength: 20, maxLength: 1000 }) @IsString() @Length(20, 1000) why!: string;
 }
 
@@ -38,7 +38,7 @@ export class DeadLetterView {
   @ApiProperty({ format: 'uuid' }) deadLetterId!: string;
   @ApiProperty() type!: string;
   @ApiProperty({ enum: DEATH_REASONS }) reason!: string;
-  /** Without stack and without values. */
+  /** The error, without stack trace or values. */
   @ApiProperty() error!: string;
   @ApiProperty() attempts!: number;
   @ApiProperty() queue!: string;
@@ -59,12 +59,12 @@ export class DeadLetterActView {
 
 export class DeadLetterDetail extends DeadLetterView {
   @ApiProperty({ nullable: true, type: String }) messageId!: string | null;
-  /** The envelope and what the broker noted. */
+  /** The envelope and the headers that the broker added. */
   @ApiProperty({ type: Object }) headers!: Readonly<Record<string, unknown>>;
-  /** Fields, and the codes that identify the case; null when settled. */
+  /** The payload's fields, and the codes that identify the case. Null once settled. */
   @ApiProperty({ nullable: true, type: Object }) payload!: Record<string, unknown> | null;
   @ApiProperty({ nullable: true, type: String, enum: ['replayed', 'discarded'] }) settledAs!: string | null;
-  /** It cannot be read, or has died again after a replay. */
+  /** True if the message is unreadable or has failed again after a replay. */
   @ApiProperty() discardable!: boolean;
   @ApiProperty({ type: [DeadLetterActView] }) acts!: DeadLetterActView[];
 }

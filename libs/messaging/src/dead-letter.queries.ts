@@ -19,7 +19,7 @@ export interface DeadLetterRow {
 
 const COLUMNS = 'dead_letter_id, death_key, queue, message_id, type, reason, error, attempts, headers, body, died_at, collected_at';
 
-/** Row by row inside one statement: bodies of dead letters may be anything, and there are few. */
+/** Inserts with one VALUES tuple per row, because the bodies may be arbitrary and there are few rows. */
 export async function insertDeadLetters(source: DataSource, rows: readonly DeadLetterRow[]): Promise<void> {
   const width = 12;
   const tuples = rows.map(
@@ -44,7 +44,7 @@ export async function insertDeadLetters(source: DataSource, rows: readonly DeadL
   );
 }
 
-/** Which open dead letters; absent = any. */
+/** Selects open dead letters. An absent field matches everything. */
 export interface DeadLetterFilter {
   readonly reason?: string | undefined;
   readonly type?: string | undefined;
@@ -59,7 +59,7 @@ export interface ListedDeadLetter {
   readonly attempts: number;
   readonly queue: string;
   readonly diedAt: Date;
-  /** As text with microseconds, for the cursor. */
+  /** The row's position for the cursor, as a timestamp in text form with microseconds. */
   readonly position: string;
 }
 
@@ -67,7 +67,7 @@ const MATCHES = `settled_at IS NULL AND ($1::text IS NULL OR reason = $1) AND ($
 
 const parametersOf = (filter: DeadLetterFilter): unknown[] => [filter.reason ?? null, filter.type ?? null, filter.diedBefore ?? null];
 
-/** Oldest first: they have waited longest. */
+/** Lists the oldest first, because they have waited longest. */
 export async function listDeadLetters(
   tx: Tx,
   filter: DeadLetterFilter,
@@ -103,7 +103,7 @@ export async function findDeadLetter(tx: Tx, deadLetterId: string, lock: boolean
   return (result as StoredDeadLetter[])[0];
 }
 
-/** Some open ones, locked; those another operator is settling at this moment are passed over. */
+/** Locks and returns a batch of open dead letters. Skips those that another operator is settling. */
 export async function takeOpen(tx: Tx, filter: DeadLetterFilter, limit: number): Promise<StoredDeadLetter[]> {
   const result: unknown = await tx.query(
     `SELECT ${STORED} FROM dead_letter WHERE ${MATCHES} ORDER BY died_at, dead_letter_id LIMIT $4 FOR UPDATE SKIP LOCKED`,
@@ -112,7 +112,7 @@ export async function takeOpen(tx: Tx, filter: DeadLetterFilter, limit: number):
   return result as StoredDeadLetter[];
 }
 
-/** Settled: the record stays, the payload does not. */
+/** Settles dead letters, which keeps the record and deletes the payload. */
 export async function settle(tx: Tx, ids: readonly string[], as: 'replayed' | 'discarded', at: Date): Promise<void> {
   await tx.query('UPDATE dead_letter SET settled_at = $2, settled_as = $3, body = NULL WHERE dead_letter_id = ANY($1::uuid[])', [
     ids,

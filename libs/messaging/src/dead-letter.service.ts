@@ -11,13 +11,13 @@ import { replayOf } from './envelope.js';
 import type { Messaging } from './messaging.options.js';
 import { insertReplays } from './outbox.queries.js';
 import { payloadShape } from './payload-shape.js';
-import { headersToStartOver } from './settlement.js';
+import { replayHeadersOf } from './settlement.js';
 import { eventsQueue } from './topology.js';
 
 const DEFAULT_PAGE = 50;
 const REPLAYED_AT_ONCE = 200;
 
-/** What operators do with dead letters. Whoever looks into one or settles one is on record, in the same transaction. */
+/** The operators' actions on dead letters. Viewing or settling one is audited in the same transaction. */
 export class DeadLetterService {
   constructor(
     private readonly messaging: Messaging,
@@ -40,7 +40,7 @@ export class DeadLetterService {
 
   async show(caller: AccessContext, deadLetterId: string): Promise<DeadLetterDetail> {
     return this.transactions.run(caller, async (tx) => {
-      const letter = await found(tx, deadLetterId, false);
+      const letter = await requireDeadLetter(tx, deadLetterId, false);
       await this.record(tx, caller, [letter], 'shown', null);
       const acts = await actsOn(tx, deadLetterId);
       const { type, reason, error, attempts, queue, messageId, headers, settledAs } = letter;
@@ -54,14 +54,17 @@ export class DeadLetterService {
     });
   }
 
-  /** Sends it again, to the queue it died in and no other; leaves through the outbox of the same transaction. Its alert stands until it is handled. */
+  /**
+   * Resends the message only to its original queue, through the outbox in the same transaction. The dead letter's alert remains active
+   * until the message is handled.
+   */
   async replay(caller: AccessContext, deadLetterId: string, why: string): Promise<void> {
     await this.transactions.run(caller, async (tx) => {
-      await this.replayAll(tx, caller, [await open(tx, deadLetterId)], why);
+      await this.replayAll(tx, caller, [await lockOpenDeadLetter(tx, deadLetterId)], why);
     });
   }
 
-  /** Every open one that matches and had died when asked. In steps: each commits for itself, none is sent without its record. */
+  /** Replays every matching dead letter that was open at the time of the request. Each batch commits together with its audit records. */
   async replayMatching(caller: AccessContext, filter: DeadLetterFilterDto, why: string): Promise<number> {
     const now = this.clock.now();
     const matching = this.filterOf(filter);
@@ -79,13 +82,13 @@ export class DeadLetterService {
 
   async discard(caller: AccessContext, deadLetterId: string, why: string): Promise<void> {
     await this.transactions.run(caller, async (tx) => {
-      const letter = await open(tx, deadLetterId);
+      const letter = await lockOpenDeadLetter(tx, deadLetterId);
       if (!isDiscardable(letter)) {
         throw new Problem('dead-letter-needed', 409, 'This message would not be sent again. Fix the cause, then replay it.');
       }
       await settle(tx, [letter.deadLetterId], 'discarded', this.clock.now());
       await this.record(tx, caller, [letter], 'discarded', why);
-      await this.alerts.end(tx, [letter.deadLetterId, ...formerOf([letter])]);
+      await this.alerts.end(tx, [letter.deadLetterId, ...originalsOf([letter])]);
     });
   }
 
@@ -93,9 +96,9 @@ export class DeadLetterService {
     const replays = letters.map(({ deadLetterId, headers }) => ({
       outboxId: newId(),
       deadLetterId,
-      headers: headersToStartOver(deadLetterId, headers),
+      headers: replayHeadersOf(deadLetterId, headers),
     }));
-    // What a service sends is its own, also when an operator asked for it.
+    // Replays are sent in the system context, even if an operator requested them.
     await asSystem(tx, () => insertReplays(tx, eventsQueue(this.messaging.service), replays));
     await settle(
       tx,
@@ -104,7 +107,7 @@ export class DeadLetterService {
       this.clock.now(),
     );
     await this.record(tx, caller, letters, 'replayed', why);
-    await this.alerts.end(tx, formerOf(letters));
+    await this.alerts.end(tx, originalsOf(letters));
   }
 
   private async record(
@@ -136,22 +139,28 @@ function viewOf({ deadLetterId, type, reason, error, attempts, queue, diedAt }: 
   return { deadLetterId, type, reason, error, attempts, queue, diedAt: diedAt.toISOString() };
 }
 
-/** A letter may be the one word of a danger, a bar or an erasure, and operators do not see what it says: it is tried again before it is given up. */
+/**
+ * Whether a dead letter may be discarded. A readable one must be replayed first: it may be the only report of a danger, a bar or an
+ * erasure, and operators cannot see its content.
+ */
 function isDiscardable({ reason, headers }: StoredDeadLetter): boolean {
   return reason === 'unreadable' || reason === 'invalid-envelope' || replayOf(headers) !== undefined;
 }
 
-/** What they were before they died again. Telling of a letter ends that; of one that is settled first, nobody tells any more. */
-const formerOf = (letters: readonly StoredDeadLetter[]): string[] => letters.flatMap(({ headers }) => replayOf(headers) ?? []);
+/**
+ * Returns the original dead letters of failed replays. Alerting normally resolves those, but a dead letter that is settled first is never
+ * alerted.
+ */
+const originalsOf = (letters: readonly StoredDeadLetter[]): string[] => letters.flatMap(({ headers }) => replayOf(headers) ?? []);
 
-async function found(tx: Tx, deadLetterId: string, lock: boolean): Promise<StoredDeadLetter> {
+async function requireDeadLetter(tx: Tx, deadLetterId: string, lock: boolean): Promise<StoredDeadLetter> {
   const letter = await findDeadLetter(tx, deadLetterId, lock);
   if (letter === undefined) throw new Problem('not-found', 404, 'There is no such dead letter.');
   return letter;
 }
 
-async function open(tx: Tx, deadLetterId: string): Promise<StoredDeadLetter> {
-  const letter = await found(tx, deadLetterId, true);
+async function lockOpenDeadLetter(tx: Tx, deadLetterId: string): Promise<StoredDeadLetter> {
+  const letter = await requireDeadLetter(tx, deadLetterId, true);
   if (letter.settledAt !== null)
     throw new Problem('dead-letter-settled', 409, `This dead letter was already ${letter.settledAs ?? 'settled'}.`);
   return letter;

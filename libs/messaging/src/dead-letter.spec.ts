@@ -85,7 +85,7 @@ async function oneDeadLetter(message = submitted()): Promise<string> {
   return letter?.deadLetterId ?? '';
 }
 
-/** Alerts that leave from now on. */
+/** Collects the alerts that are published from now on. */
 async function alerts(): Promise<{ raised: () => AttentionRaised[]; cleared: () => string[] }> {
   const [raised, cleared] = [
     await probe.tap('safeguard.events', AttentionRaised.type),
@@ -106,7 +106,7 @@ async function whileNoAlertCanBeRaised(work: () => Promise<void>): Promise<void>
   }
 }
 
-test('AL-33: operators and the authority are told once for each case, in codes, until all of it is dealt with', async () => {
+test('AL-33 alerts operators and the authority once per case, using only codes, until all its dead letters are resolved', async () => {
   const { raised, cleared } = await alerts();
   const [message, other] = [submitted(), submitted()];
   for (const each of [message, message, message, other]) await probe.sendEvent(each);
@@ -128,7 +128,7 @@ test('AL-33: operators and the authority are told once for each case, in codes, 
     ]);
     return rows.map(({ id }) => id);
   };
-  // One alert may be raised before the last of its letters is counted to it.
+  // An alert may be raised before its last dead letter is attached to it.
   const [discarded, failing, handled] = (await until(async () => {
     const all = await behind();
     return all.length === 3 && all;
@@ -136,7 +136,7 @@ test('AL-33: operators and the authority are told once for each case, in codes, 
   await settle(discarded, 'replay');
   await settle(await until(async () => (await behind()).find((id) => ![discarded, failing, handled].includes(id))), 'discard');
   await settle(failing, 'replay');
-  // It died again as a letter of its own, which stands in its place.
+  // The replay failed and became a new dead letter, which replaces the original.
   const again = await until(async () => (await behind()).find((id) => ![discarded, failing, handled].includes(id)));
   script.events = () => undefined;
   await settle(handled, 'replay');
@@ -147,7 +147,7 @@ test('AL-33: operators and the authority are told once for each case, in codes, 
   expect([cleared(), raised().length]).toEqual([[key], 3]);
 });
 
-test('AL-33: an alert that dies itself is told of once and goes round no circle', async () => {
+test('AL-33 is raised once for a dead-lettered alert and causes no loop', async () => {
   const { raised } = await alerts();
   const dies = (message: object) => probe.sendEvent(message, { exchange: '', key: 'country-risk.dead' });
   const lost = { code: 'AL-17', severity: 'critical', dedupeKey: 'AL-17:x', caseRef: newId(), country: null, dueAt: null } as const;
@@ -161,7 +161,7 @@ test('AL-33: an alert that dies itself is told of once and goes round no circle'
   expect(raised()).toHaveLength(1);
 });
 
-test.each(['replay', 'discard'] as const)('AL-33 ends also when what died again is settled (%s) before it was told of', async (as) => {
+test.each(['replay', 'discard'] as const)('AL-33 is cleared even if a failed replay is settled (%s) before it has an alert', async (as) => {
   const { raised, cleared } = await alerts();
   const first = await oneDeadLetter();
   const { dedupeKey } = await until(() => raised()[0]);
@@ -177,7 +177,7 @@ test.each(['replay', 'discard'] as const)('AL-33 ends also when what died again 
   expect(cleared()).toEqual([dedupeKey]);
 });
 
-test('operators alone may ask', async () => {
+test('only operators have access', async () => {
   const id = await oneDeadLetter();
   for (const call of [
     http().get(PATH),
@@ -192,7 +192,7 @@ test('operators alone may ask', async () => {
   expect((await db.query('SELECT 1 FROM dead_letter_act')).rowCount).toBe(0);
 });
 
-test('the list says reason, type and age, filters by each, and pages by cursor', async () => {
+test('the list shows reason, type and age, filters by each, and pages by cursor', async () => {
   for (let i = 0; i < 5; i += 1) await probe.sendEvent(submitted());
   await probe.sendEvent(submitted(), { content: Buffer.from('{') });
   await open(6);
@@ -240,7 +240,7 @@ test.each(['x', Buffer.from('["a","b"]').toString('base64url'), Buffer.from('["2
   },
 );
 
-test('shown are the fields and the codes that identify the case; no value of facts or evidence; and looking is on record', async () => {
+test('the detail shows field names and case codes but no fact or evidence values, and the access is logged', async () => {
   const message = submitted({ facts: baselineFacts({ seriousIllness: 'yes' }), evidence: baselineEvidence('2026-03-01') });
   const id = await oneDeadLetter(message);
   const { body } = await http().get(`${PATH}/${id}`).set(operator).expect(200);
@@ -268,7 +268,7 @@ test('shown are the fields and the codes that identify the case; no value of fac
   expect(rows).toEqual([{ act: 'shown', acted_by: expect.stringContaining('|otto') as string, organisation: 'operations' }]);
 });
 
-test('of a payload that cannot be read, or names nobody declared, only sizes and counts are shown', async () => {
+test('only sizes and counts are shown for an unreadable payload or undeclared names', async () => {
   await probe.sendEvent(submitted(), { content: Buffer.from([0xff, 0xfe]) });
   const [unreadable] = await open(1);
   expect(
@@ -289,7 +289,7 @@ test('of a payload that cannot be read, or names nobody declared, only sizes and
   expect(JSON.stringify(body.payload)).not.toContain('Maria');
 });
 
-test('replayed, it goes to the queue it died in and no other, starts over, and is on record with who and why', async () => {
+test('a replay goes only to the original queue, resets its attempts, and is logged with the user and reason', async () => {
   const message = submitted();
   const id = await oneDeadLetter(message);
   const others = await probe.tap('safeguard.events', 'return.#');
@@ -309,7 +309,7 @@ test('replayed, it goes to the queue it died in and no other, starts over, and i
   await http().post(`${PATH}/${id}/discard`).set(operator).send({ why: 'no longer needed at all' }).expect(409);
 });
 
-test('a replayed message that fails again is a new dead letter with its attempts counted anew', async () => {
+test('a replayed message that fails again becomes a new dead letter with a fresh attempt count', async () => {
   const id = await oneDeadLetter();
   script.events = () => {
     throw new Error('still not');
@@ -320,7 +320,7 @@ test('a replayed message that fails again is a new dead letter with its attempts
   expect(rows).toEqual([{ reason: 'retries-exhausted', attempts: 5, error: 'Error: still not' }]);
 });
 
-test('a message set aside by the broker (delivery limit) can be replayed too', async () => {
+test('a message that the broker dead-lettered at its delivery limit can be replayed', async () => {
   await probe.channel.deleteQueue('country-risk.retry.60ms', { ifUnused: false }).catch(() => undefined);
   const message = submitted();
   const messageId = newId();
@@ -340,7 +340,7 @@ test('a message set aside by the broker (delivery limit) can be replayed too', a
         },
         { count: 1, reason: 'expired', queue: 'country-risk.retry.60ms' },
       ],
-      // It had failed once before, and waited.
+      // The message had failed once before and waited for its retry.
       'x-first-death-reason': 'expired',
       'x-first-death-queue': 'country-risk.retry.60ms',
     },
@@ -358,7 +358,7 @@ test('a message set aside by the broker (delivery limit) can be replayed too', a
   expect(seen).toEqual([messageId]);
 });
 
-test('all that match are replayed at once, set-wise, each on record; the others stay', async () => {
+test('all matching dead letters are replayed in batches and each is logged, while the others remain open', async () => {
   for (let i = 0; i < 250; i += 1) await probe.sendEvent(submitted());
   await probe.sendEvent(submitted(), { content: Buffer.from('{') });
   await until(async () => (await db.query('SELECT 1 FROM dead_letter')).rowCount === 251);
@@ -372,7 +372,7 @@ test('all that match are replayed at once, set-wise, each on record; the others 
   await open(1);
 });
 
-test('two operators replaying the same at once send it once', async () => {
+test('concurrent replays of one dead letter send it once', async () => {
   const id = await oneDeadLetter();
   const seen: string[] = [];
   script.events = (batch) => void seen.push(...batch.map((message) => message.id));
@@ -397,7 +397,7 @@ async function expectNeeded(deadLetterId: string): Promise<void> {
   expect((await http().get(path).set(operator)).body).toMatchObject({ discardable: false, settledAs: null, acts: [{ act: 'shown' }] });
 }
 
-test('what a mended or newer service could handle is not discarded untried: nobody would say it again', async () => {
+test('a message that a fixed or newer service could handle cannot be discarded without a replay', async () => {
   const erased = messageOf(ReturnErased, { caseRef: newId(), left: 'nothing', at: '2026-03-01T10:00:00.000Z' });
   await probe.sendEvent(submitted());
   await probe.sendEvent(erased, { headers: { 'cloudEvents:dataschema': 'urn:safeguard:message:return.erased:2' } });
@@ -405,7 +405,7 @@ test('what a mended or newer service could handle is not discarded untried: nobo
   for (const { deadLetterId } of await open(3)) await expectNeeded(deadLetterId);
 });
 
-test('it is discarded once it has died again after a replay', async () => {
+test('a message can be discarded once its replay has failed', async () => {
   const first = await oneDeadLetter();
   await expectNeeded(first);
   await settle(first, 'replay');
@@ -413,7 +413,7 @@ test('it is discarded once it has died again after a replay', async () => {
   await settle(again?.deadLetterId ?? '', 'discard');
 });
 
-test('discarded only with a reason; the record stays, the payload does not', async () => {
+test('discarding needs a reason, keeps the record and deletes the payload', async () => {
   await probe.sendEvent(submitted(), { content: Buffer.from('{') });
   const id = (await open(1))[0]?.deadLetterId ?? '';
   await http().post(`${PATH}/${id}/discard`).set(operator).send({ why: 'too short' }).expect(422);
@@ -428,14 +428,14 @@ test('discarded only with a reason; the record stays, the payload does not', asy
   });
 });
 
-test('what does not exist is not found, what is no id is named', async () => {
+test('an unknown id gives 404, and a malformed id is rejected', async () => {
   await http().get(`${PATH}/${newId()}`).set(operator).expect(404);
   await http().post(`${PATH}/${newId()}/replay`).set(operator).send({ why: 'rulebook repaired' }).expect(404);
   const { status } = await http().get(`${PATH}/first`).set(operator);
   expect([400, 404, 422]).toContain(status);
 });
 
-test('a dead letter with headers nobody can store, or a body that names nobody, is stored and told of, and holds up no other', async () => {
+test('a dead letter with unstorable headers or without a case is stored and alerted, and blocks no other', async () => {
   const [odd, usual] = [newId(), newId()];
   await probe.sendEvent(submitted(), {
     id: odd,
@@ -461,7 +461,7 @@ test('a dead letter with headers nobody can store, or a body that names nobody, 
   await until(async () => (await db.query('SELECT FROM dead_letter WHERE alert_key IS NOT NULL')).rowCount === 2);
 });
 
-test('renewals that are nested without end lie by case like others: shown, replayed, and erased with their person', async () => {
+test('deeply nested renewal messages are still split by case, and can be shown, replayed and erased', async () => {
   const [erased, other] = [newId(), newId()];
   const deep = `${'['.repeat(10_000)}${']'.repeat(10_000)}`;
   const content = Buffer.from(`{"more":${deep},"cases":[{"caseRef":"${erased}","revision":${deep}},{"caseRef":"${other}"}]}`);
@@ -471,12 +471,12 @@ test('renewals that are nested without end lie by case like others: shown, repla
     await settle(deadLetterId, 'replay');
   }
   await open(2);
-  await app.get(Transactions).run(SYSTEM, (tx) => app.get(DeadLetterAlerts).forget(tx, [erased]));
+  await app.get(Transactions).run(SYSTEM, (tx) => app.get(DeadLetterAlerts).deleteForCases(tx, [erased]));
   const { rows } = await db.query(`SELECT DISTINCT headers ->> 'cloudEvents:subject' AS subject FROM dead_letter`);
   expect(rows).toEqual([{ subject: other }]);
 });
 
-test('an erasure removes a replayed message that failed again, and its earlier record, before the new failure has an alert', async () => {
+test('an erasure deletes a failed replay and its original dead letter, even before the failure has an alert', async () => {
   const { raised, cleared } = await alerts();
   const message = submitted();
   const first = await oneDeadLetter(message);
@@ -484,13 +484,13 @@ test('an erasure removes a replayed message that failed again, and its earlier r
   await whileNoAlertCanBeRaised(async () => {
     await settle(first, 'replay');
     await open(1);
-    await app.get(Transactions).run(SYSTEM, (tx) => app.get(DeadLetterAlerts).forget(tx, [message.caseRef]));
+    await app.get(Transactions).run(SYSTEM, (tx) => app.get(DeadLetterAlerts).deleteForCases(tx, [message.caseRef]));
   });
   expect((await db.query('SELECT settled_as FROM dead_letter')).rows).toEqual([]);
   await until(() => cleared().includes(dedupeKey));
 });
 
-test('a dead letter waits in its queue while the database is away, and is stored once', async () => {
+test('a dead letter waits in its queue while the database is down, and is stored once', async () => {
   await db.query('ALTER TABLE dead_letter RENAME TO dead_letter_away');
   await probe.sendEvent(submitted());
   await until(async () => (await probe.channel.checkQueue('country-risk.dead')).consumerCount === 1);

@@ -7,7 +7,7 @@ export interface Received<T> {
   readonly type: string;
   readonly subject: string;
   readonly time: string;
-  /** 1 the first time. */
+  /** The attempt number, starting at 1. */
   readonly attempt: number;
   readonly data: T;
 }
@@ -35,9 +35,9 @@ interface Unsettled {
 const LAGGARD_MS = 100;
 
 /**
- * Acknowledges on the channel that delivered, and no other: tags of a new channel mean other messages. What is finished in
- * order of delivery goes with one `ack(last, multiple)`; what finishes behind a slow one is acknowledged singly a little later,
- * so that it never blocks the window.
+ * Acknowledges messages only on the channel that delivered them, because tags on a new channel mean other messages. Messages finished in
+ * delivery order share one `ack(last, multiple)`. Messages that finish before an earlier, slow message are acknowledged singly a little
+ * later, so that the slow message never blocks the prefetch window.
  */
 export class Session {
   private order: Unsettled[] = [];
@@ -55,7 +55,7 @@ export class Session {
     return this.channel === channel;
   }
 
-  /** The channel is gone; the broker will deliver again whatever was not acknowledged. */
+  /** Ends the session of a closed channel. The broker redelivers all unacknowledged messages. */
   end(): void {
     this.alive = false;
     clearTimeout(this.laggards);
@@ -69,7 +69,7 @@ export class Session {
     this.open.set(message, unsettled);
   }
 
-  /** Everything to be done about these is done and committed. */
+  /** Marks messages whose handling is finished and committed. */
   done(messages: readonly ConsumeMessage[]): void {
     if (!this.alive) return;
     for (const message of messages) {
@@ -95,7 +95,8 @@ export class Session {
 
   private acknowledgeLaggards(): void {
     for (const { message, state } of this.order) if (state === 'done') this.ack(message, false);
-    // Forgotten at once: a whole queue may pass behind one slow message, and a tag that is acknowledged twice closes the channel.
+    // Removes acknowledged messages from the list at once. A whole queue may be processed while one slow message is open, and acknowledging
+    // a tag twice closes the channel.
     this.order = this.order.filter(({ state }) => state === 'open');
   }
 
@@ -104,7 +105,7 @@ export class Session {
     try {
       this.channel.ack(message, multiple);
     } catch {
-      this.alive = false; // closing under our hands: the broker delivers again
+      this.alive = false; // The channel is closing, so the broker will redeliver.
     }
   }
 }

@@ -19,7 +19,7 @@ const headers = (changes: Record<string, unknown> = {}): Record<string, unknown>
 const read = (changes?: Record<string, unknown>): ReturnType<typeof readEnvelope> =>
   readEnvelope({ properties: { headers: headers(changes) as Headers } as never });
 
-test('headers are those of a CloudEvent 1.0 in binary mode, with W3C trace context', () => {
+test('message headers conform to CloudEvents 1.0 in binary mode, with W3C trace context', () => {
   expect(headers()).toEqual({
     'cloudEvents:specversion': '1.0',
     'cloudEvents:id': expect.any(String) as string,
@@ -32,7 +32,7 @@ test('headers are those of a CloudEvent 1.0 in binary mode, with W3C trace conte
   });
 });
 
-test('what is written is read back', () => {
+test('an envelope that is written can be read back', () => {
   expect(read()).toMatchObject({
     type: 'return.submitted',
     version: 1,
@@ -54,10 +54,10 @@ test.each([
   ['cloudEvents:time', 'yesterday', 'time'],
   ['cloudEvents:dataschema', 'urn:safeguard:message:return.revised:1', 'dataschema'],
   ['cloudEvents:dataschema', 'urn:safeguard:message:return.submitted:0', 'dataschema'],
-])('%s = %p is no envelope', (name, value, text) => {
+])('%s = %p is not a valid envelope', (name, value, text) => {
   expect(read({ [name]: value })).toContain(text);
 });
 
-test.each([-1, 1.5, '2', Number.NaN])('a count of attempts that is %p is none', (value) => {
+test.each([-1, 1.5, '2', Number.NaN])('an attempt count of %p is read as zero', (value) => {
   expect(read({ 'x-safeguard-attempt': value })).toMatchObject({ failures: 0 });
 });

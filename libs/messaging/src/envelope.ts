@@ -5,8 +5,8 @@ import type { Trace } from '@safeguard/platform';
 import type { MessageClass } from '@safeguard/contracts';
 
 /**
- * CloudEvents 1.0 in binary mode (AMQP protocol binding 1.0.2): attributes are headers with this prefix, the body is the
- * payload alone. Trace context travels as W3C `traceparent` beside them, where instrumentations look for it.
+ * Messages use CloudEvents 1.0 in binary mode (AMQP protocol binding 1.0.2). Attributes are headers with this prefix, and the body is only
+ * the payload. Trace context travels in the W3C `traceparent` header, where instrumentation expects it.
  */
 const PREFIX = 'cloudEvents:';
 const SCHEMA = 'urn:safeguard:message:';
@@ -16,7 +16,7 @@ const MAX_SUBJECT = 200;
 
 /** How often handling this copy of the message has failed before. */
 export const ATTEMPT_HEADER = 'x-safeguard-attempt';
-/** The dead letter that an operator sent again as this message. */
+/** The id of the dead letter that an operator replayed as this message. */
 export const REPLAY_HEADER = 'x-safeguard-replay-of';
 
 export interface Envelope {
@@ -61,7 +61,7 @@ function text(headers: MessagePropertyHeaders | Headers | undefined, name: strin
   return typeof value === 'string' ? value : undefined;
 }
 
-/** The type a message claims, without judging the rest: what it is grouped by. */
+/** Returns the type that a message claims, without validating the rest. Batches are grouped by it. */
 export function claimedType(message: Pick<ConsumeMessage, 'properties'>): string | undefined {
   return text(message.properties.headers, `${PREFIX}type`);
 }
@@ -81,7 +81,7 @@ export function failuresOf(headers: MessagePropertyHeaders | undefined): number 
   return typeof failures === 'number' && Number.isInteger(failures) && failures > 0 ? failures : 0;
 }
 
-/** The envelope, or the sentence that says what is wrong with it. */
+/** Returns the envelope, or a sentence that says what is wrong with it. */
 export function readEnvelope(message: Pick<ConsumeMessage, 'properties'>): Envelope | string {
   const { headers } = message.properties;
   const attribute = (name: string): string | undefined => text(headers, `${PREFIX}${name}`);

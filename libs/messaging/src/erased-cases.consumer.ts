@@ -5,7 +5,7 @@ import type { Received } from './delivery.js';
 import { ErasedCases } from './erased-cases.js';
 import { Inbox } from './inbox.js';
 
-/** For every service that holds something of cases. */
+/** Receives erasures in every service that holds case data. */
 @Controller()
 export class ErasedCasesConsumer {
   constructor(

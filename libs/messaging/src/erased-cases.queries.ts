@@ -3,7 +3,7 @@ import type { LeftOfCase } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
 
-/** For a migration of a service that holds something of cases; its functions `acts_for_the_system` are there. */
+/** The migration SQL for a service that holds case data. It requires the function `acts_for_the_system`. */
 export const erasedCasesSql = (role: string): string => `
 CREATE TABLE erased_case (
   case_ref uuid PRIMARY KEY,
@@ -18,7 +18,7 @@ GRANT SELECT, INSERT, UPDATE, DELETE ON erased_case TO ${role};`;
 
 const ORDER = `ARRAY[${LEFT_OF_CASE.map((left) => `'${left}'`).join(', ')}]`;
 
-export const isLess = (one: LeftOfCase, other: LeftOfCase): boolean => LEFT_OF_CASE.indexOf(one) > LEFT_OF_CASE.indexOf(other);
+export const leavesLess = (one: LeftOfCase, other: LeftOfCase): boolean => LEFT_OF_CASE.indexOf(one) > LEFT_OF_CASE.indexOf(other);
 
 export async function noteErased(tx: Tx, cases: readonly (readonly [string, LeftOfCase])[], at: Date): Promise<void> {
   await tx.query(
@@ -31,17 +31,17 @@ export async function noteErased(tx: Tx, cases: readonly (readonly [string, Left
 
 export function dueCases(
   tx: Tx,
-  toldBefore: Date,
+  notifiedBefore: Date,
   { limit, except }: Portion,
 ): Promise<{ readonly caseRef: string; readonly left: LeftOfCase }[]> {
   return tx.query(
     `SELECT case_ref AS "caseRef", left_of_case AS left FROM erased_case WHERE reduced_at IS NULL AND told_at <= $1 AND case_ref <> ALL ($3)
       ORDER BY told_at LIMIT $2 FOR UPDATE SKIP LOCKED`,
-    [toldBefore, limit, except],
+    [notifiedBefore, limit, except],
   );
 }
 
-/** Those of the cases whose person was erased, as this service was told. */
+/** Filters `caseRefs` to the cases whose person this service has recorded as erased. */
 export async function erasedAmong(tx: Tx, caseRefs: readonly string[]): Promise<ReadonlySet<string>> {
   if (caseRefs.length === 0) return new Set();
   const rows = await tx.query<{ ref: string }[]>('SELECT case_ref AS ref FROM erased_case WHERE case_ref = ANY ($1::uuid[])', [caseRefs]);
@@ -53,7 +53,7 @@ export async function markReduced(tx: Tx, caseRefs: readonly string[], at: Date)
   await tx.query('UPDATE erased_case SET reduced_at = $2 WHERE case_ref = ANY ($1::uuid[])', [caseRefs, at]);
 }
 
-export async function forgetCases(tx: Tx, before: Date, limit: number): Promise<void> {
+export async function deleteOldErasureRecords(tx: Tx, before: Date, limit: number): Promise<void> {
   await tx.query(
     `DELETE FROM erased_case WHERE case_ref = ANY (ARRAY(SELECT case_ref FROM erased_case
       WHERE left_of_case = 'nothing' AND reduced_at < $1 LIMIT $2 FOR UPDATE SKIP LOCKED))`,

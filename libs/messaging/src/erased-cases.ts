@@ -6,20 +6,23 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
 import { DeadLetterAlerts } from './dead-letter-alerts.service.js';
-import { dueCases, forgetCases, isLess, markReduced, noteErased } from './erased-cases.queries.js';
+import { dueCases, deleteOldErasureRecords, leavesLess, markReduced, noteErased } from './erased-cases.queries.js';
 
 const BATCH = 200;
-/** What was being written of a case when it was erased has committed by then, and is reduced with the rest. */
+/**
+ * The wait before an erased case is reduced. By then, writes that were in progress during the erasure have committed, so their data is
+ * deleted too.
+ */
 const SETTLED_AFTER_MS = 60_000;
-/** Nothing still arrives of a case that ended a year ago. */
+/** How long an erased case is remembered. No more messages arrive about a case that ended a year ago. */
 const REMEMBERED_MS = 365 * DAY_MS;
 
-/** Takes from the named cases whatever is more than `left`; done twice it does no more than once. */
+/** Deletes the data of these cases, except what `left` says must remain. Must be idempotent. */
 export type ReduceCases = (tx: Tx, caseRefs: readonly string[], left: LeftOfCase) => Promise<void>;
 
 /**
- * Cases whose person was erased, for a service that holds something of them. The message only leaves a row: it keeps out what still arrives
- * of the case, and is worked off in batches, also after a stop.
+ * Tracks the cases whose person was erased, for a service that holds case data. The message only writes a row, which blocks later messages
+ * about the case. The rows are processed in batches, even after a restart.
  */
 @Injectable()
 export class ErasedCases {
@@ -29,17 +32,17 @@ export class ErasedCases {
     private readonly clock: Clock,
   ) {}
 
-  /** Told twice, or out of order, the least that was to be left counts. */
+  /** Records erasures. If a case's erasure messages are repeated or out of order, the erasure that retains the least data applies. */
   async note(tx: Tx, messages: readonly ReturnErased[]): Promise<void> {
     const least = new Map<string, LeftOfCase>();
     for (const { caseRef, left } of messages) {
       const known = least.get(caseRef.toLowerCase());
-      if (known === undefined || isLess(left, known)) least.set(caseRef.toLowerCase(), left);
+      if (known === undefined || leavesLess(left, known)) least.set(caseRef.toLowerCase(), left);
     }
     await noteErased(tx, [...least], this.clock.now());
   }
 
-  /** Reduces a batch of what is due, each with its audit entry in the same commit. Returns how many. */
+  /** Deletes the erased data of a batch of due cases, and commits an audit entry with each. Returns the number of cases. */
   reduceDue(portions: Portions, reduce: ReduceCases): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
@@ -49,11 +52,11 @@ export class ErasedCases {
         if (caseRefs.length > 0) await reduce(tx, caseRefs, left);
       }
       const reduced = due.map(({ caseRef }) => caseRef);
-      await this.deadLetters.forget(tx, reduced);
+      await this.deadLetters.deleteForCases(tx, reduced);
       await markReduced(tx, reduced, at);
       const entries = due.map(({ caseRef, left }) => ({ action: 'case.reduce', caller: SYSTEM, subject: caseRef, detail: { left } }));
       await recordAudit(tx, entries, at);
-      await forgetCases(tx, new Date(at.getTime() - REMEMBERED_MS), BATCH);
+      await deleteOldErasureRecords(tx, new Date(at.getTime() - REMEMBERED_MS), BATCH);
       return due.length;
     });
   }

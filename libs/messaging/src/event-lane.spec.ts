@@ -50,7 +50,7 @@ async function deadLetter(messageId: string): Promise<Record<string, unknown>> {
   });
 }
 
-test('a handler gets what arrived while it was busy, one type at a time, never more than a batch', async () => {
+test('a handler gets the messages that arrived while it was busy, one type at a time and at most one batch', async () => {
   const batches: Received<ReturnSubmitted>[][] = [];
   let open: () => void = () => undefined;
   const gate = new Promise<void>((resolve) => (open = resolve));
@@ -60,20 +60,20 @@ test('a handler gets what arrived while it was busy, one type at a time, never m
   };
   await probe.sendEvent(submitted());
   await probe.sendEvent(submitted());
-  await until(() => batches.length === 2); // two at a time
+  await until(() => batches.length === 2); // Two batches run at a time.
   const later = Array.from({ length: 300 }, () => submitted());
   await Promise.all(later.map((message) => probe.sendEvent(message)));
-  // Prefetch: two batches are in hand at most, and the rest stays with the broker, for whatever replica is free.
+  // The prefetch holds at most two batches. The rest stays with the broker for any free replica.
   await until(async () => (await probe.depth('country-risk.events')) === 302 - 2 * 128, undefined, 'the rest to be left in the queue');
-  expect(batches).toHaveLength(2); // bounded: no third while two run
+  expect(batches).toHaveLength(2); // No third batch starts while two run.
   open();
   await until(() => batches.flat().length === 302);
   expect(Math.max(...batches.map((batch) => batch.length))).toBeLessThanOrEqual(128);
-  expect(batches.length).toBeLessThan(20); // they came in batches, not one by one
+  expect(batches.length).toBeLessThan(20); // The messages came in batches, not one by one.
   await settled();
 });
 
-test('what a handler gets says id, type, subject, time and attempt, and is an instance of its class', async () => {
+test('a handler receives id, type, subject, time, attempt and an instance of the message class', async () => {
   const seen: Received<ReturnSubmitted>[] = [];
   risk.script.events = (batch) => void seen.push(...batch);
   const message = submitted();
@@ -83,7 +83,7 @@ test('what a handler gets says id, type, subject, time and attempt, and is an in
   expect(seen[0]?.data).toBeInstanceOf(ReturnSubmitted);
 });
 
-test('a batch that fails is done again one by one, so that one bad message holds up no other', async () => {
+test('a failed batch is retried one by one, so that one bad message blocks no other', async () => {
   const bad = submitted();
   const done = new Set<string>();
   const sizes: number[] = [];
@@ -108,7 +108,7 @@ test('a batch that fails is done again one by one, so that one bad message holds
   await until(() => done.size === 11);
 });
 
-test('a failing message climbs the ladder with growing waits and ends as a dead letter with reason, attempts and original headers', async () => {
+test('a failing message is retried with growing delays, then dead-lettered with reason, attempts and original headers', async () => {
   const attempts: { attempt: number; at: number }[] = [];
   risk.script.events = ([message]) => {
     attempts.push({ attempt: message?.attempt ?? 0, at: performance.now() });
@@ -127,7 +127,7 @@ test('a failing message climbs the ladder with growing waits and ends as a dead 
   expect(letter).toMatchObject({
     reason: 'retries-exhausted',
     attempts: 5,
-    error: 'Error: the rulebook is being repaired', // first line, no stack
+    error: 'Error: the rulebook is being repaired', // Only the first line, without the stack.
     queue: 'country-risk.events',
     type: 'return.submitted',
     headers: {
@@ -141,7 +141,7 @@ test('a failing message climbs the ladder with growing waits and ends as a dead 
   await settled();
 });
 
-test('a message that works at the third attempt is handled and nobody hears of it again', async () => {
+test('a message that succeeds at the third attempt is handled and leaves no dead letter', async () => {
   const attempts: number[] = [];
   risk.script.events = ([message]) => {
     attempts.push(message?.attempt ?? 0);
@@ -154,7 +154,7 @@ test('a message that works at the third attempt is handled and nobody hears of i
   expect((await db.query('SELECT 1 FROM dead_letter')).rowCount).toBe(0);
 });
 
-test('while one message waits for its retry, others go on', async () => {
+test('other messages are handled while one message waits for its retry', async () => {
   const bad = submitted();
   const good: string[] = [];
   risk.script.events = (batch) => {
@@ -212,7 +212,7 @@ test.each([
   await settled();
 });
 
-test('a message of a type this service has no handler for is a dead letter, not a loop', async () => {
+test('a message of a type without a handler is dead-lettered instead of being redelivered in a loop', async () => {
   const approved = messageOf(ReturnApproved, {
     ...{ caseRef: newId(), revision: 1, version: 1, authority: 'a', destinationCountry: null, at: '2026-03-01T00:00:00Z' },
     outcomeDigest: 'a'.repeat(64),
@@ -222,7 +222,7 @@ test('a message of a type this service has no handler for is a dead letter, not 
   expect(await deadLetter(id)).toMatchObject({ reason: 'unknown-type' });
 });
 
-test('what the database says of rows never reaches a dead letter: code and constraint only', async () => {
+test('a dead letter holds only a database error’s code and constraint, never row data', async () => {
   risk.script.events = async () => {
     await db.query(`INSERT INTO dead_letter_act VALUES (gen_random_uuid(), gen_random_uuid(), 'sung', 'Maria Example', 'x', now(), NULL)`);
   };
@@ -230,7 +230,7 @@ test('what the database says of rows never reaches a dead letter: code and const
   expect(await deadLetter(id)).toMatchObject({ reason: 'database', error: 'database error 23514 (dead_letter_act_kind)' });
 });
 
-test('a database that is away makes the lane wait: nothing is counted, nothing is lost, and it goes on by itself', async () => {
+test('the lane waits while the database is down, counts no attempts, loses nothing and resumes by itself', async () => {
   let away = true;
   const attempts: number[] = [];
   let calls = 0;
@@ -249,7 +249,7 @@ test('a database that is away makes the lane wait: nothing is counted, nothing i
   expect(await probe.depth('country-risk.retry.60ms')).toBe(0);
 });
 
-test('a message that waited too long for the database goes back to its queue, and that is no attempt', async () => {
+test('a message that waited too long for the database is requeued without counting an attempt', async () => {
   const deliveries = new Set<Received<ReturnSubmitted>>();
   risk.script.events = (batch) => {
     for (const received of batch) deliveries.add(received);
@@ -261,7 +261,7 @@ test('a message that waited too long for the database goes back to its queue, an
 });
 
 test.each(['57P01', '57P03', '08006', '53300', '40P01'])(
-  "SQLSTATE %s is the database's trouble and counts against no message",
+  'SQLSTATE %s is an infrastructure failure and counts as no attempt',
   async (code) => {
     let calls = 0;
     const attempts: number[] = [];
@@ -276,13 +276,13 @@ test.each(['57P01', '57P03', '08006', '53300', '40P01'])(
   },
 );
 
-test('a handler that hangs gives up its place, and its message fails', async () => {
+test('a hanging handler times out, and its message fails', async () => {
   risk.script.events = () => new Promise(() => undefined);
   const id = await probe.sendEvent(submitted(), { headers: { 'x-safeguard-attempt': 4 } });
   expect(await deadLetter(id)).toMatchObject({ reason: 'timed-out', attempts: 5 });
 });
 
-test('a message that was returned unsettled more than once is tried alone: what kills its consumer takes no others along', async () => {
+test('a message that was redelivered more than once is tried alone, so that a poison message affects no others', async () => {
   const sizes: number[] = [];
   let open: () => void = () => undefined;
   const gate = new Promise<void>((resolve) => (open = resolve));

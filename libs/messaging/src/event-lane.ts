@@ -5,7 +5,7 @@ import { claimedType, readEnvelope } from './envelope.js';
 import type { Envelope } from './envelope.js';
 import type { Received } from './delivery.js';
 import { Session } from './delivery.js';
-import { exhaustedBy, failureText, isInfrastructureFailure, isRefusedInput, Reject, TimedOut } from './failure.js';
+import { exhaustionReasonOf, failureText, isInfrastructureFailure, isRefusedInput, Reject, TimedOut } from './failure.js';
 import type { DeathReason } from './failure.js';
 import type { Messaging } from './messaging.options.js';
 import type { MessagingMetrics } from './messaging.metrics.js';
@@ -27,7 +27,7 @@ interface Readable extends Delivery {
   readonly received: Received<object>;
 }
 
-/** Calls the handler of a type with a batch; rejects as the handler does. */
+/** Calls a type's handler with a batch, and rejects if the handler does. */
 export type Handle = (
   type: string,
   batch: readonly { readonly envelope: Envelope; readonly received: Received<object> }[],
@@ -37,9 +37,9 @@ const FIRST_PAUSE_MS = 250;
 const LONGEST_PAUSE_MS = 5_000;
 
 /**
- * The events of one queue: batches of one type, "whatever arrived while the last one ran", a few at a time, acknowledged
- * after their handler has committed. A batch that fails is done again message by message; a message that fails climbs the
- * retry ladder; a database that is away makes the lane wait and counts against nobody.
+ * Consumes the events of one queue in a few parallel batches of one type each. A batch is whatever arrived while the last one ran, and is
+ * acknowledged after its handler commits. A failed batch is retried message by message, and a failed message is retried with growing
+ * delays. While the database is down, the lane waits and counts no attempts.
  */
 export class EventLane {
   private readonly logger = new Logger('EventLane');
@@ -82,7 +82,7 @@ export class EventLane {
     this.waiting.clear();
   }
 
-  /** Finishes what was delivered, within the grace. */
+  /** Finishes the delivered messages within the grace period. */
   async drain(graceMs: number): Promise<void> {
     if (!this.isIdle()) {
       const ended = new Promise<void>((resolve) => {
@@ -93,7 +93,10 @@ export class EventLane {
     this.stop.abort();
   }
 
-  /** Asks on the consuming channel, twice: deliveries that were under way at the first answer arrive before the second. */
+  /**
+   * Whether the lane has handled every message. Checks twice on the consuming channel, because deliveries in flight at the broker's first
+   * reply arrive before the second.
+   */
   async hasCaughtUp(): Promise<boolean> {
     if (this.session === undefined) return this.isIdle();
     const { channel } = this.session;
@@ -109,7 +112,8 @@ export class EventLane {
   private arrived(session: Session, message: ConsumeMessage): void {
     session.delivered(message);
     const delivery = { session, message, arrival: (this.arrivals += 1) };
-    // What came back unsettled more than once may be what kills its consumer: it is tried alone, so that it takes no others along.
+    // A message that was redelivered more than once may be crashing its consumer. It gets a separate batch, so that it affects no other
+    // messages.
     const group = `${claimedType(message) ?? ''}${timesReturned(message) > 1 ? `#${String(delivery.arrival)}` : ''}`;
     const queue = this.waiting.get(group);
     if (queue === undefined) this.waiting.set(group, [delivery]);
@@ -124,7 +128,7 @@ export class EventLane {
       this.running += 1;
       this.run(batch)
         .catch((error: unknown) => {
-          // Nothing here may throw; if it does, a new channel gets every message again.
+          // This should never happen. If it does, the messages are redelivered on a new channel.
           this.logger.error({ queue: this.queue, err: error }, 'a batch was neither handled nor moved');
         })
         .finally(() => {
@@ -135,7 +139,7 @@ export class EventLane {
     if (this.isIdle()) this.idle?.();
   }
 
-  /** Up to a batch of the type that has waited longest. */
+  /** Takes up to one batch of the type that has waited longest. */
   private nextBatch(): Delivery[] | undefined {
     if (this.stop.signal.aborted) return undefined;
     const arrivalOf = (entry: [string, Delivery[]]): number => entry[1][0]?.arrival ?? 0;
@@ -155,7 +159,7 @@ export class EventLane {
     for (const delivery of batch) {
       const read = this.read(delivery);
       if ('received' in read) readable.push(read);
-      else this.bury(delivery, read.reason, read.error);
+      else this.deadLetter(delivery, read.reason, read.error);
     }
     const type = readable[0]?.envelope.type;
     if (type !== undefined) await this.attempt(type, readable);
@@ -186,12 +190,12 @@ export class EventLane {
   private async attempt(type: string, batch: readonly Readable[]): Promise<void> {
     const present = batch.filter(({ session }) => session.isAlive);
     if (present.length === 0) return;
-    const error = await this.untilInfrastructureAnswers(type, present);
+    const error = await this.handleWhenAvailable(type, present);
     if (error === undefined) {
       this.settle(present);
       this.metrics.handled(type, present.length);
     } else if (error === 'held') {
-      for (const { session, message } of present) await this.settlement.handBack(session, message, this.queue);
+      for (const { session, message } of present) await this.settlement.requeue(session, message, this.queue);
     } else if (present.length > 1) {
       for (const single of present) await this.attempt(type, [single]);
     } else if (present[0] !== undefined) {
@@ -199,12 +203,15 @@ export class EventLane {
     }
   }
 
-  /** undefined: done. `held`: the database stayed away, or we are stopping. Otherwise the message's own failure. */
-  private async untilInfrastructureAnswers(type: string, batch: readonly Readable[]): Promise<undefined | 'held' | { cause: unknown }> {
+  /**
+   * Returns undefined on success, and `held` if the database stayed down or the service is stopping. Otherwise returns the message's own
+   * failure.
+   */
+  private async handleWhenAvailable(type: string, batch: readonly Readable[]): Promise<undefined | 'held' | { cause: unknown }> {
     const began = performance.now();
     for (let wait = FIRST_PAUSE_MS; ; wait = Math.min(LONGEST_PAUSE_MS, wait * 2)) {
       try {
-        // A handler that hangs must not keep its place in the lane for ever.
+        // Limits the handler's time, so that a hanging handler cannot occupy the lane for ever.
         const { handleWithinMs } = this.messaging.tuning;
         const handled = this.handle(type, batch).then(() => true);
         if ((await within(handleWithinMs, handled)) === undefined)
@@ -231,28 +238,33 @@ export class EventLane {
     const { ladderMs } = this.messaging.tuning;
     const text = failureText(error);
     const delayMs = ladderMs[delivery.envelope.failures];
-    if (error instanceof Reject) this.bury(delivery, error.reason, text);
-    else if (isRefusedInput(error)) this.bury(delivery, 'rejected', text);
-    else if (delayMs === undefined) this.bury(delivery, exhaustedBy(error), text);
+    if (error instanceof Reject) this.deadLetter(delivery, error.reason, text);
+    else if (isRefusedInput(error)) this.deadLetter(delivery, 'rejected', text);
+    else if (delayMs === undefined) this.deadLetter(delivery, exhaustionReasonOf(error), text);
     else {
       this.logger.warn(
         { queue: this.queue, type, id: delivery.envelope.id, attempt: delivery.received.attempt, err: error },
         'a message failed',
       );
       this.metrics.retried(type);
-      this.aside(this.settlement.retry(delivery.session, delivery.message, retryQueue(this.messaging.service, delayMs), text));
+      this.moveInBackground(this.settlement.retry(delivery.session, delivery.message, retryQueue(this.messaging.service, delayMs), text));
     }
   }
 
-  private bury(delivery: Delivery, reason: DeathReason, error: string): void {
+  private deadLetter(delivery: Delivery, reason: DeathReason, error: string): void {
     const type = claimedType(delivery.message);
     this.metrics.died(type !== undefined && eventClass(type) !== undefined ? type : 'unknown', reason);
     this.logger.error({ queue: this.queue, reason, id: delivery.message.properties.messageId as unknown }, 'a message is a dead letter');
-    this.aside(this.settlement.bury(delivery.session, delivery.message, this.queue, deadQueue(this.messaging.service), reason, error));
+    this.moveInBackground(
+      this.settlement.deadLetter(delivery.session, delivery.message, this.queue, deadQueue(this.messaging.service), reason, error),
+    );
   }
 
-  /** A copy waits as long as the broker takes no messages, and the lane must not wait with it. The prefetch bounds how many do. */
-  private aside(move: Promise<boolean>): void {
+  /**
+   * Moves a message in the background, because publishing its copy waits while the broker blocks publishers, and the lane must continue.
+   * The prefetch limits how many moves can wait.
+   */
+  private moveInBackground(move: Promise<boolean>): void {
     this.moving += 1;
     move
       .catch((error: unknown) => {

@@ -1,6 +1,6 @@
 import { databaseErrorOf, isUnavailable } from '@safeguard/platform';
 
-/** "Never": the message can not be handled however often it comes. Straight to the dead letters. */
+/** Thrown for a message that no retry can fix. It is dead-lettered at once. */
 export class Reject extends Error {
   constructor(
     message: string,
@@ -12,9 +12,9 @@ export class Reject extends Error {
   }
 }
 
-/** Seen before any handler: it was never attempted. */
+/** The dead-letter reasons that are detected before any handler runs. */
 export const UNATTEMPTED = ['unreadable', 'invalid-envelope', 'unknown-type', 'unknown-version', 'invalid'] as const;
-/** Why a message is a dead letter. A closed set: operators filter by it, and the console says of each what to do. */
+/** Why a message is a dead letter. The set is closed, because operators filter by it and the console explains each reason. */
 export const DEATH_REASONS = [
   ...UNATTEMPTED,
   'rejected',
@@ -27,18 +27,18 @@ export const DEATH_REASONS = [
 ] as const;
 export type DeathReason = (typeof DEATH_REASONS)[number];
 
-/** A handler that did not end in time. */
+/** Thrown when a handler does not finish in time. */
 export class TimedOut extends Error {
   override readonly name = 'TimedOut';
 }
 
-/** What it was that failed each time, as far as it tells an operator where to look. */
-export function exhaustedBy(error: unknown): DeathReason {
+/** Classifies the error that exhausted the retries, so that an operator knows where to look. */
+export function exhaustionReasonOf(error: unknown): DeathReason {
   if (error instanceof TimedOut) return 'timed-out';
   return databaseErrorOf(error) === undefined ? 'retries-exhausted' : 'database';
 }
 
-/** A question without an answer that can be relied on: nobody there, too late, refused, or not what was agreed. */
+/** Thrown when a question gets no reliable answer: it was unroutable, timed out or refused, or the answer was invalid. */
 export class NoAnswer extends Error {
   constructor(
     readonly reason: 'timeout' | 'unroutable' | 'disconnected' | 'failed' | 'invalid-answer' | 'stopping',
@@ -49,17 +49,20 @@ export class NoAnswer extends Error {
   }
 }
 
-/** Connection exceptions, insufficient resources, shutdown, fail-over, and what the database asks to repeat. A statement that takes too long is the message's own. */
+/**
+ * The SQLSTATE codes of infrastructure failures: connection errors, insufficient resources, shutdown, failover and errors that the database
+ * asks to retry. A statement timeout counts as the message's own failure.
+ */
 const INFRASTRUCTURE_STATE = /^(08|53|57P0|25006|40001|40P01)/;
 
-/** These pause the consumer and never count against a message. */
+/** Whether the error is one that pauses the consumer and never counts against a message. */
 export function isInfrastructureFailure(error: unknown): boolean {
   const database = databaseErrorOf(error);
   if (database !== undefined) return INFRASTRUCTURE_STATE.test(database.code);
   return !(error instanceof NoAnswer) && isUnavailable(error);
 }
 
-/** A refusal by a pipe (wrong shape) is the message's fault for ever; every other HTTP-like status may pass. */
+/** Whether a pipe rejected the input, which is permanent. Any other HTTP-like status may be temporary. */
 export function isRefusedInput(error: unknown): boolean {
   if (typeof error !== 'object' || error === null) return false;
   const { status } = error as { status?: unknown };
@@ -69,8 +72,8 @@ export function isRefusedInput(error: unknown): boolean {
 const MAX_TEXT = 600;
 
 /**
- * One line for operators: what went wrong, without stack and without values. Databases quote rows in their messages, so of
- * theirs only code and constraint are kept.
+ * Describes an error for operators in one line, without stack or values. Databases quote rows in their messages, so only their code and
+ * constraint are used.
  */
 export function failureText(error: unknown): string {
   const database = databaseErrorOf(error);

@@ -14,13 +14,16 @@ const PURGE_INBOX = `
   DELETE FROM inbox WHERE message_id = ANY(ARRAY(SELECT message_id FROM inbox WHERE handled_at < $1 ORDER BY handled_at LIMIT ${String(STEP)}))`;
 const PURGE_SENT = `
   DELETE FROM sent_message WHERE ctid = ANY(ARRAY(SELECT ctid FROM sent_message WHERE created_at < $1 ORDER BY created_at LIMIT ${String(STEP)}))`;
-/** A letter that was sent again and never handled stays: an alert stands on it. */
+/** Purges old settled dead letters. Keeps a replayed dead letter that was never handled, because its alert is still active. */
 const PURGE_DEAD_LETTERS = `
   WITH old AS (SELECT dead_letter_id FROM dead_letter WHERE settled_at < $1 AND alert_key IS NULL ORDER BY settled_at LIMIT ${String(STEP)}),
        acts AS (DELETE FROM dead_letter_act WHERE dead_letter_id IN (SELECT dead_letter_id FROM old))
   DELETE FROM dead_letter WHERE dead_letter_id IN (SELECT dead_letter_id FROM old)`;
 
-/** Keeps the tables bounded, in steps small enough that nobody waits for them, and tells of dead letters that were not told of yet and of an audit log or due work that stands still. */
+/**
+ * Keeps the tables bounded, in steps small enough to block nothing. Also raises alerts for new dead letters, and for a stalled audit log or
+ * stalled due work.
+ */
 export class Housekeeping {
   private readonly logger = new Logger('Housekeeping');
   private timer: NodeJS.Timeout | undefined;
@@ -44,8 +47,8 @@ export class Housekeeping {
           this.logger.warn({ err: error }, 'old marks could not be removed');
         })
         .then(() => this.alerts.raise())
-        .then(() => this.log.look())
-        .then(() => this.work.look())
+        .then(() => this.log.check())
+        .then(() => this.work.check())
         .finally(() => {
           this.working = undefined;
         });
@@ -58,7 +61,7 @@ export class Housekeeping {
     await this.working;
   }
 
-  /** Sent messages, marks and settled dead letters past their time. */
+  /** Deletes expired sent messages, inbox entries and settled dead letters. */
   async purge(): Promise<void> {
     const now = this.clock.now().getTime();
     await this.inSteps(PURGE_SENT, new Date(now - this.messaging.tuning.sentDays * DAY_MS));

@@ -64,7 +64,7 @@ const record = (batch: readonly Received<ReturnSubmitted>[]): Promise<void> =>
 const effects = async (): Promise<{ case_ref: string; revision: number; times: number }[]> =>
   (await db.query('SELECT * FROM effect')).rows as { case_ref: string; revision: number; times: number }[];
 
-test('a message seen before is not handed to the work, and a batch of only those calls it not at all', async () => {
+test('skips a message that was handled before, and does not call `work` if the whole batch was', async () => {
   const [one, two] = [received(), received()];
   await record([one]);
   const calls: string[][] = [];
@@ -82,7 +82,7 @@ test('a message seen before is not handed to the work, and a batch of only those
   expect(calls).toEqual([[two.id]]);
 });
 
-test('the same message twice in one batch counts once, in the order it came first', async () => {
+test('handles a duplicate within a batch once, at its first position', async () => {
   const [one, two] = [received(), received()];
   const seen: string[] = [];
   await inbox.batch([two, one, two, one, { ...one, id: one.id.toUpperCase() }, two], (_, __, fresh) => {
@@ -92,7 +92,7 @@ test('the same message twice in one batch counts once, in the order it came firs
   expect(seen).toEqual([two.id, one.id]);
 });
 
-test('marks and effects commit together: work that fails leaves no mark', async () => {
+test('commits inbox entries with the effects, so failed work leaves no entry', async () => {
   const batch = [received(), received()];
   await expect(
     inbox.batch(batch, async (tx, fresh) => {
@@ -106,14 +106,14 @@ test('marks and effects commit together: work that fails leaves no mark', async 
   expect(await effects()).toHaveLength(2);
 });
 
-test('the same messages in two batches at once, in different orders, take effect once and deadlock nobody', async () => {
+test('handles concurrent batches with the same messages in different orders once, without deadlock', async () => {
   const batch = Array.from({ length: 60 }, () => received());
   await Promise.all([record(batch), record([...batch].reverse()), record(batch.slice(20)), record([...batch].sort(() => -1))]);
   expect((await effects()).every(({ times }) => times === 1)).toBe(true);
   expect(await effects()).toHaveLength(60);
 });
 
-test('late, twice and in the wrong order: over the wire, whatever the order, the highest revision stands and each message took effect once', async () => {
+test('keeps the highest revision and handles each message once, despite late, duplicate and reordered delivery', async () => {
   let delivered = 0;
   risk.script.events = async (batch) => {
     await record(batch);
@@ -131,7 +131,7 @@ test('late, twice and in the wrong order: over the wire, whatever the order, the
           id: newId(),
           event: messageOf(revision === 1 ? ReturnSubmitted : ReturnRevised, submitted({ caseRef: cases[of] ?? '', revision })),
         }));
-        // Every message twice, in any order.
+        // Sends every message twice, in random order.
         const deliveries = [...events, ...events].map((event, index) => ({ event, at: shuffle[index] ?? 0 })).sort((a, b) => a.at - b.at);
         await Promise.all(deliveries.map(({ event }) => probe.sendEvent(event.event, { id: event.id })));
         await until(() => delivered === deliveries.length);
@@ -147,14 +147,14 @@ test('late, twice and in the wrong order: over the wire, whatever the order, the
   );
 });
 
-test('a consumer that dies after its commit and before its acknowledgement: the repetition has no effect', async () => {
+test('ignores the redelivery after a consumer dies between commit and acknowledgement', async () => {
   const message = submitted();
   let calls = 0;
   risk.script.events = async (batch) => {
     await record(batch);
     calls += 1;
     if (calls === 1) {
-      // What a kill between commit and ack looks like from outside: committed, and delivered again.
+      // Simulates a kill between commit and acknowledgement: the work is committed and the message is redelivered.
       throw Object.assign(new Error('gone'), { code: '57P01' });
     }
   };
@@ -163,7 +163,7 @@ test('a consumer that dies after its commit and before its acknowledgement: the 
   expect(await effects()).toEqual([{ case_ref: message.caseRef, revision: 1, times: 1 }]);
 });
 
-test('marks are kept seven days and then removed, in steps', async () => {
+test('keeps inbox entries for seven days and then deletes them in steps', async () => {
   await record(Array.from({ length: 50 }, () => received()));
   await db.query(`INSERT INTO inbox SELECT gen_random_uuid(), '2026-02-22T09:59:00Z' FROM generate_series(1, 5000)`);
   const housekeeping = risk.app.get(Housekeeping);
@@ -174,7 +174,7 @@ test('marks are kept seven days and then removed, in steps', async () => {
   expect((await db.query('SELECT 1 FROM inbox')).rowCount).toBe(0);
 });
 
-test('a service removes old marks unasked, again and again', async () => {
+test('deletes old inbox entries automatically and repeatedly', async () => {
   const replica = await serviceUnderTest({
     service: 'country-risk',
     amqpUrl: vhost.url,
@@ -191,7 +191,7 @@ test('a service removes old marks unasked, again and again', async () => {
   }
 });
 
-test('a settled dead letter is kept ninety days, and as long as an alert stands on it', async () => {
+test('keeps a settled dead letter for ninety days, and for as long as its alert is active', async () => {
   await db.query(`
     INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, died_at, collected_at, settled_at, settled_as, alert_key)
     SELECT gen_random_uuid(), coalesce(k, ''), 'q', 't', 'r', 'e', 1, '{}', '2025-01-01', '2025-01-01', '2025-01-02', 'replayed', k
@@ -200,7 +200,7 @@ test('a settled dead letter is kept ninety days, and as long as an alert stands 
   expect((await db.query('DELETE FROM dead_letter RETURNING alert_key')).rows).toEqual([{ alert_key: 'AL-33:intake:t' }]);
 });
 
-test('marking, purging and sweeping use indexes however many rows there are', async () => {
+test('uses indexes for inserting, purging and sweeping, however many rows there are', async () => {
   await db.query(
     `INSERT INTO inbox SELECT gen_random_uuid(), now() - i * interval '1 second' FROM generate_series(1, 50000) AS i; ANALYZE inbox`,
   );

@@ -4,11 +4,11 @@ import type { Transactions, Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import type { Received } from './delivery.js';
 
-const MARK = `
+const INSERT_UNSEEN = `
   INSERT INTO inbox (message_id, handled_at) SELECT id, $2 FROM unnest($1::uuid[]) AS id
   ON CONFLICT DO NOTHING RETURNING message_id`;
 
-/** Every message once: its mark and its effects commit together. */
+/** Handles each message exactly once, by committing its inbox entry together with its effects. */
 @Injectable()
 export class Inbox {
   constructor(
@@ -17,8 +17,8 @@ export class Inbox {
   ) {}
 
   /**
-   * One transaction for marks, effects and what leaves: `work` gets the messages not seen before, in order of arrival, each
-   * once; it is not called when there are none. Everything of it rolls back together.
+   * Runs `work` in one transaction with the inbox entries and any outgoing messages. It receives each unseen message once, in order of
+   * arrival, and is not called if there are none.
    */
   async batch<T>(
     received: readonly Received<T>[],
@@ -28,8 +28,8 @@ export class Inbox {
     const byId = new Map<string, Received<T>>();
     for (const message of received) if (!byId.has(message.id.toLowerCase())) byId.set(message.id.toLowerCase(), message);
     await this.transactions.byKey.run(SYSTEM, async (tx) => {
-      // In order of id: two batches that share messages wait for each other instead of dying of each other.
-      const result: unknown = await tx.query(MARK, [[...byId.keys()].sort(), this.clock.now()]);
+      // Inserts in id order, so that two batches with shared messages wait for each other instead of deadlocking.
+      const result: unknown = await tx.query(INSERT_UNSEEN, [[...byId.keys()].sort(), this.clock.now()]);
       const marked = new Set((result as { message_id: string }[]).map((row) => row.message_id));
       const fresh = [...byId].filter(([id]) => marked.has(id)).map(([, message]) => message);
       if (fresh.length > 0)

@@ -1,9 +1,10 @@
 import { Logger } from '@nestjs/common';
 import type { MessageClass } from '@safeguard/contracts';
 import type { ConfirmChannel, ConsumeMessage } from 'amqplib';
+import { mayDeclare } from './broker-nodes.js';
 import { BrokerConnection } from './connection.js';
 import { readEnvelope } from './envelope.js';
-import { KeptChannel } from './kept-channel.js';
+import { RecoveringChannel } from './recovering-channel.js';
 import { readMessage } from './read-message.js';
 import { exchangeOf } from './topology.js';
 
@@ -24,28 +25,28 @@ export interface LiveMessage {
 
 export interface LiveListener {
   message(message: LiveMessage): void;
-  /** The feed flows (again); whatever happened before was missed. */
+  /** Called when the feed starts or resumes. Earlier events were missed. */
   live(): void;
 }
 
-/** Bounded on purpose: hints that nobody read in time are worth nothing. */
+/** The queue is bounded on purpose, because a late live event is worthless. */
 const QUEUE = { 'x-max-length': 10_000, 'x-overflow': 'drop-head', 'x-message-ttl': 30_000 };
 
 /**
- * Events as they happen, for whoever is watching now. Hints only: what they hint at is stored by its
- * publisher. So the queue belongs to this connection, lives in memory, is never acknowledged, and ends with it.
+ * Delivers events to current listeners as they happen. They are only hints, because the publisher stores the underlying data. So the queue
+ * is exclusive to this connection, in memory and unacknowledged.
  */
 export class LiveFeed {
   private readonly logger = new Logger('LiveFeed');
   private readonly connection: BrokerConnection;
-  private readonly channel: KeptChannel;
+  private readonly channel: RecoveringChannel;
   private readonly listeners = new Set<LiveListener>();
   private readonly classes: ReadonlyMap<string, MessageClass>;
 
   constructor(private readonly options: LiveFeedOptions) {
     this.classes = new Map(options.messages.map((message) => [message.type, message]));
     this.connection = new BrokerConnection(options.url, `${options.service} watches`);
-    this.channel = new KeptChannel(this.connection, {
+    this.channel = new RecoveringChannel(this.connection, {
       name: `${options.service} live`,
       prepare: (channel) => this.subscribeAtBroker(channel),
       lost: () => {
@@ -54,7 +55,7 @@ export class LiveFeed {
     });
   }
 
-  /** Resolves when the feed flows for the first time; goes on trying until then. */
+  /** Resolves when the feed first starts, and retries until then. */
   start(): Promise<void> {
     return this.connection.start();
   }
@@ -63,7 +64,7 @@ export class LiveFeed {
     return this.channel.current !== undefined;
   }
 
-  /** Answers with what ends the subscription. */
+  /** Returns a function that ends the subscription. */
   listen(listener: LiveListener): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
@@ -77,7 +78,7 @@ export class LiveFeed {
   private async subscribeAtBroker(channel: ConfirmChannel): Promise<void> {
     const { queue } = await channel.assertQueue('', { exclusive: true, autoDelete: true, durable: false, arguments: QUEUE });
     for (const message of this.options.messages) {
-      await channel.assertExchange(exchangeOf(message), 'topic', { durable: true });
+      if (mayDeclare(this.options.url)) await channel.assertExchange(exchangeOf(message), 'topic', { durable: true });
       await channel.bindQueue(queue, exchangeOf(message), message.type);
     }
     await channel.consume(

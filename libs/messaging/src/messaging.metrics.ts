@@ -23,13 +23,13 @@ interface Depth {
 }
 type DepthProbe = () => Promise<Depth>;
 
-/** Three gauges of one scrape ask the database once. */
+/** The three gauges of one scrape share one database query. */
 const FRESH_MS = 500;
 const probes = new Map<string, DepthProbe>();
 let asked: { readonly at: number; readonly depths: Promise<readonly (readonly [string, Depth])[]> } | undefined;
 
 async function probeAll(): Promise<[string, Depth][]> {
-  // A database that is away must not hide the other metrics.
+  // Catches a failed probe, so that an unreachable database does not hide the other metrics.
   const depths = [...probes].map(([service, probe]) =>
     probe().then(
       (depth): [string, Depth][] => [[service, depth]],
@@ -49,7 +49,7 @@ function depthGauge(name: string, help: string, valueOf: (depth: Depth) => numbe
       const now = performance.now();
       if (asked === undefined || now - asked.at > FRESH_MS) asked = { at: now, depths: probeAll() };
       const depths = await asked.depths;
-      this.reset(); // what cannot be asked has no value: the last one would say that all is well
+      this.reset(); // A failed probe reports no value, because the previous one would suggest that all is well.
       for (const [service, depth] of depths) this.set({ service }, valueOf(depth));
     },
   });

@@ -16,7 +16,7 @@ import { Inbox } from './inbox.js';
 import { MessagingMetrics } from './messaging.metrics.js';
 import { Messaging } from './messaging.options.js';
 import type { MessagingModuleOptions } from './messaging.options.js';
-import { OtherEyes } from './other-eyes.js';
+import { SecondPersonCheck } from './second-person-check.js';
 import { outboxDepth } from './outbox.queries.js';
 import { OutboxRelay } from './outbox.relay.js';
 import { Outbox } from './outbox.js';
@@ -28,12 +28,14 @@ import { RabbitMqServer } from './rabbitmq.server.js';
 import { Resender } from './resender.js';
 import { StalledLog } from './stalled-log.js';
 import { StalledWork } from './stalled-work.js';
-import { topologyOf } from './topology.js';
+import { declaredBy } from './topology.js';
 
-/** The database the library's tables lie in, as the role given by `transactions`. */
+/** The data source of the library's tables, with the role given by `transactions`. */
 export const TABLES = Symbol('messaging tables');
 
-/** Connects the publishing side in the background: a service answers HTTP while the broker is away, its outbox fills. */
+/**
+ * Connects the publishing side in the background. While the broker is down, the service still serves HTTP requests and its outbox fills.
+ */
 @Injectable()
 class MessagingLifecycle implements OnApplicationBootstrap, OnApplicationShutdown {
   private readonly logger = new Logger('Messaging');
@@ -46,13 +48,13 @@ class MessagingLifecycle implements OnApplicationBootstrap, OnApplicationShutdow
     @Inject(TABLES) private readonly dataSource: DataSource,
     readiness: ReadinessChecks,
   ) {
-    // Connected to the broker, it would still handle nothing.
+    // Readiness also requires the database. Without it, a service that is connected to the broker can handle no message.
     readiness.register('database', () => dataSource.query('SELECT 1').then(() => undefined));
   }
 
   onApplicationBootstrap(): void {
     this.connection.start().catch((error: unknown) => {
-      // A stop ends the waiting for a broker too: that is nothing to wake anybody for.
+      // A shutdown also ends the wait for a broker, which is not an error.
       if (!this.connection.isClosing) this.logger.error({ err: error }, 'the broker refuses what this service declares');
     });
     this.relay.start();
@@ -60,7 +62,7 @@ class MessagingLifecycle implements OnApplicationBootstrap, OnApplicationShutdow
     this.metrics.watchDepth(() => outboxDepth(this.dataSource));
   }
 
-  /** After the consumers: what they wrote has left (their close flushes), or waits in the table. */
+  /** Runs after the consumers have closed. Their outgoing messages were flushed when they closed, or wait in the outbox table. */
   async onApplicationShutdown(): Promise<void> {
     this.metrics.unwatch();
     await this.housekeeping.stop();
@@ -69,7 +71,7 @@ class MessagingLifecycle implements OnApplicationBootstrap, OnApplicationShutdow
   }
 }
 
-/** What is given up: kept, told of, and dealt with by operators. */
+/** The providers that store dead letters, raise their alerts and serve them to operators. */
 function deadLetterProviders(transactions: string | undefined): Provider[] {
   return [
     {
@@ -93,7 +95,7 @@ function deadLetterProviders(transactions: string | undefined): Provider[] {
   ];
 }
 
-/** What keeps sent messages for a lost broker, and the tables bounded. */
+/** The providers that resend messages after a broker loss and keep the tables bounded. */
 function maintenanceProviders(): Provider[] {
   return [
     {
@@ -118,8 +120,8 @@ function providersOf(options: MessagingModuleOptions): Provider[] {
     {
       provide: Publisher,
       inject: [BrokerConnection, Messaging],
-      useFactory: (connection: BrokerConnection, { tuning }: Messaging) =>
-        new Publisher(connection, topologyOf(tuning), tuning.confirmWithinMs),
+      useFactory: (connection: BrokerConnection, messaging: Messaging) =>
+        new Publisher(connection, declaredBy(messaging), messaging.tuning.confirmWithinMs),
     },
     {
       provide: TABLES,
@@ -128,9 +130,9 @@ function providersOf(options: MessagingModuleOptions): Provider[] {
     },
     {
       provide: OutboxRelay,
-      inject: [TABLES, Publisher, MessagingMetrics, Messaging],
-      useFactory: (tables: DataSource, publisher: Publisher, metrics: MessagingMetrics, { tuning }: Messaging) =>
-        new OutboxRelay(tables, publisher, metrics, tuning),
+      inject: [TABLES, Publisher, MessagingMetrics, Schedule, Messaging],
+      useFactory: (tables: DataSource, publisher: Publisher, metrics: MessagingMetrics, schedule: Schedule, { tuning }: Messaging) =>
+        new OutboxRelay(tables, publisher, metrics, schedule, tuning),
     },
     {
       provide: Inbox,
@@ -156,7 +158,7 @@ function providersOf(options: MessagingModuleOptions): Provider[] {
         new StalledWork(options.service, modules, own, outbox, clock),
     },
     ...maintenanceProviders(),
-    OtherEyes,
+    SecondPersonCheck,
     Outbox,
     RabbitMqClient,
     RabbitMqServer,
@@ -164,7 +166,10 @@ function providersOf(options: MessagingModuleOptions): Provider[] {
   ];
 }
 
-/** Messages of one service: outbox, inbox, questions, and the transport for its handlers (`strategy: (app) => ({ strategy: app.get(RabbitMqServer) })`). */
+/**
+ * Messaging for one service: outbox, inbox, request-reply messages (questions), and the transport for its handlers (`strategy: (app) => ({
+ * strategy: app.get(RabbitMqServer) })`).
+ */
 @Global()
 @Module({})
 export class MessagingModule {
@@ -174,7 +179,7 @@ export class MessagingModule {
       global: true,
       controllers: [deadLetterController(options.service), queuesController(options.service)],
       providers: providersOf(options),
-      exports: [Messaging, DeadLetterAlerts, OtherEyes, Outbox, Inbox, QueueDepth, RabbitMqClient, RabbitMqServer],
+      exports: [Messaging, DeadLetterAlerts, SecondPersonCheck, Outbox, Inbox, QueueDepth, RabbitMqClient, RabbitMqServer],
     };
   }
 }

@@ -1,33 +1,36 @@
 import type { ServiceName } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 
-/** What tests shorten, and services seldom need to touch. */
+/** Limits and timings. Tests shorten them, and services rarely change them. */
 export interface MessagingTuning {
-  /** Waits between attempts; after the last the message is a dead letter. One queue each. */
+  /** The delays between attempts, each with its own queue. After the last one, the message becomes a dead letter. */
   readonly ladderMs: readonly number[];
-  /** Deliveries a message survives without being settled (a consumer that dies on it) before the broker sets it aside. */
+  /** How often a message may be delivered without being settled, as when it crashes its consumer, before the broker dead-letters it. */
   readonly deliveryLimit: number;
-  /** Messages of one type handled in one transaction at most; never waited for (measured: 128 is where throughput levels off). */
+  /** The maximum number of messages of one type in one transaction. A batch never waits to fill up. */
   readonly batchSize: number;
-  /** Batches of one queue at a time. */
+  /** The number of concurrent batches per queue. */
   readonly parallelBatches: number;
-  /** How long a publisher may hold outbox rows before another replica takes them. With the sweep below two seconds. */
+  /**
+   * How long a publisher may hold outbox rows before another replica takes them. Together with the sweep interval, it stays under two
+   * seconds.
+   */
   readonly leaseMs: number;
   readonly sweepEveryMs: number;
-  /** A broker that has not confirmed by then has not got it; the row stays. */
+  /** A message that the broker has not confirmed within this time counts as not sent, and its row remains in the outbox. */
   readonly confirmWithinMs: number;
-  /** Time for what is in hand when the process is told to stop. */
+  /** The time allowed for work in progress at shutdown. */
   readonly graceMs: number;
-  /** A handler that takes longer has failed: its place is needed, and whatever it still does meets its own inbox marks. */
+  /** A handler that takes longer counts as failed and frees its slot. If it still finishes, the inbox prevents duplicate effects. */
   readonly handleWithinMs: number;
-  /** A pause for a database that is away is given up after this: messages go back to the queue, uncounted. */
+  /** How long a lane waits for an unreachable database. Its messages are then requeued without counting an attempt. */
   readonly holdMs: number;
   readonly housekeepEveryMs: number;
-  /** Inbox marks older than this are removed. */
+  /** Inbox entries older than this are deleted. */
   readonly inboxDays: number;
   /** Confirmed messages are kept this long, to be sent again. Keep it below `inboxDays`, or they would be handled twice. */
   readonly sentDays: number;
-  /** How often a service checks whether the broker has lost its data, or an operator has asked for the kept messages. */
+  /** How often a service checks whether the broker has lost its data, or an operator has requested a resend. */
   readonly checkMarkerEveryMs: number;
   /** Settled dead letters are kept this long for the record. */
   readonly deadLetterDays: number;
@@ -51,31 +54,36 @@ export const DEFAULT_TUNING: MessagingTuning = {
   deadLetterDays: 90,
 };
 
-/** By case, the authority that has it. */
+/** Returns the authority of each case. */
 export type AuthoritiesOf = (tx: Tx, caseRefs: readonly string[]) => Promise<ReadonlyMap<string, string>>;
 
-/** Those of the cases whose person was erased. */
+/** Filters `caseRefs` to the cases whose person was erased. */
 export type ErasedAmong = (tx: Tx, caseRefs: readonly string[]) => Promise<ReadonlySet<string>>;
 
-/** Nothing says that the `fields` are what they should be: the message may have been given up because they are not. */
+/**
+ * Decides whether a dead letter survives an erasure. Must not assume that `fields` are valid, because the message may have been
+ * dead-lettered for being malformed.
+ */
 export type OutlastsErasure = (type: string, fields: Readonly<Record<string, unknown>>) => boolean;
 
 export interface MessagingModuleOptions {
   readonly service: ServiceName;
   /** amqp:// or amqps://, with the virtual host as path. */
   readonly url: string;
-  /** Name of the `Transactions` used by inbox, outbox relay and dead letters; the default ones without. */
+  /** The name of the `Transactions` for the inbox, outbox relay and dead letters. If omitted, the default ones are used. */
   readonly transactions?: string;
-  /** For a service that is sent messages which name a case and not its authority. */
+  /** Needed by a service that receives messages which name a case but not its authority. */
   readonly authoritiesOf?: AuthoritiesOf;
-  /** For a service that is sent messages about cases: none of an erased one stays among its dead letters. */
+  /** Needed by a service that receives messages about cases, so that dead letters about erased cases are deleted. */
   readonly erasedAmong?: ErasedAmong;
-  /** But for these, which still protect somebody: they stay until they are replayed or discarded. */
+  /**
+   * Selects the dead letters that survive an erasure because they still protect somebody. They stay until they are replayed or discarded.
+   */
   readonly outlastsErasure?: OutlastsErasure;
   readonly tuning?: Partial<MessagingTuning>;
 }
 
-/** Options as the library uses them: complete. */
+/** The options with all defaults applied. */
 export class Messaging {
   readonly service: ServiceName;
   readonly url: string;

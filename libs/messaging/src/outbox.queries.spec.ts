@@ -1,4 +1,4 @@
-import { AS_SERVICES_CONNECT } from '@safeguard/persistence';
+import { SERVICE_POOL_OPTIONS } from '@safeguard/persistence';
 import { testDatabase } from '@safeguard/testing';
 import type { TestDatabase } from '@safeguard/testing';
 import { DataSource } from 'typeorm';
@@ -10,10 +10,10 @@ let database: TestDatabase;
 let source: DataSource;
 let ids: string[];
 
-/** As after an outage of the broker: the statements were planned while the table was known to be empty, and now it is not. */
+/** Simulates a broker outage: the statements were planned for an empty table, which now has a backlog. */
 beforeEach(async () => {
   database = await testDatabase('intake', TEST_SCHEMA);
-  const extra = { ...AS_SERVICES_CONNECT, options: '-c plan_cache_mode=force_generic_plan', max: 1 };
+  const extra = { ...SERVICE_POOL_OPTIONS, options: '-c plan_cache_mode=force_generic_plan', max: 1 };
   source = await new DataSource({ type: 'postgres', url: database.ownerUrl, extra }).initialize();
   await source.query('VACUUM ANALYZE outbox');
   await Promise.all([takeExpired(source, 1, 1_000), extendLeases(source, [], 1_000), postpone(source, [], [])]);
@@ -30,7 +30,7 @@ afterEach(async () => {
   await database.drop();
 });
 
-/** Counted by the database in the one session there is. */
+/** Uses the database's own counters for the single session. */
 async function rowsReadBy(work: () => Promise<unknown>): Promise<number> {
   const READ = `SELECT (seq_tup_read + idx_tup_fetch)::int AS read FROM pg_stat_xact_user_tables WHERE relname = 'outbox'`;
   await source.query('BEGIN');
@@ -41,11 +41,11 @@ async function rowsReadBy(work: () => Promise<unknown>): Promise<number> {
   return after.read - before.read;
 }
 
-test('a sweep takes as many rows of a backlog as it asks for, the oldest', async () => {
+test('a sweep takes the requested number of the oldest rows from a backlog', async () => {
   expect((await takeExpired(source, 10, 1_000)).map(({ outboxId }) => outboxId).sort()).toEqual(ids.slice(0, 10));
 });
 
-test('a sweep passes over the rows that another replica is taking, and does not wait for it', async () => {
+test('a sweep skips rows that another replica is taking, without waiting', async () => {
   const other = await new DataSource({ type: 'postgres', url: database.ownerUrl, extra: { max: 1 } }).initialize();
   await source.query(`SET lock_timeout = '1s'`);
   await other.query('BEGIN');
@@ -55,15 +55,15 @@ test('a sweep passes over the rows that another replica is taking, and does not 
   expect(taken.map(({ outboxId }) => outboxId).sort()).toEqual(ids.slice(10, 20));
 });
 
-test('a sweep reads no row whose lease runs', async () => {
+test('a sweep reads no row with an active lease', async () => {
   await source.query(`UPDATE outbox SET leased_until = now() + interval '1 hour'`);
-  await source.query('SELECT FROM outbox WHERE leased_until < now()'); // what the update left behind is forgotten
+  await source.query('SELECT FROM outbox WHERE leased_until < now()'); // This read clears the dead index entries that the update left.
   expect(await rowsReadBy(() => takeExpired(source, 10, 1_000))).toBe(0);
 });
 
 test.each([
   ['extended', () => extendLeases(source, ids, 1_000)],
   ['postponed', () => postpone(source, ids, [])],
-])('rows that are %s are read a few times each, not once for each other', async (_, work) => {
+])('rows that are %s are read a few times each, not quadratically', async (_, work) => {
   expect(await rowsReadBy(work)).toBeLessThanOrEqual(3 * BACKLOG);
 });

@@ -2,32 +2,32 @@ import type { DataSource } from 'typeorm';
 import type { Tx } from '@safeguard/persistence';
 import type { Headers } from './envelope.js';
 
-/** A message that is on its way out: a row of `outbox`. */
+/** An outgoing message, as a row of `outbox`. */
 export interface OutboxRow {
   readonly outboxId: string;
   readonly exchange: string;
   readonly routingKey: string;
   readonly headers: Headers;
   readonly body: Buffer;
-  /** Times a broker did not take it. */
+  /** How often the broker has failed to accept the message. */
   readonly attempts: number;
 }
 
 /**
- * All rows in one statement of constant text. The bodies travel as one binary parameter, cut apart by the database: arrays
- * of bytea would go as escaped hexadecimal, twice the size.
+ * Inserts all rows with one constant statement. The bodies are sent as one binary parameter that the database splits, because a bytea array
+ * would be hex-encoded at twice the size.
  */
 const INSERT = `
   INSERT INTO outbox (outbox_id, exchange, routing_key, headers, body, leased_until)
   SELECT id, exchange, routing_key, headers, substring($7::bytea FROM start FOR size), clock_timestamp() + make_interval(secs => $8)
   FROM unnest($1::uuid[], $2::text[], $3::text[], $4::jsonb[], $5::int[], $6::int[]) AS row (id, exchange, routing_key, headers, start, size)`;
 
-/** Rows of one statement at most: what one parameter holds stays in the megabytes. */
-const MOST_AT_ONCE = 1_000;
+/** The maximum number of rows per statement, which keeps one parameter within megabytes. */
+const MAX_ROWS_PER_INSERT = 1_000;
 
 export async function insertRows(tx: Tx, rows: readonly OutboxRow[], leaseMs: number): Promise<void> {
-  for (let from = 0; from < rows.length; from += MOST_AT_ONCE) {
-    const part = rows.slice(from, from + MOST_AT_ONCE);
+  for (let from = 0; from < rows.length; from += MAX_ROWS_PER_INSERT) {
+    const part = rows.slice(from, from + MAX_ROWS_PER_INSERT);
     let end = 1;
     const starts = part.map((row) => (end += row.body.length) - row.body.length);
     await tx.query(INSERT, [
@@ -43,7 +43,7 @@ export async function insertRows(tx: Tx, rows: readonly OutboxRow[], leaseMs: nu
   }
 }
 
-/** Dead letters on their way back to a queue, bodies as they are; for the sweep to take at once. */
+/** Queues dead letters for replay with their bodies unchanged. The next sweep takes them at once. */
 export async function insertReplays(
   tx: Tx,
   queue: string,
@@ -57,7 +57,10 @@ export async function insertReplays(
   );
 }
 
-/** An array and not `IN`, here and below: planned for an empty table, a sub-select is run again for every row, with its limit (ADR 0016). */
+/**
+ * Uses an array instead of `IN`, here and below. In a plan made for an empty table, a sub-select and its limit run again for every row (ADR
+ * 0016).
+ */
 export async function extendLeases(source: DataSource, ids: readonly string[], leaseMs: number): Promise<void> {
   await source.query(
     `UPDATE outbox SET leased_until = clock_timestamp() + make_interval(secs => $2)
@@ -67,19 +70,19 @@ export async function extendLeases(source: DataSource, ids: readonly string[], l
 }
 
 /**
- * Not taken by the broker: again after a second; those it has `judged` then later and later, up to a minute, so that they do
- * not stand before others.
+ * Postpones by one second the rows that the broker did not accept. The `rejected` rows back off for up to a minute, so that they do not
+ * delay others.
  */
-export async function postpone(source: DataSource, ids: readonly string[], judged: readonly string[]): Promise<void> {
+export async function postpone(source: DataSource, ids: readonly string[], rejected: readonly string[]): Promise<void> {
   await source.query(
     `UPDATE outbox SET attempts = least(attempts + 1, 1000), leased_until = clock_timestamp()
        + CASE WHEN outbox_id = ANY($2::uuid[]) THEN least(60, power(2, least(attempts, 10))) ELSE 1 END * interval '1 second'
      WHERE outbox_id = ANY (ARRAY(SELECT outbox_id FROM outbox WHERE outbox_id = ANY($1::uuid[]) ORDER BY outbox_id FOR UPDATE))`,
-    [ids, judged],
+    [ids, rejected],
   );
 }
 
-/** Rows whose publisher has let its lease run out, oldest first; what another replica is taking at this moment is passed over. */
+/** Takes the rows whose lease has expired, oldest first. Skips rows that another replica is taking. */
 export async function takeExpired(source: DataSource, limit: number, leaseMs: number): Promise<OutboxRow[]> {
   const result: unknown = await source.query(
     `UPDATE outbox SET leased_until = clock_timestamp() + make_interval(secs => $2)
@@ -88,7 +91,7 @@ export async function takeExpired(source: DataSource, limit: number, leaseMs: nu
      RETURNING outbox_id AS "outboxId", exchange, routing_key AS "routingKey", headers, body, attempts`,
     [limit, leaseMs / 1000],
   );
-  return (result as [OutboxRow[], number])[0]; // TypeORM answers an UPDATE with [rows, count]
+  return (result as [OutboxRow[], number])[0]; // TypeORM returns [rows, count] for an UPDATE.
 }
 
 export async function outboxDepth(source: DataSource): Promise<{ rows: number; ageSeconds: number; deadLetters: number }> {
@@ -100,7 +103,7 @@ export async function outboxDepth(source: DataSource): Promise<{ rows: number; a
   return (result as [{ rows: number; ageSeconds: number; deadLetters: number }])[0];
 }
 
-/** Whether there are at least so many rows, without counting the others. */
-export async function outboxHolds(dataSource: DataSource, rows: number): Promise<boolean> {
+/** Whether the outbox has at least this many rows. Does not count further. */
+export async function outboxHasAtLeast(dataSource: DataSource, rows: number): Promise<boolean> {
   return (await dataSource.query<unknown[]>('SELECT FROM outbox OFFSET $1 LIMIT 1', [rows - 1])).length > 0;
 }

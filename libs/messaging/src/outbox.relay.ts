@@ -1,4 +1,5 @@
 import { Logger } from '@nestjs/common';
+import type { Schedule } from '@safeguard/platform';
 import type { DataSource } from 'typeorm';
 import type { MessagingMetrics } from './messaging.metrics.js';
 import type { MessagingTuning } from './messaging.options.js';
@@ -10,45 +11,52 @@ import { moveToSent, sentRowOf } from './sent-message.queries.js';
 import type { SentRow } from './sent-message.queries.js';
 import { LIVE_EXCHANGE } from './topology.js';
 
-/** Rows held in memory at most; what comes beyond waits in its table. */
-const MOST_IN_MEMORY = 2_048;
-const AT_A_TIME = 2;
-/** A row that failed this often is published alone: one that kills its channel takes no others along. */
+/** The maximum number of rows in memory. Further rows wait in the table. */
+const MAX_IN_MEMORY = 2_048;
+const PARALLEL_BATCHES = 2;
+/** A row that has failed this many times is published separately, so that a row that closes the channel affects no other rows. */
 const SUSPECT_AFTER = 2;
 const FLUSH_STEP_MS = 20;
-/** Rows of one transaction that go ahead of those of larger ones: who acts on a case does not wait for what a thousand cases have to say. */
-const FEW = 16;
-/** Memory that larger ones leave to those few: in the table they would stand behind everything again. */
-const KEPT_FOR_FEW = 512;
+/** Transactions with at most this many rows are published first, so that a user's action does not wait behind a bulk change. */
+const SMALL_TRANSACTION_ROWS = 16;
+/** The memory reserved for small transactions. In the table, their rows would queue behind everything else again. */
+const RESERVED_FOR_SMALL = 512;
+/** How often an idle service looks for rows that another replica left behind. */
+const IDLE_SWEEP_MS = 5_000;
 
 /**
- * Publishes outbox rows and moves them to `sent_message` after the broker's confirm. Rows just committed come straight from memory; the
- * table is swept for those whose publisher did not come that far. Whatever goes wrong here leaves a row, and a row is sent again.
+ * Publishes outbox rows and moves them to `sent_message` once the broker confirms. Newly committed rows come straight from memory, and a
+ * sweep of the table finds those that a publisher left behind. Any failure leaves the row in place, so it is sent again.
  */
 export class OutboxRelay {
   private readonly logger = new Logger('OutboxRelay');
   private readonly held = new Map<string, number>();
   private waiting: OutboxRow[] = [];
-  /** How many of them, in front, go ahead of the others. */
+  /** The number of priority rows at the front of `waiting`. */
   private ahead = 0;
-  /** Confirmed and not yet deleted: not to be sent again by us. */
+  /** Rows that are confirmed but not yet deleted. This replica must not send them again. */
   private sent: SentRow[] = [];
   private running = 0;
-  /** A suspect is out, and nothing beside it. */
+  /** True while a suspect row is being published on its own. */
   private alone = false;
   private timer: NodeJS.Timeout | undefined;
   private sweeping: Promise<void> | undefined;
+  private sweptAt = -Infinity;
   private stopped = false;
 
   constructor(
     private readonly dataSource: DataSource,
     private readonly publisher: Publisher,
     private readonly metrics: MessagingMetrics,
+    private readonly schedule: Schedule,
     private readonly tuning: Pick<MessagingTuning, 'batchSize' | 'leaseMs' | 'sweepEveryMs' | 'graceMs'>,
   ) {}
 
   start(): void {
-    this.timer = setInterval(() => void this.sweepNow(), this.tuning.sweepEveryMs).unref();
+    this.timer = setInterval(() => {
+      const isResting = this.schedule.isIdle && this.held.size + this.sent.length === 0;
+      if (!isResting || performance.now() - this.sweptAt >= IDLE_SWEEP_MS) void this.sweepNow();
+    }, this.tuning.sweepEveryMs).unref();
   }
 
   /** Sweeps the table, or joins the sweep in progress. */
@@ -63,27 +71,27 @@ export class OutboxRelay {
     return this.sweeping;
   }
 
-  /** Rows of a transaction that has just committed. With the broker away they simply stay in their table. */
+  /** Accepts the rows of a transaction that has just committed. If the broker is down, they stay in the table. */
   offer(rows: readonly OutboxRow[]): void {
     if (this.stopped || !this.publisher.ready) return;
-    const areFew = rows.length <= FEW;
-    const room = MOST_IN_MEMORY - (areFew ? 0 : KEPT_FOR_FEW) - this.held.size;
+    const isSmall = rows.length <= SMALL_TRANSACTION_ROWS;
+    const room = MAX_IN_MEMORY - (isSmall ? 0 : RESERVED_FOR_SMALL) - this.held.size;
     const since = performance.now();
     const taken = rows.slice(0, Math.max(0, room)).filter((row) => !this.held.has(row.outboxId));
     for (const row of taken) this.held.set(row.outboxId, since);
-    if (areFew) {
+    if (isSmall) {
       this.waiting.splice(this.ahead, 0, ...taken);
       this.ahead += taken.length;
     } else this.waiting.push(...taken);
     this.pump();
   }
 
-  /** Whether the broker takes messages and fewer than so many of ours are still on their way. */
-  hasRoomBelow(most: number): boolean {
-    return this.publisher.ready && this.held.size < most;
+  /** Whether the broker accepts messages and fewer than `limit` of this relay's messages are in flight. */
+  hasRoomBelow(limit: number): boolean {
+    return this.publisher.ready && this.held.size < limit;
   }
 
-  /** Sends what is left in memory, then no more. */
+  /** Sends the rows left in memory and then stops. */
   async stop(): Promise<void> {
     if (this.stopped) return;
     clearInterval(this.timer);
@@ -96,11 +104,11 @@ export class OutboxRelay {
   }
 
   private pump(): void {
-    while (this.running < AT_A_TIME && this.waiting.length > 0 && !this.alone) {
+    while (this.running < PARALLEL_BATCHES && this.waiting.length > 0 && !this.alone) {
       const isSuspect = (row: OutboxRow | undefined): boolean => (row?.attempts ?? 0) >= SUSPECT_AFTER;
       this.alone = isSuspect(this.waiting[0]);
       if (this.alone && this.running > 0) {
-        this.alone = false; // when the others are through
+        this.alone = false; // The suspect row waits until the other batches finish.
         return;
       }
       const end = this.alone ? 1 : this.waiting.findIndex(isSuspect);
@@ -144,16 +152,17 @@ export class OutboxRelay {
       );
     }
     this.sent.push(...batch.filter((_, index) => outcomes[index] === 'confirmed').map(sentRowOf));
-    // A few wait for the sweep, which comes before their lease ends: one statement for all of them instead of one for each act.
+    // Deletes confirmed rows now only if they fill a batch. Fewer rows wait for the sweep, which runs before their lease ends and needs one
+    // statement for all instead of one per action.
     if (this.sent.length >= this.tuning.batchSize) await this.deleteConfirmed();
-    // Returned or refused is a verdict on the message; lost in company may be the fault of another.
-    const judged = having('returned', 'nacked', ...(batch.length === 1 ? (['lost'] as const) : []));
-    if (failed.length > 0) await postpone(this.dataSource, failed, judged);
-    if (outcomes.includes('unsent')) this.letGo();
+    // A returned or refused message is itself at fault. A message lost in a batch may have been lost because of another message.
+    const rejected = having('returned', 'nacked', ...(batch.length === 1 ? (['lost'] as const) : []));
+    if (failed.length > 0) await postpone(this.dataSource, failed, rejected);
+    if (outcomes.includes('unsent')) this.releaseWaiting();
   }
 
-  /** No broker: the table is the only buffer. */
-  private letGo(): void {
+  /** Drops the waiting rows from memory. Without a broker, the table is the only buffer. */
+  private releaseWaiting(): void {
     for (const row of this.waiting) this.held.delete(row.outboxId);
     this.waiting = [];
     this.ahead = 0;
@@ -166,16 +175,18 @@ export class OutboxRelay {
     try {
       await moveToSent(this.dataSource, due);
     } catch (error) {
-      this.sent = [...due, ...this.sent].slice(-MOST_IN_MEMORY);
+      this.sent = [...due, ...this.sent].slice(-MAX_IN_MEMORY);
       throw error;
     }
   }
 
-  /** Extends what is still in hand, removes what is sent, takes what others left behind. */
+  /** Extends the leases of held rows, deletes sent rows, and takes over rows that others left behind. */
   private async sweep(): Promise<void> {
-    if (!this.publisher.ready) this.letGo();
+    this.sweptAt = performance.now();
+    if (!this.publisher.ready) this.releaseWaiting();
     const { leaseMs, sweepEveryMs } = this.tuning;
-    const due = performance.now() - Math.max(0, leaseMs - 1.5 * sweepEveryMs); // what would run out before the next sweep is through
+    // Selects the leases that would expire before the next sweep finishes.
+    const due = performance.now() - Math.max(0, leaseMs - 1.5 * sweepEveryMs);
     const stillHeld = [...this.held].filter(([, since]) => since < due).map(([id]) => id);
     await this.deleteConfirmed();
     if (stillHeld.length > 0 && this.publisher.ready) await extendLeases(this.dataSource, stillHeld, leaseMs);
@@ -187,6 +198,6 @@ export class OutboxRelay {
   }
 
   private hasRoom(): boolean {
-    return this.publisher.ready && this.held.size <= MOST_IN_MEMORY / 2;
+    return this.publisher.ready && this.held.size <= MAX_IN_MEMORY / 2;
   }
 }

@@ -1,11 +1,4 @@
-import {
-  AlertRaised,
-  messageOf,
-  ReturnSubmitted,
-  RiskReviewStandingQuestion,
-  SERVICES_OF_THE_MESH,
-  StandingAnswer,
-} from '@safeguard/contracts';
+import { AlertRaised, messageOf, ReturnSubmitted, RiskReviewStandingQuestion, SERVICE_NAMES, StandingAnswer } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { currentTrace, newId, Portions, runInTrace, traceFrom } from '@safeguard/platform';
 import { proxyTo, testDatabase, testVhost, until } from '@safeguard/testing';
@@ -24,7 +17,7 @@ let database: TestDatabase;
 let db: pg.Pool;
 let probe: Probe;
 let proxy: Proxy;
-/** Two replicas on one database; the first reaches the broker through the proxy. */
+/** Two replicas on one database. The first reaches the broker through the proxy. */
 let first: ServiceUnderTest;
 let second: ServiceUnderTest;
 let tapped: ConsumeMessage[];
@@ -65,7 +58,7 @@ const empty = (timeoutMs = 10_000): Promise<true> =>
 const arrivals = (caseRef: string): number =>
   tapped.filter((message) => message.properties.headers?.['cloudEvents:subject'] === caseRef).length;
 
-/** A row as a process leaves it that dies between its commit and its publishing. */
+/** Inserts the row that a process leaves when it dies between commit and publishing. */
 async function abandoned(message: ReturnSubmitted, change: { exchange?: string; key?: string; leaseMs?: number } = {}): Promise<void> {
   const id = newId();
   await db.query(
@@ -82,7 +75,7 @@ async function abandoned(message: ReturnSubmitted, change: { exchange?: string; 
   );
 }
 
-test('a message leaves after the commit of its transaction, persistent, with its envelope, and its row is removed', async () => {
+test('a message is published after its commit, persistent and with its envelope, and its row is removed', async () => {
   const message = submitted();
   await add(first, [message]);
   await until(() => arrivals(message.caseRef) === 1);
@@ -94,7 +87,7 @@ test('a message leaves after the commit of its transaction, persistent, with its
   await empty();
 });
 
-test('what rolls back is never sent', async () => {
+test('a rolled-back message is never sent', async () => {
   const message = submitted();
   await expect(
     first.app.get(Transactions).run(SYSTEM, async (tx) => {
@@ -108,7 +101,7 @@ test('what rolls back is never sent', async () => {
   expect(arrivals(message.caseRef)).toBe(0);
 });
 
-test('what breaks its class, or is no event, stops its transaction', async () => {
+test('an invalid message or a non-event fails its transaction', async () => {
   await expect(add(first, [submitted({ revision: 0 })])).rejects.toThrow('revision must not be less than 1');
   const question = messageOf(RiskReviewStandingQuestion, { caseRef: newId(), revision: 1, reviewId: newId() });
   await expect(add(first, [question])).rejects.toThrow('is no event of the contracts');
@@ -116,19 +109,19 @@ test('what breaks its class, or is no event, stops its transaction', async () =>
   expect(await rows()).toBe(0);
 });
 
-test('a crash between commit and publish: another replica sends it within two seconds', async () => {
+test('after a crash between commit and publish, another replica sends the message within two seconds', async () => {
   const message = submitted();
   const began = performance.now();
   await abandoned(message);
   await until(() => arrivals(message.caseRef) > 0);
-  // Two seconds on a machine of its own (npm run test:full); beside other tests it may take longer.
+  // The two seconds hold on an idle machine (npm run test:full). Alongside other tests it may take longer.
   expect(performance.now() - began).toBeLessThan(process.env['TEST_FULL'] === '1' ? 2_000 : 20_000);
   await empty();
-  // What holds everywhere: the lease runs out and the next sweep comes within them.
+  // On any machine, the lease expires and the next sweep starts within two seconds.
   expect(DEFAULT_TUNING.leaseMs + DEFAULT_TUNING.sweepEveryMs).toBeLessThan(2_000);
 });
 
-test('two replicas sweeping at once neither lose nor double a row', async () => {
+test('two replicas sweeping at once neither lose nor duplicate a row', async () => {
   const messages = Array.from({ length: 400 }, () => submitted());
   for (const message of messages) await abandoned(message, { leaseMs: 0 });
   await empty();
@@ -137,7 +130,7 @@ test('two replicas sweeping at once neither lose nor double a row', async () => 
   expect(new Set(tapped.map((message) => message.properties.messageId as string)).size).toBe(400);
 });
 
-test('a live hint nobody watches is sent and gone; an event without a queue is not sent', async () => {
+test('a live hint without a listener counts as sent, but an event without a queue does not', async () => {
   await add(first, [
     messageOf(AlertRaised, {
       ...{ alertId: newId(), version: 1, code: 'AL-01' as const, severity: 'high' as const, caseRef: null, country: null },
@@ -149,15 +142,15 @@ test('a live hint nobody watches is sent and gone; an event without a queue is n
   expect(await probe.tap(LIVE_EXCHANGE, '#')).toEqual([]);
   await abandoned(submitted(), { exchange: '', key: 'no.such.queue', leaseMs: 0 });
   await until(async () => ((await db.query('SELECT 1 FROM outbox WHERE attempts >= 2')).rowCount ?? 0) === 1);
-  expect(await rows()).toBe(1); // returned by the broker: kept, tried again less and less often
+  expect(await rows()).toBe(1); // The broker returned it, so it is kept and retried with growing delays.
 });
 
-test('a queue that somebody deleted is declared again, and the message that found none arrives in it', async () => {
+test('a deleted queue is declared again, and receives the message that was unroutable', async () => {
   await probe.channel.deleteQueue('country-risk.events');
   await probe.channel.deleteQueue('reintegration-partner.events');
   const untapped = await Probe.open(vhost.url);
   tapped.length = 0;
-  await probe.close(); // with the tap the message would be routable
+  await probe.close(); // The tap would make the message routable.
   const message = submitted();
   await add(first, [message]);
   await empty(20_000);
@@ -166,7 +159,7 @@ test('a queue that somebody deleted is declared again, and the message that foun
   tapped = await probe.tap(EVENTS_EXCHANGE, '#');
 });
 
-test('a message the broker refuses (nack) stays in the outbox until it takes it', async () => {
+test('a message that the broker refuses (nack) stays in the outbox until it is accepted', async () => {
   await probe.channel.assertQueue('full', {
     durable: true,
     arguments: { 'x-queue-type': 'quorum', 'x-max-length': 1, 'x-overflow': 'reject-publish' },
@@ -184,7 +177,7 @@ test('a message the broker refuses (nack) stays in the outbox until it takes it'
   expect(arrivals(message.caseRef)).toBeGreaterThan(0);
 });
 
-test('a row that kills the channel takes no others along', async () => {
+test('a row that closes the channel affects no others', async () => {
   await abandoned(submitted(), { exchange: 'no.such.exchange', leaseMs: 0 });
   const others = Array.from({ length: 20 }, () => submitted());
   for (const message of others) await abandoned(message, { leaseMs: 0 });
@@ -194,13 +187,13 @@ test('a row that kills the channel takes no others along', async () => {
   expect(left).toEqual([{ exchange: 'no.such.exchange' }]);
 });
 
-test('a lease is extended while the broker has not confirmed: nobody else sends it meanwhile', async () => {
+test('a lease is extended until the broker confirms, so that no other replica sends the row', async () => {
   await until(() => isReady(first));
   proxy.freeze();
   const message = submitted();
   await add(first, [message]);
   const began = performance.now();
-  // Twice the lease, with the other replica sweeping all the time.
+  // Waits for twice the lease, while the other replica keeps sweeping.
   await until(() => performance.now() - began > 2_400);
   expect(arrivals(message.caseRef)).toBe(0);
   proxy.thaw();
@@ -209,7 +202,7 @@ test('a lease is extended while the broker has not confirmed: nobody else sends 
   expect(arrivals(message.caseRef)).toBe(1);
 });
 
-test('a confirm that does not come is given up at its deadline, before the connection is', async () => {
+test('the wait for a publisher confirm times out before the connection does', async () => {
   await until(() => isReady(first));
   proxy.freeze();
   const hint = { exchange: LIVE_EXCHANGE, routingKey: 'hint', type: 'hint', headers: {}, mandatory: false };
@@ -219,21 +212,21 @@ test('a confirm that does not come is given up at its deadline, before the conne
   expect({ outcomes, isConnected }).toEqual({ outcomes: ['lost'], isConnected: true });
 });
 
-test('a broker that says nothing is not taken for one that has room, nor waited for', async () => {
+test('an unresponsive broker is reported as lagging, without waiting for its response', async () => {
   const queues = first.app.get(QueueDepth);
-  for (const queue of SERVICES_OF_THE_MESH.map(eventsQueue)) await probe.channel.purgeQueue(queue);
-  await until(async () => (await queues.whoIsBehind()) === undefined);
+  for (const queue of SERVICE_NAMES.map(eventsQueue)) await probe.channel.purgeQueue(queue);
+  await until(async () => (await queues.findLagging()) === undefined);
   proxy.freeze();
-  const behind = await queues.whoIsBehind();
+  const behind = await queues.findLagging();
   proxy.thaw();
   expect(behind).toBe('broker');
 });
 
-test('due work waits after a portion for a service that is behind, but not for ever', async () => {
+test('due work pauses after a batch while a service is lagging, but only for a limited time', async () => {
   const queues = first.app.get(QueueDepth);
-  const portion = queues.unhurried(() => Promise.resolve(100));
+  const portion = queues.throttled(() => Promise.resolve(100));
   await Promise.all(Array.from({ length: 300 }, () => probe.send('', 'intake.bulk', Buffer.from('{}'), {})));
-  await until(async () => (await queues.whoIsBehind()) === 'intake');
+  await until(async () => (await queues.findLagging()) === 'intake');
   const after = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms, 'still waiting'));
   const waiting = portion(new Portions());
   expect(await Promise.race([waiting, after(200)])).toBe('still waiting');
@@ -241,7 +234,7 @@ test('due work waits after a portion for a service that is behind, but not for e
   await probe.channel.purgeQueue('intake.bulk');
 });
 
-test('while the broker blocks publishers, nothing is pushed at it and nothing is lost; it goes on when it may', async () => {
+test('while the broker blocks publishers, nothing is sent or lost, and publishing resumes afterwards', async () => {
   await second.app.close();
   await until(() => isReady(first));
   proxy.inject(connectionBlocked('low on memory'));
@@ -249,10 +242,10 @@ test('while the broker blocks publishers, nothing is pushed at it and nothing is
   const messages = Array.from({ length: 50 }, () => submitted());
   for (const message of messages) await add(first, [message]);
   const began = performance.now();
-  await until(() => performance.now() - began > 700); // more than one sweep
+  await until(() => performance.now() - began > 700); // Waits for more than one sweep.
   expect(await rows()).toBe(50);
   expect(tapped).toHaveLength(0);
-  expect(await first.app.get(QueueDepth).whoIsBehind()).toBe('broker');
+  expect(await first.app.get(QueueDepth).findLagging()).toBe('broker');
   const question = messageOf(RiskReviewStandingQuestion, { caseRef: newId(), revision: 1, reviewId: newId() });
   const asking = first.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 1_000 });
   await expect(asking).rejects.toMatchObject({ reason: 'disconnected' });
@@ -262,7 +255,7 @@ test('while the broker blocks publishers, nothing is pushed at it and nothing is
   second = await serviceUnderTest({ service: 'intake', amqpUrl: vhost.url, databaseUrl: database.ownerUrl });
 });
 
-test('while the broker is away writing goes on; what was written leaves when it is back', async () => {
+test('writing continues while the broker is down, and the messages are sent when it is back', async () => {
   await second.app.close();
   proxy.refuse();
   await until(() => !isReady(first));
@@ -291,7 +284,7 @@ test('a connection that breaks in the middle of publishing loses nothing', async
   expect(messages.filter(({ caseRef }) => !seen.has(caseRef))).toEqual([]);
 });
 
-test('five thousand messages in one transaction leave, although memory holds two thousand', async () => {
+test('five thousand messages of one transaction are sent, although memory holds two thousand', async () => {
   await until(() => isReady(first));
   const messages = Array.from({ length: 5_000 }, () => submitted());
   await add(first, messages);
@@ -299,7 +292,7 @@ test('five thousand messages in one transaction leave, although memory holds two
   expect(new Set(tapped.map((message) => message.properties.messageId as string)).size).toBe(5_000);
 });
 
-test('what is said of one case goes ahead of more messages than memory holds', async () => {
+test('a single case’s message overtakes a backlog larger than memory', async () => {
   await second.app.close();
   const [many, urgent] = [Array.from({ length: 2_100 }, () => submitted()), submitted()];
   proxy.freeze();
@@ -310,10 +303,10 @@ test('what is said of one case goes ahead of more messages than memory holds', a
   await until(() => arrivals(urgent.caseRef) > 0 && tapped.length > many.length);
   const place = tapped.findIndex(({ properties }) => properties.headers?.['cloudEvents:subject'] === urgent.caseRef);
   second = await serviceUnderTest({ service: 'intake', amqpUrl: vhost.url, databaseUrl: database.ownerUrl });
-  expect(place).toBe(2 * DEFAULT_TUNING.batchSize); // those were on their way already
+  expect(place).toBe(2 * DEFAULT_TUNING.batchSize); // Those batches were already in flight.
 });
 
-test('a stop flushes what is in hand', async () => {
+test('a shutdown flushes the rows in memory', async () => {
   const third = await serviceUnderTest({
     service: 'intake',
     amqpUrl: vhost.url,
@@ -322,7 +315,7 @@ test('a stop flushes what is in hand', async () => {
   });
   await until(() => isReady(third));
   await second.app.close();
-  proxy.refuse(); // only the third can send
+  proxy.refuse(); // Only the third replica can send.
   const messages = Array.from({ length: 300 }, () => submitted());
   await add(third, messages);
   await third.app.close();
@@ -343,7 +336,7 @@ test('a message continues the trace of the request that caused it', async () => 
   expect(sent.properties.headers?.['traceparent']).toContain(trace.traceId);
 });
 
-/** The frame a broker sends when it is short of something (connection.blocked, class 10 method 60, on channel 0). */
+/** The frame that a broker sends when it is short of resources (connection.blocked: class 10, method 60, channel 0). */
 function connectionBlocked(reason: string): Buffer {
   const payload = Buffer.concat([Buffer.from([0, 10, 0, 60, reason.length]), Buffer.from(reason)]);
   return Buffer.concat([Buffer.from([1, 0, 0, 0, 0, 0, payload.length]), payload, Buffer.from([0xce])]);

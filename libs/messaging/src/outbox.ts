@@ -12,7 +12,7 @@ import { OutboxRelay } from './outbox.relay.js';
 import { writeMessage } from './read-message.js';
 import { eventClass, exchangeOf } from './topology.js';
 
-/** The only way out for an event: a row in the transaction of its state change, published right after the commit. */
+/** The only way to publish an event. It is stored in the transaction of its state change and published right after the commit. */
 @Injectable()
 export class Outbox {
   constructor(
@@ -22,8 +22,8 @@ export class Outbox {
   ) {}
 
   /**
-   * Adds instances of message classes (`messageOf`). Refuses by throwing what is no event of the contracts or breaks its class:
-   * the transaction then has nothing to commit.
+   * Adds instances of message classes (`messageOf`). Throws for an invalid message or one that is not a contract event, which fails the
+   * transaction.
    */
   async add(tx: Tx, messages: readonly object[]): Promise<void> {
     if (messages.length === 0) return;
@@ -35,9 +35,9 @@ export class Outbox {
     });
   }
 
-  /** For who has much to say: while there is no room, what others say would stand behind it. */
-  hasRoomBelow(most: number): boolean {
-    return this.relay.hasRoomBelow(most);
+  /** Lets bulk senders wait for room, because other messages would otherwise queue behind theirs. */
+  hasRoomBelow(limit: number): boolean {
+    return this.relay.hasRoomBelow(limit);
   }
 
   private rowOf(message: object, at: Date): OutboxRow {

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 
-/** Waits around `ms` (half to once), so that replicas do not come back in step; ends at once when `signal` fires. */
+/** Waits a random time between half of `ms` and `ms`, so that replicas do not retry in step. Ends at once when `signal` fires. */
 export function pause(ms: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const end = (): void => {

@@ -2,23 +2,25 @@ import type { Channel, ConfirmChannel, Message, Options } from 'amqplib';
 import { socketOf } from './connection.js';
 import type { BrokerConnection } from './connection.js';
 import { declareOn } from './declare-topology.js';
-import { KeptChannel } from './kept-channel.js';
+import { RecoveringChannel } from './recovering-channel.js';
+import { DIRECT_EXCHANGE } from './topology.js';
 import type { Topology } from './topology.js';
 
 export interface Outgoing {
+  /** If empty, the routing key names one of this service's own queues. */
   readonly exchange: string;
   readonly routingKey: string;
   readonly content: Buffer;
   readonly messageId: string;
   readonly headers: Readonly<Record<string, unknown>>;
   readonly type: string;
-  /** A message nobody is bound for comes back and counts as not sent. Only live hints may get lost. */
+  /** If true, an unroutable message is returned and counts as not sent. Only live hints may be lost. */
   readonly mandatory: boolean;
 }
 
 /**
- * What became of a message. Only `confirmed` is sent. `unsent`: not even tried (no connection, or the broker blocks).
- * `lost`: no word from the broker in time, so it may or may not have it; sending again is right, duplicates are the inbox's.
+ * The result of publishing. Only `confirmed` counts as sent. `unsent` was not tried, because there is no connection or the broker blocks
+ * publishers. `lost` got no confirm in time and may have arrived. Resending is safe, because the inbox removes duplicates.
  */
 export type Outcome = 'confirmed' | 'returned' | 'nacked' | 'lost' | 'unsent';
 
@@ -26,9 +28,9 @@ interface InFlight {
   returned: boolean;
 }
 
-/** Publishes with confirms, in corked batches, on a connection and a channel of its own. Keeps nothing: the outbox is the only buffer. */
+/** Publishes corked batches with confirms, on its own connection and channel. It buffers nothing, because the outbox is the only buffer. */
 export class Publisher {
-  private readonly channel: KeptChannel;
+  private readonly channel: RecoveringChannel;
   private readonly inFlight = new Map<string, Set<InFlight>>();
   private declaring = false;
 
@@ -37,7 +39,7 @@ export class Publisher {
     private readonly topology: Topology,
     private readonly confirmWithinMs: number,
   ) {
-    this.channel = new KeptChannel(connection, {
+    this.channel = new RecoveringChannel(connection, {
       name: 'publish',
       prepare: async (channel) => {
         channel.on('return', (message) => {
@@ -45,7 +47,7 @@ export class Publisher {
         });
         await declareOn(channel, topology);
       },
-      lost: () => undefined, // amqplib fails every pending confirm itself
+      lost: () => undefined, // amqplib fails every pending confirm itself.
     });
   }
 
@@ -53,12 +55,12 @@ export class Publisher {
     return this.channel.current !== undefined;
   }
 
-  /** Connected, and the broker takes messages. */
+  /** Whether it is connected and the broker accepts messages. */
   get ready(): boolean {
     return this.isOpen && !this.connection.blocked;
   }
 
-  /** Sends all and waits until each is confirmed, returned, refused or given up; never longer than the deadline. */
+  /** Sends all messages and waits, at most until the deadline, for each to be confirmed, returned or refused. */
   async publish(batch: readonly Outgoing[]): Promise<Outcome[]> {
     const channel = this.channel.current;
     if (channel === undefined || this.connection.blocked) return batch.map(() => 'unsent');
@@ -68,12 +70,22 @@ export class Publisher {
     return outcomes;
   }
 
-  /** A queue is missing, somebody deleted it: there again before the next try. What is in flight is not disturbed. */
+  /**
+   * Publishes an empty message that reaches no queue, and throws unless the broker confirms it. A broker announces a memory or disk alarm
+   * only to connections that publish, so an idle service would otherwise miss the alarm.
+   */
+  async probe(service: string): Promise<void> {
+    const empty = { content: Buffer.alloc(0), messageId: 'probe', headers: {}, type: '', mandatory: false };
+    const [outcome] = await this.publish([{ exchange: '', routingKey: `${service}.probe`, ...empty }]);
+    if (outcome !== 'confirmed') throw new Error('the broker takes no messages');
+  }
+
+  /** Redeclares the topology before the next attempt, because a queue was deleted. Messages in flight are unaffected. */
   private declareAgain(channel: ConfirmChannel): void {
     if (this.declaring) return;
     this.declaring = true;
     declareOn(channel, this.topology)
-      .catch(() => undefined) // refused: the channel is closed with it, and opened again
+      .catch(() => undefined) // A refusal closes the channel, which is then reopened.
       .finally(() => {
         this.declaring = false;
       });
@@ -101,7 +113,8 @@ export class Publisher {
   }
 
   private send(channel: ConfirmChannel, message: Outgoing, done: (outcome: Outcome) => void): void {
-    const key = keyOf(message.exchange, message.routingKey, message.messageId);
+    const exchange = message.exchange || DIRECT_EXCHANGE;
+    const key = keyOf(exchange, message.routingKey, message.messageId);
     const entry: InFlight = { returned: false };
     const entries = this.inFlight.get(key) ?? new Set();
     this.inFlight.set(key, entries.add(entry));
@@ -111,16 +124,19 @@ export class Publisher {
       done(outcome);
     };
     try {
-      channel.publish(message.exchange, message.routingKey, message.content, propertiesOf(message), (error: unknown) => {
+      channel.publish(exchange, message.routingKey, message.content, propertiesOf(message), (error: unknown) => {
         if (error === null || error === undefined) settle(entry.returned ? 'returned' : 'confirmed');
         else settle(error instanceof Error && error.message === 'message nacked' ? 'nacked' : 'lost');
       });
     } catch {
-      settle('lost'); // the channel is closing, or the message cannot be encoded
+      settle('lost'); // The channel is closing, or the message cannot be encoded.
     }
   }
 
-  /** The broker returns an unroutable message before it confirms it; the copy carries no number, so all alike are marked. */
+  /**
+   * The broker returns an unroutable message before it confirms it. The returned copy has no sequence number, so all identical messages are
+   * marked.
+   */
   private returned(message: Message): void {
     const { exchange, routingKey } = message.fields;
     const entries = this.inFlight.get(keyOf(exchange, routingKey, String(message.properties.messageId)));
@@ -142,8 +158,8 @@ function propertiesOf(message: Outgoing): Options.Publish {
 }
 
 /**
- * Without Nagle every frame is a write of its own: hold the socket while a batch is written. amqplib moves frames to the
- * socket in the next `setImmediate`, hence two of them.
+ * Corks the socket while a batch is written, because without Nagle's algorithm every frame is a separate write. Uncorking takes two
+ * `setImmediate` calls, because amqplib writes its frames in the first.
  */
 function corked(channel: Channel): () => void {
   const stream = socketOf(channel);

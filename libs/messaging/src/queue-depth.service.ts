@@ -1,27 +1,30 @@
-import { SERVICES_OF_THE_MESH } from '@safeguard/contracts';
+import { SERVICE_NAMES } from '@safeguard/contracts';
 import type { ServiceName } from '@safeguard/contracts';
 import type { DueTask } from '@safeguard/platform';
 import type { DataSource } from 'typeorm';
 import type { BrokerConnection } from './connection.js';
-import { KeptChannel } from './kept-channel.js';
+import { RecoveringChannel } from './recovering-channel.js';
 import type { MessagingTuning } from './messaging.options.js';
-import { outboxDepth, outboxHolds } from './outbox.queries.js';
+import { outboxDepth, outboxHasAtLeast } from './outbox.queries.js';
 import { pause } from './pause.js';
 import type { QueuesView } from './queues.dto.js';
 import { lanesOf, topologyOf } from './topology.js';
 import { within } from './within.js';
 
-/** A broker that blocks publishers reads nothing of their connection, questions included. */
+/** The timeout for queue-depth queries. A broker that blocks publishers reads nothing from their connection, including these queries. */
 const ANSWER_WITHIN_MS = 4_000;
 
-/** Messages that may wait for the broker, or for any service, before whoever has many more waits too: a withdrawal or an alert stands behind them. */
-const MOST_WAITING = 300;
+/**
+ * The number of queued messages, for the broker or any service, at which bulk senders pause. A withdrawal or an alert would wait behind
+ * them.
+ */
+const MAX_WAITING = 300;
 const LONGEST_WAIT_MS = 2_000;
-const LOOK_EVERY_MS = 100;
+const POLL_EVERY_MS = 100;
 
-/** What waits on its way to a service, and out of it. */
+/** Reports the backlog of a service's incoming and outgoing messages. */
 export class QueueDepth {
-  private readonly channel: KeptChannel;
+  private readonly channel: RecoveringChannel;
   private readonly names: readonly string[];
 
   constructor(
@@ -30,8 +33,8 @@ export class QueueDepth {
     service: ServiceName,
     tuning: Pick<MessagingTuning, 'ladderMs' | 'deliveryLimit'>,
   ) {
-    // Of its own: asking after a queue that is gone closes the channel it was asked on.
-    this.channel = new KeptChannel(connection, { name: 'look', prepare: () => Promise.resolve(), lost: () => undefined });
+    // Uses its own channel, because querying a deleted queue closes the channel.
+    this.channel = new RecoveringChannel(connection, { name: 'look', prepare: () => Promise.resolve(), lost: () => undefined });
     this.names = topologyOf(tuning, [service]).queues.map(({ name }) => name);
   }
 
@@ -40,31 +43,31 @@ export class QueueDepth {
     return { queues: await this.queues(this.names), unsent: rows, unsentForSeconds: Math.round(ageSeconds), deadLetters };
   }
 
-  /** For who has much to say and is in no hurry: a service that does not keep up, or the broker. */
-  async whoIsBehind(): Promise<ServiceName | 'broker' | undefined> {
-    const queues = await this.queues(SERVICES_OF_THE_MESH.flatMap(lanesOf));
+  /** Returns a service that is not keeping up, or the broker, so that bulk senders can wait. */
+  async findLagging(): Promise<ServiceName | 'broker' | undefined> {
+    const queues = await this.queues(SERVICE_NAMES.flatMap(lanesOf));
     if (queues === null) return 'broker';
-    const full = queues.filter(({ waiting }) => waiting >= MOST_WAITING).map(({ name }) => name);
-    const behind = SERVICES_OF_THE_MESH.find((service) => lanesOf(service).some((lane) => full.includes(lane)));
-    return behind ?? ((await outboxHolds(this.tables, MOST_WAITING)) ? 'broker' : undefined);
+    const full = queues.filter(({ waiting }) => waiting >= MAX_WAITING).map(({ name }) => name);
+    const behind = SERVICE_NAMES.find((service) => lanesOf(service).some((lane) => full.includes(lane)));
+    return behind ?? ((await outboxHasAtLeast(this.tables, MAX_WAITING)) ? 'broker' : undefined);
   }
 
   /**
-   * For due work of which there may be thousands of cases at once: after a portion it waits while somebody is behind, but for two
-   * seconds at most. Its backlog then stays in its table, where nothing stands behind it, and no service that is down stops it.
+   * Throttles due work that may cover thousands of cases. After each batch, it waits up to two seconds while a consumer is behind. The
+   * backlog thus stays in its table, where it delays nothing, and a service that is down cannot stop the work.
    */
-  unhurried(run: DueTask['run']): DueTask['run'] {
+  throttled(run: DueTask['run']): DueTask['run'] {
     return async (portions) => {
       const done = await run(portions);
       const until = performance.now() + LONGEST_WAIT_MS;
-      while (done > 0 && performance.now() < until && (await this.whoIsBehind()) !== undefined) await pause(LOOK_EVERY_MS);
+      while (done > 0 && performance.now() < until && (await this.findLagging()) !== undefined) await pause(POLL_EVERY_MS);
       return done;
     };
   }
 
   private async queues(names: readonly string[]): Promise<QueuesView['queues']> {
     const channel = this.channel.current;
-    // Asked all the same, a broker that blocks would leave the questions to pile up here.
+    // Skips the query while the broker blocks publishers, because queries would pile up.
     if (channel === undefined || this.connection.blocked) return null;
     try {
       const asked = Promise.all(names.map((name) => channel.checkQueue(name)));

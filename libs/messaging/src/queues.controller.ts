@@ -1,6 +1,6 @@
 import { Controller, Get } from '@nestjs/common';
 import type { Type } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import type { ServiceName } from '@safeguard/contracts';
 import { Allows } from '@safeguard/identity';
 import { QueueDepth } from './queue-depth.service.js';
@@ -8,12 +8,11 @@ import { QueuesView } from './queues.dto.js';
 
 /** The queues of one service, under /api/queues/<service>. */
 export function queuesController(service: ServiceName): Type {
-  @ApiTags('health')
   @Controller(`api/queues/${service}`)
   class QueuesController {
     constructor(private readonly depth: QueueDepth) {}
 
-    /** How much waits on its way in and out. */
+    /** The backlog of incoming and outgoing messages. */
     @Get()
     @Allows('health.read')
     @ApiOkResponse({ type: QueuesView })

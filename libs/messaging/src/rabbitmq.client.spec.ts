@@ -8,6 +8,7 @@ import type { ServiceUnderTest } from '../test/harness.js';
 import { envelopeHeaders } from './envelope.js';
 import { NoAnswer, RabbitMqClient } from './index.js';
 import { Publisher } from './publisher.js';
+import { ANSWERS_EXCHANGE } from './topology.js';
 
 let vhost: TestVhost;
 let databases: TestDatabase[];
@@ -51,7 +52,7 @@ const reasonOf = async (answer: Promise<unknown>): Promise<string> => {
   return error instanceof NoAnswer ? error.reason : `not a NoAnswer: ${String(error)}`;
 };
 
-test('many questions at once get each their own answer', async () => {
+test('concurrent questions each get their own answer', async () => {
   risk.script.question = async (asked) => {
     await delay(asked.revision % 7);
     return { stands: asked.revision % 2 === 0, reasons: [`revision-${String(asked.revision)}`] };
@@ -69,7 +70,7 @@ test('many questions at once get each their own answer', async () => {
   });
 });
 
-test('no answer within the deadline is NoAnswer, on time, and the late answer disturbs nobody', async () => {
+test('a missed deadline gives NoAnswer on time, and the late answer is ignored', async () => {
   let answerNow: () => void = () => undefined;
   risk.script.question = () =>
     new Promise(
@@ -84,36 +85,42 @@ test('no answer within the deadline is NoAnswer, on time, and the late answer di
   expect(await ask()).toEqual({ stands: false, reasons: ['profile-changed'] });
 });
 
-test('a question waits no longer in the queue than somebody waits for it', async () => {
+test('a question expires from the queue when its caller stops waiting', async () => {
   await risk.app.close();
   expect(await reasonOf(ask(200))).toBe('timeout');
-  await until(async () => (await probe.depth('country-risk.requests')) === 0); // expired, not answered tomorrow
+  await until(async () => (await probe.depth('country-risk.requests')) === 0); // The question has expired and will not be answered later.
   risk = await startRisk();
 });
 
-test('a service takes sixteen questions at a time, answers those before it stops, and leaves the rest to the next', async () => {
-  const inHand: (() => void)[] = [];
+test('a service takes sixteen questions at a time, answers them before it stops, and leaves the rest queued', async () => {
+  const inProgress: (() => void)[] = [];
   risk.script.question = async () => {
-    await new Promise<void>((resolve) => inHand.push(resolve));
+    await new Promise<void>((resolve) => inProgress.push(resolve));
     return { stands: false, reasons: ['in-hand'] };
   };
   const answers = Promise.all(Array.from({ length: 20 }, () => ask(20_000)));
-  await until(async () => inHand.length === 16 && (await probe.depth('country-risk.requests')) === 4);
+  await until(async () => inProgress.length === 16 && (await probe.depth('country-risk.requests')) === 4);
   const stopped = risk.app.close();
   await Promise.race([stopped, delay(300)]);
-  for (const answer of inHand) answer();
+  for (const answer of inProgress) answer();
   await stopped;
   risk = await startRisk();
   expect((await answers).filter(({ reasons }) => reasons.includes('in-hand'))).toHaveLength(16);
 });
 
-test('nobody takes the question: known at once, not after the deadline', async () => {
+test('an unroutable question fails at once, not at the deadline', async () => {
   await probe.channel.deleteQueue('reintegration-partner.requests');
-  const asked = messageOf(SupportStandingQuestion, { caseRef: newId(), revision: 1, confirmationIds: [] });
+  const asked = messageOf(SupportStandingQuestion, {
+    heardConditions: [],
+    departing: false,
+    caseRef: newId(),
+    revision: 1,
+    confirmationIds: [],
+  });
   expect(await reasonOf(intake.app.get(RabbitMqClient).ask(asked, StandingAnswer, { timeoutMs: 10_000 }))).toBe('unroutable');
 });
 
-test('a handler that throws is no answer, and its text shows neither stack nor rows', async () => {
+test('a handler that throws gives NoAnswer, without stack or row data', async () => {
   risk.script.question = () => {
     throw Object.assign(new Error('null value in row (Maria, 1990)'), { code: '23502' });
   };
@@ -126,12 +133,12 @@ test.each([
   ['a missing field', { reasons: [] }],
   ['nothing', undefined],
   ['a list', [true]],
-])('an answer that is %s counts as none', async (_, answer) => {
+])('an answer that is %s is rejected as invalid', async (_, answer) => {
   risk.script.question = () => answer;
   expect(await reasonOf(ask())).toBe('invalid-answer');
 });
 
-test('an invalid question is refused before it leaves, and again where it arrives', async () => {
+test('an invalid question is rejected by the sender, and again by the receiver', async () => {
   const client = intake.app.get(RabbitMqClient);
   await expect(client.ask(question(0), StandingAnswer, { timeoutMs: 500 })).rejects.toThrow('revision');
   await expect(client.ask(submitted(), StandingAnswer, { timeoutMs: 500 })).rejects.toThrow('is no question of the contracts');
@@ -142,6 +149,7 @@ test('an invalid question is refused before it leaves, and again where it arrive
   };
   const answers: string[] = [];
   const { queue } = await probe.channel.assertQueue('', { exclusive: true, durable: false });
+  await probe.channel.bindQueue(queue, ANSWERS_EXCHANGE, queue);
   await probe.channel.consume(queue, (message) => answers.push(String(message?.properties.headers?.['x-safeguard-refused'])), {
     noAck: true,
   });
@@ -171,7 +179,7 @@ test('an invalid question is refused before it leaves, and again where it arrive
   expect(called).toBe(false);
 });
 
-test('questions in flight fail with their connection at once, and asking works again by itself', async () => {
+test('pending questions fail at once when their connection breaks, and asking recovers automatically', async () => {
   risk.script.question = () => new Promise(() => undefined);
   const reasons = Promise.all([reasonOf(ask(10_000)), reasonOf(ask(10_000))]);
   await new Promise((resolve) => setImmediate(resolve));

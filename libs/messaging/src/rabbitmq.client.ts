@@ -2,16 +2,17 @@ import { Injectable } from '@nestjs/common';
 import type { MessageClass } from '@safeguard/contracts';
 import { Clock, newId } from '@safeguard/platform';
 import type { Channel, ConfirmChannel, ConsumeMessage } from 'amqplib';
+import { mayDeclare } from './broker-nodes.js';
 import { traceFor } from './cause.js';
 import { BrokerConnection } from './connection.js';
 import { envelopeHeaders } from './envelope.js';
 import { NoAnswer } from './failure.js';
-import { KeptChannel } from './kept-channel.js';
+import { RecoveringChannel } from './recovering-channel.js';
 import { MessagingMetrics } from './messaging.metrics.js';
 import { Messaging } from './messaging.options.js';
 import { readMessage, writeMessage } from './read-message.js';
 import { REFUSED_HEADER } from './request-lane.js';
-import { answererOf, questionClass, requestsQueue } from './topology.js';
+import { ANSWERS_EXCHANGE, answersPrefix, DIRECT_EXCHANGE, questionClass } from './topology.js';
 
 interface Pending {
   readonly channel: Channel;
@@ -19,13 +20,12 @@ interface Pending {
   readonly failed: (error: NoAnswer) => void;
 }
 
-const REPLY_TO = 'amq.rabbitmq.reply-to';
-
-/** Asks another service and waits no longer than told. Whoever asks decides what "no answer" means; here it never means yes. */
+/** Asks another service a question with a deadline. The caller decides what a missing answer means, but it never counts as confirmation. */
 @Injectable()
 export class RabbitMqClient {
-  private readonly channel: KeptChannel;
+  private readonly channel: RecoveringChannel;
   private readonly pending = new Map<string, Pending>();
+  private replyTo = '';
 
   constructor(
     private readonly messaging: Messaging,
@@ -33,7 +33,7 @@ export class RabbitMqClient {
     private readonly clock: Clock,
     private readonly metrics: MessagingMetrics,
   ) {
-    this.channel = new KeptChannel(connection, {
+    this.channel = new RecoveringChannel(connection, {
       name: 'ask',
       prepare: (channel) => this.listen(channel),
       lost: (channel) => {
@@ -42,7 +42,7 @@ export class RabbitMqClient {
     });
   }
 
-  /** The checked answer, or `NoAnswer` with its reason: timeout, unroutable, disconnected, failed, invalid-answer. */
+  /** Returns the validated answer, or throws `NoAnswer` with the reason: timeout, unroutable, disconnected, failed or invalid-answer. */
   async ask<A extends object>(question: object, answerClass: new () => A, options: { readonly timeoutMs: number }): Promise<A> {
     const questions = question.constructor as MessageClass;
     if (questionClass(questions.type) !== questions) throw new Error(`${questions.name} is no question of the contracts`);
@@ -61,9 +61,15 @@ export class RabbitMqClient {
     channel.on('return', ({ properties }) => {
       this.pending.get(String(properties.correlationId))?.failed(new NoAnswer('unroutable', 'Nobody takes this question.'));
     });
-    // Direct reply-to wants consumer and publisher on the same channel, without acknowledgements.
+    // Receives answers through a dedicated exchange. Direct reply-to would need the default exchange, through which an account can reach
+    // every queue.
+    if (mayDeclare(this.messaging.url)) await channel.assertExchange(ANSWERS_EXCHANGE, 'topic', { durable: true });
+    const queue = `${answersPrefix(this.messaging.service)}${newId()}`;
+    await channel.assertQueue(queue, { exclusive: true, autoDelete: true, durable: false });
+    await channel.bindQueue(queue, ANSWERS_EXCHANGE, queue);
+    this.replyTo = queue;
     await channel.consume(
-      REPLY_TO,
+      queue,
       (message) => {
         if (message !== null) this.pending.get(String(message.properties.correlationId))?.answered(message);
       },
@@ -74,7 +80,8 @@ export class RabbitMqClient {
   private exchange(questions: MessageClass, question: object, content: Buffer, timeoutMs: number): Promise<ConsumeMessage> {
     const channel = this.channel.current;
     if (channel === undefined) return Promise.reject(new NoAnswer('disconnected', 'There is no connection to the broker.'));
-    // It would wait in memory, and be answered long after whoever asked has given up: its expiry begins in the queue.
+    // Fails at once while the broker blocks publishers. The question would wait in memory and be answered long after the caller gave up,
+    // because its expiry starts only in the queue.
     if (this.connection.blocked) return Promise.reject(new NoAnswer('disconnected', 'The broker takes no messages now.'));
     const id = newId();
     return new Promise((resolve, reject) => {
@@ -95,12 +102,7 @@ export class RabbitMqClient {
       };
       this.pending.set(id, { channel, answered, failed });
       try {
-        channel.publish(
-          '',
-          requestsQueue(answererOf(questions.type) ?? ''),
-          content,
-          this.propertiesOf(questions, question, id, timeoutMs),
-        );
+        channel.publish(DIRECT_EXCHANGE, questions.type, content, this.propertiesOf(questions, question, id, timeoutMs));
       } catch {
         failed(new NoAnswer('disconnected', 'The channel to the broker is closing.'));
       }
@@ -111,9 +113,9 @@ export class RabbitMqClient {
     const trace = traceFor(messageClass.subjectOf(message));
     return {
       mandatory: true,
-      persistent: false, // a question does not outlive the one who asks
+      persistent: false, // A question need not outlive its caller.
       expiration: String(timeoutMs),
-      replyTo: REPLY_TO,
+      replyTo: this.replyTo,
       correlationId: id,
       messageId: id,
       type: messageClass.type,
@@ -130,7 +132,7 @@ export class RabbitMqClient {
     throw new NoAnswer('invalid-answer', 'unreadable' in result ? result.unreadable : result.invalid);
   }
 
-  /** What was asked on a channel is answered on it or never. */
+  /** Fails a channel's pending questions, because answers can arrive only on the same channel. */
   private failAllOf(channel: Channel): void {
     for (const pending of [...this.pending.values()]) {
       if (pending.channel === channel) pending.failed(new NoAnswer('disconnected', 'The connection to the broker was lost.'));

@@ -2,6 +2,7 @@ import { Catch, Controller, Injectable, UseFilters, UseGuards, UseInterceptors, 
 import type { CanActivate, ExceptionFilter, ExecutionContext, NestInterceptor, PipeTransform } from '@nestjs/common';
 import { Ctx, EventPattern, MessagePattern, Payload } from '@nestjs/microservices';
 import {
+  CitationQuestion,
   ConcernRaised,
   FollowUpRecorded,
   messageOf,
@@ -112,6 +113,9 @@ class Consumer {
   @MessagePattern<string>(ReviewBasisQuestion.type) basis(): object {
     return {};
   }
+  @MessagePattern<string>(CitationQuestion.type) citation(): object {
+    return {};
+  }
   @MessagePattern<string>(ReviewsQuestion.type) reviews(): object {
     return { reviews: [] };
   }
@@ -157,13 +161,13 @@ const deadLetter = (): Promise<{ reason: string; error: string }> =>
   until(async () => (await db.query('SELECT reason, error FROM dead_letter')).rows[0] as { reason: string; error: string } | undefined);
 const about = { caseRef: newId(), revision: 1, version: 1, authority: 'a', destinationCountry: null, at: '2026-03-01T00:00:00Z' };
 
-test('guards, interceptors, pipes and the context of Nest work on handlers', async () => {
+test('Nest’s guards, interceptors, pipes and context work on handlers', async () => {
   await probe.sendEvent(submitted());
   await until(() => log.includes('interceptor after'));
   expect(log).toEqual(['guard rpc', 'interceptor before', 'pipe 1', 'handler country-risk.events return.submitted 1', 'interceptor after']);
 });
 
-test('what a handler sends continues the trace of the message about the same case', async () => {
+test('a message sent by a handler continues the trace of the incoming message about the same case', async () => {
   const sent = await probe.tap(EVENTS_EXCHANGE, ReturnRevised.type);
   act.onSubmitted = (batch) => {
     const next = batch.map(({ data }) => messageOf(ReturnRevised, data));
@@ -181,7 +185,7 @@ test('what a handler sends continues the trace of the message about the same cas
     expect(headers?.['traceparent']).toMatch(traceparentOf(String(headers?.['cloudEvents:subject'])));
 });
 
-test('an observable is awaited to its end: one that fails after its first value is a failed message, with its cause', async () => {
+test('an observable is awaited to its end, so an error after its first value fails the message with that cause', async () => {
   await probe.sendEvent(messageOf(ReturnWithdrawn, { ...about, by: 'person' }));
   expect(await deadLetter()).toEqual({ reason: 'retries-exhausted', error: 'Error: from an observable' });
 });
@@ -194,7 +198,7 @@ test('the cause of a failure reaches the dead letter, not "Internal server error
   expect(await deadLetter()).toEqual({ reason: 'retries-exhausted', error: 'RangeError: year 12 of 10' });
 });
 
-test('a filter of the handler’s own comes first', async () => {
+test('a handler’s own filter runs first', async () => {
   act.onSubmitted = () => {
     throw new Translated();
   };
@@ -203,7 +207,7 @@ test('a filter of the handler’s own comes first', async () => {
   expect(log).toContain('own filter');
 });
 
-test('a problem thrown by a use case keeps its sentence; refused input is rejected at once', async () => {
+test('a problem thrown by a use case keeps its text, and invalid input is dead-lettered at once', async () => {
   act.onSubmitted = () => {
     throw new Problem('invalid-fields', 422, 'Some fields are invalid. Correct those listed in `errors`.');
   };
@@ -214,7 +218,7 @@ test('a problem thrown by a use case keeps its sentence; refused input is reject
   });
 });
 
-test('a question is answered from an observable, in the trace of whoever asks', async () => {
+test('a question is answered from an observable, in the caller’s trace', async () => {
   const question = messageOf(RiskReviewStandingQuestion, { caseRef: newId(), revision: 1, reviewId: newId() });
   const answer = await until(() =>
     risk.app

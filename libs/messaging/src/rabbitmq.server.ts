@@ -3,13 +3,13 @@ import { ModulesContainer } from '@nestjs/core';
 import { Server } from '@nestjs/microservices';
 import type { CustomTransportStrategy, MessageHandler } from '@nestjs/microservices';
 import { CONSUMERS, QUESTIONS } from '@safeguard/contracts';
-import { Clock, inSpans, ReadinessChecks, runInTrace, traceFrom } from '@safeguard/platform';
+import { Clock, inSpans, ReadinessChecks, runInTrace, Schedule, traceFrom } from '@safeguard/platform';
 import type { SpanDescription } from '@safeguard/platform';
 import { isObservable, lastValueFrom } from 'rxjs';
 import { BrokerConnection } from './connection.js';
 import { DeadLetterAlerts } from './dead-letter-alerts.service.js';
 import { DeadLetterCollector } from './dead-letter.collector.js';
-import { keepCauses } from './delivery-error.filter.js';
+import { addDeliveryErrorFilters } from './delivery-error.filter.js';
 import { DeliveryContext } from './delivery.js';
 import type { Received } from './delivery.js';
 import type { Envelope } from './envelope.js';
@@ -21,12 +21,12 @@ import { Publisher } from './publisher.js';
 import { RequestLane } from './request-lane.js';
 import { Settlement } from './settlement.js';
 import { Subscription } from './subscription.js';
-import { deadQueue, lanesOf, requestsQueue, topologyOf } from './topology.js';
+import { deadQueue, declaredBy, lanesOf, requestsQueue } from './topology.js';
 import { runWithCauses } from './cause.js';
 
 /**
- * The transport of a service: `@EventPattern` handlers get batches of their type, `@MessagePattern` handlers one question.
- * Pipes, guards, interceptors and filters of Nest apply; what a handler throws reaches the retry ladder unchanged.
+ * A service's message transport. `@EventPattern` handlers get batches of their type, and `@MessagePattern` handlers get one question.
+ * Nest's pipes, guards, interceptors and filters apply. A handler's error reaches the retry logic unchanged.
  */
 @Injectable()
 export class RabbitMqServer extends Server implements CustomTransportStrategy {
@@ -46,13 +46,14 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     clock: Clock,
     readiness: ReadinessChecks,
     modules: ModulesContainer,
+    private readonly schedule: Schedule,
   ) {
     super();
-    this.setOnProcessingEndHook(() => undefined); // the base class leaves it undefined
-    keepCauses(modules);
+    this.setOnProcessingEndHook(() => undefined); // The base class leaves this hook undefined.
+    addDeliveryErrorFilters(modules);
     const { service, url } = messaging;
-    // Short of memory or disk, a broker reads nothing more of a connection that publishes, not even the acknowledgements that would
-    // relieve it. An answer is published, so questions have a connection of their own.
+    // Questions have their own connection, because answering them means publishing. A broker that is short of memory or disk stops reading
+    // from a publishing connection, even its acknowledgements.
     const consumes = new BrokerConnection(url, `${service} consumes`);
     const answers = new BrokerConnection(url, `${service} answers`);
     this.connections = [consumes, answers];
@@ -60,17 +61,21 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     const events = (queue: string): EventLane =>
       new EventLane(queue, messaging, settlement, metrics, (type, batch) => this.handleBatch(queue, type, batch));
     const requests = new RequestLane(service, (envelope, question) => this.answer(envelope, question));
-    const topology = topologyOf(messaging.tuning, [service]);
+    const topology = declaredBy(messaging, [service]);
     this.lanes = new Map(lanesOf(service).map((queue) => [queue, events(queue)]));
     this.subscriptions = [
       ...[...this.lanes].map(([queue, lane]) => new Subscription(consumes, topology, queue, lane)),
       new Subscription(answers, topology, requestsQueue(service), requests),
       new Subscription(consumes, topology, deadQueue(service), collector),
     ];
-    // The publisher declares the queues of all services, so the broker may refuse it alone: no alert would leave.
+    // Readiness also requires an open publisher. It declares the queues of all services, so the broker may refuse its channel while
+    // accepting the others. No alert could then be sent.
     readiness.register('messaging', () =>
       this.consuming && publisher.isOpen ? Promise.resolve() : Promise.reject(new Error('not connected')),
     );
+    // Publishing is not required for readiness, because a load balancer must keep forwarding requests to stop a return. Their messages wait
+    // in the outbox.
+    readiness.register('publishing', () => publisher.probe(service), { isNeeded: false });
   }
 
   /** Every queue has answered consume-ok. */
@@ -78,13 +83,13 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     return this.subscriptions.every(({ isOpen }) => isOpen);
   }
 
-  /** Whether every event that the broker has confirmed so far is handled. True for a service that does not consume. */
+  /** Whether every event that the broker has confirmed so far has been handled. True for a service that does not consume. */
   async isIdle(): Promise<boolean> {
     const idle = await Promise.all([...this.lanes.values()].map((lane) => lane.hasCaughtUp()));
     return idle.every(Boolean);
   }
 
-  /** Calls back when every consumer is subscribed. A service whose handlers are not what the contracts say does not start. */
+  /** Calls back when every consumer is subscribed. A service whose handlers do not match the contracts fails to start. */
   listen(callback: (error?: unknown) => void): void {
     try {
       this.checkHandlers();
@@ -97,7 +102,7 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     }, callback);
   }
 
-  /** Stop consuming, finish what is in hand within the grace, flush the outbox, close. */
+  /** Stops consuming, finishes work in progress within the grace period, flushes the outbox and closes the connections. */
   async close(): Promise<void> {
     const { graceMs } = this.messaging.tuning;
     await Promise.all(this.subscriptions.map((subscription) => subscription.end(graceMs)));
@@ -142,7 +147,7 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     const causes = batch.map(({ envelope }) => ({ subject: envelope.subject, trace: traceFrom(envelope.traceparent) }));
     const traces = causes.map(({ trace }) => trace);
     await inSpans(traces, spanOf(queue, type, batch.length), () => runWithCauses(causes, () => this.invoke(type, received, context)));
-    // Before the messages are settled: if this fails they come again, and their effects have their marks.
+    // Runs before the messages are settled. If it fails they are redelivered, and the inbox prevents duplicate effects.
     await this.deadLetters.handled(batch.flatMap(({ envelope }) => envelope.replayOf ?? []));
   }
 
@@ -153,7 +158,7 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
     return inSpans([trace], spanOf(queue, envelope.type, 1), () => runInTrace(trace, () => this.invoke(envelope.type, question, context)));
   }
 
-  /** Awaits whatever the handler returns, an observable included: only then is the message settled. */
+  /** Awaits the handler's result, even an observable, because the message is settled only afterwards. */
   private invoke(type: string, payload: unknown, context: DeliveryContext): Promise<unknown> {
     const handler = this.handlerOf(type);
     return new Promise((resolve, reject) => {
@@ -164,6 +169,7 @@ export class RabbitMqServer extends Server implements CustomTransportStrategy {
         } catch (error) {
           reject(error instanceof Error ? error : new Error('a handler threw what is no error', { cause: error }));
         } finally {
+          this.schedule.noteActivity();
           this.onProcessingEndHook(this.transportId, context);
         }
       });

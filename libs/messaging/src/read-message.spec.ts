@@ -17,9 +17,9 @@ import fc from 'fast-check';
 import { submitted, plain } from '../test/harness.js';
 import { readMessage, writeMessage } from './read-message.js';
 
-/** class-validator takes a list where one nested object belongs; we do not. */
-const isListForObject = ({ travelWindow, persons }: Record<string, unknown>): boolean =>
-  Array.isArray(travelWindow) || (Array.isArray(persons) && persons.some(Array.isArray));
+/** class-validator accepts a list in place of a nested object, but our check does not. */
+const isListForObject = ({ travelWindow, persons, safetyMeasures }: Record<string, unknown>): boolean =>
+  Array.isArray(travelWindow) || Array.isArray(safetyMeasures) || (Array.isArray(persons) && persons.some(Array.isArray));
 
 const bytes = (value: unknown): Buffer => Buffer.from(JSON.stringify(value));
 
@@ -51,7 +51,7 @@ function invalidTextOf(plain: unknown): string {
   return 'invalid' in result ? result.invalid : JSON.stringify(Object.keys(result));
 }
 
-test('a message becomes an instance of its class, nested parts of theirs', () => {
+test('a message and its nested parts become instances of their classes', () => {
   const result = readMessage(ReturnSubmitted, bytes(file()));
   if (!('data' in result)) throw new Error(JSON.stringify(result));
   expect(result.data).toBeInstanceOf(ReturnSubmitted);
@@ -81,11 +81,11 @@ test.each([
     'is not a field of an evidence record',
   ],
   ['a service nobody knows', { addedServices: ['SV-99'] }, 'addedServices'],
-])('%s is refused in words', (_, change, text) => {
+])('%s is rejected with an explanation', (_, change, text) => {
   expect(invalidTextOf({ ...plain(file()), ...change })).toContain(text);
 });
 
-test('the fast check passes nothing that the full validator refuses, and refuses besides only a list for a nested object', () => {
+test('the fast check agrees with the full validator, except that it also rejects a list in place of a nested object', () => {
   const plain = file() as unknown as Record<string, unknown>;
   const values = fc.oneof(
     fc.constantFrom<unknown>(
@@ -141,7 +141,7 @@ test('residuals and alternatives of a review are checked in depth', () => {
   expect(readMessage(RiskReviewCompleted, bytes(bad))).toHaveProperty('invalid');
 });
 
-test('what a newer sender added does not reach the handler', () => {
+test('fields added by a newer sender do not reach the handler', () => {
   const result = readMessage(StandingAnswer, bytes({ stands: true, reasons: [], added: 'later' }));
   expect(result).toEqual({ data: { stands: true, reasons: [] } });
 });
@@ -156,7 +156,7 @@ test.each([
   expect(readMessage(StandingAnswer, content)).toEqual({ unreadable: expect.stringContaining(text) as string });
 });
 
-test('nothing leaves that its class does not declare: a name would stop the transaction', () => {
+test('a message with an undeclared field, such as a name, cannot be sent', () => {
   expect(() => writeMessage(ReturnSubmitted, Object.assign(file(), { name: 'nobody' }))).toThrow('name is not declared');
   const withNested = file();
   Object.assign(withNested.travelWindow ?? {}, { note: 'x' });
@@ -164,7 +164,7 @@ test('nothing leaves that its class does not declare: a name would stop the tran
   expect(() => writeMessage(ReturnSubmitted, submitted({ revision: 0 }))).toThrow('revision must not be less than 1');
 });
 
-test('every message of the contracts has a shape: no nested field without its class', () => {
+test('every contract message declares its fields, and every nested field has a class', () => {
   for (const { message } of [...EVENTS, ...QUESTIONS]) expect(declaredFields(message).size).toBeGreaterThan(0);
   expect(
     writeMessage(
@@ -185,7 +185,7 @@ test('every message of the contracts has a shape: no nested field without its cl
   ).toBeGreaterThan(50);
 });
 
-test('reading and checking a file of 8 kB stays a matter of a millisecond', () => {
+test('reading and validating a message of 8 kB takes about a millisecond', () => {
   const content = writeMessage(ReturnSubmitted, file());
   expect(content.length).toBeGreaterThan(8_000);
   const times = Array.from({ length: 400 }, () => {

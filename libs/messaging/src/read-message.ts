@@ -4,7 +4,10 @@ import type { Constructor } from '@safeguard/platform';
 import { validateSync } from 'class-validator';
 import type { ValidationError } from 'class-validator';
 
-/** An instance with the declared fields only: what a newer sender added does not reach a handler. Facts and evidence are not copied. */
+/**
+ * Creates an instance with only the declared fields, so that a newer sender's additions do not reach a handler. Facts and evidence are not
+ * copied.
+ */
 function instantiate<T extends object>(messageClass: new () => T, plain: Record<string, unknown>): T {
   const instance = new messageClass() as Record<string, unknown>;
   for (const { name, nested } of declaredFields(messageClass).values()) {
@@ -23,14 +26,14 @@ function textsOf(errors: readonly ValidationError[], path = ''): string[] {
   ]);
 }
 
-/** Every rule the object breaks, in words; empty when it conforms. The slow full validator speaks only when the fast one has refused. */
-function breachesOf(messageClass: Constructor, object: object): string[] {
+/** Describes every rule that the object violates. The slow full validator runs only after the fast check has failed. */
+function violationsOf(messageClass: Constructor, object: object): string[] {
   if (conforms(messageClass, object)) return [];
   const texts = textsOf(validateSync(object, { forbidUnknownValues: true, validationError: { target: false, value: false } }));
   return texts.length > 0 ? texts : ['does not conform'];
 }
 
-/** Names that an outgoing object carries and its class does not declare: nothing leaves that nobody agreed to. */
+/** Lists the fields of an outgoing object that its class does not declare, so that no unagreed data is sent. */
 function undeclaredIn(messageClass: Constructor, object: object, path = ''): string[] {
   const fields = declaredFields(messageClass);
   const found: string[] = [];
@@ -49,7 +52,7 @@ function undeclaredIn(messageClass: Constructor, object: object, path = ''): str
 
 export type ReadResult<T> = { readonly data: T } | { readonly unreadable: string } | { readonly invalid: string };
 
-/** Bytes to a checked instance of `messageClass`, or why not. */
+/** Parses bytes into a validated instance of `messageClass`, or returns the reason for failure. */
 export function readMessage<T extends object>(messageClass: new () => T, content: Buffer): ReadResult<T> {
   if (!isUtf8(content)) return { unreadable: 'the body is not UTF-8' };
   let plain: unknown;
@@ -61,21 +64,21 @@ export function readMessage<T extends object>(messageClass: new () => T, content
   if (!isRecord(plain)) return { unreadable: 'the body is not a JSON object' };
   const data = instantiate(messageClass, plain);
   try {
-    const breaches = breachesOf(messageClass, data);
-    return breaches.length === 0 ? { data } : { invalid: breaches.slice(0, 10).join('; ') };
+    const violations = violationsOf(messageClass, data);
+    return violations.length === 0 ? { data } : { invalid: violations.slice(0, 10).join('; ') };
   } catch {
-    // Thrown, it would leave the whole batch in hand, neither handled nor told of.
+    // Reports the message as invalid. Throwing here would leave the whole batch neither handled nor dead-lettered.
     return { invalid: 'the body cannot be checked' };
   }
 }
 
-/** The bytes of a message that its class allows. Anything else is a fault of the sender and stops its transaction. */
+/** Serialises a valid message. An invalid one is the sender's bug and fails its transaction. */
 export function writeMessage(messageClass: Constructor, message: object): Buffer {
   const undeclared = undeclaredIn(messageClass, message);
   if (undeclared.length > 0 || !conforms(messageClass, message)) {
-    // Nested parts may be plain objects here: the sentences come from the receiver's view of it.
-    const breaches = [...undeclared, ...breachesOf(messageClass, instantiate(messageClass, message as Record<string, unknown>))];
-    throw new Error(`${messageClass.name} is not valid: ${breaches.slice(0, 10).join('; ')}`);
+    // Nested parts may be plain objects here, so the violations are described from the receiver's view.
+    const violations = [...undeclared, ...violationsOf(messageClass, instantiate(messageClass, message as Record<string, unknown>))];
+    throw new Error(`${messageClass.name} is not valid: ${violations.slice(0, 10).join('; ')}`);
   }
   return Buffer.from(JSON.stringify(message), 'utf8');
 }

@@ -4,17 +4,17 @@ import { readEnvelope } from './envelope.js';
 import type { Envelope } from './envelope.js';
 import { failureText } from './failure.js';
 import { readMessage } from './read-message.js';
-import { questionClass, requestsQueue } from './topology.js';
+import { ANSWERS_EXCHANGE, DIRECT_EXCHANGE, questionClass, requestsQueue } from './topology.js';
 import { within } from './within.js';
 
-/** Set on an answer that is none: why. */
+/** The header of a refusal, which holds its reason. */
 export const REFUSED_HEADER = 'x-safeguard-refused';
 
 export type Answer = (envelope: Envelope, question: object) => Promise<unknown>;
 
-const AT_A_TIME = 16;
+const PREFETCH = 16;
 
-/** Questions of other services: checked, answered, acknowledged. A question that fails is answered with a refusal, never retried. */
+/** Validates, answers and acknowledges the questions of other services. A failed question gets a refusal and is never retried. */
 export class RequestLane {
   private readonly logger = new Logger('RequestLane');
   private readonly queue: string;
@@ -28,7 +28,7 @@ export class RequestLane {
   }
 
   async consume(channel: ConfirmChannel): Promise<string> {
-    await channel.prefetch(AT_A_TIME);
+    await channel.prefetch(PREFETCH);
     const { consumerTag } = await channel.consume(
       this.queue,
       (message) => {
@@ -52,26 +52,28 @@ export class RequestLane {
         try {
           channel.ack(message);
         } catch {
-          // the channel is gone, and with it everyone who waited for this answer
+          // The channel has closed, so no caller waits for this answer any more.
         }
       })
       .finally(() => this.open.delete(work));
     this.open.add(work);
   }
 
-  /** By the channel that brought the question: right after a start or a lost connection there may be no other yet. */
+  /** Answers on the channel that delivered the question. Just after a start or a reconnection, no other channel may be open yet. */
   private async respond(channel: Channel, message: ConsumeMessage): Promise<void> {
     const { replyTo, correlationId } = message.properties as { replyTo?: unknown; correlationId?: unknown };
-    if (typeof replyTo !== 'string' || typeof correlationId !== 'string') return; // nobody to answer
+    if (typeof replyTo !== 'string' || typeof correlationId !== 'string') return; // There is no reply address.
     const result = await this.resultOf(message);
     const content = Buffer.from(JSON.stringify('answer' in result ? (result.answer ?? null) : {}), 'utf8');
     const headers = 'answer' in result ? {} : { [REFUSED_HEADER]: result.refused };
-    channel.publish('', replyTo, content, { correlationId, contentType: 'application/json', persistent: false, headers });
+    channel.publish(ANSWERS_EXCHANGE, replyTo, content, { correlationId, contentType: 'application/json', persistent: false, headers });
   }
 
   private async resultOf(message: ConsumeMessage): Promise<{ answer: unknown } | { refused: string }> {
     const envelope = readEnvelope(message);
     if (typeof envelope === 'string') return { refused: envelope };
+    const { exchange, routingKey } = message.fields;
+    if (exchange === DIRECT_EXCHANGE && routingKey !== envelope.type) return { refused: 'the routing key is not the type' };
     const questions = questionClass(envelope.type);
     if (questions?.version !== envelope.version) return { refused: 'this question is not understood here' };
     const result = readMessage(questions, message.content);

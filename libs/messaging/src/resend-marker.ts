@@ -4,12 +4,12 @@ import type { Channel, ChannelModel } from 'amqplib';
 const NOT_FOUND = 404;
 
 /**
- * A durable exchange that carries no messages. A service declares it once it has given the broker everything that it kept, so a broker
- * without it is new or has lost its data.
+ * Names a durable exchange that carries no messages. A service declares it after resending all its stored messages, so a broker without it
+ * is new or has lost its data.
  */
 export const resendMarker = (service: ServiceName): string => `safeguard.resent.${service}`;
 
-/** Uses a channel of its own, because the broker closes a channel that asks for something missing. */
+/** Runs `work` on a separate channel, because the broker closes a channel that refers to a missing queue or exchange. */
 export async function onChannel<T>(model: ChannelModel, work: (channel: Channel) => Promise<T>): Promise<T> {
   const channel = await model.createChannel();
   channel.on('error', () => undefined); // The pending call rejects with it.

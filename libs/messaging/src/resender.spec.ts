@@ -68,7 +68,7 @@ test('a requested resend refills a purged queue, in several steps, and names the
   expect(await kept()).toHaveLength(2_010);
 });
 
-test('a message that was handled has no second effect, even when its inbox mark was due to expire', async () => {
+test('a handled message has no second effect, even if its inbox entry was due to expire', async () => {
   await send(submitted());
   await until(() => delivered === 1);
   await receiver.query(`UPDATE inbox SET handled_at = now() - interval '30 days'`);
@@ -101,11 +101,11 @@ test('messages are kept for five days from their creation, and hints for browser
   expect(await kept()).toEqual([{ routing_key: 'return.submitted', case_ref: recent.caseRef }]);
 });
 
-test('an erasure deletes the kept messages of its case, except the notice of the erasure', async () => {
+test('an erasure deletes the stored messages of its case, except the erasure notice', async () => {
   const [erased, other] = [submitted(), submitted()];
   await send(erased, other);
   await send(messageOf(ReturnErased, { caseRef: erased.caseRef, left: 'nothing', at: new Date().toISOString() }));
-  await intake.app.get(Transactions).run(SYSTEM, (tx) => intake.app.get(DeadLetterAlerts).forget(tx, [erased.caseRef]));
+  await intake.app.get(Transactions).run(SYSTEM, (tx) => intake.app.get(DeadLetterAlerts).deleteForCases(tx, [erased.caseRef]));
   expect(await kept()).toEqual([
     { routing_key: 'return.submitted', case_ref: other.caseRef },
     { routing_key: 'return.erased', case_ref: erased.caseRef },

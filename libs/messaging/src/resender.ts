@@ -3,15 +3,15 @@ import { DAY_MS } from '@safeguard/contracts';
 import type { Clock, Repetition, Schedule } from '@safeguard/platform';
 import type { ChannelModel } from 'amqplib';
 import type { DataSource } from 'typeorm';
-import type { BrokerConnection, Kept } from './connection.js';
+import type { BrokerConnection, Reopenable } from './connection.js';
 import type { Messaging } from './messaging.options.js';
 import type { OutboxRelay } from './outbox.relay.js';
 import { hasMarker, setMarker } from './resend-marker.js';
 import { moveBackToOutbox, prolongInbox } from './sent-message.queries.js';
-import { LAST_WORD_MS, within } from './within.js';
+import { SHUTDOWN_REPLY_MS, within } from './within.js';
 
-/** Sends the kept messages again whenever the broker lacks this service's marker. Consumers ignore those that they have handled. */
-export class Resender implements Kept {
+/** Resends the stored messages whenever the broker lacks this service's marker. Consumers ignore those that they have handled. */
+export class Resender implements Reopenable {
   private readonly logger = new Logger('Resender');
   private model: ChannelModel | undefined;
   private checked: ChannelModel | undefined;
@@ -26,12 +26,12 @@ export class Resender implements Kept {
     private readonly clock: Clock,
     private readonly schedule: Schedule,
   ) {
-    connection.keep(this);
+    connection.register(this);
   }
 
-  /** The broker is connected and has lost nothing, as far as its marker shows. Until then, kept messages must not expire. */
+  /** Whether the broker is connected and its marker shows no loss. Until then, stored messages must not expire. */
   get isUpToDate(): boolean {
-    return this.checked !== undefined && this.connection.carries(this.checked);
+    return this.checked !== undefined && this.connection.isCurrent(this.checked);
   }
 
   /** Checks in the background, because the connection must also open while the database is down. */
@@ -48,15 +48,15 @@ export class Resender implements Kept {
 
   async close(): Promise<void> {
     await this.checks?.stop();
-    await within(LAST_WORD_MS, this.checking);
+    await within(SHUTDOWN_REPLY_MS, this.checking);
   }
 
   private checkSoon(): void {
     const { model } = this;
-    if (model === undefined || !this.connection.carries(model) || this.connection.blocked) return;
+    if (model === undefined || !this.connection.isCurrent(model) || this.connection.blocked) return;
     this.checking ??= this.check(model)
       .catch((error: unknown) => {
-        if (this.connection.carries(model)) this.logger.warn({ err: error }, 'could not check whether the broker has lost messages');
+        if (this.connection.isCurrent(model)) this.logger.warn({ err: error }, 'could not check whether the broker has lost messages');
       })
       .finally(() => {
         if (this.model === model) this.checking = undefined;
@@ -71,7 +71,7 @@ export class Resender implements Kept {
       await this.relay.sweepNow(); // Moves the rows that were confirmed last.
       const count = await moveBackToOutbox(this.dataSource);
       if (count > 0) this.logger.warn({ count }, 'the broker may have lost messages: sending the recent ones again');
-      if (!this.connection.carries(model)) return;
+      if (!this.connection.isCurrent(model)) return;
       await setMarker(model, service);
     }
     this.checked = model;

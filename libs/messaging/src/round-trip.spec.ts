@@ -17,7 +17,7 @@ let db: pg.Pool;
 let probe: Probe;
 
 beforeAll(async () => {
-  metrics.resetMetrics(); // the files before in this process counted too
+  metrics.resetMetrics(); // Earlier spec files in this process have counted too.
   vhost = await testVhost();
   [intakeDb, riskDb] = await Promise.all([testDatabase('intake', TEST_SCHEMA), testDatabase('country-risk', TEST_SCHEMA)]);
   risk = await serviceUnderTest({
@@ -41,7 +41,7 @@ afterAll(async () => {
   await vhost.remove();
 });
 
-test('an event leaves after its commit, is handled once with its effects, and its row is gone', async () => {
+test('an event is published after its commit, handled once with its effects, and removed from the outbox', async () => {
   const seen: ReturnSubmitted[] = [];
   const inbox = risk.app.get(Inbox);
   risk.script.events = (batch) =>
@@ -58,7 +58,7 @@ test('an event leaves after its commit, is handled once with its effects, and it
   await until(async () => (await probe.depth('country-risk.events')) === 0);
 });
 
-test('metrics count what was published, handled and is waiting, by closed sets of labels', async () => {
+test('metrics count published, handled and waiting messages, with closed sets of labels', async () => {
   const text = await until(async () => {
     const all = await metrics.metrics();
     return all.includes('messaging_outbox_rows{service="intake"} 0') && all;
@@ -69,11 +69,11 @@ test('metrics count what was published, handled and is waiting, by closed sets o
   expect(text).toMatch(/messaging_dead_letters\{service="country-risk"\} 0\n/);
 });
 
-test('what cannot be counted has no value, rather than its last one', async () => {
-  const isTold = async () => (await metrics.metrics()).includes('messaging_dead_letters{service="intake"}');
-  await until(isTold);
+test('a gauge that cannot be read has no value instead of its last one', async () => {
+  const isReported = async () => (await metrics.metrics()).includes('messaging_dead_letters{service="intake"}');
+  await until(isReported);
   await db.query('ALTER TABLE dead_letter RENAME TO away');
-  await until(async () => !(await isTold()));
+  await until(async () => !(await isReported()));
   await db.query('ALTER TABLE away RENAME TO dead_letter');
 });
 

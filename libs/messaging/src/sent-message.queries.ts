@@ -13,7 +13,10 @@ export interface SentRow {
   readonly caseRef: string | null;
 }
 
-/** Finds the case without parsing the body. A message about several cases gets none, so that erasing one of them does not lose it. */
+/**
+ * Finds a message's case without parsing the body. A message about several cases gets no case, so that erasing one of them does not delete
+ * the message.
+ */
 export function sentRowOf({ outboxId, body }: OutboxRow): SentRow {
   const start = body.indexOf(CASE_FIELD) + CASE_FIELD.length;
   const namesOneCase = start >= CASE_FIELD.length && !body.includes(CASE_FIELD, start);
@@ -36,7 +39,7 @@ export async function moveToSent(source: DataSource, rows: readonly SentRow[]): 
   );
 }
 
-/** The rows keep their creation time: they leave oldest first, and sending them again does not extend their retention. */
+/** The rows keep their creation time. They are sent oldest first, and resending does not extend their retention. */
 const MOVE_BACK = `
   WITH step AS MATERIALIZED (
          SELECT ctid AS place, created_at, outbox_id FROM sent_message WHERE (created_at, outbox_id) > ($1::timestamptz, $2::uuid)
@@ -48,7 +51,7 @@ const MOVE_BACK = `
   SELECT created_at::text AS at, outbox_id AS id, (SELECT count(*)::int FROM step) AS seen, (SELECT count(*)::int FROM taken) AS moved
   FROM step ORDER BY created_at DESC, outbox_id DESC LIMIT 1`;
 
-/** Puts every kept message back into the outbox, and returns how many. */
+/** Moves every stored message back into the outbox, and returns their number. */
 export async function moveBackToOutbox(source: DataSource): Promise<number> {
   let total = 0;
   for (let after = ['-infinity', NIL_UUID]; ;) {
@@ -59,7 +62,7 @@ export async function moveBackToOutbox(source: DataSource): Promise<number> {
   }
 }
 
-/** Keeps old inbox marks as if they were made at `since`. After a long stop they would expire just as their messages arrive again. */
+/** Redates old inbox entries to `since`. After a long downtime, they would otherwise expire just as their messages arrive again. */
 export async function prolongInbox(source: DataSource, since: Date): Promise<void> {
   for (let prolonged = STEP; prolonged === STEP;) {
     [, prolonged] = await source.query<[unknown, number]>(
@@ -70,7 +73,7 @@ export async function prolongInbox(source: DataSource, since: Date): Promise<voi
   }
 }
 
-/** Deletes the kept messages about erased cases, except the notice of the erasure, which the other services must still get. */
+/** Deletes the stored messages about erased cases, except the erasure notice, which the other services must still receive. */
 export async function deleteSentAbout(tx: Tx, caseRefs: readonly string[]): Promise<void> {
   await tx.query(`DELETE FROM sent_message WHERE case_ref = ANY ($1::uuid[]) AND headers ->> 'cloudEvents:type' <> $2`, [
     caseRefs,

@@ -19,12 +19,12 @@ export const DEATH = {
 } as const;
 
 /**
- * Headers of the broker that must not go on with a copy: it takes a message that passed the same queue twice for a cycle and
- * drops it (`x-death`), and `CC` would send copies elsewhere.
+ * Broker headers that a copy must not carry. With `x-death`, the broker drops a message that passes the same queue twice as a cycle. `CC`
+ * would send copies elsewhere.
  */
-const OF_THE_BROKER = /^(x-death|x-(first|last)-death-.*|x-delivery-count|x-acquired-count|CC|BCC)$/;
-const OURS = /^(cloudEvents:.*|traceparent|tracestate|x-safeguard-.*)$/;
-/** Room left in a frame for what is added. */
+const BROKER_HEADERS = /^(x-death|x-(first|last)-death-.*|x-delivery-count|x-acquired-count|CC|BCC)$/;
+const OWN_HEADERS = /^(cloudEvents:.*|traceparent|tracestate|x-safeguard-.*)$/;
+/** Leaves room in a frame for the headers that are added. */
 const MAX_HEADERS = 32_768;
 
 type HeaderTable = Readonly<Record<string, unknown>>;
@@ -33,17 +33,17 @@ function only(headers: HeaderTable, keep: (name: string) => boolean): Record<str
   return Object.fromEntries(Object.entries(headers).filter(([name]) => keep(name)));
 }
 
-/** The headers as they are; of a table so big that it endangers the frame, the envelope alone. */
+/** Returns the headers unchanged, or only the envelope if they could overflow a frame. */
 function bounded(headers: HeaderTable): HeaderTable {
-  return JSON.stringify(headers).length <= MAX_HEADERS ? headers : only(headers, (name) => OURS.test(name));
+  return JSON.stringify(headers).length <= MAX_HEADERS ? headers : only(headers, (name) => OWN_HEADERS.test(name));
 }
 
 function carriedHeaders(headers: HeaderTable | undefined): Record<string, unknown> {
-  return only(bounded(headers ?? {}), (name) => !OF_THE_BROKER.test(name));
+  return only(bounded(headers ?? {}), (name) => !BROKER_HEADERS.test(name));
 }
 
-/** The headers of a dead letter that starts over. */
-export function headersToStartOver(deadLetterId: string, headers: HeaderTable): Record<string, unknown> {
+/** Returns the headers for replaying a dead letter, with its attempts reset. */
+export function replayHeadersOf(deadLetterId: string, headers: HeaderTable): Record<string, unknown> {
   return { ...only(carriedHeaders(headers), (name) => !name.startsWith('x-safeguard-')), [REPLAY_HEADER]: deadLetterId };
 }
 
@@ -51,7 +51,7 @@ const FIRST_WAIT_MS = 200;
 const LONGEST_WAIT_MS = 5_000;
 const TRIES_WITH_ALL_HEADERS = 3;
 
-/** Moves a message that could not be handled: a confirmed copy first, then the acknowledgement. Never the other way round. */
+/** Moves a message that could not be handled. It always publishes a confirmed copy before acknowledging the original. */
 export class Settlement {
   private readonly logger = new Logger('Settlement');
 
@@ -60,7 +60,7 @@ export class Settlement {
     private readonly clock: Clock,
   ) {}
 
-  /** False when the copy could not be made before the channel died: the broker delivers the original again. */
+  /** Returns false if the channel closed before the copy was made. The broker then redelivers the original. */
   retry(session: Session, message: ConsumeMessage, queue: string, error: string): Promise<boolean> {
     return this.move(session, message, queue, {
       ...carriedHeaders(message.properties.headers),
@@ -69,12 +69,12 @@ export class Settlement {
     });
   }
 
-  /** Back to its queue as it was, without counting: nothing was wrong with the message. */
-  handBack(session: Session, message: ConsumeMessage, queue: string): Promise<boolean> {
+  /** Requeues a message without counting an attempt, because the message did not cause the failure. */
+  requeue(session: Session, message: ConsumeMessage, queue: string): Promise<boolean> {
     return this.move(session, message, queue, carriedHeaders(message.properties.headers));
   }
 
-  bury(session: Session, message: ConsumeMessage, from: string, to: string, reason: DeathReason, error: string): Promise<boolean> {
+  deadLetter(session: Session, message: ConsumeMessage, from: string, to: string, reason: DeathReason, error: string): Promise<boolean> {
     return this.move(session, message, to, {
       ...only(bounded(message.properties.headers ?? {}), (name) => name !== 'CC' && name !== 'BCC'),
       [DEATH.id]: newId(),
@@ -99,8 +99,9 @@ export class Settlement {
     };
     let wait = FIRST_WAIT_MS;
     for (let lost = 0; session.isAlive; wait = Math.min(LONGEST_WAIT_MS, wait * 2)) {
-      // A header that came in but cannot go out would keep the message here for ever.
-      const sendable = lost < TRIES_WITH_ALL_HEADERS ? copy : { ...copy, headers: only(headers, (name) => OURS.test(name)) };
+      // Drops all but our own headers after repeated losses. A header that was received but cannot be sent would block the message for
+      // ever.
+      const sendable = lost < TRIES_WITH_ALL_HEADERS ? copy : { ...copy, headers: only(headers, (name) => OWN_HEADERS.test(name)) };
       const [outcome] = await this.publisher.publish([sendable]);
       if (outcome === 'confirmed') {
         session.done([message]);

@@ -6,20 +6,20 @@ import type { Transactions, Tx } from '@safeguard/persistence';
 import type { Clock } from '@safeguard/platform';
 import type { Outbox } from './outbox.js';
 
-/** The entry that has waited longest for its number in the audit log; null where none waits. */
+/** Returns the oldest entry that still waits for its number in the audit log, or null. */
 async function firstWaiting(tx: Tx): Promise<string | null> {
   const [row] = await tx.query<{ first: string | null }[]>('SELECT min(audit_entry_id)::text AS first FROM audit_pending');
   return row?.first ?? null;
 }
 
 /**
- * AL-23 where the audit log of this service stands still. It grows every second; what it does not hold yet can be changed without a
- * trace, so whoever wants that keeps it from growing.
+ * Raises AL-23 if this service's audit log stops growing. Entries that are not yet in the log can be changed without trace, so an attacker
+ * would try to stall it.
  */
 export class StalledLog {
   private readonly logger = new Logger('StalledLog');
   private waiting: string | null = null;
-  private told: string | null = null;
+  private alertedEntry: string | null = null;
 
   constructor(
     private readonly service: ServiceName,
@@ -28,13 +28,13 @@ export class StalledLog {
     private readonly clock: Clock,
   ) {}
 
-  /** Asked once a minute: what waited the last time and still does has waited too long. Never rejects. */
-  async look(): Promise<void> {
+  /** Runs once a minute. An entry that was already waiting at the last check has waited too long. Never rejects. */
+  async check(): Promise<void> {
     try {
       const first = await this.transactions.run(SYSTEM, firstWaiting);
-      if (first !== null && first === this.waiting && first !== this.told) {
+      if (first !== null && first === this.waiting && first !== this.alertedEntry) {
         await this.transactions.run(SYSTEM, (tx) => this.outbox.add(tx, [this.alert(first)]));
-        this.told = first;
+        this.alertedEntry = first;
       }
       this.waiting = first;
     } catch (error) {

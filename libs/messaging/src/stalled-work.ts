@@ -10,7 +10,7 @@ import type { Outbox } from './outbox.js';
 
 const LONGEST_REASON = 40;
 
-/** AL-43 where due work of this service keeps failing or hangs: nobody misses an alarm that was never raised. */
+/** Raises AL-43 if this service's due work keeps failing or hangs. Otherwise the alerts that it fails to raise would go unnoticed. */
 export class StalledWork {
   private readonly logger = new Logger('StalledWork');
 
@@ -22,10 +22,10 @@ export class StalledWork {
     private readonly clock: Clock,
   ) {}
 
-  /** Asked once a minute. Never rejects. */
-  async look(): Promise<void> {
+  /** Runs once a minute. Never rejects. */
+  async check(): Promise<void> {
     try {
-      // Looked for inside, so that minutes in which the database is away for everybody count against no task.
+      // Checks inside the transaction, so that minutes of a database outage count against no task.
       await this.transactions.run(SYSTEM, (tx) =>
         this.outbox.add(
           tx,
@@ -37,15 +37,15 @@ export class StalledWork {
     }
   }
 
-  /** Names of tasks, as reasons are written. */
+  /** Returns the names of stalled tasks, formatted as alert reasons. */
   private stalled(): string[] {
     const provided = [...this.modules.values()].flatMap(({ providers }) => [...providers.values()].map(({ instance }) => instance));
     return [...new Set(provided)]
-      .flatMap((each) => (each instanceof DueTasks ? each.lookForStalled() : []))
+      .flatMap((each) => (each instanceof DueTasks ? each.findStalled() : []))
       .map((task) => task.replace(/[^a-z]+/gi, '-').slice(0, LONGEST_REASON));
   }
 
-  /** One a day for a task, however often and by however many replicas it is said. */
+  /** Builds the alert. Its key allows one alert per task and day, however often and by however many replicas it is raised. */
   private alert(task: string): AttentionRaised {
     const at = this.clock.now();
     const { severity, audience } = ALERTS['AL-43'];

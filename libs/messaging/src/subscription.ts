@@ -1,21 +1,21 @@
 import type { Channel, ConfirmChannel } from 'amqplib';
 import type { BrokerConnection } from './connection.js';
 import { declareOn } from './declare-topology.js';
-import { KeptChannel } from './kept-channel.js';
+import { RecoveringChannel } from './recovering-channel.js';
 import type { Topology } from './topology.js';
-import { LAST_WORD_MS, within } from './within.js';
+import { SHUTDOWN_REPLY_MS, within } from './within.js';
 
-/** Takes from one queue, on whatever channel is open for it. */
+/** Consumes one queue on whichever channel is open for it. */
 interface Consumer {
-  /** Answers the consumer tag. */
+  /** Returns the consumer tag. */
   consume(channel: ConfirmChannel): Promise<string>;
   lost?(channel: Channel): void;
   drain(graceMs: number): Promise<void>;
 }
 
-/** Keeps a consumer on its queue, through lost channels and connections, until it is ended. */
+/** Keeps a consumer subscribed to its queue across lost channels and connections, until it is ended. */
 export class Subscription {
-  private readonly channel: KeptChannel;
+  private readonly channel: RecoveringChannel;
   private consumerTag: string | undefined;
   private isEnding = false;
 
@@ -25,7 +25,7 @@ export class Subscription {
     queue: string,
     private readonly consumer: Consumer,
   ) {
-    this.channel = new KeptChannel(connection, {
+    this.channel = new RecoveringChannel(connection, {
       name: queue,
       prepare: async (channel) => {
         await declareOn(channel, topology);
@@ -39,10 +39,11 @@ export class Subscription {
     return this.channel.current !== undefined;
   }
 
-  /** Takes nothing new, also on a connection that comes back meanwhile, and finishes what is in hand within the grace. */
+  /** Stops taking messages, even on a connection that recovers meanwhile, and finishes work in progress within the grace period. */
   async end(graceMs: number): Promise<void> {
     this.isEnding = true;
-    if (this.consumerTag !== undefined) await within(LAST_WORD_MS, this.channel.current?.cancel(this.consumerTag)).catch(() => undefined);
+    if (this.consumerTag !== undefined)
+      await within(SHUTDOWN_REPLY_MS, this.channel.current?.cancel(this.consumerTag)).catch(() => undefined);
     await this.consumer.drain(graceMs);
   }
 }

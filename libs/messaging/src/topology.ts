@@ -1,29 +1,37 @@
-import { CONSUMERS, EVENTS, laneOf, LIVE_EVENTS, QUESTIONS, SERVICES_OF_THE_MESH } from '@safeguard/contracts';
+import { CONSUMERS, EVENTS, laneOf, LIVE_EVENTS, QUESTIONS, SERVICE_NAMES } from '@safeguard/contracts';
 import type { MessageClass, ServiceName } from '@safeguard/contracts';
+import { mayDeclare } from './broker-nodes.js';
 import type { MessagingTuning } from './messaging.options.js';
 
 export const EVENTS_EXCHANGE = 'safeguard.events';
-/** Hints for open browsers: published without `mandatory`, since nobody need be watching. */
+/** The exchange of hints for open browsers. They are published without `mandatory`, because there may be no listener. */
 export const LIVE_EXCHANGE = 'safeguard.live';
+/** Routes a request (question) by its type, and a moved or replayed message by the name of its queue. */
+export const DIRECT_EXCHANGE = 'safeguard.direct';
+/** Routes an answer by the name of the asker's temporary queue. */
+export const ANSWERS_EXCHANGE = 'safeguard.answers';
 
-/** A question past this is worth nothing: nobody waits for its answer any more. */
+/** No caller waits longer than this for an answer. */
 const QUESTION_TTL_MS = 30_000;
 /**
- * Set because newer brokers would put 20, and drop a dead letter that its collector could not store twenty times. The
- * collector keeps what it cannot store in hand, so this counts lost connections only.
+ * Overrides the default limit of 20 in newer brokers, which would drop a dead letter after twenty deliveries. The collector retries storing
+ * without requeueing, so only lost connections count.
  */
-const NEVER = 1_000_000;
+const DEAD_QUEUE_DELIVERY_LIMIT = 1_000_000;
 
 export const eventsQueue = (service: string): string => `${service}.events`;
 export const deadQueue = (service: string): string => `${service}.dead`;
 export const requestsQueue = (service: string): string => `${service}.requests`;
+export const answersPrefix = (service: string): string => `${service}.answers.`;
 
 const queueOf = (service: ServiceName, message: MessageClass): string => `${service}.${laneOf(message)}`;
 
-/** The queues from which a service takes events, each at its own pace. */
+/** Returns the queues from which a service consumes events, each at its own pace. */
 export const lanesOf = (service: ServiceName): string[] => [...new Set(CONSUMERS[service].map((message) => queueOf(service, message)))];
 
-/** `intake.retry.10s`: one queue for each wait, because a broker looks at expiry only at the head of a queue. */
+/**
+ * Names a retry queue, such as `intake.retry.10s`. Each delay has its own queue, because the broker checks expiry only at a queue's head.
+ */
 export function retryQueue(service: string, delayMs: number): string {
   if (delayMs % 60_000 === 0) return `${service}.retry.${String(delayMs / 60_000)}m`;
   if (delayMs % 1_000 === 0) return `${service}.retry.${String(delayMs / 1_000)}s`;
@@ -45,11 +53,11 @@ export interface Topology {
   readonly exchanges: readonly string[];
   readonly queues: readonly QueueDeclaration[];
   readonly bindings: readonly Binding[];
-  /** A broker keeps a binding for ever: those of a time when a service had one queue for everything. */
+  /** Bindings to remove, from when a service had one queue for everything. A broker would keep them for ever. */
   readonly formerBindings: readonly Binding[];
 }
 
-/** Dead-lettered at least once: the broker lets go of a message only when the target queue has confirmed it. */
+/** Dead-letters at least once: the broker drops a message only after the target queue has confirmed it. */
 function deadLetteredTo(queue: string): Record<string, string> {
   return {
     'x-dead-letter-exchange': '',
@@ -62,7 +70,7 @@ function deadLetteredTo(queue: string): Record<string, string> {
 function queuesOf(service: ServiceName, tuning: Pick<MessagingTuning, 'ladderMs' | 'deliveryLimit'>): QueueDeclaration[] {
   const quorum = { 'x-queue-type': 'quorum' };
   return [
-    { name: deadQueue(service), arguments: { ...quorum, 'x-delivery-limit': NEVER } },
+    { name: deadQueue(service), arguments: { ...quorum, 'x-delivery-limit': DEAD_QUEUE_DELIVERY_LIMIT } },
     ...lanesOf(service).map((name) => ({
       name,
       arguments: { ...quorum, 'x-delivery-limit': tuning.deliveryLimit, ...deadLetteredTo(deadQueue(service)) },
@@ -75,24 +83,47 @@ function queuesOf(service: ServiceName, tuning: Pick<MessagingTuning, 'ladderMs'
   ];
 }
 
+function directBindingsOf(service: ServiceName, { ladderMs }: Pick<MessagingTuning, 'ladderMs'>): Binding[] {
+  const queues = [deadQueue(service), ...lanesOf(service), ...ladderMs.map((delayMs) => retryQueue(service, delayMs))];
+  const questions = QUESTIONS.filter(({ answeredBy }) => answeredBy === service);
+  return [
+    ...queues.map((queue) => ({ queue, exchange: DIRECT_EXCHANGE, key: queue })),
+    ...questions.map(({ message }) => ({ queue: requestsQueue(service), exchange: DIRECT_EXCHANGE, key: message.type })),
+  ];
+}
+
 /**
- * Everything the mesh needs on a broker. Who publishes declares all of it: an event sent before its consumer ever ran is kept.
- * Who consumes needs no more than the part of its own service.
+ * Returns everything that the system needs on a broker. A publisher declares all of it, so that events are kept even if their consumer has
+ * never run. A consumer needs only its own service's part.
  */
 export function topologyOf(
   tuning: Pick<MessagingTuning, 'ladderMs' | 'deliveryLimit'>,
-  services: readonly ServiceName[] = SERVICES_OF_THE_MESH,
+  services: readonly ServiceName[] = SERVICE_NAMES,
 ): Topology {
   const consumed = services.flatMap((service) => CONSUMERS[service].map((message) => ({ service, message })));
   const binding = (queue: string, { type }: MessageClass): Binding => ({ queue, exchange: EVENTS_EXCHANGE, key: type });
   return {
-    exchanges: [EVENTS_EXCHANGE, LIVE_EXCHANGE],
+    exchanges: [EVENTS_EXCHANGE, LIVE_EXCHANGE, DIRECT_EXCHANGE, ANSWERS_EXCHANGE],
     queues: services.flatMap((service) => queuesOf(service, tuning)),
-    bindings: consumed.map(({ service, message }) => binding(queueOf(service, message), message)),
+    bindings: [
+      ...consumed.map(({ service, message }) => binding(queueOf(service, message), message)),
+      ...services.flatMap((service) => directBindingsOf(service, tuning)),
+    ],
     formerBindings: consumed
       .filter(({ message }) => laneOf(message) !== 'events')
       .map(({ service, message }) => binding(eventsQueue(service), message)),
   };
+}
+
+/**
+ * Returns the topology that a service declares itself. A service with a dedicated broker account may not declare anything, and relies on
+ * provisioning.
+ */
+export function declaredBy(
+  { url, tuning }: { readonly url: string; readonly tuning: MessagingTuning },
+  services?: readonly ServiceName[],
+): Topology {
+  return mayDeclare(url) ? topologyOf(tuning, services) : { exchanges: [], queues: [], bindings: [], formerBindings: [] };
 }
 
 const EVENT_CLASSES: ReadonlyMap<string, MessageClass> = new Map(EVENTS.map(({ message }) => [message.type, message]));
@@ -104,11 +135,6 @@ export function eventClass(type: string): MessageClass | undefined {
 
 export function questionClass(type: string): MessageClass | undefined {
   return QUESTION_CLASSES.get(type);
-}
-
-/** The service that answers a question of this type. */
-export function answererOf(type: string): string | undefined {
-  return QUESTIONS.find(({ message }) => message.type === type)?.answeredBy;
 }
 
 export function exchangeOf(messageClass: MessageClass): string {

@@ -1,7 +1,7 @@
-/** How long a stop waits for each answer of the broker: one that blocks or is cut off gives none. */
-export const LAST_WORD_MS = 2_000;
+/** How long a shutdown waits for each broker reply. A blocked or disconnected broker sends none. */
+export const SHUTDOWN_REPLY_MS = 2_000;
 
-/** What `work` gives, or undefined after `ms`; it is not stopped by that. */
+/** Returns the result of `work`, or undefined after `ms`. The work is not cancelled. */
 export async function within<T>(ms: number, work: Promise<T> | undefined): Promise<T | undefined> {
   let timer: NodeJS.Timeout | undefined;
   const over = new Promise<undefined>((resolve) => {

@@ -9,14 +9,17 @@ import { OutboxRelay } from '../src/outbox.relay.js';
 import { RabbitMqServer } from '../src/rabbitmq.server.js';
 import { readyToSend } from './harness.js';
 
-const MOST_ROUNDS = 200;
-/** Work with a longer interval runs in the first round only: the duplicate rescan marks recent cases as due each time it runs. */
+const MAX_ROUNDS = 200;
+/**
+ * `drain` runs work with a longer interval than this only in its first round, because the duplicate rescan marks recent cases as due each
+ * time it runs.
+ */
 const FREQUENT_MS = 15_000;
 
-/** A service whose background work runs only in `drain`. Its start-up resend is over when this returns. */
+/** Creates a service whose background work runs only in `drain`. Its start-up resend is over when this returns. */
 export async function serviceWithoutTimers(options: ServiceOptions, overrides: readonly Override[] = []): Promise<NestFastifyApplication> {
   const app = await createService(options, [...overrides, [Schedule, new ManualSchedule()]]);
-  // It counts its runs as minutes, so `drain` must not run it.
+  // Stops housekeeping, which counts each of its runs as one minute, so `drain` must not run it.
   await app.get(Housekeeping).stop();
   await readyToSend(app);
   return app;
@@ -48,24 +51,24 @@ export function settle(apps: readonly NestFastifyApplication[]): Promise<number>
   return until(isSettled, undefined, 'empty outboxes and idle consumers');
 }
 
-export interface Drained {
-  /** Services that only exchange messages with the one under test. */
+export interface DrainOptions {
+  /** Other services, which only exchange messages with the service under test. */
   readonly peers?: readonly NestFastifyApplication[];
   /** Waits for work that a task has begun and left running. */
   readonly idle?: () => Promise<void>;
 }
 
 /** Runs due work, empties the outboxes and waits for the consumers, until a whole round does nothing. */
-export async function drain(app: NestFastifyApplication, { peers = [], idle }: Drained = {}): Promise<void> {
+export async function drain(app: NestFastifyApplication, { peers = [], idle }: DrainOptions = {}): Promise<void> {
   const apps = [app, ...peers];
   await idle?.();
   let sent = await settle(apps);
-  for (let round = 0; round < MOST_ROUNDS; round += 1) {
+  for (let round = 0; round < MAX_ROUNDS; round += 1) {
     const done = await app.get<Schedule, ManualSchedule>(Schedule).runAll(round === 0 ? Infinity : FREQUENT_MS);
     await idle?.();
     const before = sent;
     sent = await settle(apps);
     if (done === 0 && sent === before) return;
   }
-  throw new Error(`Background work had not ended after ${String(MOST_ROUNDS)} rounds.`);
+  throw new Error(`Background work had not ended after ${String(MAX_ROUNDS)} rounds.`);
 }

@@ -2,6 +2,7 @@ import { Controller, Injectable, Module } from '@nestjs/common';
 import { EventPattern, MessagePattern, Payload } from '@nestjs/microservices';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import {
+  CitationQuestion,
   ConcernRaised,
   FollowUpRecorded,
   messageOf,
@@ -25,7 +26,7 @@ import type { Override } from '@safeguard/platform';
 import { testSchema, until } from '@safeguard/testing';
 import { connect } from 'amqplib';
 import type { Channel, ConfirmChannel, ConsumeMessage, GetMessage } from 'amqplib';
-import { ended } from '../src/connection.js';
+import { closeConnection } from '../src/connection.js';
 import { envelopeHeaders } from '../src/envelope.js';
 import { MESSAGING_SQL, MessagingModule, RabbitMqServer } from '../src/index.js';
 import type { MessagingTuning, Received } from '../src/index.js';
@@ -46,7 +47,7 @@ export const RECORD_EFFECT = `
   INSERT INTO effect (case_ref, revision) SELECT * FROM unnest($1::uuid[], $2::int[])
   ON CONFLICT (case_ref) DO UPDATE SET revision = greatest(effect.revision, excluded.revision), times = effect.times + 1`;
 
-/** What the handlers of a test do. */
+/** The behaviour of a test's handlers. */
 @Injectable()
 export class Script {
   events: (batch: Received<ReturnSubmitted>[]) => unknown = () => undefined;
@@ -85,8 +86,11 @@ export class CountryRiskConsumer {
     return undefined;
   }
 
-  /** Asked by nobody here. */
+  /** Unused in these tests. */
   @MessagePattern<string>(ReviewBasisQuestion.type) basis(): object {
+    return {};
+  }
+  @MessagePattern<string>(CitationQuestion.type) citation(): object {
     return {};
   }
   @MessagePattern<string>(ReviewsQuestion.type) reviews(): object {
@@ -108,7 +112,7 @@ export interface ServiceUnderTest {
   readonly script: Script;
 }
 
-/** A service with the library in it; `consuming` starts its transport. */
+/** Starts a service that uses the library. `consuming` also starts its transport. */
 export async function serviceUnderTest(options: {
   readonly service: ServiceName;
   readonly amqpUrl: string;
@@ -168,7 +172,7 @@ export function submitted(overrides: Partial<ReturnSubmitted> & { facts?: Facts;
   });
 }
 
-/** The fields of a message, to change some. */
+/** Copies a message's fields, so that a test can change some. */
 export const plain = (message: object): Record<string, unknown> => Object.fromEntries(Object.entries(message));
 
 export interface EventOptions {
@@ -179,13 +183,15 @@ export interface EventOptions {
   readonly headers?: Record<string, unknown>;
 }
 
-/** Two round trips: deliveries that were under way at the first answer arrive before the second. */
+/**
+ * Waits for deliveries in flight. Makes two round trips, because deliveries in flight at the broker's first reply arrive before the second.
+ */
 export async function catchUp(channel: Channel): Promise<void> {
   await channel.checkExchange('amq.direct');
   await channel.checkExchange('amq.direct');
 }
 
-/** A client of the broker's own, to look from outside and to send what our code never would. */
+/** A raw broker client, to observe from outside and to send what our code never would. */
 export class Probe {
   private constructor(
     private readonly connection: Awaited<ReturnType<typeof connect>>,
@@ -205,12 +211,12 @@ export class Probe {
     await this.channel.waitForConfirms();
   }
 
-  /** Waits until its taps have every message that the broker has confirmed so far. */
+  /** Waits until the probe's taps have received every message that the broker has confirmed so far. */
   catchUp(): Promise<void> {
     return catchUp(this.channel);
   }
 
-  /** An event as another service would send it, with whatever is to be wrong about it. Returns its id. */
+  /** Sends an event as another service would, with any faults given in `options`. Returns its id. */
   async sendEvent(message: object, options: EventOptions = {}): Promise<string> {
     const messageClass = message.constructor as MessageClass;
     const id = options.id ?? newId();
@@ -234,7 +240,7 @@ export class Probe {
     return this.channel.get(queue, { noAck: true });
   }
 
-  /** Collects what arrives on a queue of its own bound to a key. */
+  /** Collects the messages that arrive on a private queue bound to a key. */
   async tap(exchange: string, key: string): Promise<ConsumeMessage[]> {
     const { queue } = await this.channel.assertQueue('', { exclusive: true, durable: false });
     await this.channel.bindQueue(queue, exchange, key);
@@ -243,7 +249,7 @@ export class Probe {
     return seen;
   }
 
-  /** Answers every question that a service is asked, in its place; what is returned may be changed meanwhile. */
+  /** Answers every question in place of a service. A test may change the returned answer object later. */
   async answerFor<A extends object>(service: string, answer: A): Promise<A> {
     await this.channel.consume(requestsQueue(service), (message) => {
       if (message === null) return;
@@ -255,6 +261,6 @@ export class Probe {
   }
 
   async close(): Promise<void> {
-    await ended(this.connection);
+    await closeConnection(this.connection);
   }
 }

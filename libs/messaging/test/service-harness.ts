@@ -1,6 +1,6 @@
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { MessageClass } from '@safeguard/contracts';
-import { accountMark } from '@safeguard/contracts';
+import { accountPseudonym } from '@safeguard/contracts';
 import { Clock, newId } from '@safeguard/platform';
 import type { ServiceOptions } from '@safeguard/platform';
 import { AdjustableClock, KEPT_ALIVE, testDatabase, testIssuer, testVhost, until } from '@safeguard/testing';
@@ -14,8 +14,8 @@ import { Probe } from './harness.js';
 
 export type User = Parameters<TestIssuer['token']>[0];
 
-/** What a service under test stands on, each its own. */
-export interface Ground {
+/** The private infrastructure of a service under test. */
+export interface TestEnvironment {
   readonly app: NestFastifyApplication;
   readonly clock: AdjustableClock;
   readonly database: TestDatabase;
@@ -25,21 +25,21 @@ export interface Ground {
   readonly probe: Probe;
 }
 
-/** What its configuration is made of. */
-export type Addresses = Pick<Ground, 'database' | 'vhost' | 'issuer'>;
+/** The parts from which the service's configuration is built. */
+export type Addresses = Pick<TestEnvironment, 'database' | 'vhost' | 'issuer'>;
 
-/** One service on real ground; its neighbours are played by what a probe sends and sees. */
+/** Runs one service on real infrastructure. A probe plays its peer services. */
 export abstract class ServiceHarness {
   private readonly seen = new Map<string, ConsumeMessage[]>();
 
-  protected constructor(private readonly ground: Ground) {}
+  protected constructor(private readonly environment: TestEnvironment) {}
 
-  protected static async groundOf(
+  protected static async createEnvironment(
     service: DatabaseService,
     schema: Parameters<typeof testDatabase>[1],
     now: string,
     optionsOf: (addresses: Addresses) => ServiceOptions,
-  ): Promise<Ground> {
+  ): Promise<TestEnvironment> {
     const [database, vhost, issuer] = await Promise.all([testDatabase(service, schema), testVhost(), testIssuer()]);
     const clock = new AdjustableClock(now);
     const app = await serviceWithoutTimers(optionsOf({ database, vhost, issuer }), [[Clock, clock]]);
@@ -52,55 +52,55 @@ export abstract class ServiceHarness {
   }
 
   get app(): NestFastifyApplication {
-    return this.ground.app;
+    return this.environment.app;
   }
   get clock(): AdjustableClock {
-    return this.ground.clock;
+    return this.environment.clock;
   }
   get database(): TestDatabase {
-    return this.ground.database;
+    return this.environment.database;
   }
   get issuer(): TestIssuer {
-    return this.ground.issuer;
+    return this.environment.issuer;
   }
   get probe(): Probe {
-    return this.ground.probe;
+    return this.environment.probe;
   }
-  /** As the superuser, from outside. */
+  /** A superuser connection. */
   get db(): pg.Pool {
-    return this.ground.db;
+    return this.environment.db;
   }
 
-  /** How messages call the account of this subject. */
-  markOf(sub: string): string {
-    return accountMark({ userId: `${this.ground.issuer.issuers[0]?.issuer ?? ''}|${sub}` });
+  /** Returns the pseudonym by which messages name this subject's account. */
+  pseudonymOf(sub: string): string {
+    return accountPseudonym({ userId: `${this.environment.issuer.issuers[0]?.issuer ?? ''}|${sub}` });
   }
 
   async stop(): Promise<void> {
-    const { app, probe, db, issuer, database, vhost } = this.ground;
+    const { app, probe, db, issuer, database, vhost } = this.environment;
     await app.close();
     await Promise.all([probe.close(), db.end(), issuer.close()]);
     await Promise.all([database.drop(), vhost.remove()]);
   }
 
-  /** Everything of these types that leaves from now on, by way of `exchange`. */
+  /** Starts collecting the messages of these types that are published through `exchange`. */
   protected async watchAt(exchange: string, types: readonly MessageClass[]): Promise<void> {
     for (const { type } of types) this.seen.set(type, await this.probe.tap(exchange, type));
   }
 
-  /** What left, in order. */
-  left<T extends object>(messageClass: MessageClass<T>, holds: (message: T) => boolean = () => true): T[] {
+  /** Returns the published messages, in order. */
+  published<T extends object>(messageClass: MessageClass<T>, matches: (message: T) => boolean = () => true): T[] {
     const messages = this.seen.get(messageClass.type) ?? [];
-    return messages.map((message) => JSON.parse(message.content.toString()) as T).filter(holds);
+    return messages.map((message) => JSON.parse(message.content.toString()) as T).filter(matches);
   }
 
-  /** Waits until every message is handled and sent, and `left` has it. It runs no due work. */
+  /** Waits until every message is handled, sent and visible in `published`. It runs no due work. */
   async settled(): Promise<void> {
     await settle([this.app]);
     await this.probe.catchUp();
   }
 
-  /** As `settled`, and runs due work until none is left. */
+  /** Runs all due work, and waits until every message is handled, sent and visible in `published`. */
   async drain(): Promise<void> {
     await drain(this.app, { idle: () => this.idle() });
     await this.probe.catchUp();
@@ -118,7 +118,7 @@ export abstract class ServiceHarness {
     body?: object,
     headers: Record<string, string> = {},
   ): Promise<request.Response> {
-    const token = await this.ground.issuer.token(user);
+    const token = await this.environment.issuer.token(user);
     const call = request(this.app.getHttpServer())[method](path).agent(KEPT_ALIVE).set('authorization', `Bearer ${token}`);
     if (method !== 'get') void call.set('idempotency-key', newId());
     return call.set(headers).send(body);

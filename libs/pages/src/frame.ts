@@ -1,31 +1,40 @@
+import { LANGUAGE_NAMES } from '@safeguard/contracts';
+import type { PersonLanguage } from '@safeguard/contracts';
 import { html } from './html.js';
 import type { Html } from './html.js';
-import { directionOf, LANGUAGE_IN, LANGUAGES, nameOf } from './language.js';
+import { directionOf, isLanguage, LANGUAGES } from './language.js';
 import type { Language } from './language.js';
-import { STYLE_WITHIN } from './style.js';
+import type english from './strings/en.json';
+import { INLINE_STYLE } from './style.js';
+import { cataloguesBeside } from './texts.js';
+
+const TEXTS = cataloguesBeside<typeof english>(import.meta.url);
 
 export interface Frame {
-  readonly language: Language;
+  readonly language: PersonLanguage;
   readonly title: string;
-  /** What stands above the page where that is nothing for a title: browsers keep titles, and show them to others. */
+  /** The page's heading, if it must differ from the title. Browsers store titles and show them to others. */
   readonly heading?: string;
-  /** Loads or holds the style; scripts too. */
+  /** Loads or contains the styles and scripts. */
   readonly head: Html;
-  /** Shows the other languages, where the page can be opened again without losing anything: with this query, to which `lang` is added. */
+  /** The query for the language links, to which `lang` is added. Set it only if the page can be reopened without losing anything. */
   readonly again?: Readonly<Record<string, string>>;
 }
 
 const languageList = (current: Language, query: Readonly<Record<string, string>>): Html =>
-  html`<nav aria-label="${LANGUAGE_IN[current]}">
+  html`<nav aria-label="${TEXTS[current].language}">
     <ul class="languages">
       ${LANGUAGES.map((each) =>
         each === current
-          ? html`<li aria-current="true">${nameOf(each)}</li>`
+          ? html`<li aria-current="true">${LANGUAGE_NAMES[each]}</li>`
           : html`<li>
-              <a href="?${new URLSearchParams({ ...query, lang: each }).toString()}" lang="${each}" hreflang="${each}">${nameOf(each)}</a>
+              <a href="?${new URLSearchParams({ ...query, lang: each }).toString()}" lang="${each}" hreflang="${each}"
+                >${LANGUAGE_NAMES[each]}</a
+              >
             </li>`,
       )}
     </ul>
+    <p><small>${TEXTS[current]['machine-made']}</small></p>
   </nav>`;
 
 interface Heading {
@@ -35,7 +44,8 @@ interface Heading {
   readonly title: string;
 }
 
-const documentOf = ({ language, direction, title }: Heading, head: Html | undefined, body: Html): string =>
+/** Renders a page without any frame or style of its own. */
+export const renderDocument = ({ language, direction, title }: Heading, head: Html | undefined, body: Html): string =>
   html`<!doctype html>
     <html lang="${language}" dir="${direction}">
       <head>
@@ -49,9 +59,9 @@ const documentOf = ({ language, direction, title }: Heading, head: Html | undefi
       </body>
     </html>`.text;
 
-/** A whole page: readable on a phone, by a screen reader, in both directions, and without a script. */
-export const framed = ({ language, title, heading = title, head, again }: Frame, content: Html): string =>
-  documentOf(
+/** Renders a whole page that works on a phone, with a screen reader, in both text directions and without scripts. */
+export const renderPage = ({ language, title, heading = title, head, again }: Frame, content: Html): string =>
+  renderDocument(
     { language, direction: directionOf(language), title: `${title} – Return Safeguard` },
     html`<meta name="robots" content="noindex" /> ${head}`,
     html`<header>Return Safeguard</header>
@@ -59,13 +69,13 @@ export const framed = ({ language, title, heading = title, head, again }: Frame,
         <h1>${heading}</h1>
         ${content}
       </main>
-      ${again && languageList(language, again)}`,
+      ${again && isLanguage(language) ? languageList(language, again) : undefined}`,
   );
 
-/** A letter by mail. It has no style of its own: mail programs show it light or dark, as whoever reads it likes it. */
-export const mailed = ({ language, title }: Pick<Frame, 'language' | 'title'>, content: Html): string =>
-  documentOf({ language, direction: directionOf(language), title }, undefined, content);
+/** Renders an e-mail. It has no styles, so that mail programs can show it light or dark as the reader prefers. */
+export const renderMail = ({ language, title }: Pick<Frame, 'language' | 'title'>, content: Html): string =>
+  renderDocument({ language, direction: directionOf(language), title }, undefined, content);
 
 /** A page that names the product nowhere, for a reader whose phone may be watched. */
-export const unbranded = (heading: Heading, content: Html): string =>
-  documentOf(heading, html`<meta name="robots" content="noindex" /> ${STYLE_WITHIN}`, html`<main>${content}</main>`);
+export const renderUnbrandedPage = (heading: Heading, content: Html): string =>
+  renderDocument(heading, html`<meta name="robots" content="noindex" /> ${INLINE_STYLE}`, html`<main>${content}</main>`);

@@ -1,4 +1,4 @@
-/** Text that is markup already. Everything else that comes into a page is escaped. */
+/** Text that is already markup. Everything else inserted into a page is escaped. */
 export class Html {
   constructor(readonly text: string) {}
 }

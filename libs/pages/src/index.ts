@@ -3,3 +3,8 @@ export * from './html.js';
 export * from './language.js';
 export * from './style.js';
 export * from './texts.js';
+export * from './public-page.js';
+export * from './signed-tokens.js';
+export * from './deadline.js';
+export * from './forgiven-address.js';
+export * from './duty-numbers.js';

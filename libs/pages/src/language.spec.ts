@@ -1,10 +1,11 @@
-import { chooseLanguage, firstOfOurs, languageOfKnown } from './language.js';
+import { chooseLanguage, firstSupportedLanguage, chooseLanguageForPerson } from './language.js';
 
 test.each([
-  [{ 'accept-language': 'de-CH,ar;q=0.4,fr;q=0.8' }, 'fr'],
+  [{ 'accept-language': 'it-CH,ar;q=0.4,fr;q=0.8' }, 'fr'],
   [{ 'accept-language': 'uk-UA,uk' }, 'uk'],
-  [{ 'accept-language': 'de' }, 'en'],
-  [{ 'accept-language': 'rom, tr;q=0.5' }, 'tr'], // Romani is not Romanian
+  [{ 'accept-language': 'de-AT' }, 'de'],
+  [{ 'accept-language': 'vi, it' }, 'en'],
+  [{ 'accept-language': 'rom, tr;q=0.5' }, 'tr'], // Romani is not Romanian.
   [{}, 'en'],
   [{ cookie: 'a=b; page-language=sq', 'accept-language': 'fr' }, 'sq'],
   [{ cookie: 'page-language=xx', 'accept-language': 'tr' }, 'tr'],
@@ -12,16 +13,16 @@ test.each([
   expect(chooseLanguage({ headers })).toBe(language);
 });
 
-test('what is chosen now goes before what was chosen once', () => {
+test('a language chosen now overrides an earlier choice', () => {
   const headers = { cookie: 'page-language=sq' };
   expect(chooseLanguage({ url: '/auth/sign-in?return_to=/&lang=ar', headers })).toBe('ar');
   expect(chooseLanguage({ url: '/auth/sign-in?lang=xx', headers })).toBe('sq');
 });
 
-test('where it is known what somebody reads, that goes before their browser, and what they choose before both', () => {
+test('a person’s recorded languages override their browser, and their own choice overrides both', () => {
   const headers = { 'accept-language': 'fr' };
-  expect(languageOfKnown({ headers }, ['ka', 'uk-UA'])).toBe('uk');
-  expect(languageOfKnown({ url: '/api/answers/x?lang=ar', headers }, ['uk'])).toBe('ar');
-  expect(languageOfKnown({ headers }, ['ka'])).toBe('fr');
-  expect(firstOfOurs(['ka'])).toBeUndefined();
+  expect(chooseLanguageForPerson({ headers }, ['ka', 'uk-UA'])).toBe('uk');
+  expect(chooseLanguageForPerson({ url: '/api/answers/x?lang=ar', headers }, ['uk'])).toBe('ar');
+  expect(chooseLanguageForPerson({ headers }, ['ka'])).toBe('fr');
+  expect(firstSupportedLanguage(['ka'])).toBeUndefined();
 });

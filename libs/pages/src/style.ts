@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { Html } from './html.js';
 
-/** Of every page in a frame: light and dark, in both directions, from 320 pixels on. */
+/** The style of every framed page: light and dark, both text directions, and widths from 320 pixels. */
 export const PAGE_STYLE = readFileSync(new URL('./page.css', import.meta.url), 'utf8');
-/** For pages that load nothing; their policy names it. */
-export const STYLE_WITHIN = new Html(`<style>${PAGE_STYLE}</style>`);
+/** The inline style for pages that load nothing. Their content security policy names it. */
+export const INLINE_STYLE = new Html(`<style>${PAGE_STYLE}</style>`);

@@ -1,9 +1,9 @@
-/** On whose behalf a transaction runs; row-level security and the guard in the database read it. */
+/** On whose behalf a transaction runs. Row-level security and the database guard read it. */
 export interface AccessContext {
   readonly organisation: string;
   readonly userId: string;
   readonly roles: readonly string[];
 }
 
-/** Consumers and workers: no organisation of their own, and no way in from HTTP. */
+/** The context of consumers and workers. It belongs to no organisation and cannot be obtained over HTTP. */
 export const SYSTEM: AccessContext = Object.freeze({ organisation: 'system', userId: 'system', roles: Object.freeze(['system']) });

@@ -3,16 +3,16 @@ import type { AccessContext } from './access-context.js';
 import type { Tx } from './transactions.js';
 
 export interface AuditEntry {
-  /** Named act of the policy, `return.decide`. */
+  /** An action of the policy, such as `return.decide`. */
   readonly action: string;
   readonly caller: AccessContext;
   /** Pseudonymous reference: a case reference or another id. */
   readonly subject: string;
-  /** Codes and references only, never a personal value; where the request came from is added. */
+  /** Only codes and references, never personal values. The request's origin is added automatically. */
   readonly detail: Readonly<Record<string, unknown>>;
 }
 
-/** Records acts in the transaction that does them: no act without its entry, no entry without its act. */
+/** Records actions in the transaction that performs them, so that an action and its audit entry always commit together. */
 export async function recordAudit(tx: Tx, entries: AuditEntry | readonly AuditEntry[], at: Date): Promise<void> {
   const list = Array.isArray(entries) ? (entries as readonly AuditEntry[]) : [entries as AuditEntry];
   if (list.length === 0) return;

@@ -3,13 +3,16 @@ import type { PendingIdempotency } from './idempotency-context.js';
 import { afterCommit } from './transactions.js';
 import type { Tx } from './transactions.js';
 
-/** The Idempotency-Key of a request, taken along into a transaction that serves several requests at once. */
+/** A request's Idempotency-Key, carried into a transaction that serves several requests at once. */
 export type AnswerKey = PendingIdempotency;
 
-/** Call it while handling the request, before the work is handed to a batch; undefined outside an `@Idempotent()` handler. */
+/** Call it while handling the request, before handing the work to a batch. Returns undefined outside an `@Idempotent()` handler. */
 export const answerKey = (): AnswerKey | undefined => currentIdempotency();
 
-/** What `Transactions.answer` does for one request, for all requests of a batch: their answers commit with the effects. */
+/**
+ * Stores the responses to all requests in a batch so that they commit with the effects. `Transactions.answer` does this for a single
+ * request.
+ */
 export async function rememberAnswers(tx: Tx, answers: readonly { readonly key: AnswerKey; readonly answer: unknown }[]): Promise<void> {
   if (answers.length === 0) return;
   await tx.query(

@@ -2,7 +2,7 @@ import { currentTrace, runInTrace, traceFrom } from '@safeguard/platform';
 import type { Trace } from '@safeguard/platform';
 import type { AccessContext } from './access-context.js';
 
-/** What became of one entry of a batch. */
+/** The result of one entry of a batch. */
 export type Outcome<R> = { readonly value: R } | { readonly error: unknown };
 
 /** An entry with the trace of the request that brought it. */
@@ -14,26 +14,27 @@ interface Waiting<T, R> {
   readonly reject: (error: unknown) => void;
 }
 
-/** Entries of one transaction at most. */
-const LARGEST = 128;
-/** Batches of different callers at once: none waits for another's, and the pool keeps connections for everybody else. */
-const SIDE_BY_SIDE = 4;
+/** The maximum number of entries in one transaction. */
+const MAX_BATCH_SIZE = 128;
+/**
+ * The number of concurrent batches of different callers. Callers do not wait for each other, and the pool keeps connections for other work.
+ */
+const MAX_PARALLEL_BATCHES = 4;
 
 /**
- * Handles "whatever arrived while the last batch ran", never waiting for more: under light load a batch is one entry, under
- * heavy load hot rows are locked once a batch instead of once an entry. When a batch fails as a whole its entries are tried one
- * by one, so that one of them cannot fail the others.
+ * Handles whatever arrived while the last batch ran, without waiting for more. Under light load a batch is one entry. Under heavy load, hot
+ * rows are locked once per batch instead of once per entry. A failed batch is retried entry by entry, so that one cannot fail the others.
  */
 export class Batches<T extends { readonly caller: AccessContext }, R> {
-  /** What waits, of every owner that waits or is being handled. */
+  /** The waiting entries of each owner that is queued or being handled. */
   private readonly waiting = new Map<string, Waiting<T, R>[]>();
-  /** Owners whose turn comes, longest waiting first. */
+  /** The owners in the order of their turn, longest waiting first. */
   private readonly turns: string[] = [];
   private running = 0;
 
   /**
-   * `handle` answers in the order of its entries. They are of one caller, since a transaction has one context, and from one network,
-   * which the audit log takes from the trace it runs in: that of the first.
+   * `handle` returns outcomes in the order of its entries. The entries of a batch share one caller, because a transaction has one context.
+   * They also share one client network, which the audit log takes from the first entry's trace.
    */
   constructor(private readonly handle: (entries: readonly Traced<T>[]) => Promise<readonly Outcome<R>[]>) {}
 
@@ -46,16 +47,16 @@ export class Batches<T extends { readonly caller: AccessContext }, R> {
         this.waiting.set(owner, [{ entry, resolve, reject }]);
         this.turns.push(owner);
       } else before.push({ entry, resolve, reject });
-      if (this.running < SIDE_BY_SIDE) void this.drain();
+      if (this.running < MAX_PARALLEL_BATCHES) void this.drain();
     });
   }
 
   private async drain(): Promise<void> {
     this.running += 1;
     for (let owner = this.turns.shift(); owner !== undefined; owner = this.turns.shift()) {
-      const theirs = this.waiting.get(owner) ?? [];
-      await this.settle(theirs.splice(0, LARGEST));
-      if (theirs.length > 0) this.turns.push(owner);
+      const ownerQueue = this.waiting.get(owner) ?? [];
+      await this.settle(ownerQueue.splice(0, MAX_BATCH_SIZE));
+      if (ownerQueue.length > 0) this.turns.push(owner);
       else this.waiting.delete(owner);
     }
     this.running -= 1;

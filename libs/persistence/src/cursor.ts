@@ -13,14 +13,16 @@ const INSTANT = /^(?!0000)\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3,6}Z$/;
 export const badCursor = (): Problem =>
   new Problem('bad-cursor', 400, 'The cursor is not valid for this list. Start again without a cursor.');
 
-/** An instant as a list writes it, of a day that exists: `Date.parse` alone takes the 30th of February, which the database refuses. */
+/**
+ * Whether the text is a cursor timestamp with a valid date. `Date.parse` is not enough: it accepts 30 February, which the database rejects.
+ */
 export const isCursorInstant = (text: string): boolean =>
   INSTANT.test(text) && !Number.isNaN(Date.parse(text)) && new Date(text).toISOString().startsWith(text.slice(0, 19));
 
-/** The database holds no NUL, so no list ends at one. */
+/** The database stores no NUL, so no real cursor contains one. */
 const isValue = (value: unknown): boolean => (typeof value === 'string' ? !value.includes('\0') : Number.isFinite(value));
 
-/** The values of a cursor made by `encodeCursor`; anything else is `bad-cursor` 400. */
+/** Returns the values of a cursor made by `encodeCursor`. Anything else throws `bad-cursor` (400). */
 export function decodeCursor(text: string, length: number): CursorValue[] {
   try {
     const values: unknown = JSON.parse(Buffer.from(text, 'base64url').toString('utf8'));
@@ -28,7 +30,7 @@ export function decodeCursor(text: string, length: number): CursorValue[] {
       return values as CursorValue[];
     }
   } catch {
-    // Falls through: whatever it was, it is no cursor of ours.
+    // Unparsable text is rejected below, like any other invalid cursor.
   }
   throw badCursor();
 }
@@ -39,7 +41,7 @@ export interface Position {
   readonly id: string;
 }
 
-/** `bad-cursor` 400 for what is none. */
+/** Throws `bad-cursor` (400) for an invalid cursor. */
 export function decodePosition(cursor: string): Position {
   const [at = '', id = ''] = decodeCursor(cursor, 2).map(String);
   if (!isCursorInstant(at) || !isUuid(id)) throw badCursor();
@@ -53,8 +55,8 @@ function decodeOne(cursor: string | undefined, isValid: (value: string) => boole
   return value;
 }
 
-/** Where a page ended in a list that is ordered by a UUID; null for the first page, `bad-cursor` 400 for what is none. */
+/** Returns where a page ended in a list ordered by UUID, or null for the first page. Throws `bad-cursor` (400) for an invalid cursor. */
 export const decodeId = (cursor: string | undefined): string | null => decodeOne(cursor, isUuid);
 
-/** The same where it is ordered by a `bigint` that counts up. */
+/** Returns where a page ended in a list ordered by a serial `bigint`, or null for the first page. */
 export const decodeSerial = (cursor: string | undefined): string | null => decodeOne(cursor, (value) => /^\d{1,18}$/.test(value));

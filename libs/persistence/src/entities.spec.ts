@@ -1,6 +1,6 @@
 import { entityMismatches, testDatabase, testSchema } from '@safeguard/testing';
 import { Column, DataSource, Entity, PrimaryColumn } from 'typeorm';
-import { AS_SERVICES_CONNECT } from './preparing-client.js';
+import { SERVICE_POOL_OPTIONS } from './preparing-client.js';
 import { Transactions } from './transactions.js';
 import type { TestDatabase } from '@safeguard/testing';
 
@@ -29,7 +29,7 @@ beforeAll(async () => {
     GRANT SELECT, INSERT, UPDATE ON memo TO notification_app`);
   await owner.destroy();
   const url = database.url('notification_app');
-  dataSource = await new DataSource({ type: 'postgres', url, entities: [Memo], extra: AS_SERVICES_CONNECT }).initialize();
+  dataSource = await new DataSource({ type: 'postgres', url, entities: [Memo], extra: SERVICE_POOL_OPTIONS }).initialize();
   transactions = new Transactions(dataSource);
 });
 afterAll(async () => {

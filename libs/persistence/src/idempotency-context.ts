@@ -1,15 +1,18 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { createHmac } from 'node:crypto';
 
-/** Seals what is remembered, in a service whose answers hold secrets: a dump of the database must not show them. */
-export interface AnswerSeal {
-  seal(place: string, text: string): Buffer;
-  open(place: string, sealed: Buffer): string;
+/** Encrypts stored responses in a service whose responses hold secrets, so that a database dump does not reveal them. */
+export interface AnswerCipher {
+  encrypt(place: string, text: string): Buffer;
+  decrypt(place: string, sealed: Buffer): string;
 }
-/** Where a service provides its `AnswerSeal`; all its answers are sealed, so that none is forgotten. */
-export const ANSWER_SEAL = Symbol('ANSWER_SEAL');
+/** The token under which a service provides its `AnswerCipher`. All its stored responses are then encrypted, so that none is missed. */
+export const ANSWER_CIPHER = Symbol('ANSWER_SEAL');
 
-/** Keys the digest of a request, in a service whose requests hold secrets: a plain one confirms a guess. By every key, the newest first. */
+/**
+ * Keys a request's digest in a service whose requests hold secrets, because a plain digest would confirm a guess. Returns one digest per
+ * key, newest first.
+ */
 export type DigestKeying = (digest: string) => readonly string[];
 export const DIGEST_KEYING = Symbol('DIGEST_KEYING');
 
@@ -22,11 +25,11 @@ export interface PendingIdempotency {
   readonly organisation: string;
   readonly userId: string;
   readonly key: string;
-  /** Over method, path and body: the same key with another request is an error of the client. */
+  /** A digest of method, path and body. Reusing the key for another request is a client error. */
   readonly digest: string;
-  /** The same by every key and by none, to know again what was remembered under an older key or by an earlier version. */
+  /** The digest under every key, to recognise entries stored before a key rotation. */
   readonly knownAs: readonly string[];
-  readonly seal: AnswerSeal | undefined;
+  readonly seal: AnswerCipher | undefined;
   remembered: boolean;
 }
 
@@ -37,17 +40,16 @@ export const currentIdempotency = (): PendingIdempotency | undefined => storage.
 
 const placeOf = ({ organisation, userId, key }: PendingIdempotency): string => `answer:${organisation}:${userId}:${key}`;
 
-/** An answer as it is stored: JSON. */
+/** Returns a response as the JSON that is stored. */
 export function storedAnswer(pending: PendingIdempotency, answer: unknown): string {
   const text = JSON.stringify(answer ?? null);
-  return pending.seal === undefined ? text : JSON.stringify({ sealed: pending.seal.seal(placeOf(pending), text).toString('base64') });
+  return pending.seal === undefined ? text : JSON.stringify({ sealed: pending.seal.encrypt(placeOf(pending), text).toString('base64') });
 }
 
-export function openedAnswer(pending: PendingIdempotency, stored: unknown): unknown {
-  const { sealed } = (stored ?? {}) as { readonly sealed?: string };
-  // While a service is replaced by a newer one, the older still remembers in the clear.
-  if (pending.seal === undefined || sealed === undefined) return stored;
-  return JSON.parse(pending.seal.open(placeOf(pending), Buffer.from(sealed, 'base64'))) as unknown;
+export function decryptedAnswer(pending: PendingIdempotency, stored: unknown): unknown {
+  if (pending.seal === undefined) return stored;
+  const { sealed } = stored as { readonly sealed: string };
+  return JSON.parse(pending.seal.decrypt(placeOf(pending), Buffer.from(sealed, 'base64'))) as unknown;
 }
 
 export const IDEMPOTENCY_COLUMNS = 'organisation, user_id, key, request_digest, answer';

@@ -1,12 +1,9 @@
-import { HOUR_MS } from '@safeguard/contracts';
-import { atMostEvery } from '@safeguard/platform';
 import type { DueTask } from '@safeguard/platform';
 import type { DataSource } from 'typeorm';
 import { SYSTEM } from './access-context.js';
 import { Transactions } from './transactions.js';
 
 const STEP = 5_000;
-const EVERY_MS = HOUR_MS;
 
 /** Deletes a portion of the keys older than `hours`, so that the table stays bounded; returns how many. */
 export async function purgeIdempotencyKeys(dataSource: DataSource, hours = 72): Promise<number> {
@@ -20,8 +17,9 @@ export async function purgeIdempotencyKeys(dataSource: DataSource, hours = 72): 
   return deleted;
 }
 
-/** Once an hour: answers remembered for repeated requests go when nobody repeats them any more. */
-export const forgetAnswers = (dataSource: DataSource): DueTask => ({
-  name: 'remembered answers',
-  run: atMostEvery(EVERY_MS, () => purgeIdempotencyKeys(dataSource)),
+export const purgeAnswersTask = (dataSource: DataSource): DueTask => ({
+  id: 'remembered answers',
+  every: '1h',
+  description: 'Deletes the responses stored for `Idempotency-Key` after 72 hours.',
+  run: () => purgeIdempotencyKeys(dataSource),
 });

@@ -92,7 +92,7 @@ describe('Idempotency-Key', () => {
     expect(await texts()).toEqual([]);
   });
 
-  test('a repetition gives the first answer and does nothing', async () => {
+  test('a repeated request returns the first response and has no effect', async () => {
     const first = await post('k-1', { text: 'one' }).expect(201);
     const second = await post('k-1', { text: 'one' }).expect(201);
     expect(second.body).toEqual(first.body);
@@ -100,7 +100,7 @@ describe('Idempotency-Key', () => {
     expect(await texts()).toEqual(['one']);
   });
 
-  test('twenty at once are one', async () => {
+  test('twenty concurrent repeats have one effect', async () => {
     const answers = await Promise.all(Array.from({ length: 20 }, () => post('k-2', { text: 'two' })));
     expect(answers.map((answer) => answer.status)).toEqual(Array.from({ length: 20 }, () => 201));
     expect(await texts()).toEqual(['one', 'two']);
@@ -112,7 +112,7 @@ describe('Idempotency-Key', () => {
     expect(await texts()).toEqual(['one', 'two']);
   });
 
-  test('a repetition is not refused for what its own first try changed', async () => {
+  test('a repeat is not refused because of what its first attempt changed', async () => {
     await post('k-3', { text: 'three', after: 2 }).expect(201);
     await post('k-3', { text: 'three', after: 2 }).expect(201);
     await post('k-4', { text: 'three', after: 2 }).expect(412);
@@ -125,7 +125,7 @@ describe('Idempotency-Key', () => {
     expect(await texts()).toHaveLength(3);
   });
 
-  test('a handler that forgets to remember is found out', async () => {
+  test('a handler that does not store its response fails', async () => {
     await post('k-6', {}, '/entries/forgetful').expect(500);
   });
 

@@ -64,11 +64,12 @@ async function upgrade(client: Client, schema: Schema): Promise<string[]> {
   const steps = [...[{ name: BASELINE }].filter(isPending), ...tableMigrations, objects, ...dataMigrations];
   if (!steps.some(isPending)) return [];
 
-  // A database of format 1 already has the baseline's tables. It is adopted by recording the baseline without running it.
+  // Runs the baseline only on an empty database. A database of format 1 already has the baseline's tables, so the baseline is recorded
+  // without being run.
   if (history.length === 0) await run(client, schema.baseline);
   else await dropObjects(client, schema.roles);
   await run(client, tableMigrations);
-  // Functions are created in alphabetical order, so one may call another that does not exist yet.
+  // Turns off the check of function bodies. Functions are created in alphabetical order, so one may call another that does not exist yet.
   await client.query('SET LOCAL check_function_bodies = off');
   await run(client, schema.objects);
   await run(client, dataMigrations);
@@ -97,7 +98,7 @@ export async function migrate(url: string, schema: Schema): Promise<string[]> {
 }
 
 class MigrateConfig {
-  /** The owner of the tables: no service runs as it. */
+  /** Connects as the owner of the tables, a role that no service runs as. */
   @IsUrl({ protocols: ['postgres', 'postgresql'], require_tld: false }) readonly MIGRATION_DATABASE_URL!: string;
 }
 

@@ -5,7 +5,7 @@ import { loadConfig } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import type { EntityTarget, ObjectLiteral } from 'typeorm';
 import { PoolConfig } from './pool.config.js';
-import { AS_SERVICES_CONNECT } from './preparing-client.js';
+import { SERVICE_POOL_OPTIONS } from './preparing-client.js';
 import type { PreparingClient } from './preparing-client.js';
 import { sameDatabaseCheck } from './same-database.js';
 import { Transactions } from './transactions.js';
@@ -17,8 +17,8 @@ export interface PersistenceOptions {
   readonly poolSize?: number;
   /** A service with several database roles has one module for each, by name. */
   readonly name?: string;
-  /** For a command that reads and ends: a standby will do. */
-  readonly takesAnyCopy?: boolean;
+  /** Allows a standby, for a command that only reads and exits. */
+  readonly allowsStandby?: boolean;
 }
 
 /** Injection token of the `Transactions` of a named role; without a name the class itself is the token. */
@@ -29,18 +29,23 @@ export function transactionsToken(name?: string): string | typeof Transactions {
 export const InjectTransactions = (name?: string): ParameterDecorator => Inject(transactionsToken(name));
 
 const MAX_STATEMENT_MS = 60_000;
-/** Connections that outlast a quiet spell: a new one has to read and plan every statement and trigger anew, which doubles what an act takes. */
-const KEPT_WARM = 2;
-/** The others outlast the pause between two screens of one person, which the ten seconds of `pg` do not. */
-const OTHERS_KEPT_MS = 300_000;
+/**
+ * The connections that stay open while idle. A new connection must parse and plan every statement and trigger again, which slows an action.
+ */
+const MIN_CONNECTIONS = 2;
+/**
+ * Keeps connections above the minimum open through a user's pause between two screens. The ten-second default of `pg` is too short for
+ * that.
+ */
+const IDLE_TIMEOUT_MS = 300_000;
 
-/** TypeORM on one database role: no synchronisation, no subscribers, statements bounded in time. */
+/** TypeORM for one database role, without synchronisation or subscribers, and with statement timeouts. */
 @Global()
 @Module({})
 export class PersistenceModule {
   static forRoot(options: PersistenceOptions): DynamicModule {
     const { name } = options;
-    const checkCopy = options.takesAnyCopy === true ? undefined : sameDatabaseCheck();
+    const checkCopy = options.allowsStandby === true ? undefined : sameDatabaseCheck();
     return {
       module: PersistenceModule,
       global: true,
@@ -59,7 +64,7 @@ export class PersistenceModule {
           poolSize: Math.min(options.poolSize ?? Infinity, loadConfig(PoolConfig).DATABASE_POOL_SIZE),
           applicationName: name ?? 'return-safeguard',
           extra: {
-            ...AS_SERVICES_CONNECT,
+            ...SERVICE_POOL_OPTIONS,
             onConnect: async (client: PreparingClient) => {
               await client.configure();
               await checkCopy?.(client);
@@ -67,9 +72,9 @@ export class PersistenceModule {
             statement_timeout: MAX_STATEMENT_MS,
             idle_in_transaction_session_timeout: MAX_STATEMENT_MS,
             connectionTimeoutMillis: 10_000,
-            min: KEPT_WARM,
-            idleTimeoutMillis: OTHERS_KEPT_MS,
-            // A firewall forgets what is silent for long, and tells neither side.
+            min: MIN_CONNECTIONS,
+            idleTimeoutMillis: IDLE_TIMEOUT_MS,
+            // Sends keep-alive packets, because a firewall drops long-idle connections without telling either side.
             keepAlive: true,
             keepAliveInitialDelayMillis: 60_000,
           },

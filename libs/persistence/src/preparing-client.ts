@@ -2,20 +2,22 @@ import type { QueryConfig } from 'pg';
 import type { Tx } from './transactions.js';
 import { WatchedClient } from './watched-client.js';
 
-/** Texts are constants of the code; should one ever be built per call, it must not fill the memory of a connection. */
-const MOST_STATEMENTS = 500;
+/**
+ * The maximum number of prepared statements per connection. Statement texts are constants, but this protects memory if a text is ever built
+ * per call.
+ */
+const MAX_STATEMENTS = 500;
 
 /**
- * How services plan (ADR 0016). A plan made while a table was small is kept for long: it must not read the whole table when it has
- * grown. To the just-in-time compiler such a plan looks so dear (PostgreSQL up to 17) that it compiles for half a minute what runs in
- * milliseconds.
+ * The services' planner settings (ADR 0016). A plan made for a small table is cached for long, and must not scan the table once it has
+ * grown. Up to PostgreSQL 17, such a plan looks so expensive that JIT would compile for half a minute what runs in milliseconds.
  */
 const PLANNER = { enable_seqscan: 'off', jit: 'off' };
 const TIMEOUTS = ['statement_timeout', 'idle_in_transaction_session_timeout', 'lock_timeout'];
 
 /**
- * A connection that prepares every statement with parameters once and then only executes it. Reading and planning a set-wise
- * statement of a dozen parts took the database longer than running it.
+ * A connection that prepares each parameterised statement once and then only executes it. Parsing and planning a large set-based statement
+ * can take longer than running it.
  */
 export class PreparingClient extends WatchedClient {
   private readonly names = new Map<string, string>();
@@ -43,19 +45,19 @@ export class PreparingClient extends WatchedClient {
 
   private nameOf(text: string): string | undefined {
     const known = this.names.get(text);
-    if (known !== undefined || this.names.size >= MOST_STATEMENTS) return known;
+    if (known !== undefined || this.names.size >= MAX_STATEMENTS) return known;
     const name = `statement_${String(this.names.size + 1)}`;
     this.names.set(text, name);
     return name;
   }
 }
 
-/** For a pool of `pg`: how services connect. */
-export const AS_SERVICES_CONNECT = { Client: PreparingClient, onConnect: (client: PreparingClient) => client.configure() } as const;
+/** The `pg` pool options with which services connect. */
+export const SERVICE_POOL_OPTIONS = { Client: PreparingClient, onConnect: (client: PreparingClient) => client.configure() } as const;
 
 /**
- * For a statement that counts over whole tables. Up to version 17 PostgreSQL adds so much to a scan that it was told to avoid that all
- * plans with one look equally dear to it, also one that reads a table once for every row of another.
+ * Runs a statement that aggregates over whole tables, with table scans allowed. Up to version 17, PostgreSQL penalises a disabled scan so
+ * heavily that all plans containing one look equally expensive, even a quadratic one.
  */
 export async function queryWholeTables<T>(tx: Tx, statement: string, values: readonly unknown[]): Promise<T> {
   await tx.query('SET LOCAL enable_seqscan = on');

@@ -1,37 +1,40 @@
-import { startAnew } from '@safeguard/platform';
+import { exitForRestart } from '@safeguard/platform';
 import type { ClientBase } from 'pg';
 
-/** Server, database and timeline; every role may ask. The control file names a new timeline only after the next checkpoint. */
-export const WHICH_COPY = `
+/**
+ * Identifies the server, database and timeline, and works for every role. It avoids the control file, which shows a new timeline only after
+ * the next checkpoint.
+ */
+export const DATABASE_COPY_ID = `
   SELECT CASE WHEN NOT pg_is_in_recovery()
            THEN concat_ws('/', system_identifier, d.oid, left(pg_walfile_name(pg_current_wal_lsn()), 8)) END AS copy
     FROM pg_control_system(), pg_database d WHERE d.datname = current_database()`;
 
 /**
- * From where a restored database counts the events of a case: neighbours keep the versions that it has forgotten, and pass over one
- * that comes again. Minutes since 1970, so that it is also beyond what followed an earlier restore of the same backup.
+ * Returns the version from which a restored database numbers a case's events. Peer services remember the lost versions and would ignore a
+ * repeated one. Minutes since 1970 also exceed the versions used after an earlier restore of the same backup.
  */
 export const versionAfterRestore = (at: Date): number => Math.floor(at.getTime() / 60_000);
 
 const REPLACED = 'the database was restored, or a standby took over';
 
-/** As a connection that could not be made: requests are answered 503, and no message is blamed. */
+/** Builds an error that looks like a failed connection, so that requests get 503 and messages use up no attempts. */
 const refusal = (why: string): Error => Object.assign(new Error(why), { code: '08001' });
 
 /**
- * What each new connection of one pool passes before it is used. Services remember profiles, directories and hashes by their numbers, and
- * a copy that lost commits gives those numbers again: a review would go by the profile from before a crisis.
+ * Returns the check that each new connection of a pool must pass. Services cache profiles, directories and hashes by number, and a copy
+ * that lost commits reuses those numbers. A review could then use the profile from before a crisis.
  */
 export function sameDatabaseCheck(): (client: ClientBase) => Promise<void> {
   let first: string | undefined;
   return async (client) => {
-    const { rows } = await client.query<{ copy: string | null }>(WHICH_COPY);
+    const { rows } = await client.query<{ copy: string | null }>(DATABASE_COPY_ID);
     const copy = rows[0]?.copy ?? null;
-    // It may be behind, and its connections outlast its promotion.
+    // Refuses a standby, because it may lag behind and its connections would survive its promotion.
     if (copy === null) throw refusal('the database is a standby');
     first ??= copy;
     if (copy === first) return;
-    startAnew(REPLACED, { before: first, now: copy });
+    exitForRestart(REPLACED, { before: first, now: copy });
     throw refusal(REPLACED);
   };
 }

@@ -16,7 +16,7 @@ export interface Schema {
   /** Functions, views, triggers, policies and grants. They hold no data, so they are recreated whenever they change. */
   readonly objects: readonly SqlFile[];
   readonly dataMigrations: readonly SqlFile[];
-  /** The roles whose table privileges come from `objects` alone. */
+  /** The roles whose table privileges are defined only in `objects`. */
   readonly roles: readonly string[];
   /** Rises whenever `objects` change, so that older code cannot put older guards back. */
   readonly revision: number;
@@ -40,7 +40,9 @@ export const IDEMPOTENCY_SQL: URL = new URL('./database/idempotency/', import.me
 const textOf = (file: string): string => (existsSync(file) ? readFileSync(file, 'utf8').replaceAll('\r\n', '\n') : '');
 const byFileName = (one: SqlFile, other: SqlFile): number => (basename(one.name) < basename(other.name) ? -1 : 1);
 
-/** Sorted by file name alone, so that moving a function to another module does not change the order. */
+/**
+ * Returns the SQL files in a subfolder, sorted only by file name, so that moving a function to another module does not change the order.
+ */
 function filesIn(root: string, subfolder: string): SqlFile[] {
   if (!existsSync(join(root, subfolder))) return [];
   return readdirSync(join(root, subfolder), { recursive: true, encoding: 'utf8' })

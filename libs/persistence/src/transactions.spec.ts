@@ -33,7 +33,7 @@ describe('Transactions', () => {
     await database.drop();
   });
 
-  test('runs read committed, in the context of its caller, which ends with it', async () => {
+  test('runs at read committed in its caller’s context, which ends with the transaction', async () => {
     const inside = await transactions.run(OLGA, async (tx) =>
       tx.query<unknown[]>(
         `SELECT current_setting('transaction_isolation') AS isolation, current_setting('app.organisation') AS organisation,
@@ -51,7 +51,7 @@ describe('Transactions', () => {
     expect(outside.flat().every((row) => !row.organisation)).toBe(true);
   });
 
-  test('byKey reuses plans within its own transactions only', async () => {
+  test('byKey reuses query plans only within the transactions that it starts', async () => {
     const single = await new DataSource({ type: 'postgres', url: database.url('notification_app'), poolSize: 1 }).initialize();
     const onOneConnection = new Transactions(single);
     const mode = async (tx: Tx): Promise<unknown> => (await tx.query('SHOW plan_cache_mode'))[0].plan_cache_mode;
@@ -61,7 +61,7 @@ describe('Transactions', () => {
     expect(modes).toEqual(['force_generic_plan', 'auto']);
   });
 
-  test('what goes on beside a part that failed writes nothing', async () => {
+  test('concurrent work writes nothing after another part has failed', async () => {
     let beside = Promise.resolve();
     const writeTwo = async (tx: Tx): Promise<void> => {
       for (const name of ['before', 'after']) await tx.query('INSERT INTO counter VALUES ($1, 1)', [name]);
@@ -72,38 +72,38 @@ describe('Transactions', () => {
     expect([await valueOf('before'), await valueOf('after')]).toEqual([undefined, undefined]);
   });
 
-  test('what the service does in somebody’s transaction is its own, and the caller’s context is back afterwards, also after a refusal', async () => {
+  test('asSystem switches to the system context and restores the caller’s afterwards, even after an error', async () => {
     const seen: string[] = [];
     await transactions.run(OLGA, async (tx) => {
-      const look = async (): Promise<void> => {
+      const readContext = async (): Promise<void> => {
         const [row] = await tx.query<{ who: string }[]>(
           `SELECT concat_ws(' ', current_setting('app.organisation'), current_setting('app.user_id'), current_setting('app.roles')) AS who`,
         );
         seen.push(row?.who ?? '');
       };
       await asSystem(tx, async () => {
-        await asSystem(tx, look);
-        await look();
+        await asSystem(tx, readContext);
+        await readContext();
       });
-      await look();
+      await readContext();
       await expect(asSystem(tx, () => Promise.reject(new Error('refused')))).rejects.toThrow('refused');
-      await look();
+      await readContext();
     });
     const olga = "authority-o'north issuer|olga officer,senior-officer";
     expect(seen).toEqual(['system system system', 'system system system', olga, olga]);
   });
 
-  test('what was to change one row and changed none has failed', async () => {
+  test('changeOne fails if no row changed', async () => {
     const change = transactions.run(OLGA, (tx) => changeOne(tx, 'UPDATE counter SET value = 2 WHERE name = $1', ['nowhere']));
     await expect(change).rejects.toThrow('0 rows were changed instead of one');
   });
 
-  test('commits everything or nothing, and runs what waits for the commit only after it', async () => {
+  test('commits all or nothing, and runs afterCommit jobs only after the commit', async () => {
     const seen: (number | undefined)[] = [];
-    const look = (): void => void valueOf('kept').then((value) => seen.push(value));
+    const readContext = (): void => void valueOf('kept').then((value) => seen.push(value));
     await transactions.run(SYSTEM, async (tx) => {
       await tx.query("INSERT INTO counter VALUES ('kept', 1)");
-      afterCommit(tx, look);
+      afterCommit(tx, readContext);
     });
     await expect(
       transactions.run(SYSTEM, async (tx) => {
@@ -117,7 +117,7 @@ describe('Transactions', () => {
     expect(seen).toEqual([1]);
   });
 
-  test('a database error swallowed by the work is no commit', async () => {
+  test('a database error swallowed by the work still fails the transaction', async () => {
     await expect(
       transactions.run(SYSTEM, async (tx) => {
         await tx.query("INSERT INTO counter VALUES ('swallowed', 1)");
@@ -133,7 +133,7 @@ describe('Transactions', () => {
     }).toThrow('outside a transaction');
   });
 
-  test('a deadlock is repeated until both have counted', async () => {
+  test('a deadlock is retried until both transactions succeed', async () => {
     await transactions.run(SYSTEM, (tx) => tx.query("INSERT INTO counter VALUES ('a', 0), ('b', 0)"));
     const both = (first: string, second: string): Promise<void> =>
       transactions.run(SYSTEM, async (tx) => {
@@ -145,7 +145,7 @@ describe('Transactions', () => {
     expect([await valueOf('a'), await valueOf('b')]).toEqual([2, 2]);
   });
 
-  test('other errors are not repeated, and their SQLSTATE can be read', async () => {
+  test('other errors are not retried, and their SQLSTATE can be read', async () => {
     let runs = 0;
     const failed = await transactions
       .run(SYSTEM, async (tx) => {
@@ -157,13 +157,13 @@ describe('Transactions', () => {
     expect(sqlStateOf(failed)).toBe('23514');
   });
 
-  test('a connection cut in the middle is not given to the next one', async () => {
+  test('a connection that was cut is not reused', async () => {
     await expect(transactions.run(SYSTEM, (tx) => tx.query('SELECT pg_terminate_backend(pg_backend_pid())'))).rejects.toThrow();
     for (let i = 0; i < 5; i += 1)
       expect(await transactions.run(SYSTEM, (tx) => tx.query<unknown[]>('SELECT 1 AS one'))).toEqual([{ one: 1 }]);
   });
 
-  test('a database that goes between two statements is away, and no fault of the request', async () => {
+  test('losing the database between two statements gives 503', async () => {
     const failed = await transactions
       .run(SYSTEM, async (tx) => {
         const [own] = await tx.query<{ pid: number }[]>('SELECT pg_backend_pid() AS pid');
@@ -175,7 +175,7 @@ describe('Transactions', () => {
     expect(problemOf(failed).status).toBe(503);
   });
 
-  test('an act and its audit entry are one', async () => {
+  test('an action and its audit entry commit together', async () => {
     const entry = { action: 'return.decide', caller: OLGA, subject: 'a-case', detail: { outcome: 'refused' } };
     await transactions.run(OLGA, (tx) => recordAudit(tx, [entry, entry], new Date('2026-11-25T10:00:00Z')));
     await transactions.run(OLGA, (tx) => recordAudit(tx, [], new Date()));

@@ -8,15 +8,15 @@ import { currentIdempotency, IDEMPOTENCY_COLUMNS, storedAnswer } from './idempot
 
 export type Tx = EntityManager;
 
-/** serialization_failure, deadlock_detected: the database asks to try again, nothing was written. */
+/** serialization_failure and deadlock_detected, after which nothing was written and the database asks for a retry. */
 const TRY_AGAIN = new Set(['40001', '40P01']);
 const ATTEMPTS = 5;
 
-/** On whose behalf the statements of a transaction run now. */
+/** The current access context of each transaction. */
 const contexts = new WeakMap<EntityManager, AccessContext>();
 const afterCommitJobs = new WeakMap<EntityManager, (() => void)[]>();
 
-/** Runs `job` once, right after the transaction `tx` belongs to has committed; never when it rolls back. */
+/** Runs `job` once, right after the transaction of `tx` commits. It never runs after a rollback. */
 export function afterCommit(tx: Tx, job: () => void): void {
   const jobs = afterCommitJobs.get(tx);
   if (jobs === undefined) throw new Error('afterCommit outside a transaction of Transactions.run');
@@ -24,8 +24,8 @@ export function afterCommit(tx: Tx, job: () => void): void {
 }
 
 /**
- * What follows from an act for others (who else is asked, what ends) is the service's own work: in the act's transaction, and not in
- * the name of whoever acts. Nothing else of a request leaves its caller's context.
+ * Runs part of an action's transaction in the system context. It is for the action's consequences for others, such as asking partners.
+ * Everything else in a request runs in the caller's context.
  */
 export const asSystem = <T>(tx: Tx, work: () => Promise<T>): Promise<T> => inContext(tx, SYSTEM, work);
 
@@ -37,12 +37,12 @@ export async function inContext<T>(tx: Tx, context: AccessContext, work: () => P
   try {
     return await work();
   } finally {
-    // In a transaction that failed there is no context to come back to, and nothing more is written.
+    // Restores the previous context. The error is ignored, because a failed transaction cannot write anything more.
     await enter(tx, own).catch(() => undefined);
   }
 }
 
-/** Changes one row. When the database lets its caller change none, that must not pass for done. */
+/** Changes exactly one row. Throws otherwise, so that an update that the database filtered out does not count as done. */
 export async function changeOne(tx: Tx, sql: string, values: unknown[]): Promise<void> {
   const [, changed] = await tx.query<[unknown, number]>(sql, values);
   if (changed !== 1) throw new Error(`${String(changed)} rows were changed instead of one`);
@@ -63,7 +63,7 @@ const settingsOf = ({ organisation, userId, roles }: AccessContext): Readonly<Re
   roles: roles.join(','),
 });
 
-/** The one way to write: everything inside `work` commits together or not at all. */
+/** The only way to write. Everything inside `work` commits together or not at all. */
 export class Transactions {
   constructor(
     private readonly dataSource: DataSource,
@@ -71,30 +71,31 @@ export class Transactions {
   ) {}
 
   /**
-   * For work that finds its rows by key: each connection plans a statement once. PostgreSQL would plan many of them again on every call,
-   * which takes longer than running them. Not for lists and searches, where the best plan for an optional filter depends on its value.
+   * Returns transactions in which each connection plans a statement only once, for work that finds its rows by key. PostgreSQL would plan
+   * many statements again on every call, which takes longer than running them. Do not use it for lists and searches, where the best plan
+   * for an optional filter depends on its value.
    */
   get byKey(): Transactions {
     return new Transactions(this.dataSource, true);
   }
 
   /**
-   * Runs `work` in one READ COMMITTED transaction in the given context and returns its result after the commit.
-   * Repeats it on deadlock and serialization failure, so `work` has no effects outside `tx`.
+   * Runs `work` in one READ COMMITTED transaction in the given context, and returns its result after the commit. It retries on deadlock and
+   * serialization failure, so `work` must have no effects outside `tx`.
    */
   async run<T>(context: AccessContext, work: (tx: Tx) => Promise<T>): Promise<T> {
-    return this.repeated(context, work, false);
+    return this.withRetries(context, work, false);
   }
 
   /**
-   * Like `run`, for the one transaction of an `@Idempotent()` handler that writes: its result is remembered as the answer to
-   * the request's Idempotency-Key in the same commit, so that a repetition answers the same and does nothing.
+   * Like `run`, for the single write transaction of an `@Idempotent()` handler. The same commit stores its result under the request's
+   * Idempotency-Key, so that a repeat gets the same answer without effect.
    */
   async answer<T>(context: AccessContext, work: (tx: Tx) => Promise<T>): Promise<T> {
-    return this.repeated(context, work, true);
+    return this.withRetries(context, work, true);
   }
 
-  private async repeated<T>(context: AccessContext, work: (tx: Tx) => Promise<T>, answersRequest: boolean): Promise<T> {
+  private async withRetries<T>(context: AccessContext, work: (tx: Tx) => Promise<T>, answersRequest: boolean): Promise<T> {
     for (let attempt = 1; ; attempt += 1) {
       try {
         return await this.once(context, work, answersRequest);
@@ -117,10 +118,10 @@ export class Transactions {
         afterCommitJobs.set(runner.manager, jobs);
         result = await work(runner.manager);
         const ended = await client.query(`${answersRequest ? rememberAnswer(client, result) : ''}COMMIT`);
-        // A transaction that failed inside, its error swallowed by `work`, answers COMMIT with ROLLBACK.
+        // If `work` swallowed a database error, PostgreSQL responds to COMMIT with ROLLBACK.
         if ([ended].flat().at(-1)?.command !== 'COMMIT') throw new Error('The transaction had failed and was rolled back');
       } catch (error) {
-        await admitNoMore(runner);
+        await blockFurtherStatements(runner);
         await client.query('ROLLBACK').catch((cause: unknown) => {
           broken = cause instanceof Error ? cause : new Error('rollback failed');
         });
@@ -137,28 +138,34 @@ export class Transactions {
   }
 }
 
-/** Of work side by side one part goes on when the other fails: its next statement would follow the rollback, and commit by itself. */
-async function admitNoMore(runner: QueryRunner): Promise<void> {
+/**
+ * Blocks further statements. Concurrent work continues when one part fails, and its next statement would otherwise follow the rollback and
+ * autocommit.
+ */
+async function blockFurtherStatements(runner: QueryRunner): Promise<void> {
   runner.query = () => Promise.reject(new Error('The transaction was rolled back'));
-  await setImmediate(); // what TypeORM has taken already reaches the connection first
+  await setImmediate(); // Lets statements that TypeORM has already accepted reach the connection first.
 }
 
-/** All that TypeORM says of a connection that ended between two statements; that it is lost, the rollback says. */
+/** TypeORM reports a connection that ended between two statements only as released. The rollback's error shows that it was lost. */
 const isReleased = (error: unknown): boolean =>
   error instanceof QueryRunnerAlreadyReleasedError || error instanceof QueryRunnerProviderAlreadyReleasedError;
 
-/** One round trip opens the transaction and sets its context; TypeORM's own start would take four. */
+/** Opens the transaction and sets its context in one round trip. TypeORM's own start would take four. */
 async function begin(client: PoolClient, runner: QueryRunner, context: AccessContext, reusesPlans: boolean): Promise<void> {
   const configs = Object.entries(settingsOf(context)).map(
     ([name, value]) => `set_config('app.${name}', ${client.escapeLiteral(value)}, true)`,
   );
   if (reusesPlans) configs.push("set_config('plan_cache_mode', 'force_generic_plan', true)");
   await client.query(`BEGIN ISOLATION LEVEL READ COMMITTED; SELECT ${configs.join(', ')}`);
-  // `save()` looks at this to open no transaction of its own.
+  // Marks the transaction as active, so that `save()` does not open another transaction.
   Object.assign(runner, { isTransactionActive: true, transactionDepth: 1 });
 }
 
-/** The statement that remembers the answer, sent with the COMMIT: no round trip of its own, no commit without it. */
+/**
+ * Returns the statement that stores the response for the Idempotency-Key. It is sent with the COMMIT, so it needs no round trip and cannot
+ * be left out.
+ */
 function rememberAnswer(client: PoolClient, result: unknown): string {
   const pending = currentIdempotency();
   if (pending === undefined) return '';
@@ -176,7 +183,7 @@ async function release(runner: QueryRunner, broken: Error | undefined): Promise<
   await (releasePostgresConnection?.call(runner, broken) ?? runner.release());
 }
 
-/** SQLSTATE of a database error, whoever wrapped it. */
+/** Returns the SQLSTATE of a database error, even a wrapped one. */
 export function sqlStateOf(error: unknown): string | undefined {
   if (typeof error !== 'object' || error === null) return undefined;
   const { code, driverError } = error as { code?: unknown; driverError?: unknown };

@@ -1,13 +1,13 @@
 import { Client } from 'pg';
 
-/** Of `pg`, and not in its types. */
+/** A method of `pg` that its types omit. */
 interface Starting {
   getStartupConf(): Record<string, string>;
 }
 
 /**
- * A connection whose days are those of UTC and are written as ISO 8601, whatever server, database or role prefer: periods are counted
- * in SQL, and days are compared as text. Not by `options`, which those of an address would replace.
+ * A connection that uses UTC and ISO 8601 dates, whatever the server, database or role sets. Periods are counted in SQL, and days are
+ * compared as text. It avoids `options`, which a URL's options would replace.
  */
 export class UtcClient extends Client implements Starting {
   getStartupConf(): Record<string, string> {

@@ -34,13 +34,13 @@ describe.each([
   ['alone', alone],
   ['in a transaction', inTransaction],
 ])('a statement %s', (_, run) => {
-  test('that is refused as read-only ends its connection: the next one writes', async () => {
+  test('a statement that is refused as read-only closes its connection, so that the next statement can write', async () => {
     await alone('SET default_transaction_read_only = on');
     await expect(run('CREATE TEMP TABLE written ()')).rejects.toMatchObject({ code: '25006' });
     await run('CREATE TEMP TABLE written ()');
   });
 
-  test('that gets no answer fails as unavailable, and the next has another connection', async () => {
+  test('a statement that gets no response fails as unavailable, and the next statement uses another connection', async () => {
     await run('SELECT');
     network.freeze();
     const error = await run('SELECT').catch((thrown: unknown) => thrown);
@@ -49,7 +49,7 @@ describe.each([
   });
 });
 
-test('a connection is kept after an error, while idle, and while statements stand behind each other for longer than one may take', async () => {
+test('a connection is kept after an error, while idle, and while queued statements together exceed the timeout', async () => {
   const { options } = module.get(DataSource);
   const idle = await new DataSource(options).initialize();
   const before: unknown = await idle.query('SELECT pg_backend_pid()');

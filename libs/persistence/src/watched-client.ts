@@ -1,16 +1,16 @@
 import type { ClientConfig, DatabaseError } from 'pg';
 import { UtcClient } from './utc-client.js';
 
-/** Times `statement_timeout`: a server that is alive ends a slow statement first, and says so. */
-const PATIENCE = 1.25;
+/** A multiple of `statement_timeout`, so that a live server cancels a slow statement first and reports it. */
+const TIMEOUT_FACTOR = 1.25;
 const READ_ONLY = '25006';
 
 /**
- * A connection that ends itself, and so leaves its pool, when its server is silent or writes no more. The `query_timeout` of `pg` would
- * hand the stuck connection to the next who asks. The deadline is fixed on connecting: `SET statement_timeout` does not move it.
+ * A connection that closes itself, and so leaves its pool, when its server goes silent or read-only. The `query_timeout` of `pg` would hand
+ * the stuck connection to the next caller. The deadline is fixed on connecting, so `SET statement_timeout` does not move it.
  */
 export class WatchedClient extends UtcClient {
-  /** Options and address together, as `pg` read them. */
+  /** The options and the URL combined, as `pg` parsed them. */
   declare private readonly connectionParameters: { readonly statement_timeout: number | string | false };
   private deadline: NodeJS.Timeout | undefined;
 
@@ -21,7 +21,7 @@ export class WatchedClient extends UtcClient {
       this.deadline = undefined;
     };
     this.on('drain', rest).on('end', rest);
-    // A statement that stood behind another has its whole time.
+    // Restarts the deadline after each statement, so that each queued statement gets its full time.
     this.connection.on('readyForQuery', () => this.deadline?.refresh());
     this.connection.on('errorMessage', (error: DatabaseError) => {
       if (error.code === READ_ONLY) this.connection.stream.destroy(error);
@@ -29,7 +29,7 @@ export class WatchedClient extends UtcClient {
   }
 
   override query(...args: unknown[]): never {
-    // The overloads of `query` differ only in what they take.
+    // The overloads of `query` differ only in their parameters.
     const result = (super.query as (...args: unknown[]) => unknown).apply(this, args);
     this.deadline ??= this.newDeadline();
     return result as never;
@@ -40,6 +40,6 @@ export class WatchedClient extends UtcClient {
     if (!(allowedMs > 0)) return undefined;
     return setTimeout(() => {
       this.connection.stream.destroy(Object.assign(new Error('the database did not answer in time'), { code: 'ETIMEDOUT' }));
-    }, allowedMs * PATIENCE).unref();
+    }, allowedMs * TIMEOUT_FACTOR).unref();
   }
 }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 
-/** Where the domain learns what time it is; tests bind an adjustable one. */
+/** The domain's source of time. Tests bind an adjustable one. */
 export abstract class Clock {
   abstract now(): Date;
 }

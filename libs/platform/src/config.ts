@@ -1,7 +1,7 @@
 import { plainToInstance } from 'class-transformer';
 import { getMetadataStorage, ValidateBy, validateSync } from 'class-validator';
 
-/** The start stops here. Names variables and rules, never contents: they may be secrets. */
+/** Fails the start. It names variables and rules but never values, which may be secrets. */
 export class ConfigError extends Error {
   override readonly name = 'ConfigError';
   constructor(readonly problems: readonly string[]) {
@@ -23,7 +23,10 @@ export function loadConfig<T extends object>(configClass: new () => T, env: Node
   return Object.freeze(config);
 }
 
-/** For the pause of a worker: 0 switches it off, with health green. Only tests may, which do its work themselves. */
+/**
+ * Validates a worker's interval. Only tests, which run the work themselves, may set 0. That disables the worker without failing health
+ * checks.
+ */
 export const IsPositiveOutsideTests = (): PropertyDecorator =>
   ValidateBy({
     name: 'isPositive',

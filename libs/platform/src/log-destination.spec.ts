@@ -14,7 +14,7 @@ const SERVICE = `
   new Logger('Test').warn('something happened');
   process.send('started');`;
 
-test('a service whose log cannot be written goes on answering, counts what was lost, and stops when told to', async () => {
+test('a service with an unwritable log keeps responding, counts the lost lines, and stops on request', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'log-'));
   writeFileSync(join(folder, 'log'), '');
   const unwritable = openSync(join(folder, 'log'), 'r');

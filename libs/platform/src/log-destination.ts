@@ -22,7 +22,8 @@ const FILE: DestinationStream = {
 };
 
 /**
- * Where standard output is a file: a line that does not fit on the disk is counted and dropped. Pino's own destination, which is kept for
- * pipes (undefined), would try again without end and let the service do nothing else: nobody could stop a return for want of a log.
+ * Returns the log destination. If standard output is a file, a line that does not fit on the disk is counted and dropped. Pino's default
+ * destination would retry for ever and block the service, so only pipes use it (undefined). A full disk must not keep anybody from stopping
+ * a return.
  */
 export const logDestination = (): DestinationStream | undefined => (fstatSync(STDOUT).isFile() ? FILE : undefined);

@@ -1,6 +1,6 @@
 import { loggedError } from './logging.js';
 
-test('a logged error says where and which rule, and none of the values it was about', () => {
+test('a logged error names its location and constraint, but none of its values', () => {
   const driver = Object.assign(new Error('duplicate key value violates "person_name_key"'), {
     code: '23505',
     constraint: 'person_name_key',
@@ -24,7 +24,7 @@ test.each([
   ['refused: authorization: Bearer s3cret-word', 'refused: authorization: Bearer …'],
   ['Message failed: 552 5.2.2 <s3cret@law-firm.example>: mailbox full', 'Message failed: 552 5.2.2 <…>: mailbox full'],
   ['eyJhbGciOiJFUzI1NiJ9.eyJzdWIiOiJhIn0.s3cret is over', '… is over'],
-])('a password, token or address in what an error says stays out of the log, %#', (message, logged) => {
+])('a password, token or address in an error message stays out of the log, %#', (message, logged) => {
   expect(loggedError(new Error(message))).toMatchObject({ message: logged });
   expect(JSON.stringify(loggedError(new Error('x', { cause: new Error(message) })))).not.toContain('s3cret');
 });

@@ -5,13 +5,13 @@ import { currentTrace } from './trace.js';
 
 const MAX_TEXT = 300;
 
-/** What clients say of a connection that failed may hold its address with the password, or the token that was sent. */
+/** Matches secrets to redact. A client library's connection error may contain the URL with its password, or the token that was sent. */
 const SECRETS = /(?<=:\/\/)[^\s/]+(?=@)|\beyJ[\w-]+\.[\w.-]+|(?<=\b(?:Bearer|Basic) )\S+/gi;
 
-/** Mail hosts repeat whom a letter is for. */
+/** Matches e-mail addresses to redact, because mail servers repeat the recipient's address in their errors. */
 const ADDRESSES = /(?<![\w.+:/-])[\w.+-]+@[\w.-]+\.[a-z]{2,}/gi;
 
-/** Databases and parsers quote values, so quoted text never reaches the log. */
+/** Removes quoted text before logging, because databases and parsers quote values in their errors. */
 const unquoted = (text: string): string =>
   text
     .replace(SECRETS, '…')
@@ -22,7 +22,7 @@ const unquoted = (text: string): string =>
 const isErrorLike = (error: unknown): error is Error =>
   typeof error === 'object' && error !== null && 'message' in error && 'stack' in error;
 
-/** Of an error only what says where and which rule: never parameters, rows, bodies or the values a message quotes. */
+/** Reduces an error to its location and the violated rule. It never includes parameters, rows, bodies or quoted values. */
 export function loggedError(error: unknown, depth = 0): unknown {
   if (!isErrorLike(error)) return { type: typeof error };
   const { code, constraint, table, slug, status } = error as unknown as Record<string, unknown>;
@@ -42,7 +42,10 @@ export function loggedError(error: unknown, depth = 0): unknown {
   };
 }
 
-/** JSON lines on stdout: a fixed sentence and fields. Requests are counted in the metrics; no header, address or body is logged. */
+/**
+ * Logs JSON lines to stdout, each with a fixed message and fields. Requests are counted in the metrics, and no header, URL or body is
+ * logged.
+ */
 export function loggingModule(level: string, service: string): DynamicModule {
   const stream = logDestination();
   return LoggerModule.forRoot({
@@ -60,7 +63,7 @@ export function loggingModule(level: string, service: string): DynamicModule {
         return trace === undefined ? {} : { traceId: trace.traceId };
       },
       autoLogging: false,
-      // Else pino-http serialises errors itself first, with everything they carry.
+      // Otherwise pino-http would serialise errors first, with all their properties.
       wrapSerializers: false,
     },
   });

@@ -4,7 +4,11 @@ import { VERSION } from './version.js';
 /** The registry behind `/metrics`. Labels are closed sets: no ids, no organisations. */
 export const metrics = new Registry();
 
-collectDefaultMetrics({ register: metrics });
+// The event loop's percentiles need a timer that wakes an idle service 100 times a second. They are left out, and their timer is slowed.
+// `nodejs_eventloop_lag_seconds` is measured at each scrape, without that timer.
+collectDefaultMetrics({ register: metrics, eventLoopMonitoringPrecision: 3_600_000 });
+for (const figure of ['min', 'max', 'mean', 'stddev', 'p50', 'p90', 'p99'])
+  metrics.removeSingleMetric(`nodejs_eventloop_lag_${figure}_seconds`);
 
 new Gauge({
   name: 'safeguard_build_info',

@@ -1,6 +1,6 @@
 import { newId } from './new-id.js';
 
-test('ids are UUIDs of version 7 whose order is their time, and never the same twice', () => {
+test('ids are unique version 7 UUIDs in time order', () => {
   const ids = Array.from({ length: 10_000 }, newId);
   expect(new Set(ids).size).toBe(ids.length);
   for (const id of ids) expect(id).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-7[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);

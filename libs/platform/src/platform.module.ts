@@ -3,7 +3,7 @@ import { Clock, SystemClock } from './clock.js';
 import { Schedule, TimerSchedule } from './due/schedule.js';
 import { ReadinessChecks } from './health/readiness-checks.js';
 
-/** What every service finds without asking: the clock, the schedule of its background work and its readiness. */
+/** Provides every service with the clock, the schedule of its background work and its readiness checks. */
 @Global()
 @Module({
   providers: [{ provide: Clock, useClass: SystemClock }, { provide: Schedule, useClass: TimerSchedule }, ReadinessChecks],

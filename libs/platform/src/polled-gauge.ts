@@ -3,7 +3,7 @@ import { metrics } from './metrics.js';
 
 type Readings = Promise<readonly (readonly [labelValue: string, value: number])[]>;
 
-/** A gauge with one label, read at each scrape. It has no value while the reading fails, because an old one would hide a problem. */
+/** A gauge with one label, read at each scrape. It has no value while the reading fails, because a stale value would hide a problem. */
 export class PolledGauge {
   private read: (() => Readings) | undefined;
 

@@ -1,7 +1,7 @@
 import { Type } from 'class-transformer';
 import { IsIn, IsInt, IsIP, IsOptional, Max, Min } from 'class-validator';
 
-/** What every process of the mesh reads; a service adds its own class beside it. */
+/** The settings that every process reads. Each service adds its own class. */
 export class ServiceConfig {
   /** Port to listen on. Each service has its own default. */
   @IsOptional() @Type(() => Number) @IsInt() @Min(0) @Max(65_535) readonly PORT?: number;

@@ -103,7 +103,7 @@ describe('a service', () => {
   });
   afterAll(() => app.close());
 
-  test('answers every violation at once, each with a pointer and a rule', async () => {
+  test('reports every violation at once, each with a pointer and a rule', async () => {
     const response = await post(
       JSON.stringify({ facts: { pregnancy: 'perhaps', 'no/such': 1 }, stays: [{ nights: 2 }, { nights: 0 }], extra: 1 }),
     );
@@ -177,7 +177,7 @@ describe('a service', () => {
     expect(response.status).toBe(415);
   });
 
-  test('hands a declared stream over, and stops it at its limit whatever its length said', async () => {
+  test('forwards the body of a streamed route, and aborts it at the size limit whatever its declared length', async () => {
     const url = '/api/cases/imports';
     await http().post(url).set('content-type', 'text/csv').send('a,b\n1,2\n').expect(200, { bytes: 8 });
     const declared = await http().post(url).set('content-type', 'text/csv').send('x'.repeat(1001));
@@ -220,14 +220,14 @@ describe('a service', () => {
     if (status === 503) expect(response.headers['retry-after']).toBe('1');
   });
 
-  test('answers an unknown address with a problem that does not quote it', async () => {
+  test('responds to an unknown path with a problem that does not quote the path', async () => {
     const response = await http().get('/api/nothing?name=Ada');
     expect(response.status).toBe(404);
     expect(response.headers['content-type']).toMatch(/problem\+json/);
     expect(response.text).not.toContain('Ada');
   });
 
-  test('answers a method that the address does not know with 405 and those that it does', async () => {
+  test('responds to an unsupported method with 405 and the allowed methods', async () => {
     const answers = [
       [await http().delete('/api/cases?name=Ada'), 'GET, HEAD, POST'],
       [await http().put('/api/cases/7/revision').send({}), 'POST'],
@@ -245,7 +245,7 @@ describe('a service', () => {
     }
   });
 
-  test('answers a malformed address, a wrong path parameter and a wrong query parameter with 4xx', async () => {
+  test('responds with 4xx to a malformed URL, a wrong path parameter and a wrong query parameter', async () => {
     for (const [address, status, type] of [
       ['/api/cases/%ff', 400, 'bad-request'],
       [`/api/cases/${'x'.repeat(201)}`, 414, 'too-large'],
@@ -263,7 +263,7 @@ describe('a service', () => {
     ]);
   });
 
-  test('refuses a field that is named twice, at any depth, and nothing that only looks like one', async () => {
+  test('rejects a duplicate field at any depth, but not text that only looks like one', async () => {
     for (const body of ['{"title":"a","title":"b","facts":{}}', '{"title":"a","facts":{"x":"yes","x":"no"}}', '{"a":[{"b":1,"b":1}]}']) {
       expect((await post(body)).body).toMatchObject({ type: '/problems/unreadable-body', status: 400 });
     }
@@ -272,7 +272,7 @@ describe('a service', () => {
     expect((await post('{"title":"a","facts":{"\\u0061":"x","a":"y"}}')).body.type).toBe('/problems/unreadable-body');
   });
 
-  test('refuses a query where none is read', async () => {
+  test('rejects query parameters on a route that reads none', async () => {
     const response = await http().get('/api/cases/now?draft=true&x%5B%5D=1');
     expect([response.status, response.body.errors]).toEqual([
       422,
@@ -281,7 +281,7 @@ describe('a service', () => {
     expect((await http().get('/api/cases/now?')).status).toBe(200);
   });
 
-  test('answers bytes that are no HTTP with 400 and lives on', async () => {
+  test('responds with 400 to bytes that are not HTTP, and keeps running', async () => {
     const { port } = app.getHttpServer().address() as AddressInfo;
     const answer = await new Promise<string>((resolve) => {
       const socket = connect(port, '127.0.0.1', () => socket.write('GET / HTTP/9.9\r\n\x00\r\n\r\n'));
@@ -294,7 +294,7 @@ describe('a service', () => {
     await http().get('/health/live').expect(200);
   });
 
-  test('ends the connection of a broken upload, though its sender keeps it open', async () => {
+  test('closes the connection of a broken upload, although its sender keeps it open', async () => {
     const { port } = app.getHttpServer().address() as AddressInfo;
     const accepted = new Promise<Socket>((resolve) => app.getHttpServer().once('connection', resolve));
     const sender = connect({ port, host: '127.0.0.1', allowHalfOpen: true });
@@ -308,7 +308,7 @@ describe('a service', () => {
     }
   });
 
-  test('If-Match: 428 when absent, 400 when it is no revision', async () => {
+  test('responds with 428 if If-Match is absent, and with 400 if it is not a revision', async () => {
     const url = '/api/cases/1/revision';
     expect((await http().post(url)).status).toBe(428);
     for (const bad of ['*', 'W/"3"', '0', '-1', '3.5', '"a"', '99999999999']) {
@@ -318,7 +318,7 @@ describe('a service', () => {
     await http().post(url).set('if-match', '3').expect(200, { revision: 3 });
   });
 
-  test('Idempotency-Key: 400 when absent or unusable', async () => {
+  test('responds with 400 if the Idempotency-Key is absent or unusable', async () => {
     const send = (key?: string) =>
       http()
         .post('/api/cases')
@@ -330,7 +330,7 @@ describe('a service', () => {
     expect((await send('k-1')).body).toMatchObject({ key: 'k-1' });
   });
 
-  test('continues the trace it is given and begins one when it is malformed', async () => {
+  test('continues the trace in a traceparent header, and starts a new trace if the header is malformed', async () => {
     const traceId = '4bf92f3577b34da6a3ce929d0e0e4736';
     const send = (traceparent: string) =>
       http().post('/api/cases').set({ traceparent, 'idempotency-key': 'k' }).send({ title: 'a', facts: {} });
@@ -340,11 +340,11 @@ describe('a service', () => {
     expect(made.headers['x-request-id']).toBe(made.body.trace);
   });
 
-  test('overrides replace providers', async () => {
+  test('uses a configured override instead of the default provider', async () => {
     await http().get('/api/cases/now').expect(200, { now: '2030-01-02T03:04:05.000Z' });
   });
 
-  test('is ready only while everything it needs answers', async () => {
+  test('is ready only while all its dependencies respond', async () => {
     await http().get('/health/ready').expect(200);
     app.get(ReadinessChecks).register('database', () => Promise.reject(new Error('away')));
     await http()
@@ -359,7 +359,7 @@ describe('a service', () => {
     await http().get('/health/live').expect(200);
   });
 
-  test('tells its metrics by route, never by address', async () => {
+  test('labels its metrics by route, never by URL', async () => {
     await http().get('/api/cases/11111111-1111-4111-8111-111111111111').expect(200);
     const { text } = await http().get('/metrics').expect(200);
     expect(text).toContain('http_request_duration_seconds_count{method="GET",route="/api/cases/:id",status="200"}');

@@ -6,16 +6,19 @@ import { FastifyAdapter } from '@nestjs/platform-fastify';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { FastifyReply } from 'fastify';
 import { Logger } from 'nestjs-pino';
+import { Clock } from './clock.js';
 import { loadConfig } from './config.js';
+import { Schedule } from './due/schedule.js';
 import { registerOperations } from './health/operations.js';
 import { answerClientError } from './http/client-error.js';
 import { registerBodyParsers } from './http/body-parsers.js';
 import { closeConnectionsAtStop } from './http/close-connections.js';
 import { dropForwardedPorts } from './http/forwarded-ports.js';
 import { refuseUnknownMethods } from './http/known-methods.js';
+import { noteRequests } from './http/note-requests.js';
 import { observeRequests } from './http/observe-requests.js';
-import { answerOneAfterAnother } from './http/one-after-another.js';
-import { readOnBeforeAnswers } from './http/read-on.js';
+import { serialisePipelinedRequests } from './http/pipelined-requests.js';
+import { drainBodyBeforeResponse } from './http/drain-body.js';
 import type { StreamedRoute } from './http/raw-body.js';
 import { RefuseUndeclaredInput } from './http/undeclared-input.js';
 import { loggingModule } from './logging.js';
@@ -24,6 +27,7 @@ import { problemOf } from './problem/problem-of.js';
 import { ProblemFilter, sendProblem } from './problem/problem.filter.js';
 import { problemValidationPipe } from './problem/validation.js';
 import { ServiceConfig } from './service.config.js';
+import { DateBoundsPipe } from './validation/date-bounds.pipe.js';
 
 export interface ServiceOptions {
   readonly name: string;
@@ -32,15 +36,17 @@ export interface ServiceOptions {
   readonly strategy?: (app: NestFastifyApplication) => CustomStrategy | undefined;
   /** Used when PORT is not set. */
   readonly port?: number;
-  /** Largest JSON body; 1 MB unless said otherwise. */
+  /** The largest JSON body. Defaults to 1 MB. */
   readonly bodyLimitBytes?: number;
   /** Routes that read their body as a stream, with their own limit. */
   readonly streamedRoutes?: readonly StreamedRoute[];
-  /** Addresses of reverse proxies whose X-Forwarded-For is believed; nobody's unless given. */
+  /** The addresses of reverse proxies whose X-Forwarded-For is trusted. By default, none is. */
   readonly trustedProxies?: readonly string[];
-  /** Whether `currentTrace()` knows the request being handled; a service that writes and publishes needs it. */
+  /** Whether `currentTrace()` knows the request being handled. A service that writes and publishes needs it. */
   readonly traceContext?: boolean;
-  /** Last changes before the application initialises: plugins, hooks. */
+  /** Changes a request's URL before it is routed. */
+  readonly rewriteUrl?: (url: string) => string;
+  /** Adds plugins and hooks just before the application initialises. */
   readonly configure?: (app: NestFastifyApplication) => Promise<void> | void;
 }
 
@@ -53,17 +59,19 @@ class ServiceRoot {}
 const MEGABYTE = 1_048_576;
 
 function adapterFor(options: ServiceOptions): FastifyAdapter {
+  const { rewriteUrl } = options;
   return new FastifyAdapter({
+    ...(rewriteUrl && { rewriteUrl: ({ url = '/' }: { url?: string | undefined }) => rewriteUrl(url) }),
     bodyLimit: options.bodyLimitBytes ?? MEGABYTE,
     skipMiddie: true,
     trustProxy: options.trustedProxies === undefined ? false : [...options.trustedProxies],
-    // Longer than the gateway keeps its side open, so that it never writes into a connection that just closed.
+    // Exceeds the gateway's keep-alive time, so that the gateway never writes to a connection that has just closed.
     keepAliveTimeout: 75_000,
     requestTimeout: 300_000,
     clientErrorHandler: (error, socket) => {
       answerClientError(error, socket);
     },
-    // An address that no route can take: the framework's own answer would repeat it.
+    // Handles a URL that no route can match. The framework's own response would quote it.
     frameworkErrors: (error: unknown, _request: unknown, reply: FastifyReply) => {
       sendProblem(reply, problemOf(error));
     },
@@ -82,7 +90,7 @@ async function instantiate(root: DynamicModule, adapter: FastifyAdapter, overrid
   return module.createNestApplication<NestFastifyApplication>(adapter, settings);
 }
 
-/** An initialised application that neither listens nor consumes yet: `startAllMicroservices()` and `listen()` do. */
+/** Returns an initialised application that neither listens nor consumes until `listen()` and `startAllMicroservices()` are called. */
 export async function createService(options: ServiceOptions, overrides: readonly Override[] = []): Promise<NestFastifyApplication> {
   const config = loadConfig(ServiceConfig);
   const root: DynamicModule = {
@@ -93,20 +101,21 @@ export async function createService(options: ServiceOptions, overrides: readonly
   app.useLogger(app.get(Logger));
   app.useGlobalFilters(new ProblemFilter());
   app.useGlobalInterceptors(new RefuseUndeclaredInput());
-  app.useGlobalPipes(problemValidationPipe());
+  app.useGlobalPipes(problemValidationPipe(), new DateBoundsPipe(app.get(Clock)));
   const fastify = app.getHttpAdapter().getInstance();
-  answerOneAfterAnother(fastify);
+  serialisePipelinedRequests(fastify);
   if (options.trustedProxies !== undefined) dropForwardedPorts(fastify);
   observeRequests(fastify, options.traceContext ?? true);
+  noteRequests(fastify, app.get(Schedule));
   registerBodyParsers(fastify, options.streamedRoutes ?? []);
-  readOnBeforeAnswers(fastify, options.streamedRoutes ?? []);
+  drainBodyBeforeResponse(fastify, options.streamedRoutes ?? []);
   closeConnectionsAtStop(fastify);
   refuseUnknownMethods(fastify);
   const strategy = options.strategy?.(app);
   if (strategy !== undefined) app.connectMicroservice(strategy, { inheritAppConfig: true });
   await options.configure?.(app);
   await app.init();
-  // After `init`: from then on a failure of theirs is a problem too.
+  // Registers the operators' endpoints after `init`, so that their failures are returned as problems too.
   registerOperations(app, options.name);
   await fastify.ready();
   return app;

@@ -36,7 +36,7 @@ test.each([
   expect(partsOf(counts)).toEqual(expected);
 });
 
-test('no part from 1 to 4 follows from the others and the whole', () => {
+test('no count from 1 to 4 can be derived from the other counts and the total', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(30), { minLength: 2, maxLength: 6 }), (parts) => {
       const { total, counts } = partsOf(parts);

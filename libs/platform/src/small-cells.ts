@@ -1,33 +1,36 @@
-/** Counts below this could be somebody (docs/concepts/data-protection.md). */
-const SMALLEST = 5;
-/** Of fewer than this a rate says more about chance than about a place. */
-const LEAST_FOR_RATE = 20;
+/** Counts below this could identify a person (docs/concepts/data-protection.md). */
+const MIN_CELL_SIZE = 5;
+/** For smaller totals, a rate says more about chance than about a place. */
+const MIN_TOTAL_FOR_RATE = 20;
 
-/** How many of a whole; null = suppressed. */
+/** A count out of a total. Null means suppressed. */
 export interface Share {
   readonly total: number | null;
   readonly count: number | null;
   readonly rate: number | null;
 }
 
-export const isSmall = (count: number): boolean => count > 0 && count < SMALLEST;
-
-/** For who may ask again and again: a small cell that is merely hidden follows from two answers, and from a total. */
-export const roundedUp = (count: number): number => Math.ceil(count / SMALLEST) * SMALLEST;
+export const isSmall = (count: number): boolean => count > 0 && count < MIN_CELL_SIZE;
 
 /**
- * A part of a whole without small cells: neither the part nor what remains may be read, or computed from the two. No sums over
- * several places or periods are published, so nothing follows from totals either.
+ * Rounds a count up for callers who can query repeatedly. A small cell that is only hidden could be derived from two responses or from a
+ * total.
+ */
+export const roundedUp = (count: number): number => Math.ceil(count / MIN_CELL_SIZE) * MIN_CELL_SIZE;
+
+/**
+ * Returns a share with small cells suppressed, so that neither a small part nor a small remainder can be read or derived. No sums over
+ * several places or periods are published, so totals cannot reveal a suppressed cell.
  */
 export function shareOf(count: number, total: number): Share {
   if (isSmall(total)) return { total: null, count: null, rate: null };
   if (isSmall(count) || isSmall(total - count)) return { total, count: null, rate: null };
-  return { total, count, rate: total < LEAST_FOR_RATE ? null : Math.round((count / total) * 1_000) / 1_000 };
+  return { total, count, rate: total < MIN_TOTAL_FOR_RATE ? null : Math.round((count / total) * 1_000) / 1_000 };
 }
 
 /**
- * How a whole falls into parts, without small cells. Where the whole is published too, one hidden part follows from the others: then
- * the next smallest is hidden with it, until what is hidden together is no small number either. null = suppressed.
+ * Splits a total into parts, with small cells suppressed as null. A single hidden part could be derived from the total, so the next
+ * smallest parts are also hidden until their sum is no longer small.
  */
 export function partsOf(counts: readonly number[]): { readonly total: number | null; readonly counts: readonly (number | null)[] } {
   const total = counts.reduce((sum, count) => sum + count, 0);

@@ -1,8 +1,8 @@
 const LOOPBACK = /^(?:localhost|127(?:\.\d{1,3}){3}|\[::1\])$/i;
 
 /**
- * Options for nodemailer. Whoever sits on the way can strike STARTTLS from what a host offers, and would read its password and links that
- * open something. What the URL says outweighs this: `?requireTLS=false`.
+ * Returns nodemailer options that require TLS except on loopback. An attacker on the path could otherwise strip STARTTLS and read the
+ * password and access links. `?requireTLS=false` in the URL overrides this.
  */
 export function smtpHost(url: string): { readonly url: string; readonly requireTLS: boolean } {
   return { url, requireTLS: !(URL.canParse(url) && LOOPBACK.test(new URL(url).hostname)) };

@@ -11,19 +11,19 @@ import { startTracing } from './tracing/start-tracing.js';
 let ownsProcess = false;
 
 /**
- * What the service remembers is not true any more: it ends at once, since work in hand would go by that. Returns only where the process is
- * not the service's own, as in tests.
+ * Exits at once for a restart, because the service's cached data is no longer true and running work would rely on it. Returns only if the
+ * service does not own the process, as in tests.
  */
-export function startAnew(why: string, fields: Readonly<Record<string, string>>): void {
+export function exitForRestart(why: string, fields: Readonly<Record<string, string>>): void {
   if (!ownsProcess) return;
   new Logger('Service').fatal(fields, `${why}: the process ends and is started anew`);
-  Logger.flush(); // lines are held back during the start
+  Logger.flush(); // Log lines are buffered during the start.
   process.exit(1);
 }
 
 /**
- * Runs a service until it is told to stop. A configuration that is not usable, or any failure at start, ends the process
- * with 1; so options that read the configuration are given as a function.
+ * Runs a service until it is told to stop. An unusable configuration or any failure at start exits with 1. If the options read the
+ * configuration, pass them as a function, so that those errors are caught too.
  */
 export async function startService(service: ServiceOptions | (() => ServiceOptions)): Promise<void> {
   ownsProcess = true;
@@ -44,8 +44,9 @@ export async function startService(service: ServiceOptions | (() => ServiceOptio
 }
 
 /**
- * SIGTERM or SIGINT: not ready any more, then Nest's order. `onModuleDestroy` while everything still runs, then consumers
- * and the HTTP server stop taking work and finish what is in hand, then `onApplicationShutdown` flushes outboxes and ends pools.
+ * On SIGTERM or SIGINT, reports not ready and then shuts down in Nest's order. First `onModuleDestroy` runs while everything still works.
+ * Then consumers and the HTTP server stop taking work and finish what they have. Last, `onApplicationShutdown` flushes outboxes and closes
+ * pools.
  */
 function stopOnSignal(app: NestFastifyApplication, graceMs: number, stopTracing: () => Promise<void>): void {
   const logger = new Logger('Service');

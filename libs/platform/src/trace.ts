@@ -8,7 +8,7 @@ export interface Trace {
   /** The caller's span, if a `traceparent` named one. */
   readonly parentSpanId?: string | undefined;
   readonly sampled: boolean;
-  /** Network of whoever sent the request that is handled; a message comes from none. */
+  /** The network of the request's client. Absent for a broker message. */
   readonly client?: string | undefined;
 }
 
@@ -16,7 +16,7 @@ const TRACEPARENT = /^00-(?!0{32})([0-9a-f]{32})-(?!0{16})([0-9a-f]{16})-([0-9a-
 const storage = new AsyncLocalStorage<Trace>();
 
 let pool = Buffer.alloc(0);
-/** Random hex from a pool: a system call a request would cost more than the ids are worth. */
+/** Takes random hex from a pool, because a system call per request would be too expensive for these ids. */
 function randomHex(bytes: number): string {
   if (pool.length < bytes) pool = randomBytes(4096);
   const hex = pool.toString('hex', 0, bytes);

@@ -2,7 +2,7 @@ import { Turns } from './turns.js';
 
 const BUSY = { slug: 'service-unavailable', status: 503, detail: 'busy' };
 
-test('three wait and follow one by one in their order; a fourth is refused', async () => {
+test('three callers wait and run in order, and a fourth is refused', async () => {
   const turns = new Turns('busy', 600_000);
   const endFirst = await turns.take();
   const seen: string[] = [];
@@ -20,7 +20,7 @@ test('three wait and follow one by one in their order; a fourth is refused', asy
   expect(seen.join('')).toBe('aabbcc');
 });
 
-test('who waits too long is refused, lets nobody in early, and keeps nobody out afterwards', async () => {
+test('a caller that waits too long is refused, without admitting others early or blocking them later', async () => {
   const turns = new Turns('busy', 1);
   const end = await turns.take();
   for (let tried = 0; tried < 5; tried += 1) await expect(turns.take()).rejects.toMatchObject(BUSY);

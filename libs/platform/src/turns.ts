@@ -1,13 +1,13 @@
-import { setTimeout } from 'node:timers/promises';
+import { Mutex, withTimeout } from 'async-mutex';
 import { Problem } from './problem/problem.js';
 
-const MOST_WAITING = 3;
-/** Well within the time for which the job of an upload is held, and the gateway waits. */
+const MAX_WAITING = 3;
+/** The longest wait for a turn. It is well within the lease of an upload's job and the gateway's timeout. */
 const WAIT_MS = 15_000;
 
-/** One at a time, for work of which several would take more memory or connections than a service can spare. */
+/** Runs work one at a time, where several at once would need more memory or connections than a service can spare. */
 export class Turns {
-  private last: Promise<void> = Promise.resolve();
+  private readonly mutex = new Mutex();
   private waiting = 0;
 
   constructor(
@@ -15,18 +15,16 @@ export class Turns {
     private readonly waitMs = WAIT_MS,
   ) {}
 
-  /** Answers how to say that this turn has ended. `service-unavailable` 503 where too many wait, or the wait is too long. */
+  /**
+   * Waits for a turn and returns the function that ends it. Throws `service-unavailable` (503) if too many callers wait or the wait is too
+   * long.
+   */
   async take(): Promise<() => void> {
-    if (this.waiting < MOST_WAITING) {
-      const before = this.last;
-      let end!: () => void;
-      this.last = new Promise((resolve) => (end = resolve));
-      this.waiting += 1;
-      const isFree = await Promise.race([before.then(() => true), setTimeout(this.waitMs, false, { ref: false })]);
-      this.waiting -= 1;
-      if (isFree) return end;
-      void before.then(end);
-    }
-    throw new Problem('service-unavailable', 503, this.busyDetail);
+    const busy = new Problem('service-unavailable', 503, this.busyDetail);
+    if (this.waiting >= MAX_WAITING) throw busy;
+    this.waiting += 1;
+    return withTimeout(this.mutex, this.waitMs, busy)
+      .acquire()
+      .finally(() => (this.waiting -= 1));
   }
 }

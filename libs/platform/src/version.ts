@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 
-/** The nearest package.json with a version. Sources and build lie at different depths below it. */
+/** Returns the version from the nearest package.json that has one. Sources and build lie at different depths below it. */
 function versionAbove(folder: URL): string {
   const file = new URL('package.json', folder);
   const { version } = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as { readonly version?: string }) : {};

@@ -5,24 +5,24 @@ import type { Count, Reading } from './reading.js';
 /** The smallest part of a condition that is true or false by itself. */
 export interface Atom {
   readonly op: 'atom';
-  /** Place among the atoms of its condition: what a compact trace names it by. */
+  /** The position among its condition's atoms, by which a compact trace names it. */
   readonly index: number;
   readonly kind: 'fact' | 'flag' | 'level' | 'evidence' | 'finding' | 'service' | 'deferred';
   /** In the notation of docs/development/rulebook.md: `maybe(threatsReceived)`, `ev(EV-03)`. */
   readonly text: string;
-  /** The fact, flag, level, evidence kind or deferred name it looks at; for services the group. */
+  /** The fact, flag, level, evidence kind or deferred name that it tests. For services, it is the group. */
   readonly subject: string;
-  /** `svc`, `svcAny`: the services, any of which will do. */
+  /** For `svc` and `svcAny`, the services of which any one suffices. */
   readonly group?: readonly string[];
-  /** Which helper, for those who walk conditions. */
+  /** The helper's name, for code that walks conditions. */
   readonly helper: string;
   readonly values?: readonly string[];
   test(reading: Reading): boolean;
   count(reading: Reading): Count;
 }
 
-/** For whom a condition is evaluated: inside an absolute bar `stated` evidence counts for nothing (docs/concepts/evidence.md). */
-export interface Asker {
+/** The safeguard for which a condition is evaluated. In a legal bar, `stated` evidence does not count (docs/concepts/evidence.md). */
+export interface EvaluationScope {
   readonly safeguard: string | null;
   readonly bar: boolean;
 }
@@ -35,10 +35,13 @@ interface FactAtomParts {
   readonly gate: Gate | undefined;
   readonly pending: readonly string[] | undefined;
   readonly disclosure: boolean;
-  readonly asker: Asker;
+  readonly asker: EvaluationScope;
 }
 
-/** Truth by a known value alone. Without evidence the caller takes the more cautious of this and unknown. */
+/**
+ * Returns a function that evaluates the atom for a known value, ignoring evidence. If evidence is missing, the caller uses the more
+ * cautious of this result and the result for an unknown value.
+ */
 function truthByValue({ helper, values, limit = 0 }: FactAtomParts): (value: unknown) => boolean {
   switch (helper) {
     case 'maybe':
@@ -59,34 +62,35 @@ function truthByValue({ helper, values, limit = 0 }: FactAtomParts): (value: unk
   }
 }
 
-function evidenceHolds(reading: Reading, kind: string, asker: Asker): boolean {
-  const state = reading.evidence.state(kind, asker.safeguard);
-  return state === 'holds' || (state === 'stated' && !asker.bar);
+function evidenceHolds(reading: Reading, kind: string, scope: EvaluationScope): boolean {
+  const state = reading.evidence.state(kind, scope.safeguard);
+  return state === 'holds' || (state === 'stated' && !scope.bar);
 }
 
 export function factAtom(parts: FactAtomParts): Atom {
-  const { fact, gate, helper, pending, asker, disclosure } = parts;
+  const { fact, gate, helper, pending, asker: scope, disclosure } = parts;
   const byValue = truthByValue(parts);
-  // What reassures: the truth that an unknown value does not have.
+  // The truth value that reassures. It is the opposite of the truth value that an unknown fact gives.
   const reassured = helper === 'is';
   const isGated = (value: unknown): boolean => gate !== undefined && (gate.values === undefined || gate.values.includes(value as string));
-  const isEvident = (reading: Reading): boolean => gate === undefined || evidenceHolds(reading, gate.evidence, asker);
+  const isEvident = (reading: Reading): boolean => gate === undefined || evidenceHolds(reading, gate.evidence, scope);
   const known = (reading: Reading): unknown => {
     const value = (reading.facts as Record<string, unknown>)[fact];
     if (value === 'unknown' || value === undefined) return disclosure ? 'not-disclosed' : undefined;
     return gate?.statementsOnly?.includes(value as string) === true && !isEvident(reading) ? undefined : value;
   };
-  const waits = (reading: Reading, value: unknown): boolean => reading.mode === 'pending' && pending?.includes(value as string) === true;
+  const isPending = (reading: Reading, value: unknown): boolean =>
+    reading.mode === 'pending' && pending?.includes(value as string) === true;
   const test = (reading: Reading): boolean => {
     const value = known(reading);
-    if (reading.mode !== 'record') return value === undefined || waits(reading, value) ? reassured : byValue(value);
+    if (reading.mode !== 'record') return value === undefined || isPending(reading, value) ? reassured : byValue(value);
     if (value === undefined) return !reassured;
     const truth = byValue(value);
     return truth === reassured && isGated(value) && !isEvident(reading) ? !reassured : truth;
   };
   const count = (reading: Reading): Count => {
     const value = known(reading);
-    if (reading.mode !== 'record') return value === undefined || waits(reading, value) || !byValue(value) ? NO : YES;
+    if (reading.mode !== 'record') return value === undefined || isPending(reading, value) || !byValue(value) ? NO : YES;
     if (value === undefined) return UNKNOWN;
     if (byValue(value)) return YES;
     return isGated(value) && !isEvident(reading) ? UNKNOWN : NO;
@@ -97,7 +101,7 @@ export function factAtom(parts: FactAtomParts): Atom {
   return { op: 'atom', index: 0, kind: 'fact', text, subject: fact, helper, values, test, count };
 }
 
-/** A three-valued entry of the destination profile. Profiles carry their own sources: no evidence of the case gates them. */
+/** Tests a three-valued entry of the destination profile. Profiles carry their own sources, so no case evidence is needed. */
 export function flagAtom(helper: 'maybe' | 'notshown' | 'is' | 'not is', flag: string, values: readonly string[]): Atom {
   const value = (reading: Reading): string => reading.flags[flag] ?? 'unknown';
   const byFlag = (at: string): boolean => {
@@ -127,7 +131,10 @@ function neverCounted(): never {
   throw new Error('only factors are counted, and they are made of facts and flags');
 }
 
-/** `unknown` ranks with the worst (docs/concepts/destinations.md): an unread level is at least everything. */
+/**
+ * Tests whether a level is at least `floor`. `unknown` ranks with the worst level, so it reaches every floor
+ * (docs/concepts/destinations.md).
+ */
 export function levelAtom(level: string, scale: readonly string[], floor: string): Atom {
   const least = scale.indexOf(floor);
   const test = (reading: Reading): boolean => {
@@ -147,18 +154,18 @@ export function levelAtom(level: string, scale: readonly string[], floor: string
   };
 }
 
-/** The fact that an adverse finding sets; while that waits for an act (a new examination), the finding does. */
+/** The fact that an adverse finding sets. While that fact is pending, for example during a new examination, the finding is pending too. */
 export type SetByFinding = { readonly fact: string; readonly pending: readonly string[] } | null;
 
-const findingWaits = (reading: Reading, sets: SetByFinding): boolean =>
+const isFindingPending = (reading: Reading, sets: SetByFinding): boolean =>
   reading.mode === 'pending' && sets?.pending.includes((reading.facts as Record<string, string>)[sets.fact] ?? '') === true;
 
-export function evidenceAtom(kind: string, asker: Asker, sets: SetByFinding): Atom {
+export function evidenceAtom(kind: string, scope: EvaluationScope, sets: SetByFinding): Atom {
   const test = (reading: Reading): boolean => {
-    const state = reading.evidence.state(kind, asker.safeguard);
-    if (state === 'holds' || (state === 'stated' && !asker.bar)) return true;
+    const state = reading.evidence.state(kind, scope.safeguard);
+    if (state === 'holds' || (state === 'stated' && !scope.bar)) return true;
     if (reading.mode === 'record') return false;
-    return state !== 'adverse' || findingWaits(reading, sets);
+    return state !== 'adverse' || isFindingPending(reading, sets);
   };
   return {
     op: 'atom',
@@ -172,9 +179,10 @@ export function evidenceAtom(kind: string, asker: Asker, sets: SetByFinding): At
   };
 }
 
-/** An adverse finding of a kind that no later paper has answered. It is on file or it is not: of it there is no unknown. */
+/** Tests for an adverse finding that no later evidence has overridden. It is either on file or not, and never unknown. */
 export function findingAtom(helper: 'against' | 'not against', kind: string, sets: SetByFinding): Atom {
-  const test = (reading: Reading): boolean => (reading.evidence.isAgainst(kind) && !findingWaits(reading, sets)) === (helper === 'against');
+  const test = (reading: Reading): boolean =>
+    (reading.evidence.isAgainst(kind) && !isFindingPending(reading, sets)) === (helper === 'against');
   return {
     op: 'atom',
     index: 0,

@@ -1,6 +1,6 @@
 import type { ASTNode } from '@marcbachmann/cel-js';
 import { deferredAtom, evidenceAtom, factAtom, findingAtom, flagAtom, levelAtom, serviceAtom } from './atom.js';
-import type { Asker, Atom, SetByFinding } from './atom.js';
+import type { EvaluationScope, Atom, SetByFinding } from './atom.js';
 import type { Purpose, RuleEnvironment } from './environment.js';
 import { RuleError } from './rule-error.js';
 import type { RulePlace } from './rule-error.js';
@@ -11,26 +11,29 @@ export type Node =
   | { readonly op: 'and' | 'or'; readonly operands: readonly Node[] }
   | Atom;
 
-/** A condition that was parsed, type-checked, found lawful for its purpose, and compiled once. Negations are pushed into its atoms. */
+/** A condition that was parsed, type-checked, validated for its purpose and compiled once. Negations are pushed into its atoms. */
 export interface Condition {
   readonly source: string;
   readonly purpose: Purpose;
   readonly root: Node;
   /** Distinct atoms in the order they are written. */
   readonly atoms: readonly Atom[];
-  /** An atom stands in it more than once. */
+  /** Whether an atom occurs more than once. */
   readonly repeats: boolean;
-  /** It asks for services or other things that are resolved elsewhere. */
+  /** Whether it depends on services or other values that are resolved elsewhere. */
   readonly isPartial: boolean;
 }
 
-const NOBODY: Asker = { safeguard: null, bar: false };
+const NO_SAFEGUARD: EvaluationScope = { safeguard: null, bar: false };
 
-/** What a helper is asked about: who belongs to an exposed group is nobody's to ask (docs/development/rulebook.md#conditions). */
-type About = 'fact' | 'flag' | 'disclosure';
+/**
+ * What a helper tests. Disclosures are special, because no person may be asked whether they belong to an exposed group
+ * (docs/development/rulebook.md#conditions).
+ */
+type HelperSubject = 'fact' | 'flag' | 'disclosure';
 
-/** Why a helper may not stand in a condition of that purpose (docs/development/rulebook.md#conditions); null = it may. */
-function unlawful(purpose: Purpose, helper: string, negated: boolean, about: About): string | null {
+/** Returns why a helper is not allowed in a condition of that purpose, or null if it is (docs/development/rulebook.md#conditions). */
+function whyForbidden(purpose: Purpose, helper: string, negated: boolean, about: HelperSubject): string | null {
   if (about === 'disclosure' && purpose === 'met') return 'nobody is made to disclose in order to satisfy a safeguard';
   if (about === 'disclosure' && negated) return 'a disclosure never switches a rule off, and silence never switches one on';
   if (purpose === 'factor') {
@@ -64,7 +67,7 @@ class Compiler {
     private readonly environment: RuleEnvironment,
     private readonly purpose: Purpose,
     private readonly place: RulePlace,
-    private readonly asker: Asker,
+    private readonly scope: EvaluationScope,
   ) {}
 
   compile(source: string): Condition {
@@ -98,12 +101,12 @@ class Compiler {
       case 'id':
         return this.definition(ast.args, negated);
       case 'call':
-        return this.keep(this.atom(ast.args[0], ast.args[1], negated));
+        return this.intern(this.atom(ast.args[0], ast.args[1], negated));
       case '.': {
         const name = this.path(ast);
         if (!this.environment.deferred.has(name)) return this.fail(`${name} needs a helper around it`);
         this.allow('deferred', negated);
-        return this.keep(deferredAtom(name));
+        return this.intern(deferredAtom(name));
       }
       default:
         return this.fail(`conditions use no ${ast.op}: only the helpers, &&, || and !`);
@@ -123,8 +126,8 @@ class Compiler {
     return node;
   }
 
-  /** One object for atoms that read the same, so that each is evaluated and named once. */
-  private keep(atom: Atom): Atom {
+  /** Shares one object between identical atoms, so that each is evaluated and named once. */
+  private intern(atom: Atom): Atom {
     this.written += 1;
     const known = this.atoms.get(atom.text);
     if (known !== undefined) return known;
@@ -133,8 +136,8 @@ class Compiler {
     return kept;
   }
 
-  private allow(helper: string, negated: boolean, about: About = 'fact'): void {
-    const reason = unlawful(this.purpose, helper, negated, about);
+  private allow(helper: string, negated: boolean, about: HelperSubject = 'fact'): void {
+    const reason = whyForbidden(this.purpose, helper, negated, about);
     if (reason !== null) this.fail(reason);
   }
 
@@ -148,7 +151,7 @@ class Compiler {
         const kind = this.literal(first);
         if (!this.environment.evidenceKinds.has(kind)) this.fail(`${kind} is no declared evidence kind`);
         const sets = this.setByFinding(kind);
-        return helper === 'ev' ? evidenceAtom(kind, this.asker, sets) : findingAtom(negated ? 'not against' : 'against', kind, sets);
+        return helper === 'ev' ? evidenceAtom(kind, this.scope, sets) : findingAtom(negated ? 'not against' : 'against', kind, sets);
       }
       case 'svc':
       case 'svcAny': {
@@ -197,8 +200,8 @@ class Compiler {
           : declaration.kind === 'enum'
             ? declaration.values
             : null;
-    const stranger = allowed === null ? undefined : known.find((value) => !allowed.includes(value));
-    if (stranger !== undefined) this.fail(`'${stranger}' is no value of ${name}: ${(allowed ?? []).join(', ')}`);
+    const unknownValue = allowed === null ? undefined : known.find((value) => !allowed.includes(value));
+    if (unknownValue !== undefined) this.fail(`'${unknownValue}' is no value of ${name}: ${(allowed ?? []).join(', ')}`);
     if (second !== undefined && helper !== 'over' && known.length === 0) this.fail(`${helper}(${name}) names no value`);
     return factAtom({
       helper: (helper === 'is' && negated ? 'not is' : helper) as 'is',
@@ -208,7 +211,7 @@ class Compiler {
       gate: this.environment.gates[name],
       pending: this.environment.pending[name],
       disclosure: declaration.kind === 'disclosure',
-      asker: this.asker,
+      asker: this.scope,
     });
   }
 
@@ -232,13 +235,16 @@ class Compiler {
   }
 }
 
-/** Compiles `source` for a purpose, or refuses it with reason, file, line and rule: a condition that could let an unknown pass does not load. */
+/**
+ * Compiles `source` for a purpose, or throws with the reason, file, line and rule. Rejects a condition that could treat an unknown value as
+ * safe.
+ */
 export function compileCondition(
   source: string,
   purpose: Purpose,
   environment: RuleEnvironment,
   place: RulePlace,
-  asker: Asker = NOBODY,
+  scope: EvaluationScope = NO_SAFEGUARD,
 ): Condition {
-  return new Compiler(environment, purpose, place, asker).compile(source);
+  return new Compiler(environment, purpose, place, scope).compile(source);
 }

@@ -20,14 +20,14 @@ function test(node: Node, reading: Reading): boolean {
   }
 }
 
-/** Plain truth under a reading. */
+/** Whether the condition is true under a reading. */
 export function holds(condition: Condition, reading: Reading): boolean {
   return test(condition.root, reading);
 }
 
 export interface Decision {
   readonly holds: boolean;
-  /** The atoms that decided: of a true `or` and a false `and` those that were so, otherwise all; empty for `true` and `false`. */
+  /** The deciding atoms: the true ones of a true `or`, the false ones of a false `and`, and otherwise all. Empty for a constant. */
   readonly because: readonly Atom[];
 }
 
@@ -87,12 +87,12 @@ function countNode(node: Node, reading: Reading): Count {
   }
 }
 
-/** Three-valued truth of a factor: 0 no, 1 unknown, 2 yes. Without its evidence a fact takes the higher count. */
+/** Returns a factor's three-valued truth: 0 no, 1 unknown, 2 yes. A fact without its evidence takes the higher value. */
 export function count(condition: Condition, reading: Reading): Count {
   return countNode(condition.root, reading);
 }
 
-/** Truth of a condition by given truths of its atoms; an atom that another one has already decided is not asked. */
+/** Evaluates a condition from the given truths of its atoms, with short-circuiting. */
 export function holdsBy(condition: Pick<Condition, 'root'>, truthOf: (atom: Atom) => boolean): boolean {
   const truth = (node: Node): boolean => {
     switch (node.op) {

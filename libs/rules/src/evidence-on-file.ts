@@ -3,43 +3,43 @@ import type { EvidenceRecord } from '@safeguard/contracts';
 import type { EvidenceOnFile, EvidenceState } from './reading.js';
 
 export interface EvidenceRules {
-  /** Days from the date on the document after which a kind no longer holds, whatever its record says. */
+  /** For each evidence kind, the days after the document's date at which it expires, whatever its record says. */
   readonly validDays: Readonly<Record<string, number | null | undefined>>;
-  /** Kinds good for the planned date only: without a travel window there is none. */
+  /** Evidence kinds that are valid only for the planned date, and so are never valid without a travel window. */
   readonly boundToWindow: ReadonlySet<string>;
-  /** Notes that answer only the safeguards they name. */
+  /** Kinds of notes that count only for the safeguards they name. */
   readonly namesSafeguards: ReadonlySet<string>;
-  /** An adverse finding does not wait for the day on it: east of Greenwich a paper of tonight bears tomorrow's date. */
+  /** An adverse finding applies before its date, because east of Greenwich tonight's document bears tomorrow's date. */
   readonly againstAtOnce: boolean;
-  /** Somebody's word that things have changed answers no adverse finding. */
+  /** A mere statement that things have changed does not override an adverse finding. */
   readonly answeredByPaperOnly: boolean;
-  /** A paper that was dated ahead is overtaken as one of the day on which it was filed. */
+  /** Whether the filing day, not the document's date, decides if a post-dated document is superseded. */
   readonly overtakenAsFiled?: boolean;
 }
 
 export interface EvidenceQuestion {
   readonly records: readonly EvidenceRecord[];
-  /** Read together with the records, but about a place and not about this return, which may lead elsewhere: no finding of the file. */
+  /** Regional assessments that are read with the records. They concern a place, not this return, so they are not findings of the case. */
   readonly notes?: readonly EvidenceRecord[];
   /** Today, `YYYY-MM-DD`. */
   readonly today: string;
   /** Last day of the travel window; null while unknown. */
   readonly lastDay: string | null;
-  /** Whom a record of that kind must concern, given what is on file of it; `[]` = nobody in particular. */
+  /** Returns the persons whom records of that kind must cover, given those on file. An empty list means no particular person. */
   personsFor(kind: string, records: readonly EvidenceRecord[]): readonly string[];
   /**
-   * Documents of a kind dated on or before that day no longer count (a later crisis, docs/concepts/evidence.md EV-01); by `EV-13 SG-13`
-   * within that safeguard only.
+   * Documents of a kind dated on or before that day no longer count, such as a risk assessment (EV-01) after a crisis
+   * (docs/concepts/evidence.md). A key such as `EV-13 SG-13` applies only within that safeguard.
    */
   readonly overtakenBy?: Readonly<Record<string, string | undefined>>;
 }
 
-/** Least favourable highest. */
+/** The least favourable state ranks highest. */
 const RANK: Readonly<Record<EvidenceState, number>> = { holds: 0, stated: 1, missing: 2, adverse: 3 };
 
 const earlier = (a: string | null, b: string | null): string | null => (a === null ? b : b === null || a < b ? a : b);
 
-/** What was found of a kind, with the safeguard that asked where that makes a difference. */
+/** The state of one kind of evidence, with the safeguard that consulted it if that matters. */
 export interface ConsultedEvidence {
   readonly kind: string;
   readonly safeguard: string | null;
@@ -49,7 +49,7 @@ export interface ConsultedEvidence {
 
 interface Found {
   readonly state: EvidenceState;
-  /** Last day on which it holds; null = until changed, or it does not hold. */
+  /** The last day on which it is valid. Null if it is valid until changed, or not valid at all. */
   readonly until: string | null;
 }
 
@@ -61,8 +61,9 @@ const concerns = (persons: readonly string[] | undefined, person: string | null)
 const isLater = (a: string | null, b: string | null): boolean => b !== null && (a === null || a > b);
 
 /**
- * Reads a file as `ev(x)` does (docs/concepts/evidence.md): favourable, dated not later than today, valid through the later of today and
- * the last day of the travel window, for every person it must concern. A later adverse finding outweighs an earlier favourable one.
+ * Evaluates a case's evidence for `ev(x)` (docs/concepts/evidence.md). It must be favourable, not dated after today, and cover every
+ * required person. It must be valid through today and the travel window's last day. A later adverse finding outweighs an earlier favourable
+ * one.
  */
 export class DatedEvidence implements EvidenceOnFile {
   private readonly byKind = new Map<string, EvidenceRecord[]>();
@@ -91,14 +92,15 @@ export class DatedEvidence implements EvidenceOnFile {
 
   isAgainst(kind: string): boolean {
     const findings = this.findings.filter((record) => record.kind === kind);
-    // Not consulted without one: no review relies on a favourable paper that no rule asks for, or ends with it.
+    // Returns without consulting the evidence kind if there is no finding. A review must not rely on, or expire with, favourable evidence
+    // that no rule asks for.
     if (findings.length === 0) return false;
     const named = this.rules.namesSafeguards.has(kind) ? findings.flatMap(({ safeguards = [] }) => safeguards) : [];
-    // All are asked, in one order: a trace is the same however the records came.
+    // Consults the evidence for every named safeguard in a fixed order, so that the trace does not depend on the order of the records.
     return [null, ...named.sort()].map((safeguard) => this.state(kind, safeguard)).includes('adverse');
   }
 
-  /** Every kind that was asked for, with what was found: what a review relied on. */
+  /** Returns every consulted kind with its state, which is what a review relied on. */
   consulted(): readonly ConsultedEvidence[] {
     return [...this.found.values()];
   }
@@ -109,7 +111,7 @@ export class DatedEvidence implements EvidenceOnFile {
     return earlier(record.validUntil, typeof days === 'number' ? addDays(record.validFrom, days) : null);
   }
 
-  /** Last day of which a paper can know. */
+  /** Returns the last day whose events a document can take into account. */
   madeOn({ validFrom, writtenAt = validFrom }: EvidenceRecord): string {
     return this.rules.overtakenAsFiled === true && writtenAt < validFrom ? writtenAt.slice(0, 10) : validFrom;
   }

@@ -1,4 +1,4 @@
-export type { Asker, Atom } from './atom.js';
+export type { EvaluationScope, Atom } from './atom.js';
 export { compileCondition } from './compile-condition.js';
 export type { Condition } from './compile-condition.js';
 export { declaredGates } from './environment.js';
@@ -9,7 +9,7 @@ export { DatedEvidence } from './evidence-on-file.js';
 export type { EvidenceQuestion, EvidenceRules } from './evidence-on-file.js';
 export { NO, UNKNOWN, YES } from './reading.js';
 export type { Count, EvidenceOnFile, EvidenceState, Mode, Reading } from './reading.js';
-export { mostAlternatives, resolve } from './resolve-condition.js';
+export { maxAlternatives, resolve } from './resolve-condition.js';
 export type { Alternatives, Need, Resolution } from './resolve-condition.js';
 export { RuleError } from './rule-error.js';
 export type { RulePlace } from './rule-error.js';

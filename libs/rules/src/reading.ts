@@ -1,35 +1,35 @@
 import type { Facts } from '@safeguard/contracts';
 
-/** What is on file of one kind. `stated`: only somebody's word; `adverse`: a finding against, not followed by a later favourable one. */
+/** The state of one kind of evidence. `stated` is only a statement. `adverse` is an adverse finding without a later favourable one. */
 export type EvidenceState = 'holds' | 'stated' | 'adverse' | 'missing';
 
 export interface EvidenceOnFile {
-  /** `safeguard`: the one that asks, for notes that must name what they answer. */
+  /** `safeguard` is the safeguard being evaluated. It is needed for notes that must name the safeguards that they address. */
   state(kind: string, safeguard: string | null): EvidenceState;
-  /** Whether a finding of that kind stands against the return, whichever safeguard it names. */
+  /** Whether an adverse finding of that kind is active, whichever safeguard it names. */
   isAgainst(kind: string): boolean;
 }
 
 /**
- * How unknowns are read (docs/concepts/risk-review.md#safeguards). `record`: as they stand, cautiously. `optimistic`: every unknown fact
- * reassures and every missing evidence is there. `pending`: besides, everything that waits for somebody's act turned out well.
+ * How unknowns are read (docs/concepts/risk-review.md#safeguards). `record` reads them cautiously. `optimistic` assumes that every unknown
+ * fact reassures and all missing evidence exists. `pending` also assumes that everything pending turns out well.
  */
 export type Mode = 'record' | 'optimistic' | 'pending';
 
-/** Everything a condition may look at. Data in; nothing is fetched while evaluating. */
+/** Everything that a condition may read. Nothing is fetched during evaluation. */
 export interface Reading {
   readonly mode: Mode;
   readonly facts: Facts;
   /** `c.<flag>` → yes, no or unknown. */
   readonly flags: Readonly<Record<string, string>>;
   readonly evidence: EvidenceOnFile;
-  /** Whether services and deferred booleans count as there when a plain truth is asked for. */
+  /** Whether services and deferred booleans count as confirmed in a plain evaluation. */
   readonly servicesThere: boolean;
   /** Level of `c.D1` or `r.overall`; undefined = not known. */
   level(name: string): string | undefined;
 }
 
-/** Three-valued truth as a number, so that `and` is the lower and `or` the higher of two. */
+/** Three-valued truth as a number, so that `and` is the minimum and `or` the maximum. */
 export const NO = 0;
 export const UNKNOWN = 1;
 export const YES = 2;

@@ -1,9 +1,9 @@
 import type { Condition, Node } from './compile-condition.js';
 import type { Reading } from './reading.js';
 
-/** A service group, any of whose services will do, or the name of a deferred boolean. */
+/** A group of services of which any one suffices, or the name of a deferred boolean. */
 export type Need = readonly string[];
-/** OR over conjunctions, AND over needs. */
+/** A list of alternatives, of which any one suffices (OR). Each alternative lists needs that must all be met (AND). */
 export type Alternatives = readonly (readonly Need[])[];
 export type Resolution = { readonly holds: boolean } | { readonly needs: Alternatives };
 
@@ -11,7 +11,7 @@ const same = (a: Need, b: Need): boolean => a.length === b.length && a.every((co
 const includes = (conjunction: readonly Need[], need: Need): boolean => conjunction.some((other) => same(other, need));
 const textOf = (conjunction: readonly Need[]): string => conjunction.map((need) => need.join('|')).join('&');
 
-/** Without repeated needs, and without alternatives that ask for more than another one does. */
+/** Removes duplicate needs, and any alternative whose needs are a superset of another alternative's needs. */
 function minimal(alternatives: Alternatives): Alternatives {
   const distinct = alternatives.map((conjunction) =>
     conjunction
@@ -59,7 +59,7 @@ function resolveNode(node: Node, reading: Reading): boolean | Alternatives {
   }
 }
 
-/** Partial evaluation: everything is known but which services are confirmed; what is left is the smallest "or of ands" of service groups. */
+/** Evaluates everything except which services are confirmed. What remains is the smallest "or of ands" of service groups. */
 export function resolve(condition: Condition, reading: Reading): Resolution {
   const result = resolveNode(condition.root, reading);
   return typeof result === 'boolean' ? { holds: result } : { needs: minimal(result) };
@@ -72,5 +72,5 @@ function alternativesOf(node: Node): number {
   return counts.length === 0 ? 0 : counts.reduce((all, count) => (node.op === 'and' ? all * count : all + count));
 }
 
-/** How many alternatives `resolve` works out at most: every further "or" of services within an "and" multiplies them. */
-export const mostAlternatives = (condition: Condition): number => alternativesOf(condition.root);
+/** Returns the maximum number of alternatives that `resolve` can produce. Each further "or" of services within an "and" multiplies them. */
+export const maxAlternatives = (condition: Condition): number => alternativesOf(condition.root);

@@ -1,4 +1,4 @@
-/** Where a rule is written; every refusal of a rule names it. */
+/** Where a rule is written. Every rule error names it. */
 export interface RulePlace {
   readonly file: string;
   /** 1-based line of the condition in that file. */
@@ -7,7 +7,7 @@ export interface RulePlace {
   readonly rule: string;
 }
 
-/** A rule that does not check: nothing that contains it loads. */
+/** Thrown for an invalid rule. Nothing that contains the rule loads. */
 export class RuleError extends Error {
   constructor(
     readonly reason: string,

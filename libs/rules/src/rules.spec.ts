@@ -101,14 +101,14 @@ describe('a condition is refused, with file, line, rule and reason', () => {
     expect(refused).toThrow(/^core\/test\.yaml:7 SG-99 applies/);
   });
 
-  test('the line is the line inside a condition of several lines', () => {
+  test('the error names the right line within a multi-line condition', () => {
     expect(() => compile('maybe(f.debtOutstanding) ||\n  maybe(f.nothing)', 'applies')).toThrow(/^core\/test\.yaml:8 /);
   });
 });
 
 describe('reading rules', () => {
   test.each<[string, Purpose, string, boolean, boolean, boolean]>([
-    // source, purpose, stated value, truth with evidence, without it, of unknown
+    // The columns: source, purpose, stated value, truth with evidence, truth without it, and truth of an unknown.
     ['maybe(f.threatsReceived)', 'applies', 'no', false, true, true],
     ['maybe(f.threatsReceived)', 'applies', 'yes', true, true, true],
     ['notshown(f.stateProtection)', 'applies', 'yes', false, true, true],
@@ -129,7 +129,7 @@ describe('reading rules', () => {
     expect(holds(condition, { ...reading(), evidence: all })).toBe(ofUnknown);
   });
 
-  test('a forced return needs no evidence of consent to be enforced; an own wish does', () => {
+  test('a return counts as voluntary only with evidence of consent, but as forced without any', () => {
     const enforced = compile('enforced', 'applies');
     const mayOwn = compile('mayOwn', 'applies');
     const of = (returnBasis: string, state: EvidenceState): [boolean, boolean] => {
@@ -142,7 +142,7 @@ describe('reading rules', () => {
     expect(of('unknown', 'holds')).toEqual([true, true]);
   });
 
-  test('silence of a disclosure-only fact adds nothing and lowers nothing', () => {
+  test('an undisclosed fact neither makes a rule apply nor lowers a risk', () => {
     const applies = compile("is(f.exposedGroup, ['yes'])", 'applies');
     expect([{}, { exposedGroup: 'not-disclosed' }, { exposedGroup: 'yes' }].map((facts) => holds(applies, reading({ facts })))).toEqual([
       false,
@@ -152,7 +152,7 @@ describe('reading rules', () => {
     expect(count(compile("is(f.exposedGroup, ['yes'])", 'factor'), reading())).toBe(0);
   });
 
-  test('stated evidence satisfies no absolute bar, neither in ev(…) nor behind a fact', () => {
+  test('evidence that is only stated satisfies no legal bar, whether in ev(…) or as the evidence for a fact', () => {
     const given = { facts: { realRiskOfHarm: 'no' } as Facts, evidence: { 'EV-01': 'stated' as const } };
     for (const source of ["ev('EV-01')", "is(f.realRiskOfHarm, ['no'])"]) {
       expect(holds(compile(source, 'met'), reading(given))).toBe(true);
@@ -160,7 +160,7 @@ describe('reading rules', () => {
     }
   });
 
-  test('over and atLeast are true of what nobody knows', () => {
+  test('over and atLeast are true for unknown values', () => {
     const over = compile('over(f.yearsAway, 4)', 'applies');
     expect([undefined, 4, 5].map((yearsAway) => holds(over, reading({ facts: yearsAway === undefined ? {} : { yearsAway } })))).toEqual([
       true,
@@ -178,13 +178,13 @@ describe('reading rules', () => {
     expect(holds(level, reading())).toBe(true);
   });
 
-  test('a flag that nobody knows is never read as a no', () => {
+  test('an unknown flag is never read as no', () => {
     const readings = ['no', 'unknown', 'yes'].map((crisisEvent) => reading({ flags: { crisisEvent } }));
     expect(readings.map((at) => holds(compile("!is(c.crisisEvent, ['no'])", 'applies'), at))).toEqual([false, true, true]);
     expect(readings.map((at) => count(compile("is(c.crisisEvent, ['yes'])", 'factor'), at))).toEqual([0, 1, 2]);
   });
 
-  test('a factor counts yes without evidence, and no only with it', () => {
+  test('a factor counts a yes without evidence, but counts a no only with evidence', () => {
     const factor = compile("is(f.honourViolenceRisk, ['yes']) || is(f.partnerViolenceRisk, ['yes'])", 'factor');
     const counted = (honourViolenceRisk: string, partnerViolenceRisk: string, state: EvidenceState): number =>
       count(factor, reading({ facts: { honourViolenceRisk, partnerViolenceRisk }, evidence: { 'EV-01': state } }));
@@ -196,20 +196,20 @@ describe('reading rules', () => {
   });
 });
 
-describe('standing readings', () => {
+describe('optimistic and pending modes', () => {
   const applies = compile("may(f.asylumStatus, ['pending', 'protected'])", 'applies');
   const met = compile("is(f.remedyStatus, ['concluded']) && ev('EV-27')", 'met');
   const under = (mode: Mode, facts: Facts, evidence: Record<string, EvidenceState> = {}) =>
     reading({ mode, facts, evidence, servicesThere: true });
 
-  test('optimistic: unknown reassures and missing evidence is there; what is stated stays', () => {
+  test('optimistic: unknown facts reassure and missing evidence counts as present, but stated values are unchanged', () => {
     expect(holds(applies, under('optimistic', {}))).toBe(false);
     expect(holds(applies, under('optimistic', { asylumStatus: 'pending' }))).toBe(true);
     expect(holds(met, under('optimistic', {}))).toBe(true);
     expect(holds(met, under('optimistic', { remedyStatus: 'claim-pending' }))).toBe(false);
   });
 
-  test('pending: what waits for an act turned out well', () => {
+  test('pending: values that wait for an action count as favourable', () => {
     expect(holds(applies, under('pending', { asylumStatus: 'pending' }))).toBe(false);
     expect(holds(applies, under('pending', { asylumStatus: 'protected' }))).toBe(true);
     const factor = compile("is(f.asylumStatus, ['pending'])", 'factor');
@@ -217,13 +217,13 @@ describe('standing readings', () => {
     expect(holds(met, under('pending', { remedyStatus: 'claim-pending' }))).toBe(true);
   });
 
-  test('an adverse finding is not missing, unless the fact it sets still waits', () => {
+  test('an adverse finding is not treated as missing, unless the fact that it sets is pending', () => {
     const fit = compile("is(f.travelFitness, ['fit']) && ev('EV-17')", 'met');
     expect(holds(met, under('optimistic', {}, { 'EV-27': 'adverse' }))).toBe(false);
     expect(holds(met, under('pending', {}, { 'EV-27': 'adverse' }))).toBe(false);
     expect(holds(fit, under('pending', { travelFitness: 'unfit' }, { 'EV-17': 'adverse' }))).toBe(true);
     expect(holds(fit, under('optimistic', { travelFitness: 'unfit' }, { 'EV-17': 'adverse' }))).toBe(false);
-    // That protection still has to be put in place does not make a finding of danger wait.
+    // Pending witness protection does not make a finding of danger pending.
     const assessed = compile("ev('EV-01')", 'met');
     expect(holds(assessed, under('pending', { witnessProtection: 'needed' }, { 'EV-01': 'adverse' }))).toBe(false);
   });
@@ -267,7 +267,7 @@ test('a decision names the sub-expressions that decided it, and only those', () 
   expect(because({ gaveInformation: 'yes', threatsReceived: 'no' })).toEqual(['maybe(gaveInformation)', 'maybe(organisedNetwork)']);
 });
 
-/** Random lawful conditions over three facts: the law must follow from the loader's grammar, not from today's rulebook. */
+/** Uses random valid conditions over three facts. The property must follow from the loader's grammar, not from today's rulebook. */
 describe('unknown facts never help, for every condition the loader accepts', () => {
   const TRI = ['threatsReceived', 'familyInvolved', 'safeHousing'];
   const cautious = fc.oneof(
@@ -300,7 +300,7 @@ describe('unknown facts never help, for every condition the loader accepts', () 
   });
   const evidence = fc.record({ 'EV-01': fc.boolean(), 'EV-04': fc.boolean(), 'EV-09': fc.boolean(), 'EV-12': fc.boolean() });
 
-  test('answering an unknown or adding evidence never makes a rule apply that did not, nor unmeets one that was met', () => {
+  test('answering an unknown or adding evidence never makes a further rule apply, or a met rule unmet', () => {
     fc.assert(
       fc.property(tree(cautious), tree(strict), facts, facts, evidence, evidence, (applies, met, before, answers, had, added) => {
         const after = Object.fromEntries(
@@ -350,50 +350,50 @@ describe('evidence on file', () => {
     { kind = 'EV-01', today = '2026-03-10', lastDay = '2026-03-20', persons = [], safeguard = null }: Asked = {},
   ): EvidenceState => new DatedEvidence({ records, today, lastDay, personsFor: () => persons }, rules).state(kind, safeguard);
 
-  test('dated today counts, dated tomorrow does not', () => {
+  test('evidence dated today counts, but evidence dated tomorrow does not', () => {
     expect(state([record({ validFrom: '2026-03-10' })])).toBe('holds');
     expect(state([record({ validFrom: '2026-03-11' })])).toBe('missing');
   });
-  test('a finding against does not wait for its day, and no paper of that day answers it', () => {
+  test('an adverse finding applies before its date, and no record of the same day overrides it', () => {
     const tonight = { validFrom: '2026-03-11' };
     expect(state([record({}), record({ ...tonight, outcome: 'adverse' })])).toBe('adverse');
     expect(state([record(tonight), record({ ...tonight, outcome: 'adverse' })], { today: '2026-03-11' })).toBe('adverse');
   });
-  test("somebody's word answers no finding, except under a rulebook of the time when it did", () => {
+  test('a statement overrides no finding, except under an older rulebook that allowed it', () => {
     const records = [record({ outcome: 'adverse' }), record({ basis: 'stated', validFrom: '2026-03-02' })];
     const question = { records, today: '2026-03-10', lastDay: null, personsFor: () => [] };
     expect(state(records)).toBe('adverse');
     expect(new DatedEvidence(question, { ...rules, answeredByPaperOnly: false }).state('EV-01', null)).toBe('stated');
   });
-  test('looking for a finding relies on no favourable paper', () => {
+  test('checking for a finding does not count as relying on favourable evidence', () => {
     const file = new DatedEvidence({ records: [record({})], today: '2026-03-10', lastDay: null, personsFor: () => [] }, rules);
     expect([file.isAgainst('EV-01'), file.consulted()]).toEqual([false, []]);
   });
-  test('valid through the last day of the window counts, one day less does not', () => {
+  test('evidence counts if it is valid through the last day of the travel window, but not if it expires a day earlier', () => {
     expect(state([record({ validUntil: '2026-03-20' })])).toBe('holds');
     expect(state([record({ validUntil: '2026-03-19' })])).toBe('missing');
   });
-  test('a window in the past asks for validity today', () => {
+  test('evidence must be valid today if the travel window is in the past', () => {
     expect(state([record({ validUntil: '2026-03-09' })], { lastDay: '2026-03-05' })).toBe('missing');
     expect(state([record({ validUntil: '2026-03-10' })], { lastDay: '2026-03-05' })).toBe('holds');
   });
-  test('a kind good for 30 days ends after 30 days, whatever the record says', () => {
+  test('a kind that is valid for 30 days expires after 30 days, whatever the record says', () => {
     const certificate = record({ kind: 'EV-17', validUntil: '2027-01-01' });
     expect(state([certificate], { kind: 'EV-17', lastDay: '2026-03-31' })).toBe('holds');
     expect(state([certificate], { kind: 'EV-17', lastDay: '2026-04-01' })).toBe('missing');
   });
-  test('a later adverse finding outweighs a favourable one, also on the same day; a newer favourable one answers it', () => {
+  test('an adverse finding outweighs favourable evidence of the same or an earlier day, but not newer evidence', () => {
     const adverse = record({ outcome: 'adverse', validFrom: '2026-03-05' });
     expect(state([record({}), adverse])).toBe('adverse');
     expect(state([record({ validFrom: '2026-03-05' }), adverse])).toBe('adverse');
     expect(state([record({ validFrom: '2026-03-06' }), adverse])).toBe('holds');
     expect(state([record({ validFrom: '2026-03-06', validUntil: '2026-03-07' }), adverse])).toBe('missing');
   });
-  test('what somebody merely says is stated', () => {
+  test('evidence that is only a statement has the state ‘stated’', () => {
     expect(state([record({ basis: 'stated' })])).toBe('stated');
     expect(state([record({ basis: 'stated' }), record({ basis: 'shown' })])).toBe('holds');
   });
-  test('a senior note answers only the safeguards it names', () => {
+  test('a senior note counts only for the safeguards it names', () => {
     const note = record({ kind: 'EV-34', safeguards: ['SG-10'] });
     expect(state([note], { kind: 'EV-34', safeguard: 'SG-10' })).toBe('holds');
     expect(state([note], { kind: 'EV-34', safeguard: 'SG-44' })).toBe('missing');
@@ -406,11 +406,11 @@ describe('evidence on file', () => {
     expect(state([record({})], { persons })).toBe('holds');
     expect(state([record({}), record({ outcome: 'adverse', persons: ['p2'], validFrom: '2026-03-09' })], { persons })).toBe('adverse');
   });
-  test('a plan for the planned date holds for no date at all', () => {
+  test('a travel plan is not valid without a travel window', () => {
     expect(state([record({ kind: 'EV-22' })], { kind: 'EV-22', lastDay: null })).toBe('missing');
     expect(state([record({ kind: 'EV-22' })], { kind: 'EV-22' })).toBe('holds');
   });
-  test('an assessment made before a crisis falls', () => {
+  test('an assessment made before a crisis no longer counts', () => {
     const evidence = new DatedEvidence(
       { records: [record({})], today: '2026-03-10', lastDay: null, personsFor: () => [], overtakenBy: { 'EV-01': '2026-03-01' } },
       rules,

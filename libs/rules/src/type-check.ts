@@ -12,6 +12,7 @@ const TYPE_OF_KIND: Readonly<Record<FactDeclaration['kind'], string>> = {
   integer: 'Whole',
   country: 'Place',
   region: 'Place',
+  day: 'Context',
   text: 'Context',
   set: 'Context',
   countries: 'Context',
@@ -19,7 +20,7 @@ const TYPE_OF_KIND: Readonly<Record<FactDeclaration['kind'], string>> = {
   places: 'Context',
 };
 
-/** Every helper and the types it takes: what is not here does not type-check. */
+/** Every helper with its parameter types. Anything else fails the type check. */
 const HELPERS = [
   'maybe(Tri): bool',
   'notshown(Tri): bool',
@@ -73,7 +74,7 @@ function celEnvironment(environment: RuleEnvironment): Environment {
 
 const PREPARED = new WeakMap<RuleEnvironment, Environment>();
 
-/** Parses and type-checks a condition; refuses it with the reason and the place. */
+/** Parses and type-checks a condition. Throws with the reason and the location if it is invalid. */
 export function checkedSyntax(source: string, environment: RuleEnvironment, place: RulePlace): ASTNode {
   let cel = PREPARED.get(environment);
   if (cel === undefined) {

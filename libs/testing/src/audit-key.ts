@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 let file: string | undefined;
 
-/** A key to sign audit logs with, made once a process. */
+/** Returns a key file for signing audit logs, created once per process. */
 export function testAuditKeyFile(): string {
   if (file === undefined) {
     file = join(mkdtempSync(join(tmpdir(), 'audit-')), 'audit.key');

@@ -2,8 +2,8 @@ import { DAY_MS, EVIDENCE_KINDS } from '@safeguard/contracts';
 import type { EvidenceKind, EvidenceRecord, Facts, IssuerRole } from '@safeguard/contracts';
 
 /**
- * V-0 of apps/country-risk/rulebook/cases/worked.yaml as an officer states it: an invented adult, own wish, nothing dangerous known.
- * Derived facts are left to intake.
+ * Case V-0 of apps/country-risk/rulebook/cases/worked.yaml, as an officer enters it: an invented adult's voluntary return without known
+ * dangers. Intake adds the derived facts.
  */
 const BASELINE_FACTS: Facts = {
   identificationStatus: 'confirmed',
@@ -12,7 +12,7 @@ const BASELINE_FACTS: Facts = {
   childSituation: 'not-a-child',
   destinationAdmission: 'national',
   stateless: 'no',
-  // From which intake derives that recruitment did not take place where the return goes (F-TX-12).
+  // From this, intake derives that the person was not recruited in the region of return (F-TX-12).
   traffickingPlaces: [{ country: 'AD', stage: 'recruitment' }],
   organisedNetwork: 'no',
   traffickersAtDestination: 'no',
@@ -83,7 +83,7 @@ const BASELINE_FACTS: Facts = {
   boundByOath: 'no',
 };
 
-/** Who issues each kind of the baseline file. */
+/** The issuer of each kind of baseline evidence. */
 const BASELINE_ISSUERS: Readonly<Partial<Record<EvidenceKind, IssuerRole>>> = {
   'EV-01': 'assessor',
   'EV-03': 'partner',
@@ -107,22 +107,22 @@ const BASELINE_ISSUERS: Readonly<Partial<Record<EvidenceKind, IssuerRole>>> = {
   'EV-30': 'person',
 };
 
-/** Kinds dated earlier, so that T-13 (seven days to decide) is met by EV-12. */
+/** Kinds that are dated earlier, so that the consent (EV-12) respects the seven days to decide (T-13). */
 const GIVEN_EARLIER: readonly EvidenceKind[] = ['EV-11', 'EV-13'];
 
 const dayBefore = (day: string, days: number): string =>
   new Date(Date.parse(`${day}T00:00:00Z`) - days * DAY_MS).toISOString().slice(0, 10);
 const dayAfter = (day: string, days: number): string => dayBefore(day, -days);
 
-/** What an officer says of a consent besides: whose word it is, and where that is signed. */
+/** The details that an officer adds to a consent: whose statement it is, and where it is signed. */
 export const SIGNED = { whose: 'person', document: 'form 12' } as const;
 
-/** Facts of V-0, with differences. */
+/** Returns the facts of V-0 with the given overrides. */
 export function baselineFacts(overrides: Facts = {}): Facts {
   return { ...BASELINE_FACTS, ...overrides };
 }
 
-/** A complete, favourable file for V-0 as of `today`, valid for sixty days or as long as its kind allows. */
+/** Returns complete, favourable evidence for V-0 as of `today`. It is valid for sixty days, or less if its kind requires. */
 export function baselineEvidence(today: string, without: readonly EvidenceKind[] = []): EvidenceRecord[] {
   return (Object.entries(BASELINE_ISSUERS) as [EvidenceKind, IssuerRole][])
     .filter(([kind]) => !without.includes(kind))
@@ -131,7 +131,7 @@ export function baselineEvidence(today: string, without: readonly EvidenceKind[]
       return {
         kind,
         outcome: 'favourable',
-        // Recorded by an officer: `issued` is for the issuer's own account or signed link.
+        // An officer records it. `issued` is reserved for the issuer's own account or signed link.
         basis: 'shown',
         issuerRole,
         validFrom,

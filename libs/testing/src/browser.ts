@@ -1,7 +1,7 @@
-/** Enough of a browser for sign-in: keeps cookies by origin's host and port, follows redirects, says where requests come from. */
+/** A minimal browser for sign-in tests. It keeps cookies by host and port, and follows redirects. */
 export class Browser {
   private readonly jars = new Map<string, Map<string, string>>();
-  /** Every Set-Cookie header that was received, as it was. */
+  /** Every received Set-Cookie header, unchanged. */
   readonly received: string[] = [];
 
   cookies(origin: string): Map<string, string> {
@@ -27,7 +27,7 @@ export class Browser {
     return response;
   }
 
-  /** Follows redirects until an answer that is none, or until `stop` says that the address is not to be opened. */
+  /** Follows redirects until a final response, or until `stop` rejects the next URL. */
   async navigate(
     url: string,
     stop: (url: string) => boolean = () => false,

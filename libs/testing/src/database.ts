@@ -3,7 +3,7 @@ import { digestOf, migrate, readSchema } from '@safeguard/persistence';
 import type { Schema } from '@safeguard/persistence';
 import pg from 'pg';
 
-/** Database roles of the mesh; the first of each list owns the tables. */
+/** The system's database roles. The first of each list owns the tables. */
 export const DATABASE_ROLES = {
   intake: ['intake_owner', 'intake_acts', 'intake_projections', 'intake_worker'],
   'intake-keys': ['intake_keys_owner', 'intake_keys_app'],
@@ -20,13 +20,13 @@ const ROLE_PASSWORD = 'throw-away';
 
 /** A migrated database of one test file. */
 export interface TestDatabase {
-  /** As one of the service's own roles. */
+  /** Returns the URL for one of the service's own roles. */
   url(role: string): string;
   readonly ownerUrl: string;
-  /** As the superuser: to look from outside, or to play a database administrator. */
+  /** The superuser's URL, to inspect the database or act as its administrator. */
   readonly superUrl: string;
-  /** Ends the connections of the service's roles and takes none while `work` runs; the superuser's stay. */
-  whileAway(work: () => Promise<void>): Promise<void>;
+  /** Ends the connections of the service's roles and refuses new ones while `work` runs. The superuser's connections stay. */
+  whileUnavailable(work: () => Promise<void>): Promise<void>;
   drop(): Promise<void>;
 }
 
@@ -56,7 +56,7 @@ async function asSuperuser<T>(work: (client: pg.Client) => Promise<T>, database?
   }
 }
 
-/** Roles are of the cluster: made once a run, whoever comes first. */
+/** Roles belong to the cluster, so the first test of a run creates them. */
 async function ensureRoles(client: pg.Client, service: DatabaseService): Promise<void> {
   for (const role of DATABASE_ROLES[service]) {
     const { rowCount } = await client.query('SELECT FROM pg_roles WHERE rolname = $1', [role]);
@@ -70,13 +70,13 @@ export function testSchema(sql: string, ...libraries: readonly URL[]): Schema {
   return { ...schema, dataMigrations: [...schema.dataMigrations, { name: 'migrations/test.data.sql', sql }] };
 }
 
-/** The migrated template all databases of a service are copied from; its name changes with the schema. */
+/** Returns the migrated template from which a service's test databases are copied. Its name changes with the schema. */
 async function ensureTemplate(service: DatabaseService, schema: Schema): Promise<string> {
   const digest = digestOf([...schema.baseline, ...schema.tableMigrations, ...schema.objects, ...schema.dataMigrations]);
   const template = `template_${service.replaceAll('-', '_')}_${digest}`;
   const [owner] = DATABASE_ROLES[service];
   await asSuperuser(async (client) => {
-    // Copying needs a template nobody is connected to, so one at a time across all workers.
+    // A template can be copied only while it has no connections, so the workers take turns.
     await client.query("SELECT pg_advisory_lock(hashtext('test-template'))");
     await ensureRoles(client, service);
     const { rowCount } = await client.query('SELECT FROM pg_database WHERE datname = $1', [template]);
@@ -90,7 +90,7 @@ async function ensureTemplate(service: DatabaseService, schema: Schema): Promise
   return template;
 }
 
-/** A database of its own for one test file, copied from the migrated template in under a tenth of a second. */
+/** Creates a private database for one test file by copying the migrated template. */
 export async function testDatabase(service: DatabaseService, schema: Schema): Promise<TestDatabase> {
   const template = await ensureTemplate(service, schema);
   const database = `t_${service.replaceAll('-', '_')}_${randomBytes(6).toString('hex')}`;
@@ -103,7 +103,7 @@ export async function testDatabase(service: DatabaseService, schema: Schema): Pr
     url: (role) => at(database, role),
     ownerUrl: at(database, owner),
     superUrl: at(database),
-    whileAway: (work) =>
+    whileUnavailable: (work) =>
       asSuperuser(async (client) => {
         await client.query(`ALTER DATABASE ${database} CONNECTION LIMIT 0`);
         try {

@@ -1,6 +1,6 @@
 import pg from 'pg';
 
-/** Every row of every table but those named, as a dump holds it: in its files PostgreSQL compresses what is long. */
+/** Returns every row of every table except those named, as a dump would hold it. PostgreSQL's own files compress long values. */
 export async function dumpOf(url: string, without: readonly string[] = []): Promise<string> {
   const client = new pg.Client({ connectionString: url });
   await client.connect();

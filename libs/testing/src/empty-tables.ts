@@ -1,8 +1,8 @@
 import type pg from 'pg';
 
 /**
- * As `TRUNCATE … CASCADE` by a superuser, for between two tests. That would make every connection of the service read the tables'
- * descriptions and plan its statements anew, which takes longer than most tests.
+ * Empties tables between two tests, like a superuser's `TRUNCATE … CASCADE`. A real TRUNCATE would make every service connection reload the
+ * tables and replan its statements, which takes longer than most tests.
  */
 export async function emptyTables(db: Pick<pg.Pool, 'query'>, tables: readonly string[]): Promise<void> {
   await db.query(`

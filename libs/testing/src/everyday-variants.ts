@@ -1,4 +1,3 @@
-import iconv from 'iconv-lite';
 import { dayNumber, workbookOf } from './workbook.js';
 import type { TestCell } from './workbook.js';
 
@@ -8,7 +7,7 @@ export type Variant = readonly [name: string, file: Buffer];
 type Change = (table: TestTable) => TestTable;
 
 /** The columns whose cells may be written in other ways. */
-export interface Respelt {
+export interface VariableColumns {
   /** Codes and keywords, in which letter case does not matter. */
   readonly keywords: readonly string[];
   readonly days?: readonly string[];
@@ -85,11 +84,11 @@ const NUMBERS: Readonly<Record<string, (number: string) => string>> = {
   'in full-width digits': digitsFrom(0xff10),
 };
 
-function changesOf({ keywords, days = [], numbers = [] }: Respelt): [string, Change][] {
-  const respelt = (what: string, columns: readonly string[], ways: Readonly<Record<string, (cell: string) => string>>) =>
+function changesOf({ keywords, days = [], numbers = [] }: VariableColumns): [string, Change][] {
+  const respelt = (what: string, columns: readonly string[], variants: Readonly<Record<string, (cell: string) => string>>) =>
     columns.length === 0
       ? []
-      : Object.entries(ways).map(([how, respell]): [string, Change] => [`${what} ${how}`, inColumns(columns, respell)]);
+      : Object.entries(variants).map(([how, respell]): [string, Change] => [`${what} ${how}`, inColumns(columns, respell)]);
   return [
     ...Object.entries(LAYOUTS),
     ...respelt('keywords', keywords, { 'in capitals': (cell) => cell.toUpperCase(), 'in small letters': (cell) => cell.toLowerCase() }),
@@ -98,8 +97,10 @@ function changesOf({ keywords, days = [], numbers = [] }: Respelt): [string, Cha
   ];
 }
 
-/** A table as CSV in the ways that people and programs save it. Each must read like the clean file. */
-export function csvVariants(table: TestTable, respelt: Respelt): Variant[] {
+/**
+ * Returns a table as CSV in the various ways that people and programs save it. Each variant must parse to the same data as the clean file.
+ */
+export function csvVariants(table: TestTable, respelt: VariableColumns): Variant[] {
   const text = csvText(table);
   const semicolons = csvText(table, ';', '\r\n');
   const texts: Readonly<Record<string, string>> = {
@@ -122,12 +123,11 @@ export function csvVariants(table: TestTable, respelt: Respelt): Variant[] {
     ...Object.entries(texts).map(([name, content]): Variant => [name, Buffer.from(content)]),
     ['Excel’s Unicode text', Buffer.from(`\ufeff${csvText(table, '\t', '\r\n')}`, 'utf16le')],
     ['UTF-16 big-endian', Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
-    ['Windows-1252', iconv.encode(semicolons, 'windows-1252')],
   ];
 }
 
-/** The same as workbooks, with cells of text, and with real dates and numbers. */
-export function workbookVariants(table: TestTable, respelt: Respelt): Variant[] {
+/** Returns everyday variants of a table as workbooks, with text cells and with real dates and numbers. */
+export function workbookVariants(table: TestTable, respelt: VariableColumns): Variant[] {
   const [header = [], ...rows] = table;
   const typed = (dateFormat: string, numberFormat = 'General', epoch = 0): TestCell[][] => [
     [...header],

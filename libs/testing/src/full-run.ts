@@ -10,5 +10,5 @@ export function inFullRun(name: string, body: jest.ProvidesCallback, timeoutMs =
 export const sampleSize = (everyday: number, full: number): number =>
   FULL_RUN ? Math.ceil(full * Number(process.env['TEST_SCALE'] ?? 1)) : everyday;
 
-/** The first seed for a test that generates its own cases. Each full run starts elsewhere. */
+/** The first seed for a test that generates its own cases. Each full run starts from a different seed. */
 export const FIRST_SEED = FULL_RUN ? Number(process.env['TEST_SEED'] ?? 1) : 1;

@@ -6,14 +6,14 @@ export interface HttpProxy {
   readonly url: string;
   /** The `host:port` of each CONNECT request. */
   readonly tunnels: string[];
-  /** The `Proxy-Authorization` header of the last one. */
+  /** The `Proxy-Authorization` header of the last CONNECT request. */
   authorization: string | undefined;
   /** Closes connections instead of answering. */
   hangsUp: boolean;
   close(): void;
 }
 
-/** An outgoing proxy that leads every tunnel to one port on loopback, whatever host it is asked for. */
+/** An outgoing proxy that connects every tunnel to one port on loopback, whatever host is requested. */
 export async function httpProxyTo(port: number): Promise<HttpProxy> {
   const sockets = new Set<Socket>();
   const server = createServer();

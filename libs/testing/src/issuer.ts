@@ -17,7 +17,7 @@ export interface TestUser {
   readonly claims?: JWTPayload;
 }
 
-/** What a forger changes. Everything else is as in a good token. */
+/** What a forged token changes. Everything else is as in a valid token. */
 export interface Forgery {
   readonly claims?: JWTPayload;
   /** Seconds from now, negative = in the past. */
@@ -25,7 +25,7 @@ export interface Forgery {
   readonly notBeforeIn?: number;
   readonly kid?: string;
   readonly without?: readonly string[];
-  /** `none`, or the public key (its PEM, as libraries are given it) misused as an HMAC secret, or a key of somebody else under our key id. */
+  /** The signature is `none`, or uses the public key's PEM as an HMAC secret, or uses a foreign key under our key id. */
   readonly signature?: 'none' | 'hmac-of-public-key' | 'foreign-key';
 }
 
@@ -33,14 +33,16 @@ export interface TestIssuer {
   readonly issuers: OidcIssuer[];
   token(user: DemoUserName | TestUser): Promise<string>;
   forgedToken(user: DemoUserName | TestUser, forgery: Forgery): Promise<string>;
-  /** Stops answering for keys, as an issuer that is away. */
+  /** Stops serving keys, like an unreachable issuer. */
   goAway(): Promise<void>;
   close(): Promise<void>;
 }
 
 const encode = (value: object): string => Buffer.from(JSON.stringify(value)).toString('base64url');
 
-/** An issuer inside the test process: real keys, a real JWKS address on loopback, no sign-in. Keycloak and Entra ID sign with RS256. */
+/**
+ * An issuer inside the test process, with real keys and a real JWKS URL on loopback, but no sign-in. Keycloak and Entra ID sign with RS256.
+ */
 export async function testIssuer(algorithm: 'ES256' | 'RS256' = 'ES256'): Promise<TestIssuer> {
   const { publicKey, privateKey } = await generateKeyPair(algorithm, { extractable: true });
   const foreign = await generateKeyPair(algorithm);
@@ -87,12 +89,12 @@ export async function testIssuer(algorithm: 'ES256' | 'RS256' = 'ES256'): Promis
         return sign(claims, privateKey, algorithm, kid);
     }
   };
-  // Signing and checking a token take longer than many a request; within one second it would say the same.
+  // Caches tokens, because signing and verifying take longer than many requests. Within one second the claims are identical.
   const signed = new Map<string, Promise<string>>();
   const token = (user: DemoUserName | TestUser): Promise<string> => {
-    const says = JSON.stringify(claimsOf(user, {}));
-    const kept = signed.get(says) ?? forgedToken(user, {});
-    signed.set(says, kept);
+    const claimsJson = JSON.stringify(claimsOf(user, {}));
+    const kept = signed.get(claimsJson) ?? forgedToken(user, {});
+    signed.set(claimsJson, kept);
     return kept;
   };
   return {

@@ -5,6 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { claimPort } from '../../../deploy/local/runtime/ports.mjs';
+import type { INestApplication } from '@nestjs/common';
 import { testAuditKeyFile } from './audit-key.js';
 import { testDatabase } from './database.js';
 import type { TestDatabase } from './database.js';
@@ -12,23 +13,24 @@ import type { TestDatabase } from './database.js';
 export interface LocalIssuer {
   readonly address: string;
   readonly database: TestDatabase;
+  readonly app: INestApplication;
   /** Holds its keys. */
   readonly folder: string;
-  /** Stops it and starts it again, on the same address and data. */
+  /** Restarts the issuer with the same address and data. */
   restart(changes?: Readonly<Record<string, string>>): Promise<void>;
   close(): Promise<void>;
 }
 
 /**
- * Our own issuer with the people of the demonstration, at which browsers sign in. `settings` take the place of its own; people of
- * the issuers that it trusts may invite others.
+ * Starts our own issuer with the demonstration's users, for browser sign-in. `settings` override its defaults. Users of the `trusted`
+ * issuers may invite others.
  */
 export async function testSignInIssuer(
   settings: Readonly<Record<string, string>> = {},
   overrides: readonly Override[] = [],
   trusted: readonly object[] = [],
 ): Promise<LocalIssuer> {
-  // Loaded when it is used: most tests sign nobody in.
+  // Loaded on demand, because most tests do not sign in.
   const { IssuerConfig } = await import('../../../apps/issuer/src/issuer.config.js');
   const { issuerOptions } = await import('../../../apps/issuer/src/issuer.service-options.js');
   const { SCHEMA } = await import('../../../apps/issuer/src/database/index.js');
@@ -62,6 +64,9 @@ export async function testSignInIssuer(
   return {
     address,
     database,
+    get app() {
+      return app;
+    },
     folder,
     restart: async (changes) => {
       await app.close();

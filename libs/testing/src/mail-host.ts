@@ -5,14 +5,17 @@ import { until } from './until.js';
 
 const NO_MAILBOX = 550;
 
-/** A mail host of the test's own, that can refuse, and relays nothing to `barred.example`. */
+/** A private mail server for a test. It can refuse mail, and never relays to `barred.example`. */
 export class MailHost {
   readonly mails: ParsedMail[] = [];
-  /** Answers every mail with this SMTP reply code; null = takes it. That there is no such mailbox (550) it says of the address. */
+  /**
+   * The SMTP reply code for rejecting every mail, or null to accept mail. Code 550 (no such mailbox) is sent in reply to the recipient's
+   * address.
+   */
   refusing: number | null = null;
   /** Answers every address with this reply, such as `550 relay not permitted`. */
   toEveryAddress: string | null = null;
-  /** Greets nobody until this is settled. */
+  /** Delays the greeting until this promise settles. */
   hanging: Promise<void> | null = null;
   connections = 0;
   private constructor(
@@ -21,7 +24,7 @@ export class MailHost {
   ) {}
 
   static async start(): Promise<MailHost> {
-    // Loaded when they are used: most tests write to nobody.
+    // Loaded on demand, because most tests send no mail.
     const [{ simpleParser }, { SMTPServer: Server }] = await Promise.all([import('mailparser'), import('smtp-server')]);
     const box: { host?: MailHost } = {};
     const server = new Server({
@@ -61,7 +64,7 @@ export class MailHost {
     return box.host;
   }
 
-  /** The newest mail to this address, once there is one: its text. */
+  /** Waits for a mail to this address and returns the text of the newest. */
   textTo(address: string): Promise<string> {
     return until(
       () => this.mails.findLast(({ to }) => [to].flat().some((each) => each?.text === address))?.text,

@@ -16,6 +16,10 @@ export class ManualSchedule extends Schedule {
     };
   }
 
+  override get isIdle(): boolean {
+    return false;
+  }
+
   /** Runs each piece of work once, unless its interval is longer than `longestMs`. Returns how much was done. */
   async runAll(longestMs = Infinity): Promise<number> {
     let done = 0;

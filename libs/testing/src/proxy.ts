@@ -4,17 +4,17 @@ import type { AddressInfo, Socket } from 'node:net';
 /** A loopback proxy whose connections can be cut, refused or frozen. */
 export interface Proxy {
   readonly url: string;
-  /** Cuts what is open. */
+  /** Cuts the open connections. */
   cut(): void;
   /** Refuses new connections and cuts the open ones, until `mend`. */
   refuse(): void;
   mend(): void;
   /** Passes nothing in either direction while frozen, without closing. */
   freeze(): void;
-  /** The same for each connection as soon as it publishes, much as a broker does that is short of memory or disk. */
+  /** Freezes each connection as soon as it publishes, like a broker that is short of memory or disk. */
   freezePublishers(): void;
   thaw(): void;
-  /** Slips bytes to every client, as if its server had sent them. */
+  /** Sends bytes to every client as if they came from its server. */
   inject(bytes: Buffer): void;
   close(): Promise<void>;
 }
@@ -83,7 +83,7 @@ export async function proxyTo(target: string): Promise<Proxy> {
     },
     thaw: () => {
       freezingPublishers = false;
-      pairs.forEach(freeze); // piped twice, a line would say everything twice
+      pairs.forEach(freeze); // Unpipes first, because a socket that is piped twice would send everything twice.
       for (const [inner, outer] of pairs) {
         inner.pipe(outer);
         outer.pipe(inner);

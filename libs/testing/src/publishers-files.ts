@@ -1,13 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-/** A publisher's own file. They lie beside the project and not in it: undefined in a clone that lies beside none. */
+/** Returns the path of a publisher's data file. These files lie outside the repository, so it returns undefined if they are absent. */
 export function publishersFile(path: string): string | undefined {
   const file = fileURLToPath(new URL(`../../../../shared/data/${path}`, import.meta.url));
   return existsSync(file) ? file : undefined;
 }
 
-/** Columns of CTDC's records, with the value that a column holds where anything is recorded. */
+/** The columns of CTDC's records, each with the value that it holds when filled. */
 const CTDC_COLUMNS = {
   yearOfRegistration: '',
   gender: 'Woman',
@@ -40,7 +40,7 @@ const CTDC_COLUMNS = {
 };
 const CTDC_ROWS = 3_000;
 
-/** No row is empty, or another's twin: the first cells with a value spell its number in binary. */
+/** Returns invented CTDC records. No row is empty or a duplicate, because its first filled cells encode its number in binary. */
 export function inventedCtdcRecords(): string {
   const values = Object.values(CTDC_COLUMNS);
   const rows = Array.from({ length: CTDC_ROWS }, (_, row) => {
@@ -50,7 +50,10 @@ export function inventedCtdcRecords(): string {
   return [Object.keys(CTDC_COLUMNS).join(','), ...rows].join('\n');
 }
 
-/** 3,000 of CTDC's synthetic records (no real persons; cited in the docs), or as many invented ones in the same columns where its file is not there. */
+/**
+ * Returns 3,000 of CTDC's synthetic records (no real persons; cited in the docs). If that file is absent, returns as many invented ones
+ * with the same columns.
+ */
 export function ctdcRecords(): string {
   const file = publishersFile('ctdc/ctdc_v2025_north_america_reexpanded_3000.csv');
   return file === undefined ? inventedCtdcRecords() : readFileSync(file, 'utf8');

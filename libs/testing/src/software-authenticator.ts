@@ -10,15 +10,15 @@ interface Question {
 
 const sha256 = (data: string | Buffer): Buffer => createHash('sha256').update(data).digest();
 
-/** Flags of authenticator data: present, verified by the device, carries a new credential. */
+/** Flags of authenticator data: user present, user verified, and new credential included. */
 const PRESENT = 0x01;
 const VERIFIED = 0x04;
 const NEW_CREDENTIAL = 0x40;
 
-/** What a phone does for one passkey (WebAuthn, level 2), with a real key and real signatures. */
+/** Simulates a phone with one passkey (WebAuthn level 2), with a real key and real signatures. */
 export class SoftwareAuthenticator {
   readonly id = randomBytes(16);
-  /** Off: the device did not check who holds it. */
+  /** If false, the device did not verify its user. */
   verifiesUser = true;
   private readonly key: KeyObject;
   private readonly point: { readonly x: Buffer; readonly y: Buffer };

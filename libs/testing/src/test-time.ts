@@ -1,7 +1,10 @@
-/** A Monday morning. It lies in the past, so a test that mixes in the machine's date fails at once and not some day. */
+/**
+ * The fixed start time of tests, a Monday morning. It lies in the past, so a test that also uses the machine's date fails at once instead
+ * of on some later day.
+ */
 const START = Date.parse('2026-11-16T09:00:00Z');
 
-/** By spec file, because a worker loads this module once for all that it runs. */
+/** The clock offsets by spec file, because a worker loads this module only once for all the files that it runs. */
 const offsets = new Map<string | undefined, number>();
 
 /** What to add to the machine's time so that the current spec file started at the fixed instant. */

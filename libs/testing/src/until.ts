@@ -1,8 +1,11 @@
 const [SHORTEST_STEP_MS, LONGEST_STEP_MS] = [10, 250];
-/** Asking takes processor time from what is waited for: the next look comes after this share of the time that has gone by. */
+/** Polling takes processor time from the awaited work, so each pause is this fraction of the time already waited. */
 const STEP = 0.25;
 
-/** Waits until `condition` gives a value (not undefined, null or false) and returns it; fails after `timeoutMs` saying what it waited for. */
+/**
+ * Waits until `condition` returns a value other than undefined, null or false, and returns it. Fails after `timeoutMs` with a description
+ * of what it waited for.
+ */
 export async function until<T>(
   condition: () => Promise<T | undefined | null | false> | T | undefined | null | false,
   timeoutMs = 60_000,

@@ -1,14 +1,14 @@
 import { randomBytes } from 'node:crypto';
 import { createVhost, deleteVhost } from '../../../deploy/local/servers/rabbitmq.mjs';
 
-/** A virtual host of its own for one test file: queues of others are not in it. */
+/** A private virtual host for one test file, without other tests' queues. */
 export interface TestVhost {
   readonly url: string;
   readonly name: string;
   remove(): Promise<void>;
 }
 
-/** Makes one on the broker of the test run (TEST_AMQP_URL, TEST_RABBIT_CONTROL). */
+/** Creates a virtual host on the test run's broker (TEST_AMQP_URL, TEST_RABBIT_CONTROL). */
 export async function testVhost(): Promise<TestVhost> {
   const broker = process.env['TEST_AMQP_URL'];
   if (broker === undefined) throw new Error('TEST_AMQP_URL is not set: run tests through npm test or jest with its global set-up');

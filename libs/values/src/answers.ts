@@ -5,12 +5,12 @@ const YES_NO = wordTable({
   no: '0|0.0|false|no|n|unchecked|nein|falsch|non|faux|falso|nu|fals|jo|hayır|yanlış|нет|ложь|ні|хибність|لا',
 });
 
-/** A tick box or a yes/no answer. A doubted "no?" is not an answer; a doubted "yes?" counts, because it reports a risk. */
+/** Parses a tick box or a yes/no answer. "no?" counts as unanswered, but "yes?" counts as yes, because it reports a risk. */
 export function parseYesNo(text: string): boolean | undefined {
   const plain = plainText(text);
   if (/^[✓✔☑☒✅]\ufe0f?$/u.test(plain)) return true;
   if (plain === '☐') return false;
-  // Keys drop punctuation, which would turn 10 into 1.0.
+  // Checks numbers first. Lookup keys drop punctuation, so 10 would be mistaken for 1.0.
   if (/\d/.test(plain) && !/^[01]([.,]0)?\??$/.test(plain)) return undefined;
   const answer = YES_NO.get(textKey(plain));
   return answer === undefined || (answer === 'no' && isDoubted(text)) ? undefined : answer === 'yes';
@@ -31,7 +31,7 @@ const GENDERS = wordTable({
 /** A gender as the fact vocabulary names it. */
 export const parseGender = (text: string): string | undefined => (isDoubted(text) ? undefined : GENDERS.get(textKey(text)));
 
-/** Spanish registers write H (hombre) and M (mujer), French ones H (homme) and F. Beside an H, the letter M is ambiguous. */
+/** Spanish registers write H (hombre) and M (mujer), and French ones H (homme) and F. In a column with an H, the letter M is ambiguous. */
 export function genderLetters(column: readonly string[]): Readonly<Record<string, string>> {
   const letters = new Set(column.map(textKey));
   if (!letters.has('h')) return {};
@@ -50,7 +50,8 @@ const NOT_KNOWN = wordTable({
 });
 
 /**
- * Whether a cell says that its value is not known. `hasShortWords`: the column holds names or codes, so "n/a" counts but "NA" does not.
+ * Whether a cell says that its value is not known. With `hasShortWords`, the column holds names or codes, so "n/a" counts but "NA" does
+ * not.
  */
 export function isNotKnown(text: string, hasShortWords = false): boolean {
   if (text.length > 40) return false;
@@ -64,5 +65,5 @@ export function isNotKnown(text: string, hasShortWords = false): boolean {
 
 const NONE = wordTable({ none: 'none|nil|kein|keine|keiner|ohne|aucun|aucune|néant|sans|ninguno|ninguna|nu are|nuk ka|yok|немає|لا يوجد' });
 
-/** Whether a cell says that the person has no such thing, such as no telephone. */
+/** Whether a cell means "none", for example that the person has no telephone. */
 export const isNone = (text: string): boolean => NONE.has(textKey(text)) || parseYesNo(text) === false;

@@ -1,6 +1,6 @@
-import { alpha2Of, COUNTRIES, isCountryCode } from '@safeguard/contracts';
+import { alpha2Of, COUNTRIES, isCountryCode, LANGUAGES } from '@safeguard/contracts';
 import { NATIONALITIES, OTHER_NAMES, SHARED_NAMES } from './country-spellings.js';
-import { fold, INPUT_LANGUAGES, isDoubted, lazy, plainText } from './text.js';
+import { fold, isDoubted, lazy, plainText } from './text.js';
 
 const FILLERS = new Set(['the', 'of', 'and']);
 const ABBREVIATIONS: ReadonlyMap<string, string> = new Map([
@@ -18,12 +18,12 @@ export function countryWords(name: string): string[] {
 /** Ignores word order, so that "Korea, Republic of" equals "Republic of Korea". */
 export const countryKey = (name: string): string => countryWords(name).sort().join(' ');
 
-/** French and Spanish registers write the feminine form. */
+/** Returns a word with its feminine forms, which French and Spanish registers use. */
 const declined = (word: string): string[] => [word, `${word}e`, `${word}ne`, word.replace(/o?$/, 'a')];
 
 const countriesByName = lazy(() => {
   const names = new Map<string, readonly string[]>();
-  /** A later group overrides an earlier one. Within a group, a name of two countries is ambiguous. */
+  /** Adds a group of names, which overrides earlier groups. A name that two countries share within a group is ambiguous. */
   const addGroup = (entries: readonly (readonly [name: string, country: string])[]): void => {
     const group = new Map<string, Set<string>>();
     for (const [name, country] of entries) group.set(countryKey(name), (group.get(countryKey(name)) ?? new Set<string>()).add(country));
@@ -37,7 +37,7 @@ const countriesByName = lazy(() => {
       return COUNTRIES.map(([country]) => [display.of(country) ?? '', country] as const);
     });
   addGroup(listed(NATIONALITIES).flatMap(([word, country]) => declined(word).map((form) => [form, country] as const)));
-  addGroup([...INPUT_LANGUAGES, 'it', 'pt'].flatMap(inCldr));
+  addGroup([...LANGUAGES, 'it', 'pt'].flatMap(inCldr));
   addGroup([...inCldr('en'), ...COUNTRIES.map(([country, , name]) => [name, country] as const), ...listed(OTHER_NAMES)]);
   addGroup(SHARED_NAMES.flatMap(([countries, shared]) => countries.flatMap((country) => listed({ [country]: shared }))));
   names.delete('');
@@ -62,7 +62,7 @@ export function countriesMeant(text: string): readonly string[] {
   return halves === null ? [] : countriesMeant(halves[1] ?? '').filter((country) => countriesMeant(halves[2] ?? '').includes(country));
 }
 
-/** The ISO 3166-1 alpha-2 code of the one country that a text means. */
+/** Returns the ISO 3166-1 alpha-2 code of the country that a text names, or undefined unless exactly one country matches. */
 export function parseCountry(text: string): string | undefined {
   const countries = countriesMeant(text);
   return countries.length === 1 ? countries[0] : undefined;

@@ -1,4 +1,5 @@
-import { fold, INPUT_LANGUAGES, lazy, plainText } from './text.js';
+import { LANGUAGES } from '@safeguard/contracts';
+import { fold, lazy, plainText } from './text.js';
 
 export const DATE_ORDERS = ['day-first', 'month-first'] as const;
 export type DateOrder = (typeof DATE_ORDERS)[number];
@@ -6,7 +7,7 @@ export type DateOrder = (typeof DATE_ORDERS)[number];
 export interface ParsedDate {
   /** `YYYY-MM-DD`, or `YYYY-MM` or `YYYY` where the rest is not known. */
   readonly date: string;
-  /** What had to be assumed. The caller tells the user. */
+  /** What had to be assumed. The caller must tell the user. */
   readonly assumed?: 'century' | 'serial-number' | 'time-zone';
 }
 
@@ -15,7 +16,7 @@ export type DateResult = ParsedDate | { readonly problem: 'ambiguous' | 'not-a-d
 
 export interface DateOptions {
   readonly order?: DateOrder | undefined;
-  /** A year of two digits is the latest one up to this. Without it, such a year is not read. */
+  /** A two-digit year is read as the latest matching year up to this year. If this option is absent, two-digit years are rejected. */
   readonly latestYear?: number;
   /** Reads five digits as a spreadsheet's day number. */
   readonly serialNumbers?: boolean;
@@ -26,11 +27,14 @@ const TIME = /(?:t|,? )(\d\d?):(\d\d)(?::\d\d(?:[.,]\d+)?)?(?: ?[ap]m)?(?: ?(z|u
 const UNKNOWN_PART = /^(0{1,2}|x{2}|\?{2}|_{2})$/;
 const FILLERS = new Set(['de', 'del', 'of', 'the', 'st', 'nd', 'rd', 'th', 'er', 'г', 'года', 'р', 'року']);
 /** Arabic has different month names in the Levant and the Maghreb. */
-const LOCALES = [...INPUT_LANGUAGES, 'en-GB', 'de-AT', 'it', 'pt', 'ar-SY', 'ar-DZ', 'ar-MA'];
+const LOCALES = [...LANGUAGES, 'en-GB', 'de-AT', 'it', 'pt', 'ar-SY', 'ar-DZ', 'ar-MA'];
 
 const wordsOf = (text: string): string[] => text.match(/\p{L}+/gu) ?? [];
 
-/** Month names from CLDR, alone and as declined after a day. A name that means different months in two languages is left out. */
+/**
+ * Month names from CLDR, in their standalone form and as inflected after a day number. A name that means different months in two languages
+ * is omitted.
+ */
 const monthNames = lazy(() => {
   const months = new Map<string, number | undefined>([['mrz', 3]]);
   const add = (name: string, month: number): void =>
@@ -56,7 +60,7 @@ const monthNames = lazy(() => {
 const weekdays = lazy(
   () =>
     new Set(
-      INPUT_LANGUAGES.flatMap((locale) =>
+      LANGUAGES.flatMap((locale) =>
         (['long', 'short'] as const).flatMap((weekday) => {
           const format = new Intl.DateTimeFormat(locale, { weekday, timeZone: 'UTC' });
           return [1, 2, 3, 4, 5, 6, 7].map((day) => wordsOf(fold(format.format(Date.UTC(2001, 0, day)))).join(''));
@@ -87,7 +91,7 @@ function withMonthName(text: string, options: DateOptions): ParsedDate | undefin
     monthNames().get(words.join('')) ?? (weekdays().has(words[0] ?? '') ? monthNames().get(words.slice(1).join('')) : undefined);
   const [first = '', second, third] = text.match(/\d+/g) ?? [];
   if (month === undefined || third !== undefined) return undefined;
-  // "Apr 98" may be a year, "Apr 03" a day.
+  // In "Apr 98" the number may be a year, and in "Apr 03" a day.
   if (second === undefined) return dateOf(first, two(month));
   return first.length === 4 ? dateOf(first, two(month), second) : dateOf(second, two(month), first, options);
 }
@@ -135,7 +139,7 @@ export function parseDate(text: string, options: DateOptions = {}): DateResult {
   return dayFirst ?? monthFirst ?? NOT_A_DATE;
 }
 
-/** The only order in which a text is a date; undefined if it is one in both orders or in neither. */
+/** Returns the date order (day or month first) in which the text is a valid date. Undefined if it is valid in both orders or in neither. */
 export function requiredDateOrder(text: string): DateOrder | undefined {
   const readings = readingsOf(text, { latestYear: 2099 });
   const possible = DATE_ORDERS.filter((order) => readings[order] !== undefined);

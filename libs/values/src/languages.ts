@@ -1,13 +1,14 @@
-import { INPUT_LANGUAGES, isDoubted, lazy, plainText, textKey, wordTable } from './text.js';
+import { FURTHER_LANGUAGES, languageNamesIn, LANGUAGES } from '@safeguard/contracts';
+import { isDoubted, lazy, plainText, textKey, wordTable } from './text.js';
 
-/** Everyday names that CLDR lacks or gives otherwise. */
+/** Everyday names that CLDR lacks or spells differently. */
 const OTHER_NAMES = wordTable({
   bin: 'Edo|Edo (Bini)',
   bn: 'Bengali',
   fa: 'Farsi',
   ish: 'Esan|Ishan',
   mis: 'Other|Other language',
-  pcm: 'Nigerian Pidgin|Pidgin English',
+  pcm: 'Pidgin|Pidgin English|Nigerian Pidgin English|Naija|Naija Pidgin|Broken English|Pidgin-Englisch|Nigerianisches Pidgin-Englisch',
   prs: 'Dari',
   ro: 'Moldovan|Moldavian|Moldauisch|молдавский',
   rom: 'Romani|Romanes',
@@ -22,13 +23,16 @@ const longer = (codes: readonly string[]): string[] => codes.flatMap((code) => L
 const namesIn = (language: string): Intl.DisplayNames => new Intl.DisplayNames(language, { type: 'language', fallback: 'none' });
 const english = lazy(() => namesIn('en'));
 
-/** Each language by its CLDR names, including its own. A name of two languages maps to undefined. */
+/**
+ * Maps each language's CLDR names, including its name in the language itself, to its code. A name shared by two languages maps to
+ * undefined.
+ */
 const codesByName = lazy(() => {
   const short = longer(LETTERS);
   const codes = [...short, ...longer(short)].filter(
     (code) => english().of(code) !== undefined && Intl.getCanonicalLocales(code)[0] === code,
   );
-  const translated = INPUT_LANGUAGES.map(namesIn);
+  const translated = LANGUAGES.map(namesIn);
   const names = new Map<string, string | undefined>();
   for (const code of codes) {
     const own = code.length === 2 && Intl.DisplayNames.supportedLocalesOf(code).length > 0 ? [namesIn(code)] : [];
@@ -39,13 +43,15 @@ const codesByName = lazy(() => {
   }
   for (const code of codes) names.set(textKey(english().of(code) ?? ''), code);
   names.delete('');
+  // The names that the console shows must be read too.
+  for (const nameOf of LANGUAGES.map(languageNamesIn)) for (const code of FURTHER_LANGUAGES) names.set(textKey(nameOf(code)), code);
   return new Map([...names, ...OTHER_NAMES]);
 });
 
 export interface ParsedLanguage {
   /** ISO 639, with a script or region if the text had one. */
   readonly code: string;
-  /** It has the form of a code, but CLDR knows no such language. It may be a country code, such as MD. */
+  /** The text looks like a language code, but CLDR lists no such language. It may be a country code, such as MD. */
   readonly isUnlisted: boolean;
 }
 
@@ -57,7 +63,7 @@ export function parseLanguage(text: string): ParsedLanguage | undefined {
   const named = language?.length === 2 && script === undefined ? undefined : codesByName().get(textKey(plain));
   if (named !== undefined) return { code: named, isUnlisted: false };
   if (language === undefined) return undefined;
-  // "ron" and "rum" are `ro`, by which partners are matched.
+  // "ron" and "rum" become `ro`, the code by which partners are matched.
   const [canonical = language] = Intl.getCanonicalLocales(language);
   const parts = [
     canonical.length === 2 ? canonical : language,

@@ -3,8 +3,8 @@ import { plainText } from './text.js';
 const EXPONENT_FORM = /^(\d)(?:[.,](\d+))?e\+(\d{1,2})$/i;
 
 /**
- * An identifier or telephone number that a program has saved as a number: 4711.0 is 4711, and 4.711E+3 too.
- * Undefined where digits are lost, as in 2.004E+12. Any other text is returned as it is.
+ * Restores an identifier or telephone number that a program has saved as a number: 4711.0 and 4.711E+3 both become 4711. Returns undefined
+ * if digits are lost, as in 2.004E+12. Any other text is returned unchanged.
  */
 export function restoreDigits(text: string): string | undefined {
   const plain = plainText(text);

@@ -16,7 +16,7 @@ export function parseNumber(text: string, mark: DecimalMark): number | undefined
     .replaceAll('٬', ' ')
     .replace('٫', mark === 'point' ? '.' : ',');
   const [, sign = '', whole = '', fraction = '', exponent = ''] = FORMS[mark].exec(plain) ?? [];
-  // Nobody groups thousands before an exponent, so 4.137E+01 has a decimal point.
+  // Thousands are never grouped before an exponent, so 4.137E+01 has a decimal point.
   if ((whole === '' && fraction === '') || (exponent !== '' && /\D/.test(whole))) return undefined;
   const value = Number(`${sign}0${whole.replace(/\D/g, '')}.${fraction}0${exponent}`);
   return Number.isFinite(value) ? Number(value.toPrecision(12)) : undefined;
@@ -31,7 +31,7 @@ export function decimalMarkOf(column: readonly string[]): DecimalMark | undefine
   return read.every(({ point, comma }) => point === comma) ? 'point' : undefined;
 }
 
-/** A whole number in any spelling that has only one whole reading: 12.0, 1 200, 1,200. The text 1.000 has two. */
+/** Parses a whole number in any notation that can mean only one whole number: 12.0, 1 200, 1,200. The text 1.000 is ambiguous. */
 export function parseWholeNumber(text: string): number | undefined {
   const readings = new Set(DECIMAL_MARKS.map((mark) => parseNumber(text, mark)).filter((value) => Number.isInteger(value)));
   return readings.size === 1 && !text.includes('%') ? [...readings][0] : undefined;

@@ -1,7 +1,3 @@
-/** The console's languages, and German. Words are recognised in all of them, whatever language the user works in. */
-export const INPUT_LANGUAGES = ['en', 'de', 'fr', 'es', 'ro', 'sq', 'tr', 'ru', 'uk', 'ar'] as const;
-export type InputLanguage = (typeof INPUT_LANGUAGES)[number];
-
 const isAscii = (text: string): boolean => /^[ -~]*$/.test(text);
 
 /** The zero of the Arabic-Indic, Persian, Devanagari, Bengali, Thai and full-width digits. */
@@ -35,7 +31,7 @@ export function fold(text: string): string {
 /** Texts with the same key differ only in letter case, accents, spaces and punctuation. */
 export const textKey = (text: string): string => fold(text).replace(/[^\p{L}\p{N}]+/gu, '');
 
-/** Keys ignore punctuation, but "Nigeria?" is not an answer. */
+/** Whether a text contains a question mark. Lookup keys ignore punctuation, but "Nigeria?" must not be read as Nigeria. */
 export const isDoubted = (text: string): boolean => /[?¿؟？]/.test(text);
 
 /** A lookup by `textKey`, from each meaning's spellings separated by `|`. */

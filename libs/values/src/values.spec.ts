@@ -1,4 +1,4 @@
-import { COUNTRIES } from '@safeguard/contracts';
+import { COUNTRIES, LANGUAGES } from '@safeguard/contracts';
 import fc from 'fast-check';
 import * as values from './index.js';
 
@@ -42,7 +42,7 @@ describe('dates', () => {
     expect(values.parseDate(text)).toEqual({ problem: 'not-a-date' });
   });
 
-  test('a date that fits both orders needs its column, or the user, to decide', () => {
+  test('a date that is valid with day or month first is ambiguous, unless its column or the user determines the order', () => {
     expect(values.parseDate('03.04.1998')).toEqual({ problem: 'ambiguous' });
     expect(values.parseDate('04.04.1998')).toEqual({ date: '1998-04-04' });
     expect(values.parseDate('03/04/1998', { order: 'month-first' })).toEqual({ date: '1998-03-04' });
@@ -51,7 +51,7 @@ describe('dates', () => {
     expect(values.dateOrderOf(['23/11/1991', '11/23/1991'])).toBeUndefined();
   });
 
-  test('says what it had to assume', () => {
+  test('reports what it had to assume', () => {
     expect(values.parseDate('23.11.91', { latestYear: 2027 })).toEqual({ date: '1991-11-23', assumed: 'century' });
     expect(values.parseDate('23-Nov-09', { latestYear: 2027 })).toEqual({ date: '2009-11-23', assumed: 'century' });
     expect(values.parseDate('36122', { serialNumbers: true })).toEqual({ date: '1998-11-23', assumed: 'serial-number' });
@@ -64,7 +64,7 @@ describe('dates', () => {
       const text = new Intl.DateTimeFormat(locale, { dateStyle, timeZone: 'UTC' }).format(date);
       expect([text, values.parseDate(text, { order: 'day-first' })]).toEqual([text, { date: date.toISOString().slice(0, 10) }]);
     };
-    fc.assert(fc.property(day, fc.constantFrom(...values.INPUT_LANGUAGES), fc.constantFrom('medium', 'long'), isReadBack), {
+    fc.assert(fc.property(day, fc.constantFrom(...LANGUAGES), fc.constantFrom('medium', 'long'), isReadBack), {
       numRuns: 400,
     });
   });
@@ -84,14 +84,14 @@ test('the decimal mark is decided by the column', () => {
   expect(['12.0', '2,026', '1.000', '1.5'].map(values.parseWholeNumber)).toEqual([12, 2026, undefined, undefined]);
 });
 
-test('yes and no', () => {
+test('parses yes and no in several languages, and rejects unclear values', () => {
   for (const text of ['Yes', 'TRUE', 'ja.', 'Sí', 'Да', 'نعم', 'x', '✓', '1.0'])
     expect([text, values.parseYesNo(text)]).toEqual([text, true]);
   for (const text of ['NO', 'Nein', 'HAYIR', 'ні', '0']) expect([text, values.parseYesNo(text)]).toEqual([text, false]);
   for (const text of ['no?', 'maybe', '10', '-1']) expect([text, values.parseYesNo(text)]).toEqual([text, undefined]);
 });
 
-test('gender', () => {
+test('parses gender from words and letters in several languages', () => {
   expect(['Female', 'W', 'жен.', 'Männlich', 'divers', 'F?'].map(values.parseGender)).toEqual([
     ...['feminine', 'feminine', 'feminine', 'masculine', 'non-conforming', undefined],
   ]);
@@ -99,7 +99,7 @@ test('gender', () => {
   expect(values.genderLetters(['F', 'M'])).toEqual({});
 });
 
-test('"not known" is never taken from a name or a country code', () => {
+test('a name or a country code is never read as "not known"', () => {
   for (const text of ['n/a', 'Unknown', 'k. A.', '–', '?', 'н/д']) expect([text, values.isNotKnown(text, true)]).toEqual([text, true]);
   for (const text of ['NA', 'Nan', '#N/A', '??????']) expect([text, values.isNotKnown(text, true)]).toEqual([text, false]);
   expect(values.isNotKnown('NA')).toBe(true);
@@ -114,13 +114,13 @@ describe('countries', () => {
     expect(values.parseCountry(text)).toBe(country);
   });
 
-  test('ambiguous, doubted and misspelt names mean no single country', () => {
+  test('ambiguous names, misspelt names and names with a question mark resolve to no single country', () => {
     expect(values.countriesMeant('Congo')).toEqual(['CD', 'CG']);
     for (const text of ['Nigeria?', 'Nigera', 'No', 'Niger (NG)', 'Mali;5'])
       expect([text, values.countriesMeant(text)]).toEqual([text, []]);
   });
 
-  test.each(values.INPUT_LANGUAGES)('no name in %s is read as another country', (language) => {
+  test.each(LANGUAGES)('no name in %s is read as another country', (language) => {
     const names = new Intl.DisplayNames(language, { type: 'region' });
     expect(COUNTRIES.filter(([code]) => !values.countriesMeant(names.of(code)!).includes(code))).toEqual([]);
   });
@@ -128,6 +128,7 @@ describe('countries', () => {
 
 test.each([
   ...Object.entries({ Edo: 'bin', Romanian: 'ro', română: 'ro', Französisch: 'fr', русский: 'ru', Yoruba: 'yo' }),
+  ...['Pidgin', 'Naija', 'Pidgin-Englisch', 'Nigerianisches Pidgin', 'pixhin nigerian', 'pcm'].map((name) => [name, 'pcm']),
   ...Object.entries({ RO: 'ro', ron: 'ro', pt_br: 'pt-BR', 'sr-latn': 'sr-Latn', ish: 'ish' }),
 ])('the language %s is %s', (text, code) => {
   expect(values.parseLanguage(text)).toEqual({ code, isUnlisted: false });
@@ -149,7 +150,7 @@ test.each([
   expect(values.parsePhones(text)).toEqual(phones);
 });
 
-test('lost digits and letters are noticed', () => {
+test('digits and letters lost in saving a file are detected', () => {
   expect(['2.004E+12', '4.711E+03', '4711.0', '007', '12E5'].map(values.restoreDigits)).toEqual([undefined, '4711', '4711', '007', '12E5']);
   expect(['??????', '?tefan', 'RenÃ©', 'René', 'Åsa', 'Ana?'].map(values.hasLostLetters)).toEqual([true, true, true, false, false, false]);
 });

@@ -1,14 +1,14 @@
 import { caseNumberOf } from '@safeguard/contracts';
 import { inFullRun, until } from '@safeguard/testing';
 import type { Locator } from 'playwright-core';
-import { baselineCase, caseOf, dayFrom, inState, registered } from '../../e2e/cases.js';
-import { barriers, show, tracesOf } from '../browser.js';
-import { clicksOn, inLongList, saying } from '../hands.js';
-import { awaitingSupport, endsThePlan, letIn, OF_A_PERSON, PHONE, stops } from './support.js';
+import { baselineCase, caseOf, dayFrom, waitForState, registerCase } from '../../e2e/cases.js';
+import { accessibilityViolations, show, tracesOf } from '../browser.js';
+import { countClicks, inLongList, textOf } from '../interactions.js';
+import { awaitingSupport, withdrawReturn, grantAccess, PERSONAL_DATA, PHONE, stopReturn } from './support.js';
 import type { Scene } from './support.js';
 import { nextStep, openTab } from '../case-tabs.js';
 
-/** Records a document of their own that speaks for the return, and goes on to the answers. */
+/** Records a favourable document that the user issued, and continues to the findings. */
 async function writesDocument(found: Locator, document: string, today: string): Promise<void> {
   await found.getByLabel('Record a document').selectOption({ label: document });
   await found.getByLabel('What is the document’s finding?').selectOption('favourable');
@@ -26,9 +26,9 @@ export function participantJourneys(scene: () => Scene): void {
   });
 
   inFullRun('an officer invites a guardian to one case', async () => {
-    const caseRef = await awaitingSupport(consoles.mesh);
+    const caseRef = await awaitingSupport(consoles.system);
     const mistyped = { userId: 'https://login.example|konard', role: 'counsellor' };
-    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, mistyped)).status).toBe(201);
+    expect((await consoles.system.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, mistyped)).status).toBe(201);
     const page = await consoles.at('olga.officer', `/returns/${caseRef}`);
     const nobodys = page.getByRole('listitem').filter({ hasText: /konard.*Has not signed in yet/ });
     await nobodys.getByRole('button', { name: 'Revoke access' }).click();
@@ -42,26 +42,26 @@ export function participantJourneys(scene: () => Scene): void {
     await form.getByLabel('Role', { exact: true }).selectOption('guardian');
     await form.getByLabel('Their organisation').fill('guardians');
     await form.getByLabel('Work e-mail address').fill('gina@guardians.example');
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await form.getByRole('button', { name: 'Send the link' }).click();
     await page.getByText('sent to this address only.').waitFor();
-    expect(await consoles.mesh.mail.textTo('gina@guardians.example')).toContain('/invitation/');
+    expect(await consoles.system.mail.textTo('gina@guardians.example')).toContain('/invitation/');
   });
 
   test('a lawyer records and withdraws consent, and opens the identity', async () => {
-    const caseRef = await awaitingSupport(consoles.mesh);
-    const invited = { userId: `${consoles.mesh.signInIssuer}|rita.representative`, role: 'representative' };
-    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited)).status).toBe(201);
+    const caseRef = await awaitingSupport(consoles.system);
+    const invited = { userId: `${consoles.system.signInIssuer}|rita.representative`, role: 'representative' };
+    expect((await consoles.system.send('olga.officer', 'post', `/api/returns/${caseRef}/access`, invited)).status).toBe(201);
     const page = await consoles.at('rita.representative', `/returns/${caseRef}/tasks`);
-    const says = (word: string) => page.getByRole('button', { name: `${word}: Disclosing identity to the monitor` });
-    await says('Gives consent').click();
+    const consentButton = (label: string) => page.getByRole('button', { name: `${label}: Disclosing identity to the monitor` });
+    await consentButton('Gives consent').click();
     await page.getByText('First select the language in which it was explained.').waitFor();
     await page.getByLabel('In which language was it explained?').selectOption('Vietnamese');
-    await says('Gives consent').click();
-    await says('Gives consent').waitFor({ state: 'detached' });
-    await says('Refuses or withdraws').click();
-    await says('Gives consent').waitFor();
-    const languages = await consoles.mesh.rows(
+    await consentButton('Gives consent').click();
+    await consentButton('Gives consent').waitFor({ state: 'detached' });
+    await consentButton('Refuses or withdraws').click();
+    await consentButton('Gives consent').waitFor();
+    const languages = await consoles.system.rows(
       'intake',
       `SELECT DISTINCT language FROM consent JOIN planned_return USING (return_id)
         WHERE case_ref = $1 AND code = 'CN-06' AND language IS NOT NULL`,
@@ -69,41 +69,36 @@ export function participantJourneys(scene: () => Scene): void {
     );
     expect(languages).toEqual([{ language: 'vi' }]);
     await page.route('**/consents', (route) => route.fulfill({ status: 201, json: { wordsLost: true } }));
-    await says('Refuses or withdraws').click();
+    await consentButton('Refuses or withdraws').click();
     await page.getByText(/^The refusal is recorded, but/).waitFor();
     await openTab(page, 'overview');
     await page.getByRole('button', { name: 'Show identity' }).click();
     await page.getByText('Name: Invented').waitFor();
-    expect(await barriers(page)).toEqual([]);
-    expect(await tracesOf(page)).not.toMatch(OF_A_PERSON);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    expect(await tracesOf(page)).not.toMatch(PERSONAL_DATA);
   });
 
   inFullRun('a lawyer follows a case until access is revoked', async () => {
-    const invited = { userId: `${consoles.mesh.signInIssuer}|rita.representative`, role: 'representative' };
+    const invited = { userId: `${consoles.system.signInIssuer}|rita.representative`, role: 'representative' };
     const page = await consoles.at('rita.representative');
-    const other = await awaitingSupport(consoles.mesh);
-    await letIn(consoles, other, ['rita.representative', 'representative']);
+    const other = await awaitingSupport(consoles.system);
+    await grantAccess(consoles, other, ['rita.representative', 'representative']);
     await show(page, `/returns/${other}`);
     await page.getByText('Awaiting confirmation of support at the destination.').waitFor();
-    // Nobody promised what the person declined: not in the case, and not in the report for the court.
+    // A service that the person declined is not shown as confirmed.
     const declined = { service: 'SV-16', choice: 'declined-after-counselling', document: 'Form 7 of the file' };
-    expect((await consoles.mesh.send('olga.officer', 'post', `/api/returns/${other}/service-choices`, declined, 1)).status).toBe(200);
+    expect((await consoles.system.send('olga.officer', 'post', `/api/returns/${other}/service-choices`, declined, 1)).status).toBe(200);
     await openTab(page, 'support');
     await page.getByRole('row', { name: 'Legal aid Declined by the person' }).waitFor();
-    const report = await consoles.at('olga.officer', `/returns/${other}/report`);
-    await report
-      .getByRole('listitem')
-      .filter({ hasText: /^Legal aid: declined by the person$/ })
-      .waitFor();
     await openTab(page, 'overview');
-    // What others do to the case she has open is told to her, and to nobody who was not let into it.
-    await stops(await consoles.at('mona.monitor', `/returns/${other}`));
+    // The lawyer is notified of other users' actions on the open case. Users without access to it are not.
+    await stopReturn(await consoles.at('mona.monitor', `/returns/${other}`));
     await page.getByText('This return is on hold.').waitFor();
-    await endsThePlan(page);
+    await withdrawReturn(page);
     const ended = page.getByText('The return was withdrawn before departure.').first();
     await ended.waitFor();
 
-    // Nothing old passes for what is true now; and what she may see no longer goes from her screen.
+    // Stale data is marked as such, and a case disappears from the screen once access is revoked.
     const returnsToTab = () => page.evaluate("document.dispatchEvent(new Event('visibilitychange', { bubbles: true }))");
     const old = page.getByText('The information shown may be out of date.');
     const isDown = { status: 503, json: { type: '/problems/service-unavailable', title: 'Unavailable', status: 503 } };
@@ -111,76 +106,78 @@ export function participantJourneys(scene: () => Scene): void {
     await returnsToTab();
     await old.first().waitFor();
     expect(await ended.isVisible()).toBe(true);
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.unrouteAll();
     await returnsToTab();
     await old.first().waitFor({ state: 'detached' });
     const access = `/api/returns/${other}/access/end`;
-    expect((await consoles.mesh.send('sara.senior', 'post', access, invited)).status).toBeLessThan(300);
+    expect((await consoles.system.send('sara.senior', 'post', access, invited)).status).toBeLessThan(300);
     await returnsToTab();
     await ended.waitFor({ state: 'detached' });
   });
 
   test('an identifier records the decision that unblocks a return', async () => {
-    const { mesh } = consoles;
-    const client = await registered(
-      mesh,
-      baselineCase(mesh, { facts: { identificationStatus: 'reasonable-grounds', reflectionStatus: 'running' }, without: ['EV-07'] }),
+    const { system } = consoles;
+    const client = await registerCase(
+      system,
+      baselineCase(system, { facts: { identificationStatus: 'reasonable-grounds', reflectionStatus: 'running' }, without: ['EV-07'] }),
     );
-    await inState(mesh, client, 'blocked');
+    await waitForState(system, client, 'blocked');
     const page = await consoles.at('ida.identifier', '/returns');
     const link = page.getByRole('link', { name: new RegExp(caseNumberOf(client)) });
     await page.getByText('These cases are invented, so you can try anything.').waitFor();
     await inLongList(link, 'click');
     await nextStep(page).click();
     const found = page.getByRole('region', { name: 'Your findings' });
-    await writesDocument(found, 'Victim identification decision', dayFrom(mesh, 0));
+    await writesDocument(found, 'Victim identification decision', dayFrom(system, 0));
     await found.getByRole('combobox', { name: 'Victim identification status' }).selectOption('Confirmed');
     await found.getByRole('combobox', { name: 'Recovery and reflection period' }).selectOption('Ended');
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await found.getByRole('button', { name: 'Save the answers' }).click();
-    await inState(mesh, client, 'awaiting-support');
+    await waitForState(system, client, 'awaiting-support');
     await openTab(page, 'overview');
-    await page.getByText(saying('case:answer.awaiting-support')).waitFor();
+    await page.getByText(textOf('case:answer.awaiting-support')).waitFor();
   });
 
   test('a counsellor records counselling and a guardian objects', async () => {
-    const { mesh } = consoles;
-    const client = await registered(mesh, baselineCase(mesh, { without: ['EV-13'] }));
-    await letIn(consoles, client, ['konrad.counsellor', 'counsellor'], ['gabor.guardian', 'guardian']);
+    const { system } = consoles;
+    const client = await registerCase(system, baselineCase(system, { without: ['EV-13'] }));
+    await grantAccess(consoles, client, ['konrad.counsellor', 'counsellor'], ['gabor.guardian', 'guardian']);
     const counsellor = await consoles.at('konrad.counsellor', `/returns/${client}/tasks`);
-    await writesDocument(counsellor.getByRole('region', { name: 'Your findings' }), 'Independent counselling record', dayFrom(mesh, 0));
-    expect((await caseOf(mesh, client)).body.evidence).toContainEqual(expect.objectContaining({ kind: 'EV-13', issuerRole: 'counsellor' }));
+    await writesDocument(counsellor.getByRole('region', { name: 'Your findings' }), 'Independent counselling record', dayFrom(system, 0));
+    expect((await caseOf(system, client)).body.evidence).toContainEqual(
+      expect.objectContaining({ kind: 'EV-13', issuerRole: 'counsellor' }),
+    );
 
     const guardian = await consoles.at('gabor.guardian', `/returns/${client}`);
     await guardian.getByRole('button', { name: 'Lodge the objection' }).click();
     await guardian.getByLabel('Grounds (do not enter names)').fill('Nobody has asked the child where she wants to live.');
     await guardian.getByRole('button', { name: 'Lodge the objection' }).click();
     await guardian.getByText('Your objection is recorded.').waitFor();
-    expect((await caseOf(mesh, client)).body.reasons).toContain('G-07');
+    expect((await caseOf(system, client)).body.reasons).toContain('G-07');
   });
 
   inFullRun('a counsellor records pressure and pre-departure answers, and a guardian ends the plan', async () => {
-    const { mesh } = consoles;
-    const client = await registered(
-      mesh,
-      baselineCase(mesh, { facts: { boundByOath: 'unknown', threatsReceived: 'yes' }, without: ['EV-13'] }),
+    const { system } = consoles;
+    const client = await registerCase(
+      system,
+      baselineCase(system, { facts: { boundByOath: 'unknown', threatsReceived: 'yes' }, without: ['EV-13'] }),
     );
-    await letIn(consoles, client, ['konrad.counsellor', 'counsellor'], ['gabor.guardian', 'guardian']);
+    await grantAccess(consoles, client, ['konrad.counsellor', 'counsellor'], ['gabor.guardian', 'guardian']);
     const page = await consoles.at('konrad.counsellor', `/returns/${client}/tasks`);
     const found = page.getByRole('region', { name: 'Your findings' });
-    await writesDocument(found, 'Independent counselling record', dayFrom(mesh, 0));
+    await writesDocument(found, 'Independent counselling record', dayFrom(system, 0));
     await found.getByLabel('Signs of coercion').selectOption('yes');
     await found.getByRole('checkbox', { name: /^I confirm this finding: .*[Tt]hreat/ }).check();
     await found.getByRole('checkbox', { name: /^This has recurred or worsened: .*[Tt]hreat/ }).check();
-    // That nobody knows is theirs to say too.
+    // The counsellor can also record that a fact is unknown.
     const oath = 'Bound by an oath or ritual';
     await found.getByLabel('Other information').selectOption({ label: oath });
     await found.getByRole('checkbox', { name: 'Asked, but not known' }).first().check();
-    expect(await barriers(page)).toEqual([]);
-    // What an officer says meanwhile is read first, also by whoever has looked something up elsewhere.
-    const { revision } = (await caseOf(mesh, client)).body;
-    await mesh.send('omar.officer', 'patch', `/api/returns/${client}`, { facts: { otherDebts: 'yes' } }, revision as number);
+    expect(await accessibilityViolations(page)).toEqual([]);
+    // An officer's concurrent change must be read first, even after a visit to another screen.
+    const { revision } = (await caseOf(system, client)).body;
+    await system.send('omar.officer', 'patch', `/api/returns/${client}`, { facts: { otherDebts: 'yes' } }, revision as number);
     await found.getByText('This case changed while you were editing').waitFor();
     await show(page, '/alerts');
     await show(page, `/returns/${client}/tasks`);
@@ -188,16 +185,16 @@ export function participantJourneys(scene: () => Scene): void {
     await found.getByRole('button', { name: 'Record your findings' }).click();
     await found.getByRole('button', { name: 'Save the answers' }).click();
     await found.getByRole('button', { name: 'Record your findings' }).waitFor();
-    const { body } = await caseOf(mesh, client);
+    const { body } = await caseOf(system, client);
     expect(body.facts).toMatchObject({ coercionSigns: 'yes', assessmentStatus: 'outdated' });
-    const unsaid = await mesh.send(
+    const retraction = await system.send(
       'omar.officer',
       'patch',
       `/api/returns/${client}`,
       { facts: { threatsReceived: 'no' } },
       body.revision as number,
     );
-    expect(unsaid.body.errors).toMatchObject([{ rule: 'warned-of' }]);
+    expect(retraction.body.errors).toMatchObject([{ rule: 'warned-of' }]);
     expect(body.asked).toMatchObject([{ fact: 'boundByOath', whose: 'counsellor' }]);
     await found.getByRole('button', { name: 'Record your findings' }).click();
     await found.getByText(/^Asked on .*: not known\.$/).waitFor();
@@ -209,12 +206,12 @@ export function participantJourneys(scene: () => Scene): void {
     await page.getByRole('button', { name: 'Record the choice' }).click();
     await page.getByText('The choice is recorded.').waitFor();
     await openTab(page, 'overview');
-    await stops(page);
+    await stopReturn(page);
 
-    // Shortly before the journey the counsellor asks each of them once more, and hears it if they change their mind.
-    const day = dayFrom(mesh, 1);
-    const { persons, ...family } = baselineCase(mesh) as { persons: object[] };
-    const leaving = await registered(mesh, {
+    // Shortly before departure the counsellor asks each traveller again, and records any change of mind.
+    const day = dayFrom(system, 1);
+    const { persons, ...family } = baselineCase(system) as { persons: object[] };
+    const leaving = await registerCase(system, {
       ...family,
       persons: [...persons, { role: 'accompanying', relation: 'child', ageBand: '0-11', bestInterestsOutcome: 'against-return' }],
       companionsKnown: true,
@@ -224,8 +221,8 @@ export function participantJourneys(scene: () => Scene): void {
     const times = { departsLocal: `${day}T10:00`, departsZone: 'UTC', arrivesLocal: `${day}T12:00`, arrivesZone: 'UTC' };
     const way = { from: 'Vienna', fromCountry: 'AT', to: 'Tirana', toCountry: 'AL', toRegion: 'AL-11' };
     const legs = [{ ...way, carrier: 'XX 123', ...times, contact }];
-    expect((await mesh.send('olga.officer', 'post', '/api/journeys', { legs, returns: [leaving] })).status).toBe(201);
-    await letIn(consoles, leaving, ['konrad.counsellor', 'counsellor'], ['gabor.guardian', 'guardian']);
+    expect((await system.send('olga.officer', 'post', '/api/journeys', { legs, returns: [leaving] })).status).toBe(201);
+    await grantAccess(consoles, leaving, ['konrad.counsellor', 'counsellor'], ['gabor.guardian', 'guardian']);
     await show(page, `/returns/${leaving}/tasks`);
     const asked = page.getByRole('region', { name: 'Pre-departure checks' });
     await asked
@@ -239,14 +236,14 @@ export function participantJourneys(scene: () => Scene): void {
     await asked.getByRole('button', { name: 'Save the checks' }).click();
     await asked.getByText('Last answer: Yes').waitFor();
     await asked.getByText('Last answer: No').waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     expect(await asked.getByText('Last answer: Yes').count()).toBe(1);
 
     const phone = await consoles.at('gabor.guardian', `/returns/${client}`, { ...PHONE, language: 'ar' });
-    expect(await barriers(phone)).toEqual([]);
+    expect(await accessibilityViolations(phone)).toEqual([]);
     const guardian = await consoles.at('gabor.guardian', `/returns/${client}`);
     await openTab(guardian, 'review');
-    // Whoever stands by somebody reads why the return is held up.
+    // The guardian can read why the return is blocked.
     const freeChoice = guardian.getByRole('button', { name: /^Freedom from coercion/ });
     await guardian.emulateMedia({ media: 'print' });
     await freeChoice.waitFor();
@@ -262,29 +259,29 @@ export function participantJourneys(scene: () => Scene): void {
     await guardian.getByRole('button', { name: 'Lodge the objection' }).click();
     await guardian.getByText('Your objection is recorded.').waitFor();
 
-    // What was found about the child is none of the mother's.
+    // Findings about the child do not apply to the mother.
     await show(guardian, `/returns/${leaving}/tasks`);
     await guardian.getByRole('button', { name: 'Record your findings' }).click();
     const finding = 'Outcome of the best interests determination';
     await guardian.getByText(`Child, 0-11 · ${finding}: Against return`).waitFor();
     expect(await guardian.getByLabel(finding).count()).toBe(0);
 
-    // A case with a child is an alert to monitors: they arrive where it stands, and take it on with one click.
+    // A case with a child alerts the monitors. They start on the alert list and acknowledge it with one click.
     const monitor = await consoles.at('mona.monitor', '/');
     const waiting = monitor.getByRole('button', { name: /^Acknowledge/ });
     await waiting.first().waitFor();
-    const clicks = await clicksOn(monitor);
+    const clicks = await countClicks(monitor);
     const taken = monitor.waitForResponse((answer) => answer.url().endsWith('/acknowledgement') && answer.ok());
     await Promise.all([taken, waiting.first().click()]);
     expect(await clicks()).toBe(1);
 
-    // A new one comes in by itself, and rings only for whoever asked for that.
+    // A new alert appears without a reload, and plays a sound only if the user enabled that.
     await monitor.evaluate(`globalThis.rung = 0;
       globalThis.AudioContext = class extends AudioContext { constructor() { super(); globalThis.rung += 1; } }`);
     const rung = (): Promise<number> => monitor.evaluate<number>('globalThis.rung');
     const comes = async (): Promise<void> => {
-      // A stated legal bar: an alert of lower severity would be listed below all others, out of sight.
-      const newest = await registered(mesh, baselineCase(mesh, { facts: { asylumStatus: 'pending' } }));
+      // Uses a legal bar, because a less severe alert would be listed last and out of view.
+      const newest = await registerCase(system, baselineCase(system, { facts: { asylumStatus: 'pending' } }));
       await inLongList(monitor.getByRole('link', { name: new RegExp(caseNumberOf(newest)) }).first(), 'waitFor');
     };
     await comes();
@@ -294,7 +291,7 @@ export function participantJourneys(scene: () => Scene): void {
     await until(async () => (await rung()) > 0);
 
     await openTab(guardian, 'overview');
-    await endsThePlan(guardian);
-    await inState(mesh, leaving, 'withdrawn');
+    await withdrawReturn(guardian);
+    await waitForState(system, leaving, 'withdrawn');
   });
 }

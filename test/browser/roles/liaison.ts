@@ -1,9 +1,9 @@
 import { inFullRun, until } from '@safeguard/testing';
 import type { Page } from 'playwright-core';
-import { baselineCase, firstVisitDue, inState, registered, requestFor, takenAway } from '../../e2e/cases.js';
-import { barriers } from '../browser.js';
-import { inLongList } from '../hands.js';
-import { awaitingSupport, reports } from './support.js';
+import { baselineCase, makeFirstVisitDue, waitForState, registerCase, requestFor, recordEarlyRemoval } from '../../e2e/cases.js';
+import { accessibilityViolations } from '../browser.js';
+import { inLongList } from '../interactions.js';
+import { awaitingSupport, sendFollowUpReport } from './support.js';
 import type { Scene } from './support.js';
 
 const TO_VILLAGE = { facts: { destinationCountry: 'GE', destinationRegion: 'GE-TB', languages: ['ka', 'en'] } } as const;
@@ -15,23 +15,24 @@ export function liaisonJourneys(scene: () => Scene): void {
   });
 
   test('a liaison confirms for a partner without an account', async () => {
-    const { id } = await requestFor(consoles.mesh, await awaitingSupport(consoles.mesh, TO_VILLAGE), 'leo.liaison');
+    const { id } = await requestFor(consoles.system, await awaitingSupport(consoles.system, TO_VILLAGE), 'leo.liaison');
     const page = await consoles.at('leo.liaison', '/requests');
     await inLongList(page.locator(`a[href^="/requests/${id}"]`), 'click');
     await page.getByLabel('Who at the partner responded?').fill('The head of the house');
     await page.getByLabel('Number you called').fill('+995 32 0000000');
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Confirm all services' }).click();
     await page.getByText('This confirmation becomes valid once a second person has called the partner back.').waitFor();
   });
 
   inFullRun('lists alerts by severity, filters them and prints them all', async () => {
     // The legal bar is the most severe alert, but not the latest. The others make the list longer than a small window.
-    const { mesh } = consoles;
-    await inState(mesh, await registered(mesh, baselineCase(mesh, { facts: { asylumStatus: 'pending' } })), 'blocked');
-    await Promise.all(Array.from({ length: 7 }, () => awaitingSupport(mesh)));
+    const { system } = consoles;
+    await waitForState(system, await registerCase(system, baselineCase(system, { facts: { asylumStatus: 'pending' } })), 'blocked');
+    await Promise.all(Array.from({ length: 7 }, () => awaitingSupport(system)));
     const monitor = await consoles.at('mona.monitor', '/alerts');
-    await monitor.setViewportSize({ width: 1_200, height: 8_000 }); // however many graver ones earlier tests have left
+    // The window is tall enough for any more severe alerts left by earlier tests.
+    await monitor.setViewportSize({ width: 1_200, height: 8_000 });
     await monitor.getByText('A return was registered').first().waitFor();
     // Each case is placed by its most severe alert.
     const severities = await monitor.getByRole('list', { name: 'Alerts' }).locator('.alert:first-child .status').allInnerTexts();
@@ -44,7 +45,7 @@ export function liaisonJourneys(scene: () => Scene): void {
     });
     await monitor.getByLabel('Minimum severity').selectOption('info');
 
-    // Only what is near the window is in the page; on paper nobody scrolls.
+    // The list renders only the rows near the viewport, but printing must include all of them.
     const rows = monitor.getByRole('list', { name: 'Alerts' }).getByRole('listitem');
     await monitor.setViewportSize({ width: 1_200, height: 100 });
     await until(async () => (await rows.count()) < severities.length);
@@ -54,9 +55,9 @@ export function liaisonJourneys(scene: () => Scene): void {
   });
 
   inFullRun('a second liaison verifies a confirmation by telephone', async () => {
-    const { mesh } = consoles;
-    const client = await awaitingSupport(mesh, TO_VILLAGE);
-    const { id } = await requestFor(mesh, client, 'leo.liaison');
+    const { system } = consoles;
+    const client = await awaitingSupport(system, TO_VILLAGE);
+    const { id } = await requestFor(system, client, 'leo.liaison');
     const telephoned = async (page: Page): Promise<void> => {
       await page.getByLabel('Who at the partner responded?').fill('The head of the house');
       await page.getByLabel('Number you called').fill('+995 32 0000000');
@@ -68,18 +69,18 @@ export function liaisonJourneys(scene: () => Scene): void {
     const second = await consoles.at('lena.liaison', `/requests/${id}`);
     await second.getByRole('button', { name: 'Verified by call-back' }).click();
     await second.getByText('Confirmed', { exact: true }).waitFor();
-    await inState(mesh, client, 'ready-for-decision');
+    await waitForState(system, client, 'ready-for-decision');
 
-    await takenAway(mesh, client);
+    await recordEarlyRemoval(system, client);
     await first.reload();
     await telephoned(first);
     await first.getByRole('button', { name: 'Arrived safely' }).click();
     await first.getByText('Thank you. It has been recorded.').waitFor();
-    await firstVisitDue(mesh, client);
+    await makeFirstVisitDue(system, client);
     await first.reload();
     await first.getByRole('region', { name: 'Follow-ups' }).getByRole('link').first().click();
     await first.getByRole('group', { name: /^You are responding on behalf of a partner: ./ }).waitFor();
     await telephoned(first);
-    await reports(first);
+    await sendFollowUpReport(first);
   });
 }

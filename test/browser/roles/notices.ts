@@ -3,11 +3,11 @@ import { randomUUID } from 'node:crypto';
 import { until } from '@safeguard/testing';
 import type { Page } from 'playwright-core';
 import { show } from '../browser.js';
-import { saying } from '../hands.js';
-import { checkStep, fitsOnPhone } from '../looking.js';
+import { textOf } from '../interactions.js';
+import { checkStep, expectFitsOnPhone } from '../page-checks.js';
 import type { Scene } from './support.js';
 
-/** Ids are ordered by time, so each of these is newer than the one before. */
+/** Builds an alert. Ids are ordered by time, so a higher number gives a newer alert. */
 const alertOf = (number: number, fields: object = {}) => ({
   ...{ alertId: `z${String(number)}`, caseRef: randomUUID(), code: 'AL-43', severity: 'critical', state: 'open', reasons: [], count: 1 },
   ...{ raisedAt: '2027-03-01T12:00:00.000Z', country: null, dueAt: null, acknowledgeBy: null, acknowledgedOrganisation: null },
@@ -28,12 +28,12 @@ async function withAlerts(page: Page, items: readonly object[]): Promise<void> {
 }
 
 export function noticeJourneys(scene: () => Scene): void {
-  test('a pop-up alert names its case, and gives way to a form field or another page without being lost', async () => {
+  test('a pop-up alert names its case, and makes room for a form field or another page without being lost', async () => {
     const page = await scene().consoles.signIn('sara.senior', '/returns');
     const items: object[] = [];
     await withAlerts(page, items);
     const popUp = page.locator('.news');
-    const count = page.getByRole('link', { name: saying('alerts:notice.count') });
+    const count = page.getByRole('link', { name: textOf('alerts:notice.count') });
     const raise = async (): Promise<void> => {
       const alert = alertOf(items.length);
       items.push(alert);
@@ -50,7 +50,7 @@ export function noticeJourneys(scene: () => Scene): void {
     };
     await raise();
     await checkStep(page, 'pop-up-alert');
-    await fitsOnPhone(page, 'pop-up alert');
+    await expectFitsOnPhone(page, 'pop-up alert');
     await page.getByRole('main').locator('input:visible').first().focus();
     await popUp.waitFor({ state: 'detached' });
     await raise();
@@ -61,14 +61,14 @@ export function noticeJourneys(scene: () => Scene): void {
     await count.waitFor({ state: 'detached' });
   });
 
-  test('an escalated alert calls its deadline a new one', async () => {
+  test('an escalated alert labels its deadline as new', async () => {
     const page = await scene().consoles.at('mona.monitor', '/alerts');
-    await withAlerts(page, [alertOf(0, { escalatedTo: 'monitor-lead', acknowledgeBy: '2027-03-01T14:00:00.000Z' })]);
-    await page.getByText(saying('alerts:escalated.until')).waitFor();
+    await withAlerts(page, [alertOf(0, { escalates: true, escalatedTo: 'monitor-lead', acknowledgeBy: '2027-03-01T14:00:00.000Z' })]);
+    await page.getByText(textOf('alerts:escalated.until')).waitFor();
     expect(
       await page
-        .getByText(saying('alerts:escalated'))
-        .or(page.getByText(saying('alerts:acknowledge-by')))
+        .getByText(textOf('alerts:escalated.at-once'))
+        .or(page.getByText(textOf('alerts:acknowledge-by')))
         .count(),
     ).toBe(0);
     await page.context().close();
@@ -77,7 +77,7 @@ export function noticeJourneys(scene: () => Scene): void {
   test('“No connection” appears only while the server cannot be reached, whatever the browser’s flag says', async () => {
     const page = await scene().consoles.signIn('olga.officer', '/returns');
     await page.addInitScript("Object.defineProperty(navigator, 'onLine', { value: false })");
-    const notice = page.getByText(saying('app:offline.title'));
+    const notice = page.getByText(textOf('app:offline.title'));
     await Promise.all([page.waitForResponse(/\/api\/alerts\?.*limit/), page.reload()]);
     await show(page, '/suspensions');
     expect(await notice.count()).toBe(0);

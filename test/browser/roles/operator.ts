@@ -1,12 +1,12 @@
 import { inFullRun, until } from '@safeguard/testing';
 import type { Page } from 'playwright-core';
-import { barriers, show } from '../browser.js';
+import { accessibilityViolations, show } from '../browser.js';
 import { failingWebhook } from '../examples.js';
-import { saying } from '../hands.js';
+import { textOf } from '../interactions.js';
 import { signedAuditLog } from './support.js';
 import type { Scene } from './support.js';
 
-/** Words in Latin letters that an Arabic page does not mark as somebody else's. */
+/** Lists Latin-script words on an Arabic page that are not marked as English. */
 const untranslated = (page: Page): Promise<string[]> =>
   page.evaluate(`(() => {
     const main = document.querySelector('main').cloneNode(true);
@@ -21,19 +21,19 @@ export function operatorJourneys(scene: () => Scene): void {
   });
 
   inFullRun('an operator replays a dead letter and vets a partner', async () => {
-    await consoles.mesh.rows(
+    await consoles.system.rows(
       'intake',
       `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)
        SELECT gen_random_uuid(), type, 'intake.events', type, reason, 'Error: made up for this test', 1, '{}', '{}', now(), now()
          FROM (VALUES ('return.garbled', 'unreadable'), ('return.mended', 'retries-exhausted')) of (type, reason)`,
     );
-    await failingWebhook(consoles.mesh);
-    await signedAuditLog(consoles.mesh);
+    await failingWebhook(consoles.system);
+    await signedAuditLog(consoles.system);
     const page = await consoles.at('otto.operator');
     const queuesOf = (service: string) =>
-      page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: saying(`terms:service.${service}`) }) });
-    await queuesOf('intake').getByText(saying('operator:queues.attention')).waitFor();
-    await queuesOf('country-risk').getByText(saying('operator:queues.idle')).waitFor();
+      page.getByRole('row').filter({ has: page.getByRole('rowheader', { name: textOf(`terms:service.${service}`) }) });
+    await queuesOf('intake').getByText(textOf('operator:queues.attention')).waitFor();
+    await queuesOf('country-risk').getByText(textOf('operator:queues.idle')).waitFor();
     await page
       .getByText(/signed entries: [1-9]/)
       .first()
@@ -57,10 +57,10 @@ export function operatorJourneys(scene: () => Scene): void {
     await page.reload();
     await show(page, '/system');
     await queuesOf('intake')
-      .getByRole('link', { name: saying('operator:queues.dead') })
+      .getByRole('link', { name: textOf('operator:queues.dead') })
       .click();
     await page.getByRole('link', { name: 'return.mended' }).click();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByLabel('What has been fixed?').fill('The cause was mended.');
     expect(await page.getByRole('button', { name: 'Discard message' }).count()).toBe(0);
     await page.getByRole('button', { name: 'Resend message' }).click();
@@ -71,14 +71,14 @@ export function operatorJourneys(scene: () => Scene): void {
     await page.getByRole('button', { name: 'Discard message' }).click();
     await page.getByRole('status').getByText('Discarded').waitFor();
 
-    await consoles.mesh.rows(
+    await consoles.system.rows(
       'notification',
       `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)
        VALUES (gen_random_uuid(), 'other', 'notification.events', 'of.another', 'unreadable', 'Error: made up', 1, '{}', '{}', now(), now())`,
     );
     await show(page, '/system');
     await queuesOf('notification')
-      .getByRole('link', { name: saying('operator:queues.dead') })
+      .getByRole('link', { name: textOf('operator:queues.dead') })
       .click();
     await page.getByRole('link', { name: 'of.another' }).click();
     await page.getByLabel('Why is it safe to discard?').fill('It was made up for a test of this page.');
@@ -93,7 +93,7 @@ export function operatorJourneys(scene: () => Scene): void {
     await page.getByLabel('Site name').fill('Day centre');
     await page.getByRole('button', { name: 'Add a partner' }).click();
     await page.getByText('The partner has not been vetted.').waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     const [today, later] = [new Date().toISOString().slice(0, 10), '2099-01-01'];
     for (const [label, day] of [
       ['Vetted until', later],
@@ -114,11 +114,11 @@ export function operatorJourneys(scene: () => Scene): void {
     expect(await second.getByText('This partner is eligible for support requests.').count()).toBe(0);
 
     await page.reload();
-    const suited = page.getByRole('form', { name: 'Groups supported' });
-    await suited.getByLabel('E-mail address for requests').fill('desk@invented.example');
-    await suited.getByRole('button', { name: 'Save' }).click();
+    const contact = page.getByRole('form', { name: 'Contact details' });
+    await contact.getByLabel('E-mail address for requests').fill('desk@invented.example');
+    await contact.getByRole('button', { name: 'Save' }).click();
     await page.getByText('You requested this.', { exact: false }).waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await second.reload();
     await second.getByText('E-mail address for requests: desk@invented.example').waitFor();
     await second.getByRole('button', { name: 'Approve as verified' }).click();
@@ -130,10 +130,10 @@ export function operatorJourneys(scene: () => Scene): void {
     const page = await consoles.at('otto.operator');
     await page.keyboard.press('Control+K');
     await page.getByLabel('Search pages').fill('coll');
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { level: 1, name: 'Colleagues' }).waitFor();
-    // Who hears the page is told where they are, and is back where they were when something closes.
+    // For screen readers, the focus moves to the new heading, and returns to its previous place when a dialog closes.
     const focused = (what: string): Promise<unknown> => page.evaluate(`document.activeElement.${what}`);
     await until(async () => (await focused('tagName')) === 'H1');
     const own = page.getByRole('banner').getByRole('button').last();
@@ -153,7 +153,7 @@ export function operatorJourneys(scene: () => Scene): void {
     };
     await release('head@new.example');
     await second.getByText('This is not the address that was invited.').first().waitFor();
-    expect(await barriers(second)).toEqual([]);
+    expect(await accessibilityViolations(second)).toEqual([]);
     await release('nora@new.example');
     await second.getByText('Not yet accepted').waitFor();
     await page.getByRole('button', { name: 'Revoke' }).click();

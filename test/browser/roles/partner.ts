@@ -1,17 +1,26 @@
 import { caseNumberOf } from '@safeguard/contracts';
 import { inFullRun, until } from '@safeguard/testing';
 import type { Page } from 'playwright-core';
-import { baselineCase, dayFrom, firstVisitDue, inState, ready, registered, requestFor, takenAway } from '../../e2e/cases.js';
-import { barriers, show } from '../browser.js';
+import {
+  baselineCase,
+  dayFrom,
+  makeFirstVisitDue,
+  waitForState,
+  createReadyCase,
+  registerCase,
+  requestFor,
+  recordEarlyRemoval,
+} from '../../e2e/cases.js';
+import { accessibilityViolations, show } from '../browser.js';
 import { chooseAction } from '../case-tabs.js';
-import { firstLoadOf, loadedBeside } from '../first-load.js';
-import { inLongList, saying } from '../hands.js';
-import { awaitingSupport, PHONE, reports } from './support.js';
+import { firstLoadOf, extraFilesLoaded } from '../first-load.js';
+import { inLongList, textOf } from '../interactions.js';
+import { awaitingSupport, PHONE, sendFollowUpReport } from './support.js';
 import type { Scene } from './support.js';
 
 async function otherAnswer(page: Page, kind: 'question' | 'dates' | 'decline'): Promise<void> {
-  await page.getByRole('button', { name: saying('answer:other') }).click();
-  await page.getByRole('radio', { name: saying(`answer:other.${kind}`) }).check();
+  await page.getByRole('button', { name: textOf('answer:other') }).click();
+  await page.getByRole('radio', { name: textOf(`answer:other.${kind}`) }).check();
 }
 
 export function partnerJourneys(scene: () => Scene): void {
@@ -21,28 +30,28 @@ export function partnerJourneys(scene: () => Scene): void {
   });
 
   test('a coordinator asks a question, confirms support on a phone and names a caseworker', async () => {
-    const caseRef = await awaitingSupport(consoles.mesh);
-    const { id } = await requestFor(consoles.mesh, caseRef);
+    const caseRef = await awaitingSupport(consoles.system);
+    const { id } = await requestFor(consoles.system, caseRef);
     const page = await consoles.at('carla.coordinator', '/', { ...PHONE, fresh: true });
     await page.getByRole('listitem').getByRole('link').first().waitFor();
-    expect(await loadedBeside(page, await firstLoadOf('partner-coordinator', 'en'))).toEqual([]);
+    expect(await extraFilesLoaded(page, await firstLoadOf('partner-coordinator', 'en'))).toEqual([]);
     const { installabilityErrors } = await (await page.context().newCDPSession(page)).send('Page.getInstallabilityErrors');
-    // Nothing can be installed from a window that forgets everything, as each of ours is.
+    // Test pages are incognito windows, from which nothing can be installed.
     expect(installabilityErrors.map(({ errorId }) => errorId).filter((id) => id !== 'in-incognito')).toEqual([]);
     await inLongList(page.locator(`a[href="/requests/${id}"]`), 'click');
     await page.getByRole('button', { name: 'Confirm all services' }).waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await otherAnswer(page, 'question');
-    await page.getByLabel(saying('answer:question')).selectOption('interpreter');
+    await page.getByLabel(textOf('answer:question')).selectOption('interpreter');
     await page.getByRole('button', { name: 'Send', exact: true }).last().click();
     await page.getByText('no answer yet').waitFor();
     const officer = await consoles.at('olga.officer', `/returns/${caseRef}/support`);
     const yes = officer.getByRole('button', { name: 'Are interpreter costs covered? Yes' });
     await yes.waitFor();
-    expect(await barriers(officer)).toEqual([]);
+    expect(await accessibilityViolations(officer)).toEqual([]);
     await yes.click();
     await yes.waitFor({ state: 'detached' });
-    // Whoever takes care of people there does not answer for the partner.
+    // A caseworker cannot respond to the request on behalf of the partner.
     const caseworker = await consoles.at('casper.caseworker', new URL(page.url()).pathname, PHONE);
     await caseworker.getByText('Your coordinator responds to this request.').waitFor();
     expect(await caseworker.getByRole('button', { name: /^(Confirm all|Confirm the selected|Send)/ }).count()).toBe(0);
@@ -52,18 +61,18 @@ export function partnerJourneys(scene: () => Scene): void {
     await page.getByRole('button', { name: 'Confirm the selected services' }).waitFor();
     await page.getByLabel('Psychosocial counselling').check();
     await page.getByLabel('the person arrives in the daytime').check();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Confirm all services' }).click();
     await page.getByText('Confirmed', { exact: true }).waitFor();
-    // What they promised, and below it what is needed.
+    // The service appears twice: among the confirmed services, and below among the needed ones.
     expect(await page.getByText(/Psychosocial counselling/).count()).toBe(2);
     await caseworker.reload();
-    for (const said of ['Confirmed', 'Caseworker: Cora Worker', 'On condition that the person arrives in the daytime']) {
-      await page.getByText(said).waitFor();
-      await caseworker.getByText(said).waitFor();
+    for (const expectedText of ['Confirmed', 'Caseworker: Cora Worker', 'On condition that the person arrives in the daytime']) {
+      await page.getByText(expectedText).waitFor();
+      await caseworker.getByText(expectedText).waitFor();
     }
     expect(await caseworker.getByLabel('Withdraw our confirmation').count()).toBe(0);
-    await inState(consoles.mesh, caseRef, 'ready-for-decision');
+    await waitForState(consoles.system, caseRef, 'ready-for-decision');
     const support = officer.getByRole('region', { name: 'Support at the destination' });
     await support.getByRole('row', { name: /^Psychosocial counselling Confirmed/ }).waitFor();
     await support.getByRole('button', { name: 'Partner matching' }).click();
@@ -75,74 +84,74 @@ export function partnerJourneys(scene: () => Scene): void {
   });
 
   inFullRun('a coordinator declines, proposes dates, confirms and withdraws', async () => {
-    const { mesh } = consoles;
-    const [refused, kept] = [await registered(mesh, baselineCase(mesh)), await registered(mesh, baselineCase(mesh))];
-    const [{ id: toRefuse }, { id: toKeep }] = [await requestFor(mesh, refused), await requestFor(mesh, kept)];
+    const { system } = consoles;
+    const [refused, kept] = [await registerCase(system, baselineCase(system)), await registerCase(system, baselineCase(system))];
+    const [{ id: toRefuse }, { id: toKeep }] = [await requestFor(system, refused), await requestFor(system, kept)];
     const page = await consoles.at('carla.coordinator', `/requests/${toRefuse}`, PHONE);
-    /** Only what was chosen can be sent. */
-    const says = async (what: string | RegExp, why: string): Promise<void> => {
+    /** Selects a reason and sends it. The form cannot be sent without a selected reason. */
+    const selectReason = async (what: string | RegExp, why: string): Promise<void> => {
       await page.getByLabel(what).selectOption(why);
       await page.locator('button:enabled', { hasText: /^Send$/ }).click();
     };
     await otherAnswer(page, 'decline');
-    await says(saying('answer:reason'), 'capacity');
+    await selectReason(textOf('answer:reason'), 'capacity');
     const isRecorded = (): Promise<void> => page.getByText('Thank you. It has been recorded.').waitFor();
     await isRecorded();
 
     await show(page, `/requests/${toKeep}`);
     await otherAnswer(page, 'dates');
-    await page.getByLabel('Arrival from').fill(dayFrom(mesh, 40));
-    await page.getByLabel('Arrival until').fill(dayFrom(mesh, 45));
+    await page.getByLabel('Arrival from').fill(dayFrom(system, 40));
+    await page.getByLabel('Arrival until').fill(dayFrom(system, 45));
     await page.getByRole('button', { name: 'Propose other dates' }).click();
     await page.getByText('no answer yet').waitFor();
     await page.getByRole('button', { name: 'Confirm all services' }).click();
     await page.getByText('Confirmed', { exact: true }).waitFor();
-    await inState(mesh, kept, 'ready-for-decision');
+    await waitForState(system, kept, 'ready-for-decision');
     const isKept = (state: string): Promise<unknown> =>
       until(async () => {
         const ofCase = 'SELECT state FROM confirmation WHERE case_ref = $1';
-        return (await mesh.rows<{ state: string }>('reintegration-partner', ofCase, [kept]))[0]?.state === state;
+        return (await system.rows<{ state: string }>('reintegration-partner', ofCase, [kept]))[0]?.state === state;
       });
-    const travelWindow = { earliest: dayFrom(mesh, 10), latest: dayFrom(mesh, 12) };
-    expect((await mesh.send('olga.officer', 'patch', `/api/returns/${kept}`, { travelWindow }, 1)).status).toBeLessThan(300);
+    const travelWindow = { earliest: dayFrom(system, 10), latest: dayFrom(system, 12) };
+    expect((await system.send('olga.officer', 'patch', `/api/returns/${kept}`, { travelWindow }, 1)).status).toBeLessThan(300);
     await isKept('moved');
-    // It is among what waits for an answer again.
-    const { id: moved } = await requestFor(mesh, kept);
+    // The request is listed as awaiting the partner's reply again.
+    const { id: moved } = await requestFor(system, kept);
     await show(page, '/requests');
     await inLongList(page.locator(`a[href="/requests/${moved}"]`), 'click');
     await page.getByText(/^The travel dates have changed/).waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await page.getByRole('button', { name: 'Reconfirm support' }).click();
     await page.getByText('Confirmed', { exact: true }).waitFor();
     await isKept('standing');
-    await says('Withdraw our confirmation', 'We cannot ensure safety');
+    await selectReason('Withdraw our confirmation', 'We cannot ensure safety');
     await isRecorded();
     expect(await page.getByText('Confirmed', { exact: true }).count()).toBe(0);
     await isKept('withdrawn');
 
-    // After a yes to a part the list names that part, and not all that is needed.
-    const { id: inPart } = await requestFor(mesh, await registered(mesh, baselineCase(mesh)));
+    // After a partial confirmation, the list names only the confirmed services.
+    const { id: inPart } = await requestFor(system, await registerCase(system, baselineCase(system)));
     const part = {
       services: ['SV-01'],
-      coversFrom: dayFrom(mesh, 21),
-      coversTo: dayFrom(mesh, 23),
+      coversFrom: dayFrom(system, 21),
+      coversTo: dayFrom(system, 23),
       caseworker: 'On duty',
       alternate: 'Alternate',
     };
-    expect((await mesh.send('carla.coordinator', 'post', `/api/support-requests/${inPart}/confirmation`, part)).status).toBe(201);
+    expect((await system.send('carla.coordinator', 'post', `/api/support-requests/${inPart}/confirmation`, part)).status).toBe(201);
     await show(page, '/requests');
-    await page.getByRole('radiogroup').getByText(saying('partner:show.all')).click();
+    await page.getByRole('radiogroup').getByText(textOf('partner:show.all')).click();
     const row = page.locator(`a[href="/requests/${inPart}"]`);
     await inLongList(row.getByText('Confirmed', { exact: true }), 'waitFor');
-    expect(await row.locator('p').last().innerText()).toMatch(saying('terms:SV-01'));
+    expect(await row.locator('p').last().innerText()).toMatch(textOf('terms:SV-01'));
     expect(await row.locator('p').last().innerText()).not.toContain(' · ');
   });
 
   inFullRun('a partner records an arrival after a removal was cancelled', async () => {
-    const { mesh } = consoles;
-    const client = await ready(mesh);
-    const { id } = await requestFor(mesh, client);
-    const left = new Date(mesh.clock.now().getTime() - 7_200_000).toISOString().slice(0, 16);
+    const { system } = consoles;
+    const client = await createReadyCase(system);
+    const { id } = await requestFor(system, client);
+    const left = new Date(system.clock.now().getTime() - 7_200_000).toISOString().slice(0, 16);
     const desk = await consoles.at('olga.officer', `/returns/${client}`);
     await chooseAction(desk, 'outside');
     const hour = desk.getByLabel('When did the person leave?');
@@ -158,25 +167,25 @@ export function partnerJourneys(scene: () => Scene): void {
     await desk.getByRole('button', { name: 'Record this event' }).click();
     const awaited = 'SELECT departed_at AS at FROM arrival WHERE case_ref = $1 AND state = $2';
     const arrival = (state: string) =>
-      until(async () => (await mesh.rows<{ at: Date }>('reintegration-partner', awaited, [client, state]))[0]);
+      until(async () => (await system.rows<{ at: Date }>('reintegration-partner', awaited, [client, state]))[0]);
     expect((await arrival('expected')).at.toISOString()).toContain(left);
-    await mesh.send('olga.officer', 'post', `/api/returns/${client}/departure-aborted`, { reasons: 'She was taken off it again.' });
+    await system.send('olga.officer', 'post', `/api/returns/${client}/departure-aborted`, { reasons: 'She was taken off it again.' });
     await arrival('called-off');
     const page = await consoles.at('casper.caseworker', `/requests/${id}`, PHONE);
     await page.getByText('The journey was cancelled.').waitFor();
     expect(await page.getByRole('button', { name: 'Met earlier?' }).count()).toBe(0);
     await page.getByRole('button', { name: 'Arrived safely' }).click();
     await page.getByText('Thank you. It has been recorded.').waitFor();
-    await until(async () => (await mesh.get('olga.officer', `/api/alerts?caseRef=${client}&code=AL-16`)).body.items.length === 1);
-    await inState(mesh, client, 'blocked');
-    // The record is put right, and the halt outlasts the arrival.
-    await takenAway(mesh, client);
+    await until(async () => (await system.get('olga.officer', `/api/alerts?caseRef=${client}&code=AL-16`)).body.items.length === 1);
+    await waitForState(system, client, 'blocked');
+    // The record is corrected, and the hold remains after the arrival.
+    await recordEarlyRemoval(system, client);
     await arrival('expected');
-    await mesh.send('casper.caseworker', 'post', `/api/returns/${client}/arrival`, {
+    await system.send('casper.caseworker', 'post', `/api/returns/${client}/arrival`, {
       condition: 'safe',
-      at: mesh.clock.now().toISOString(),
+      at: system.clock.now().toISOString(),
     });
-    await inState(mesh, client, 'arrived');
+    await waitForState(system, client, 'arrived');
     const senior = await consoles.at('sara.senior', `/returns/${client}`);
     const danger = senior.getByRole('alert').getByText('indicates a risk');
     await danger.waitFor();
@@ -187,42 +196,43 @@ export function partnerJourneys(scene: () => Scene): void {
   });
 
   inFullRun('a caseworker reports a no-show, a late arrival and a follow-up', async () => {
-    const { mesh } = consoles;
-    const client = await ready(mesh);
-    await takenAway(mesh, client);
-    const { id } = await requestFor(mesh, client);
+    const { system } = consoles;
+    const client = await createReadyCase(system);
+    await recordEarlyRemoval(system, client);
+    const { id } = await requestFor(system, client);
     const page = await consoles.at('casper.caseworker', `/requests/${id}`, PHONE);
-    const says = async (what: string): Promise<void> => {
+    const selectReason = async (what: string): Promise<void> => {
       await page.getByRole('button', { name: what }).click();
       await page.getByText('Thank you. It has been recorded.').waitFor();
     };
-    await says('Did not arrive');
+    await selectReason('Did not arrive');
     await until(async () => {
-      const alerts = await mesh.get('mona.monitor', `/api/alerts?caseRef=${client}`);
+      const alerts = await system.get('mona.monitor', `/api/alerts?caseRef=${client}`);
       return (alerts.body.items as { code: string }[]).some(({ code }) => code === 'AL-17');
     });
-    // The same buttons are there still: whom nobody met may come after all. Said while an earlier word is on its way, both arrive.
+    // The buttons remain, because a person who was not met may still arrive. A report made while an earlier one is in flight is delivered
+    // too.
     let goOn = (): void => undefined;
     const isHeld = new Promise<void>((resolve) => (goOn = resolve));
     const isOnItsWay = page.waitForRequest('**/arrival');
-    let said = 0;
-    await page.route('**/arrival', (route) => ((said += 1) === 1 ? isHeld.then(() => route.continue()) : route.continue()));
+    let expectedText = 0;
+    await page.route('**/arrival', (route) => ((expectedText += 1) === 1 ? isHeld.then(() => route.continue()) : route.continue()));
     await page.getByRole('button', { name: 'Did not arrive' }).click();
     await isOnItsWay;
     await show(page, '/requests');
     await show(page, `/requests/${id}`);
     await page.getByRole('button', { name: 'Arrived safely' }).click();
     goOn();
-    await inState(mesh, client, 'arrived');
+    await waitForState(system, client, 'arrived');
     await page.getByText('Thank you. It has been recorded.').waitFor();
-    // That evening she is threatened: it is too late for a stop, and no visit is due yet.
+    // The person is threatened that evening, when it is too late for a stop and no visit is due yet.
     await page.reload();
     await page.getByText('Is the person in danger?').first().waitFor();
     expect(await page.getByRole('heading', { name: /Stop the return/ }).count()).toBe(0);
-    await firstVisitDue(mesh, client);
-    await show(page, '/follow-ups');
+    await makeFirstVisitDue(system, client);
+    await show(page, '/requests');
     await inLongList(page.locator('a[href^="/follow-ups/"]', { hasText: caseNumberOf(client) }).first(), 'click');
-    // Where the person is found stands there too for whoever opens the page anew, however many others are to be asked first.
+    // A reloaded page still shows where to find the person, however many other follow-ups are listed first.
     const isFirst = (url: URL): boolean => url.pathname === '/api/follow-ups' && !url.searchParams.has('cursor');
     await page.route(isFirst, (route) => route.fulfill({ json: { items: [], nextCursor: 'more' } }));
     await page.route('**/api/follow-ups?cursor=more', async (route) => {
@@ -233,11 +243,11 @@ export function partnerJourneys(scene: () => Scene): void {
     const whom = page.getByRole('link', { name: /^For details of the person, see request SR-\d{6}$/ });
     expect(await whom.getAttribute('href')).toBe(`/requests/${id}`);
     await page.unrouteAll();
-    await reports(page);
+    await sendFollowUpReport(page);
     await show(page, `/requests/${id}`);
     await page.getByText(`Case ${caseNumberOf(client)}`).waitFor();
 
-    await mesh.send('casper.caseworker', 'post', `/api/returns/${client}/concern`, { safety: 'harmed' });
+    await system.send('casper.caseworker', 'post', `/api/returns/${client}/concern`, { safety: 'harmed' });
     const monitor = await consoles.at('mona.monitor', `/returns/${client}/history`);
     await monitor.getByText('Danger reported by a partner').first().waitFor();
     await monitor
@@ -250,9 +260,9 @@ export function partnerJourneys(scene: () => Scene): void {
     const page = await consoles.at('carla.coordinator', '/places', PHONE);
     const fewer = page.getByRole('button', { name: /^One place fewer on/ }).first();
     await fewer.waitFor();
-    expect(await barriers(page)).toEqual([]);
+    expect(await accessibilityViolations(page)).toEqual([]);
     await fewer.click();
     const counted = `SELECT FROM capacity_month WHERE true = ANY (told)`;
-    await until(async () => ((await consoles.mesh.rows('reintegration-partner', counted)).length === 1 ? true : undefined));
+    await until(async () => ((await consoles.system.rows('reintegration-partner', counted)).length === 1 ? true : undefined));
   });
 }

@@ -1,10 +1,10 @@
 import { caseNumberOf } from '@safeguard/contracts';
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
-import { dayFrom, firstVisitDue, inState, ready, requestFor, takenAway } from '../../e2e/cases.js';
-import { barriers, cutShort, sticksOut } from '../browser.js';
+import { dayFrom, makeFirstVisitDue, waitForState, createReadyCase, requestFor, recordEarlyRemoval } from '../../e2e/cases.js';
+import { accessibilityViolations, clippedElements, overflowingElements } from '../browser.js';
 import { Caseworker } from '../caseworker.js';
-import { inLongList, saying } from '../hands.js';
+import { inLongList, textOf } from '../interactions.js';
 import { PHONE } from './support.js';
 import type { Scene } from './support.js';
 
@@ -15,24 +15,24 @@ const GOALS = [
 ];
 const RECEIPT = { name: 'rent.pdf', mimeType: 'application/pdf', buffer: Buffer.from('%PDF-1.7\n'.padEnd(4_000)) };
 
-const button = (scope: Page | Locator, key: string): Locator => scope.getByRole('button', { name: saying(key) });
+const button = (scope: Page | Locator, key: string): Locator => scope.getByRole('button', { name: textOf(key) });
 const group = (scope: Page | Locator, name: string | RegExp): Locator => scope.getByRole('group', { name });
 
 async function expectUsable(page: Page): Promise<void> {
-  expect([...(await barriers(page)), ...(await sticksOut(page)), ...(await cutShort(page))]).toEqual([]);
+  expect([...(await accessibilityViolations(page)), ...(await overflowingElements(page)), ...(await clippedElements(page))]).toEqual([]);
 }
 
 /** Three goals, one line that the authority funds and one that a donor funds. */
 async function writePlan(worker: Caseworker): Promise<void> {
-  const { page, mesh } = worker;
+  const { page, system } = worker;
   await worker.click(button(page, 'plans:start'));
   for (const [index, { words, area, actor }] of GOALS.entries()) {
     if (index > 0) await worker.click(button(page, 'plans:goal.another'));
     const goal = group(page, `Goal ${index + 1}`);
     await worker.type('plans:goal.words', words, goal);
     await worker.select('plans:goal.area', area, goal);
-    await worker.click(goal.getByLabel(saying(`plans:actor.${actor}`)));
-    await worker.type('plans:goal.due', dayFrom(mesh, 60), goal);
+    await worker.click(goal.getByLabel(textOf(`plans:actor.${actor}`)));
+    await worker.type('plans:goal.due', dayFrom(system, 60), goal);
   }
   await worker.click(button(page, 'plans:line.add'));
   await worker.select('plans:line.service', 'SV-04');
@@ -41,7 +41,7 @@ async function writePlan(worker: Caseworker): Promise<void> {
   await worker.click(button(page, 'plans:line.add'));
   const donated = group(page, 'Budget line 2');
   await worker.select('plans:line.service', 'SV-21', donated);
-  await worker.click(donated.getByRole('radio', { name: saying('plans:funder.donor') }));
+  await worker.click(donated.getByRole('radio', { name: textOf('plans:funder.donor') }));
   await worker.type('plans:line.donor', 'Lantern Trust', donated);
   await worker.select('plans:currency', 'ALL', donated);
   await worker.type('plans:amount', '40 000', donated);
@@ -50,26 +50,26 @@ async function writePlan(worker: Caseworker): Promise<void> {
 }
 
 export function reintegrationJourney(scene: () => Scene): void {
-  test('a plan takes at most 30 actions on a phone and a payment 8; it is claimed, accepted and reported', async () => {
+  test('a plan takes at most 30 actions on a phone and a payment at most 8; the payment is claimed, accepted and reported', async () => {
     const { consoles } = scene();
-    const { mesh } = consoles;
+    const { system } = consoles;
     const terms = { payer: 'Invented Fund', currency: 'EUR', most: 2_000, months: 6, paidWithinDays: 30 };
-    expect((await mesh.send('sara.senior', 'post', '/api/funding-terms', terms)).status).toBe(200);
-    const caseRef = await ready(mesh);
-    const { id } = await requestFor(mesh, caseRef);
-    await takenAway(mesh, caseRef);
+    expect((await system.send('sara.senior', 'post', '/api/funding-terms', terms)).status).toBe(200);
+    const caseRef = await createReadyCase(system);
+    const { id } = await requestFor(system, caseRef);
+    await recordEarlyRemoval(system, caseRef);
     const page = await consoles.at('casper.caseworker', `/requests/${id}`, PHONE);
     await button(page, 'partner:arrival.safe').click();
-    await inState(mesh, caseRef, 'arrived');
+    await waitForState(system, caseRef, 'arrived');
     await button(page, 'plans:start').waitFor();
     const task = (on: Page, kind: string): Locator =>
-      on.locator(`a[href="/plans/${caseRef}"]`).filter({ has: on.getByText(saying(`partner:task.${kind}`)) });
+      on.locator(`a[href="/plans/${caseRef}"]`).filter({ has: on.getByText(textOf(`partner:task.${kind}`)) });
 
-    // Counted from the to-do list.
+    // Actions are counted starting from the to-do list.
     await page.goto(new URL('/requests', page.url()).href);
     await inLongList(task(page, 'plan'), 'waitFor');
     await expectUsable(page);
-    const planning = new Caseworker(mesh, page);
+    const planning = new Caseworker(system, page);
     await planning.click(task(page, 'plan'));
     await writePlan(planning);
     const rent = group(page, 'Housing and rent support').first();
@@ -77,7 +77,7 @@ export function reintegrationJourney(scene: () => Scene): void {
     expect(planning.actions).toBeLessThanOrEqual(30);
     expect(new URL(page.url()).pathname).toBe(`/requests/${id}`);
 
-    const paying = new Caseworker(mesh, page);
+    const paying = new Caseworker(system, page);
     await paying.click(button(rent, 'plans:payment.add'));
     const amount = rent.getByLabel('Amount (EUR)');
     await paying.enter(amount, '400.25');
@@ -93,13 +93,13 @@ export function reintegrationJourney(scene: () => Scene): void {
     await button(rent, 'app:form.save').click();
     await rent.locator('.field-problem', { hasText: 'This amount is unclear' }).waitFor();
     await amount.fill('6000');
-    await rent.getByLabel(saying('plans:receipt.none')).fill('The landlord gave none.');
+    await rent.getByLabel(textOf('plans:receipt.none')).fill('The landlord gave none.');
     await button(rent, 'app:form.save').click();
     await rent.getByText('€6,400.25 spent of €1,200.50').waitFor();
 
     await button(page, 'plans:print').click();
-    await page.getByLabel(saying('plans:print.language')).selectOption('sq');
-    await page.getByRole('heading', { name: saying('plans:sheet', 'sq') }).waitFor();
+    await page.getByLabel(textOf('plans:print.language')).selectOption('sq');
+    await page.getByRole('heading', { name: textOf('plans:sheet', 'sq') }).waitFor();
     await page.emulateMedia({ media: 'print' });
     const printed = await page.locator('body').innerText();
     await page.emulateMedia({ media: null });
@@ -110,7 +110,7 @@ export function reintegrationJourney(scene: () => Scene): void {
     const coordinator = await consoles.at('carla.coordinator', '/requests', PHONE);
     await inLongList(task(coordinator, 'budget-approval'), 'click');
     await button(coordinator, 'plans:budget.approve').click();
-    const claims = coordinator.getByRole('region', { name: saying('plans:claims') });
+    const claims = coordinator.getByRole('region', { name: textOf('plans:claims') });
     await claims.getByText('Ready to claim: €2,000.00').waitFor();
     expect(await claims.getByRole('listitem').allInnerTexts()).toEqual([
       expect.stringContaining('€400.25'),
@@ -122,15 +122,15 @@ export function reintegrationJourney(scene: () => Scene): void {
 
     // Only approved services can be printed, and only on request.
     await button(coordinator, 'plans:print').click();
-    await coordinator.getByLabel(saying('plans:print.language')).selectOption('en');
+    await coordinator.getByLabel(textOf('plans:print.language')).selectOption('en');
     const sheet = coordinator.locator('.plan-sheet[lang="en"]');
     expect(await sheet.innerText()).not.toMatch(/Planned support|Housing and rent support/);
-    await coordinator.getByRole('checkbox', { name: saying('plans:print.services') }).check();
+    await coordinator.getByRole('checkbox', { name: textOf('plans:print.services') }).check();
     await sheet.getByText('Housing and rent support').waitFor();
     await button(coordinator, 'plans:print').click();
 
     await button(coordinator, 'plans:claim.submit').click();
-    await coordinator.getByText(saying('plans:claim.submitted')).waitFor();
+    await coordinator.getByText(textOf('plans:claim.submitted')).waitFor();
     await expectUsable(coordinator);
 
     const officer = await consoles.at('olga.officer', '/claims', PHONE);
@@ -138,7 +138,7 @@ export function reintegrationJourney(scene: () => Scene): void {
     await waiting.waitFor();
     await expectUsable(officer);
     await waiting.click();
-    const funded = officer.getByRole('region', { name: saying('plans:title') });
+    const funded = officer.getByRole('region', { name: textOf('plans:title') });
     const claim = group(funded, /^Claim for €2,000\.00/);
     await claim.getByText('The landlord gave none.').waitFor();
     const [download] = await Promise.all([officer.waitForEvent('download'), button(claim, 'plans:receipt.download').click()]);
@@ -147,52 +147,52 @@ export function reintegrationJourney(scene: () => Scene): void {
     expect(await funded.innerText()).not.toMatch(/Dua|Lantern|Vocational/);
     await funded
       .getByRole('radiogroup', { name: /€1,599\.75 of €6,000\.00/ })
-      .getByLabel(saying('plans:decision.reject'))
+      .getByLabel(textOf('plans:decision.reject'))
       .check();
-    await funded.getByLabel(saying('plans:decision.reasons')).fill('Rent needs a receipt or a signed note.');
+    await funded.getByLabel(textOf('plans:decision.reasons')).fill('Rent needs a receipt or a signed note.');
     await expectUsable(officer);
     await button(funded, 'plans:decision.save').click();
     await button(funded, 'plans:mark-paid').click();
     await funded.getByText(/^€400\.25 paid on/).waitFor();
 
     const senior = await consoles.at('sara.senior', `/returns/${caseRef}/support`, PHONE);
-    const funding = senior.getByRole('region', { name: saying('plans:title') });
+    const funding = senior.getByRole('region', { name: textOf('plans:title') });
     await button(funding, 'plans:extend').click();
-    await funding.getByLabel(saying('plans:extend.ceiling')).fill('2500');
-    await funding.getByLabel(saying('plans:extend.reasons')).fill('The training lasts longer than planned.');
+    await funding.getByLabel(textOf('plans:extend.ceiling')).fill('2500');
+    await funding.getByLabel(textOf('plans:extend.reasons')).fill('The training lasts longer than planned.');
     await button(funding, 'app:form.save').click();
     await senior.getByText(/^The authority funds up to €2,500\.00/).waitFor();
 
-    await firstVisitDue(mesh, caseRef);
-    const visits = await mesh.rows<{ id: string }>(
+    await makeFirstVisitDue(system, caseRef);
+    const visits = await system.rows<{ id: string }>(
       'reintegration-partner',
       'SELECT follow_up_id AS id FROM follow_up WHERE case_ref = $1 AND position = 1',
       [caseRef],
     );
     const ratings = { housing: 'stable', income: 'fragile', healthCare: 'stable', psychosocial: 'stable' };
     const visit = { contact: 'in-person', safety: 'threatened', retrafficking: 'none', ...ratings };
-    expect((await mesh.send('casper.caseworker', 'post', `/api/follow-ups/${visits[0]!.id}/report`, visit)).status).toBe(201);
+    expect((await system.send('casper.caseworker', 'post', `/api/follow-ups/${visits[0]!.id}/report`, visit)).status).toBe(201);
     await page.reload();
     await page.getByText('Rent needs a receipt or a signed note.').waitFor();
-    const outcome = page.getByRole('region', { name: saying('plans:outcome') });
+    const outcome = page.getByRole('region', { name: textOf('plans:outcome') });
     await outcome.getByText('first 88, latest 88').waitFor();
-    await outcome.getByText(saying('plans:harm.explained')).waitFor();
+    await outcome.getByText(textOf('plans:harm.explained')).waitFor();
     for (const { words } of GOALS) {
       await button(group(page, words), 'plans:result.achieved').click();
       await button(group(page, words), 'plans:goal.reopen').waitFor();
     }
     await button(page, 'plans:report.write').click();
-    await page.getByLabel(saying('plans:ending.completed')).check();
-    await page.getByLabel(saying('plans:report.view')).fill('Tani kam punë dhe një çelës.');
+    await page.getByLabel(textOf('plans:ending.completed')).check();
+    await page.getByLabel(textOf('plans:report.view')).fill('Tani kam punë dhe një çelës.');
     await expectUsable(page);
     await button(page, 'app:form.save').click();
-    await page.getByText(saying('plans:awaits-approval')).waitFor();
+    await page.getByText(textOf('plans:awaits-approval')).waitFor();
     await coordinator.reload();
     await button(coordinator, 'plans:report.approve').click();
-    await coordinator.getByText(saying('plans:ended')).waitFor();
+    await coordinator.getByText(textOf('plans:ended')).waitFor();
 
     const monitor = await consoles.at('mona.monitor', `/returns/${caseRef}/support`, PHONE);
-    const seen = monitor.getByRole('region', { name: saying('plans:title') });
+    const seen = monitor.getByRole('region', { name: textOf('plans:title') });
     await seen.getByText('Goals: Achieved 3').waitFor();
     expect(await seen.innerText()).toContain('€6,400.25 spent of €1,200.50');
     expect(await seen.innerText()).not.toMatch(/Dua|Tani|Lantern|landlord/);

@@ -1,15 +1,15 @@
 import { until } from '@safeguard/testing';
-import { caseOf, inState, requestFor } from '../../e2e/cases.js';
+import { caseOf, waitForState, requestFor } from '../../e2e/cases.js';
 import { nextStep } from '../case-tabs.js';
 import { Caseworker, NO_DANGER, registerReturn } from '../caseworker.js';
-import { saying } from '../hands.js';
+import { textOf } from '../interactions.js';
 import type { Scene } from './support.js';
 
 export function simpleReturnJourney(scene: () => Scene): void {
-  test('an officer takes an adult in no danger from nothing to approval in ten forms and ninety actions', async () => {
+  test('an officer takes an adult in no danger from registration to approval in ten forms and a hundred actions, with the documents attached', async () => {
     const { consoles } = scene();
-    const { mesh } = consoles;
-    const officer = new Caseworker(mesh, await consoles.at('olga.officer', '/returns'));
+    const { system } = consoles;
+    const officer = new Caseworker(system, await consoles.at('olga.officer', '/returns'));
     const { page } = officer;
     const caseRef = await registerReturn(officer, {
       given: 'Levan',
@@ -18,36 +18,36 @@ export function simpleReturnJourney(scene: () => Scene): void {
       gender: 'masculine',
     });
 
-    const registered = await inState(mesh, caseRef, 'blocked');
+    const registered = await waitForState(system, caseRef, 'blocked');
     expect(registered.progress).toEqual({ done: 0, total: 8, assessment: 'in-progress' });
     const shown = registered.openSafeguards.filter(({ awaitsAgeCheck }) => !awaitsAgeCheck).map(({ code }) => code);
     expect(shown.filter((code) => ['SG-30', 'SG-31', 'SG-32'].includes(code))).toEqual([]);
-    await page.getByText(saying('tasks:progress.in-progress')).first().waitFor();
+    await page.getByText(textOf('tasks:progress.in-progress')).first().waitFor();
 
     await officer.click(nextStep(page).filter({ hasText: /Identity/ }));
     await officer.workThrough(NO_DANGER);
-    expect((await inState(mesh, caseRef, 'awaiting-support')).progress).toEqual({ done: 8, total: 8, assessment: 'complete' });
+    expect((await waitForState(system, caseRef, 'awaiting-support')).progress).toEqual({ done: 8, total: 8, assessment: 'complete' });
 
-    const { revision } = (await caseOf(mesh, caseRef)).body;
+    const { revision } = (await caseOf(system, caseRef)).body;
     const current = 'SELECT FROM support_request WHERE case_ref = $1 AND revision = $2';
-    await until(async () => (await mesh.rows('reintegration-partner', current, [caseRef, revision])).length > 0);
-    const partner = new Caseworker(mesh, await consoles.at('carla.coordinator', `/requests/${(await requestFor(mesh, caseRef)).id}`));
-    await partner.click(partner.page.getByRole('button', { name: saying('partner:request.yes') }));
+    await until(async () => (await system.rows('reintegration-partner', current, [caseRef, revision])).length > 0);
+    const partner = new Caseworker(system, await consoles.at('carla.coordinator', `/requests/${(await requestFor(system, caseRef)).id}`));
+    await partner.click(partner.page.getByRole('button', { name: textOf('partner:request.yes') }));
 
     await officer.click(nextStep(page).and(page.locator('[href$="/check"]')));
-    await officer.click(page.getByLabel(saying('case:decision.approve')));
+    await officer.click(page.getByLabel(textOf('case:decision.approve')));
     await officer.type('case:decision.reasons', 'He wants to go home, is in no danger, and support is confirmed.');
     await officer.submit('decision', 'case:decision.send');
-    const approved = await inState(mesh, caseRef, 'approved');
+    const approved = await waitForState(system, caseRef, 'approved');
 
     expect(officer.forms).toEqual(['registration', ...Object.keys(NO_DANGER), 'decision']);
-    expect(officer.actions + partner.actions).toBeLessThanOrEqual(90);
+    expect(officer.actions + partner.actions).toBeLessThanOrEqual(100);
     expect(approved.consents).toContainEqual(expect.objectContaining({ code: 'CN-02', given: true }));
 
-    const requests = (await mesh.get('olga.officer', `/api/support-requests?caseRef=${caseRef}`)).body.items;
+    const requests = (await system.get('olga.officer', `/api/support-requests?caseRef=${caseRef}`)).body.items;
     expect(new Set(requests.map(({ number }) => number)).size).toBe(1);
-    // An e-mail that still waits for its batch counts too.
-    const mails = await mesh.rows<{ count: number }>(
+    // The count includes e-mails that are still waiting to be sent in a batch.
+    const mails = await system.rows<{ count: number }>(
       'reintegration-partner',
       `SELECT sum((SELECT count(*) FROM letter l WHERE l.offer_id = o.offer_id) + (o.notify_at IS NOT NULL)::int)::int AS count
          FROM offer o JOIN support_request r USING (support_request_id) WHERE r.case_ref = $1 GROUP BY o.partner_id`,
@@ -56,6 +56,6 @@ export function simpleReturnJourney(scene: () => Scene): void {
     expect(mails).toHaveLength(2);
     expect(mails.filter(({ count }) => count > 2)).toEqual([]);
     const serious = `SELECT code FROM alert WHERE case_ref = $1 AND severity IN ('high', 'critical')`;
-    expect(await mesh.rows('notification', serious, [caseRef])).toEqual([]);
+    expect(await system.rows('notification', serious, [caseRef])).toEqual([]);
   }, 300_000);
 }

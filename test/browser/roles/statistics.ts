@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { inFullRun } from '@safeguard/testing';
-import { checkStep, fitsOnPhone } from '../looking.js';
+import { checkStep, expectFitsOnPhone } from '../page-checks.js';
 import { endPlans } from '../past-plans.js';
-import { closeQuarter } from '../past.js';
+import { closeQuarter } from '../past-statistics.js';
 import type { Scene } from './support.js';
 
 export function statisticsJourneys(scene: () => Scene): void {
@@ -12,10 +12,10 @@ export function statisticsJourneys(scene: () => Scene): void {
   });
 
   test('a coordinator exports exact figures and a donor version, and a monitor reads outcomes by destination', async () => {
-    await consoles.mesh.rows('intake', 'DELETE FROM reintegration_year');
+    await consoles.system.rows('intake', 'DELETE FROM reintegration_year');
     const page = await consoles.at('carla.coordinator', '/donor-figures');
     await page.getByRole('heading', { name: /^First figures: .*February/ }).waitFor();
-    await endPlans(consoles.mesh, '=Alder, Trust');
+    await endPlans(consoles.system, '=Alder, Trust');
     await page.reload();
     const saved = async (): Promise<string> => {
       const save = page.getByRole('button', { name: 'Download all tables as CSV' });
@@ -26,14 +26,14 @@ export function statisticsJourneys(scene: () => Scene): void {
     expect(forDonor).toContain(`,"'=Alder, Trust",Spending by service (EUR),"Other services, combined",4005\r\n`);
     expect(forDonor).toContain('Plans with such a report,suppressed\r\n');
     await checkStep(page, 'donor-figures');
-    await fitsOnPhone(page, 'donor-figures');
+    await expectFitsOnPhone(page, 'donor-figures');
 
     await page.getByRole('link', { name: 'Our figures' }).click();
     await page.getByLabel('Funder', { exact: true }).selectOption({ label: '=Alder, Trust' });
     await page.getByRole('row', { name: 'Total €9,612.00' }).waitFor();
     expect(await saved()).toContain(`,"'=Alder, Trust",Harm or signs of re-trafficking,Plans with such a report,1\r\n`);
     await checkStep(page, 'plan-figures');
-    await fitsOnPhone(page, 'plan-figures');
+    await expectFitsOnPhone(page, 'plan-figures');
 
     const monitor = await consoles.at('mona.monitor', '/reintegration-outcomes');
     await monitor.getByRole('row', { name: /^Albania ≤\s25 ≤\s20 50 65 ≤\s5$/ }).waitFor();
@@ -42,7 +42,7 @@ export function statisticsJourneys(scene: () => Scene): void {
   });
 
   inFullRun('a monitor exports statistics with small counts suppressed', async () => {
-    await closeQuarter(consoles.mesh);
+    await closeQuarter(consoles.system);
     const page = await consoles.at('mona.monitor', '/statistics');
     const save = page.getByRole('button', { name: 'Download as CSV: Outcomes of returns' });
     const [file] = await Promise.all([page.waitForEvent('download'), save.click()]);

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { mock } from 'node:test';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { membersOf, packed, unpack, verifyArchive, writeArchive } from './archive.store.js';
-import { createBackupKey, readBackupKey } from './backup-key.store.js';
+import { membersOf, pack, unpack, verifyArchive, writeArchive } from './archive.store.js';
+import { ensureBackupKey, readBackupKey } from './backup-key.store.js';
 import type { BackupKey } from './backup-key.store.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'safeguard-archive-'));
@@ -16,7 +16,7 @@ let key: BackupKey;
 let archive: string;
 
 async function newKey(name: string) {
-  await createBackupKey(join(folder, name));
+  await ensureBackupKey(join(folder, name), () => undefined);
   return readBackupKey(join(folder, name));
 }
 
@@ -33,7 +33,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('members come back as they were, and the file shows none of them', async () => {
+test('members are read back unchanged, and the archive file contains no plaintext', async () => {
   const read = {};
   for await (const [name, content] of membersOf(archive, key, (each) => each in contents)) read[name] = await buffer(content);
   expect(read).toEqual(contents);
@@ -41,7 +41,7 @@ test('members come back as they were, and the file shows none of them', async ()
   expect(readdirSync(join(folder, 'data'))).toEqual(['return-safeguard-data-20270102T030405Z.tar']);
 });
 
-test('a backup is written to a file system whose clock is days behind', async () => {
+test('writes a backup even if the file system’s clock is days behind', async () => {
   const ahead = Date.now() + 3 * 86_400_000;
   const clock = mock.method(Date, 'now', () => ahead);
   try {
@@ -52,11 +52,11 @@ test('a backup is written to a file system whose clock is days behind', async ()
   expect(readdirSync(join(folder, 'behind'))).toEqual(['return-safeguard-data-20270102T030405Z.tar']);
 });
 
-test('files come back with their paths and permissions', async () => {
+test('unpacking restores files with their paths and permissions', async () => {
   const [from, to] = [join(folder, 'from'), join(folder, 'to')];
   for (const path of [join(from, 'kept'), to]) mkdirSync(path, { recursive: true });
   for (const [name, content] of Object.entries(contents)) writeFileSync(join(from, 'kept', name), content, { mode: 0o600 });
-  const members = { files: () => packed(from, ['kept/first', 'kept/second']) };
+  const members = { files: () => pack(from, ['kept/first', 'kept/second']) };
   const file = await writeArchive(join(folder, 'files'), description, members, key);
   for await (const [, content] of membersOf(file, key, (name) => name === 'files')) await unpack(content, to);
   for (const [name, content] of Object.entries(contents)) {
@@ -65,7 +65,7 @@ test('files come back with their paths and permissions', async () => {
   }
 });
 
-test('a member that fails halfway leaves no archive', async () => {
+test('leaves no archive if writing a member fails halfway', async () => {
   async function* failing() {
     yield await Promise.resolve(contents.first);
     throw new Error('pg_dump failed');
@@ -74,14 +74,14 @@ test('a member that fails halfway leaves no archive', async () => {
   expect(readdirSync(join(folder, 'failed'))).toEqual([]);
 });
 
-test('a folder that cannot be written is named with the fix', async () => {
+test('the error for an unwritable folder names the folder and the fix', async () => {
   const insideFile = join(archive, 'backups');
   await expect(writeArchive(insideFile, description, {}, key)).rejects.toThrow(
     /Cannot write to .*backups \(ENOTDIR\)\. Create that folder/,
   );
 });
 
-test('a wrong key, the wrong kind of archive and a missing file are each named', async () => {
+test('a wrong key, the wrong kind of archive and a missing file each get their own error', async () => {
   await expect(verifyArchive(archive, 'data', await newKey('other.key'))).rejects.toThrow(/other\.key does not open .*--backup-key/);
   await expect(verifyArchive(archive, 'keys', key)).rejects.toThrow('holds the data');
   await expect(verifyArchive(join(folder, 'absent.tar'), 'data', key)).rejects.toThrow(/Cannot read the archive .*ENOENT/);
@@ -103,7 +103,7 @@ test.each([
   await expect(verifyArchive(copyOf(damage(readFileSync(archive))), 'data', key)).rejects.toThrow('is damaged or is not a backup archive');
 });
 
-test('a key is read however it was saved, and an incomplete one is refused without being shown', async () => {
+test('a key is read in any text encoding, and an incomplete key is refused without being printed', async () => {
   const text = `\ufeff${readFileSync(key.file, 'utf8').replaceAll('\n', '\r\n')}`;
   for (const saved of [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()])
     expect((await readBackupKey(copyOf(saved))).identity).toBe(key.identity);

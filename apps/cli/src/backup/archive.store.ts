@@ -15,11 +15,11 @@ import type { BackupKey } from './backup-key.store.js';
 
 const FORMAT = 1;
 export const MANIFEST = 'manifest.json';
-const UNFINISHED = '.unfinished-';
-const UNFINISHED_FOR_MS = 24 * 3_600_000;
+const WORKING_FOLDER_PREFIX = '.unfinished-';
+const WORKING_FOLDER_MAX_AGE_MS = 24 * 3_600_000;
 
 export type Content = AsyncIterable<Uint8Array>;
-/** Each is called when its turn comes. */
+/** The content of each member, by name. Each function is called only when its member is written. */
 export type Members = Readonly<Record<string, () => Content>>;
 
 export interface Description {
@@ -34,20 +34,20 @@ export interface Manifest extends Description {
   readonly sha256: Readonly<Record<string, string>>;
 }
 
-class WrongKey extends Error {}
+class WrongKeyError extends Error {}
 
-/** Names sort by time. */
+/** Builds a file name that sorts by creation time. */
 const nameOf = ({ kind, createdAt }: Description): string => `return-safeguard-${kind}-${createdAt.replaceAll(/[-:]|\.\d+/g, '')}.tar`;
 
-/** The key archives in a folder, oldest first. */
-export async function keyArchivesIn(folder: string): Promise<string[]> {
-  const names = (await readdir(folder)).filter((name) => /^return-safeguard-keys-\d{8}T\d{6}Z\.tar$/.test(name));
+/** The archives of one kind in a folder, oldest first. */
+export async function archivesIn(folder: string, kind: Description['kind']): Promise<string[]> {
+  const names = (await readdir(folder)).filter((name) => /^return-safeguard-(\w+)-\d{8}T\d{6}Z\.tar$/.exec(name)?.[1] === kind);
   return names.sort().map((name) => join(folder, name));
 }
 
-export const packed = (folder: string, paths: string[]): Content => create({ cwd: folder, follow: true, strict: true }, paths);
+export const pack = (folder: string, paths: string[]): Content => create({ cwd: folder, follow: true, strict: true }, paths);
 
-/** tar misreads plain byte arrays, so they pass through a byte stream, which makes them buffers. */
+/** Extracts a tar stream into a folder. A byte stream first converts the content to buffers, because tar misreads plain byte arrays. */
 export function unpack(content: Content, folder: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const target = extract({ cwd: folder, strict: true, preserveOwner: false });
@@ -57,7 +57,7 @@ export function unpack(content: Content, folder: string): Promise<void> {
   });
 }
 
-async function* hashed(content: Content, hash: Hash): Content {
+async function* withHashing(content: Content, hash: Hash): Content {
   for await (const chunk of content) {
     hash.update(chunk);
     yield chunk;
@@ -69,31 +69,34 @@ async function encryptTo(file: string, content: Content, { recipient }: BackupKe
   const hash = createHash('sha256');
   const encrypter = new Encrypter();
   encrypter.addRecipient(recipient);
-  const encrypted = await encrypter.encrypt(ReadableStream.from(hashed(content, hash)));
+  const encrypted = await encrypter.encrypt(ReadableStream.from(withHashing(content, hash)));
   await pipeline(encrypted, createWriteStream(file, { mode: 0o600 }));
   return hash.digest('hex');
 }
 
-/** A killed backup leaves its working folder behind, and that may hold keys. Ages go by the file system's clock, which may not be ours. */
+/**
+ * Deletes working folders left by killed backups, because they may hold keys. Ages use the file system's clock, which may differ from this
+ * machine's.
+ */
 async function removeUnfinished(folder: string, working: string): Promise<void> {
   const now = (await stat(working)).mtimeMs;
-  for (const name of (await readdir(folder)).filter((each) => each.startsWith(UNFINISHED))) {
+  for (const name of (await readdir(folder)).filter((each) => each.startsWith(WORKING_FOLDER_PREFIX))) {
     const path = join(folder, name);
-    if ((await stat(path)).mtimeMs < now - UNFINISHED_FOR_MS) await rm(path, { recursive: true, force: true });
+    if ((await stat(path)).mtimeMs < now - WORKING_FOLDER_MAX_AGE_MS) await rm(path, { recursive: true, force: true });
   }
 }
 
 async function createWorkingFolder(folder: string): Promise<string> {
   try {
     await mkdir(folder, { recursive: true, mode: 0o700 });
-    return await mkdtemp(join(folder, UNFINISHED));
+    return await mkdtemp(join(folder, WORKING_FOLDER_PREFIX));
   } catch (cause) {
     const fix = 'Create that folder and make it writable for the installation’s owner, or choose another.';
     throw new Error(`Cannot write to ${folder} (${String((cause as NodeJS.ErrnoException).code)}). ${fix}`, { cause });
   }
 }
 
-/** Writes an archive into `folder` and returns its path. It gets its name only after it has been read back and verified. */
+/** Writes an archive into `folder` and returns its path. The file gets its final name only after it has been read back and verified. */
 export async function writeArchive(folder: string, description: Description, members: Members, key: BackupKey): Promise<string> {
   const working = await createWorkingFolder(folder);
   try {
@@ -104,7 +107,7 @@ export async function writeArchive(folder: string, description: Description, mem
     await encryptTo(join(working, `${MANIFEST}.age`), Readable.from([Buffer.from(JSON.stringify(manifest))]), key);
     const archive = join(working, nameOf(description));
     const names = [MANIFEST, ...Object.keys(members)].map((name) => `${name}.age`);
-    await pipeline(Readable.from(packed(working, names)), createWriteStream(archive, { mode: 0o600, flush: true }));
+    await pipeline(Readable.from(pack(working, names)), createWriteStream(archive, { mode: 0o600, flush: true }));
     await verifyArchive(archive, description.kind, key);
     await rename(archive, join(folder, nameOf(description)));
     return join(folder, nameOf(description));
@@ -113,21 +116,21 @@ export async function writeArchive(folder: string, description: Description, mem
   }
 }
 
-async function decrypted(entry: ReadEntry, key: BackupKey): Promise<Content> {
+async function decryptEntry(entry: ReadEntry, key: BackupKey): Promise<Content> {
   const decrypter = new Decrypter();
   decrypter.addIdentity(key.identity);
   return decrypter.decrypt(ReadableStream.from<Uint8Array>(entry)).catch((cause: unknown) => {
-    throw (cause as Error).message.includes('no identity matched') ? new WrongKey() : cause;
+    throw (cause as Error).message.includes('no identity matched') ? new WrongKeyError() : cause;
   });
 }
 
-/** The wanted members, decrypted and in their order. Read each to its end before taking the next. */
+/** Yields the wanted members, decrypted and in archive order. Read each to its end before taking the next. */
 export async function* membersOf(
   file: string,
   key: BackupKey,
   isWanted: (name: string) => boolean,
 ): AsyncGenerator<readonly [string, Content]> {
-  const entries = new PassThrough({ objectMode: true }).on('error', () => undefined); // The loop below rejects with it.
+  const entries = new PassThrough({ objectMode: true }).on('error', () => undefined); // The loop below rethrows the error.
   const parser = new Parser({ strict: true, onReadEntry: (entry) => entries.write(entry) });
   parser.on('error', (error: Error) => entries.destroy(error));
   parser.on('end', () => entries.end());
@@ -139,7 +142,7 @@ export async function* membersOf(
   try {
     for await (const entry of entries as AsyncIterable<ReadEntry>) {
       const name = entry.path.replace(/\.age$/, '');
-      if (isWanted(name)) yield [name, await decrypted(entry, key)];
+      if (isWanted(name)) yield [name, await decryptEntry(entry, key)];
       else entry.resume();
     }
   } finally {
@@ -147,8 +150,8 @@ export async function* membersOf(
   }
 }
 
-function explained(cause: unknown, file: string, key: BackupKey): Error {
-  if (cause instanceof WrongKey)
+function toArchiveError(cause: unknown, file: string, key: BackupKey): Error {
+  if (cause instanceof WrongKeyError)
     return new Error(`${key.file} does not open ${file}. Name the key that made this backup with --backup-key.`);
   const { syscall, message } = cause as NodeJS.ErrnoException;
   if (syscall !== undefined) return new Error(`Cannot read the archive ${file}: ${message}`, { cause });
@@ -160,7 +163,7 @@ export async function readManifest(file: string, key: BackupKey): Promise<Manife
     for await (const [, content] of membersOf(file, key, (name) => name === MANIFEST)) return (await json(content)) as Manifest;
     throw new Error('it has no manifest');
   } catch (cause) {
-    throw explained(cause, file, key);
+    throw toArchiveError(cause, file, key);
   }
 }
 
@@ -180,7 +183,7 @@ export async function verifyArchive(file: string, kind: Description['kind'], key
     if (missing.size > 0) throw new Error(`it lacks ${[...missing].join(', ')}`);
     return manifest;
   } catch (cause) {
-    // The key has opened the manifest, so it is not to blame.
-    throw explained(cause instanceof WrongKey ? new Error('a member cannot be decrypted') : cause, file, key);
+    // The key decrypted the manifest, so the archive must be damaged.
+    throw toArchiveError(cause instanceof WrongKeyError ? new Error('a member cannot be decrypted') : cause, file, key);
   }
 }

@@ -6,7 +6,7 @@ const TRIES = 20;
 
 async function connect(url: string): Promise<pg.Client> {
   const client = new pg.Client({ connectionString: url, application_name: 'return-safeguard-backup' });
-  client.on('error', () => undefined); // The running query rejects with it.
+  client.on('error', () => undefined); // The running query rejects with the same error.
   await client.connect().catch((cause: unknown) => {
     const { host, pathname } = new URL(url);
     throw new Error(`Cannot connect to ${host}${pathname}: ${(cause as Error).message}. Run "return-safeguard doctor".`, { cause });
@@ -33,10 +33,13 @@ export async function existingDatabases(url: string, names: readonly string[]): 
   return rows.map(({ datname }) => datname);
 }
 
-/** A dump holds no planner statistics. */
+/** Rebuilds the planner statistics, which a dump does not contain. */
 export const analyse = (url: string): Promise<unknown> => query(url, 'ANALYZE');
 
-/** Each handled message writes to its service's inbox. The short timeout keeps consumers from queueing behind a lock that has to wait. */
+/**
+ * Locking the inbox pauses consumers, because every handled message writes to it. The short timeout stops them from queueing behind a
+ * waiting lock.
+ */
 const PAUSE_CONSUMERS = `
   BEGIN; SET LOCAL lock_timeout = '2s';
   DO $$ BEGIN IF to_regclass('inbox') IS NOT NULL THEN LOCK TABLE inbox IN SHARE MODE; END IF; END $$`;
@@ -57,15 +60,15 @@ async function pauseConsumers(clients: readonly pg.Client[]): Promise<void> {
 
 export interface Snapshot {
   readonly url: string;
-  /** For `pg_dump --snapshot`. */
+  /** The value for `pg_dump --snapshot`. */
   readonly id: string;
   readonly client: pg.Client;
 }
 
 /**
- * Takes a snapshot of each database, in the order given, while no service can handle a message. No snapshot then holds the effect of
- * a message that its sender's snapshot lacks. Messages that were on their way are in their sender's snapshot, and are sent again
- * after a restore. The snapshots last until `work` ends.
+ * Takes a snapshot of each database, in the given order, while message handling is paused. No snapshot then contains the effect of a
+ * message that is missing from its sender's snapshot. Messages in transit are in their sender's snapshot and are sent again after a
+ * restore. The snapshots last until `work` ends.
  */
 export async function withSnapshots<T>(urls: readonly string[], work: (snapshots: readonly Snapshot[]) => Promise<T>): Promise<T> {
   const holders: { readonly url: string; readonly client: pg.Client }[] = [];

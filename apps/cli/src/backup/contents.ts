@@ -1,4 +1,4 @@
-/** What the two archives hold. */
+/** Names of the databases and members in the two archives. */
 
 export const INTAKE = 'safeguard_intake';
 export const KEY_STORE = 'safeguard_intake_keys';
@@ -6,9 +6,9 @@ export const EVIDENCE_FILES = 'files.tar';
 export const SECRETS = 'secrets.tar';
 
 /**
- * Tables whose rows are left out: the blind indexes and the idempotency keys. The secret behind them survives an erasure, so an old
- * archive would let somebody guess an erased person's birth date and document numbers. Intake rebuilds the indexes before it serves.
+ * Tables dumped without rows: the blind indexes and the idempotency keys. Their secret survives an erasure, so an old archive would let
+ * somebody guess an erased person's birth date and document numbers. Intake rebuilds the indexes before it serves requests.
  */
-export const WITHOUT_ROWS: readonly string[] = ['person_token', 'referral_token', 'idempotency_key'];
+export const SCHEMA_ONLY_TABLES: readonly string[] = ['person_token', 'referral_token', 'idempotency_key'];
 
 export const dumpName = (database: string): string => `${database}.dump`;

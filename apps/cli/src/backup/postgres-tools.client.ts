@@ -13,7 +13,7 @@ import type { Installation } from '../installation.js';
 import type { Content } from './archive.store.js';
 
 const DEBIAN_VERSIONS = '/usr/lib/postgresql';
-const SYSTEM_AUTHORITIES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt'];
+const SYSTEM_CA_BUNDLES = ['/etc/ssl/certs/ca-certificates.crt', '/etc/pki/tls/certs/ca-bundle.crt'];
 
 /** Where `pg_dump` and `pg_restore` are, and what they need in their environment. */
 export interface PostgresTools {
@@ -24,11 +24,11 @@ export interface PostgresTools {
 
 async function toolsIn(bin: string, env: Environment): Promise<PostgresTools[]> {
   if (!['pg_dump', 'pg_restore'].every((name) => existsSync(join(bin, name)))) return [];
-  const asked = await promisify(execFile)(join(bin, 'pg_dump'), ['--version'], { env }).catch(() => undefined);
-  return asked ? [{ bin, env, version: Number(/\d+/.exec(asked.stdout)?.[0]) }] : [];
+  const versionOutput = await promisify(execFile)(join(bin, 'pg_dump'), ['--version'], { env }).catch(() => undefined);
+  return versionOutput ? [{ bin, env, version: Number(/\d+/.exec(versionOutput.stdout)?.[0]) }] : [];
 }
 
-/** The oldest tools of at least this major version: newer ones write dumps that the server may not accept back. */
+/** Finds the oldest tools of at least this major version. Newer tools write dumps that the server may be unable to restore. */
 export async function findTools({ layout, settings }: Installation, oldest: number): Promise<PostgresTools> {
   const bundled = settings['DATABASE_URL'] ? [] : [await postgresPrograms(dataFolder(layout.postgres))];
   const installed = [
@@ -43,13 +43,16 @@ export async function findTools({ layout, settings }: Installation, oldest: numb
   throw new Error(`This needs pg_dump and pg_restore ${wanted} or newer. Install postgresql-client-${wanted}, or add them to the PATH.`);
 }
 
-/** The URL as libpq's variables, which keeps the password out of the process list. TLS is checked as strictly as the services check it. */
+/**
+ * Converts the URL to libpq environment variables, which keeps the password out of the process list. TLS is checked as strictly as in the
+ * services.
+ */
 function connectionOf(url: string, env: Environment): Environment {
   const { hostname, port, username, password, pathname, searchParams } = new URL(url);
   const parameter = (name: string): string | undefined => searchParams.get(name) ?? undefined;
   const mode = parameter('sslmode') ?? ((parameter('ssl') ?? parameter('sslrootcert')) ? 'verify-full' : undefined);
   const strictMode = mode === undefined || mode === 'disable' ? mode : mode === 'no-verify' ? 'require' : 'verify-full';
-  const authority = parameter('sslrootcert') ?? env['NODE_EXTRA_CA_CERTS'] ?? SYSTEM_AUTHORITIES.find((file) => existsSync(file));
+  const authority = parameter('sslrootcert') ?? env['NODE_EXTRA_CA_CERTS'] ?? SYSTEM_CA_BUNDLES.find((file) => existsSync(file));
   return {
     PGHOST: parameter('host') ?? decodeURIComponent(hostname).replace(/^\[|\]$/g, ''),
     PGPORT: port || '5432',

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
-import { copyFile, chmod, mkdir } from 'node:fs/promises';
+import { copyFile, cp, chmod, mkdir } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { dropDatabases, prepareDatabases } from '#local/provision.mjs';
 import { dataLayout, makeDataFolder } from '#local/runtime/data-folder.mjs';
@@ -11,7 +11,7 @@ import { dataFolder } from '#local/servers/postgres.mjs';
 import type { Installation } from '../installation.js';
 import { withServers } from '../servers.js';
 import type { Servers } from '../servers.js';
-import { keyArchivesIn, MANIFEST, membersOf, unpack, verifyArchive } from './archive.store.js';
+import { archivesIn, MANIFEST, membersOf, unpack, verifyArchive } from './archive.store.js';
 import { defaultKeyFile, readBackupKey } from './backup-key.store.js';
 import type { BackupKey } from './backup-key.store.js';
 import { analyse, existingDatabases, serverVersion } from './backup.queries.js';
@@ -37,12 +37,12 @@ interface Backup {
 
 async function findKeyArchive(path: string): Promise<string> {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory();
-  const found = isFolder === true ? (await keyArchivesIn(path)).at(-1) : path;
+  const found = isFolder === true ? (await archivesIn(path, 'keys')).at(-1) : path;
   if (isFolder !== undefined && found !== undefined) return found;
   throw new Error(`There is no key archive at ${path}. Name one, or its folder, with --keys-from.`);
 }
 
-async function verified(layout: Layout, dataArchive: string, options: RestoreOptions): Promise<Backup> {
+async function verifyBackup(layout: Layout, dataArchive: string, options: RestoreOptions): Promise<Backup> {
   const key = await readBackupKey(options.backupKey ?? defaultKeyFile(layout));
   const data = await verifyArchive(dataArchive, 'data', key);
   const keyArchive = await findKeyArchive(options.keysFrom ?? resolve(dirname(dataArchive), '../keys'));
@@ -70,7 +70,7 @@ async function refuseUsedFolder(layout: Layout): Promise<void> {
     );
 }
 
-/** Runs before anything is changed: the settings in the backup may name servers that are still in use. */
+/** Refuses servers that are already in use, which the backup's settings may name. Runs before anything is changed. */
 async function refuseUsedServers({ settings }: Installation, servers: Servers): Promise<void> {
   const url = await servers.databaseUrl();
   const names = DATABASES.map(({ database }) => database);
@@ -107,19 +107,21 @@ async function restoreContents(installation: Installation, servers: Servers, bac
           report(`Restored ${target.database}`);
         }
       }
-    // The broker's messages are about changes that the backup does not have. The services resend those that it has.
+    // Clear the queues, because their messages describe changes made after the backup. The services resend the messages that the backup
+    // contains.
     if (settings['AMQP_URL']) await (await import('@safeguard/messaging')).clearQueues(settings['AMQP_URL']);
   } catch (error) {
-    await dropDatabases(url).catch(() => undefined); // If this fails too, the next attempt names what is left.
+    await dropDatabases(url).catch(() => undefined); // If this also fails, the next attempt reports the remaining databases.
     throw error;
   }
 }
 
-/** The passwords come last. Until they are in place, an interrupted restore cannot be started as an installation. */
+/** Moves the passwords file last, so that an interrupted restore cannot be started as an installation. */
 async function putSecretsInPlace(layout: Layout, staging: Layout, key: BackupKey): Promise<void> {
   if (resolve(key.file) !== defaultKeyFile(layout)) await copyFile(key.file, defaultKeyFile(layout));
   await chmod(defaultKeyFile(layout), 0o600);
   for (const file of ['settingsFile', 'contactsFile'] as const) if (existsSync(staging[file])) renameSync(staging[file], layout[file]);
+  if (existsSync(staging.referralFolder)) await cp(staging.referralFolder, layout.referralFolder, { recursive: true });
   const passwords = basename(layout.passwordsFile);
   for (const name of [...readdirSync(staging.secrets).filter((each) => each !== passwords), passwords])
     renameSync(join(staging.secrets, name), join(layout.secrets, name));
@@ -149,20 +151,32 @@ async function restoreInto({ layout, settings: environment }: Installation, back
   }
 }
 
-/** Restores a backup into an empty data folder. A failure leaves the folder and the database server without data. */
-export async function restore(installation: Installation, dataArchive: string, options: RestoreOptions, report: Report): Promise<void> {
-  const { layout, settings } = installation;
-  if (options.check !== true) await refuseUsedFolder(layout);
-  const backup = await verified(layout, dataArchive, options);
-  report(`Verified the backup of ${backup.createdAt}, with the keys in ${backup.keyArchive}`);
-  if (options.check === true) return;
-  await refuseUsedFolder(layout); // Verifying takes time.
-  await restoreInto(installation, backup, report);
+/** Warns of servers that the restored settings do not name, and returns the command that starts the installation. */
+function finishInFolder({ layout, settings }: Installation, report: Report): string {
   const saved = readSettingsFile(layout);
   for (const name of ['DATABASE_URL', 'AMQP_URL'].filter((each) => settings[each] && settings[each] !== saved[each]))
     report(`Warning: this restore used ${name} from your shell. Put the same value in ${layout.settingsFile}.`);
+  return 'return-safeguard start';
+}
+
+/** Restores a backup into an empty data folder. A failure leaves the folder and the database server without data. */
+export async function restore(
+  installation: Installation,
+  dataArchive: string,
+  options: RestoreOptions,
+  report: Report,
+  finish: (installation: Installation, report: Report) => string | Promise<string> = finishInFolder,
+): Promise<void> {
+  const { layout } = installation;
+  if (options.check !== true) await refuseUsedFolder(layout);
+  const backup = await verifyBackup(layout, dataArchive, options);
+  report(`Verified the backup of ${backup.createdAt}, with the keys in ${backup.keyArchive}`);
+  if (options.check === true) return;
+  await refuseUsedFolder(layout); // Check again, because verification takes time.
+  await restoreInto(installation, backup, report);
+  const startCommand = await finish(installation, report);
   report(
-    'Now run "return-safeguard start". Every authority is then suspended until a monitor ends the suspension.\n' +
+    `Now run "${startCommand}". Every authority is then suspended until a monitor ends the suspension.\n` +
       `Everything recorded after ${backup.createdAt} is lost, including stops and objections: see docs/operations/backup-restore.md.`,
   );
 }

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { runProgram } from '../run-program.js';
 
-/** Both programs stay plain Node, because a clone used with Docker Compose has no build. */
+/** Both commands run plain Node scripts, because a clone used with Docker Compose has no build. */
 export function addDemoCommands(program: Command): void {
   program
     .command('demo')

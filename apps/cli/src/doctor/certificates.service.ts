@@ -39,8 +39,8 @@ async function checkAddress(setting: string, url: URL, now: Date): Promise<Findi
   }
 }
 
-/** Node only warns about an unusable file, and then trusts nothing extra. */
-function checkAuthority(file: string): Finding {
+/** Checks the CA file, because Node only warns about an unusable file and then ignores it. */
+function checkCaFile(file: string): Finding {
   try {
     new X509Certificate(readFileSync(file, 'utf8'));
     return ok(`The authorities in ${file} are trusted.`);
@@ -55,6 +55,6 @@ export const checkCertificates: Check = async ({ settings, now }) => {
     const url = settings[setting];
     return url ? [checkAddress(setting, new URL(url), now)] : [];
   });
-  const findings = [...(authority ? [checkAuthority(authority)] : []), ...(await Promise.all(addresses))];
+  const findings = [...(authority ? [checkCaFile(authority)] : []), ...(await Promise.all(addresses))];
   return findings.length > 0 ? findings : [skipped('No public address is set.')];
 };

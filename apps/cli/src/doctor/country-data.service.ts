@@ -1,9 +1,11 @@
 import { queryOnce } from '../database.client.js';
-import { failed, orOk, skipped } from './finding.js';
+import { failed, failuresOrOk, skipped } from './finding.js';
 import type { Finding } from './finding.js';
 import type { Check } from './check.service.js';
 
-/** The checks without which no return is approved, and how long each counts. A test compares the months with the rulebook. */
+/**
+ * The regular country checks that every approval needs, and how many months each stays valid. A test compares the months with the rulebook.
+ */
 export const REGULAR_CHECKS = [
   { indicator: 'conflicts-looked-up', months: 2 },
   { indicator: 'disasters-looked-up', months: 2 },
@@ -24,13 +26,13 @@ async function checkFeeds(url: string, setting: string): Promise<readonly Findin
     url,
     'SELECT source, failure, failure_detail AS detail FROM feed_state WHERE attempted_at IS NOT NULL ORDER BY source',
   );
-  const feeds = all.filter(({ source }) => setting === 'true' || named.includes(source));
+  const feeds = all.filter(({ source }) => ['true', 'auto'].includes(setting) || named.includes(source));
   if (feeds.length === 0) return [failed('No feed has been fetched yet.', 'Start Return Safeguard, and check again in five minutes.')];
   const fix = 'Allow outgoing HTTPS or set HTTPS_PROXY; ReliefWeb also needs COUNTRY_RISK_FEED_TOKENS (docs/operations/country-feeds.md).';
   const failures = feeds.flatMap(({ source, failure, detail }) =>
     failure === null ? [] : [failed(`Feed ${source}: ${detail ?? failure}`, fix)],
   );
-  return orOk(failures, `Fetched without errors: ${feeds.map(({ source }) => source).join(', ')}.`);
+  return failuresOrOk(failures, `Fetched without errors: ${feeds.map(({ source }) => source).join(', ')}.`);
 }
 
 export const checkCountryData: Check = async ({ settings, servers, now }) => {
@@ -54,5 +56,5 @@ export const checkCountryData: Check = async ({ settings, servers, now }) => {
       ),
     );
   const summary = `Destinations with current checks: ${String(checked)}. The Readiness screen shows gaps in their figures.`;
-  return [...orOk(failures, summary), ...(await checkFeeds(url, settings['COUNTRY_RISK_FEEDS'] || 'false'))];
+  return [...failuresOrOk(failures, summary), ...(await checkFeeds(url, settings['COUNTRY_RISK_FEEDS'] || 'false'))];
 };

@@ -4,15 +4,20 @@ import { paint } from '#local/runtime/progress.mjs';
 import { findInstallation } from '../installation.js';
 import { withServers } from '../servers.js';
 
-const MARKS = { ok: paint(32, 'ok     '), skipped: paint(2, 'skipped'), warning: paint(33, 'WARNING'), failed: paint(31, 'FAILED ') };
+const STATUS_LABELS = {
+  ok: paint(32, 'ok     '),
+  skipped: paint(2, 'skipped'),
+  warning: paint(33, 'WARNING'),
+  failed: paint(31, 'FAILED '),
+};
 const TOPIC_WIDTH = 13;
 
 async function doctor(options: { token?: string }): Promise<void> {
   const installation = findInstallation();
   const token = options.token === undefined ? undefined : readFileSync(options.token === '-' ? 0 : options.token, 'utf8').trim();
-  // Libraries read the proxy settings from the environment.
+  // Copy the settings into the environment, where libraries look for the proxy settings.
   Object.assign(process.env, installation.settings);
-  const [{ examine, TOPICS }, { useOutgoingProxy }, { Logger }] = await Promise.all([
+  const [{ runCheck: examine, TOPICS }, { useOutgoingProxy }, { Logger }] = await Promise.all([
     import('./doctor.service.js'),
     import('@safeguard/platform'),
     import('@nestjs/common'),
@@ -24,7 +29,7 @@ async function doctor(options: { token?: string }): Promise<void> {
     console.log(`Checking ${installation.layout.root} (${servers.running ? 'running' : 'stopped'})\n`);
     for (const topic of TOPICS)
       for (const finding of await examine(topic, { ...installation, servers, token, now: new Date() })) {
-        console.log(`${MARKS[finding.status]}  ${topic.padEnd(TOPIC_WIDTH)} ${finding.text}`);
+        console.log(`${STATUS_LABELS[finding.status]}  ${topic.padEnd(TOPIC_WIDTH)} ${finding.text}`);
         if (!('fix' in finding)) continue;
         counts[finding.status] += 1;
         console.log(`${' '.repeat(TOPIC_WIDTH + 10)}Fix: ${finding.fix}`);

@@ -6,9 +6,8 @@ const NOTICE_DAYS = 90;
 const PAGE = 'docs/operations/install.md#versions';
 
 /**
- * Each program's release series with the last day of free fixes, the oldest first. Series before the first have ended too, and
- * those after the last are taken to be supported. Sources: nodejs/Release (schedule.json),
- * postgresql.org/support/versioning and rabbitmq.com/release-information.
+ * Each program's release series with the last day of free fixes, oldest first. Earlier series count as unsupported, and later series as
+ * supported. Sources: nodejs/Release (schedule.json), postgresql.org/support/versioning and rabbitmq.com/release-information.
  */
 const PROGRAMS = {
   Node: {
@@ -43,7 +42,7 @@ const PROGRAMS = {
 
 const compare = (one: string, other: string): number => one.localeCompare(other, 'en', { numeric: true });
 
-/** A warning if this version gets no more fixes from its makers, or will not within three months. */
+/** Returns a warning if upstream support for this version has ended or ends within three months. */
 export function endOfLife(program: keyof typeof PROGRAMS, version: string, today: string): Finding[] {
   const series = version.split('.', program === 'RabbitMQ' ? 2 : 1).join('.');
   const [listed, end] = PROGRAMS[program].ends.find(([each]) => compare(series, each) <= 0) ?? [];

@@ -5,8 +5,9 @@ export type Finding =
 export const ok = (text: string): Finding => ({ status: 'ok', text });
 export const skipped = (text: string): Finding => ({ status: 'skipped', text });
 export const failed = (text: string, fix: string): Finding => ({ status: 'failed', text, fix });
-/** Does not change the exit status. */
+/** A warning does not change the exit status. */
 export const warning = (text: string, fix: string): Finding => ({ status: 'warning', text, fix });
 
-/** The failures, or one line that says that there are none. */
-export const orOk = (failures: readonly Finding[], text: string): readonly Finding[] => (failures.length > 0 ? failures : [ok(text)]);
+/** Returns the failures, or a single "ok" finding if there are none. */
+export const failuresOrOk = (failures: readonly Finding[], text: string): readonly Finding[] =>
+  failures.length > 0 ? failures : [ok(text)];

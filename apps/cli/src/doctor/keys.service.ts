@@ -1,19 +1,19 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { readLogKeys } from '@safeguard/audit';
-import { Seal } from '@safeguard/platform';
+import { KeyFileCipher } from '@safeguard/platform';
 import { checkPersonKey } from '#local/provision.mjs';
 import { auditKeyFile } from '#local/runtime/audit-keys.mjs';
 import { SERVICES } from '#local/runtime/services.mjs';
 import { reasonOf } from '../network.js';
-import { failed, ok, orOk, skipped } from './finding.js';
+import { failed, ok, failuresOrOk, skipped } from './finding.js';
 import type { Finding } from './finding.js';
 import type { Check } from './check.service.js';
 
 const RESTORE = 'Restore the file from your keys archive. A new key would not open the stored data.';
 const TIMEOUT_MS = 10_000;
 
-function readSealKeys(file: string): void {
-  new Seal({ file, variable: file, context: 'doctor' }).onModuleInit();
+function readEncryptionKeys(file: string): void {
+  new KeyFileCipher({ file, variable: file, context: 'doctor' }).onModuleInit();
 }
 
 function problemsOf(file: string, read: (file: string) => unknown): Finding[] {
@@ -29,11 +29,11 @@ function problemsOf(file: string, read: (file: string) => unknown): Finding[] {
 export const checkKeyFiles: Check = ({ layout }) => {
   const { personKeyFile, issuerKeyFile, sessionKeyFile, clientSecretFile, passwordsFile, settingsFile } = layout;
   const failures = [
-    ...[personKeyFile, issuerKeyFile, sessionKeyFile].flatMap((file) => problemsOf(file, readSealKeys)),
+    ...[personKeyFile, issuerKeyFile, sessionKeyFile].flatMap((file) => problemsOf(file, readEncryptionKeys)),
     ...SERVICES.flatMap((service) => problemsOf(auditKeyFile(layout.secrets, service), (file) => readLogKeys(file, service))),
     ...[clientSecretFile, passwordsFile, ...[settingsFile].filter(existsSync)].flatMap((file) => problemsOf(file, readFileSync)),
   ];
-  return orOk(failures, 'All key files are valid, and private to their owner.');
+  return failuresOrOk(failures, 'All key files are valid, and private to their owner.');
 };
 
 export const checkWrappingKey: Check = async ({ layout, settings, servers }) => {

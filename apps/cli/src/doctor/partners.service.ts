@@ -1,17 +1,17 @@
 import { dayOf } from '@safeguard/contracts';
 import { queryOnce } from '../database.client.js';
 import { failed, ok } from './finding.js';
-import type { Check, Subject } from './check.service.js';
+import type { Check, CheckContext } from './check.service.js';
 
 export interface VettedPartner {
   readonly organisation: string;
   readonly hasAddress: boolean;
   readonly hasAccount: boolean;
-  /** Its vetting is current, and it has a language and a service. */
+  /** True if the partner's vetting is current and it offers a language and a service. */
   readonly canBeAsked: boolean;
 }
 
-export async function vettedPartners({ servers, now }: Subject): Promise<VettedPartner[]> {
+export async function vettedPartners({ servers, now }: CheckContext): Promise<VettedPartner[]> {
   return queryOnce<VettedPartner>(
     await servers.roleUrl('reintegration_partner_owner'),
     `SELECT organisation, contact_email IS NOT NULL AS "hasAddress", has_account AS "hasAccount",
@@ -23,8 +23,8 @@ export async function vettedPartners({ servers, now }: Subject): Promise<VettedP
   );
 }
 
-export const checkPartners: Check = async (subject) => {
-  const { length } = (await vettedPartners(subject)).filter(({ canBeAsked }) => canBeAsked);
+export const checkPartners: Check = async (context) => {
+  const { length } = (await vettedPartners(context)).filter(({ canBeAsked }) => canBeAsked);
   if (length > 0) return [ok(`Vetted partners that can be asked for support: ${String(length)}.`)];
   return [
     failed(

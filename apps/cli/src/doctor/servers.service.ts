@@ -6,7 +6,7 @@ import { inspectBroker } from '../broker.client.js';
 import { queryOnce } from '../database.client.js';
 import { isLoopback, reasonOf } from '../network.js';
 import { endOfLife } from './end-of-life.js';
-import { failed, ok, orOk } from './finding.js';
+import { failed, ok, failuresOrOk } from './finding.js';
 import type { Finding } from './finding.js';
 import type { Check } from './check.service.js';
 
@@ -14,7 +14,7 @@ const OLDEST_POSTGRES = 15;
 const TIMEOUT_MS = 10_000;
 
 export const checkNode: Check = ({ now }) =>
-  orOk(endOfLife('Node', process.versions.node, dayOf(now)), `Node ${process.versions.node} gets fixes.`);
+  failuresOrOk(endOfLife('Node', process.versions.node, dayOf(now)), `Node ${process.versions.node} gets fixes.`);
 
 export const checkDatabase: Check = async ({ servers, now }) => {
   const url = new URL(await servers.databaseUrl());
@@ -38,7 +38,7 @@ export const checkDatabase: Check = async ({ servers, now }) => {
     }
   }
   const summary = `PostgreSQL ${String(version)} at ${url.host} accepts all ${String(DATABASE_ROLES.length)} service roles.`;
-  return [...orOk(failures, summary), ...endOfLife('PostgreSQL', String(version), dayOf(now))];
+  return [...failuresOrOk(failures, summary), ...endOfLife('PostgreSQL', String(version), dayOf(now))];
 };
 
 export const checkBroker: Check = async ({ servers, now }) => {
@@ -50,7 +50,7 @@ export const checkBroker: Check = async ({ servers, now }) => {
     failures.push(
       failed('The queues do not exist.', 'Start Return Safeguard. If the broker lost its data, see docs/operations/incidents.md.'),
     );
-  return [...orOk(failures, `RabbitMQ ${version} at ${url.host} is set up.`), ...endOfLife('RabbitMQ', version, dayOf(now))];
+  return [...failuresOrOk(failures, `RabbitMQ ${version} at ${url.host} is set up.`), ...endOfLife('RabbitMQ', version, dayOf(now))];
 };
 
 /** Connects and signs in, but sends nothing. */

@@ -4,7 +4,7 @@ import { oidcIssuers, TokenVerifier } from '@safeguard/identity';
 import type { OidcIssuer } from '@safeguard/identity';
 import { queryOnce } from '../database.client.js';
 import { reasonOf } from '../network.js';
-import { failed, ok, orOk, skipped } from './finding.js';
+import { failed, ok, failuresOrOk, skipped } from './finding.js';
 import type { Finding } from './finding.js';
 import type { Check } from './check.service.js';
 
@@ -16,7 +16,7 @@ async function documentAt(url: string): Promise<Readonly<Record<string, unknown>
   return (await response.json()) as Record<string, unknown>;
 }
 
-/** Reads what the services read: the discovery document, unless they need none, and the signing keys. */
+/** Fetches the same documents as the services: the discovery document, if they need it, and the signing keys. */
 async function checkIssuer({ issuer, jwksUri, signIn }: OidcIssuer): Promise<Finding> {
   try {
     const needsDiscovery = jwksUri === undefined || signIn !== undefined;
@@ -74,7 +74,7 @@ export const checkSignIn: Check = async ({ settings, servers, token }) => {
   return findings;
 };
 
-/** Counts only roles that the built-in sign-in gives: the accounts of a directory are not known here. */
+/** Counts only roles granted by the built-in sign-in, because accounts in an external directory are not known here. */
 export const checkStaff: Check = async ({ settings, servers }) => {
   const given = Object.values(JSON.parse(settings['ISSUER_STAFF'] || '{}') as Record<string, string[]>).flat();
   if (given.length === 0) return [skipped('Staff do not use the built-in sign-in.')];
@@ -86,5 +86,5 @@ export const checkStaff: Check = async ({ settings, servers }) => {
   const missing = Object.entries(NEEDED_STAFF).filter(([role, needed]) => given.includes(role) && countOf(role) < needed);
   const text = `Too few accounts: ${missing.map(([role, needed]) => `${role} ${String(countOf(role))} of ${String(needed)}`).join(', ')}.`;
   const fix = `Invite them under Colleagues.${countOf('operator') < 2 ? ' For an operator’s link, run "return-safeguard invite-operator".' : ''}`;
-  return orOk(missing.length > 0 ? [failed(text, fix)] : [], 'There are enough accounts for the separation of duties.');
+  return failuresOrOk(missing.length > 0 ? [failed(text, fix)] : [], 'There are enough accounts for the separation of duties.');
 };

@@ -1,7 +1,7 @@
 import { COUNTRIES } from '@safeguard/contracts';
 import { isLoopback } from '../network.js';
 
-/** What `init` is told, by questions or flags. */
+/** The input of `init`, from prompts or flags. */
 export interface Answers {
   readonly url: string;
   readonly authority: string;
@@ -21,7 +21,7 @@ export interface Answers {
 
 export const NO_MAIL = 'none';
 
-/** Each reader returns the value as it is stored, or throws a sentence that says what is expected. None quotes the value. */
+/** Returns the value in its stored form, or throws an error that says what is expected. The error never quotes the value. */
 export type Reader = (text: string) => string;
 
 function webAddress(text: string): string {
@@ -50,7 +50,7 @@ const serverUrl =
     const url = URL.canParse(text) ? new URL(text) : undefined;
     if (url === undefined || url.hostname === '' || !protocols.includes(url.protocol))
       throw new Error(`Give a URL such as ${example}. Percent-encode special characters in the password.`);
-    // The settings file quotes values with apostrophes.
+    // Encode apostrophes, because the settings file uses them to quote values.
     return url.href.replaceAll("'", '%27');
   };
 
@@ -61,7 +61,7 @@ function mailAddress(text: string): string {
 
 function contactLine(text: string): string {
   if (!/^\P{Cc}{3,500}$/u.test(text)) throw new Error('Give one line of 3 to 500 characters.');
-  // The settings file cannot quote a value that has both apostrophes and backticks.
+  // Replace backticks, because the settings file cannot quote a value that has both apostrophes and backticks.
   return text.replaceAll('`', "'");
 }
 

@@ -33,7 +33,12 @@ async function init({ replaceDemo = false, ...flags }: Partial<Answers> & { repl
   const { NOTIFICATION_SMTP_URL: smtpUrl = '', DATABASE_URL: databaseUrl = '', AMQP_URL: amqpUrl = '' } = installation.settings;
   const answers = await collectAnswers({ smtpUrl, databaseUrl, amqpUrl, ...flags }, { input: process.stdin, output: process.stdout });
   const link = await initialise(installation, answers, replaceDemo);
-  printNextSteps(locateInstallation(), link);
+  const { shippedContentOf } = await import('./shipped-content.loader.js');
+  const { shippedContentReport } = await import('./shipped-content.js');
+  const shipped = shippedContentOf(answers.country);
+  const { language = 'en' } = shipped;
+  console.log(`\n${shippedContentReport(shipped)}`);
+  printNextSteps(locateInstallation(), language === 'en' ? link : `${link}?lang=${language}`);
 }
 
 async function inviteOperator(): Promise<void> {
@@ -50,7 +55,7 @@ export function addInitCommands(program: Command): void {
     .description('set up a real installation; if one of the first five options is missing, asks for the first nine')
     .option('--url <url>', 'the address that users open: https://…, or http://localhost:8080')
     .option('--authority <name>', 'the authority that decides on returns')
-    .option('--country <code>', 'its country (ISO 3166-1)')
+    .option('--country <code>', 'its country (ISO 3166-1), which selects the language and the national law, if any ship')
     .option('--monitor <name>', 'the independent monitoring body')
     .option('--smtp-url <url>', 'the mail server, or "none" (also NOTIFICATION_SMTP_URL)')
     .option('--monitor-contact <text>', 'how a person reaches the monitoring body; decision letters print it')

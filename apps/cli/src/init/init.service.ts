@@ -1,4 +1,5 @@
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { parseEnv } from 'node:util';
 import { dropDatabases } from '#local/provision.mjs';
 import { replaceFile } from '#local/runtime/atomic-file.mjs';
@@ -16,10 +17,16 @@ import type { Installation } from '../installation.js';
 import { reasonOf } from '../network.js';
 import { withServers } from '../servers.js';
 import type { Answers } from './answers.js';
-import { initialContactsFile, initialSettingsFile } from './initial-settings.js';
+import { initialContactsFile, initialMechanismFile, initialSettingsFile } from './initial-settings.js';
 import { createOperatorLink } from './operator-link.service.js';
+import { isKeptByAuthority } from './shipped-content.js';
+import type { ShippedContent } from './shipped-content.js';
+import { shippedContentOf } from './shipped-content.loader.js';
 
-/** A real installation starts empty, so that nothing invented can count. Only a demonstration on the bundled servers may be replaced. */
+/**
+ * Refuses a folder with data, so that no demonstration data enters a real installation. Only a demonstration on the bundled servers may be
+ * replaced.
+ */
 export function refuseUsedFolder(installation: Installation, replaceDemo: boolean): void {
   const { layout } = installation;
   if (readSettingsFile(layout)['OIDC_ISSUERS'])
@@ -51,16 +58,24 @@ async function refuseUsedServers({ databaseUrl, amqpUrl }: Answers): Promise<voi
     throw new Error('The virtual host in --amqp-url was used by a demonstration or another installation. Create a new one.');
 }
 
+function writeMechanismFile({ referralFolder }: Installation['layout'], answers: Answers, shipped: ShippedContent): void {
+  const file = join(referralFolder, 'installation.yaml');
+  if (!isKeptByAuthority(shipped) || existsSync(file)) return;
+  mkdirSync(referralFolder, { recursive: true });
+  replaceFile(file, initialMechanismFile(answers, shipped));
+}
+
 /** Creates secrets, databases and the settings file, and returns the first operator's link. A failure removes what was created. */
 export async function initialise({ layout, settings: shell }: Installation, answers: Answers, replaceDemo: boolean): Promise<string> {
-  const file = initialSettingsFile(answers, readSettingsFile(layout));
+  const shipped = shippedContentOf(answers.country);
+  const file = initialSettingsFile(answers, shipped, readSettingsFile(layout));
   const installation = { layout, settings: { ...shell, ...parseEnv(file) } };
   await refuseUsedServers(answers);
   makeDataFolder(layout);
   return withServers(installation, async (servers) => {
     if (servers.running)
       throw new Error(`Return Safeguard is running in ${layout.root} (process ${String(servers.running.pid)}). Stop it first.`);
-    // Again, now under the lock: the questions may have taken a while.
+    // Check again under the lock, because the prompts may have taken a while.
     refuseUsedFolder(installation, replaceDemo);
     if (isInstalled(installation)) {
       await endLeftoverPostgres(dataFolder(layout.postgres));
@@ -68,7 +83,7 @@ export async function initialise({ layout, settings: shell }: Installation, answ
       clearDataFolder(layout);
       makeDataFolder(layout);
     }
-    // Fails if the folder holds a database without its secrets, before anything here could delete that.
+    // Throws if the folder holds a database without its secrets, before the cleanup below could delete that database.
     secretsOf(layout);
     try {
       rmSync(layout.demoCasesPendingFile, { force: true });
@@ -76,11 +91,13 @@ export async function initialise({ layout, settings: shell }: Installation, answ
       await step('Preparing the databases', () => prepareDatabases(layout, databaseUrl));
       const link = await createOperatorLink(installation, servers);
       if (!existsSync(layout.contactsFile)) replaceFile(layout.contactsFile, initialContactsFile(answers));
+      writeMechanismFile(layout, answers, shipped);
       replaceFile(layout.settingsFile, file);
       rememberSettings(layout, installation.settings);
       return link;
     } catch (error) {
-      if (answers.databaseUrl !== undefined) await dropDatabases(answers.databaseUrl).catch(() => undefined); // the first error says more
+      // Ignore a cleanup failure, because the original error is more informative.
+      if (answers.databaseUrl !== undefined) await dropDatabases(answers.databaseUrl).catch(() => undefined);
       await servers.stop();
       clearDataFolder(layout);
       throw error;

@@ -14,6 +14,8 @@ import { locateInstallation } from '../installation.js';
 import { initialise, refuseUsedFolder } from './init.service.js';
 import { initialContactsFile, initialSettingsFile } from './initial-settings.js';
 import { collectAnswers } from './questions.service.js';
+import { shippedContentReport } from './shipped-content.js';
+import { shippedContentOf } from './shipped-content.loader.js';
 
 const ANSWERS = {
   url: 'https://safeguard.example.org',
@@ -24,26 +26,26 @@ const ANSWERS = {
   feeds: true,
 };
 
-async function answered(flags: object, ...lines: string[]) {
+async function runPrompts(flags: object, ...lines: string[]) {
   const output = new PassThrough();
   const answers = await collectAnswers({ feeds: true, ...flags }, { input: Readable.from([lines.join('\r\n')]), output });
   return { answers, shown: String(output.read() ?? '') };
 }
 
 describe('the questions', () => {
-  test('five answers are enough, and an invalid one is asked again', async () => {
+  test('five answers are enough, and an invalid answer repeats the question', async () => {
     const { authority, monitor, url } = ANSWERS;
-    const { answers, shown } = await answered({}, 'http://example.org', `${url}/`, authority, 'Narnia', ' france ', monitor, 'none');
+    const { answers, shown } = await runPrompts({}, 'http://example.org', `${url}/`, authority, 'Narnia', ' france ', monitor, 'none');
     expect(answers).toEqual(ANSWERS);
     expect(shown).toMatch(/Use https\.[^]*Give an ISO 3166-1 country code/);
   });
 
-  test('four more may be skipped, and their answers reach the settings and the contacts file', async () => {
+  test('four further questions are optional, and their answers go into the settings and contacts files', async () => {
     const { smtpUrl, ...flags } = ANSWERS;
     const contact = "Bureau d'aide, #4, +33 1 55 55 01 00";
-    const { answers, shown } = await answered(flags, smtpUrl, contact, '', '555 0100', '0033 (0)1-55-55-01-01', 'Ombudsman');
+    const { answers, shown } = await runPrompts(flags, smtpUrl, contact, '', '555 0100', '0033 (0)1-55-55-01-01', 'Ombudsman');
     expect(shown).toContain('Give a number with its country code');
-    const settings = parseEnv(initialSettingsFile(answers, { REINTEGRATION_PARTNER_CONTACT_PHONE: '+33 1 55 55 01 02' }));
+    const settings = parseEnv(initialSettingsFile(answers, shippedFor('FR'), { REINTEGRATION_PARTNER_CONTACT_PHONE: '+33 1 55 55 01 02' }));
     expect(settings).toMatchObject({ INTAKE_MONITOR_CONTACT: contact, REINTEGRATION_PARTNER_CONTACT_PHONE: '+33 1 55 55 01 02' });
     expect(JSON.parse(settings['ISSUER_STAFF'])).toMatchObject({ ombudsman: ['monitor'] });
     const entries = (given) => Object.values(parse(initialContactsFile(given)).authorities);
@@ -52,9 +54,9 @@ describe('the questions', () => {
     expect(() => entries({ ...ANSWERS, complaintsBody: ANSWERS.authority })).toThrow('complaints body must be another organisation');
   });
 
-  test('flags replace them, and missing answers are named as flags', async () => {
-    expect(await answered(ANSWERS)).toEqual({ answers: ANSWERS, shown: '' });
-    await expect(answered({ url: ANSWERS.url, country: 'FR' }, 'Ministry')).rejects.toThrow('add --monitor, --smtp-url.');
+  test('flags replace the questions, and the error for missing answers names their flags', async () => {
+    expect(await runPrompts(ANSWERS)).toEqual({ answers: ANSWERS, shown: '' });
+    await expect(runPrompts({ url: ANSWERS.url, country: 'FR' }, 'Ministry')).rejects.toThrow('add --monitor, --smtp-url.');
   });
 
   test.each([
@@ -64,14 +66,25 @@ describe('the questions', () => {
     [{ smtpUrl: 'mail.example.org' }, '--smtp-url: Give a URL such as'],
     [{ databaseUrl: 'mysql://db' }, '--database-url: Give a URL such as'],
   ])('%j is refused', async (flags, message) => {
-    await expect(answered({ ...ANSWERS, ...flags })).rejects.toThrow(message);
+    await expect(runPrompts({ ...ANSWERS, ...flags })).rejects.toThrow(message);
   });
+});
+
+const shippedFor = (state) => shippedContentOf(state, (path) => join('apps', path));
+
+test.each([
+  ['DE', /Germany:\n.*\n.*overlay\): in force.*\n.*mechanism: switched on.*\n.*complete the standard text/, 'referrals'],
+  ['GB', /Language: English.*\n.*overlay\): none.*\n.*mechanism: included, but off/, ''],
+  ['IT', /Language: no translation.*\n.*overlay\): in force.*\n.*mechanism: none.*\n.*no standard text/, ''],
+])('init says what ships for %s, and switches on only a mechanism that the authority keeps', (country, report, folder) => {
+  expect(shippedContentReport(shippedFor(country))).toMatch(report);
+  expect(parseEnv(initialSettingsFile({ ...ANSWERS, country }, shippedFor(country)))['INTAKE_REFERRAL_FOLDER']).toBe(folder);
 });
 
 describe('the settings file', () => {
   test('turns on the second signature and the feeds, and keeps names and passwords as given', async () => {
-    const { answers } = await answered({ ...ANSWERS, smtpUrl: "smtps://me:it's%23$1@mail.example.org" });
-    const settings = parseEnv(initialSettingsFile(answers, { LOG_LEVEL: 'warn', COUNTRY_RISK_FEEDS: 'false' }));
+    const { answers } = await runPrompts({ ...ANSWERS, smtpUrl: "smtps://me:it's%23$1@mail.example.org" });
+    const settings = parseEnv(initialSettingsFile(answers, shippedFor('FR'), { LOG_LEVEL: 'warn', COUNTRY_RISK_FEEDS: 'false' }));
     expect(settings).toMatchObject({
       INTAKE_UNVERIFIED_NEEDS_SECOND_SIGNATURE: 'true',
       COUNTRY_RISK_FEEDS: 'true',
@@ -80,25 +93,28 @@ describe('the settings file', () => {
       GATEWAY_TRUSTED_PROXIES: '127.0.0.1',
       NOTIFICATION_MAIL_FROM: 'safeguard@safeguard.example.org',
       COUNTRY_RISK_AUTHORITY_STATES: '{"ministere-de-l-interieur":"FR"}',
+      GATEWAY_ORGANISATION_LANGUAGES: expect.stringContaining('"ministere-de-l-interieur":"fr"'),
       LOG_LEVEL: 'warn',
     });
     expect(decodeURIComponent(new URL(settings['NOTIFICATION_SMTP_URL']).password)).toBe("it's#$1");
-    expect(Object.values(JSON.parse(settings['GATEWAY_ORGANISATION_NAMES']))).toEqual(['Operations', ANSWERS.authority, ANSWERS.monitor]);
+    expect(Object.values(JSON.parse(settings['GATEWAY_ORGANISATION_NAMES']))).toEqual(['Opérateur', ANSWERS.authority, ANSWERS.monitor]);
     expect(oidcIssuers(settings['OIDC_ISSUERS'])).toMatchObject([{ issuer: settings['ISSUER_URL'] }]);
   });
 
-  test('on localhost it names the ports, trusts no proxy, and can decline the feeds', () => {
-    const settings = parseEnv(initialSettingsFile({ ...ANSWERS, url: 'http://localhost:9000', feeds: false }));
+  test('for localhost, the file sets the ports, trusts no proxy, and can turn the feeds off', () => {
+    const settings = parseEnv(initialSettingsFile({ ...ANSWERS, url: 'http://localhost:9000', feeds: false }, shippedFor('FR')));
     expect(settings).toMatchObject({ SAFEGUARD_GATEWAY_PORT: '9000', ISSUER_URL: 'http://localhost:9005', COUNTRY_RISK_FEEDS: 'false' });
     expect(settings).not.toHaveProperty('GATEWAY_TRUSTED_PROXIES');
   });
 
   test('an authority cannot monitor itself', () => {
-    expect(() => initialSettingsFile({ ...ANSWERS, monitor: ANSWERS.authority.toUpperCase() })).toThrow('another organisation');
+    expect(() => initialSettingsFile({ ...ANSWERS, monitor: ANSWERS.authority.toUpperCase() }, shippedFor('FR'))).toThrow(
+      'another organisation',
+    );
   });
 });
 
-test('only an empty folder is used, or a demonstration that may be deleted', () => {
+test('init accepts only an empty folder, or a demonstration that may be deleted', () => {
   const installation = locateInstallation({ SAFEGUARD_DATA: mkdtempSync(join(tmpdir(), 'safeguard-init-')) });
   const { layout } = installation;
   refuseUsedFolder(installation, false);
@@ -108,7 +124,7 @@ test('only an empty folder is used, or a demonstration that may be deleted', () 
   refuseUsedFolder(installation, true);
   rememberSettings(layout, { OIDC_ISSUERS: '[]' });
   expect(() => refuseUsedFolder(installation, true)).toThrow('was used with OIDC_ISSUERS');
-  writeFileSync(layout.settingsFile, initialSettingsFile(ANSWERS));
+  writeFileSync(layout.settingsFile, initialSettingsFile(ANSWERS, shippedFor('FR')));
   expect(() => refuseUsedFolder(installation, true)).toThrow('is already set up');
   rmSync(layout.root, { recursive: true });
 });

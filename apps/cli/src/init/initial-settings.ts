@@ -1,9 +1,12 @@
+import { vocabularyLabelsIn } from '@safeguard/contracts';
 import { slugify } from 'transliteration';
 import { NO_MAIL } from './answers.js';
 import type { Answers } from './answers.js';
+import { isKeptByAuthority } from './shipped-content.js';
+import type { ShippedContent } from './shipped-content.js';
 
 export type Settings = Readonly<Record<string, string | undefined>>;
-/** Settings under the comment that explains them in the file. */
+/** A group of settings, with the comment that precedes them in the file. */
 type Section = readonly [comment: string, settings: Settings];
 
 const OPERATIONS = 'operations';
@@ -14,14 +17,14 @@ const idOf = (name: string): string =>
     .slice(0, 63)
     .replace(/^-+|-+$/g, '');
 
-/** The file quotes values with apostrophes, so JSON must hold none. */
+/** The file quotes values with apostrophes, so apostrophes in JSON are escaped. */
 const json = (value: unknown): string => JSON.stringify(value).replaceAll("'", '\\u0027');
 
 function addresses({ url, issuerUrl }: Answers): Section[] {
   const gateway = new URL(url);
   const isDirect = gateway.protocol === 'http:';
-  const beside = `http://${gateway.hostname}:${String(Number(gateway.port) + ISSUER_PORT - GATEWAY_PORT)}`;
-  const issuer = new URL(issuerUrl ?? (isDirect ? beside : `https://accounts.${gateway.host}`));
+  const localIssuerUrl = `http://${gateway.hostname}:${String(Number(gateway.port) + ISSUER_PORT - GATEWAY_PORT)}`;
+  const issuer = new URL(issuerUrl ?? (isDirect ? localIssuerUrl : `https://accounts.${gateway.host}`));
   if (issuer.origin === gateway.origin || issuer.protocol !== gateway.protocol)
     throw new Error('--issuer-url must be another address than --url, with the same scheme.');
   const proxy = isDirect ? undefined : '127.0.0.1';
@@ -58,7 +61,7 @@ function idsOf(answers: Answers): { authority: string; monitor: string; complain
   return { authority, monitor, complaints };
 }
 
-function organisations(answers: Answers): Section {
+function organisations(answers: Answers, { language = 'en' }: ShippedContent): Section {
   const { authority, monitor, complaints = monitor } = idsOf(answers);
   const isSeparate = complaints !== monitor;
   return [
@@ -66,12 +69,12 @@ function organisations(answers: Answers): Section {
     {
       ISSUER_STAFF: json({
         [OPERATIONS]: ['operator', 'analyst', 'partner-liaison'],
-        [authority]: ['officer', 'senior-officer', 'identifier', 'dpo'],
+        [authority]: ['officer', 'senior-officer', 'identifier', 'assessor', 'dpo'],
         [monitor]: ['monitor', 'auditor'],
         ...(isSeparate && { [complaints]: ['monitor'] }),
       }),
       GATEWAY_ORGANISATION_NAMES: json({
-        [OPERATIONS]: 'Operations',
+        [OPERATIONS]: language === 'en' ? 'Operations' : vocabularyLabelsIn(language).get('who.operator'),
         [authority]: answers.authority,
         [monitor]: answers.monitor,
         ...(isSeparate && { [complaints]: answers.complaintsBody }),
@@ -81,11 +84,24 @@ function organisations(answers: Answers): Section {
   ];
 }
 
-function sectionsOf(answers: Answers, existing: Settings): Section[] {
+function nationalContent(answers: Answers, shipped: ShippedContent, existing: Settings): Section {
+  const { authority, monitor, complaints = monitor } = idsOf(answers);
+  const languages = Object.fromEntries([OPERATIONS, authority, monitor, complaints].map((id) => [id, shipped.language]));
+  return [
+    'The language of each organisation, and the folder that describes the referral mechanism. Without that folder, referrals are off.',
+    {
+      GATEWAY_ORGANISATION_LANGUAGES: existing['GATEWAY_ORGANISATION_LANGUAGES'] || json(languages),
+      INTAKE_REFERRAL_FOLDER: existing['INTAKE_REFERRAL_FOLDER'] || (isKeptByAuthority(shipped) ? 'referrals' : ''),
+    },
+  ];
+}
+
+function sectionsOf(answers: Answers, shipped: ShippedContent, existing: Settings): Section[] {
   const { hostname } = new URL(answers.url);
   return [
     ...addresses(answers),
-    organisations(answers),
+    organisations(answers, shipped),
+    nationalContent(answers, shipped, existing),
     [
       'The monitor’s contact on decision letters, the number for partners, and the file with the duty number and the complaints body.',
       {
@@ -121,16 +137,16 @@ const linesOf = (settings: Settings): string =>
     .flatMap(([name, value]) => (value === undefined ? [] : [`${name}=${value.includes("'") ? `\`${value}\`` : `'${value}'`}\n`]))
     .join('');
 
-/** The settings file of a new installation. `existing` are settings that the operator put there beforehand; the answers override them. */
-export function initialSettingsFile(answers: Answers, existing: Settings = {}): string {
-  const sections = sectionsOf(answers, existing);
+/** Builds the settings file of a new installation. The answers override the `existing` settings, which the operator entered beforehand. */
+export function initialSettingsFile(answers: Answers, shipped: ShippedContent, existing: Settings = {}): string {
+  const sections = sectionsOf(answers, shipped, existing);
   const kept = Object.entries(existing).filter(([name]) => sections.every(([, settings]) => settings[name] === undefined));
   const all: Section[] = [...sections, ['Further settings: see docs/reference/generated/settings.md.', Object.fromEntries(kept)]];
   const header = '# Return Safeguard. Restart after a change. Keep this file private: it can hold passwords.\n';
   return [header, ...all.map(([comment, settings]) => `# ${comment}\n${linesOf(settings)}`)].join('\n');
 }
 
-/** The contacts file of a new installation. Entries that were not answered are left as comments, to be completed later. */
+/** Builds the contacts file of a new installation. Unanswered entries are commented out, to be completed later. */
 export function initialContactsFile(answers: Answers): string {
   const { authority, monitor, complaints } = idsOf(answers);
   const entry = (name: string, value: string | undefined, example = ''): string =>
@@ -145,3 +161,16 @@ export function initialContactsFile(answers: Answers): string {
     '',
   ].join('\n');
 }
+
+/** Builds the `installation.yaml` that runs the State's shipped mechanism, with the authority as its keeper. */
+export const initialMechanismFile = (answers: Answers, { state, keeper = '' }: ShippedContent): string =>
+  [
+    '# The referral mechanism (docs/operations/mechanisms.md). No lawyer has reviewed it. Restart after a change.',
+    'mechanisms:',
+    `  - id: ${JSON.stringify(state.toLowerCase())}`,
+    `    use: ${JSON.stringify(state)}`,
+    `    bodies: { ${keeper}: ${JSON.stringify(idsOf(answers).authority)} }`,
+    ...(answers.dutyNumber === undefined ? [] : [`    dutyNumber: ${JSON.stringify(answers.dutyNumber)}`]),
+    '    holidays: [] # Add your public holidays, such as 2027-12-25.',
+    '',
+  ].join('\n');

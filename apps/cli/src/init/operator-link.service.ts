@@ -4,7 +4,7 @@ import { ProgramFailed, runToEnd } from '#local/runtime/processes.mjs';
 import type { Installation } from '../installation.js';
 import type { Servers } from '../servers.js';
 
-const PROGRAM = 'dist/apps/issuer/src/invitation/operator-link.command.js';
+const PROGRAM = 'dist/apps/issuer/src/account/invitation/operator-link.command.js';
 
 /** A one-time link that creates an operator's account. */
 export async function createOperatorLink({ layout, settings }: Installation, servers: Servers): Promise<string> {

@@ -10,7 +10,9 @@ const QUESTIONS = {
   smtpUrl: `Mail server, such as smtps://user:password@mail.example.org, or "${NO_MAIL}"`,
 } as const;
 
-/** Asked only together with one of the others, so that a command with those five flags never waits for input. */
+/**
+ * Optional questions are asked only if a required answer is missing, so that a command with all five required flags never waits for input.
+ */
 const OPTIONAL_QUESTIONS = {
   monitorContact: 'How a person reaches the monitoring body, as decision letters will print it',
   partnerPhone: 'Telephone number that partners call to confirm an arrival or in an emergency',
@@ -27,7 +29,7 @@ export interface Terminal {
   readonly output: NodeJS.WritableStream;
 }
 
-function checked(flags: Partial<Answers>): Record<string, unknown> {
+function validateFlags(flags: Partial<Answers>): Record<string, unknown> {
   const answers: Record<string, unknown> = { ...flags };
   for (const [name, read] of Object.entries(READERS)) {
     const given = answers[name];
@@ -40,10 +42,10 @@ function checked(flags: Partial<Answers>): Record<string, unknown> {
   return answers;
 }
 
-/** Checks the flags, and asks for what they leave open. A question is repeated until its answer is valid. */
+/** Validates the flags and prompts for the missing answers. A question is repeated until its answer is valid. */
 export async function collectAnswers(flags: Partial<Answers>, { input, output }: Terminal): Promise<Answers> {
-  const answers = checked(flags);
-  const open = (Object.keys(ALL_QUESTIONS) as (keyof typeof ALL_QUESTIONS)[]).filter((name) => answers[name] === undefined);
+  const answers = validateFlags(flags);
+  const unanswered = (Object.keys(ALL_QUESTIONS) as (keyof typeof ALL_QUESTIONS)[]).filter((name) => answers[name] === undefined);
   const missing = (): string[] => Object.keys(QUESTIONS).filter((name) => answers[name] === undefined);
   if (missing().length === 0) return answers as unknown as Answers;
   const prompt = createInterface({ input, output, prompt: '> ' });
@@ -52,7 +54,7 @@ export async function collectAnswers(flags: Partial<Answers>, { input, output }:
   const state = { isClosed: false };
   prompt.once('close', () => (state.isClosed = true));
   try {
-    for (const name of open) {
+    for (const name of unanswered) {
       const isOptional = name in OPTIONAL_QUESTIONS;
       output.write(`${ALL_QUESTIONS[name]}${isOptional ? ' (Enter to skip)' : ''}:\n`);
       while (answers[name] === undefined) {

@@ -4,15 +4,15 @@ import { reasonOf } from '../network.js';
 import type { TokenSource } from './machine-token.client.js';
 import type { Job, Refusal } from './summary.js';
 
-/** A restart of a service takes less than these pauses together. */
-const PAUSES_MS = [1_000, 5_000, 15_000, 40_000];
-/** A little longer than the gateway waits for an upload. */
-const ANSWER_WITHIN_MS = 660_000;
-const PASSING = [429, 502, 503, 504];
+/** Together, these delays are longer than a service restart. */
+const RETRY_DELAYS_MS = [1_000, 5_000, 15_000, 40_000];
+/** Slightly longer than the gateway's upload timeout. */
+const RESPONSE_TIMEOUT_MS = 660_000;
+const TRANSIENT_STATUSES = [429, 502, 503, 504];
 
 interface Problem {
   readonly detail?: string;
-  readonly errors?: readonly { readonly pointer: string; readonly detail: string }[];
+  readonly errors?: readonly { readonly pointer: string; readonly rule: string; readonly detail: string }[];
 }
 
 interface Body {
@@ -20,13 +20,13 @@ interface Body {
   readonly content: Uint8Array<ArrayBuffer> | string;
 }
 
-async function refusalOf(response: Response): Promise<Error> {
+async function toResponseError(response: Response): Promise<Error> {
   const { detail = response.statusText, errors = [] } = (await response.json().catch(() => ({}))) as Problem;
-  const lines = errors.map((each) => `  ${each.pointer}: ${each.detail}`);
+  const lines = errors.map((each) => `  ${each.pointer}: ${each.detail}${each.rule === 'encoding' ? ' (use --encoding)' : ''}`);
   return new Error([`The server answered ${String(response.status)}: ${detail}`, ...lines].join('\n'));
 }
 
-/** The import routes of an installation. A request that may pass later is repeated under the same idempotency key. */
+/** Client for an installation's import routes. Retries transient failures with the same idempotency key. */
 export class ImportApi {
   constructor(
     private readonly url: URL,
@@ -62,12 +62,12 @@ export class ImportApi {
       const response = await fetch(new URL(path, this.url), {
         headers,
         redirect: 'error',
-        signal: AbortSignal.timeout(ANSWER_WITHIN_MS),
+        signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS),
         ...(body && { method: 'POST', body: body.content }),
       }).catch((cause: unknown) => new Error(`${this.url.origin} cannot be reached: ${reasonOf(cause)}. Check --url.`));
       if (!(response instanceof Error) && response.ok) return (await response.json()) as T;
-      const wait = response instanceof Error || PASSING.includes(response.status) ? PAUSES_MS[attempt] : undefined;
-      const failure = response instanceof Error ? response : await refusalOf(response);
+      const wait = response instanceof Error || TRANSIENT_STATUSES.includes(response.status) ? RETRY_DELAYS_MS[attempt] : undefined;
+      const failure = response instanceof Error ? response : await toResponseError(response);
       if (wait === undefined) throw failure;
       await pause(wait);
     }

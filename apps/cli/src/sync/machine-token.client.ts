@@ -12,12 +12,12 @@ export interface MachineAccount {
   readonly scope: string;
 }
 
-/** Gives a bearer token that is valid now. */
+/** Returns a currently valid bearer token. */
 export type TokenSource = () => Promise<string>;
 
 const RENEW_BEFORE_SECONDS = 30;
 
-/** The file and the token must not cross a network in the clear. */
+/** Requires https except on loopback, so that the file and the token never cross a network unencrypted. */
 export function secureUrl(text: string, option: string): URL {
   const url = URL.parse(text);
   if (url === null || !(url.protocol === 'https:' || (url.protocol === 'http:' && isLoopback(url))))
@@ -41,7 +41,7 @@ export function machineTokens(account: MachineAccount): TokenSource {
   const url = secureUrl(issuer, '--issuer');
   let granted: Awaited<ReturnType<typeof oidc.clientCredentialsGrant>> | undefined;
   const signIn = async (): Promise<NonNullable<typeof granted>> => {
-    // eslint-disable-next-line @typescript-eslint/no-deprecated -- only for an issuer on this machine
+    // oxlint-disable-next-line typescript/no-deprecated -- only for an issuer on this machine
     const execute = url.protocol === 'http:' ? [oidc.allowInsecureRequests] : [];
     return oidc.clientCredentialsGrant(await oidc.discovery(url, clientId, undefined, await authenticationOf(account), { execute }), {
       scope,

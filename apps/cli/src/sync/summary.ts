@@ -4,6 +4,7 @@ export interface Job {
   readonly status: string;
   readonly rows: Readonly<Record<'read' | 'accepted' | 'refused' | 'known' | 'applied', number>>;
   readonly update: Readonly<Record<'changed' | 'suspended' | 'atOnce' | 'waiting' | 'conflicts' | 'notOpen' | 'missing', number>>;
+  readonly mayMissDanger?: boolean;
   readonly warnings: readonly string[];
   readonly waiting: { readonly for: string } | null;
 }
@@ -15,7 +16,7 @@ export interface Refusal {
   readonly detail: string;
 }
 
-/** Counts, row numbers and file numbers only, because a nightly job's output ends up in logs and mail. */
+/** Prints only counts, row numbers and file numbers, because a nightly job's output ends up in logs and mail. */
 export function summaryLines({ status, rows, update, warnings }: Job, refusals: readonly Refusal[]): string[] {
   const counts = [
     ['Rows read', rows.read],

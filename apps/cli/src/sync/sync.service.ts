@@ -11,6 +11,7 @@ export interface SyncOptions extends MachineAccount {
   readonly url: string;
   readonly source: string;
   readonly mapping?: string;
+  readonly encoding?: string;
   readonly newSource?: boolean;
   readonly dryRun?: boolean;
 }
@@ -24,9 +25,9 @@ const TYPES: Readonly<Record<string, string>> = {
   '.ndjson': 'application/x-ndjson',
 };
 const POLL_MS = 1_000;
-/** A job that makes no progress for this long is reported. It goes on by itself. */
+/** The command reports a job that makes no progress for this long. The job continues on the server. */
 const STALLED_MS = 30 * 60_000;
-const ROWS_REFUSED = 2;
+const PARTLY_APPLIED = 2;
 
 async function untilEnded(api: ImportApi, started: Job): Promise<Job> {
   let job = started;
@@ -45,8 +46,8 @@ async function untilEnded(api: ImportApi, started: Job): Promise<Job> {
 const refusalsOf = async (api: ImportApi, { jobId, rows }: Job): Promise<readonly Refusal[]> =>
   rows.refused === 0 ? [] : (await api.refusals(jobId)).items;
 
-/** File numbers are unique within a source, so a mistyped one would register everybody again. */
-function refuseUnknown(source: string, names: readonly string[]): void {
+/** Rejects an unknown source. File numbers are unique per source, so a mistyped source would register every person again. */
+function refuseUnknownSource(source: string, names: readonly string[]): void {
   if (names.includes(source)) return;
   const known = names.length === 0 ? 'none' : [...new Set(names)].sort().join(', ');
   throw new Error(
@@ -56,7 +57,7 @@ function refuseUnknown(source: string, names: readonly string[]): void {
 
 /** Sends a register's export as an update, prints what it did, and returns the exit code. Throws if the file was not applied. */
 export async function sync(file: string, options: SyncOptions, token: string | undefined): Promise<number> {
-  const { source, dryRun = false } = options;
+  const { source, mapping, encoding, dryRun = false } = options;
   const url = secureUrl(options.url, '--url');
   const type = TYPES[extname(file).toLowerCase()];
   if (type === undefined) throw new Error(`${file} must end in one of ${Object.keys(TYPES).join(', ')}.`);
@@ -65,19 +66,14 @@ export async function sync(file: string, options: SyncOptions, token: string | u
   });
   const api = new ImportApi(url, token && options.clientId === undefined ? () => Promise.resolve(token) : machineTokens(options));
   const { mappings, sources } = await api.names();
-  if (options.newSource !== true) refuseUnknown(source, [...sources, ...mappings]);
-  const savedMapping = options.mapping ?? mappings.find((name) => name === source);
-  const preview = await api.preview({ source, mode: 'update', ...(savedMapping !== undefined && { savedMapping }) }, { type, content });
-  // Only a preview knows the file numbers of refused rows. Applying it may refuse further rows.
-  const previewed = await refusalsOf(api, preview);
+  if (options.newSource !== true) refuseUnknownSource(source, [...sources, ...mappings]);
+  const query = { source, mode: 'update', ...(mapping !== undefined && { savedMapping: mapping }) };
+  const preview = await api.preview(query, { type: encoding === undefined ? type : `${type}; charset=${encoding}`, content });
   const job = dryRun ? preview : await untilEnded(api, await api.act(preview.jobId, 'application'));
-  const refusals = (dryRun ? previewed : await refusalsOf(api, job)).map((refusal) => ({
-    ...previewed.find(({ row }) => row === refusal.row),
-    ...refusal,
-  }));
+  const refusals = await refusalsOf(api, job);
   if (dryRun) await api.act(job.jobId, 'cancellation');
   console.log(dryRun ? 'Dry run: nothing was changed. The file would have this result.' : `Updated from ${source}.`);
   console.log(summaryLines(job, refusals).join('\n'));
   console.log(`Details: ${new URL(`/imports/${job.jobId}`, url).href}`);
-  return job.rows.refused === 0 ? 0 : ROWS_REFUSED;
+  return job.rows.refused === 0 && job.mayMissDanger !== true ? 0 : PARTLY_APPLIED;
 }

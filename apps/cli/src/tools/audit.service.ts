@@ -25,7 +25,7 @@ function auditLocally(services: readonly string[], args: readonly string[], need
     for (const service of services) {
       if (services.length > 1) console.log(`\n${service}`);
       const url = new URL(await servers.roleUrl(DATABASES.find((each) => each.service === service)?.roles[0] ?? ''));
-      // Every user of the machine can read a command line.
+      // The password goes in the environment, because every user of the machine can read a command line.
       const env = { PGPASSWORD: decodeURIComponent(url.password) };
       url.password = '';
       const keys = needsKeys ? await ownKeys(installation, service) : [];
@@ -35,7 +35,7 @@ function auditLocally(services: readonly string[], args: readonly string[], need
   });
 }
 
-/** Where the arguments name no log, the local installation's are read. */
+/** Runs the audit tool. Reads the local installation's logs if the arguments name no log. */
 export async function audit(args: readonly string[]): Promise<number> {
   const { values, tokens } = parseArgs({ args: [...args], strict: false, tokens: true, options: { service: { type: 'string' } } });
   const [command = ''] = args;
@@ -45,14 +45,14 @@ export async function audit(args: readonly string[]): Promise<number> {
     token.kind === 'option' && token.name === 'service' ? [token.index, token.index + (token.inlineValue === true ? 0 : 1)] : [],
   );
   const rest = args.filter((_, index) => !own.includes(index));
-  // Keys and checkpoints belong to one log.
+  // Only `verify` without arguments covers all services, because keys and checkpoints belong to a single log.
   const isForAll = command === 'verify' && args.length === 1;
   const services = isForAll ? SERVICES : [String(values.service ?? 'intake')];
   try {
     if (services.some((service) => !SERVICES.includes(service))) throw new Error(`--service must be one of ${SERVICES.join(', ')}.`);
     return await auditLocally(services, rest, command === 'verify' && !('key' in values));
   } catch (error) {
-    // Status 1 would say that a log was changed.
+    // Avoid exit status 1, which would mean that a log was tampered with.
     process.exitCode = INCOMPLETE;
     throw error;
   }

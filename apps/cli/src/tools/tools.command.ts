@@ -1,11 +1,12 @@
 import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
+import type { Environment } from '#local/runtime/data-folder.mjs';
 import { findInstallation } from '../installation.js';
 import { runProgram } from '../run-program.js';
 import { withServers } from '../servers.js';
 import { audit } from './audit.service.js';
 
-/** A DATABASE_URL in the environment names country-risk's database. Without one, the local installation's is used. */
+/** Runs a tool on country-risk's database: DATABASE_URL from the environment if set, otherwise the local installation's database. */
 async function runOnCountryRisk(file: string, args: readonly string[]): Promise<number> {
   if (process.env['DATABASE_URL']) return runProgram(file, args);
   return withServers(findInstallation(), async (servers) =>
@@ -13,24 +14,47 @@ async function runOnCountryRisk(file: string, args: readonly string[]): Promise<
   );
 }
 
+const RULEBOOK = 'dist/apps/country-risk/src/analysis/rulebook.command.js';
+
+/** Previews an upgrade: the reviews that the rulebook changes, then the approvals that intake suspends. */
+async function impact(args: readonly string[]): Promise<number> {
+  const preview = async (env: Environment): Promise<number> => {
+    const status = await runProgram(RULEBOOK, args, env);
+    if (status !== 0) return status;
+    if (env['INTAKE_WORKER_DATABASE_URL']) return runProgram('dist/apps/intake/src/upgrades/preview.command.js', args, env);
+    console.error('Set INTAKE_WORKER_DATABASE_URL too, to list the forced returns that the upgrade suspends for lack of files.');
+    return 0;
+  };
+  if (process.env['DATABASE_URL']) return preview(process.env);
+  return withServers(findInstallation(), async (servers) =>
+    preview({
+      DATABASE_URL: await servers.roleUrl('country_risk_app'),
+      INTAKE_WORKER_DATABASE_URL: await servers.roleUrl('intake_worker'),
+    }),
+  );
+}
+
 function rulebook(args: readonly string[]): Promise<number> {
-  const file = 'dist/apps/country-risk/src/rulebook/rulebook.command.js';
+  if (args[0] === 'impact') return impact(args);
   const namesDigest = args.some((arg) => /^[0-9a-f]{64}$/.test(arg) && !existsSync(arg));
-  return args[0] === 'impact' || namesDigest ? runOnCountryRisk(file, args) : runProgram(file, args);
+  return namesDigest ? runOnCountryRisk(RULEBOOK, args) : runProgram(RULEBOOK, args);
 }
 
 const mechanism = (args: readonly string[]): Promise<number> =>
   runProgram('dist/apps/intake/src/referral/mechanism/mechanism.command.js', args);
 
 function reviews(args: readonly string[]): Promise<number> {
-  const file = 'dist/apps/country-risk/src/re-review/replay.command.js';
+  const file = 'dist/apps/country-risk/src/maintenance/re-review/replay.command.js';
   return args[0] === 'replay' ? runOnCountryRisk(file, args) : runProgram(file, args);
 }
 
 const verify = (args: readonly string[]): Promise<number> =>
-  runProgram('dist/apps/country-risk/src/decision-record/verify.command.js', args);
+  runProgram('dist/apps/country-risk/src/review/decision-record/verify.command.js', args);
 
-/** These programs also run alone in the services' containers, so each reads its own arguments and prints its own help. */
+/**
+ * Adds the tool commands. Each tool also runs standalone in its service's container, so it parses its own arguments and prints its own
+ * help.
+ */
 export function addToolCommands(program: Command): void {
   const tools = [
     ['rulebook', 'check, explain and compare rulebooks', rulebook],
@@ -47,7 +71,7 @@ export function addToolCommands(program: Command): void {
       .allowUnknownOption()
       .argument('[arguments...]')
       .action(async (args: string[]) => {
-        // Without arguments, each prints its usage.
+        // For help, run the tool without arguments, which makes it print its usage.
         if (args.includes('--help') || args.includes('-h')) await run([]);
         else process.exitCode = await run(args);
       });

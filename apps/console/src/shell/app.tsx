@@ -1,21 +1,22 @@
+import { directionOf } from '@safeguard/vocabulary/languages';
 import { DirectionProvider, MantineProvider } from '@mantine/core';
 import { MutationCache, QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
+import { STYLE_NONCE } from '../shared/app/style-nonce.js';
 import { watchConnection } from '../shared/api/connection.js';
-import { forgetRefused } from '../shared/api/forget-refused.js';
+import { dropRefusedData } from '../shared/api/drop-refused-data.js';
 import { problemOf } from '../shared/api/problem.js';
-import { directionOf } from '../shared/app/direction.js';
 import { SignedIn } from './session.js';
 import { colours, theme } from './theme.js';
 
-/** What somebody wrote may change whatever they see: their own page need not wait for word of it. */
+/** A write can change any visible data, so all queries are refetched without waiting for a live update. */
 const mutationCache = new MutationCache({
   onSuccess: () => queries.invalidateQueries(),
-  // Who is told to read what is new has to be shown it: of partners, drafts and those on duty no word comes.
+  // After a 412, refetch all data, because the user must read the latest version. Partners, drafts and duty staff get no live updates.
   onError: (error) => (problemOf(error)?.status === 412 ? queries.invalidateQueries() : undefined),
 });
 
-/** A refusal stays one when it is asked again; what was not reached may be there in a moment. */
+/** Only network and server errors are retried, because a rejected request would be rejected again. */
 const queries: QueryClient = new QueryClient({
   mutationCache,
   defaultOptions: {
@@ -23,20 +24,18 @@ const queries: QueryClient = new QueryClient({
     mutations: { retry: false, networkMode: 'always' },
   },
 });
-forgetRefused(queries);
+dropRefusedData(queries);
 watchConnection();
 
-/** The gateway's policy lets in only the style elements that carry the nonce of this page. */
-const nonce = document.querySelector<HTMLElement>('meta[property="csp-nonce"]')?.nonce ?? '';
-// What keeps the page from scrolling behind a dialog asks for it under this name.
-Object.assign(globalThis, { __webpack_nonce__: nonce });
+// The library that locks scrolling behind dialogs reads the nonce from this global.
+Object.assign(globalThis, { __webpack_nonce__: STYLE_NONCE });
 
 export function App() {
   const { i18n } = useTranslation();
   const direction = directionOf(i18n.language);
   return (
     <DirectionProvider key={direction} initialDirection={direction} detectDirection={false}>
-      <MantineProvider theme={theme} cssVariablesResolver={colours} defaultColorScheme="auto" getStyleNonce={() => nonce}>
+      <MantineProvider theme={theme} cssVariablesResolver={colours} defaultColorScheme="auto" getStyleNonce={() => STYLE_NONCE}>
         <QueryClientProvider client={queries}>
           <SignedIn />
         </QueryClientProvider>

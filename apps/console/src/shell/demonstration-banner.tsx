@@ -2,7 +2,7 @@ import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { DEMONSTRATION, useMe } from '../shared/app/person.js';
 
-/** On every screen and printout of a demonstration. Not an alert: screen readers would announce it on each page. */
+/** Shown on every screen and printout of a demonstration. It has no alert role, because screen readers would announce it on each page. */
 export function DemonstrationBanner() {
   const { t } = useTranslation();
   if (useMe().issuer !== DEMONSTRATION) return null;

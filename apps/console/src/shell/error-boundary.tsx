@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Page } from '../shared/ui/page.js';
 
-function WhatHelps() {
+function ReloadAdvice() {
   const { t } = useTranslation();
   return (
     <>
@@ -16,20 +16,20 @@ function WhatHelps() {
   );
 }
 
-function Failed() {
+function ScreenFailure() {
   const { t } = useTranslation();
   return (
     <Page title={t('failed.title')}>
-      <WhatHelps />
+      <ReloadAdvice />
     </Page>
   );
 }
 
-function FailedBeside() {
+function PartFailure() {
   const { t } = useTranslation();
   return (
     <Alert className="news corner not-on-paper" role="alert" color="red" variant="outline" title={t('failed.title')}>
-      <WhatHelps />
+      <ReloadAdvice />
     </Alert>
   );
 }
@@ -39,8 +39,8 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** A screen that broke, or whose module is gone because a newer console was installed: loading anew helps with both. */
-export class Boundary extends Component<Props, { readonly hasFailed: boolean }> {
+/** Catches a screen that crashed, or whose module is missing after a console upgrade. Reloading fixes both. */
+export class ErrorBoundary extends Component<Props, { readonly hasFailed: boolean }> {
   override state = { hasFailed: false };
 
   static getDerivedStateFromError(): { hasFailed: boolean } {
@@ -48,14 +48,14 @@ export class Boundary extends Component<Props, { readonly hasFailed: boolean }> 
   }
 
   override render(): ReactNode {
-    const { instead = <Failed />, children } = this.props;
+    const { instead = <ScreenFailure />, children } = this.props;
     return this.state.hasFailed ? instead : children;
   }
 }
 
-/** What comes later and stands beside a screen: without it the screen goes on, and says so. */
-export const Beside = ({ children }: { readonly children: ReactNode }) => (
-  <Boundary instead={<FailedBeside />}>
+/** Wraps a lazily loaded part that accompanies a screen. If the part fails, a notice is shown and the screen keeps working. */
+export const OptionalPart = ({ children }: { readonly children: ReactNode }) => (
+  <ErrorBoundary instead={<PartFailure />}>
     <Suspense>{children}</Suspense>
-  </Boundary>
+  </ErrorBoundary>
 );

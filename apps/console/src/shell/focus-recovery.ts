@@ -1,19 +1,19 @@
-/** Parts of a page that say what they are when they are reached. */
+/** Elements that screen readers announce by name when they get the focus. */
 const NAMED = 'h1, h2, h3, [aria-labelledby], [aria-label], main';
-/** Until whatever takes the place of what went away is there. */
+/** The time allowed for a removed element's replacement to render. */
 const SETTLED_MS = 60;
 
-/** What has the focus, and everything around it. */
-let held: readonly Element[] = [];
+/** The focused element and its ancestors. */
+let focusPath: readonly Element[] = [];
 
-const isThere = (element: Element): boolean => element.isConnected && element.checkVisibility() && !element.matches(':disabled');
+const isAvailable = (element: Element): boolean => element.isConnected && element.checkVisibility() && !element.matches(':disabled');
 
-function returnFocus(): void {
-  const [last] = held;
+function restoreFocus(): void {
+  const [last] = focusPath;
   if (last === undefined || (document.activeElement ?? document.body) !== document.body) return;
-  // Only hidden or busy for a moment: it gets the focus back when it can have it.
-  if (last.isConnected && !isThere(last)) return;
-  const next = last.isConnected ? last : held.find((each) => isThere(each) && each.matches(NAMED));
+  // The element is only hidden or disabled for now. It gets the focus back once it is available.
+  if (last.isConnected && !isAvailable(last)) return;
+  const next = last.isConnected ? last : focusPath.find((each) => isAvailable(each) && each.matches(NAMED));
   const target = next?.matches('main') === true ? (next.querySelector('h1') ?? next) : next;
   if (!(target instanceof HTMLElement)) return;
   if (target !== last) target.tabIndex = -1;
@@ -21,24 +21,24 @@ function returnFocus(): void {
 }
 
 /**
- * A button that was pressed often goes away: its form closes, its safeguard is satisfied. Whoever works with the keyboard, or hears
- * the page, would be back at its beginning each time. They stay where they were, or in the part of the page around it.
+ * Restores the focus when the focused element is removed, such as a button whose form closes. The focus moves to the nearest named
+ * ancestor. Otherwise keyboard and screen reader users would return to the top of the page.
  */
-export function holdFocus(): void {
+export function startFocusRecovery(): void {
   addEventListener('focusin', ({ target }) => {
-    const around: Element[] = [];
-    for (let each = target as Element | null; each !== null; each = each.parentElement) around.push(each);
-    held = around;
+    const ancestors: Element[] = [];
+    for (let each = target as Element | null; each !== null; each = each.parentElement) ancestors.push(each);
+    focusPath = ancestors;
   });
-  // Somebody clicks beside everything: nothing has the focus then, and nothing should.
-  addEventListener('pointerdown', () => (held = []), { capture: true });
+  // A click on an empty area clears the focus on purpose, so it is not restored.
+  addEventListener('pointerdown', () => (focusPath = []), { capture: true });
   let isWaiting = false;
   new MutationObserver(() => {
-    if (isWaiting || held.length === 0 || document.activeElement !== document.body) return;
+    if (isWaiting || focusPath.length === 0 || document.activeElement !== document.body) return;
     isWaiting = true;
     setTimeout(() => {
       isWaiting = false;
-      returnFocus();
+      restoreFocus();
     }, SETTLED_MS);
   }).observe(document.body, { subtree: true, childList: true, attributes: true, attributeFilter: ['style', 'disabled', 'hidden'] });
 }

@@ -23,19 +23,20 @@ import {
   Send,
   Server,
   Trash2,
-  TriangleAlert,
   Upload,
   User,
   Users,
 } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
-import type { Area, ScreenAt } from '../shared/app/area.js';
+import type { Area, ScreenRoute } from '../shared/app/area.js';
 
 /** The menu's groups in order. Each names its screens as `folder/menu key`, with their icons. */
 const GROUPS = {
   casework: {
+    'dashboard/menu.overview': ListChecks,
     'officer/menu.worklist': List,
     'oversight/menu.returns': List,
+    'assessor/menu': List,
     'partner/menu.requests': CalendarCheck,
     'partner/menu.places': BedDouble,
     'alerts/menu': Bell,
@@ -62,7 +63,6 @@ const GROUPS = {
   countries: {
     'world/menu.countries': Globe,
     'analyst/menu.readiness': ListChecks,
-    'analyst/menu.events': TriangleAlert,
     'analyst/menu.imports': Upload,
     'analyst/menu.publishers': Building2,
     'world/menu.rulebook': BookOpen,
@@ -81,7 +81,7 @@ type GroupName = keyof typeof GROUPS;
 
 export interface MenuEntry {
   readonly area: Area;
-  readonly screen: ScreenAt;
+  readonly screen: ScreenRoute;
   readonly Icon: LucideIcon;
 }
 
@@ -95,7 +95,10 @@ export const menuScreensOf = (areas: readonly Area[]): Omit<MenuEntry, 'Icon'>[]
 
 const keyOf = ({ area, screen }: Omit<MenuEntry, 'Icon'>): string => (screen.isReport ? 'reports' : `${area.folder}/${screen.menu ?? ''}`);
 
-/** The menu of these areas, with one entry for all reports. The group with the user's first screen leads; a screen that `GROUPS` omits ends the casework group. */
+/**
+ * Builds the menu of these areas, with one entry for all reports. The group with the user's home screen comes first. A screen that `GROUPS`
+ * omits goes at the end of the casework group.
+ */
 export function menuOf(areas: readonly Area[], home: string | undefined): { group: GroupName; entries: MenuEntry[] }[] {
   const entries = menuScreensOf(areas)
     .filter((entry, index, all) => all.findIndex((each) => keyOf(each) === keyOf(entry)) === index)

@@ -8,9 +8,9 @@ import { Reports } from '../shared/app/reports.js';
 import { menuOf } from './menu-entries.js';
 import type { MenuEntry } from './menu-entries.js';
 import { useMenuLabel } from './menu-label.js';
-import { askFor } from './prefetch.js';
+import { prefetchScreenData } from './prefetch.js';
 
-/** The menu entry for an address: the screen's own, or that of the list it is opened from. */
+/** Returns the menu entry for a URL path: the screen's entry, or the entry of the list that the screen is opened from. */
 function entryOf(here: string, areas: readonly Area[]): string | undefined {
   const entries = areas.flatMap(({ screens }) => screens.flatMap(({ path, menu }) => (menu === undefined ? [] : [path])));
   return entries.filter((path) => `${here}/`.startsWith(`${path}/`)).sort((one, other) => other.length - one.length)[0];
@@ -18,7 +18,7 @@ function entryOf(here: string, areas: readonly Area[]): string | undefined {
 
 interface EntryProps extends Omit<MenuEntry, 'area'> {
   readonly label: string;
-  /** `page` for the screen itself, true for one that is opened from it. */
+  /** `page` if this screen is open, or true if a screen reached from it is open. */
   readonly current: 'page' | boolean;
   readonly onChoose: () => void;
 }
@@ -32,7 +32,7 @@ const Entry = memo(function Entry({ screen, Icon, label, current, onChoose }: En
     wasOpen.current ||= current === 'page';
   }, [current]);
   const choose = (): void => {
-    if (!wasOpen.current) askFor(screen, {}, DRAWN_WITHIN_MS);
+    if (!wasOpen.current) prefetchScreenData(screen, {}, DRAWN_WITHIN_MS);
     onChoose();
   };
   return (

@@ -2,7 +2,10 @@ import { Alert, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useIsOnline } from '../shared/api/connection.js';
 
-/** Says that there is no network, and that nothing typed is lost by it; and wherever the page is scrolled to, that news does not arrive. */
+/**
+ * Shows a notice when the browser is offline, saying that no input is lost. A second notice, visible at any scroll position, appears when
+ * live updates stop.
+ */
 export function Offline({ isLive = true }: { readonly isLive?: boolean }) {
   const { t } = useTranslation();
   const isOnline = useIsOnline();

@@ -8,15 +8,15 @@ import { useMenuLabel } from './menu-label.js';
 
 interface Props {
   readonly areas: readonly Area[];
-  /** Counts up with every click that wants it open. */
+  /** Increases with each click that opens the palette. */
   readonly asked: number;
 }
 
-/** Any screen by its first letters. Opens and closes with Ctrl+K too. */
+/** A command palette that finds a screen by the first letters of its name. Ctrl+K also opens and closes the palette. */
 export function Palette({ areas, asked }: Props) {
   const { t } = useTranslation();
   const entryName = useMenuLabel();
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   useEffect(() => {
     spotlight.open();
   }, [asked]);
@@ -29,7 +29,7 @@ export function Palette({ areas, asked }: Props) {
               id: path,
               label: entryName(area, menu),
               onClick: () => {
-                go(path);
+                navigate(path);
               },
             },
           ],

@@ -1,11 +1,12 @@
-import { ask } from '../shared/api/prefetched-requests.js';
+import { dateLocaleOf } from '@safeguard/vocabulary/locale';
+import { prefetch } from '../shared/api/prefetched-requests.js';
 import type { components } from '../shared/api/schema.js';
 import { AREAS } from '../areas.js';
-import { homeOf, openTo } from '../shared/app/area.js';
-import type { ScreenAt } from '../shared/app/area.js';
-import { catalogueOf, preferred } from '../shared/app/catalogues.js';
+import { homeOf, areasOpenTo } from '../shared/app/area.js';
+import type { ScreenRoute } from '../shared/app/area.js';
+import { catalogueOf, preferredLanguage } from '../shared/app/catalogues.js';
 
-/** What stands in an address where a screen's path has names; nothing where it is not that screen's. */
+/** Returns the path parameters of an address, or undefined if it does not match the screen's path. */
 export function parametersOf(address: string, path: string): Record<string, string> | undefined {
   const [parts, names] = [address.split('/'), path.split('/')];
   const isNamed = (name: string | undefined) => name?.startsWith(':') === true;
@@ -13,39 +14,46 @@ export function parametersOf(address: string, path: string): Record<string, stri
   return Object.fromEntries(names.flatMap((name, at) => (isNamed(name) ? [[name.slice(1), parts[at] ?? '']] : [])));
 }
 
-/** What a screen asks first, asked while it is still being fetched or drawn. What fails here is asked again by the screen. */
-export function askFor({ asks = [] }: ScreenAt, path: Record<string, string> = {}, within?: number): void {
-  for (const { path: asksFor, query = {} } of asks) ask(asksFor, { path, query }, within).catch(() => undefined);
+/** Prefetches a screen's first queries while it is loading or rendering. The screen retries any that fail. */
+export function prefetchScreenData({ asks = [] }: ScreenRoute, path: Record<string, string> = {}, within?: number): void {
+  for (const { path: asksFor, query = {} } of asks) prefetch(asksFor, { path, query }, within).catch(() => undefined);
 }
 
-/** A browser loads its locale data for the first date and country name. It can do that while it waits for the network. */
+/**
+ * Makes the browser load its locale data while the page waits for the network. Otherwise it would load the data on formatting the first
+ * date or country name.
+ */
 function loadLocaleData(language: string): void {
-  new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' }).format();
+  new Intl.DateTimeFormat(dateLocaleOf(language), { dateStyle: 'medium', timeStyle: 'short' }).format();
   new Intl.DisplayNames(language, { type: 'region' }).of('AL');
 }
 
 /** A screen with the folder of its area. */
-export type ScreenOf = ScreenAt & { readonly folder: string };
+export type AreaScreen = ScreenRoute & { readonly folder: string };
 
 /**
- * On a slow network what is fetched one after the other takes seconds: who is signed in, their screen and its words are fetched beside
- * the frame they will stand in. What fails here is fetched again, and its failure shown, by what needs it.
+ * Fetches the signed-in user, their screen and its translations in parallel with the app shell. On a slow network, sequential requests
+ * would take seconds. Anything that fails here is fetched again where it is needed, and the error is shown there.
  */
-export async function fetchAhead(): Promise<ScreenOf | undefined> {
-  const language = preferred();
-  const words = Promise.allSettled(['app', 'terms'].map(async (folder) => catalogueOf(folder, language)));
-  const session = await ask('/auth/me');
+export async function prefetchFirstScreen(): Promise<AreaScreen | undefined> {
+  const language = preferredLanguage();
+  const translations = Promise.allSettled(['app', 'terms'].map(async (folder) => catalogueOf(folder, language)));
+  const session = await prefetch('/auth/me');
   if (!session.ok) return undefined;
   const { roles } = (await session.json()) as components['schemas']['SignedInDto'];
-  const areas = openTo(roles, AREAS);
+  const areas = areasOpenTo(roles, AREAS);
   const address = location.pathname === '/' ? (homeOf(areas, roles) ?? '/') : location.pathname;
   for (const { folder, screens } of areas) {
     for (const screen of screens) {
       const parameters = parametersOf(address, screen.path);
       if (parameters === undefined) continue;
-      askFor(screen, parameters);
+      prefetchScreenData(screen, parameters);
       setTimeout(loadLocaleData, 0, language);
-      await Promise.all([words, ...[folder, ...(screen.words ?? [])].map(async (name) => catalogueOf(name, language)), screen.load()]);
+      await Promise.all([
+        translations,
+        ...[folder, ...(screen.words ?? [])].map(async (name) => catalogueOf(name, language)),
+        screen.load(),
+      ]);
       return { ...screen, folder };
     }
   }

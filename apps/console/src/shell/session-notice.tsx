@@ -3,12 +3,12 @@ import { useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { client } from '../shared/api/client.js';
 import type { Me } from '../shared/app/person.js';
-import { everywhere } from './signed-out.js';
+import { signOutEverywhere } from './signed-out.js';
 
-/** Time enough to finish a sentence and answer (WCAG 2.2.1). */
-const ANNOUNCED_BEFORE_S = 180;
+/** Gives the user enough time to finish a sentence and respond (WCAG 2.2.1). */
+const WARNING_SECONDS = 180;
 
-const leftOf = ({ idleSeconds, absoluteSeconds }: Me): number => Math.min(idleSeconds, absoluteSeconds);
+const secondsLeftOf = ({ idleSeconds, absoluteSeconds }: Me): number => Math.min(idleSeconds, absoluteSeconds);
 
 interface Props {
   readonly me: Me;
@@ -17,13 +17,13 @@ interface Props {
 }
 
 /**
- * Says that the session is about to end, or has ended. Whatever was typed stays where it is. It is there before it is needed, and weighs
- * next to nothing: the dialog is the browser's own, above every other.
+ * Says that the session is about to end, or has ended. The user's input is kept. It uses the native dialog, which is small enough to load
+ * in advance and appears above all others.
  */
 function Notice({ me, hasEnded, askAgain }: Props) {
   const { t, i18n } = useTranslation();
   const dialog = useRef<HTMLDialogElement>(null);
-  // First, so that the page can be seen again when the focus returns to it.
+  // This effect comes first, so that the page is visible again when the focus returns to it.
   useLayoutEffect(() => {
     document.body.classList.toggle('ended', hasEnded);
     return () => document.body.classList.remove('ended');
@@ -31,13 +31,13 @@ function Notice({ me, hasEnded, askAgain }: Props) {
   useLayoutEffect(() => {
     const shown = dialog.current;
     shown?.showModal();
-    // The focus returns to where it was.
+    // Closing the dialog returns the focus to the previously focused element.
     return () => shown?.close();
   }, []);
-  const canStay = me.absoluteSeconds > ANNOUNCED_BEFORE_S && !hasEnded;
-  const minutes = Math.max(1, Math.round(leftOf(me) / 60));
-  // Any call counts as activity; this is the smallest that everybody may make.
-  const stay = async (): Promise<void> => {
+  const canExtend = me.absoluteSeconds > WARNING_SECONDS && !hasEnded;
+  const minutes = Math.max(1, Math.round(secondsLeftOf(me) / 60));
+  // Extends the session. Any request counts as activity, and this is the smallest request that every role may make.
+  const extendSession = async (): Promise<void> => {
     await client.GET('/api/alerts', { params: { query: { limit: 1 } } });
     askAgain();
   };
@@ -50,10 +50,10 @@ function Notice({ me, hasEnded, askAgain }: Props) {
       shadow="md"
       onCancel={(event) => {
         event.preventDefault();
-        if (canStay) void stay();
+        if (canExtend) void extendSession();
         else askAgain();
       }}
-      // A browser lets nobody be held by a dialog: it closes when Escape is pressed again.
+      // Browsers close a dialog on a second Escape even if that is prevented, so it is reopened.
       onClose={({ currentTarget }) => {
         if (currentTarget.isConnected) currentTarget.showModal();
       }}
@@ -64,11 +64,11 @@ function Notice({ me, hasEnded, askAgain }: Props) {
             ? t('session.ended')
             : t('session.ending', { when: new Intl.RelativeTimeFormat(i18n.language).format(minutes, 'minute') })}
         </Text>
-        {everywhere.isOwed && <Text fw={700}>{t('session.others-stay')}</Text>}
-        <Text>{canStay ? t('session.stay-explained') : t('session.sign-in-beside')}</Text>
+        {signOutEverywhere.isOwed && <Text fw={700}>{t('session.others-stay')}</Text>}
+        <Text>{canExtend ? t('session.stay-explained') : t('session.sign-in-beside')}</Text>
         <Group>
-          {canStay ? (
-            <Button onClick={() => void stay()}>{t('session.stay')}</Button>
+          {canExtend ? (
+            <Button onClick={() => void extendSession()}>{t('session.stay')}</Button>
           ) : (
             <>
               <Button component="a" href="/auth/sign-in?return_to=/signed-in" target="_blank">
@@ -85,4 +85,4 @@ function Notice({ me, hasEnded, askAgain }: Props) {
   );
 }
 
-export const SessionNotice = (props: Props) => (props.hasEnded || leftOf(props.me) < ANNOUNCED_BEFORE_S) && <Notice {...props} />;
+export const SessionNotice = (props: Props) => (props.hasEnded || secondsLeftOf(props.me) < WARNING_SECONDS) && <Notice {...props} />;

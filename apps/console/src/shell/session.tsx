@@ -1,28 +1,41 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
 import { api, useSessionOf } from '../shared/api/client.js';
 import { problemOf } from '../shared/api/problem.js';
 import { Loading } from '../shared/ui/loading.js';
 import { Console } from './console.js';
 import { SignInRequired } from './sign-in-required.js';
-import { Person } from '../shared/app/person.js';
+import { replacesEnglish } from '../shared/app/catalogues.js';
+import { SignedInUser } from '../shared/app/person.js';
 import type { Me } from '../shared/app/person.js';
 import { SessionNotice } from './session-notice.js';
-import { beginAnew } from './signed-out.js';
+import { restartConsole } from './signed-out.js';
 
-const ASKED_EVERY_MS = 30_000;
-/** While the server is not reached: the page goes on by itself soon after it is. */
-const TRIED_EVERY_MS = 5_000;
+const POLL_INTERVAL_MS = 30_000;
+/** The poll interval while the server is unreachable, so that the page recovers soon after it is back. */
+const RETRY_INTERVAL_MS = 5_000;
 
-/** Keys that one person alone gets: two of an organisation may have the same name. There are several while they are being changed. */
-let whoseScreens: Me['keepingKeys'] | undefined;
+/** Identifies this page's user by their storage keys, because names are not unique. A user has several keys during key rotation. */
+let pageUserKeys: Me['keepingKeys'] | undefined;
 
-/** Whoever signs in beside a page of somebody else begins anew, with nothing that the other one saw or typed. */
-const isSomebodyElse = ({ keepingKeys }: Me): boolean => whoseScreens?.some((key) => keepingKeys.includes(key)) === false;
+/** If a different user signs in, the page restarts without the previous user's data or input. */
+const isDifferentUser = ({ keepingKeys }: Me): boolean => pageUserKeys?.some((key) => keepingKeys.includes(key)) === false;
+
+/** Switches to the organisation's language where that applies. Returns false until it has, so that no form starts in English. */
+function useOrganisationLanguage(me: Me | undefined): boolean {
+  const { i18n } = useTranslation();
+  const language = me?.organisationLanguage;
+  const awaited = replacesEnglish(language) && i18n.language !== language ? language : undefined;
+  useEffect(() => {
+    if (awaited !== undefined) void i18n.changeLanguage(awaited);
+  }, [awaited, i18n]);
+  return awaited === undefined;
+}
 
 /**
- * Nobody: the way to sign in. Somebody: the console. Somebody whose session ended: the console as it was, with everything
- * typed in it, hidden behind a notice that lets them sign in beside it.
+ * Shows the sign-in page or, to a signed-in user, the console. When a session ends, the console keeps its input but is hidden. A notice
+ * then lets the user sign in again in another tab.
  */
 export function SignedIn() {
   const queries = useQueryClient();
@@ -31,8 +44,8 @@ export function SignedIn() {
     '/auth/me',
     {},
     {
-      refetchInterval: ({ state: { error } }) => (error !== null && problemOf(error) === undefined ? TRIED_EVERY_MS : ASKED_EVERY_MS),
-      // A page that nobody looks at still sends what was written without a network: it has to know by whom.
+      refetchInterval: ({ state: { error } }) => (error !== null && problemOf(error) === undefined ? RETRY_INTERVAL_MS : POLL_INTERVAL_MS),
+      // A background tab still sends what was written offline, so it must know who is signed in.
       refetchIntervalInBackground: true,
       networkMode: 'always',
       retry: false,
@@ -41,29 +54,34 @@ export function SignedIn() {
     },
   );
   const me = session.data;
+  const hasLanguage = useOrganisationLanguage(me);
   useSessionOf({
     csrfToken: me?.csrfToken,
-    // The answer that it has ended comes to this question too: one on its way is not asked again, or it would be for ever.
+    renewToken: async () => {
+      const { data } = await session.refetch();
+      return data === undefined || data.userId !== me?.userId ? undefined : data.csrfToken;
+    },
+    // This query also gets the 401 that calls `onEnded`. Restarting a request in flight would loop forever.
     onEnded: () => void queries.invalidateQueries({ queryKey: ['get', '/auth/me'] }, { cancelRefetch: false }),
   });
   useEffect(() => {
     if (me === undefined) return;
-    if (isSomebodyElse(me)) beginAnew();
-    else whoseScreens = me.keepingKeys;
+    if (isDifferentUser(me)) restartConsole();
+    else pageUserKeys = me.keepingKeys;
   }, [me]);
-  /** While it is asked again, it is still the last answer. */
+  /** Keeps the last error during a refetch. */
   const [failure, setFailure] = useState<unknown>(null);
   if (session.error !== null && session.error !== failure) setFailure(session.error);
-  // Until somebody is in again: pulling the cable must not bring back what was hidden.
+  // Stays true until a sign-in succeeds, so that going offline cannot reveal the hidden page.
   const [hasEnded, setEnded] = useState(false);
   if (hasEnded ? session.isSuccess : problemOf(session.error)?.status === 401) setEnded(!hasEnded);
   if (me === undefined)
     return failure === null ? <Loading /> : <SignInRequired because={failure} askAgain={() => void session.refetch()} />;
-  if (isSomebodyElse(me)) return <Loading />;
+  if (isDifferentUser(me) || !hasLanguage) return <Loading />;
   return (
-    <Person value={me}>
+    <SignedInUser value={me}>
       <SessionNotice me={me} hasEnded={hasEnded} askAgain={() => void session.refetch()} />
       <Console />
-    </Person>
+    </SignedInUser>
   );
 }

@@ -1,10 +1,10 @@
 // eslint-disable-next-line no-restricted-globals -- language, colours and the like, and nothing about anybody
 const settings = localStorage;
 
-/** Signing out clears whatever the browser stored. How somebody reads a page stays as it was: they are to find the way back in. */
-export async function keepSettings<T>(clear: () => Promise<T>): Promise<T> {
-  const kept = Object.entries(settings) as [string, string][];
+/** Preserves the display settings while sign-out clears the browser's storage, so that the user can still read the sign-in page. */
+export async function preservingSettings<T>(clear: () => Promise<T>): Promise<T> {
+  const saved = Object.entries(settings) as [string, string][];
   const answer = await clear();
-  for (const [name, value] of kept) settings.setItem(name, value);
+  for (const [name, value] of saved) settings.setItem(name, value);
   return answer;
 }

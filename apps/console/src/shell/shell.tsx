@@ -7,31 +7,33 @@ import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'wouter';
 import type { Area } from '../shared/app/area.js';
 import { Reports } from '../shared/app/reports.js';
+import { useDeviceDrafts } from '../shared/offline/device-drafts.js';
 import { DemonstrationBanner } from './demonstration-banner.js';
-import { Beside } from './error-boundary.js';
+import { OptionalPart } from './error-boundary.js';
 import { Menu } from './menu.js';
 import { menuScreensOf } from './menu-entries.js';
 import { useMenuLabel } from './menu-label.js';
 import { installSoon } from './install.js';
 import { Offline } from './offline.js';
-import { PersonMenu } from './person-menu.js';
+import { UserMenu } from './user-menu.js';
 
 const Guide = lazy(async () => ({ default: (await import('./guide.js')).Guide }));
-const GUIDED = 'guided';
+const GUIDE_DISMISSED_KEY = 'guided';
 // eslint-disable-next-line no-restricted-globals -- a setting, and nothing about anybody
 const settings = localStorage;
 
-/** What happens elsewhere: not before what somebody came for. */
+/** Alert notices load lazily, so that they do not delay the requested screen. */
 const Notice = lazy(() => import('../alerts/alerts/notice.js'));
 
-/** What was written on the road leaves from whichever screen is open. */
+/** Work written offline is sent from whichever screen is open. */
 const Unsent = lazy(() => import('../partners/partner/unsent.js'));
 const UnsentObservations = lazy(() => import('../cases/missions/unsent-observations.js'));
+const UnsentAssessments = lazy(() => import('../cases/assessment/unsent-assessments.js'));
 
-/** Comes when somebody first wants it. */
+/** The palette loads on first use. */
 const Palette = lazy(async () => ({ default: (await import('./palette.js')).Palette }));
 
-/** Header, menu and place for a screen. */
+/** The app shell: the header, the menu and the area for the screen. */
 export function Shell({
   areas,
   isLive,
@@ -44,20 +46,23 @@ export function Shell({
   const { t } = useTranslation();
   const [isOpen, { toggle, close }] = useDisclosure();
   const [path] = useLocation();
-  const [asked, setAsked] = useState(0);
-  const [isGuided, setGuided] = useState(() => settings.getItem(GUIDED) === null);
-  const guided = areas.find(({ guide, screens }) => guide !== undefined && screens.some((screen) => screen.path === path));
+  const [paletteRequests, setPaletteRequests] = useState(0);
+  const [guideState, setGuideState] = useState<'hidden' | 'folded' | 'expanded'>(() =>
+    settings.getItem(GUIDE_DISMISSED_KEY) === null ? 'folded' : 'hidden',
+  );
+  const guidedArea = areas.find(({ guide, screens }) => guide !== undefined && screens.some((screen) => screen.path === path));
   const offline = areas.find(({ worksOffline }) => worksOffline);
   const labelOf = useMenuLabel();
   const reports = menuScreensOf(areas).flatMap(({ area, screen }) =>
-    screen.isReport ? [{ path: screen.path, label: labelOf(area, screen.menu ?? '') }] : [],
+    screen.isReport ? [{ ...screen, label: labelOf(area, screen.menu ?? '') }] : [],
   );
   const guide = (isWanted: boolean): void => {
-    setGuided(isWanted);
-    if (!isWanted) settings.setItem(GUIDED, 'yes');
+    setGuideState(isWanted ? 'expanded' : 'hidden');
+    if (!isWanted) settings.setItem(GUIDE_DISMISSED_KEY, 'yes');
     close();
   };
-  useHotkeys([['mod+K', () => setAsked((count) => Math.max(count, 1))]], []);
+  useDeviceDrafts();
+  useHotkeys([['mod+K', () => setPaletteRequests((count) => Math.max(count, 1))]], []);
   useEffect(() => installSoon(areas.filter(({ worksOffline }) => worksOffline)), [areas]);
   useEffect(() => {
     window.scrollTo(0, 0);
@@ -84,10 +89,10 @@ export function Shell({
               Return Safeguard
             </Link>
           </Group>
-          <Beside>
+          <OptionalPart>
             <Notice />
-          </Beside>
-          <PersonMenu />
+          </OptionalPart>
+          <UserMenu />
         </Group>
       </AppShell.Header>
       <AppShell.Navbar p="xs" aria-label={t('menu')} data-open={isOpen || undefined}>
@@ -95,13 +100,13 @@ export function Shell({
           <Menu areas={areas} onChoose={close} />
         </Reports>
         <div className="menu-help">
-          {guided !== undefined && (
-            <button type="button" className="menu-entry" onClick={() => guide(!isGuided)}>
+          {guidedArea !== undefined && (
+            <button type="button" className="menu-entry" onClick={() => guide(guideState !== 'expanded')}>
               <CircleHelp />
               {t('guide.title')}
             </button>
           )}
-          <button type="button" className="menu-entry mantine-visible-from-sm" onClick={() => setAsked((count) => count + 1)}>
+          <button type="button" className="menu-entry mantine-visible-from-sm" onClick={() => setPaletteRequests((count) => count + 1)}>
             <Search />
             {t('go-to')} <kbd>Ctrl+K</kbd>
           </button>
@@ -110,18 +115,23 @@ export function Shell({
       <AppShell.Main id="screen" tabIndex={-1}>
         <DemonstrationBanner />
         <Offline isLive={isLive} />
-        {offline !== undefined && <Beside>{offline.folder === 'missions' ? <UnsentObservations /> : <Unsent />}</Beside>}
-        {isGuided && guided !== undefined && (
-          <Beside>
-            <Guide area={guided} close={() => guide(false)} />
-          </Beside>
+        {offline !== undefined && <OptionalPart>{offline.folder === 'missions' ? <UnsentObservations /> : <Unsent />}</OptionalPart>}
+        {areas.some(({ folder }) => folder === 'assessor') && (
+          <OptionalPart>
+            <UnsentAssessments />
+          </OptionalPart>
+        )}
+        {guideState !== 'hidden' && guidedArea !== undefined && (
+          <OptionalPart>
+            <Guide area={guidedArea} isExpanded={guideState === 'expanded'} close={() => guide(false)} />
+          </OptionalPart>
         )}
         <Reports value={reports}>{children}</Reports>
       </AppShell.Main>
-      {asked > 0 && (
-        <Beside>
-          <Palette areas={areas} asked={asked} />
-        </Beside>
+      {paletteRequests > 0 && (
+        <OptionalPart>
+          <Palette areas={areas} asked={paletteRequests} />
+        </OptionalPart>
       )}
     </AppShell>
   );

@@ -2,7 +2,7 @@ import { Center, Text } from '@mantine/core';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 
-/** Where a sign-in beside a page whose session ended leads to: it closes itself, and the page goes on. */
+/** The page shown after signing in again in another tab. It closes itself, and the original page continues. */
 export function SignInPopup() {
   const { t } = useTranslation();
   useEffect(() => {

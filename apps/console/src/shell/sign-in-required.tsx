@@ -8,7 +8,7 @@ import { ProblemNotice } from '../shared/ui/problem-notice.js';
 import { Offline } from './offline.js';
 import { Welcome } from './welcome.js';
 
-/** What is kept here can be read only by its writer, once they are in; that it waits is said before. */
+/** Shows the number of unsent items before sign-in. Only their author can read them, after signing in. */
 function Unsent() {
   const { t } = useTranslation();
   const { data: count = 0 } = useQuery({ queryKey: ['unsent'], queryFn: countUnsent, networkMode: 'always' });
@@ -25,7 +25,7 @@ interface Props {
   readonly askAgain: () => void;
 }
 
-/** Nobody is signed in, or nobody can say who: there is no network, or no answer. */
+/** Shown when no user is signed in, or when the session cannot be checked because the server is unreachable. */
 export function SignInRequired({ because, askAgain }: Props) {
   const isOnline = useIsOnline();
   if (problemOf(because)?.status === 401)

@@ -1,21 +1,26 @@
-import { forgetAllTyped } from '../shared/ui/form-state.js';
+import { clearAllDrafts } from '../shared/ui/form-state.js';
 
 const tabs = new BroadcastChannel('signed out');
 
-/** A sign-out on all devices that was asked for and not confirmed: the end of this session alone would look like its success. */
-export const everywhere = { isOwed: false };
+/**
+ * Set while a sign-out on all devices is requested but not confirmed. Without this flag, ending only this session would look like success.
+ */
+export const signOutEverywhere = { isOwed: false };
 
-/** Nothing typed is left, or the browser asks whether to stay, and the case stands there for whoever comes by. */
-export function beginAnew(at = '/'): void {
-  forgetAllTyped();
+/**
+ * Clears all drafts and reloads the console. If drafts remained, the browser would ask whether to leave the page, and the case would stay
+ * visible to others.
+ */
+export function restartConsole(at = '/'): void {
+  clearAllDrafts();
   location.replace(at);
 }
 
-tabs.addEventListener('message', () => beginAnew());
+tabs.addEventListener('message', () => restartConsole());
 
-/** Who signs out leaves the device, not one tab of it. */
-export function leaveAllTabs(to: string): void {
-  everywhere.isOwed = false;
+/** Signs the user out of every tab on this device. */
+export function signOutAllTabs(to: string): void {
+  signOutEverywhere.isOwed = false;
   tabs.postMessage(null);
-  beginAnew(to);
+  restartConsole(to);
 }

@@ -1,14 +1,14 @@
 import { createRoot } from 'react-dom/client';
-import type { ScreenOf } from './prefetch.js';
+import type { AreaScreen } from './prefetch.js';
 import { App } from './app.js';
-import { makeReady } from './console.js';
-import { holdFocus } from './focus-recovery.js';
+import { preloadScreen } from './console.js';
+import { startFocusRecovery } from './focus-recovery.js';
 import { startLanguage } from '../shared/app/language.js';
 
-export async function start(place: HTMLElement, ahead: Promise<ScreenOf | undefined>): Promise<void> {
-  const [first] = await Promise.all([ahead, startLanguage()]);
-  // What could not be fetched is fetched again where the console can say so.
-  if (first !== undefined) await makeReady(first).catch(() => undefined);
-  holdFocus();
-  createRoot(place).render(<App />);
+export async function start(container: HTMLElement, firstScreen: Promise<AreaScreen | undefined>): Promise<void> {
+  const [first] = await Promise.all([firstScreen, startLanguage()]);
+  // A screen that fails to load here is retried once the console can show the error.
+  if (first !== undefined) await preloadScreen(first).catch(() => undefined);
+  startFocusRecovery();
+  createRoot(container).render(<App />);
 }

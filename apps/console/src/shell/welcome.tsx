@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { LanguageChoice } from './language-choice.js';
 
-/** For whoever is not signed in. Signing in leads back to the address they asked for. */
+/** The page for users who are not signed in. Signing in returns them to the address they asked for. */
 export function Welcome({ children }: { readonly children: ReactNode }) {
   const { t } = useTranslation();
   const here = `${location.pathname}${location.search}`;

@@ -1,5 +1,5 @@
-# The case every other starts from: V-0 of apps/country-risk/rulebook/cases/worked.yaml. An invented adult who wishes to go home, counselled
-# and advised, nothing dangerous known, every fact known, destination moderate, all evidence valid, all required services confirmed.
+# The starting point of every case: V-0 in worked.yaml. An invented adult returns voluntarily after counselling and legal advice. Every
+# fact is known and none shows a danger. The destination level is moderate, all evidence is valid and all required services are confirmed.
 facts:
   identificationStatus: confirmed
   identificationChallenge: none

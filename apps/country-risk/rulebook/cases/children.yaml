@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../cases.schema.json
-# Children (docs/reference/generated/rulebook.md, P4). A parent, a guardian, a determination and a safe place: each is asked for by itself.
+# Children (docs/reference/generated/rulebook.md, P4). A parent, a guardian, a determination and safe care are each checked separately.
 - id: child-all-done
   title: An unaccompanied girl of fourteen for whom everything is in place
-  why: It still takes a case conference and two pairs of eyes.
+  why: A case conference and two signatories are still required.
   facts:
     ageBand: 12-15
     isChild: yes
@@ -29,7 +29,7 @@
       services: [SV-12, SV-13, SV-14],
     }
 - id: child-guardian-said
-  title: A guardian is said to be appointed, and the court's paper is missing
+  title: A guardian is said to be appointed, and the court's record is missing
   like: child-all-done
   without: [EV-19]
   expect:
@@ -69,7 +69,7 @@
     }
 - id: child-against
   title: The panel decides against return
-  why: The determination binds. The return is refused, and protection looked for.
+  why: The determination is binding. The return is refused and protection is sought.
   like: child-all-done
   facts: { bestInterestsOutcome: against-return }
   expect:
@@ -96,7 +96,7 @@
       services: [SV-12, SV-13, SV-14],
     }
 - id: child-to-guardian
-  title: The family is not safe; a guardian over there receives the child
+  title: The family is not safe; a guardian at the destination receives the child
   like: child-all-done
   facts: { familyAssessment: negative }
   expect: { individual: high, overall: high, factors: [RF-07], also: [SG-30, SG-31, SG-32, SG-44], services: [SV-12, SV-13, SV-14] }
@@ -119,7 +119,7 @@
       services: [SV-12, SV-13, SV-14],
     }
 - id: child-care-said
-  title: Care is said to be confirmed, and no authority over there has written so
+  title: Care is said to be confirmed, but no authority at the destination has confirmed it in writing
   like: child-all-done
   without: [EV-20]
   expect:
@@ -155,8 +155,8 @@
     open: { SG-32: unanswered }
     services: [SV-12, SV-13, SV-14, SV-15]
 - id: child-situation-unknown
-  title: A child, and nobody knows with whom
-  why: Alone would be grave, with a parent major; not knowing counts one class lower each.
+  title: It is unknown who accompanies a child
+  why: Being unaccompanied is a grave factor and being with a parent a major one. Each counts one class lower while unknown.
   like: child-all-done
   facts: { childSituation: unknown }
   expect:
@@ -190,7 +190,7 @@
     also: [SG-30, SG-31, SG-32, SG-44]
     services: [SV-12, SV-13, SV-14, SV-20]
 - id: child-age-in-doubt
-  title: The papers say nineteen and nobody believes them
+  title: The documents give the age as nineteen, but the age is disputed
   why: Age in doubt counts as a child.
   like: child-all-done
   facts: { ageBand: 18-20, ageInDoubt: yes }
@@ -202,7 +202,7 @@
     services: [SV-12, SV-13, SV-14]
 - id: child-agreed-alone
   title: The girl of fourteen has signed that she wants to go home; her guardian has not
-  why: Consent for a child is the guardian's to give. Without it her own wish is not shown, and the return reads as enforced.
+  why: The guardian consents for a child. Without that consent, the return is treated as forced.
   like: child-all-done
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
@@ -227,8 +227,8 @@
     also: [SG-30, SG-31, SG-32, SG-44]
     services: [SV-12, SV-13, SV-14]
 - id: child-refused
-  title: Her guardian has signed, and she says no
-  why: Whose word a no is does not matter.
+  title: Her guardian has signed, but she refuses
+  why: A refusal counts regardless of who gives it.
   like: child-all-done
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }

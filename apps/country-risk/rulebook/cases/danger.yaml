@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../cases.schema.json
-# Traffickers, debts, family, violence, region (docs/reference/generated/rulebook.md, P1), and what is weighed of it.
+# Traffickers, debts, family, violence and region (docs/reference/generated/rulebook.md, P1), and their weight as risk factors.
 - id: danger-oath
   title: Bound by an oath that she still fears
   why: It weighs like a debt and opens no safeguard of its own.
@@ -11,7 +11,7 @@
   expect: { individual: moderate, overall: elevated, factors: [RF-09, RF-10], also: [SG-05], services: [SV-18] }
 - id: danger-three-majors
   title: Debt, a network, and traffickers who can find her
-  why: Three majors weigh like one grave factor.
+  why: Three major factors weigh as much as one grave factor.
   facts: { debtOutstanding: yes, organisedNetwork: yes, traffickersCanLocate: yes }
   expect:
     individual: high
@@ -20,8 +20,8 @@
     also: [SG-03, SG-04, SG-44]
     services: [SV-18]
 - id: danger-recruiters-wait
-  title: Enforced return to the recruiters, who are there; no other region
-  why: No paper cures it. Only another region, or their absence, would.
+  title: Forced return to the recruiters, who are there; no other region
+  why: No evidence can cure this. It requires another region, or the recruiters' absence.
   facts:
     {
       returnBasis: forced,
@@ -39,7 +39,7 @@
     open: { SG-09: adverse }
     services: [SV-18]
 - id: danger-recruiters-may-find
-  title: Enforced return to the region of recruitment, no other region; whether the recruiters can find her nobody asked
+  title: Forced return to the region of recruitment, with no alternative; it is unknown whether the recruiters can find her
   facts:
     {
       returnBasis: forced,
@@ -68,11 +68,11 @@
     open: { SG-06: unanswered }
     services: [SV-03, SV-04]
 - id: danger-expelled
-  title: The community will not have her back; a shelter is confirmed
+  title: The community rejects her; a shelter is confirmed
   facts: { ostracismRisk: yes, safeHousing: no }
   expect: { individual: moderate, overall: elevated, factors: [RF-14, RF-21], also: [SG-07], services: [SV-03, SV-04] }
 - id: danger-expelled-no-shelter
-  title: The community will not have her back, and no shelter is confirmed
+  title: The community rejects her, and no shelter is confirmed
   facts: { ostracismRisk: yes, safeHousing: no }
   unconfirmed: [SV-03]
   expect:
@@ -87,7 +87,7 @@
   facts: { partnerViolenceRisk: yes, relocationViable: no }
   expect: { individual: high, overall: high, factors: [RF-05], also: [SG-07, SG-44], services: [SV-03] }
 - id: danger-honour-unknown
-  title: Whether the family would avenge its honour nobody knows, and there is no safety plan
+  title: The risk of honour-based violence is unknown, and there is no safety plan
   facts: { honourViolenceRisk: unknown }
   without: [EV-02]
   expect: { individual: moderate, overall: elevated, factors: [RF-05?], open: { SG-07: unanswered } }
@@ -111,7 +111,7 @@
   facts: { ageBand: 18-20, loneParent: yes, otherDebts: yes }
   expect: { individual: moderate, overall: elevated, factors: [RF-20, RF-27, RF-28], services: [SV-19] }
 - id: danger-threats-unprotected
-  title: Threats were received and nobody has asked for protection over there
+  title: Threats were received and nobody has asked for protection at the destination
   facts: { threatsReceived: yes }
   without: [EV-03]
   expect:

@@ -19,19 +19,19 @@
   with: [{ kind: EV-29, validFrom: 2026-03-11, validUntil: 2026-04-01 }]
   expect: { individual: low, overall: standard, open: { SG-42: unanswered } }
 - id: dated-tomorrow-against
-  title: The physician's no of tonight bears tomorrow's date
+  title: A physician's adverse finding, issued tonight, bears tomorrow's date
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-17, validFrom: 2026-03-01 }, { kind: EV-17, outcome: adverse, validFrom: 2026-03-11 }]
   expect: { individual: low, overall: standard, open: { SG-29: pending } }
 - id: dated-stated
-  title: Somebody says that the physician found her fit
+  title: An unverified statement says that the physician found her fit
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-17, basis: stated, validFrom: 2026-03-01, validUntil: 2026-03-31 }]
   expect: { individual: low, overall: standard, open: { SG-29: unanswered } }
 - id: dated-stated-no-bar
-  title: Somebody says that nothing was disclosed; enough where no absolute bar is concerned
+  title: An unverified statement says that nothing was disclosed; enough where no absolute bar is concerned
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-29, basis: stated, validFrom: 2026-03-01, validUntil: 2026-03-31 }]
@@ -68,7 +68,7 @@
   with: [{ kind: EV-34, validFrom: 2026-03-05, validUntil: 2026-03-31, safeguards: [] }]
   expect: { individual: moderate, overall: elevated, factors: [RF-16], open: { SG-10: unanswered } }
 - id: dated-no-window
-  title: Nobody knows yet when she travels
+  title: The travel date is not yet known
   asOf: 2026-03-10
   window: null
   expect: { individual: low, overall: standard, open: { SG-34: unanswered, SG-35: unanswered } }
@@ -133,7 +133,7 @@
   expect: { individual: low, overall: standard, factors: [RF-20], open: { SG-29: unanswered, SG-30: unanswered }, services: [SV-14] }
 - id: dated-assessment-over
   title: The assessment ends two days before the last day of travel
-  why: Ninety days from its date. What rests on it reads unknown again, and five grave questions are open.
+  why: It is valid for ninety days. The facts that rest on it become unknown again, including five grave factors.
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-01, validFrom: 2025-12-20 }]
@@ -179,16 +179,16 @@
     open: { SG-01: adverse, SG-02: adverse, SG-39: pending }
     services: [SV-18]
 - id: dated-stated-identification
-  title: Enforced, and somebody says that identification is complete
-  why: An absolute bar is not lifted by word of mouth.
+  title: Forced return, and an unverified statement says that identification is complete
+  why: An oral statement cannot remove a legal bar.
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-07, basis: stated, validFrom: 2026-02-01 }]
   expect: { individual: low, overall: standard, open: { SG-16: unanswered } }
 - id: dated-stated-own-wish
-  title: Somebody says that she signed; the place has a non-return advisory
-  why: For the bar the wish is not shown. The safeguard for an own wish takes the word.
+  title: An unverified statement says that she signed; the place has a non-return advisory
+  why: The statement does not prove consent for the legal bar. It is enough to trigger the safeguard for voluntary returns.
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-12, basis: stated, validFrom: 2026-03-01 }]
@@ -196,7 +196,7 @@
   expect: { individual: low, overall: standard, also: [SG-13], open: { SG-12: unanswered, SG-21: unanswered } }
 - id: dated-adverse-speaks
   title: A lawyer finds that she would be prosecuted there; the form still says that there is no such risk
-  why: An adverse finding sets the fact it is about. What a document says is no missing paper.
+  why: An adverse finding sets the fact that it concerns. It is not treated as missing evidence.
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-05, outcome: adverse, validFrom: 2026-03-05 }]
@@ -209,14 +209,14 @@
   expect: { individual: low, overall: standard }
 - id: dated-adverse-over-unfit
   title: The physician finds her unfit to travel; the form still says fit
-  why: Unfit waits for a new examination (T-03).
+  why: A finding of unfitness is pending until a new examination (T-03).
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-17, outcome: adverse, validFrom: 2026-03-05 }]
   expect: { individual: low, overall: standard, open: { SG-29: pending } }
 - id: dated-undated-beside-adverse
   title: An opinion without a date lies beside a dated one that she would be prosecuted
-  why: Nobody can say that the undated one is newer; on one day the finding counts.
+  why: The undated opinion cannot be shown to be newer. On the same date, the adverse finding prevails.
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-05 }, { kind: EV-05, outcome: adverse, validFrom: 2026-03-05 }]

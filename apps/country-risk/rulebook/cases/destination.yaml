@@ -7,23 +7,23 @@
   expect: { individual: low, overall: standard, open: { SG-11: unanswered } }
 - id: place-crisis-maybe-elsewhere
   title: An orange alert that is said not to touch the region
-  why: While it is not sure that there is a crisis, nobody can say what it touches. An analyst first answers whether there is one.
+  why: An analyst must first establish that there is a crisis. Until then, the affected area is unknown.
   destination: { flags: { crisisEvent: unknown, regionAffected: no } }
   expect: { individual: low, overall: standard, open: { SG-11: unanswered } }
 - id: place-crisis-elsewhere
-  title: An earthquake on the other side of the country, and a region note that says so
+  title: An earthquake on the other side of the country, and a regional assessment that says so
   destination: { flags: { crisisEvent: yes, regionAffected: no } }
   expect: { individual: low, overall: standard, also: [SG-11] }
 - id: place-crisis-after-note
-  title: War broke out after the region note
-  why: Who wrote the note did not know of it, whatever it says of the flood before.
+  title: War broke out after the regional assessment
+  why: The author did not know of the war, whatever the assessment says about the earlier flood.
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-06, validFrom: 2026-03-01 }]
   destination: { flags: { crisisEvent: yes, regionAffected: no }, crisisSince: 2026-03-05 }
   expect: { individual: low, overall: standard, open: { SG-11: unanswered } }
 - id: place-crisis-noted
-  title: The region note is of the day on which the war broke out
+  title: The regional assessment is of the day on which the war broke out
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-06, validFrom: 2026-03-05 }]
@@ -35,7 +35,7 @@
   expect: { individual: low, overall: standard, open: { SG-11: adverse } }
 - id: place-crisis-after-assessment
   title: The flood came after the assessment
-  why: What the assessor found no longer describes the place. Every fact that rests on it has to be established anew.
+  why: The assessment no longer describes the place. Every fact that rests on it must be established again.
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-01, validFrom: 2026-03-01 }]
@@ -55,8 +55,8 @@
   destination: { flags: { crisisEvent: yes, regionAffected: yes }, crisisSince: 2026-03-05 }
   expect: { individual: low, overall: standard, open: { SG-11: adverse } }
 - id: place-crisis-on-the-way
-  title: War broke out in a country on the way after the assessment
-  why: Who assessed the journey did not know of it. The place itself is as it was.
+  title: War broke out in a country on the route after the assessment
+  why: The assessor of the journey did not know of the war. The destination itself is unchanged.
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-01, validFrom: 2026-03-01 }]
@@ -69,7 +69,7 @@
     open: { SG-01: unanswered, SG-02: unanswered, SG-39: unanswered }
     services: [SV-18]
 - id: place-crisis-on-the-way-known
-  title: The assessor knew of the war on the way
+  title: The assessor knew of the war on the route
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   with: [{ kind: EV-01, validFrom: 2026-03-06 }]
@@ -90,7 +90,7 @@
   expect: { individual: low, overall: standard, also: [SG-15] }
 - id: place-unread
   title: The level of the destination is unknown
-  why: It ranks with the worst, so a person in no known danger needs a conference.
+  why: Unknown ranks with the worst level, so a case conference is required even without a known danger.
   destination: { level: unknown }
   expect: { individual: low, overall: high, also: [SG-15, SG-44] }
 - id: place-weak-response
@@ -102,13 +102,13 @@
   destination: { level: extreme }
   expect: { individual: low, overall: high, also: [SG-44] }
 - id: place-extreme-enforced
-  title: War at the destination, one question of weight unanswered, enforced
-  why: Critical and enforced. The file must show why return is nevertheless safe, and it does.
+  title: Forced return to a country at war, with one major factor unknown
+  why: Critical and forced. The file must show why return is nevertheless safe, and it does.
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, threatsReceived: unknown }
   destination: { level: extreme }
   expect: { individual: moderate, overall: critical, factors: [RF-02?], also: [SG-05, SG-44, SG-46], services: [SV-18] }
 - id: place-extreme-unanswered
-  title: War at the destination, enforced, and no case conference
+  title: War at the destination, forced return, and no case conference
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, threatsReceived: unknown }
   destination: { level: extreme }
   without: [EV-31]
@@ -121,7 +121,7 @@
     services: [SV-18]
 - id: place-low
   title: A grave danger in a calm country
-  why: A calm country takes nothing from the danger; the level is elevated, not standard.
+  why: A calm country does not remove the individual danger, so the level is elevated, not standard.
   facts: { retrafficked: yes }
   destination: { level: low, D2: low, D3: low }
   expect: { individual: high, overall: elevated, factors: [RF-04] }
@@ -148,7 +148,7 @@
   expect: { individual: low, overall: standard, also: [SG-15] }
 - id: place-stale-tier
   title: The tier of the destination is ten years old
-  why: Too old counts as not known. What a State does against trafficking today nobody has read, so the whole place counts as unknown.
+  why: An outdated figure counts as unknown. Without a current anti-trafficking rating, the destination level is unknown.
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
   destination:

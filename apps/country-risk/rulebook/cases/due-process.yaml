@@ -6,7 +6,7 @@
   facts: { identificationStatus: refused, identificationChallenge: court-pending }
   expect: { individual: low, overall: standard, also: [SG-17] }
 - id: process-review-enforced
-  title: The refusal of identification is under review, and the return is enforced
+  title: The refusal of identification is under review, and the return is forced
   facts:
     {
       returnBasis: forced,
@@ -22,8 +22,8 @@
   without: [EV-07]
   expect: { individual: low, overall: standard, open: { SG-17: unanswered } }
 - id: process-refused-exhausted
-  title: Not identified, every challenge exhausted, enforced
-  why: The bar of open identification has ended; nothing else stands.
+  title: Not identified, every challenge exhausted, forced return
+  why: The bar for pending identification has ended, and no other applies.
   facts:
     {
       returnBasis: forced,
@@ -44,19 +44,27 @@
   expect: { individual: low, overall: standard, open: { SG-20: pending } }
 - id: process-asylum-transfer-said
   title: The destination is said to have taken over the claim, and nothing in writing shows it
-  facts: { destinationRegion: FR-IDF, destinationAdmission: temporary-right, asylumStatus: pending, responsibleStateTransfer: yes }
+  state: AT
+  facts:
+    {
+      destinationRegion: FR-IDF,
+      destinationAdmission: temporary-right,
+      ownCountry: no,
+      asylumStatus: pending,
+      responsibleStateTransfer: yes,
+    }
   without: [EV-09]
   expect: { individual: low, overall: standard, open: { SG-20: unanswered } }
 - id: process-protected-own
-  title: Who holds protection wishes to go home all the same
+  title: A person who holds international protection still wishes to go home
   facts: { asylumStatus: protected }
   expect: { individual: low, overall: standard }
 - id: process-no-decision
-  title: Enforced, and there is no return decision
+  title: Forced return, and there is no return decision
   facts: { returnBasis: forced, returnDecision: none, appealStatus: exhausted }
   expect: { individual: low, overall: standard, open: { SG-21: pending } }
 - id: process-time-limit
-  title: Enforced, and the time limit for an appeal is running
+  title: Forced return, and the time limit for an appeal is running
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: time-limit-running }
   expect: { individual: low, overall: standard, open: { SG-21: pending } }
 - id: process-no-lawyer
@@ -76,7 +84,7 @@
   facts: { independentCounselling: no }
   expect: { individual: low, overall: standard, open: { SG-23: pending } }
 - id: consent-cannot-decide
-  title: She cannot decide this, also with support
+  title: She lacks capacity to decide, even with support
   facts: { canDecide: no }
   expect: { individual: low, overall: standard, open: { SG-23: adverse } }
 - id: consent-doubt
@@ -84,7 +92,7 @@
   facts: { canDecide: unknown }
   expect: { individual: low, overall: standard, open: { SG-23: unanswered } }
 - id: consent-refused
-  title: She refuses, and the return goes by the name of assisted voluntary
+  title: She refuses, but the return is recorded as assisted voluntary
   facts: { consentStatus: refused }
   expect: { individual: low, overall: standard, open: { SG-23: adverse } }
 - id: choice-detained
@@ -101,12 +109,12 @@
   without: [EV-33]
   expect: { individual: low, overall: standard, open: { SG-25: unanswered } }
 - id: alternatives-not-examined
-  title: Enforced, and residence grounds were not examined
+  title: Forced return, and residence grounds were not examined
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, residenceOption: not-examined }
   expect: { individual: low, overall: standard, open: { SG-26: pending } }
 - id: alternatives-own
-  title: A residence permit is to be had, and the person wishes to go all the same
-  why: An own wish needs the other solutions explained, not exhausted.
+  title: A residence permit is available, but the person still wishes to go
+  why: For a voluntary return, the alternatives must be explained, but need not be exhausted.
   facts: { residenceOption: available }
   expect: { individual: low, overall: standard }
 - id: alternatives-not-explained

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../cases.schema.json
-# Several persons travel: what is derived over them is the least favourable, and some papers must be there for each
+# Several travellers. A derived fact takes the least favourable value, and some evidence is required for each person
 # (docs/concepts/risk-review.md).
 - id: family-second-paper
-  title: The papers of the mother are checked, those of the child are not
+  title: The travel documents of the mother are checked, those of the child are not
   facts: { dependentChildren: yes }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
@@ -65,8 +65,8 @@
       }
   expect: { individual: low, overall: standard, factors: [RF-20], also: [SG-30], open: { SG-41: adverse }, services: [SV-14] }
 - id: family-forgotten
-  title: The file says that no child travels along, and one does
-  why: What is derived over all persons counts, not what is said beside it.
+  title: The file says that no child accompanies the principal, and one does
+  why: The fact derived from the list of travellers overrides the stated one.
   facts: { dependentChildren: no }
   persons:
     - { personRef: mother, role: principal, ageBand: 30-59 }
@@ -82,7 +82,7 @@
   without: [EV-18]
   expect: { individual: low, overall: standard, factors: [RF-20], open: { SG-30: unanswered }, services: [SV-14] }
 - id: family-companion-of-unknown-age
-  title: Somebody travels along whose age nobody knows
+  title: An accompanying person's age is unknown
   why: It may be a child, so a determination and a school place are asked for.
   persons:
     - { personRef: mother, role: principal, ageBand: 30-59 }
@@ -97,7 +97,7 @@
       }
   expect: { individual: low, overall: standard, also: [SG-30], services: [SV-14] }
 - id: family-grandmother-ill
-  title: The grandmother who travels along is not fit today
+  title: The grandmother who accompanies the principal is not fit today
   persons:
     - { personRef: mother, role: principal, ageBand: 30-59 }
     - { personRef: grandmother, role: accompanying, ageBand: 60-plus, destinationAdmission: national, travelFitness: unfit }
@@ -155,8 +155,8 @@
     open: { SG-31: pending }
     services: [SV-12, SV-13, SV-14]
 - id: family-determination-of-mother
-  title: A child travels along that is not on the list, and the determination names the mother only
-  why: A determination is about a child. One that names grown-ups only speaks for none.
+  title: A child accompanies the principal that is not on the list, and the determination names the mother only
+  why: A determination concerns a child. One that names only adults covers no child.
   facts: { dependentChildren: yes, bestInterestsOutcome: for-return }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
@@ -164,8 +164,8 @@
   with: [{ kind: EV-18, persons: [mother], validFrom: 2026-03-01 }]
   expect: { individual: low, overall: standard, factors: [RF-20], open: { SG-30: unanswered }, services: [SV-14] }
 - id: family-determination-against-grandmother
-  title: The panel decides against return, and the paper names the grandmother
-  why: It is about some child all the same. What speaks for the mother later does not answer it.
+  title: The panel decides against return, and the record names the grandmother
+  why: The determination must still concern a child. A later favourable one for the mother does not resolve it.
   facts: { dependentChildren: yes, bestInterestsOutcome: for-return }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
@@ -178,7 +178,7 @@
     - { kind: EV-18, persons: [mother], validFrom: 2026-03-01 }
   expect: { individual: low, overall: standard, factors: [RF-20], open: { SG-30: adverse }, services: [SV-14] }
 - id: family-determination-against-all
-  title: The panel decides against the return of all, later for that of the mother; whether a child travels along nobody has said
+  title: The panel decides against the return of all, then for the mother's; it is unknown whether a child accompanies her
   facts: { dependentChildren: unknown }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
@@ -190,7 +190,7 @@
     - { kind: EV-18, persons: [mother], validFrom: 2026-03-01 }
   expect: { individual: low, overall: standard, open: { SG-30: adverse }, services: [SV-14] }
 - id: family-determination-against-mother
-  title: The panel decides for the child's return, then against it in a paper that names the mother
+  title: The panel decides for the child's return, then against it in a record that names the mother
   facts: { dependentChildren: yes }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
@@ -211,7 +211,7 @@
   expect: { individual: low, overall: standard, factors: [RF-20], open: { SG-30: adverse }, services: [SV-14] }
 - id: family-determination-revised
   title: The panel decides against the return of mother and child, and later for that of the child
-  why: The mother needs no determination, so none has to speak for her.
+  why: The mother needs no determination, so no favourable one is required for her.
   facts: { dependentChildren: yes }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
@@ -221,7 +221,7 @@
     - { kind: EV-18, persons: [child], validFrom: 2026-03-01 }
   expect: { individual: low, overall: standard, factors: [RF-20], also: [SG-30], services: [SV-14] }
 - id: family-son-just-grown-up
-  title: The son who travels along turned 18 last month
+  title: The son who accompanies the principal turned 18 last month
   why: He keeps the safeguards of a child for six months, and the determination is his.
   facts: { dependentChildren: yes, bestInterestsOutcome: for-return }
   asOf: 2026-03-10
@@ -241,7 +241,7 @@
   expect: { individual: low, overall: standard, factors: [RF-20], also: [SG-30], services: [SV-14] }
 - id: family-daughter-just-grown-up-beside-her-brother
   title: The daughter turned 18 last month, and only her small brother has a determination
-  why: She keeps the safeguards of a child for six months, whoever else travels along.
+  why: She keeps the safeguards for children for six months, regardless of the other travellers.
   facts: { dependentChildren: yes }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
@@ -269,7 +269,7 @@
   expect: { individual: low, overall: standard, factors: [RF-20], open: { SG-30: unanswered }, services: [SV-14] }
 - id: family-danger-for-daughter
   title: The assessor finds a real risk for the daughter, and none for her mother
-  why: What was found against anybody who travels is found against the return.
+  why: An adverse finding on any traveller counts against the return.
   facts: { dependentChildren: yes }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
@@ -298,7 +298,7 @@
   expect: { individual: low, overall: standard, factors: [RF-20], also: [SG-30], services: [SV-14] }
 - id: family-no-of-who-left
   title: The companion did not agree and was taken off the return
-  why: A consent is the word of whoever travels.
+  why: Consent matters only for those who travel.
   facts: {}
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }

@@ -1,22 +1,22 @@
 # yaml-language-server: $schema=../cases.schema.json
-# A paper speaks against the return, and the facts on file give no safeguard a reason to ask for that paper (ADR 0011).
+# An adverse finding exists, although the recorded facts trigger no safeguard that requires that evidence.
 - id: finding-safety-plan
   title: No danger is on file, and the counsellor finds that no plan can keep her safe
   why: The assessment says "safe", or "safe with the measures of the plan". It is not complete while the plan says otherwise.
   with: [{ kind: EV-02, outcome: adverse }]
   expect: { individual: low, overall: standard, open: { SG-02: adverse } }
 - id: finding-answered
-  title: A later plan, agreed with her, finds a way
+  title: A later plan, agreed with her, can keep her safe
   asOf: 2026-03-10
   with: [{ kind: EV-02, outcome: adverse, validFrom: 2026-03-01 }, { kind: EV-02, validFrom: 2026-03-02 }]
   expect: { individual: low, overall: standard }
 - id: finding-answered-by-word
-  title: Somebody says that a later plan has found a way
+  title: A later, workable plan is only reported
   asOf: 2026-03-10
   with: [{ kind: EV-02, outcome: adverse, validFrom: 2026-03-01 }, { kind: EV-02, basis: stated, validFrom: 2026-03-02 }]
   expect: { individual: low, overall: standard, open: { SG-02: adverse } }
 - id: finding-run-out
-  title: The plan that found no way has run out, and nobody has made another
+  title: The adverse safety plan has expired and has not been replaced
   asOf: 2026-03-10
   with: [{ kind: EV-02, outcome: adverse, validFrom: 2025-09-01 }]
   expect: { individual: low, overall: standard, open: { SG-02: adverse } }
@@ -29,7 +29,7 @@
   with: [{ kind: EV-06, outcome: adverse }]
   expect: { individual: low, overall: standard, open: { SG-09: adverse } }
 - id: finding-litigation
-  title: She wishes to go; her lawyer records an order that stands in the way
+  title: She wishes to go, but her lawyer records an order that prevents the return
   why: SG-21 is about enforced returns, and an order may concern her child or her leaving the country at all.
   with: [{ kind: EV-10, outcome: adverse }]
   expect: { individual: low, overall: standard, open: { SG-22: adverse } }
@@ -84,27 +84,27 @@
   with: [{ kind: EV-20, outcome: adverse }]
   expect: { individual: low, overall: standard, open: { SG-32: pending } }
 - id: finding-views
-  title: The mother wishes to go; the views of her son, who travels along, are against it
+  title: The mother wishes to go; the views of her son, who accompanies the principal, are against it
   why: They weigh as they would if the return were his own.
   facts: { dependentChildren: yes, bestInterestsOutcome: for-return }
   with: [{ kind: EV-21, outcome: adverse }]
   expect: { individual: low, overall: standard, also: [SG-30], factors: [RF-20], open: { SG-31: adverse }, services: [SV-14] }
 - id: finding-capacity
-  title: An enforced return of somebody who was found unable to decide
-  why: No consent is asked for, so SG-23 does not see it. A plan for her needs answers it; capacity may never come back.
+  title: A forced return of somebody who was found unable to decide
+  why: No consent is required, so informed consent (SG-23) does not apply. A special-needs plan resolves the finding, as capacity may never return.
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
   with: [{ kind: EV-32, outcome: adverse }]
   without: [EV-24]
   expect: { individual: low, overall: standard, open: { SG-37: unanswered } }
 - id: finding-capacity-old-plan
   title: The plan for her needs is from before she was found unable to decide
-  why: It was agreed with somebody who could speak for herself, and provides nobody to do it for her.
+  why: The plan was agreed while she had capacity, and names no one to represent her.
   asOf: 2026-03-10
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
   with: [{ kind: EV-24, validFrom: 2026-03-01 }, { kind: EV-32, outcome: adverse, validFrom: 2026-03-02 }]
   expect: { individual: low, overall: standard, open: { SG-37: unanswered } }
 - id: finding-capacity-plan-by-word
-  title: Somebody says that a plan was made since
+  title: An unverified statement says that a plan was made since
   asOf: 2026-03-10
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
   with: [{ kind: EV-32, outcome: adverse, validFrom: 2026-03-02 }, { kind: EV-24, basis: stated, validFrom: 2026-03-03 }]
@@ -125,22 +125,22 @@
     - { kind: EV-32, validFrom: 2026-03-03 }
   expect: { individual: moderate, overall: elevated, also: [SG-37], factors: [RF-17], services: [SV-25] }
 - id: finding-specialist
-  title: The specialist's no was entered as good for one day; a physician has since found her fit
+  title: The specialist's adverse finding was entered as valid for one day; a physician has since found her fit
   asOf: 2026-03-10
   with: [{ kind: EV-35, outcome: adverse, validFrom: 2026-03-01, validUntil: 2026-03-01 }, { kind: EV-17, validFrom: 2026-03-02 }]
   expect: { individual: low, overall: standard, open: { SG-29: adverse } }
 - id: finding-family-life
-  title: The finding on her family life has run out; the authority has since reviewed residence grounds
+  title: The finding on her family life has expired; the authority has since reviewed residence grounds
   asOf: 2026-03-10
   with: [{ kind: EV-15, outcome: adverse, validFrom: 2026-03-01, validUntil: 2026-03-01 }, { kind: EV-14, validFrom: 2026-03-02 }]
   expect: { individual: low, overall: standard, open: { SG-27: adverse } }
 - id: finding-witness
-  title: The finding on her risk as a witness has run out; a general assessment has followed
+  title: The finding on her risk as a witness has expired; a general assessment has followed
   asOf: 2026-03-10
   with: [{ kind: EV-26, outcome: adverse, validFrom: 2026-03-01, validUntil: 2026-03-01 }, { kind: EV-01, validFrom: 2026-03-02 }]
   expect: { individual: low, overall: standard, open: { SG-39: adverse } }
 - id: finding-punishment
-  title: The finding that charges stand has run out; she has since had legal advice
+  title: The finding that charges stand has expired; she has since had legal advice
   asOf: 2026-03-10
   with: [{ kind: EV-33, outcome: adverse, validFrom: 2026-03-01, validUntil: 2026-03-01 }, { kind: EV-11, validFrom: 2026-03-02 }]
   expect: { individual: low, overall: standard, open: { SG-25: adverse } }

@@ -33,6 +33,7 @@
   expect: { <<: *plain, also: [SG-48], open: { SG-20: pending } }
 - id: responsible-state
   title: The State responsible under the EU asylum rules has accepted his claim
+  state: AT
   facts: &transfer { <<: *third, asylumStatus: pending, responsibleStateTransfer: yes, destinationRegion: FR-IDF }
   expect: *plain
 - id: transfer-from-outside
@@ -40,6 +41,15 @@
   state: GB
   facts: { <<: *transfer, onwardRiskAssessed: yes }
   expect: { <<: *plain, also: [SG-48], open: { SG-20: pending } }
+- id: transfer-without-state
+  title: The same transfer, by an authority whose State is not configured
+  facts: { <<: *transfer, onwardRiskAssessed: yes }
+  expect: { <<: *plain, also: [SG-48], open: { SG-20: unanswered } }
+- id: transfer-to-former-home
+  title: He is stateless, and the State that accepted his claim is the former home that he fled
+  state: AT
+  facts: { <<: *transfer, stateless: yes, destinationAdmission: permanent-right, ownCountry: unknown }
+  expect: { <<: *plain, services: [SV-17], open: { SG-20: pending } }
 - id: permanent-right
   title: He has a permanent right there, and nobody has asked whether it was ever his home
   facts: { <<: *forced, destinationAdmission: permanent-right }
@@ -82,6 +92,7 @@
   expect: { <<: *of-child, also: [SG-30, SG-31, SG-32, SG-44, SG-48], open: { SG-47: adverse } }
 - id: lone-child-responsible-state
   title: The same child is transferred to the State responsible for her claim
+  state: AT
   facts: { <<: [*transfer, *child] }
   expect: *of-child
 - id: decision-ignored-child
@@ -127,12 +138,32 @@
   facts: { <<: *cook, realRiskOfHarm: yes }
   expect: { <<: *of-cook, open: { SG-01: adverse } }
 - id: cook-forced
-  title: The same journey is enforced, and the file says that the capital would be safe
-  why: That relocation is viable helps only a person who relocates.
+  title: The same journey is forced, and the file says that the capital would be safe
+  why: Viable relocation counts only if the person relocates.
   facts: { <<: [*forced, *cook], relocationViable: yes }
   expect: { <<: *of-cook, also: [SG-03, SG-50], open: { SG-09: adverse } }
+- id: relocated-within-reach
+  title: She is removed to the capital, where her traffickers can locate her, and the police there do protect her
+  facts: &within-reach { <<: *forced, traffickersCanLocate: yes }
+  expect: &of-within-reach { individual: moderate, overall: elevated, factors: [RF-11], also: [SG-03, SG-09, SG-50], services: [SV-18] }
+- id: relocated-without-protection
+  title: The police in the capital would not protect her
+  why: Naming another region is no answer while the traffickers can locate the person.
+  facts: { <<: *within-reach, stateProtection: no }
+  expect: { <<: *of-within-reach, factors: [RF-11, RF-16], also: [SG-03, SG-10, SG-50], open: { SG-09: adverse } }
+- id: relocated-without-review
+  title: No senior officer has reviewed the danger in the capital
+  facts: *within-reach
+  without: [EV-34]
+  expect: { <<: *of-within-reach, open: { SG-50: unanswered } }
+- id: relocated-reach-unknown
+  title: Nobody knows whether they could locate her in the capital
+  why: An unknown reach needs the same protection, or leaving the question open would avoid the rule.
+  facts: { <<: *forced, traffickersCanLocate: unknown }
+  expect: { individual: low, overall: standard, factors: [RF-11?], also: [SG-03, SG-09, SG-50], services: [SV-18] }
 - id: transfer-to-gangmasters
   title: A man is to be transferred to the State where he was held on a farm, and the gangmasters still operate there
+  state: AT
   facts:
     <<: *transfer
     traffickersAtDestination: yes
@@ -143,6 +174,7 @@
 - id: transfer-to-place-of-exploitation
   title: The gangmasters are gone
   why: That he was exploited there is enough for a senior review.
+  state: AT
   facts: { <<: *transfer, traffickingPlaces: *farm }
   expect: { <<: *plain, also: [SG-50] }
 - id: place-of-exploitation-unknown
@@ -151,10 +183,48 @@
   without: [EV-34]
   expect: { <<: *plain, open: { SG-50: unanswered } }
 
+# Destitution
+- id: destitute-without-plan
+  title: A woman without family, friends, housing or income is to be removed, and no trafficker is known
+  why: Destitution is itself a risk of re-trafficking.
+  facts: &destitute { <<: *forced, familySupport: none, networkAtDestination: no, safeHousing: no, incomePlan: no }
+  without: [EV-02]
+  expect: &of-destitute
+    individual: moderate
+    overall: elevated
+    factors: [RF-13, RF-21, RF-22, RF-23]
+    also: [SG-33, SG-52]
+    open: { SG-52: unanswered }
+    services: [SV-03, SV-04, SV-20, SV-21]
+- id: destitute-provided-for
+  title: She has a safety plan, and a partner confirms housing and a job placement
+  facts: *destitute
+  expect: { <<: *of-destitute, open: {} }
+- id: destitute-without-housing
+  title: No partner has confirmed her housing
+  facts: *destitute
+  unconfirmed: [SV-03, SV-04]
+  expect: { <<: *of-destitute, open: { SG-34: unanswered, SG-52: unanswered } }
+- id: destitute-without-livelihood
+  title: No partner has confirmed her job placement
+  facts: *destitute
+  unconfirmed: [SV-21]
+  expect: { <<: *of-destitute, open: { SG-34: unanswered, SG-52: unanswered } }
+- id: destitute-voluntary
+  title: The same woman chooses to return
+  facts: { familySupport: none, networkAtDestination: no, safeHousing: no, incomePlan: no }
+  without: [EV-02]
+  expect: { <<: *of-destitute, also: [SG-33], open: {} }
+- id: removed-to-supportive-family
+  title: A man has no friends left at home, but his family will support him
+  facts: { <<: *forced, networkAtDestination: no }
+  without: [EV-02]
+  expect: { <<: *plain, factors: [RF-23], also: [SG-33] }
+
 # Pressure
 - id: signed-under-pressure
-  title: A man signs after being told that his allowance will end, and a non-return advisory stands
-  why: The return counts as enforced, so the advisory bars it, and so does the lack of a return decision.
+  title: A man signs after being told that his allowance will end, and a non-return advisory is in force
+  why: The return counts as forced, so the advisory bars it, and so does the lack of a return decision.
   facts: { coercionSigns: yes }
   destination: { flags: { nonReturnAdvisory: yes } }
   expect: { <<: *plain, also: [SG-13], open: { SG-12: adverse, SG-21: pending, SG-24: adverse } }

@@ -27,7 +27,7 @@
   facts: { seriousIllness: yes, treatmentAccessible: no }
   expect: { individual: moderate, overall: elevated, factors: [RF-15], open: { SG-28: adverse }, services: [SV-06] }
 - id: health-reach-unknown
-  title: Seriously ill, and nobody has asked whether the treatment can be had there
+  title: Seriously ill, and nobody has asked whether the treatment is available there
   facts: { seriousIllness: yes, treatmentAccessible: unknown }
   expect: { individual: moderate, overall: elevated, factors: [RF-15], open: { SG-28: unanswered }, services: [SV-06] }
 - id: health-dependence
@@ -58,7 +58,7 @@
   expect: { individual: low, overall: standard, factors: [RF-25], also: [SG-37], services: [SV-09] }
 - id: health-specialist-against
   title: The obstetrician advises against the flight, and the certificate was withdrawn
-  why: It waits for a new examination; it does not say that she can never travel.
+  why: The finding is pending until a new examination. It does not mean that she can never travel.
   facts: { pregnancy: late, travelFitness: unfit }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }

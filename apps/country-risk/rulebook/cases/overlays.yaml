@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../cases.schema.json
 # What States add to the core (rulebook/overlays), and where it does not apply.
 - id: italy-pregnant-enforced
-  title: Italy, enforced, in the third month of pregnancy
+  title: Italy, forced return, in the third month of pregnancy
   why: Fitness to travel and the plan for her needs are there; Italian law forbids the expulsion all the same.
   state: IT
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, pregnancy: early }
@@ -12,21 +12,21 @@
   facts: { pregnancy: early }
   expect: { individual: low, overall: standard, factors: [RF-25], also: [SG-37], services: [SV-09] }
 - id: italy-father-enforced
-  title: Italy, enforced, a man who lives with his wife and their four-month-old baby
+  title: Italy, forced return, a man who lives with his wife and their four-month-old baby
   state: IT
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, newParent: yes, familyInHostCountry: yes }
   expect: { individual: low, overall: standard, also: [SG-27], open: { SG-IT-01: adverse } }
 - id: italy-baby-not-asked
-  title: Italy, enforced, and nobody has asked about a baby or a pregnant wife
+  title: Italy, forced return, and nobody has asked about a baby or a pregnant wife
   state: IT
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, newParent: unknown }
   expect: { individual: low, overall: standard, open: { SG-IT-01: unanswered } }
 - id: elsewhere-pregnant-enforced
-  title: Enforced by another State, in the third month of pregnancy
+  title: Forced return by another State, in the third month of pregnancy
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, pregnancy: early }
   expect: { individual: low, overall: standard, factors: [RF-25], also: [SG-37], services: [SV-09] }
 - id: italy-child-enforced
-  title: Italy, an unaccompanied child for whom everything is in place, enforced
+  title: Italy, an unaccompanied child for whom everything is in place, forced return
   state: IT
   facts:
     returnBasis: forced
@@ -55,66 +55,200 @@
   title: Germany, the same child, and the guardian waits at the airport
   like: italy-child-enforced
   state: DE
-  expect: { individual: high, overall: high, factors: [RF-07], also: [SG-30, SG-31, SG-32, SG-44], services: [SV-12, SV-13, SV-14] }
+  asOf: '2026-03-10'
+  facts: &german { departurePeriod: full-period, departurePeriodFrom: '2025-12-09', asylumOfficeInvolved: yes, victimPermitExamined: yes }
+  expect:
+    {
+      individual: high,
+      overall: high,
+      factors: [RF-07],
+      also: [SG-30, SG-31, SG-32, SG-44, SG-DE-01, SG-DE-02, SG-DE-03],
+      services: [SV-12, SV-13, SV-14],
+    }
 - id: germany-child-under-pressure
   title: Germany, a child who agreed to go under pressure
   why: The return counts as forced, so reception must have been verified before the return decision.
   like: italy-child-enforced
   state: DE
-  facts: { returnBasis: assisted-voluntary, coercionSigns: yes, receptionVerifiedFirst: no }
+  asOf: '2026-03-10'
+  facts: { <<: *german, returnBasis: assisted-voluntary, coercionSigns: yes, receptionVerifiedFirst: no }
   expect:
     individual: high
     overall: high
     factors: [RF-07]
-    also: [SG-30, SG-31, SG-44]
+    also: [SG-30, SG-31, SG-44, SG-DE-01, SG-DE-02, SG-DE-03]
     open: { SG-24: adverse, SG-32: adverse }
     services: [SV-12, SV-13, SV-14]
 - id: germany-child-assessment-pending
-  title: Germany, the same child, whose family nobody has looked at to the end, and no guardian over there
+  title: Germany, the same child, with an unfinished family assessment and no guardian at the destination
   like: italy-child-enforced
   state: DE
-  facts: { familyAssessment: pending, receivingGuardian: no }
+  asOf: '2026-03-10'
+  facts: { <<: *german, familyAssessment: pending, receivingGuardian: no }
   expect:
     individual: high
     overall: high
     factors: [RF-07]
-    also: [SG-30, SG-31, SG-44]
+    also: [SG-30, SG-31, SG-44, SG-DE-01, SG-DE-02, SG-DE-03]
     open: { SG-32: pending }
     services: [SV-12, SV-13, SV-14]
 - id: germany-child-not-assessed
-  title: Germany, the same child, whose family nobody has looked at
+  title: Germany, the same child, without a family assessment
   like: italy-child-enforced
   state: DE
-  facts: { familyAssessment: none, receivingGuardian: no }
+  asOf: '2026-03-10'
+  facts: { <<: *german, familyAssessment: none, receivingGuardian: no }
   expect:
     individual: high
     overall: high
     factors: [RF-07]
-    also: [SG-30, SG-31, SG-44]
+    also: [SG-30, SG-31, SG-44, SG-DE-01, SG-DE-02, SG-DE-03]
     open: { SG-32: pending }
     services: [SV-12, SV-13, SV-14]
 - id: germany-child-care-proposed
   title: Germany, the same child, for whom a place is proposed and not yet confirmed
   like: italy-child-enforced
   state: DE
-  facts: { careArrangement: proposed }
+  asOf: '2026-03-10'
+  facts: { <<: *german, careArrangement: proposed }
   expect:
     individual: high
     overall: high
     factors: [RF-07]
-    also: [SG-30, SG-31, SG-44]
+    also: [SG-30, SG-31, SG-44, SG-DE-01, SG-DE-02, SG-DE-03]
     open: { SG-32: pending }
     services: [SV-12, SV-13, SV-14]
 - id: germany-child-not-met
-  title: Germany, the same child, and nobody is named who meets it
-  why: That somebody agreed to receive the child is not enough; it has to be handed over.
+  title: Germany, the same child, with no named person to meet her
+  why: An agreement to receive the child is not enough. The handover must be assured.
   like: italy-child-enforced
   state: DE
-  facts: { arrivalMet: no }
+  asOf: '2026-03-10'
+  facts: { <<: *german, arrivalMet: no }
   expect:
     individual: high
     overall: high
     factors: [RF-07]
-    also: [SG-30, SG-31, SG-44]
+    also: [SG-30, SG-31, SG-44, SG-DE-01, SG-DE-02, SG-DE-03]
     open: { SG-32: pending, SG-35: pending }
     services: [SV-12, SV-13, SV-14]
+- id: germany-period-ended
+  title: Germany, forced return of a presumed victim, on the day after the three months
+  state: DE
+  asOf: '2026-03-10'
+  facts:
+    returnBasis: forced
+    returnDecision: enforceable
+    appealStatus: exhausted
+    identificationStatus: presumed-final
+    departurePeriod: full-period
+    departurePeriodFrom: '2025-12-09'
+    asylumOfficeInvolved: yes
+    victimPermitExamined: yes
+  expect: { individual: low, overall: standard, also: [SG-DE-01, SG-DE-02, SG-DE-03] }
+- id: germany-period-last-day
+  title: Germany, the same return on the last day of the three months
+  why: The 30 days of the core have ended. The German period has not.
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriodFrom: '2025-12-10' }
+  expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03], open: { SG-DE-01: pending } }
+- id: germany-period-too-short
+  title: Germany, the authority set only one month, without a ground
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriodFrom: '2026-01-10', departurePeriodUntil: '2026-02-10' }
+  expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03], open: { SG-DE-01: pending } }
+- id: germany-period-longer
+  title: Germany, the authority set six months
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriodUntil: '2026-06-09' }
+  expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03], open: { SG-DE-01: pending } }
+- id: germany-period-waived
+  title: Germany, the person waived the reflection period
+  why: A waiver is not among the grounds for shortening the period.
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { reflectionStatus: waived, departurePeriodFrom: '2026-02-01' }
+  expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03], open: { SG-DE-01: pending } }
+- id: germany-period-shortened
+  title: Germany, the period was shortened on a statutory ground, and has ended
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriod: shortened, departurePeriodFrom: '2026-02-01', departurePeriodUntil: '2026-03-09' }
+  expect: { individual: low, overall: standard, also: [SG-DE-01, SG-DE-02, SG-DE-03] }
+- id: germany-period-shortened-running
+  title: Germany, the shortened period ends today
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriod: shortened, departurePeriodUntil: '2026-03-10' }
+  expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03], open: { SG-DE-01: pending } }
+- id: germany-period-shortened-undated
+  title: Germany, the period was shortened, but its last day is unknown
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriod: shortened }
+  expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03], open: { SG-DE-01: unanswered } }
+- id: germany-period-undated
+  title: Germany, the start of the period is unknown
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriodFrom: unknown, departurePeriodUntil: '2026-01-01' }
+  expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03], open: { SG-DE-01: unanswered } }
+- id: germany-period-not-set
+  title: Germany, no period was set for a presumed victim
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriod: not-set }
+  expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03], open: { SG-DE-01: pending } }
+- id: germany-no-indications
+  title: Germany, no period was set, because there were no concrete indications
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriod: not-set, identificationStatus: refused }
+  expect: { individual: low, overall: standard, also: [SG-DE-01, SG-DE-02, SG-DE-03] }
+- id: germany-refused-but-running
+  title: Germany, identification was refused, but the period was not lifted
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { identificationStatus: refused, departurePeriodFrom: '2026-02-01' }
+  expect: { individual: low, overall: standard, also: [SG-DE-02, SG-DE-03], open: { SG-DE-01: pending } }
+- id: germany-office-not-involved
+  title: Germany, the federal asylum office was not involved
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { asylumOfficeInvolved: no }
+  expect: { individual: low, overall: standard, also: [SG-DE-01, SG-DE-03], open: { SG-DE-02: pending } }
+- id: germany-permit-not-examined
+  title: Germany, the permit for trafficked persons was not examined
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { victimPermitExamined: no }
+  expect: { individual: low, overall: standard, also: [SG-DE-01, SG-DE-02], open: { SG-DE-03: pending } }
+- id: germany-not-asked
+  title: Germany, none of the German questions is answered
+  like: germany-period-ended
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriod: unknown, asylumOfficeInvolved: unknown, victimPermitExamined: unknown }
+  expect: { individual: low, overall: standard, also: [], open: { SG-DE-01: unanswered, SG-DE-02: unanswered, SG-DE-03: unanswered } }
+- id: germany-voluntary-in-period
+  title: Germany, a voluntary return inside the three months
+  state: DE
+  asOf: '2026-03-10'
+  facts: { departurePeriod: full-period, departurePeriodFrom: '2026-02-01' }
+  expect: { individual: low, overall: standard }

@@ -50,15 +50,15 @@
   facts: { stateless: yes, destinationAdmission: permanent-right }
   expect: { individual: low, overall: standard, services: [SV-17] }
 - id: told-with-consent
-  title: The authorities over there were told more, as she wished
+  title: The authorities at the destination were told more, as she wished
   facts: { disclosureToOrigin: with-consent, shareWithOriginAuthorities: yes }
   expect: { individual: low, overall: standard }
 - id: told-consent-missing
-  title: The authorities over there were told more; she had said no
+  title: The authorities at the destination received further details despite her refusal
   facts: { disclosureToOrigin: with-consent, shareWithOriginAuthorities: no }
   expect: { individual: low, overall: standard, open: { SG-42: adverse } }
 - id: told-consent-unknown
-  title: The authorities over there were told more, with a consent that nobody can find
+  title: The authorities at the destination were told more, with a consent that nobody can find
   facts: { disclosureToOrigin: with-consent, shareWithOriginAuthorities: unknown }
   expect: { individual: low, overall: standard, open: { SG-42: unanswered } }
 - id: journey-nobody-meets
@@ -70,12 +70,12 @@
   facts: { transitConcern: yes }
   expect: { individual: low, overall: standard, open: { SG-35: adverse } }
 - id: journey-social-escort
-  title: A social worker travels along
+  title: A social worker accompanies the principal
   facts: { escortType: social }
   expect: { individual: low, overall: standard }
 - id: journey-no-window
-  title: Nobody knows yet when she travels, and there is nobody there whom she trusts
-  why: Only what is confirmed for a day waits for the day.
+  title: The travel date is not yet known, and there is nobody there whom she trusts
+  why: Only services confirmed for a specific day depend on the travel date.
   facts: { networkAtDestination: no }
   window: null
   expect: { individual: low, overall: standard, factors: [RF-23], also: [SG-33], open: { SG-34: unanswered, SG-35: unanswered } }

@@ -1,9 +1,8 @@
 # yaml-language-server: $schema=../cases.schema.json
-# What nobody knows never counts as safe (docs/concepts/risk-review.md): it asks for an answer, for support, or for a paper, and bars where
-# it must.
+# An unknown fact never counts as safe (docs/concepts/risk-review.md). It requires an answer, support or evidence, and can bar the return.
 - id: silence-registered
-  title: An enforced return is registered and nothing else is known
-  why: The first test of the rulebook. Everything that applies is open, nothing is adverse, and the level is high by what nobody asked.
+  title: A forced return is registered and nothing else is known
+  why: Every applicable safeguard is open and none is adverse. The unknown factors make the level high.
   fromNothing: true
   facts: { returnBasis: forced }
   expect:
@@ -71,15 +70,16 @@
       SG-48: unanswered
       SG-50: unanswered
       SG-51: unanswered
+      SG-52: unanswered
     services: [SV-03, SV-04, SV-06, SV-07, SV-09, SV-10, SV-11, SV-12, SV-13, SV-14, SV-15, SV-17, SV-18, SV-19, SV-20, SV-21]
 - id: silence-basis
-  title: Nobody has said whether the person wishes to go; all else is as in the baseline
-  why: It is read both ways. As an own wish it needs consent, which is there; as enforced it needs a decision, which is not.
+  title: It is unknown whether the person wishes to go; all else is as in the baseline
+  why: Both sets of rules apply. A voluntary return needs consent, which is on file. A forced return needs a decision, which is missing.
   facts: { returnBasis: unknown }
   expect: { individual: low, overall: standard, open: { SG-21: unanswered } }
 - id: silence-basis-graves
-  title: Nobody has said whether the person wishes to go, and two grave dangers are established
-  why: If the return were enforced it would be barred, so it is, until somebody answers.
+  title: It is unknown whether the person wishes to go, and two grave dangers are established
+  why: A forced return would be barred, so this one is barred until its basis is known.
   facts: { returnBasis: unknown, threatsReceived: yes, retrafficked: yes }
   expect:
     individual: extreme
@@ -89,7 +89,7 @@
     open: { SG-21: unanswered, SG-45: unanswered }
     services: [SV-18]
 - id: silence-minor
-  title: Nine small questions that nobody asked
+  title: Nine minor factors are unknown
   why: Unknown minor factors have no weight. They add services, which are confirmed, and safeguards, which are answered.
   facts:
     safeHousing: unknown
@@ -107,7 +107,7 @@
     also: [SG-33, SG-36, SG-37]
     services: [SV-03, SV-04, SV-07, SV-09, SV-10, SV-19, SV-20, SV-21]
 - id: silence-major
-  title: Six questions of weight that nobody asked
+  title: Six major factors are unknown
   why: Each unknown major counts as one minor, so that six of them make the level moderate.
   facts:
     boundByOath: unknown
@@ -124,7 +124,7 @@
     services: [SV-18]
 - id: silence-age
   title: The age of the person is not known
-  why: Who may be a child has the safeguards of a child, and a case conference, until the age is known.
+  why: A possible child has the safeguards for children, and a case conference, until the age is known.
   facts: { ageBand: unknown, isChild: unknown, childSituation: unknown }
   expect:
     individual: moderate
@@ -135,7 +135,7 @@
     services: [SV-12, SV-13, SV-14, SV-15]
 - id: silence-age-called-adult
   title: The form says that she is no child, and nobody knows her age
-  why: Who is a child follows from the age. While nobody knows it, a tick in a form does not replace it.
+  why: Childhood follows from the age. A tick on a form does not replace an unknown age.
   facts: { ageBand: unknown }
   expect:
     individual: low
@@ -144,26 +144,26 @@
     open: { SG-30: unanswered, SG-31: unanswered }
     services: [SV-14, SV-15]
 - id: silence-age-doubt
-  title: A grown woman by her papers; whether anybody doubts them is not on file
+  title: Her documents show an adult, but it is not recorded whether her age is disputed
   facts: { ageInDoubt: unknown }
   expect: { individual: low, overall: standard, also: [SG-44], open: { SG-30: unanswered, SG-31: unanswered }, services: [SV-14, SV-15] }
 - id: silence-debt
-  title: Whether a debt is still claimed nobody asked
+  title: It is unknown whether a debt is still claimed
   facts: { debtOutstanding: unknown }
   expect: { individual: low, overall: standard, factors: [RF-08?], also: [SG-04], services: [SV-18] }
 - id: silence-near
-  title: Whether traffickers wait at the destination nobody asked
+  title: It is unknown whether traffickers are at the destination
   why: An unknown grave factor counts as one major.
   facts: { traffickersAtDestination: unknown }
   expect: { individual: moderate, overall: elevated, factors: [RF-01?], also: [SG-03], services: [SV-18] }
 - id: silence-dependants
-  title: Whether children travel along nobody said, and no determination is on file
+  title: It is unknown whether children accompany her, and no determination is on file
   facts: { dependentChildren: unknown, bestInterestsOutcome: for-return }
   without: [EV-18]
   expect: { individual: low, overall: standard, open: { SG-30: unanswered }, services: [SV-14] }
 - id: paper-screening
   title: The health screening has not taken place
-  why: What the file says of illness, pregnancy and self-harm counts for nothing without it. The specialist's opinion and the plans stand.
+  why: Without it, the recorded facts on illness, pregnancy and self-harm do not count. The specialist's opinion and the plans remain valid.
   without: [EV-16]
   expect:
     individual: low
@@ -184,7 +184,7 @@
     services: [SV-06, SV-07, SV-09, SV-10, SV-11]
 - id: paper-advice
   title: No lawyer has confirmed the advice
-  why: That there is no charge and no entry ban is then only said; the non-punishment review answers for both.
+  why: The absence of charges and of an entry ban is then unproven. The non-punishment review covers both.
   without: [EV-11]
   expect: { individual: low, overall: standard, also: [SG-25], open: { SG-22: unanswered } }
 - id: paper-counselling
@@ -201,32 +201,32 @@
   without: [EV-09]
   expect: { individual: low, overall: standard, open: { SG-20: unanswered } }
 - id: paper-litigation
-  title: Enforced, and the record of decisions and time limits is missing
+  title: Forced return, and the record of decisions and time limits is missing
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
   without: [EV-10]
   expect: { individual: low, overall: standard, open: { SG-21: unanswered } }
 - id: paper-identification
-  title: Enforced, and the decision on identification is not on file
+  title: Forced return, and the decision on identification is not on file
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
   without: [EV-07]
   expect: { individual: low, overall: standard, also: [SG-50], open: { SG-16: unanswered } }
 - id: paper-reflection
-  title: Enforced, and nothing shows that the reflection period is over
+  title: Forced return, and nothing shows that the reflection period is over
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
   without: [EV-08]
   expect: { individual: low, overall: standard, open: { SG-18: unanswered } }
 - id: paper-household
   title: Nobody has visited family and household
-  why: Supportive relatives and safe housing are then only said; shelter and housing are asked for instead.
+  why: Family support and safe housing are then unproven, so shelter and housing are required.
   without: [EV-04]
   expect: { individual: low, overall: standard, factors: [RF-13?], services: [SV-03, SV-04] }
 - id: paper-protection
-  title: Nobody has asked whether protection is to be had at the destination
+  title: Nobody has asked whether protection is available at the destination
   without: [EV-03]
   expect: { individual: low, overall: standard, factors: [RF-16?], open: { SG-10: unanswered } }
 - id: paper-documents
   title: Nobody has checked the documents
-  why: Papers, admission and nationality are then only said.
+  why: Travel documents, admission and nationality are then unproven.
   without: [EV-28]
   expect: { individual: low, overall: standard, open: { SG-41: unanswered }, services: [SV-17] }
 - id: paper-choices

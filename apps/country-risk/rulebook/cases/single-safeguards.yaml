@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../cases.schema.json
-# One question at a time, asked of the baseline: what opens a safeguard, what meets it, and how an open one stands.
+# Each case changes one thing in the baseline, to show what triggers a safeguard, what satisfies it, and its status while open.
 - id: SG-01-risk
   title: A real risk of harm is established; no consent repairs it
   facts: { realRiskOfHarm: yes }
@@ -22,7 +22,7 @@
   without: [EV-02]
   expect: { individual: moderate, overall: elevated, factors: [RF-11], open: { SG-03: unanswered }, services: [SV-18] }
 - id: SG-04-debt
-  title: A debt, and nobody who stands between
+  title: A debt is claimed, and there is no protection liaison
   facts: { debtOutstanding: yes }
   unconfirmed: [SV-18]
   expect: { individual: moderate, overall: elevated, factors: [RF-08], open: { SG-04: unanswered, SG-34: unanswered }, services: [SV-18] }
@@ -31,7 +31,7 @@
   facts: { gaveInformation: yes }
   expect: { individual: moderate, overall: elevated, factors: [RF-10] }
 - id: SG-05-network
-  title: Testimony, and whether there is a network nobody knows
+  title: The person testified, and it is unknown whether there is a network
   facts: { gaveInformation: yes, organisedNetwork: unknown }
   expect: { individual: moderate, overall: elevated, factors: [RF-09?, RF-10], also: [SG-05], services: [SV-18] }
 - id: SG-06-housing
@@ -64,7 +64,7 @@
   facts: { honourViolenceRisk: yes }
   expect: { individual: high, overall: high, factors: [RF-05], also: [SG-07, SG-44] }
 - id: SG-07-unknown
-  title: Whether the partner is violent nobody asked
+  title: The risk of partner violence is unknown
   facts: { partnerViolenceRisk: unknown }
   expect: { individual: moderate, overall: elevated, factors: [RF-05?], also: [SG-07] }
 - id: SG-08-punished
@@ -86,7 +86,7 @@
   without: [EV-06]
   expect: { individual: low, overall: standard, open: { SG-09: unanswered } }
 - id: SG-09-against
-  title: An analyst has found against the region of recruitment; a lift signed before falls with that
+  title: An adverse regional assessment of the region of recruitment cancels an earlier waiver
   facts: { recruitedInReturnRegion: yes }
   asOf: 2026-03-10
   window: { earliest: 2026-03-20, latest: 2026-03-22 }
@@ -114,12 +114,12 @@
   facts: { stateProtection: no }
   expect: { individual: moderate, overall: elevated, factors: [RF-16], also: [SG-10] }
 - id: SG-12-advisory
-  title: Enforced return under a non-return advisory
+  title: Forced return under a non-return advisory
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
   destination: { flags: { nonReturnAdvisory: yes } }
   expect: { individual: low, overall: standard, open: { SG-12: adverse } }
 - id: SG-12-unverified
-  title: Enforced return, an advisory is reported and not verified
+  title: Forced return, an advisory is reported and not verified
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted }
   destination: { flags: { nonReturnAdvisory: unknown } }
   expect: { individual: low, overall: standard, open: { SG-12: unanswered } }
@@ -141,7 +141,7 @@
   without: [EV-08]
   expect: { individual: low, overall: standard, open: { SG-19: unanswered } }
 - id: SG-18-running
-  title: Enforced during the reflection period
+  title: Forced return during the reflection period
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, reflectionStatus: running }
   expect: { individual: low, overall: standard, open: { SG-18: pending } }
 - id: SG-20-claim
@@ -154,7 +154,15 @@
   expect: { individual: low, overall: standard, open: { SG-20: adverse } }
 - id: SG-20-transfer
   title: The responsible State has taken over the claim in writing
-  facts: { destinationRegion: FR-IDF, destinationAdmission: temporary-right, asylumStatus: pending, responsibleStateTransfer: yes }
+  state: AT
+  facts:
+    {
+      destinationRegion: FR-IDF,
+      destinationAdmission: temporary-right,
+      ownCountry: no,
+      asylumStatus: pending,
+      responsibleStateTransfer: yes,
+    }
   expect: { individual: low, overall: standard }
 - id: SG-21-interim
   title: A court has ordered the State to wait
@@ -169,17 +177,17 @@
   facts: { consentStatus: withdrawn }
   expect: { individual: low, overall: standard, open: { SG-23: adverse } }
 - id: SG-23-not-shown
-  title: Own wish, says the authority, and no consent is on file; it counts as enforced too
+  title: The authority calls the return voluntary, but no consent is on file, so it also counts as forced
   without: [EV-12]
   facts: { returnDecision: none }
   expect: { individual: low, overall: standard, open: { SG-21: unanswered, SG-23: unanswered } }
 - id: SG-24-pressure
   title: Signs of coercion
-  why: The return counts as enforced, and there is no return decision.
+  why: The return counts as forced, and there is no return decision.
   facts: { coercionSigns: yes }
   expect: { individual: low, overall: standard, open: { SG-21: pending, SG-24: adverse } }
 - id: SG-26-option
-  title: Enforced although a residence option is there
+  title: Forced return although a residence option is there
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, residenceOption: available }
   expect: { individual: low, overall: standard, open: { SG-26: adverse } }
 - id: SG-29-unfit
@@ -237,7 +245,7 @@
   facts: { witnessProtection: needed }
   expect: { individual: low, overall: standard, open: { SG-39: pending } }
 - id: SG-41-marked
-  title: The paper shows what happened
+  title: The travel document reveals victim status
   facts: { documentMarking: yes }
   expect: { individual: low, overall: standard, open: { SG-41: adverse } }
 - id: SG-42-told
@@ -249,7 +257,7 @@
   facts: { monitoringChoice: declined }
   expect: { individual: low, overall: standard, servicesWithout: [SV-26] }
 - id: SG-45-two-graves
-  title: Two grave dangers established, enforced
+  title: Two grave dangers established, forced return
   facts: { returnBasis: forced, returnDecision: enforceable, appealStatus: exhausted, threatsReceived: yes, retrafficked: yes }
   expect:
     individual: extreme
@@ -259,11 +267,11 @@
     open: { SG-45: adverse }
     services: [SV-18]
 - id: SG-45-own-wish
-  title: Two grave dangers established, own wish
+  title: Two grave dangers established, voluntary return
   facts: { threatsReceived: yes, retrafficked: yes }
   expect: { individual: extreme, overall: critical, factors: [RF-02, RF-04], also: [SG-05, SG-44], services: [SV-18] }
 - id: SG-46-unknowns
-  title: Critical by what nobody asked, enforced, harm established
+  title: Forced return with established harm, at a critical level caused by unknown factors
   facts:
     returnBasis: forced
     returnDecision: enforceable

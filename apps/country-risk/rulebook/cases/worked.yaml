@@ -158,4 +158,5 @@
       SG-37: unanswered
       SG-44: unanswered
       SG-46: adverse
+      SG-52: unanswered
     services: [SV-03, SV-04, SV-06, SV-20, SV-21, SV-25]

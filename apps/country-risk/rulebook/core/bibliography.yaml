@@ -115,4 +115,6 @@ instruments:
     {
       title: 'HD (Trafficked women) CG [2016] UKUT 454 (IAC), Nigeria, UK Upper Tribunal: individual vulnerability to re-trafficking, family support',
     }
+  2020 FC 787: { title: 'Federal Court of Canada, 2020 FC 787: relocation within the reach of those who are feared', verify: true }
+  2007 FC 792: { title: 'Federal Court of Canada, 2007 FC 792: relocation within the reach of those who are feared', verify: true }
   ours: { title: 'Default chosen by this project; a national overlay may make it stricter' }

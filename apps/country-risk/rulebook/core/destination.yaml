@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../rulebook.schema.json
-# See docs/concepts/destinations.md. A dimension takes the worst level of its indicators; no average, no weight.
+# See docs/concepts/destinations.md. A dimension takes the worst level of its indicators, without averaging or weighting.
 # `cutoffs`: higher-is-worse: a value at or above a bound has that level; higher-is-better: at or above a bound has that
 # level, below the last one it is `below`. `classes`: the publisher's own classes.
 kind: destination
@@ -15,13 +15,13 @@ dimensions:
         direction: higher-is-worse
         range: [0, 5000000]
         cutoffs: { moderate: 25, high: 100, extreme: 1000 }
-        # A count of located events, not a judgement: a region that has its own is read by it.
+        # This counts located events and involves no judgement, so a region with its own figure is rated by that figure.
         decidesRegion: true
         # Extreme only if also at least 10 per million inhabitants, else high.
         confirm: { level: extreme, indicator: ucdp-deaths-per-million, atLeast: 10, otherwise: high }
-        # Neither a region's figure nor a rate of an earlier year speaks against the deaths of a later one.
+        # A regional figure or a rate from an earlier year never lowers the level set by a later year's deaths.
         outranksOlder: true
-        # Nor against a corrected count of the same year: what it adds counts in every region, and the old rate does not soften it.
+        # Deaths added by a corrected count for the same year count in every region, and the old rate does not lower the level.
         correctionsCount: true
         staleAfterMonths: 24
       - code: ucdp-deaths-per-million
@@ -88,7 +88,7 @@ dimensions:
         unit: party
         direction: higher-is-better
         classes: { 'yes': low, 'no': low }
-        # Shown beside the tier, changes no level.
+        # Shown beside the tier. It affects no level.
         shownOnly: true
         staleAfterMonths: 24
   - code: D4
@@ -101,9 +101,10 @@ dimensions:
         unit: treaties
         direction: higher-is-worse
         range: [0, 6]
-        # Never extreme: paper.
+        # Never extreme, because ratification shows only formal commitment.
         cutoffs: { moderate: 1, high: 2 }
-        staleAfterMonths: 24
+        # States join these treaties and hardly ever leave them, so an old list errs towards more risk.
+        staleAfterMonths: 180
   - code: D5
     title: Gender equality
     kind: P
@@ -153,8 +154,8 @@ dimensions:
         direction: higher-is-worse
         classes: { Very Low: low, Low: low, Medium: moderate, High: high, Very High: extreme }
         staleAfterMonths: 18
-      # That somebody looked: says nothing by itself, and without both of them silence about a crisis says nothing (flags, below). The
-      # feeds of disasters know no wars.
+      # These two record that the sources were checked, and set no level. The absence of a crisis entry means "no crisis" only while
+      # both are current (see `flags`). Disaster feeds do not cover armed conflict.
       - code: conflicts-looked-up
         title: Reports of conflicts looked up
         publisher: An analyst
@@ -183,7 +184,7 @@ dimensions:
         range: [0, 1000]
         cutoffs: { moderate: 1, high: 5, extreme: 20 }
         staleAfterMonths: 24
-      # What displacement and deaths are counted per; says nothing by itself.
+      # The denominator for the rates of displacement and deaths. It sets no level.
       - code: population
         title: Population
         publisher: UNDP
@@ -195,7 +196,7 @@ dimensions:
   - code: D10
     title: Government travel warnings
     kind: C
-    # Never extreme (our cap), never lowers.
+    # Travel warnings are capped at high by project policy, and never lower a level.
     indicators:
       - code: travel-warning-ca
         title: Travel advisory level
@@ -233,7 +234,7 @@ dimensions:
           avoid-all-but-essential-travel-to-whole-country: high
           avoid-all-travel-to-whole-country: high
         staleAfterMonths: 3
-      # The same for advisories and for orders that suspend returns.
+      # These two record that advisories and orders suspending returns were checked.
       - code: advisories-looked-up
         title: Positions on returns looked up
         publisher: UNHCR, or an analyst
@@ -250,7 +251,7 @@ dimensions:
         classes: { 'yes': low }
         shownOnly: true
         staleAfterMonths: 3
-# First match; `otherwise` closes the list. `of`: P, C, all, or named dimensions; an unknown dimension counts as one high.
+# The first match applies; `otherwise` is the default. `of`: P, C, all, or named dimensions; an unknown dimension counts as one high.
 unknownDimensionCountsAs: high
 level:
   - level: extreme
@@ -268,21 +269,21 @@ level:
   - { level: low, otherwise: true }
 # A stale figure keeps its dimension at that level or worse until a newer one replaces it. It never makes the dimension known.
 staleIsFloor: true
-# A region note says nothing of a non-return advisory that was entered after it, nor of a smaller place that an analyst has warned of.
+# A regional assessment covers neither a non-return advisory entered after it, nor a smaller place under an analyst's warning.
 notesSpeakNarrowly: true
-# That a place is not affected says nothing of a crisis that was entered for a smaller place in it, nor of those that nobody looks for.
+# A finding that a place is unaffected covers neither a crisis entered for a smaller place within it, nor unmonitored kinds of crisis.
 sparesNarrowly: true
-# A region is lowered only from the level that was judged, and after a warning only by a later note on itself. That a past crisis
-# spared a place does not count beside a doubt of it.
+# A region's level is lowered only from the level that was assessed, and after a warning only by a later assessment of that region.
+# A finding that a past crisis spared a place does not count while another entry puts it in doubt.
 reassuresNarrowly: true
-# A crisis overtakes assessments up to the day on which it last reached the place, however long before it began elsewhere.
-# What spared the place up to that day counts no more.
+# A crisis invalidates assessments dated up to the day on which it last reached the place, however long before it began elsewhere.
+# Findings up to that day that the place was unaffected no longer count.
 overtakesOnReaching: true
-# An entry that is not a no, and what raises a region, counts so many days before its first: a departure is recorded up to 12 hours
-# ahead, and a journey takes up to 72.
+# A flag entry other than "no", or an entry that raises a region's level, counts this many days before it starts.
+# A departure is recorded up to 12 hours ahead, and a journey takes up to 72.
 againstAheadDays: 4
-# Where nothing is said of a flag it is no while all of `watchedBy` are current, and unknown otherwise. An entered no is a look of its
-# day, and lasts as long as one (`noLastsMonths`).
+# A flag without an entry is "no" while all `watchedBy` indicators are current, and unknown otherwise.
+# An entered "no" counts as a source check on its date, and expires like one (`noLastsMonths`).
 flags:
   - code: crisisEvent
     title: Conflict flare-up or disaster in progress
@@ -308,4 +309,4 @@ flags:
     source: Derived; yes if any dimension is unknown
   - code: placeWarned
     title: An analyst warns of returns to the place
-    source: Derived; yes while a region note (EV-06) against the country or the region has no later one on just that to answer it
+    source: Derived; yes while an adverse regional assessment (EV-06) of the country or region is not resolved by a later one of the same place

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../rulebook.schema.json
-# See docs/reference/generated/rulebook.md#risk-factors. Counted once each when the condition is yes; unknown counts one class lower
+# See docs/reference/generated/rulebook.md#risk-factors. A factor counts once if its condition holds, and one class lower if unknown
 # (levels.yaml).
 kind: factors
 factors:

@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=../rulebook.schema.json
 kind: safeguards
 group: L
-title: 'Level-driven (section 7)'
+title: 'Safeguards triggered by the risk level'
 safeguards:
   - code: SG-44
-    title: 'High or critical level, or a child'
-    question: 'At high or critical level, or for a child: was a case conference held, the person heard, and the senior officer on record?'
+    title: 'High or critical level, or the returned person is a child'
+    question: 'If the returned person is a child, or the risk is high or critical, was the person heard at a case conference and the case reviewed by a senior officer?'
     explanation: >-
-      Where much speaks against a return, one pair of eyes is not enough: everybody who knows the case sits at one table.
+      These cases require a joint review by all the professionals involved, not one officer’s judgement alone.
     remedy: >-
       Case-conference minutes (EV-31) and a senior note that answers this safeguard (EV-34).
     effect: senior-review
@@ -21,11 +21,11 @@ safeguards:
       - { instrument: ODIHR, article: 'P2, P7' }
   - code: SG-45
     title: 'Two grave factors established or more'
-    question: 'Two grave factors or more established: is the return enforced?'
+    question: 'Is this a forced return with two or more established grave risk factors?'
     explanation: >-
-      With two established grave dangers no enforced return can be made safe enough.
+      With two or more established grave risk factors, a forced return cannot be made safe.
     remedy: >-
-      Nothing but the facts: a danger shown to be gone. Otherwise refuse, and look for protection (N-09).
+      None, unless a grave risk is shown to have ceased. Otherwise refuse the return and refer the person for protection (N-09).
     effect: absolute-bar
     lift: none
     applies: >-
@@ -38,9 +38,9 @@ safeguards:
       - { instrument: 'TD&AD' }
   - code: SG-46
     title: 'Critical level and enforced'
-    question: 'Critical level and enforced: does the file show why return is nevertheless safe?'
+    question: 'For a forced return at critical risk, does the case show why return is nevertheless safe?'
     explanation: >-
-      At critical level refusal is the expected answer. Who wants to go on must show, on file, why this person will be safe.
+      At critical risk, the return should normally be refused. To proceed, the authority must document why this person will be safe.
     remedy: >-
       No real risk in the assessment (EV-01), protection in practice (EV-03), a case conference (EV-31) and a senior note (EV-34).
     effect: senior-review

@@ -3,7 +3,7 @@
 kind: levels
 # An unknown factor counts one class lower.
 unknownCountsAs: { grave: major, major: minor, minor: none }
-# First match; `otherwise` closes the list.
+# The first match applies; `otherwise` is the default.
 individual:
   - { level: extreme, anyOf: [{ graves: 2 }] }
   - { level: high, anyOf: [{ graves: 1 }, { majors: 3 }] }
@@ -15,7 +15,7 @@ overall:
   moderate: { low: standard, moderate: elevated, high: high, extreme: critical, unknown: critical }
   high: { low: elevated, moderate: high, high: critical, extreme: critical, unknown: critical }
   extreme: { low: high, moderate: critical, high: critical, extreme: critical, unknown: critical }
-# 7.4
+# Who decides at each overall level, and what the level adds.
 demands:
   standard: { decision: 'One entitled officer; for a child two different people, one of them senior.', adds: 'Follow-ups by T-11.' }
   elevated:
@@ -23,7 +23,7 @@ demands:
     adds: 'Contact by phone with the caseworker before travel; SV-24 from day one.'
   high:
     decision: 'Two different people: an officer and a senior officer.'
-    adds: 'SG-44; extra follow-ups (T-11); long objection window (T-08); the monitor is told (AL-03).'
+    adds: 'SG-44; extra follow-ups (T-11); long objection period (T-08); the monitor is notified (AL-03).'
   critical:
     decision: 'Two different senior officers. Refusal is the expected answer unless the file shows why return is nevertheless safe.'
     adds: 'SG-44, SG-45, SG-46; a visit or call to the destination by the counsellor; advice on re-entry.'

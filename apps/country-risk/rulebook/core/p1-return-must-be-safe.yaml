@@ -7,7 +7,7 @@ safeguards:
     title: 'Non-refoulement'
     question: 'Is there a real risk of persecution, torture, slavery or other serious harm?'
     explanation: >-
-      Nobody may be sent, or helped to go, where there are substantial grounds to believe that serious harm awaits. The rule is absolute: no interest weighs against it and no consent repairs it.
+      No one may be returned, or assisted to return, where there are substantial grounds for believing that they face serious harm. The prohibition is absolute: neither public interest nor consent overrides it.
     remedy: >-
       An individual risk assessment (EV-01) must examine whether there is a real risk. If there is, refuse the return and refer the person for protection (N-09).
     effect: absolute-bar
@@ -27,15 +27,15 @@ safeguards:
       - { instrument: PP, article: '14' }
   - code: SG-02
     title: 'Individual assessment'
-    question: 'Has somebody qualified assessed this person for this place, after a safe chance to speak?'
+    question: 'Has a qualified assessor assessed the risks for this person and destination, after a confidential interview?'
     explanation: >-
-      Danger after trafficking is individual. A general picture of the country says nothing about the traffickers, debts and family of this person, and people speak only where they are safe.
+      Risks after trafficking are individual. General country information does not cover the person’s traffickers, debts or family, and victims disclose these only in a safe setting.
     remedy: >-
       An assessment of this person for this region (EV-01), made after a safe opportunity to disclose (EV-13).
     effect: blocks
     lift: none
     applies: true
-    # An assessment says "safe", or "safe with the measures of the safety plan": it does not outlast a finding that there are none.
+    # An assessment may rely on the safety plan, so it stops counting after a finding that no plan can keep the person safe.
     met: >-
       is(f.assessmentStatus, ['done']) && is(f.disclosureOpportunity, ['yes']) && ev('EV-01') && !against('EV-02')
     sources:
@@ -47,9 +47,9 @@ safeguards:
       - { instrument: Ararat }
   - code: SG-03
     title: 'Traffickers near'
-    question: 'Are traffickers, or contacts of theirs, at the destination or able to find the person?'
+    question: 'Are the traffickers or their associates at the destination, or able to locate the person?'
     explanation: >-
-      Traffickers who wait at the destination, or know the home, family or phone of the person, are the most common way back into exploitation.
+      Re-trafficking is most likely where traffickers are at the destination or know the person’s home, family or phone number.
     remedy: >-
       A safety plan (EV-02), protection confirmed in practice (EV-03) and a partner for protection liaison (SV-18).
     effect: blocks
@@ -64,9 +64,9 @@ safeguards:
       - { instrument: 'UNHCR 7' }
   - code: SG-04
     title: 'Debt'
-    question: 'Will somebody collect a debt?'
+    question: 'Do the traffickers or their lenders still claim a debt?'
     explanation: >-
-      A debt claimed by traffickers or lenders tied to them is a tool of control: the person is found, threatened and made to work it off again.
+      Traffickers use debt as a means of control. A person who still owes them may be traced, threatened and exploited again.
     remedy: >-
       A safety plan (EV-02) and protection liaison at the destination (SV-18).
     effect: blocks
@@ -80,9 +80,9 @@ safeguards:
       - { instrument: ODIHR, article: 'P1' }
   - code: SG-05
     title: 'Reprisals'
-    question: 'Were there threats, or testimony against a network?'
+    question: 'Has the person been threatened, or given evidence against a trafficking network?'
     explanation: >-
-      Those who escaped, did not pay or spoke to the police are punished as an example, and so are their relatives.
+      Victims who escaped, did not pay or co-operated with the police are at risk of reprisals, as are their relatives.
     remedy: >-
       A safety plan (EV-02), protection confirmed in practice (EV-03) and protection liaison (SV-18).
     effect: blocks
@@ -98,9 +98,9 @@ safeguards:
       - { instrument: EU, article: '12' }
   - code: SG-06
     title: 'Family involved'
-    question: 'Did relatives recruit, sell or profit?'
+    question: 'Did relatives recruit or sell the person, or profit from the trafficking?'
     explanation: >-
-      Where the family took part, "return home" means return to a trafficker.
+      If the family was involved, returning home means returning to a trafficker.
     remedy: >-
       A family assessment (EV-04), a safety plan (EV-02) and a place to live away from the family: shelter, a child placement, or own safe housing in another viable region.
     effect: blocks
@@ -114,9 +114,9 @@ safeguards:
       - { instrument: 'UNHCR 7' }
   - code: SG-07
     title: 'Stigma and violence'
-    question: 'Is there honour, partner or community violence, or rejection?'
+    question: 'Is there a risk of honour-based, partner or community violence, or of rejection?'
     explanation: >-
-      Violence or expulsion by partner, kin or community leaves a person without shelter and easy to recruit again.
+      Violence or rejection by a partner, family or community can leave the person homeless and vulnerable to re-trafficking.
     remedy: >-
       A safety plan (EV-02) and a safe place: shelter (SV-03), a child placement (SV-12) or own safe housing.
     effect: blocks
@@ -132,9 +132,9 @@ safeguards:
       - { instrument: 'TD&AD' }
   - code: SG-08
     title: 'Criminalisation'
-    question: 'Can the person be punished there for what was done to her or him?'
+    question: 'Could the person be punished at the destination for acts linked to the trafficking?'
     explanation: >-
-      Trafficked people are prosecuted abroad for prostitution, illegal exit, false papers or same-sex acts that they were forced into.
+      Some States prosecute victims for acts that they were compelled to commit, such as prostitution, irregular exit, use of false documents or same-sex acts.
     remedy: >-
       A lawyer who knows the law of the destination must examine the risk (EV-05). The return cannot be approved while it exists.
     effect: blocks
@@ -148,16 +148,21 @@ safeguards:
       - { instrument: ODIHR, article: 'P1' }
   - code: SG-09
     title: 'Region'
-    question: 'Is this a return to where recruitment took place or to a place that an analyst warns of, or is the place unknown?'
+    question: 'Is the region of return unknown, the place of recruitment, subject to an analyst’s warning or, on a forced return, within the traffickers’ reach?'
     explanation: >-
-      Returning to the place of recruitment returns a person to the recruiter; an unknown place cannot be assessed at all. A warning holds until an analyst answers it with a later note.
+      Return to the place of recruitment exposes the person to the recruiter, and an unknown location cannot be assessed. An analyst’s warning applies until a later regional assessment resolves it. Relocation counts only beyond the traffickers’ reach.
     remedy: >-
-      A region note (EV-06), and one of three: a return to a viable region other than that of recruitment; traffickers shown to be absent and unable to locate the person; or, for a return of the person's own wish, a safety plan (EV-02), protection in practice (EV-03) and protection liaison (SV-18).
+      A regional assessment (EV-06), and one of three conditions. The person returns to a viable region other than that of recruitment. Or the traffickers are shown to be absent and unable to locate the person. Or the return is voluntary, with a safety plan (EV-02), effective protection (EV-03) and protection liaison (SV-18). If the traffickers can locate a person who is removed to another region, or their reach is unknown, that also needs effective State protection (EV-03), a safety plan, protection liaison and a senior review (SG-50).
     effect: blocks
     lift: L1
-    applies: maybe(f.recruitedInReturnRegion) || may(f.destinationRegion) || maybe(c.placeWarned) || against('EV-06')
+    applies: >-
+      maybe(f.recruitedInReturnRegion) || may(f.destinationRegion) || maybe(c.placeWarned) || against('EV-06') ||
+      (removedHome && maybe(f.traffickersCanLocate))
+    # SG-50 always applies to a forced return within the traffickers' reach, and asks for the senior review.
     met: >-
-      ev('EV-06') && ((is(f.relocationViable, ['yes']) && is(f.recruitedInReturnRegion, ['no'])) ||
+      ev('EV-06') && ((is(f.relocationViable, ['yes']) && is(f.recruitedInReturnRegion, ['no']) &&
+      (own || is(f.ownCountry, ['no']) || is(f.traffickersCanLocate, ['no']) ||
+      (is(f.stateProtection, ['yes']) && ev('EV-02') && ev('EV-03') && svc('SV-18')))) ||
       (is(f.traffickersAtDestination, ['no']) && is(f.traffickersCanLocate, ['no'])) ||
       (own && ev('EV-02') && ev('EV-03') && svc('SV-18')))
     sources:
@@ -165,11 +170,13 @@ safeguards:
       - { instrument: 'UNHCR IFA' }
       - { instrument: 'TD&AD' }
       - { instrument: HD }
+      - { instrument: '2020 FC 787' }
+      - { instrument: '2007 FC 792' }
   - code: SG-10
     title: 'Weak protection'
-    question: 'Is State protection doubtful or the anti-trafficking response weak?'
+    question: 'Is State protection in doubt, or the anti-trafficking response weak?'
     explanation: >-
-      Where police and courts cannot or will not protect, private support carries the whole weight; somebody senior must answer why that is enough for this person.
+      Where the police and courts are unable or unwilling to protect, the person depends on non-State support. A senior officer must explain why that is sufficient in this case.
     remedy: >-
       Protection available in practice (EV-03) and a senior note that answers this safeguard (EV-34).
     effect: senior-review
@@ -184,11 +191,11 @@ safeguards:
       - { instrument: ODIHR, article: 'P1' }
   - code: SG-11
     title: 'Crisis now'
-    question: 'Does a conflict flare-up or disaster touch the region or the route?'
+    question: 'Does a conflict or disaster affect the region of return or the route?'
     explanation: >-
-      A crisis overtakes every earlier assessment: shelters close, roads are cut, recruiters follow the displaced.
+      A crisis makes earlier assessments unreliable. Shelters may close, roads may be cut, and traffickers target displaced people.
     remedy: >-
-      A region note (EV-06) that shows region and route not to be affected. Whether there is a crisis at all has to be certain first.
+      A regional assessment (EV-06) showing that neither the region nor the route is affected. An analyst must first establish whether there is a crisis.
     effect: blocks
     lift: none
     applies: maybe(c.crisisEvent)
@@ -200,11 +207,11 @@ safeguards:
       - { instrument: ODIHR, article: 'P1' }
   - code: SG-12
     title: 'Non-return advisory, enforced return'
-    question: 'Does a non-return advisory stand while the return is enforced?'
+    question: 'Is this a forced return to a place under a non-return advisory?'
     explanation: >-
-      UNHCR asks States not to return people to a place only where the situation itself makes return unsafe.
+      The UN Refugee Agency (UNHCR) issues a non-return advisory when the general situation in a place makes return unsafe.
     remedy: >-
-      Nothing but the end of the advisory. The return cannot be enforced while it stands.
+      None. A forced return is barred while the advisory is in force.
     effect: absolute-bar
     lift: none
     applies: maybe(c.nonReturnAdvisory) && enforced
@@ -214,11 +221,11 @@ safeguards:
       - { instrument: 'UNHCR positions' }
   - code: SG-13
     title: 'Non-return advisory, own wish'
-    question: 'Does a non-return advisory stand while the person wishes to go?'
+    question: 'Is this a voluntary return to a place under a non-return advisory?'
     explanation: >-
-      People may choose to go home even so, and need to know what the advisory says about the place before they do.
+      A person may still choose to return, but must first be informed of what the advisory says.
     remedy: >-
-      A region note (EV-06), counselling that covers the advisory (EV-13) and a senior note (EV-34).
+      A regional assessment (EV-06), counselling that covers the advisory (EV-13) and a senior note (EV-34).
     effect: senior-review
     lift: senior-note
     applies: maybe(c.nonReturnAdvisory) && mayOwn
@@ -229,11 +236,11 @@ safeguards:
       - { instrument: UDHR, article: '13(2)' }
   - code: SG-14
     title: 'Suspended'
-    question: 'Are returns to the destination suspended by an authority, a court or a monitor?'
+    question: 'Has an authority, court or monitor suspended returns to the destination?'
     explanation: >-
-      A general stop binds every single case until it is lifted by whoever ordered it.
+      A return moratorium applies to every case until the body that ordered it lifts it.
     remedy: >-
-      Nothing but the end of the suspension.
+      None. The return must wait until the suspension ends.
     effect: blocks
     lift: none
     applies: maybe(c.returnsSuspended)
@@ -244,11 +251,11 @@ safeguards:
       - { instrument: ODIHR, article: 'P1, P3' }
   - code: SG-15
     title: 'Profile incomplete'
-    question: 'Are indicators of the destination missing or stale?'
+    question: 'Are indicators for the destination missing or out of date?'
     explanation: >-
-      A profile with gaps reads milder than the place is. Somebody must look at what is missing before relying on it.
+      An incomplete country profile can understate the risk. The gaps must be reviewed before the profile is relied on.
     remedy: >-
-      The missing indicators; or a region note (EV-06) and a senior note (EV-34) that answer for the gap.
+      The missing indicators, or a regional assessment (EV-06) and a senior note (EV-34) that address the gap.
     effect: senior-review
     lift: senior-note
     applies: >-
@@ -262,7 +269,7 @@ safeguards:
     title: 'Enforced return to a third country'
     question: 'Is the person to be removed to a third country?'
     explanation: >-
-      A third country is neither the person's own country or former home, nor the State responsible for the asylum claim. The person may be detained there, or sent on to the country of origin.
+      A third country is neither the person’s own country or former home, nor the State responsible for the asylum claim. The person may be detained there, or sent on to the country of origin.
     remedy: >-
       A risk assessment (EV-01) that covers detention and onward removal, and a senior note that answers this safeguard (EV-34).
     effect: senior-review
@@ -279,7 +286,7 @@ safeguards:
     title: 'Own wish, to the region of recruitment'
     question: 'Does the person wish to return to the region of recruitment, where traffickers may be present or able to locate them?'
     explanation: >-
-      People may choose to go home, and should not be kept waiting. A senior officer checks that the safety plan answers the danger. A real risk of serious harm still bars the return (SG-01).
+      A person may choose to go home. A senior officer checks whether the safety plan answers the danger. A real risk of serious harm still bars the return.
     remedy: >-
       A safety plan (EV-02) and a senior note that answers this safeguard (EV-34).
     effect: senior-review
@@ -309,3 +316,20 @@ safeguards:
       - { instrument: CETS, article: '16(2)' }
       - { instrument: 'GRETA 2020', verify: true }
       - { instrument: ours }
+  - code: SG-52
+    title: 'Destitution (forced return)'
+    question: 'Is the person to be removed to their own country without a supportive family or a network there?'
+    explanation: >-
+      A person who has nobody to turn to may become destitute, and so be trafficked again, even if no trafficker is known.
+    remedy: >-
+      A safety plan (EV-02), safe housing that is assessed or confirmed by a partner (SV-03, SV-04 or SV-12), and for an adult a livelihood plan or confirmed training and job placement (SV-21).
+    effect: blocks
+    lift: none
+    applies: >-
+      removedHome && may(f.familySupport, ['neutral', 'hostile', 'none']) && notshown(f.networkAtDestination)
+    met: >-
+      ev('EV-02') && (is(f.safeHousing, ['yes']) || svcAny(['SV-03', 'SV-04', 'SV-12'])) &&
+      (is(f.isChild, ['yes']) || is(f.incomePlan, ['yes']) || svc('SV-21'))
+    sources:
+      - { instrument: HD, article: 'headnote 4' }
+      - { instrument: CETS, article: '16(2), 16(5)' }

@@ -5,9 +5,9 @@ title: 'Due process'
 safeguards:
   - code: SG-16
     title: 'Identification open, enforced return'
-    question: 'Is identification still open while the return is enforced?'
+    question: 'Is victim identification still pending in a forced return?'
     explanation: >-
-      Nobody may be removed while there are reasonable grounds to believe that he or she was trafficked and identification is not complete.
+      Where there are reasonable grounds to believe that a person was trafficked, they may not be removed until identification is complete.
     remedy: >-
       The final identification decision, and the end of any challenge to it (EV-07).
     effect: absolute-bar
@@ -22,11 +22,11 @@ safeguards:
       - { instrument: 'S.M.' }
   - code: SG-17
     title: 'Identification open, own wish'
-    question: 'Is identification still open while the person wishes to go?'
+    question: 'Is victim identification still pending in a voluntary return?'
     explanation: >-
-      A person who goes home early must not lose the status and the rights that identification would give.
+      A person who returns early must not lose victim status or the rights that come with it.
     remedy: >-
-      The identification record secured so that it can be finished in absence (EV-07), explained in counselling (EV-13).
+      An identification record (EV-07) that allows the procedure to be completed in the person's absence, explained in counselling (EV-13).
     effect: blocks
     lift: none
     applies: >-
@@ -38,11 +38,11 @@ safeguards:
       - { instrument: ODIHR, article: 'P2' }
   - code: SG-18
     title: 'Reflection period not given or running, enforced return'
-    question: 'Was no reflection period given, or is it running, while the return is enforced?'
+    question: 'In a forced return, is the recovery and reflection period still running or not yet offered?'
     explanation: >-
-      Every possible victim has at least thirty days to recover and decide; no removal may be enforced before they are over.
+      Every presumed victim has at least 30 days to recover and decide. No removal may be enforced during this period.
     remedy: >-
-      The period offered and ended, or waived informed and after counselling (EV-08).
+      The period must have been offered and have ended, or the person must have given an informed waiver after counselling (EV-08).
     effect: absolute-bar
     lift: none
     applies: >-
@@ -55,11 +55,11 @@ safeguards:
       - { instrument: ODIHR, article: 'P2' }
   - code: SG-19
     title: 'Reflection period, own wish'
-    question: 'Does the person know the reflection period and still want to go?'
+    question: 'Has the person been informed of the recovery and reflection period, and do they still wish to return?'
     explanation: >-
-      The period belongs to the person, who may leave before it ends but only knowing what is given up.
+      The person may leave before the period ends, but only if they understand the rights that they waive.
     remedy: >-
-      A signed, informed waiver or use of the period (EV-08) after counselling (EV-13); it may be taken back any day.
+      A signed, informed waiver or use of the period (EV-08), after counselling (EV-13). The person may withdraw the waiver at any time.
     effect: blocks
     lift: none
     applies: >-
@@ -71,11 +71,11 @@ safeguards:
       - { instrument: ODIHR, article: 'P2' }
   - code: SG-20
     title: 'Asylum'
-    question: 'Is an asylum wish, claim or appeal open, or is protection held?'
+    question: 'Does the person wish to seek asylum, have a pending claim or appeal, or hold international protection?'
     explanation: >-
-      While protection is asked for, nobody is returned to the country of origin; while it is held, nobody is returned there against their wish. Nothing is shared with its authorities.
+      An asylum seeker may not be returned to the country of origin. A person granted protection may not be returned there against their will. No information is shared with that country’s authorities.
     remedy: >-
-      A final answer to the claim, its informed end by the person (EV-09, EV-11), or its written take-over by the State responsible under the EU asylum rules. An agreement with any other country does not suffice.
+      A final decision on the claim, its informed withdrawal by the person (EV-09, EV-11), or its written acceptance by the State responsible under the EU asylum rules. An agreement with any other country does not suffice.
     effect: absolute-bar
     lift: none
     applies: >-
@@ -91,9 +91,9 @@ safeguards:
       - { instrument: 'GRETA 2020' }
   - code: SG-21
     title: 'Legal basis'
-    question: 'Is an appeal or its time limit open, an interim measure in force, or no enforceable decision there?'
+    question: 'Is an appeal pending or still possible, an interim measure in force, or an enforceable decision missing?'
     explanation: >-
-      A removal without an enforceable decision, or ahead of a court that was asked, is unlawful and cannot be undone.
+      Removal without an enforceable decision, or before a court has ruled, is unlawful and may cause irreparable harm.
     remedy: >-
       An enforceable decision, the end of every remedy with suspensive effect, and no interim measure (EV-10).
     effect: absolute-bar
@@ -110,9 +110,9 @@ safeguards:
       - { instrument: RR, article: '5, 11' }
   - code: SG-22
     title: 'Legal aid and interpretation given before the decision'
-    question: 'Were legal aid and interpretation given before the decision?'
+    question: 'Did the person receive legal aid and interpretation before the decision?'
     explanation: >-
-      Rights that were never explained in a language understood were never available.
+      A person can exercise their rights only if these are explained in a language that they understand.
     remedy: >-
       Legal advice by a lawyer independent of the authority, in a language understood (EV-11).
     effect: blocks
@@ -128,9 +128,9 @@ safeguards:
       - { instrument: ODIHR, article: 'P2' }
   - code: SG-23
     title: 'Informed consent'
-    question: 'Is there informed consent: own language, capacity, time, independent advice?'
+    question: 'Did the person give informed consent, in their own language, with capacity, time and independent advice?'
     explanation: >-
-      Only a choice that was understood, advised, unhurried and free is a choice. Anything less counts as enforced.
+      A return is voluntary only if consent is free and informed, and follows advice and time to decide. Otherwise it is treated as a forced return.
     remedy: >-
       Consent (EV-12) after independent counselling (EV-13), understood, with at least seven days to decide.
     effect: blocks
@@ -146,9 +146,9 @@ safeguards:
       - { instrument: ODIHR, article: 'P2' }
   - code: SG-24
     title: 'Free choice'
-    question: 'Was detention, threat or money used to obtain agreement?'
+    question: 'Was consent obtained through detention, threats or payment?'
     explanation: >-
-      Agreement given behind bars or under pressure is not free, and people in detention rarely say so to their guards. Having to stay at a border site or in a transit zone counts as detention. With signs of coercion, the return counts as enforced.
+      Consent given in detention or under pressure may not be free. Detainees rarely disclose coercion to detention staff. Having to stay at a border site counts as detention. With signs of coercion, the return is treated as forced.
     remedy: >-
       Independent counselling in private, without detention staff, must examine whether the choice is free (EV-13). Coercion prevents approval.
     effect: blocks
@@ -166,9 +166,9 @@ safeguards:
       - { instrument: 'IOM 2007' }
   - code: SG-25
     title: 'Non-punishment'
-    question: 'Are there charges, fines, records or an entry ban for compelled acts?'
+    question: 'Does the person face charges, fines, a criminal record or an entry ban for compelled acts?'
     explanation: >-
-      Victims must not be punished for what they were made to do; an unreviewed charge or ban follows them home and keeps them from coming back to court.
+      Victims must not be punished for acts that they were compelled to commit. An unreviewed charge or ban continues after return and can prevent them from attending court.
     remedy: >-
       A non-punishment review (EV-33) and a senior note (EV-34).
     effect: senior-review

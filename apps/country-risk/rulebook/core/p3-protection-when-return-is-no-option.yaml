@@ -5,11 +5,11 @@ title: 'Protection measures when return is not an option'
 safeguards:
   - code: SG-26
     title: 'Alternatives'
-    question: 'Were residence grounds and other solutions examined and explained?'
+    question: 'Were a residence permit and other alternatives to return examined and explained?'
     explanation: >-
-      Return is one of several durable solutions and the last to be enforced. A person who does not know the others has not chosen.
+      Return is one of several durable solutions, and forced return is the last resort. An informed choice requires knowing the alternatives.
     remedy: >-
-      A review of residence grounds and other solutions, explained to the person (EV-14); enforced returns only where no residence option is left.
+      A review of residence grounds and other solutions, explained to the person (EV-14). A forced return also requires that no residence option remains.
     effect: blocks
     lift: none
     applies: true
@@ -25,9 +25,9 @@ safeguards:
       - { instrument: ODIHR, article: 'P3' }
   - code: SG-27
     title: 'Family and private life'
-    question: 'Who is left behind?'
+    question: 'Would a partner, child or dependant remain in the host country?'
     explanation: >-
-      A partner, a child or somebody who depends on the person may stay in this country; separating them needs its own assessment.
+      Separating the person from a partner, child or dependant interferes with family life and requires its own assessment.
     remedy: >-
       An assessment of family and private life, with the children left behind (EV-15).
     effect: blocks
@@ -43,9 +43,9 @@ safeguards:
       - { instrument: Jeunesse }
   - code: SG-28
     title: 'Serious illness without treatment in reach'
-    question: 'Is there a serious illness without treatment in reach?'
+    question: 'Does the person have a serious illness for which treatment is not accessible at the destination?'
     explanation: >-
-      Removal of a seriously ill person to a place without accessible treatment can itself be inhuman treatment. That includes a rapid, significant and permanent increase in pain.
+      Removing a seriously ill person to a place without accessible treatment can amount to inhuman treatment. This includes a rapid, significant and permanent increase in pain.
     remedy: >-
       Treatment that exists and that this person can reach and afford (EV-23), or a finding that the illness is not serious (EV-16).
     effect: absolute-bar
@@ -61,11 +61,11 @@ safeguards:
       - { instrument: C-69/21 }
   - code: SG-29
     title: 'Fit to travel, including pregnancy and self-harm risk'
-    question: 'Is the person fit to travel, also with regard to pregnancy and self-harm risk?'
+    question: 'Is the person fit to travel, taking account of any pregnancy or risk of self-harm?'
     explanation: >-
-      Nobody travels against a medical finding, or without one. Late pregnancy and a risk of self-harm need a specialist for this very journey.
+      No one may travel without a medical finding of fitness. Late pregnancy or a risk of self-harm also requires a specialist’s opinion on this journey.
     remedy: >-
-      A fitness certificate for everybody who travels (EV-17), and a specialist opinion (EV-35) where pregnancy or self-harm risk ask for it.
+      A fitness certificate for every traveller (EV-17), and a specialist opinion (EV-35) where pregnancy or a risk of self-harm requires one.
     effect: absolute-bar
     lift: none
     applies: true
@@ -79,9 +79,9 @@ safeguards:
       - { instrument: ODIHR, article: 'P1' }
   - code: SG-51
     title: 'Private life after a long stay'
-    question: 'Is the return enforced after five years or more abroad?'
+    question: 'Is this a forced return after five years or more abroad?'
     explanation: >-
-      Work, friendships and care built up over years are private life, also for a person without family here. The five years are this project's threshold.
+      Work, friendships and care built up over years are private life, even for a person without family in the host country. The five-year threshold is project policy.
     remedy: >-
       The reasons for the decision must weigh the person's private life. No document replaces that.
     effect: advisory

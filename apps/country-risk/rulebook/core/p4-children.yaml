@@ -5,16 +5,16 @@ title: 'Special protection measures in returning child victims'
 safeguards:
   - code: SG-30
     title: 'Best interests'
-    question: 'Was a formal best interests determination made for the child, and for every child travelling along?'
+    question: 'Was a formal best interests determination made for every child who returns, including accompanying children?'
     explanation: >-
-      A decision of this weight about a child needs a formal procedure with a panel, the guardian and the child heard. For an enforced return, the return decision itself must have weighed the child's best interests and family life.
+      Returning a child requires a formal procedure in which a panel hears the child and the guardian. In a forced return, the return decision itself must have weighed the child’s best interests and family life.
     remedy: >-
-      A determination in favour of return for each child (EV-18). If it is against: refuse (N-09). A return decision that ignored the child must be replaced (EV-10): a later determination does not repair it.
+      A determination in favour of return for each child (EV-18). If it is against return, refuse the return (N-09). A return decision that ignored the child must be replaced (EV-10): a later determination does not cure it.
     effect: absolute-bar
     lift: none
-    # Doubt about age means a child (EU 13(2)), although article 16(4) of the Return Regulation allows the opposite after a refused test.
+    # A person of uncertain age is presumed to be a child (EU 13(2)), although article 16(4) of the Return Regulation allows the opposite after a refused test.
     applies: maybe(f.isChild) || maybe(f.dependentChildren) || against('EV-18')
-    # The base rule asks for the outcome only of a child that returns itself: an old paper then outweighed a reopened determination.
+    # The outcome is required for accompanying children too, so that an old record cannot outweigh a reopened determination.
     met: >-
       is(f.bestInterestsOutcome, ['for-return']) && ev('EV-18') && (own || is(f.decisionWeighedChild, ['yes']))
     sources:
@@ -27,9 +27,9 @@ safeguards:
       - { instrument: ODIHR, article: 'P4' }
   - code: SG-31
     title: 'Guardian and voice'
-    question: 'Is there an independent guardian (or a parent shown not to be involved, without conflict of interest), and was the child heard?'
+    question: 'Was the child heard, and is there an independent guardian, or a parent with no involvement in the trafficking and no conflict of interest?'
     explanation: >-
-      A child cannot guard its own rights against the authority that returns it.
+      A child needs an independent adult to defend their rights before the returning authority.
     remedy: >-
       A guardian appointed (EV-19), or a parent shown not to be involved, and the views of the child recorded (EV-21).
     effect: absolute-bar
@@ -44,9 +44,9 @@ safeguards:
       - { instrument: ODIHR, article: 'P4' }
   - code: SG-32
     title: 'Care'
-    question: 'Unaccompanied or separated: into whose hands?'
+    question: 'Who will take care of an unaccompanied or separated child at the destination?'
     explanation: >-
-      A child may be handed over only to family assessed as safe, a guardian or adequate reception, known by name before the journey. For an enforced return, reception must have been verified before the return decision.
+      A child may be handed over only to family assessed as safe, a guardian or adequate reception facilities. The carer must be named before travel. In a forced return, reception must have been verified before the return decision.
     remedy: >-
       A confirmed care arrangement and a positive family assessment or a receiving guardian (EV-04, EV-20). A return decision issued before reception was verified must be replaced (EV-10).
     effect: absolute-bar

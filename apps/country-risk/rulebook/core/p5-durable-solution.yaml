@@ -5,9 +5,9 @@ title: 'Durable solution without further harm'
 safeguards:
   - code: SG-33
     title: 'Orientation'
-    question: 'After a long absence or without a safe network: was there contact with the caseworker before travel?'
+    question: 'After a long absence, or without a support network, has the person spoken to the caseworker before travel?'
     explanation: >-
-      A person who knows nobody any more arrives alone. One conversation before travel changes the first weeks.
+      A person with no contacts at the destination is isolated on arrival. Speaking to the caseworker beforehand eases the first weeks of reintegration.
     remedy: >-
       Case management by a named caseworker confirmed (SV-23).
     effect: advisory
@@ -20,9 +20,9 @@ safeguards:
       - { instrument: ODIHR, article: 'P5' }
   - code: SG-34
     title: 'Confirmed support'
-    question: 'Is every required service confirmed for the planned date?'
+    question: 'Is every required service confirmed for the travel dates?'
     explanation: >-
-      Support promised is not support. Without a confirmed place, care and contact on the day of arrival nobody is sent.
+      No return may proceed until accommodation, care and a contact person are confirmed from the day of arrival.
     remedy: >-
       A partner confirms each required service for the travel window.
     effect: absolute-bar
@@ -35,11 +35,11 @@ safeguards:
       - { instrument: ODIHR, article: 'P5' }
   - code: SG-35
     title: 'Journey and reception'
-    question: 'Is the route safe, the escort proper, and does somebody meet the person?'
+    question: 'Is the route safe, is any escort appropriate, and will the person be met on arrival?'
     explanation: >-
-      People vanish between arrival gate and town. Enforcement escorts mark them, unsafe routes expose them.
+      Returnees are vulnerable in transit and on arrival. An enforcement escort draws attention to them, and an unsafe route exposes them to traffickers.
     remedy: >-
-      A travel and reception plan for the planned date (EV-22) with a safe route, no enforcement escort and a named person who meets.
+      A travel and reception plan for the planned date (EV-22), with a safe route, no enforcement escort and a named contact on arrival.
     effect: blocks
     lift: none
     applies: true
@@ -51,9 +51,9 @@ safeguards:
       - { instrument: ODIHR, article: 'P5' }
   - code: SG-36
     title: 'Continuity of treatment'
-    question: 'Does treatment go on without a gap?'
+    question: 'Will medical treatment continue without interruption?'
     explanation: >-
-      Interrupted medicine, therapy or substitution endangers life and drives people back to whoever offers relief.
+      Interrupting medication, therapy or substitution treatment can endanger life and increases vulnerability to exploitation.
     remedy: >-
       Continuity arranged: provider, first appointment, medicine for thirty days, cost covered (EV-23).
     effect: blocks
@@ -69,11 +69,11 @@ safeguards:
       - { instrument: 'IOM 2007' }
   - code: SG-37
     title: 'Special needs'
-    question: 'Are special needs met: disability, age, pregnancy, LGBTI, minority?'
+    question: 'Are specific needs met, such as those linked to disability, age, pregnancy, or LGBTI or minority status?'
     explanation: >-
-      General services fail people with particular needs, and may expose them.
+      General services may not meet the needs of vulnerable persons, and may put them at risk.
     remedy: >-
-      A special-needs plan agreed with the person (EV-24). After a finding that the person cannot decide (EV-32), a new one.
+      A special-needs plan agreed with the person (EV-24). A finding that the person lacks capacity (EV-32) requires a new plan.
     effect: blocks
     lift: L1
     applies: >-

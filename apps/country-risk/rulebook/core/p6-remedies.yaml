@@ -5,11 +5,11 @@ title: 'Access to effective remedies'
 safeguards:
   - code: SG-38
     title: 'Proceedings'
-    question: 'Is the presence of the person needed here for proceedings?'
+    question: 'Is the person’s presence in the host country required for legal proceedings?'
     explanation: >-
-      A case collapses, and with it protection and compensation, when the victim has been sent away.
+      A prosecution can fail once the victim has left, and with it the victim’s protection and compensation.
     remedy: >-
-      A statement of prosecutor or court that presence is not needed, or how testimony is given from abroad (EV-25).
+      A statement by the prosecutor or court that the person's presence is not needed, or on how they will testify from abroad (EV-25).
     effect: blocks
     lift: L1
     applies: >-
@@ -22,9 +22,9 @@ safeguards:
       - { instrument: CETS, article: '14(1)(b)' }
   - code: SG-39
     title: 'Witness protection, also over there'
-    question: 'Is witness protection needed, also over there?'
+    question: 'Is witness protection needed, including at the destination?'
     explanation: >-
-      Protection that ends at the border ends where the danger begins.
+      The risk to a witness often increases after return, so protection must continue at the destination.
     remedy: >-
       Protection in place or found not needed, in a witness-risk assessment that covers the destination (EV-26).
     effect: blocks
@@ -40,11 +40,11 @@ safeguards:
       - { instrument: EU, article: '12(3)' }
   - code: SG-40
     title: 'Remedies'
-    question: 'Are compensation, wages and restitution decided, or able to go on from abroad?'
+    question: 'Are claims for compensation, unpaid wages and restitution decided, or can they continue from abroad?'
     explanation: >-
-      Claims end in practice when the person leaves without advice, a representative and a way to be paid.
+      Claims usually lapse if the person leaves without legal advice, a representative and a way to receive payment.
     remedy: >-
-      A remedies record (EV-27) with claims concluded, continued from abroad, waived informed, or none available.
+      A remedies record (EV-27) showing that claims are concluded, continue from abroad, were knowingly waived, or are not available.
     effect: blocks
     lift: L1
     applies: true

@@ -5,11 +5,11 @@ title: 'Co-operation and monitoring'
 safeguards:
   - code: SG-41
     title: 'Unmarked papers'
-    question: 'Is there a valid document that betrays nothing, and a right to enter?'
+    question: 'Does the person have the right to enter, and a valid travel document that does not reveal victim status?'
     explanation: >-
-      A stamp or a special paper tells everybody at the border what happened to the person; without admission there is no arrival.
+      A stamp or special document can identify the person as a victim at the border. The destination must also admit them.
     remedy: >-
-      A document check (EV-28): valid or emergency document, no marking, admission to the destination for everybody who travels.
+      A document check (EV-28) showing that every traveller has an unmarked valid or emergency travel document and will be admitted.
     effect: blocks
     lift: none
     applies: true
@@ -21,11 +21,11 @@ safeguards:
       - { instrument: ODIHR, article: 'P7' }
   - code: SG-42
     title: 'Silence towards authorities'
-    question: 'Was nothing about the trafficking or an asylum application, even a refused one, disclosed to authorities without consent?'
+    question: 'Has information about the trafficking and any asylum application, even a refused one, been withheld from the country of origin, unless the person consented?'
     explanation: >-
-      What a State tells the authorities of the destination cannot be taken back, and reaches those who should not know.
+      A disclosure to authorities at the destination cannot be reversed, and may reach the traffickers or the community.
     remedy: >-
-      A disclosure check (EV-29): nothing but identity was sent, or more with consent of the person.
+      A disclosure check (EV-29) showing that at most identity data was sent, or that the person consented to any further disclosure.
     effect: blocks
     lift: none
     applies: true
@@ -40,11 +40,11 @@ safeguards:
       - { instrument: ODIHR, article: 'P7' }
   - code: SG-43
     title: 'Follow-up'
-    question: 'Was monitoring offered and chosen, a safe contact agreed, and the handover consented to?'
+    question: 'Has the person decided on post-return monitoring, a safe way to be contacted, and data sharing with the partner?'
     explanation: >-
-      Return is monitored at the choice of the person, through a way of contact that endangers nobody.
+      Post-return monitoring is voluntary, and must use a means of contact that puts no one at risk.
     remedy: >-
-      The choices of the person on monitoring and data sharing recorded (EV-30).
+      A record of the person's choices on monitoring and data sharing (EV-30).
     effect: blocks
     lift: none
     applies: true

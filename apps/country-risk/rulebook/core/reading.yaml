@@ -1,23 +1,25 @@
 # yaml-language-server: $schema=../rulebook.schema.json
-# How facts and evidence are read (docs/concepts/risk-review.md, docs/concepts/evidence.md). Which evidence gates which fact is declared
-# with the fact itself (libs/contracts, FACTS); here is what the vocabulary cannot say.
+# How facts and evidence are interpreted (docs/concepts/risk-review.md, docs/concepts/evidence.md). Which evidence gates which fact is declared
+# with the fact itself (libs/contracts, FACTS); this file holds the rules that the vocabulary cannot express.
 kind: reading
 definitions:
-  # Agreement under pressure is not the person's own wish (M.A. v. Belgium). Mere compliance with a return decision is recorded as
+  # Agreement under pressure is not voluntary (M.A. v. Belgium). Mere compliance with a return decision is recorded as
   # `forced`, although article 3(8) of the Return Regulation calls it "voluntary return".
   own: is(f.returnBasis, ['voluntary', 'assisted-voluntary']) && is(f.coercionSigns, ['no'])
   enforced: '!own'
   mayOwn: may(f.returnBasis, ['voluntary', 'assisted-voluntary'])
-  # A destination is the person's own country or former home, a responsible State, or else a third country. Unknown reads as the last.
-  toResponsibleState: is(f.responsibleStateTransfer, ['yes']) && is(f.euAsylumRules, ['yes'])
+  # A destination is the person's own country or former home, a responsible State, or else a third country. An unknown one counts as a third country.
+  # A claim is made against the person's own country, or a stateless person's former home, so that State can never take it over.
+  toResponsibleState: is(f.responsibleStateTransfer, ['yes']) && is(f.euAsylumRules, ['yes']) && is(f.ownCountry, ['no'])
   toThirdCountry: "!is(f.ownCountry, ['yes']) && !toResponsibleState"
+  removedHome: enforced && maybe(f.ownCountry)
 gates:
-  # EV-12 is asked for own-wish values only: a forced return needs no proof of consent to count as forced.
+  # The consent record (EV-12) is required for voluntary returns only: a forced return needs no proof of consent to count as forced.
   returnBasis: { evidence: EV-12, values: [voluntary, assisted-voluntary] }
-  # That no reflection period was offered is a statement until the record says so: the record may show that it was.
+  # "Not offered" is only a statement until the reflection period record (EV-08) confirms it, because the record may show otherwise.
   reflectionStatus: { evidence: EV-08, statementsOnly: [not-offered] }
 evidence:
-  # Days from the date on the document; kinds not named hold until changed or as long as the record says.
+  # Days of validity from the document's date. Other kinds are valid until replaced, or for as long as the record states.
   validDays:
     EV-01: 90
     EV-02: 60
@@ -48,45 +50,49 @@ evidence:
     EV-33: 180
     EV-34: 30
     EV-35: 30
-  # Good for the planned date only; without a travel window there is none.
+  # Valid for the planned date only, and so never without a travel window.
   boundToWindow: [EV-22]
   # Answers only the safeguards it names.
   namesSafeguards: [EV-34]
   # Must exist for every person, for every child; all others concern the principal.
   forEveryPerson: [EV-17, EV-28]
   forEveryChild: [EV-18]
-  # For a child, or somebody who may be one, the guardian's to give; a no counts whoever says it.
+  # The guardian consents for a child or possible child. A refusal counts regardless of who gives it.
   givenByGuardian: [EV-12, EV-30]
-  # A finding against anybody who travels is one against the return, until a later one of its kind speaks for that person.
+  # An adverse finding on any traveller counts against the return, until a later favourable record of that kind covers that person.
   againstAnybody: true
-  # Days are those of UTC, and east of Greenwich a paper of tonight bears tomorrow's date: a finding against does not wait for it.
+  # An adverse finding counts at once. Days are in UTC, so a record issued tonight further east may bear tomorrow's date.
   againstAtOnce: true
-  # Not by somebody's word, nor by taking the child off the list whom it is about, nor by an analyst's note that knows nothing of the file.
+  # Only a later record on the case resolves an adverse finding. A statement, removing the child concerned from the return,
+  # or an analyst's note written without the case file does not.
   answeredByPaperOnly: true
-  # While a finding of the second kind stands, only a paper of the first kind that was made in knowledge of it counts.
+  # While an adverse finding of the second kind is active, a record of the first kind counts only if made in knowledge of it.
   saysNothingOfLaterFinding:
     EV-24: EV-32
-  # Falls with a later crisis event once the region is affected, or with one in a transit country.
+  # Invalidated by a later crisis that affects the region or a transit country.
   fallsWithCrisis: [EV-01]
-  # A paper that was dated ahead knows no more than one of the day on which it was filed, and falls as that does.
+  # A post-dated record is treated as dated on its filing day when checking whether later events invalidate it.
   overtakenAsFiled: true
-  # Dated before a crisis in force at the place, it does not count while that crisis lasts.
+  # A record that predates a current crisis at the destination does not count while the crisis lasts.
   saysNothingOfLaterCrisis: [EV-06]
-  # Dated before a non-return advisory in force was known, these do not count within those safeguards: nobody can have spoken of it.
+  # A record dated before a current non-return advisory was known cannot have addressed it, and does not count for these safeguards.
   saysNothingOfLaterAdvisory:
     EV-13: [SG-13]
     EV-34: [SG-13]
-  # Likewise when dated before a dimension of the destination became high, extreme or unknown: the levels may be the same, what was weighed is not.
+  # The same applies to a record dated before a destination dimension became high, extreme or unknown.
+  # The levels may be unchanged, but the circumstances that were weighed have changed.
   saysNothingOfLaterWorsening:
     EV-34: [SG-10, SG-15, SG-44, SG-46, SG-48, SG-49, SG-50]
-  # Whatever its date, a senior note answers only a worsening that came before it was written.
+  # Whatever its date, a senior note covers only a deterioration that occurred before it was written.
   worseningByMoment: true
-  # And only an advisory that was entered before it was written.
+  # Likewise, it covers only an advisory that was entered before it was written.
   advisoryByMoment: true
 review:
-  # T-02, days of validity of a completed review.
+  # Days for which a completed review is valid (T-02).
   validDays: 30
-  # A child that travels along, or may, makes the return one of a child: four eyes, the long objection window, the closer follow-up.
+  # An actual or possible accompanying child triggers the rules for children: two signatories, the long objection period, closer follow-up.
   childrenAlong: true
-  # A region note makes no revision, with which a lift would fall: the review says that there is one, and the lift falls by that.
+  # A revision cancels a waiver, but a regional assessment creates none. The review therefore reports an adverse one, which cancels the waiver.
   notesAgainstLifts: true
+  # The EU asylum rules count only if the authority's State is configured and bound by them.
+  asylumRulesNeedState: true

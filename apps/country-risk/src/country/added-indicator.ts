@@ -7,7 +7,7 @@ export interface AddedIndicator {
   readonly isActive: boolean;
 }
 
-/** Gives the values of active added publishers their rule, and drops those of withdrawn ones. */
+/** Attaches each active added publisher's rule to its values, and drops the values of withdrawn publishers. */
 export function withAddedRules<V extends IndicatorValue>(values: readonly V[], added: readonly AddedIndicator[]): V[] {
   const byCode = new Map(added.map((one) => [one.rule.code, one]));
   return values.flatMap((value) => {

@@ -1,7 +1,7 @@
 import type { ReadIndicator } from './dimension-level.js';
 import type { DestinationReading } from './profile.js';
 
-/** What an analyst checks for each destination: the indicator that records the check, and the flag that a finding sets. */
+/** The checks that an analyst makes for each destination. Each has an indicator that records it and a flag that a finding sets. */
 export const CHECKS = {
   conflict: { indicator: 'conflicts-looked-up', flag: 'crisisEvent' },
   disasters: { indicator: 'disasters-looked-up', flag: 'crisisEvent' },
@@ -36,7 +36,7 @@ export interface AwaitedFromAnalyst {
   readonly checks: readonly Check[];
   /** Dimensions without a current figure. */
   readonly dimensions: readonly string[];
-  /** Unverified reports; `regionAffected` where nobody has said whether a confirmed crisis reaches the region. */
+  /** Flags with unverified reports. Includes `regionAffected` if it is not yet known whether a confirmed crisis reaches the region. */
   readonly reports: readonly VerifiedFlag[];
 }
 
@@ -47,7 +47,8 @@ export function awaitedFromAnalyst(reading: DestinationReading): AwaitedFromAnal
   const checks = CHECK_NAMES.filter((check) => {
     const { flag } = CHECKS[check];
     if (flag === null) return dimensions[TREATY_DIMENSION] === 'unknown';
-    // A region counts as unaffected only while the checks for other crises are current.
+    // An unknown crisis reach also needs this check, because a region counts as unaffected only while the checks for other crises are
+    // current.
     return recordOf(reading, check)?.fresh !== true && (isUnknown(flag) || (flag === 'crisisEvent' && isReachUnknown));
   });
   return {

@@ -1,12 +1,11 @@
 import { Controller, Get, Param, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
 import { CountryListView, CountryQuery, CountryView, LevelHistoryView } from './country.dto.js';
 import { CountryService } from './country.service.js';
 
-@ApiTags('countries')
 @Controller('api/countries')
 export class CountryController {
   constructor(private readonly countries: CountryService) {}
@@ -19,7 +18,7 @@ export class CountryController {
     return this.countries.list();
   }
 
-  /** A destination's profile: every value with its provenance and age, today or as it stood on a day. */
+  /** Returns a destination's profile, today or as of a given day, with the provenance and age of every value. */
   @Get(':code')
   @Allows('country.read')
   @ApiOkResponse({ type: CountryView })
@@ -28,7 +27,7 @@ export class CountryController {
     return this.countries.read(caller, code, query);
   }
 
-  /** The days on which the level of the whole country became another, the latest first, as the rulebook in force reads them. */
+  /** Lists the days on which the country's overall level changed under the current rulebook, latest first. */
   @Get(':code/levels')
   @Allows('country.read')
   @ApiOkResponse({ type: LevelHistoryView })

@@ -10,16 +10,16 @@ import { ORIGINS } from './dimension-level.js';
 import type { EditionExtension, IndicatorValue, Origin } from './dimension-level.js';
 import { originShown } from './invented-values.js';
 import type { LevelChange } from './level-history.js';
-import { aged, wouldLower } from './profile.js';
+import { withExpiry, wouldLower } from './profile.js';
 import type { DestinationReading, FlagEntry, ProfileSnapshot } from './profile.js';
 import type { RegionOverride } from './region-override.js';
 
 const NAMES = new Map(COUNTRIES.map(([alpha2, , name]) => [alpha2, name]));
 
 export class CountryQuery {
-  /** ISO 3166-2; without it the worst of country and regions. */
+  /** An ISO 3166-2 code. If omitted, the worst of the country and its regions applies. */
   @ApiProperty({ required: false }) @IsOptional() @IsRegionCode() region?: string;
-  /** The profile as it stood at the end of that day. */
+  /** Returns the profile as of the end of this day. */
   @ApiProperty({ required: false, example: '2026-03-01' }) @IsOptional() @IsDay() asOf?: string;
 }
 
@@ -80,7 +80,7 @@ class DimensionView {
   @ApiProperty() title!: string;
   @ApiProperty({ enum: ['P', 'C'], description: 'Whether the dimension measures protection or conditions' }) kind!: 'P' | 'C';
   @ApiProperty({ enum: DESTINATION_LEVELS }) level!: DestinationLevel;
-  /** Every value behind it, with where it comes from. */
+  /** The values behind the level, with their provenance. */
   @ApiProperty({ type: [IndicatorView] }) indicators!: IndicatorView[];
 }
 class FlagEntryView implements FlagEntry {
@@ -147,13 +147,19 @@ export class CountryView extends CountryListItem {
     description: 'For analysts and monitors. Covers the whole country and complete quarters, and affects no level',
   })
   incidents?: IncidentsView;
+  @ApiProperty({
+    required: false,
+    example: 'ucdp-events',
+    description: 'Set if conflict alone makes the whole country extreme: the source whose file would tell its regions apart',
+  })
+  regionalSource?: string;
 }
 
 export function countryListItem(country: string, snapshot: ProfileSnapshot, reading: DestinationReading): CountryListItem {
-  return Object.assign(new CountryListItem(), inShort(country, snapshot, reading));
+  return Object.assign(new CountryListItem(), summaryOf(country, snapshot, reading));
 }
 
-function inShort(country: string, snapshot: ProfileSnapshot, reading: DestinationReading) {
+function summaryOf(country: string, snapshot: ProfileSnapshot, reading: DestinationReading) {
   return {
     country,
     name: NAMES.get(country) ?? country,
@@ -172,7 +178,7 @@ export function countryView(
   asked: { region: string | null; today: string },
 ): CountryView {
   return {
-    ...inShort(country, snapshot, reading),
+    ...summaryOf(country, snapshot, reading),
     region: asked.region,
     asOf: asked.today,
     changesOn: reading.changesOn,
@@ -201,7 +207,7 @@ export function countryView(
       };
     }),
     flagValues: reading.flags,
-    flagEntries: snapshot.flags.map((entry) => aged(entry, rules)).map(({ recordedAt: _recordedAt, ...entry }) => entry),
+    flagEntries: snapshot.flags.map((entry) => withExpiry(entry, rules)).map(({ recordedAt: _recordedAt, ...entry }) => entry),
     regionOverrides: (snapshot.overrides ?? []).filter((one) => one.effect === 'raise' || wouldLower(snapshot, one, rules, asked.today)),
     regionWarnings: [...(reading.warnings ?? [])],
     awaitingAnalyst: awaitedFromAnalyst(reading),

@@ -7,7 +7,7 @@ import { firstMatch } from './first-match.js';
 /** Level of each dimension, D1 to D10. */
 export type Dimensions = Readonly<Record<string, DestinationLevel>>;
 
-function levelByLadder(dimensions: Dimensions, rules: DestinationRules, read: readonly ReadDimension[]): DestinationLevel {
+function levelByTable(dimensions: Dimensions, rules: DestinationRules, read: readonly ReadDimension[]): DestinationLevel {
   const assumed = rules.unknownDimensionCountsAs;
   const countOf = ({ of, levels }: DimensionCount): number =>
     rules.dimensions.filter(({ code, kind }) => {
@@ -21,10 +21,17 @@ function levelByLadder(dimensions: Dimensions, rules: DestinationRules, read: re
 }
 
 /**
- * See docs/concepts/destinations.md: first match. An unknown dimension counts as one high, and also as its floor in `read`. Floors never
- * make an unknown level known.
+ * Returns the level of the first matching row (docs/concepts/destinations.md). An unknown dimension counts as one high dimension, and also
+ * as its floor in `read`. Floors never make an unknown level known.
  */
 export function destinationLevel(dimensions: Dimensions, rules: DestinationRules, read: readonly ReadDimension[] = []): DestinationLevel {
-  const level = levelByLadder(dimensions, rules, []);
-  return level === 'unknown' || read.every(({ floor }) => floor === undefined) ? level : levelByLadder(dimensions, rules, read);
+  const level = levelByTable(dimensions, rules, []);
+  return level === 'unknown' || read.every(({ floor }) => floor === undefined) ? level : levelByTable(dimensions, rules, read);
+}
+
+/** Returns whether conflict alone makes a country extreme, while no figure tells its regions apart. */
+export function lacksRegionalFigures(dimensions: Dimensions, rules: DestinationRules, read: readonly ReadDimension[]): boolean {
+  const conflict = read.find(({ indicators }) => indicators.some(({ rule }) => rule.decidesRegion === true));
+  if (conflict?.level !== 'extreme' || conflict.indicators.some(({ value, fresh }) => fresh && value.region !== null)) return false;
+  return destinationLevel({ ...dimensions, [conflict.code]: 'high' }, rules, read) !== 'extreme';
 }

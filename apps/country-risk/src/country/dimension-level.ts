@@ -16,7 +16,7 @@ export interface EditionExtension {
   readonly source: string;
 }
 
-/** One value of one indicator, with where it comes from (docs/concepts/destinations.md: every value keeps these). */
+/** One value of one indicator, with its provenance (docs/concepts/destinations.md). */
 export interface IndicatorValue {
   readonly indicator: string;
   /** ISO 3166-2; null = the whole country. */
@@ -25,23 +25,23 @@ export interface IndicatorValue {
   readonly value: number | string;
   readonly publisher: string;
   readonly edition: string;
-  /** What it describes, in the publisher's words: a year, a release. */
+  /** The period that the value describes, in the publisher's words, such as a year or a release. */
   readonly referencePeriod: string;
-  /** End of the reference period, `YYYY-MM-DD`: age runs from here. */
+  /** End of the reference period (`YYYY-MM-DD`), from which the value's age is counted. */
   readonly referenceEnd: string;
   readonly licence: string;
-  /** Address or document it was taken from. */
+  /** The URL or document that the value was taken from. */
   readonly source: string;
-  /** Absent where nobody stated it. */
+  /** Absent if the origin was not stated. */
   readonly origin?: Origin;
-  /** Import or act that brought it. */
+  /** The import or analyst's action that added the value. */
   readonly importId: string;
   readonly checksum: string;
-  /** Of a region's figure: that of its country which came with it. Older versions of a profile do not say. */
+  /** For a regional figure, the country's figure from the same import. Absent in older profile versions. */
   readonly countryThen?: number;
-  /** Part of the profile version, so older versions and their reviews read as before. */
+  /** Stored in the profile version, so that an extension does not change older versions or their reviews. */
   readonly extension?: EditionExtension;
-  /** Only of an indicator that analysts added. The profile version holds the rule, because no rulebook does, so that reviews replay. */
+  /** Set only for an indicator that analysts added. No rulebook holds its rule, so the profile version stores it for replaying reviews. */
   readonly addedRule?: AddedRule;
 }
 
@@ -55,13 +55,13 @@ export interface ReadIndicator {
   /** First day on which it is stale. */
   readonly staleOn: string;
   readonly fresh: boolean;
-  /** null: shown only, no value of its scale, or stale without being a floor. */
+  /** Null if the indicator is for information only, or the value is outside its scale, or it is stale and not a floor. */
   readonly level: KnownLevel | null;
 }
 export interface ReadDimension {
   readonly code: string;
   readonly level: DestinationLevel;
-  /** Of an unknown dimension: the worst level of its stale figures. */
+  /** For an unknown dimension, the worst level of its stale figures. */
   readonly floor?: KnownLevel;
   readonly indicators: readonly ReadIndicator[];
   /** Indicators that analysts added; absent where there is none. They can only raise `level`. */
@@ -76,7 +76,7 @@ const MILDEST_FIRST: readonly KnownLevel[] = ['low', 'moderate', 'high', 'extrem
 export const worst = (levels: readonly KnownLevel[]): KnownLevel | null =>
   levels.length === 0 ? null : (MILDEST_FIRST[Math.max(...levels.map((level) => MILDEST_FIRST.indexOf(level)))] ?? null);
 
-/** Level of a value by the published classes or cut-offs; null when it is no value of the scale. */
+/** Returns a value's level by the published classes or cut-offs, or null if the value is outside the scale. */
 export function levelOfValue(rule: IndicatorRule, value: number | string): KnownLevel | null {
   if (rule.classes !== undefined) return rule.classes[String(value)] ?? null;
   if (typeof value !== 'number' || rule.cutoffs === undefined || isOutOfRange(rule, value)) return null;
@@ -86,7 +86,7 @@ export function levelOfValue(rule: IndicatorRule, value: number | string): Known
   return MILDEST_FIRST.find((level) => reached.includes(level)) ?? rule.below ?? 'extreme';
 }
 
-/** Numbers by the direction of their scale, also within a level; classes by their levels. */
+/** Compares numbers by the direction of their scale, even within one level. Compares classes by their levels. */
 export function isWorseValue(rule: IndicatorRule, value: number | string, than: number | string): boolean {
   if (typeof value === 'number' && typeof than === 'number') return rule.direction === 'higher-is-worse' ? value > than : value < than;
   const rank = (one: number | string): number => MILDEST_FIRST.indexOf(levelOfValue(rule, one) ?? 'low');
@@ -97,12 +97,15 @@ export function isOutOfRange(rule: IndicatorRule, value: number): boolean {
   return !Number.isFinite(value) || (rule.range !== undefined && (value < rule.range[0] || value > rule.range[1]));
 }
 
-/** Whether a figure is too old to speak against another: both may be fresh, and a war may have begun between them. */
+/** Returns whether `earlier` is too old to contradict `later`. Both may be fresh, yet a war may have begun between them. */
 export const outranks = (later: ReadIndicator, earlier: ReadIndicator): boolean =>
   later.rule.outranksOlder === true && later.value.referenceEnd > earlier.value.referenceEnd;
 
-/** A level that needs a second indicator to stand, such as deaths per inhabitant; without it the milder one, never none. */
-function confirmed(first: ReadIndicator, others: readonly ReadIndicator[]): KnownLevel | null {
+/**
+ * Resolves a level that needs confirmation by a second indicator, such as deaths per inhabitant. If that indicator contradicts it, the
+ * rule's milder level applies.
+ */
+function confirmedLevel(first: ReadIndicator, others: readonly ReadIndicator[]): KnownLevel | null {
   const { rule, level, value } = first;
   if (rule.confirm === undefined || level !== rule.confirm.level) return level;
   const { indicator, atLeast, otherwise } = rule.confirm;
@@ -110,9 +113,9 @@ function confirmed(first: ReadIndicator, others: readonly ReadIndicator[]): Know
     (other) => other.rule.code === indicator && other.value.region === value.region && (other.fresh || !first.fresh),
   );
   const known = second?.value.value;
-  // Nothing known of the second, or no value of its scale: the worse level stands.
+  // If the second indicator is missing or outside its scale, the worse level applies.
   if (second === undefined || typeof known !== 'number' || isOutOfRange(second.rule, known)) return level;
-  // Ids are in order of time: a rate that came before the count of its period was worked out from another one.
+  // Import ids are ordered by time. A rate imported before the count for the same period was calculated from an outdated count.
   const isCorrected =
     rule.correctionsCount === true && value.referenceEnd === second.value.referenceEnd && value.importId > second.value.importId;
   return known >= atLeast || outranks(first, second) || isCorrected ? level : otherwise;
@@ -125,18 +128,23 @@ export function readIndicator(value: IndicatorValue, rule: IndicatorRule, today:
   return { value, rule, staleOn: ends, fresh, level: fresh || (staleIsFloor && level !== 'low') ? level : null };
 }
 
-/** A region without deaths is missing from later editions, so its stale count ends with a later count for the country. */
+/**
+ * Returns whether a later country-wide count supersedes a stale count. This is needed because later editions omit regions without deaths.
+ */
 const isSuperseded = (one: ReadIndicator, all: readonly ReadIndicator[]): boolean =>
   !one.fresh && all.some((other) => other.rule === one.rule && other.value.region === null && outranks(other, one));
 
 export const levelsOf = (indicators: readonly ReadIndicator[]): KnownLevel[] => indicators.flatMap(({ level }) => level ?? []);
 
-/** A dimension takes the worst level of its indicators; without a fresh one it is unknown. Stale ones count only if `staleIsFloor`. */
+/**
+ * Computes a dimension's level as the worst level of its indicators. Without a fresh indicator, the level is unknown. Stale indicators
+ * count only if `staleIsFloor` is set.
+ */
 export function readDimension(rule: DimensionRule, values: readonly IndicatorValue[], today: string, staleIsFloor = false): ReadDimension {
   const read = rule.indicators.flatMap((indicator) =>
     values.filter((value) => value.indicator === indicator.code).map((value) => readIndicator(value, indicator, today, staleIsFloor)),
   );
-  const indicators = read.map((one) => ({ ...one, level: isSuperseded(one, read) ? null : confirmed(one, read) }));
+  const indicators = read.map((one) => ({ ...one, level: isSuperseded(one, read) ? null : confirmedLevel(one, read) }));
   const level = worst(levelsOf(indicators));
   if (level === null) return { code: rule.code, level: 'unknown', indicators };
   const isKnown = indicators.some((one) => one.fresh && one.level !== null);

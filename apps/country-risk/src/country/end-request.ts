@@ -1,11 +1,11 @@
 /**
- * Whether the end of a row is asked for at a moment (a parameter, such as `$2`). Two analysts must have judged the same situation: a request
- * outlasts a weekend and no more. The database holds the same hours.
+ * Returns SQL that tests whether a request to end the row is pending at the time in a parameter, such as `$2`. A request expires after 72
+ * hours, so that both analysts judge the same situation. The database enforces the same limit.
  */
-export const isEndAsked = (at: `$${number}`): string => `coalesce(${at}::timestamptz < end_asked_at + interval '72 hours', false)`;
+export const isEndRequested = (at: `$${number}`): string => `coalesce(${at}::timestamptz < end_asked_at + interval '72 hours', false)`;
 
-/** What is said of a request, or null where it has lapsed. */
-export const whileEndAsked = (at: `$${number}`, said: string): string => `CASE WHEN ${isEndAsked(at)} THEN ${said} END`;
+/** Returns SQL that yields the expression while the end request is pending, and null otherwise. */
+export const whileEndRequested = (at: `$${number}`, expression: string): string => `CASE WHEN ${isEndRequested(at)} THEN ${expression} END`;
 
-/** Assignments that leave a row as if nobody had asked: the database then refuses its end. */
-export const NO_END_ASKED = 'end_asked_by = NULL, end_asked_person = NULL, end_asked_reason = NULL, end_asked_at = NULL';
+/** SQL assignments that clear an end request. The database then refuses to end the row. */
+export const CLEAR_END_REQUEST = 'end_asked_by = NULL, end_asked_person = NULL, end_asked_reason = NULL, end_asked_at = NULL';

@@ -5,10 +5,13 @@ import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { IncidentService } from './incident.service.js';
 
-/** Of an earlier version, which does not say it, only a concern tells: `adverse` may be that nobody knows. */
+/**
+ * Messages from earlier versions have no `harm` field. For these only a safety concern counts, because `adverse` may just mean that safety
+ * is unknown.
+ */
 const isHarm = (report: ConcernRaised | FollowUpRecorded): boolean => report.harm ?? (report.safety ?? 'unknown') !== 'unknown';
 
-/** Of what partners report only that there was harm is kept, and when: not which, nor who said it. */
+/** Stores only the fact and time of harm that partners report, not its kind or who reported it. */
 @Controller()
 export class IncidentConsumer {
   constructor(
@@ -18,11 +21,11 @@ export class IncidentConsumer {
 
   @EventPattern<string>(FollowUpRecorded.type)
   async onFollowUp(@Payload() batch: Received<FollowUpRecorded>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.incidents.noteHarm(tx, fresh.filter(isHarm)));
+    await this.inbox.batch(batch, (tx, fresh) => this.incidents.recordHarm(tx, fresh.filter(isHarm)));
   }
 
   @EventPattern<string>(ConcernRaised.type)
   async onConcern(@Payload() batch: Received<ConcernRaised>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.incidents.noteHarm(tx, fresh.filter(isHarm)));
+    await this.inbox.batch(batch, (tx, fresh) => this.incidents.recordHarm(tx, fresh.filter(isHarm)));
   }
 }

@@ -14,7 +14,9 @@ export interface IncidentCount {
 
 const NOT_ERASED = 'NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = n.case_ref)';
 
-/** Until the commit: a departure and a report that are taken at once would not see each other, and nobody would be told. */
+/**
+ * Locks incidents until the commit. Otherwise a concurrent departure and harm report would miss each other, and no alert would be raised.
+ */
 export async function lockIncidents(tx: Tx): Promise<void> {
   await tx.query(`SELECT pg_advisory_xact_lock(hashtextextended('incident marks', 0))`);
 }
@@ -30,21 +32,24 @@ export async function insertDepartures(tx: Tx, departures: readonly ReturnDepart
   );
 }
 
-/** Only while that departure stands: once she is back, a revision is another plan. */
-const NAMED_LATER = `t.case_ref = ANY ($1) AND t.country IS NULL
+/**
+ * Matches a destination named after the departure, only while that departure is current. Once the person is back, a revision is a new plan.
+ */
+const DESTINATION_NAMED_LATER = `t.case_ref = ANY ($1) AND t.country IS NULL
   AND r.case_ref = t.case_ref AND r.event_version = t.version AND r.revision > t.revision AND r.country IS NOT NULL`;
 
-export async function isAnyNamedLater(tx: Tx, caseRefs: readonly string[]): Promise<boolean> {
-  return (await tx.query<unknown[]>(`SELECT FROM taken_to t, reviewed_return r WHERE ${NAMED_LATER}`, [caseRefs])).length > 0;
+export async function hasDestinationNamedLater(tx: Tx, caseRefs: readonly string[]): Promise<boolean> {
+  return (await tx.query<unknown[]>(`SELECT FROM taken_to t, reviewed_return r WHERE ${DESTINATION_NAMED_LATER}`, [caseRefs])).length > 0;
 }
 
 export async function fillCountries(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-  await tx.query(`UPDATE taken_to t SET country = r.country, named_revision = r.revision FROM reviewed_return r WHERE ${NAMED_LATER}`, [
-    caseRefs,
-  ]);
+  await tx.query(
+    `UPDATE taken_to t SET country = r.country, named_revision = r.revision FROM reviewed_return r WHERE ${DESTINATION_NAMED_LATER}`,
+    [caseRefs],
+  );
 }
 
-export async function forgetLaterPlans(tx: Tx, reopenings: readonly ReturnReopened[]): Promise<void> {
+export async function clearLaterDestinations(tx: Tx, reopenings: readonly ReturnReopened[]): Promise<void> {
   await tx.query(
     `UPDATE taken_to t SET country = NULL, named_revision = NULL FROM unnest($1::uuid[], $2::int[], $3::int[]) AS n (case_ref, version, revision)
       WHERE t.case_ref = n.case_ref AND t.version < n.version AND t.named_revision > n.revision`,
@@ -60,13 +65,14 @@ export async function insertReports(tx: Tx, reports: readonly HarmReport[]): Pro
   );
 }
 
-export async function isAnyReported(tx: Tx, caseRefs: readonly string[]): Promise<boolean> {
+export async function hasHarmReport(tx: Tx, caseRefs: readonly string[]): Promise<boolean> {
   return (await tx.query<unknown[]>('SELECT FROM harm_report WHERE case_ref = ANY ($1) LIMIT 1', [caseRefs])).length > 0;
 }
 
 /**
- * A case counts once: by its first report after a departure, for where the last departure before that led. A removal may be dated when it
- * became known, so after the report. Of the quarters that had begun by `day`, and these whole: else asking day by day would find the day.
+ * Counts each case once, by its first harm report after a departure, for the destination of the last departure before that report. A
+ * removal may be dated when it became known, so its date can follow the report. Counts the whole of each quarter that had begun by `day`,
+ * because otherwise daily queries would reveal the report date.
  */
 export function countIncidents(tx: Tx, day = 'infinity'): Promise<IncidentCount[]> {
   return tx.query(

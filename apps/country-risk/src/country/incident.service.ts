@@ -8,21 +8,21 @@ import type { IncidentsView } from './country.dto.js';
 import {
   countIncidents,
   fillCountries,
-  forgetLaterPlans,
+  clearLaterDestinations,
   insertDepartures,
   insertReports,
-  isAnyNamedLater,
-  isAnyReported,
+  hasDestinationNamedLater,
+  hasHarmReport,
   lockIncidents,
 } from './incident.queries.js';
 import type { HarmReport, IncidentCount } from './incident.queries.js';
 
-/** What the profile shows: an alert for each case would count them one by one. */
+/** Builds the alert key from the rounded count that the profile shows, because one alert per case would reveal the exact count. */
 const keyOf = ({ country, latestQuarter, cases }: IncidentCount): string => `AL-42:${country}:${latestQuarter}:${String(roundedUp(cases))}`;
 
 /**
- * Harm after a return marks the destination (docs/concepts/follow-up.md). A mark is one partner's word and stands beside the versions of
- * the profile: no review reads it. What follows from it is for an analyst to say.
+ * Counts reports of harm after returns, per destination (docs/concepts/follow-up.md). A report is one partner's statement, so it is stored
+ * outside the profile versions and no review reads it. An analyst decides what follows from it.
  */
 @Injectable()
 export class IncidentService {
@@ -36,40 +36,43 @@ export class IncidentService {
     return { casesUpTo: roundedUp(found?.cases ?? 0), latestQuarter: found?.latestQuarter ?? null };
   }
 
-  /** A removal may be put on record after the harm that followed it. */
-  async noteDepartures(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
+  /** Records departures. A removal may be recorded after the harm that followed it. */
+  async recordDepartures(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
     await lockIncidents(tx);
     const caseRefs = departures.map(({ caseRef }) => caseRef);
-    const before = (await isAnyReported(tx, caseRefs)) ? await countIncidents(tx) : null;
+    const before = (await hasHarmReport(tx, caseRefs)) ? await countIncidents(tx) : null;
     await insertDepartures(tx, departures);
     await fillCountries(tx, caseRefs);
-    if (before !== null) await this.tellWhatIsNew(tx, before);
+    if (before !== null) await this.alertOnNewIncidents(tx, before);
   }
 
-  /** Where she was removed to may become known only afterwards. */
-  async noteRevisions(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    if (!(await isAnyNamedLater(tx, caseRefs))) return;
+  /** Fills in the destination of a removal, which may become known only afterwards. */
+  async recordRevisions(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (!(await hasDestinationNamedLater(tx, caseRefs))) return;
     await lockIncidents(tx);
     const before = await countIncidents(tx);
     await fillCountries(tx, caseRefs);
-    await this.tellWhatIsNew(tx, before);
+    await this.alertOnNewIncidents(tx, before);
   }
 
-  /** A plan made since she is back may have overtaken word of that, and was then taken for where she had been removed to. */
-  async noteReopenings(tx: Tx, reopenings: readonly ReturnReopened[]): Promise<void> {
+  /**
+   * Undoes a wrong destination. A plan made after the person came back may arrive before the reopening message, and be mistaken for the
+   * removal's destination.
+   */
+  async recordReopenings(tx: Tx, reopenings: readonly ReturnReopened[]): Promise<void> {
     await lockIncidents(tx);
-    await forgetLaterPlans(tx, reopenings);
+    await clearLaterDestinations(tx, reopenings);
   }
 
-  async noteHarm(tx: Tx, reports: readonly HarmReport[]): Promise<void> {
+  async recordHarm(tx: Tx, reports: readonly HarmReport[]): Promise<void> {
     if (reports.length === 0) return;
     await lockIncidents(tx);
     const before = await countIncidents(tx);
     await insertReports(tx, reports);
-    await this.tellWhatIsNew(tx, before);
+    await this.alertOnNewIncidents(tx, before);
   }
 
-  private async tellWhatIsNew(tx: Tx, before: readonly IncidentCount[]): Promise<void> {
+  private async alertOnNewIncidents(tx: Tx, before: readonly IncidentCount[]): Promise<void> {
     const isNew = (now: IncidentCount): boolean =>
       !before.some((then) => then.country === now.country && (then.cases >= now.cases || keyOf(then) === keyOf(now)));
     const { severity, audience } = ALERTS['AL-42'];

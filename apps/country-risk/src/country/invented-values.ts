@@ -12,8 +12,8 @@ export const isInvented = ({ publisher }: Pick<IndicatorValue, 'publisher'>): bo
 export const originShown = (value: IndicatorValue): { origin?: Origin | 'invented' } => (isInvented(value) ? { origin: 'invented' } : {});
 
 /**
- * One country's values in a demonstration: an invented value stands in only where the real one is missing or stale.
- * It takes over a day early, because profiles are refreshed every few hours and not at midnight.
+ * Returns one country's values for a demonstration, using an invented value only where the real one is missing or stale. The invented value
+ * takes over a day early, because profiles are refreshed every few hours and not at midnight.
  */
 export function withGapsFilled<T extends IndicatorValue>(
   real: readonly T[],

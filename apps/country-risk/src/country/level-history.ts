@@ -3,7 +3,7 @@ import type { DestinationRules } from '../rulebook/rulebook-content.js';
 import { readProfile } from './profile.js';
 import type { ProfileSnapshot } from './profile.js';
 
-/** What a profile was at the end of a day, until the next one. */
+/** A profile as of the end of a day. It applies until the next one. */
 export interface DatedProfile {
   readonly day: string;
   readonly snapshot: ProfileSnapshot;
@@ -15,8 +15,8 @@ export interface LevelChange {
 }
 
 /**
- * The days on which the level of a country became another, the latest first. It changes with what is entered, and by itself: values grow
- * old, and crises end on their last day.
+ * Returns the days on which a country's level changed, latest first. A level changes when data is entered, and also when values go stale or
+ * crises pass their last day.
  */
 export function levelHistory(profiles: readonly DatedProfile[], rules: DestinationRules, today: string): LevelChange[] {
   const changes: LevelChange[] = [];

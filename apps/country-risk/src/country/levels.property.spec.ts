@@ -5,7 +5,7 @@ import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { destinationLevel } from './destination-level.js';
 import { levelOfValue, readDimension } from './dimension-level.js';
 import type { IndicatorValue } from './dimension-level.js';
-import { staleIndicators } from '../indicator/stale-indicators.js';
+import { staleIndicators } from '../country-data/indicator/stale-indicators.js';
 import { readProfile } from './profile.js';
 import type { FlagEntry, ProfileSnapshot } from './profile.js';
 import { staleOn } from './staleness.js';
@@ -42,11 +42,11 @@ describe('destination level', () => {
     expect(destinationLevel({ ...allAt('low'), ...others }, rules)).toBe(expected);
   });
 
-  test('nothing known → unknown', () => {
+  test('the level is unknown when no dimension is known', () => {
     expect(destinationLevel({}, rules)).toBe('unknown');
   });
 
-  test('law: a worse dimension never gives a milder level; unknown ranks with extreme', () => {
+  test('property: a worse dimension never gives a milder level, and unknown ranks with extreme', () => {
     const RANK: Record<DestinationLevel, number> = { low: 0, moderate: 1, high: 2, extreme: 3, unknown: 3 };
     const known = DESTINATION_LEVELS.filter((level) => level !== 'unknown');
     fc.assert(
@@ -126,7 +126,7 @@ describe('cut-offs', () => {
     ...parts,
   });
 
-  test('a dimension takes the worst of its fresh indicators; stale ones are not used; without any it is unknown', () => {
+  test('a dimension takes the worst level of its fresh indicators, and is unknown if it has none', () => {
     const both = [value({}), value({ indicator: 'wgi-control-of-corruption', value: 20 })];
     expect(readDimension(dimension('D2'), both, '2026-01-01').level).toBe('high');
     expect(
@@ -140,7 +140,7 @@ describe('cut-offs', () => {
     expect(readDimension(dimension('D2'), [], '2026-01-01').level).toBe('unknown');
   });
 
-  test('extreme by deaths only with ten per million inhabitants; while that is unknown the worse stands', () => {
+  test('deaths make a level extreme only at ten per million inhabitants, or while that rate is unknown', () => {
     const deaths = value({ indicator: 'ucdp-deaths', value: 1200 });
     const rate = (per: number) => value({ indicator: 'ucdp-deaths-per-million', value: per });
     expect(readDimension(dimension('D1'), [deaths], '2025-06-01').level).toBe('extreme');
@@ -154,7 +154,7 @@ describe('cut-offs', () => {
     ['2024-08-31', 18, '2026-03-01'],
     ['2024-02-29', 12, '2025-03-01'],
     ['2026-01-15', 3, '2026-04-16'],
-  ])('a value to %s good for %i months is used until the day before %s', (end, months, expected) => {
+  ])('a value that ends on %s and is valid for %i months goes stale on %s', (end, months, expected) => {
     expect(staleOn(end, months)).toBe(expected);
   });
 });
@@ -173,14 +173,14 @@ describe('flags of a profile', () => {
     importId: 'i',
     checksum: 'c',
   };
-  const lookedUp = (indicator: string, referenceEnd = '2026-02-01'): IndicatorValue => ({
+  const checkValue = (indicator: string, referenceEnd = '2026-02-01'): IndicatorValue => ({
     ...fresh,
     indicator,
     value: 'yes',
     referenceEnd,
   });
-  const CRISES = [lookedUp('conflicts-looked-up'), lookedUp('disasters-looked-up')];
-  const WATCHED = [fresh, ...CRISES, lookedUp('advisories-looked-up'), lookedUp('suspensions-looked-up')];
+  const CRISES = [checkValue('conflicts-looked-up'), checkValue('disasters-looked-up')];
+  const WATCHED = [fresh, ...CRISES, checkValue('advisories-looked-up'), checkValue('suspensions-looked-up')];
   const entry = (parts: Partial<FlagEntry>): FlagEntry => ({
     flag: 'crisisEvent',
     region: null,
@@ -195,7 +195,7 @@ describe('flags of a profile', () => {
     return readProfile(snapshot, rules, today, region);
   };
 
-  test('silence is no where somebody watches, and unknown where nobody does', () => {
+  test('a flag without entries is "no" if its check is current, and "unknown" otherwise', () => {
     expect(flags([]).flags).toEqual({
       crisisEvent: 'no',
       regionAffected: 'no',
@@ -211,22 +211,22 @@ describe('flags of a profile', () => {
       regionAffected: 'unknown',
     });
   });
-  test('a current figure of something else, or a look of long ago, does not make silence a no', () => {
+  test('a flag without entries does not become "no" through an unrelated current figure or an expired check', () => {
     const silent = { crisisEvent: 'unknown', regionAffected: 'unknown', nonReturnAdvisory: 'unknown', returnsSuspended: 'unknown' };
     expect(flags([], '2026-03-01', 'GE-TB', [fresh]).flags).toMatchObject(silent);
     expect(flags([], '2026-03-01', 'GE-TB', [fresh, ...CRISES]).flags).toMatchObject({
       ...silent,
       ...{ crisisEvent: 'no', regionAffected: 'no' },
     });
-    // A feed of disasters is silent about wars.
+    // A disaster feed does not cover wars.
     for (const one of CRISES) expect(flags([], '2026-03-01', 'GE-TB', [fresh, one]).flags).toMatchObject(silent);
-    const inRegion = CRISES.map((look) => ({ ...look, region: 'GE-TB' }));
+    const inRegion = CRISES.map((check) => ({ ...check, region: 'GE-TB' }));
     expect(flags([], '2026-03-01', null, [fresh, ...inRegion]).flags).toMatchObject(silent);
     expect(flags([], '2026-04-01').flags['crisisEvent']).toBe('no');
     expect(flags([], '2026-04-02').flags).toMatchObject({ crisisEvent: 'unknown', nonReturnAdvisory: 'no' });
     expect(flags([]).changesOn).toBe('2026-04-02');
   });
-  test('an entered no is a look of its day, and lasts no longer than one', () => {
+  test('a flag entered as "no" counts as a check made on that day, and expires as a check does', () => {
     const calm = ['crisisEvent', 'nonReturnAdvisory', 'returnsSuspended'].map((flag) => entry({ flag, value: 'no' }));
     const unwatched = (today: string, entries = calm) => flags(entries, today, 'GE-TB', [fresh]);
     expect(unwatched('2026-04-01')).toMatchObject({ flags: { crisisEvent: 'no', regionAffected: 'no' }, changesOn: '2026-04-02' });
@@ -235,23 +235,23 @@ describe('flags of a profile', () => {
     const ahead = entry({ value: 'no', from: '2026-06-01', until: '2030-01-01', recordedAt: '2026-02-01T08:00:00.000Z' });
     expect(unwatched('2026-06-01', [ahead]).flags['crisisEvent']).toBe('unknown');
   });
-  test('a look is told two weeks before it ends for one destination of open returns, however many others are looked at', () => {
-    const lookedAtOn = (country: string, day: string): [string, ProfileSnapshot] => [
+  test('reports a check two weeks before it expires for an open return’s destination, even if other countries are current', () => {
+    const profileCheckedOn = (country: string, day: string): [string, ProfileSnapshot] => [
       country,
       { country, version: 1, indicators: WATCHED.map((value) => ({ ...value, referenceEnd: day })), flags: [], notes: [] },
     ];
-    const profiles = new Map([lookedAtOn('GE', '2026-03-01'), lookedAtOn('AL', '2026-01-10')]);
+    const profiles = new Map([profileCheckedOn('GE', '2026-03-01'), profileCheckedOn('AL', '2026-01-10')]);
     const stale = (today: string, destinations: string[]): string[] => staleIndicators(profiles, rules, today, destinations).stale;
     expect(stale('2026-03-01', ['GE'])).not.toContain('conflicts-looked-up');
     expect(stale('2026-02-20', ['GE', 'AL'])).not.toContain('conflicts-looked-up');
     expect(stale('2026-03-01', ['GE', 'AL'])).toContain('conflicts-looked-up');
-    expect(stale('2026-03-01', ['GE', 'FR'])).toContain('conflicts-looked-up'); // nobody ever looked
+    expect(stale('2026-03-01', ['GE', 'FR'])).toContain('conflicts-looked-up'); // This destination was never checked.
   });
-  test('an unverified entry is unknown, the worst entry counts', () => {
+  test('an unverified entry is unknown, and the worst entry counts', () => {
     expect(flags([entry({ flag: 'nonReturnAdvisory', value: 'unknown' })]).flags['nonReturnAdvisory']).toBe('unknown');
     expect(flags([entry({ value: 'no' }), entry({ value: 'unknown' })]).flags['crisisEvent']).toBe('unknown');
   });
-  test('an entry holds from four days before its first to its last day, and the profile says when it turns', () => {
+  test('an entry applies from four days before its first day until its last, and the profile gives the day of change', () => {
     const during = entry({ until: '2026-03-01' });
     expect(flags([during]).flags['crisisEvent']).toBe('yes');
     expect(flags([during]).changesOn).toBe('2026-03-02');
@@ -259,21 +259,24 @@ describe('flags of a profile', () => {
     expect(flags([during], '2026-01-27').flags['crisisEvent']).toBe('no');
     expect(flags([during], '2026-01-27').changesOn).toBe('2026-01-28');
   });
-  test.each(['crisisEvent', 'nonReturnAdvisory', 'returnsSuspended'])('%s holds who could arrive on its first day; a no waits', (flag) => {
-    const read = (value: FlagEntry['value']) => flags([entry({ flag, value })], '2026-01-28').flags[flag];
-    expect([read('yes'), read('unknown')]).toEqual(['yes', 'unknown']);
-    expect(flags([entry({ flag, value: 'no' })], '2026-01-31', 'GE-TB', []).flags[flag]).toBe('unknown');
-    const { againstAheadDays = 0, ...older } = rules;
-    expect(againstAheadDays * 24).toBeGreaterThan(LONGEST_JOURNEY_HOURS);
-    const profile: ProfileSnapshot = { country: 'GE', version: 1, indicators: WATCHED, flags: [entry({ flag })], notes: [] };
-    expect(readProfile(profile, older, '2026-01-31', 'GE-TB')).toMatchObject({ flags: { [flag]: 'no' }, changesOn: '2026-02-01' });
-  });
-  test('a crisis to come overtakes assessments up to its own day, and no place is spared before it', () => {
+  test.each(['crisisEvent', 'nonReturnAdvisory', 'returnsSuspended'])(
+    '%s applies early to anyone who could arrive on its first day, but a no does not',
+    (flag) => {
+      const read = (value: FlagEntry['value']) => flags([entry({ flag, value })], '2026-01-28').flags[flag];
+      expect([read('yes'), read('unknown')]).toEqual(['yes', 'unknown']);
+      expect(flags([entry({ flag, value: 'no' })], '2026-01-31', 'GE-TB', []).flags[flag]).toBe('unknown');
+      const { againstAheadDays = 0, ...older } = rules;
+      expect(againstAheadDays * 24).toBeGreaterThan(LONGEST_JOURNEY_HOURS);
+      const profile: ProfileSnapshot = { country: 'GE', version: 1, indicators: WATCHED, flags: [entry({ flag })], notes: [] };
+      expect(readProfile(profile, older, '2026-01-31', 'GE-TB')).toMatchObject({ flags: { [flag]: 'no' }, changesOn: '2026-02-01' });
+    },
+  );
+  test('a future crisis invalidates assessments up to its first day, and no region can be marked unaffected before it', () => {
     expect(flags([entry({}), entry({ flag: 'regionAffected' })], '2026-01-28').crisisSince).toBe('2026-02-01');
-    const spared = entry({ flag: 'regionAffected', value: 'no', from: '2026-01-29' });
-    expect(flags([entry({}), spared], '2026-01-30').flags['regionAffected']).toBe('unknown');
+    const unaffected = entry({ flag: 'regionAffected', value: 'no', from: '2026-01-29' });
+    expect(flags([entry({}), unaffected], '2026-01-30').flags['regionAffected']).toBe('unknown');
   });
-  test('what raises a region counts ahead too', () => {
+  test('an override that raises a region also applies before its first day', () => {
     const raise = {
       region: 'GE-TB',
       dimension: 'D1',
@@ -289,12 +292,12 @@ describe('flags of a profile', () => {
     expect(on('2026-01-28')).toMatchObject({ dimensions: { D1: 'extreme' }, worseSince: '2026-01-28' });
     expect(on('2026-02-02', '2026-01-31').worseSince).toBe('2026-02-01');
   });
-  test('whether a region is affected is unknown until somebody says so; of an unknown region only bad news counts', () => {
+  test('regionAffected is unknown until it is entered, and only adverse entries count for an unknown region', () => {
     expect(flags([entry({})]).flags['regionAffected']).toBe('unknown');
-    const spared = [entry({}), entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no' })];
-    expect(flags(spared).flags['regionAffected']).toBe('no');
-    expect(flags(spared, '2026-03-01', 'GE-AJ').flags['regionAffected']).toBe('unknown');
-    expect(flags(spared, '2026-03-01', null).flags['regionAffected']).toBe('unknown');
+    const unaffected = [entry({}), entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no' })];
+    expect(flags(unaffected).flags['regionAffected']).toBe('no');
+    expect(flags(unaffected, '2026-03-01', 'GE-AJ').flags['regionAffected']).toBe('unknown');
+    expect(flags(unaffected, '2026-03-01', null).flags['regionAffected']).toBe('unknown');
     const maybe = [entry({ value: 'unknown' }), entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no' })];
     expect(flags(maybe).flags['regionAffected']).toBe('unknown');
     expect(flags([...maybe, entry({})]).flags['regionAffected']).toBe('no');
@@ -302,61 +305,68 @@ describe('flags of a profile', () => {
     expect(flags(hit).flags['crisisEvent']).toBe('no');
     expect(flags(hit, '2026-03-01', null).flags['crisisEvent']).toBe('yes');
   });
-  test('an assessment falls with a crisis only once the region is affected', () => {
+  test('a crisis invalidates an assessment only once the region is affected', () => {
     expect(flags([entry({})]).crisisSince).toBeNull();
     expect(flags([entry({}), entry({ flag: 'regionAffected' })]).crisisSince).toBe('2026-02-01');
     expect(flags([entry({}), entry({ flag: 'regionAffected', region: 'GE-AJ' })]).crisisSince).toBeNull();
   });
-  test('an assessment that fell with a crisis does not rise again when the crisis is over', () => {
+  test('an assessment invalidated by a crisis stays invalid when the crisis is over', () => {
     const over = [entry({ until: '2026-02-10' }), entry({ flag: 'regionAffected', from: '2026-02-03', until: '2026-02-10' })];
     expect(flags(over).flags).toMatchObject({ crisisEvent: 'no', regionAffected: 'no' });
     expect(flags(over).crisisSince).toBe('2026-02-03');
-    const spared = entry({ flag: 'regionAffected', value: 'no', from: '2026-02-01' });
-    expect(flags([over[0]!, spared, entry({ flag: 'regionAffected', from: '2026-02-20' })]).crisisSince).toBeNull();
+    const unaffected = entry({ flag: 'regionAffected', value: 'no', from: '2026-02-01' });
+    expect(flags([over[0]!, unaffected, entry({ flag: 'regionAffected', from: '2026-02-20' })]).crisisSince).toBeNull();
   });
-  test('an assessment falls with a crisis that was over before anybody said what it touched, until somebody says that it spared the region', () => {
+  test('a past crisis of unknown reach invalidates an assessment until the region is marked unaffected', () => {
     const over = entry({ until: '2026-02-10' });
     expect(flags([over], '2026-02-10').crisisSince).toBeNull();
     expect(flags([over]).crisisSince).toBe('2026-02-01');
-    const spared = entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no', from: '2026-02-25' });
-    expect(flags([over, spared]).crisisSince).toBeNull();
+    const unaffected = entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no', from: '2026-02-25' });
+    expect(flags([over, unaffected]).crisisSince).toBeNull();
     const doubt = entry({ flag: 'regionAffected', value: 'unknown', from: '2026-02-05' });
-    expect(flags([over, spared, doubt]).crisisSince).toBe('2026-02-05');
-    expect(flags([over, spared, { ...doubt, until: '2026-02-07' }, { ...doubt, from: '2026-02-20' }]).crisisSince).toBeNull();
-    expect(flags([over, spared], '2026-03-01', 'GE-AJ').crisisSince).toBe('2026-02-01');
-    expect(flags([over, { ...spared, from: '2026-01-20' }]).crisisSince).toBe('2026-02-01');
-    expect(flags([over, { ...spared, from: '2026-02-02', until: '2026-02-08' }]).crisisSince).toBe('2026-02-01');
+    expect(flags([over, unaffected, doubt]).crisisSince).toBe('2026-02-05');
+    expect(flags([over, unaffected, { ...doubt, until: '2026-02-07' }, { ...doubt, from: '2026-02-20' }]).crisisSince).toBeNull();
+    expect(flags([over, unaffected], '2026-03-01', 'GE-AJ').crisisSince).toBe('2026-02-01');
+    expect(flags([over, { ...unaffected, from: '2026-01-20' }]).crisisSince).toBe('2026-02-01');
+    expect(flags([over, { ...unaffected, from: '2026-02-02', until: '2026-02-08' }]).crisisSince).toBe('2026-02-01');
   });
-  test.each(['yes', 'unknown'] as const)('affected %s: a crisis overtakes as of the later day, by older rulebooks its first', (value) => {
-    const since = (from: string, by = rules) => {
-      const said = [entry({ until: '2026-02-20' }), entry({ flag: 'regionAffected', value, from })];
-      return readProfile({ country: 'GE', version: 1, indicators: [], flags: said, notes: [] }, by, '2026-03-01', 'GE-TB').crisisSince;
-    };
-    const { overtakesOnReaching: _, ...older } = rules;
-    expect([since('2026-02-10'), since('2026-01-10'), since('2026-02-10', older)]).toEqual(['2026-02-10', '2026-02-01', '2026-02-01']);
-  });
-  test('that a region was spared counts no more once it was hit, also when that is over', () => {
-    const spared = entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no' });
+  test.each(['yes', 'unknown'] as const)(
+    'with regionAffected %s, a crisis counts from the later of the two days, or from its first day under older rulebooks',
+    (value) => {
+      const since = (from: string, by = rules) => {
+        const entered = [entry({ until: '2026-02-20' }), entry({ flag: 'regionAffected', value, from })];
+        return readProfile({ country: 'GE', version: 1, indicators: [], flags: entered, notes: [] }, by, '2026-03-01', 'GE-TB').crisisSince;
+      };
+      const { overtakesOnReaching: _, ...older } = rules;
+      expect([since('2026-02-10'), since('2026-01-10'), since('2026-02-10', older)]).toEqual(['2026-02-10', '2026-02-01', '2026-02-01']);
+    },
+  );
+  test('an entry that a region is unaffected stops counting once a crisis reaches the region, even after the crisis ends', () => {
+    const unaffected = entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no' });
     const hit = entry({ flag: 'regionAffected', region: 'GE-TB', from: '2026-02-10', until: '2026-02-20' });
-    const affected = (...said: (typeof hit)[]) => flags([entry({}), entry({ value: 'no' }), ...said]).flags['regionAffected'];
-    expect([affected(spared), affected(spared, hit), affected({ ...spared, from: '2026-02-21' }, hit)]).toEqual(['no', 'unknown', 'no']);
-    const inIgnorance = { ...spared, from: '2026-02-11', recordedAt: '2026-02-11T09:00:00.000Z' };
+    const affected = (...entered: (typeof hit)[]) => flags([entry({}), entry({ value: 'no' }), ...entered]).flags['regionAffected'];
+    expect([affected(unaffected), affected(unaffected, hit), affected({ ...unaffected, from: '2026-02-21' }, hit)]).toEqual([
+      'no',
+      'unknown',
+      'no',
+    ]);
+    const inIgnorance = { ...unaffected, from: '2026-02-11', recordedAt: '2026-02-11T09:00:00.000Z' };
     expect(affected(inIgnorance, { ...hit, recordedAt: '2026-02-12T09:00:00.000Z' })).toBe('unknown');
   });
-  test('that one crisis spared a region says nothing of the next', () => {
+  test('an entry that a region is unaffected does not cover a later crisis', () => {
     const flood = entry({ from: '2026-01-05', until: '2026-01-20' });
-    const spared = entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no', from: '2026-01-06' });
+    const unaffected = entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no', from: '2026-01-06' });
     const war = entry({ from: '2026-02-27' });
-    expect(flags([flood, spared], '2026-01-10').flags['regionAffected']).toBe('no');
-    expect(flags([flood, spared, war])).toMatchObject({
+    expect(flags([flood, unaffected], '2026-01-10').flags['regionAffected']).toBe('no');
+    expect(flags([flood, unaffected, war])).toMatchObject({
       flags: { crisisEvent: 'yes', regionAffected: 'unknown' },
       crisisNow: '2026-02-27',
     });
-    expect(flags([flood, spared, war, { ...spared, from: '2026-02-27' }]).flags['regionAffected']).toBe('no');
+    expect(flags([flood, unaffected, war, { ...unaffected, from: '2026-02-27' }]).flags['regionAffected']).toBe('no');
   });
-  test('nor of one that had begun by then and was reported later', () => {
+  test('an entry that a region is unaffected does not cover a crisis that began earlier but was reported later', () => {
     const flood = entry({ from: '2026-02-01', recordedAt: '2026-02-02T08:00:00.000Z' });
-    const spared = entry({
+    const unaffected = entry({
       flag: 'regionAffected',
       region: 'GE-TB',
       value: 'no',
@@ -364,33 +374,41 @@ describe('flags of a profile', () => {
       recordedAt: '2026-02-10T08:00:00.000Z',
     });
     const war = entry({ from: '2026-02-08', recordedAt: '2026-02-12T08:00:00.000Z' });
-    const touched = (...entries: FlagEntry[]) => flags([flood, spared, ...entries]).flags['regionAffected'];
-    expect([touched(), touched(war), touched(war, { ...spared, recordedAt: '2026-02-12T09:00:00.000Z' })]).toEqual(['no', 'unknown', 'no']);
-    expect(flags([spared, { ...war, until: '2026-02-20' }]).crisisSince).toBe('2026-02-08');
+    const touched = (...entries: FlagEntry[]) => flags([flood, unaffected, ...entries]).flags['regionAffected'];
+    expect([touched(), touched(war), touched(war, { ...unaffected, recordedAt: '2026-02-12T09:00:00.000Z' })]).toEqual([
+      'no',
+      'unknown',
+      'no',
+    ]);
+    expect(flags([unaffected, { ...war, until: '2026-02-20' }]).crisisSince).toBe('2026-02-08');
   });
-  test('that the country was spared says nothing of a crisis that was entered for a region of it', () => {
+  test('marking the country as unaffected does not override a crisis recorded for one of its regions', () => {
     const flood = entry({ region: 'GE-TB' });
-    const spared = entry({ flag: 'regionAffected', value: 'no' });
+    const unaffected = entry({ flag: 'regionAffected', value: 'no' });
     const touched = (region: string | null, ...more: FlagEntry[]) =>
-      flags([entry({}), flood, spared, ...more], '2026-03-01', region).flags['regionAffected'];
+      flags([entry({}), flood, unaffected, ...more], '2026-03-01', region).flags['regionAffected'];
     expect([touched('GE-TB'), touched(null), touched('GE-AJ')]).toEqual(['unknown', 'unknown', 'no']);
-    expect(touched('GE-TB', { ...spared, region: 'GE-TB' })).toBe('no');
-    expect(flags([{ ...flood, until: '2026-02-10' }, spared]).crisisSince).toBe('2026-02-01');
-    const before: ProfileSnapshot = { country: 'GE', version: 1, indicators: WATCHED, flags: [flood, spared], notes: [] };
+    expect(touched('GE-TB', { ...unaffected, region: 'GE-TB' })).toBe('no');
+    expect(flags([{ ...flood, until: '2026-02-10' }, unaffected]).crisisSince).toBe('2026-02-01');
+    const before: ProfileSnapshot = { country: 'GE', version: 1, indicators: WATCHED, flags: [flood, unaffected], notes: [] };
     expect(readProfile(before, { ...rules, sparesNarrowly: false }, '2026-03-01', 'GE-TB').flags['regionAffected']).toBe('no');
   });
-  test('who spared a region said nothing of crises that nobody looks for: a flood elsewhere does not make an unwatched place safer', () => {
-    const spared = [entry({}), entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no' })];
+  test('an entry that a region is unaffected does not replace a missing check for other crises', () => {
+    const unaffected = [entry({}), entry({ flag: 'regionAffected', region: 'GE-TB', value: 'no' })];
     const touched = (entries: FlagEntry[]) =>
-      flags(entries, '2026-03-01', 'GE-TB', [fresh, lookedUp('disasters-looked-up')]).flags['regionAffected'];
-    expect([touched([]), touched(spared), touched([...spared, entry({ value: 'no' })])]).toEqual(['unknown', 'unknown', 'no']);
+      flags(entries, '2026-03-01', 'GE-TB', [fresh, checkValue('disasters-looked-up')]).flags['regionAffected'];
+    expect([touched([]), touched(unaffected), touched([...unaffected, entry({ value: 'no' })])]).toEqual(['unknown', 'unknown', 'no']);
     expect(touched([entry({}), entry({ flag: 'regionAffected' })])).toBe('yes');
   });
-  test('what is said of a region holds for all that lies in it; of what may lie in it only bad news does', () => {
-    const said = (region: string, value: FlagEntry['value'], of: string | null): string | undefined =>
+  test('a regional entry applies to its subregions, and only an adverse entry applies to places that may lie in the region', () => {
+    const entered = (region: string, value: FlagEntry['value'], of: string | null): string | undefined =>
       flags([entry({ flag: 'nonReturnAdvisory', region, value })], '2026-03-01', of).flags['nonReturnAdvisory'];
-    expect([said('PH-14', 'yes', 'PH-LAS'), said('PH-LAS', 'yes', 'PH-14'), said('PH-13', 'yes', 'PH-LAS')]).toEqual(['yes', 'yes', 'no']);
-    expect([said('PH-14', 'yes', 'PH-14'), said('PH-14', 'unknown', 'PH-LAS')]).toEqual(['yes', 'unknown']);
+    expect([entered('PH-14', 'yes', 'PH-LAS'), entered('PH-LAS', 'yes', 'PH-14'), entered('PH-13', 'yes', 'PH-LAS')]).toEqual([
+      'yes',
+      'yes',
+      'no',
+    ]);
+    expect([entered('PH-14', 'yes', 'PH-14'), entered('PH-14', 'unknown', 'PH-LAS')]).toEqual(['yes', 'unknown']);
     const touched = (region: string, of: string) =>
       flags([entry({}), entry({ flag: 'regionAffected', value: 'no', region })], '2026-03-01', of);
     expect(touched('PH-14', 'PH-LAS').flags['regionAffected']).toBe('no');

@@ -11,24 +11,24 @@ import type { ProfileSnapshot } from './profile.js';
 import { insertIndicatorValues, lockProfiles, markedUnconfirmed, storeVersions, unmarkUnconfirmed } from './profile.queries.js';
 import type { NewIndicatorValue } from './profile.queries.js';
 import { ProfileService } from './profile.service.js';
-import { outlasts } from './region-override.js';
+import { loweringStillApplies } from './region-override.js';
 import { markOutdated, runningLowerings } from './region-override.queries.js';
 import { withWorsenings } from './worsening.js';
 
 export interface ProfileChange {
-  /** What changed: an import, an event, an analyst's entry. */
+  /** The kind of change, such as an import, an event or an analyst's entry. */
   readonly cause: string;
   readonly by: AccessContext;
 }
 
-/** Thrown to roll a rehearsal back; carries its result. */
-class Rehearsed extends Error {
+/** Thrown to roll back a dry run. It carries the run's result. */
+class DryRunRollback extends Error {
   constructor(readonly profiles: ReadonlyMap<string, ProfileSnapshot>) {
     super('the rehearsal is over');
   }
 }
 
-/** The one way to change profiles: by new versions, announced in the same commit. */
+/** The only way to change profiles. It stores new versions and announces them in the same commit. */
 @Injectable()
 export class ProfileChangeService {
   constructor(
@@ -40,12 +40,12 @@ export class ProfileChangeService {
   ) {}
 
   /**
-   * Makes new versions of the profiles whose content is different after `write`, and says so (`country-risk.changed`). Locked in order of
-   * code, so that two changes of one profile follow each other. The reviews they touch are found by their older version.
+   * Runs `write`, stores a new version of each profile that it changed, and publishes `country-risk.changed`. Profiles are locked in order
+   * of country code, so changes to one profile are serialised. Affected reviews are later found by their older profile version.
    */
   async change(tx: Tx, countries: readonly string[], change: ProfileChange, write: () => Promise<void>): Promise<string[]> {
     const at = this.clock.now();
-    const { locked, before, changed } = await this.written(tx, countries, write, at);
+    const { locked, before, changed } = await this.lockAndWrite(tx, countries, write, at);
     if (changed.length === 0) return [];
     const rulebook = await this.rulebooks.inForce(tx);
     const versions = changed.map((next) => {
@@ -84,23 +84,26 @@ export class ProfileChangeService {
     return versions.map(({ country }) => country);
   }
 
-  /** The profiles that `change` would make with this write, for a preview. The write is rolled back and no version is stored. */
-  async rehearse(countries: readonly string[], write: (tx: Tx) => Promise<void>): Promise<ReadonlyMap<string, ProfileSnapshot>> {
+  /** Returns the profiles that `change` would produce with this write, for a preview. The write is rolled back and no version is stored. */
+  async dryRun(countries: readonly string[], write: (tx: Tx) => Promise<void>): Promise<ReadonlyMap<string, ProfileSnapshot>> {
     try {
       return await this.transactions.run(SYSTEM, async (tx) => {
         const at = this.clock.now();
-        const { before, changed } = await this.written(tx, countries, () => write(tx), at);
+        const { before, changed } = await this.lockAndWrite(tx, countries, () => write(tx), at);
         const { destination } = (await this.rulebooks.inForce(tx)).content;
         const dated = changed.map((next) => withWorsenings(before.get(next.country ?? ''), next, destination, at.toISOString()));
-        throw new Rehearsed(new Map(dated.map((next) => [next.country ?? '', next])));
+        throw new DryRunRollback(new Map(dated.map((next) => [next.country ?? '', next])));
       });
     } catch (error) {
-      if (error instanceof Rehearsed) return error.profiles;
+      if (error instanceof DryRunRollback) return error.profiles;
       throw error;
     }
   }
 
-  /** Once after the upgrade: a version made while one analyst was enough still holds that word, and would until the next change. */
+  /**
+   * Removes unconfirmed entries from profiles, once after an upgrade. Versions made when one analyst was enough would otherwise keep them
+   * until the next change.
+   */
   async dropUnconfirmed(): Promise<void> {
     await this.transactions.run(SYSTEM, async (tx) => {
       const marked = await markedUnconfirmed(tx);
@@ -113,7 +116,7 @@ export class ProfileChangeService {
   }
 
   /** Locks the profiles, writes, and returns those whose content differs afterwards. */
-  private async written(
+  private async lockAndWrite(
     tx: Tx,
     countries: readonly string[],
     write: () => Promise<void>,
@@ -126,12 +129,15 @@ export class ProfileChangeService {
     const after = await this.profiles.compose(tx, [...locked.keys()], at);
     const changed = after.filter((next) => {
       const old = before.get(next.country ?? '');
-      return old === undefined || madeOf(old) !== madeOf(next);
+      return old === undefined || comparableContent(old) !== comparableContent(next);
     });
     return { locked, before, changed };
   }
 
-  /** For good: figures that come back to the level that was judged tell of another war than the analysts saw. */
+  /**
+   * Permanently marks lowering overrides that the new figures no longer support. If the figures later return to the same level, they
+   * describe a different conflict from the one that the analysts judged.
+   */
   private async outdateLowerings(tx: Tx, before: ReadonlyMap<string, ProfileSnapshot>, at: Date): Promise<void> {
     const lowerings = await runningLowerings(tx, [...before.keys()], dayOf(at));
     if (lowerings.length === 0) return;
@@ -139,7 +145,7 @@ export class ProfileChangeService {
     const newest = await this.profiles.valuesInUse(tx, [...new Set(lowerings.map(({ country }) => country))], at);
     const figuresOf = (country: string) =>
       [before.get(country)?.indicators ?? [], newest.filter((value) => value.country === country)] as const;
-    const outdated = lowerings.filter((lowering) => !outlasts(lowering, figuresOf(lowering.country), destination, dayOf(at)));
+    const outdated = lowerings.filter((lowering) => !loweringStillApplies(lowering, figuresOf(lowering.country), destination, dayOf(at)));
     await markOutdated(
       tx,
       outdated.map(({ overrideId }) => overrideId),
@@ -148,10 +154,14 @@ export class ProfileChangeService {
   }
 }
 
-/** Without what follows from earlier versions: that alone makes no new one. */
-const madeOf = ({ version: _version, worsened: _worsened, madeOn: _madeOn, ...entered }: ProfileSnapshot): string => canonicalJson(entered);
+/**
+ * Serialises a profile without the fields derived from earlier versions, because a change to only those fields does not justify a new
+ * version.
+ */
+const comparableContent = ({ version: _version, worsened: _worsened, madeOn: _madeOn, ...entered }: ProfileSnapshot): string =>
+  canonicalJson(entered);
 
-/** By name, as the audit log tells it: an indicator of a region as `D1-homicide@AL-11`. */
+/** Lists a profile's content by name, for the audit log. A regional indicator is named like `D1-homicide@AL-11`. */
 function contentOf({ indicators, flags, notes, overrides = [] }: ProfileSnapshot): Readonly<Record<string, unknown>> {
   const values = indicators.map(({ indicator, region, value }) => [region === null ? indicator : `${indicator}@${region}`, value] as const);
   return { ...Object.fromEntries(values), flags, notes, overrides };

@@ -7,7 +7,7 @@ import { DEMONSTRATION } from './invented-values.js';
 import type { DatedProfile } from './level-history.js';
 import type { FlagEntry, ProfileSnapshot, RegionNote } from './profile.js';
 
-/** Current version of each country asked for; a country without profile is not in it. */
+/** Returns the current profile version of each country. Countries without a profile are omitted. */
 export async function profileVersions(tx: Tx, countries: readonly string[] | null): Promise<Map<string, number>> {
   const rows = await tx.query<{ country: string; version: number }[]>(
     'SELECT country, version FROM country_profile WHERE $1::text[] IS NULL OR country = ANY($1)',
@@ -27,7 +27,7 @@ export async function snapshotsOf(
   );
 }
 
-/** Version that was current at an instant; undefined before the first. */
+/** Returns the version that was current at the given time, or undefined before the first version. */
 export async function versionAt(tx: Tx, country: string, at: Date): Promise<number | undefined> {
   const rows = await tx.query<{ version: number }[]>(
     'SELECT version FROM profile_version WHERE country = $1 AND changed_at <= $2 ORDER BY version DESC LIMIT 1',
@@ -36,8 +36,8 @@ export async function versionAt(tx: Tx, country: string, at: Date): Promise<numb
   return rows[0]?.version;
 }
 
-/** The last version of each of the latest days on which a profile was changed, in order of time. */
-export async function latestDays(tx: Tx, country: string, versions: number): Promise<DatedProfile[]> {
+/** Returns the last version of each recent day on which the profile changed, oldest first. */
+export async function latestDailyProfiles(tx: Tx, country: string, versions: number): Promise<DatedProfile[]> {
   const rows = await tx.query<{ day: string; snapshot: string }[]>(
     `SELECT DISTINCT ON (day) (v.changed_at AT TIME ZONE 'UTC')::date::text AS day, v.snapshot
        FROM (SELECT * FROM profile_version WHERE country = $1 ORDER BY version DESC LIMIT $2) v ORDER BY day, v.version DESC`,
@@ -46,10 +46,10 @@ export async function latestDays(tx: Tx, country: string, versions: number): Pro
   return rows.map(({ day, snapshot }) => ({ day, snapshot: JSON.parse(snapshot) as ProfileSnapshot }));
 }
 
-/** Locks the profiles in order of code, making those that are new; answers the versions as they are. */
+/** Locks the profiles in order of country code, creating any that are missing. Returns their current versions. */
 export async function lockProfiles(tx: Tx, countries: readonly string[], at: Date): Promise<Map<string, number>> {
   const sorted = [...new Set(countries)].sort();
-  // A profile starts at version 1 with nothing in it; whoever makes it raises it in the same transaction.
+  // A new profile starts empty at version 1. The caller fills it in the same transaction.
   await tx.query(
     `INSERT INTO country_profile (country, version, changed_at) SELECT country, 1, $2 FROM unnest($1::text[]) AS country ORDER BY country
      ON CONFLICT DO NOTHING`,
@@ -62,7 +62,10 @@ export async function lockProfiles(tx: Tx, countries: readonly string[], at: Dat
   return new Map(rows.map(({ country, version }) => [country, version]));
 }
 
-/** Per country, region and indicator the value of the newest reference period, of several the one recorded last. Real or invented, never both. */
+/**
+ * Returns the value with the newest reference period for each country, region and indicator. The one recorded last wins a tie. Returns
+ * either real or invented values, never both.
+ */
 export async function newestIndicators(
   tx: Tx,
   countries: readonly string[],
@@ -90,7 +93,7 @@ export async function newestIndicators(
   return values.map((value) => withExtension(value, extensions));
 }
 
-/** The longest first. */
+/** Returns the confirmed extensions, longest first. */
 async function confirmedExtensions(tx: Tx): Promise<ConfirmedExtension[]> {
   return tx.query(
     `SELECT publisher, edition, reference_end::text AS "referenceEnd", indicators, months, source,
@@ -100,9 +103,10 @@ async function confirmedExtensions(tx: Tx): Promise<ConfirmedExtension[]> {
 }
 
 /**
- * Entries that no act has ended. Besides, as ending the day before the act, crises that were over since then and what was said of the
- * regions they touched, or may have: an assessment made before one stays fallen (EV-01). What was begun and ended on one day was a
- * mistake. None that waits for a second analyst, and no word for a place that was withdrawn.
+ * Returns the flag entries that no user has ended, except those awaiting a second analyst. Also returns crises ended on or after `since`,
+ * and ended entries that marked a region as affected or possibly affected. Those ended entries count until the day before they were ended,
+ * so that assessments (EV-01) from before a crisis stay invalid. Omits entries begun and ended on the same day, which were mistakes, and
+ * withdrawn entries that marked a region as unaffected.
  */
 export async function flagEntries(
   tx: Tx,
@@ -124,7 +128,7 @@ export async function flagEntries(
   );
 }
 
-/** Notes not older than the longest they could be valid, and those against a place until a later one on it answers them. */
+/** Returns the notes that are recent enough to be valid, and older adverse notes that no later note on the same place has superseded. */
 export async function regionNotes(tx: Tx, countries: readonly string[], since: string): Promise<(RegionNote & { country: string })[]> {
   const rows = await tx.query<{ country: string; region: string | null; outcome: EvidenceRecord['outcome']; dated: string }[]>(
     `SELECT country, region, outcome, dated::text AS dated FROM standing_region_note n
@@ -140,7 +144,7 @@ export async function regionNotes(tx: Tx, countries: readonly string[], since: s
   }));
 }
 
-/** Countries whose profile an upgrade has marked: it may hold what counts only with a second analyst. */
+/** Returns the countries that an upgrade marked because their profile may hold entries that need a second analyst. */
 export async function markedUnconfirmed(tx: Tx): Promise<string[]> {
   const rows = await tx.query<{ country: string }[]>('SELECT country FROM country_profile WHERE may_hold_unconfirmed');
   return rows.map(({ country }) => country);

@@ -9,15 +9,15 @@ import { addedIndicators } from './added-indicator.queries.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
 import type { IndicatorValue } from './dimension-level.js';
 import { withGapsFilled } from './invented-values.js';
-import { KEPT_DAYS, readProfile, UNKNOWN_DESTINATION } from './profile.js';
+import { LOOKBACK_DAYS, readProfile, UNKNOWN_DESTINATION } from './profile.js';
 import type { DestinationReading, ProfileSnapshot } from './profile.js';
-import { standingOverrides } from './region-override.queries.js';
+import { activeOverrides } from './region-override.queries.js';
 import { flagEntries, newestIndicators, profileVersions, regionNotes, snapshotsOf, versionAt } from './profile.queries.js';
 
-const MOST_READINGS = 200;
+const MAX_CACHED_READINGS = 200;
 type CountryValue = IndicatorValue & { country: string };
 
-/** Profiles of destinations by version. Versions never change, so they are kept in memory once read. */
+/** Loads destination profiles by version. Versions never change, so they are cached in memory. */
 @Injectable()
 export class ProfileService {
   private readonly snapshots = new LRUCache<string, ProfileSnapshot>({ max: 2_000 });
@@ -25,20 +25,21 @@ export class ProfileService {
 
   constructor(
     private readonly rulebooks: RulebookService,
-    // The replay command has no service settings, and composes no profile.
+    // Absent in the replay command, which has no service settings and composes no profile.
     @Optional() private readonly config?: CountryRiskConfig,
   ) {}
 
-  /** Profiles committed now. A country nobody has entered anything for has the profile `unknown`, version 0. */
+  /** Returns the current committed profiles. A country without any data has the unknown profile, version 0. */
   async current(tx: Tx, countries: readonly string[]): Promise<Map<string, ProfileSnapshot>> {
     const versions = await profileVersions(tx, countries);
     return this.load(tx, versions);
   }
 
-  /** A profile as conditions see it on a day; worked out once for all returns to the same place. */
+  /** Reads a profile as of a day, for the rulebook's conditions. The result is cached for all returns to the same place. */
   reading(snapshot: ProfileSnapshot, rulebook: Rulebook, today: string, region: string | null): DestinationReading {
     let known = this.readings.get(snapshot);
-    if (known === undefined || known.size > MOST_READINGS) this.readings.set(snapshot, (known = new Map<string, DestinationReading>()));
+    if (known === undefined || known.size > MAX_CACHED_READINGS)
+      this.readings.set(snapshot, (known = new Map<string, DestinationReading>()));
     const key = `${rulebook.digest} ${today} ${region ?? ''}`;
     let reading = known.get(key);
     if (reading === undefined) known.set(key, (reading = readProfile(snapshot, rulebook.content.destination, today, region)));
@@ -57,7 +58,7 @@ export class ProfileService {
     return snapshot;
   }
 
-  /** The profile as it stood at an instant. */
+  /** Returns the profile as of the given time. */
   async at(tx: Tx, country: string, at: Date): Promise<ProfileSnapshot> {
     return this.version(tx, country, (await versionAt(tx, country, at)) ?? 0);
   }
@@ -67,7 +68,7 @@ export class ProfileService {
     return newestIndicators(tx, countries);
   }
 
-  /** The values that count at an instant. Invented ones count only in a demonstration. */
+  /** Returns the values in use at the given time. Invented values are used only in a demonstration. */
   async valuesInUse(tx: Tx, countries: readonly string[], at: Date): Promise<CountryValue[]> {
     const real = await this.realValues(tx, countries);
     if (this.config?.COUNTRY_RISK_DEMONSTRATION !== 'true') return real;
@@ -80,14 +81,14 @@ export class ProfileService {
     });
   }
 
-  /** What the profiles would be made of now, whatever version is stored. */
+  /** Composes the profiles from the current data, regardless of the stored versions. */
   async compose(tx: Tx, countries: readonly string[], at: Date): Promise<ProfileSnapshot[]> {
-    const since = addDays(dayOf(at), -KEPT_DAYS);
+    const since = addDays(dayOf(at), -LOOKBACK_DAYS);
     const indicators = await this.valuesInUse(tx, countries, at);
     const added = await addedIndicators(tx);
     const flags = await flagEntries(tx, countries, since);
     const notes = await regionNotes(tx, countries, since);
-    const overrides = await standingOverrides(tx, countries);
+    const overrides = await activeOverrides(tx, countries);
     const of = <T extends { country: string }>(rows: readonly T[], country: string): Omit<T, 'country'>[] =>
       rows
         .filter((row) => row.country === country)
@@ -102,7 +103,7 @@ export class ProfileService {
     }));
   }
 
-  /** Profiles of these very versions; one that is not stored is not in it. */
+  /** Loads exactly these profile versions. Versions that are not stored are omitted. */
   async load(tx: Tx, versions: ReadonlyMap<string, number>): Promise<Map<string, ProfileSnapshot>> {
     const found = new Map<string, ProfileSnapshot>();
     const missing: { country: string; version: number }[] = [];

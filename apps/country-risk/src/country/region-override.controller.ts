@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -13,12 +13,11 @@ import {
 } from './region-override.dto.js';
 import { RegionOverrideService } from './region-override.service.js';
 
-@ApiTags('countries')
 @Controller('api/countries/:code/region-overrides')
 export class RegionOverrideController {
   constructor(private readonly overrides: RegionOverrideService) {}
 
-  /** Those not ended, newest first, the unconfirmed among them. */
+  /** Lists the overrides that have not ended, including unconfirmed ones, newest first. */
   @Get()
   @Allows('country.read')
   @ApiOkResponse({ type: RegionOverrideListView })
@@ -27,7 +26,7 @@ export class RegionOverrideController {
     return { items: await this.overrides.list(code) };
   }
 
-  /** Raises a dimension of a region at once, or proposes to lower D1 by one step. Open returns it touches are reviewed again. */
+  /** Raises a dimension of a region at once, or proposes to lower D1 by one step. Affected open returns are reviewed again. */
   @Post()
   @Allows('country-event.record')
   @Idempotent()
@@ -37,7 +36,7 @@ export class RegionOverrideController {
     return this.overrides.enter(caller, code, entry);
   }
 
-  /** A second analyst agrees to lower D1: from then on it counts. */
+  /** Confirms the lowering of D1 as the second analyst, which puts it into effect. */
   @Post(':overrideId/confirmation')
   @HttpCode(200)
   @Allows('country-event.record')
@@ -52,7 +51,7 @@ export class RegionOverrideController {
     return this.overrides.confirm(caller, code, overrideId);
   }
 
-  /** Ends it, with the reason. One that raises counts until a second analyst has ended it too. */
+  /** Ends an override, with a reason. An override that raises a level stays in effect until a second analyst also ends it. */
   @Post(':overrideId/end')
   @HttpCode(200)
   @Allows('country-event.record')
@@ -68,7 +67,7 @@ export class RegionOverrideController {
     return this.overrides.end(caller, code, overrideId, reason);
   }
 
-  /** Drops the request to end it, one's own or another's: that takes two analysts anew. */
+  /** Cancels a pending end request by any analyst. Ending the override later needs two analysts again. */
   @Post(':overrideId/keeping')
   @HttpCode(200)
   @Allows('country-event.record')
@@ -80,6 +79,6 @@ export class RegionOverrideController {
     @Param('code') code: string,
     @Param('overrideId', UuidPipe) overrideId: string,
   ): Promise<RegionOverrideView> {
-    return this.overrides.keep(caller, code, overrideId);
+    return this.overrides.cancelEndRequest(caller, code, overrideId);
   }
 }

@@ -7,18 +7,18 @@ import type { KnownLevel } from '../rulebook/rulebook-content.js';
 
 const LEVELS = ['low', 'moderate', 'high', 'extreme'] as const;
 
-/** An analyst's judgement of a region: raising any dimension counts at once; lowering D1 waits for a second analyst. */
+/** An analyst's override of a region's level. Raising any dimension takes effect at once, and lowering D1 needs a second analyst. */
 export class RegionOverrideDto {
   @ApiProperty({ example: 'MX-YUC' }) @IsRegionCode() region!: string;
   @ApiProperty({ example: 'D1' }) @IsString() @Matches(/^D\d{1,2}$/) dimension!: string;
   @ApiProperty({ enum: ['raise', 'lower'] }) @IsIn(['raise', 'lower']) effect!: 'raise' | 'lower';
   @ApiProperty({ enum: LEVELS }) @IsIn(LEVELS) level!: KnownLevel;
   @ApiProperty() @IsString() @Length(3, 300) source!: string;
-  /** Favourable region note (EV-06) it rests on; needed to lower. */
+  /** The favourable regional assessment (EV-06) that supports the override. Required for lowering. */
   @ApiProperty({ required: false }) @IsOptional() @IsUUID() noteId?: string;
-  @ApiProperty({ example: '2026-03-01' }) @IsDay() from!: string;
-  /** Last day; lowering lasts 90 days at most, and that long unless said. */
-  @ApiProperty({ required: false }) @IsOptional() @IsDay() until?: string;
+  @ApiProperty({ format: 'date', example: '2026-03-01' }) @IsDay() from!: string;
+  /** The last day. For lowering, the default and maximum duration is 90 days. */
+  @ApiProperty({ format: 'date', required: false }) @IsOptional() @IsDay() until?: string;
 }
 export class RegionOverrideEndDto {
   @ApiProperty({ minLength: 10, maxLength: 500 }) @IsString() @IsReasons(10, 500) reason!: string;
@@ -37,7 +37,7 @@ export class EnteredOverrideView extends RegionOverrideView {
   timing!: Timing;
   @ApiProperty({ format: 'date' }) from!: string;
 }
-/** One that is not ended: what it says, and who stands behind it. */
+/** An override that has not ended, with the analysts who entered and confirmed it. */
 export class OpenOverrideView {
   @ApiProperty({ format: 'uuid' }) overrideId!: string;
   @ApiProperty({ example: 'MX-YUC' }) region!: string;
@@ -49,13 +49,13 @@ export class OpenOverrideView {
   @ApiProperty({ type: String, nullable: true }) until!: string | null;
   @ApiProperty() enteredBy!: string;
   @ApiProperty({ format: 'date-time' }) enteredAt!: Date;
-  /** Null for one that raises, which needs nobody else, and for one that lowers and still waits. */
+  /** Null for a raising override, which needs no confirmation, and for a lowering that is not yet confirmed. */
   @ApiProperty({ type: String, nullable: true }) confirmedBy!: string | null;
   @ApiProperty({
     description: 'true: confirming this lowering would have no effect, because it has expired or the figures or notes no longer support it',
   })
   isIdle!: boolean;
-  /** Who wants to end one that raises, and why: it counts until somebody else ends it too. */
+  /** The analyst who asked to end a raising override. It stays in effect until a second analyst agrees. */
   @ApiProperty({ type: String, nullable: true }) endAskedBy!: string | null;
   @ApiProperty({ type: String, nullable: true }) endAskedReason!: string | null;
 }

@@ -1,5 +1,5 @@
 import type { Tx } from '@safeguard/persistence';
-import { NO_END_ASKED, whileEndAsked } from './end-request.js';
+import { CLEAR_END_REQUEST, whileEndRequested } from './end-request.js';
 import type { RegionOverride } from './region-override.js';
 
 export interface StoredOverride extends RegionOverride {
@@ -11,9 +11,9 @@ export interface StoredOverride extends RegionOverride {
   readonly enteredPerson: string | null;
   readonly confirmedAt: Date | null;
   readonly confirmedBy: string | null;
-  /** Of one that lowers: its figures or its note are gone. */
+  /** True for a lowering override whose supporting figures or note no longer apply. */
   readonly hasFallen: boolean;
-  /** Who wants to end one that raises, which waits for somebody else to do it. */
+  /** The analyst who asked to end a raising override. A second analyst must complete the request. */
   readonly endAskedBy: string | null;
   readonly endAskedPerson: string | null;
   readonly endAskedReason: string | null;
@@ -22,26 +22,26 @@ export interface StoredOverride extends RegionOverride {
 }
 
 const CONTENT = `region, dimension, effect, level, source, from_day::text AS "from", until_day::text AS until`;
-/** One that lowers falls with the figures and with the note that it rests on. */
-const HAS_FALLEN = `(effect = 'lower' AND (outdated_at IS NOT NULL OR region_note_id NOT IN (SELECT n.region_note_id FROM standing_region_note n)))`;
-/** As of the moment in `$1`. */
+/** A lowering override becomes invalid together with the figures or the note that support it. */
+const IS_INVALIDATED = `(effect = 'lower' AND (outdated_at IS NOT NULL OR region_note_id NOT IN (SELECT n.region_note_id FROM standing_region_note n)))`;
+/** The columns of an override, as of the time in `$1`. */
 const COLUMNS = `region_override_id AS "overrideId", country, ${CONTENT}, region_note_id AS "noteId", entered_at AS "enteredAt", entered_by AS "enteredBy",
-  entered_person AS "enteredPerson", ${HAS_FALLEN} AS "hasFallen",
+  entered_person AS "enteredPerson", ${IS_INVALIDATED} AS "hasFallen",
   confirmed_at AS "confirmedAt", confirmed_by AS "confirmedBy",
-  ${whileEndAsked('$1', 'end_asked_by')} AS "endAskedBy", ${whileEndAsked('$1', 'end_asked_person')} AS "endAskedPerson",
-  ${whileEndAsked('$1', 'end_asked_reason')} AS "endAskedReason", ended_at AS "endedAt", end_reason AS "endReason"`;
-/** One that lowers counts once a second analyst has confirmed it. */
-const STANDS = `ended_at IS NULL AND (effect = 'raise' OR confirmed_at IS NOT NULL AND NOT ${HAS_FALLEN})`;
+  ${whileEndRequested('$1', 'end_asked_by')} AS "endAskedBy", ${whileEndRequested('$1', 'end_asked_person')} AS "endAskedPerson",
+  ${whileEndRequested('$1', 'end_asked_reason')} AS "endAskedReason", ended_at AS "endedAt", end_reason AS "endReason"`;
+/** A lowering override is active only once a second analyst has confirmed it. */
+const IS_ACTIVE = `ended_at IS NULL AND (effect = 'raise' OR confirmed_at IS NOT NULL AND NOT ${IS_INVALIDATED})`;
 
-/** Those that count, in force now, later, or before. */
-export async function standingOverrides(tx: Tx, countries: readonly string[]): Promise<(RegionOverride & { country: string })[]> {
+/** Returns the active overrides, whether their dates are past, current or future. */
+export async function activeOverrides(tx: Tx, countries: readonly string[]): Promise<(RegionOverride & { country: string })[]> {
   return tx.query(
-    `SELECT country, ${CONTENT} FROM region_override WHERE country = ANY($1) AND ${STANDS} ORDER BY country, entered_at, region_override_id`,
+    `SELECT country, ${CONTENT} FROM region_override WHERE country = ANY($1) AND ${IS_ACTIVE} ORDER BY country, entered_at, region_override_id`,
     [countries],
   );
 }
 
-/** Those that count or may come to, agreed to or not. */
+/** Returns the lowering overrides that are or may come into effect, confirmed or not. */
 export async function runningLowerings(
   tx: Tx,
   countries: readonly string[],
@@ -65,7 +65,7 @@ export async function openOverrides(tx: Tx, country: string, at: Date): Promise<
   );
 }
 
-/** @param country null: of all */
+/** @param country Null for all countries. */
 export async function unconfirmedLowerings(tx: Tx, country: string | null, at: Date): Promise<StoredOverride[]> {
   return tx.query(
     `SELECT ${COLUMNS} FROM region_override
@@ -103,7 +103,7 @@ export async function confirmOverride(tx: Tx, overrideId: string, by: string, at
   await tx.query('UPDATE region_override SET confirmed_at = $2, confirmed_by = $3 WHERE region_override_id = $1', [overrideId, at, by]);
 }
 
-export async function askForEnd(
+export async function requestOverrideEnd(
   tx: Tx,
   overrideId: string,
   reason: string,
@@ -117,7 +117,7 @@ export async function askForEnd(
 }
 
 export async function dropEndRequest(tx: Tx, overrideId: string): Promise<void> {
-  await tx.query(`UPDATE region_override SET ${NO_END_ASKED} WHERE region_override_id = $1`, [overrideId]);
+  await tx.query(`UPDATE region_override SET ${CLEAR_END_REQUEST} WHERE region_override_id = $1`, [overrideId]);
 }
 
 export async function endOverride(tx: Tx, overrideId: string, reason: string, by: string, at: Date): Promise<void> {
@@ -129,7 +129,7 @@ export async function endOverride(tx: Tx, overrideId: string, reason: string, by
   ]);
 }
 
-/** The day of that note (EV-06), if it counts, is favourable and on that region. */
+/** Returns the date of a regional assessment (EV-06) if it is active, favourable and about that region. */
 export async function favourableNoteDay(tx: Tx, noteId: string | null, country: string, region: string): Promise<string | undefined> {
   const rows = await tx.query<{ dated: string }[]>(
     `SELECT dated::text FROM standing_region_note WHERE region_note_id = $1 AND country = $2 AND region = $3 AND outcome = 'favourable'`,

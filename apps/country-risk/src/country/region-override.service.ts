@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { addDays, dayOf, whyNoRegionOf } from '@safeguard/contracts';
+import { addDays, dayOf, regionMismatchReason } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
@@ -12,7 +12,7 @@ import { lockProfiles, regionNotes } from './profile.queries.js';
 import { ProfileService } from './profile.service.js';
 import { isStepBelow, readRegion } from './region-override.js';
 import {
-  askForEnd,
+  requestOverrideEnd,
   confirmOverride,
   dropEndRequest,
   endOverride,
@@ -24,15 +24,18 @@ import {
 } from './region-override.queries.js';
 import type { StoredOverride } from './region-override.queries.js';
 import type { EnteredOverrideView, OpenOverrideView, RegionOverrideDto, RegionOverrideView } from './region-override.dto.js';
-import { requireSameAsker, SecondAnalystService } from './second-analyst.service.js';
+import { requireSameRequester, SecondAnalystService } from './second-analyst.service.js';
 
-/** Lowering: D1 only, one step, never below moderate, two analysts, EV-06, valid 90 days (docs/concepts/destinations.md). */
-const LOWERED = { dimension: 'D1', days: 90, noteDays: 60 };
+/**
+ * The limits on lowering (docs/concepts/destinations.md). Only D1 can be lowered, by one step, never below moderate, for 90 days. It takes
+ * two analysts and a regional assessment (EV-06).
+ */
+const LOWERING_LIMITS = { dimension: 'D1', days: 90, noteDays: 60 };
 
 type Lowering = Pick<StoredOverride, 'country' | 'region' | 'level' | 'from' | 'noteId'>;
 type FieldProblem = ConstructorParameters<typeof FieldProblems>[0][number];
 
-/** Judgements of analysts on a region, beside its own figures. */
+/** Manages analysts' overrides of the levels that a region's figures give. */
 @Injectable()
 export class RegionOverrideService {
   constructor(
@@ -40,7 +43,7 @@ export class RegionOverrideService {
     private readonly rulebooks: RulebookService,
     private readonly profiles: ProfileChangeService,
     private readonly versions: ProfileService,
-    private readonly second: SecondAnalystService,
+    private readonly secondAnalyst: SecondAnalystService,
     private readonly clock: Clock,
   ) {}
 
@@ -49,8 +52,8 @@ export class RegionOverrideService {
     return this.transactions.run(SYSTEM, async (tx) => this.viewsOf(tx, await openOverrides(tx, country, this.clock.now())));
   }
 
-  /** Countries with a lowering that would count if a second analyst agreed. */
-  async awaitingAgreement(tx: Tx, country: string | null): Promise<string[]> {
+  /** Returns the countries with a lowering override that would take effect if a second analyst confirmed it. */
+  async awaitingConfirmation(tx: Tx, country: string | null): Promise<string[]> {
     const lowerings = await this.viewsOf(tx, await unconfirmedLowerings(tx, country, this.clock.now()));
     return lowerings.filter(({ isIdle }) => !isIdle).map((lowering) => lowering.country);
   }
@@ -62,7 +65,7 @@ export class RegionOverrideService {
       const problems = await this.problemsOf(tx, country, entry, dayOf(at));
       if (problems.length > 0) throw new FieldProblems(problems);
       const { region, dimension, effect, level, source, noteId = null, from } = entry;
-      const until = entry.until ?? (effect === 'lower' ? addDays(from, LOWERED.days) : null);
+      const until = entry.until ?? (effect === 'lower' ? addDays(from, LOWERING_LIMITS.days) : null);
       const overrideId = newId();
       await this.profiles.change(tx, [country], { cause: 'region-override', by: caller }, () =>
         insertOverride(tx, { overrideId, country, region, dimension, effect, level, source, noteId, from, until }, caller, at),
@@ -74,13 +77,13 @@ export class RegionOverrideService {
     });
   }
 
-  /** The second analyst's agreement: from now on it counts. */
+  /** Records the second analyst's confirmation, which puts the override into effect. */
   async confirm(caller: Caller, code: string, overrideId: string): Promise<RegionOverrideView> {
     const country = countryCode(code);
-    const proposed = await this.transactions.run(caller, (tx) => this.awaited(tx, country, overrideId));
-    await this.second.require({ userId: proposed.enteredBy, person: proposed.enteredPerson }, caller);
+    const proposed = await this.transactions.run(caller, (tx) => this.requireUnconfirmed(tx, country, overrideId));
+    await this.secondAnalyst.require({ userId: proposed.enteredBy, person: proposed.enteredPerson }, caller);
     return this.transactions.answer(caller, async (tx) => {
-      const override = await this.awaited(tx, country, overrideId);
+      const override = await this.requireUnconfirmed(tx, country, overrideId);
       const today = dayOf(this.clock.now());
       if (override.until !== null && override.until < today)
         throw new Problem('lowering-outdated', 409, 'The override has expired. End it and enter a new one.');
@@ -99,19 +102,21 @@ export class RegionOverrideService {
     });
   }
 
-  /** To end one that raises is to lower the region: the first analyst asks for it, the second does it. */
+  /** Ends an override. Ending a raising override lowers the region, so one analyst requests it and a second completes it. */
   async end(caller: Caller, code: string, overrideId: string, reason: string): Promise<RegionOverrideView> {
     const country = countryCode(code);
     const at = this.clock.now();
-    const { effect, endAskedBy, endAskedPerson } = await this.transactions.run(caller, (tx) => this.open(tx, country, overrideId, at));
+    const { effect, endAskedBy, endAskedPerson } = await this.transactions.run(caller, (tx) =>
+      this.lockOverride(tx, country, overrideId, at),
+    );
     const isFirst = effect === 'raise' && endAskedBy === null;
-    if (effect === 'raise' && endAskedBy !== null) await this.second.require({ userId: endAskedBy, person: endAskedPerson }, caller);
+    if (effect === 'raise' && endAskedBy !== null) await this.secondAnalyst.require({ userId: endAskedBy, person: endAskedPerson }, caller);
     return this.transactions.answer(caller, async (tx) => {
-      const { until, ...now } = await this.open(tx, country, overrideId, at);
-      requireSameAsker(endAskedBy, now.endAskedBy);
+      const { until, ...now } = await this.lockOverride(tx, country, overrideId, at);
+      requireSameRequester(endAskedBy, now.endAskedBy);
       if (isFirst) {
-        // Of two who ask at once the earlier stays the first.
-        if (now.endAskedBy === null) await askForEnd(tx, overrideId, reason, caller, at);
+        // If two analysts ask at the same time, the earlier request is kept.
+        if (now.endAskedBy === null) await requestOverrideEnd(tx, overrideId, reason, caller, at);
         await this.record(tx, caller, 'region-override.ask-end', country, { overrideId });
         return { overrideId, stands: true, until };
       }
@@ -123,11 +128,11 @@ export class RegionOverrideService {
     });
   }
 
-  /** One analyst is enough to leave a region raised. */
-  async keep(caller: Caller, code: string, overrideId: string): Promise<RegionOverrideView> {
+  /** Cancels an end request. One analyst is enough to keep a region raised. */
+  async cancelEndRequest(caller: Caller, code: string, overrideId: string): Promise<RegionOverrideView> {
     const country = countryCode(code);
     return this.transactions.answer(caller, async (tx) => {
-      const { effect, confirmedAt, hasFallen, until } = await this.open(tx, country, overrideId, this.clock.now());
+      const { effect, confirmedAt, hasFallen, until } = await this.lockOverride(tx, country, overrideId, this.clock.now());
       await dropEndRequest(tx, overrideId);
       await this.record(tx, caller, 'region-override.keep', country, { overrideId });
       return { overrideId, stands: effect === 'raise' || (confirmedAt !== null && !hasFallen), until };
@@ -144,16 +149,19 @@ export class RegionOverrideService {
     });
   }
 
-  /** One that does not count before it is confirmed. */
-  private async awaited(tx: Tx, country: string, overrideId: string): Promise<StoredOverride> {
-    const override = await this.open(tx, country, overrideId, this.clock.now());
+  /** Loads an override that still awaits its confirmation. */
+  private async requireUnconfirmed(tx: Tx, country: string, overrideId: string): Promise<StoredOverride> {
+    const override = await this.lockOverride(tx, country, overrideId, this.clock.now());
     if (override.effect === 'raise' || override.confirmedAt !== null)
       throw new Problem('override-stands', 409, 'This override is already in force.');
     return override;
   }
 
-  /** Under the profile's lock: acts on one follow each other, and the figures and notes that would outdate it. */
-  private async open(tx: Tx, country: string, overrideId: string, at: Date): Promise<StoredOverride> {
+  /**
+   * Loads an override that has not ended, under the profile lock. The lock serialises actions on it with the figures and notes that could
+   * invalidate it.
+   */
+  private async lockOverride(tx: Tx, country: string, overrideId: string, at: Date): Promise<StoredOverride> {
     await lockProfiles(tx, [country], at);
     const override = await overrideById(tx, country, overrideId, at);
     if (override === undefined) throw new Problem('not-found', 404, 'There is no such override of this country.');
@@ -168,7 +176,7 @@ export class RegionOverrideService {
     };
     const { dimensions } = (await this.rulebooks.inForce(tx)).content.destination;
     const { region, dimension, effect, level, noteId, from, until } = entry;
-    const detail = whyNoRegionOf(country, region);
+    const detail = regionMismatchReason(country, region);
     if (detail !== null) problems.push({ pointer: '#/region', rule: 'region', detail });
     check(
       'dimension',
@@ -178,22 +186,27 @@ export class RegionOverrideService {
     );
     check('until', 'day', until === undefined || until >= from, 'must not be before from');
     if (effect === 'raise') return problems;
-    check('dimension', 'lowering', dimension === LOWERED.dimension, `only ${LOWERED.dimension} may be lowered`);
+    check('dimension', 'lowering', dimension === LOWERING_LIMITS.dimension, `only ${LOWERING_LIMITS.dimension} may be lowered`);
     check('level', 'lowering', level !== 'low' && level !== 'extreme', 'may be lowered to high or moderate, never below');
     check('from', 'day', from >= today, 'must not be in the past');
-    check('until', 'lowering', until === undefined || until <= addDays(from, LOWERED.days), `must be within ${String(LOWERED.days)} days`);
+    check(
+      'until',
+      'lowering',
+      until === undefined || until <= addDays(from, LOWERING_LIMITS.days),
+      `must be within ${String(LOWERING_LIMITS.days)} days`,
+    );
     const { isOneStep, hasNote } = await this.groundsOf(tx, { country, region, level, from, noteId: noteId ?? null }, today);
     check('level', 'lowering', isOneStep, 'must be one level below the level that the indicators give the region');
     check(
       'noteId',
       'evidence',
       hasNote,
-      `must name a confirmed, favourable region note (EV-06) on that region of the ${String(LOWERED.noteDays)} days before from, with none against it since`,
+      `must name a confirmed, favourable region note (EV-06) on that region of the ${String(LOWERING_LIMITS.noteDays)} days before from, with none against it since`,
     );
     return problems;
   }
 
-  /** What a lowering rests on, when it is entered and again when it is agreed to. */
+  /** Checks the figures and the note that support a lowering. This runs on entry and again on confirmation. */
   private async groundsOf(
     tx: Tx,
     { country, region, level, from, noteId }: Lowering,
@@ -202,10 +215,10 @@ export class RegionOverrideService {
     const { destination } = (await this.rulebooks.inForce(tx)).content;
     const figures = readRegion(await this.versions.valuesInUse(tx, [country], this.clock.now()), [], destination, today, region);
     const dated = await favourableNoteDay(tx, noteId, country, region);
-    // Counted from the first day of the lowering: one note would else carry it for years, a quarter at a time.
-    const isRecent = dated !== undefined && dated >= addDays(from, -LOWERED.noteDays);
+    // The note's age is counted from the lowering's first day. Otherwise one note could support successive lowerings for years.
+    const isRecent = dated !== undefined && dated >= addDays(from, -LOWERING_LIMITS.noteDays);
     return {
-      isOneStep: figures.some((read) => read.code === LOWERED.dimension && isStepBelow(level, read.level)),
+      isOneStep: figures.some((read) => read.code === LOWERING_LIMITS.dimension && isStepBelow(level, read.level)),
       hasNote: isRecent && !isWarnedSince(await regionNotes(tx, [country], dated), region, dated),
     };
   }

@@ -23,7 +23,7 @@ import type { IndicatorValue } from './dimension-level.js';
 import { readProfile } from './profile.js';
 import type { RegionNote } from './profile.js';
 import { ProfileService } from './profile.service.js';
-import { outlasts, readRegion } from './region-override.js';
+import { loweringStillApplies, readRegion } from './region-override.js';
 import type { RegionOverride } from './region-override.js';
 
 const rulebook = loadRulebook();
@@ -58,7 +58,7 @@ const d1 = (values: readonly IndicatorValue[], overrides: readonly RegionOverrid
 const MEXICO = [value('ucdp-deaths', 13_877), value('ucdp-deaths-per-million', 109), value('wgi-political-stability', 22)];
 
 describe('region overrides', () => {
-  test('D1 of a region is its own figure where there is a fresh one, without a population the worse level stands', () => {
+  test('a region’s D1 uses the fresh regional figure, and takes the worse level if the population is unknown', () => {
     const regional = [...MEXICO, value('ucdp-deaths', 12, 'MX-YUC'), value('ucdp-deaths', 1_400, 'MX-GUA')];
     expect([d1(regional, [], 'MX-YUC'), d1(regional, [], 'MX-GUA'), d1(regional, [], 'MX-SON'), d1(regional, [], null)]).toEqual([
       'low',
@@ -69,7 +69,7 @@ describe('region overrides', () => {
     expect(d1([...MEXICO, value('ucdp-deaths', 12, 'MX-YUC', '2022-12-31')], [], 'MX-YUC')).toBe('extreme');
   });
 
-  test('a figure of the year before does not make a war milder, and a region that was worse then stays so', () => {
+  test("last year's figure does not soften a war, and a region that was worse then stays worse", () => {
     const before = (indicator: string, amount: number, region: string | null = null) => value(indicator, amount, region, '2024-12-31');
     const war = value('ucdp-deaths', 13_877);
     expect(d1([war, before('ucdp-deaths', 0, 'MX-YUC')], [], 'MX-YUC')).toBe('extreme');
@@ -77,7 +77,7 @@ describe('region overrides', () => {
     expect(d1([value('ucdp-deaths', 3), before('ucdp-deaths', 300, 'MX-GUA')], [], 'MX-GUA')).toBe('high');
   });
 
-  test('nor does a rate or a region that was counted before a correction of the same year; released rulebooks read as they did', () => {
+  test('a rate or regional count from before a correction does not lower a war’s level, except under released rulebooks', () => {
     const corrected = { ...value('ucdp-deaths', 13_877), importId: 'j' };
     const rate = value('ucdp-deaths-per-million', 0.2);
     const values = [corrected, rate, { ...value('ucdp-deaths', 0, 'MX-YUC'), countryThen: 26 }];
@@ -94,12 +94,12 @@ describe('region overrides', () => {
     ]);
   });
 
-  test('a region of an otherwise quiet country that has more than the country says counts for the country when the region is unknown', () => {
+  test('a region with a worse level than its peaceful country sets the level when the region of return is unknown', () => {
     const quiet = [value('ucdp-deaths', 3), value('ucdp-deaths', 300, 'MX-GUA')];
     expect([d1(quiet, [], 'MX-GUA'), d1(quiet, [], null), d1(quiet, [], 'MX-YUC')]).toEqual(['high', 'high', 'low']);
   });
 
-  test('what is said of a region counts in all that lies in it, and in what it lies in; lowered is only the region that was judged', () => {
+  test('regional data applies to contained and containing regions, but lowering applies only to the named region', () => {
     const quiet = [value('ucdp-deaths', 3)];
     const raised = [override('raise', 'high', { region: 'PH-14' })];
     expect([d1(quiet, raised, 'PH-LAS'), d1(quiet, raised, 'PH-13')]).toEqual(['high', 'low']);
@@ -126,13 +126,20 @@ describe('region overrides', () => {
     ['raised where the region is unknown', 3, [override('raise', 'high')], null, TODAY, 'high'],
     ['raising never lowers', 1_500, [override('raise', 'moderate')], 'MX-YUC', TODAY, 'extreme'],
     ['raising an unknown level to less than extreme leaves it unknown', null, [override('raise', 'high')], 'MX-YUC', TODAY, 'unknown'],
-    ['raising stands against lowering', 1_500, [override('lower', 'high'), override('raise', 'extreme')], 'MX-YUC', TODAY, 'extreme'],
+    [
+      'a raising override prevails over a lowering one',
+      1_500,
+      [override('lower', 'high'), override('raise', 'extreme')],
+      'MX-YUC',
+      TODAY,
+      'extreme',
+    ],
   ])('%s', (_, deaths, overrides, region, today, expected) => {
     const values = deaths === null ? [] : [value('ucdp-deaths', deaths)];
     expect(d1(values, overrides, region, today)).toBe(expected);
   });
 
-  test('law: no set of overrides lowers anything but D1, nor that by more than a step or below moderate', () => {
+  test('property: overrides lower only D1, by at most one step and never below moderate', () => {
     const LEVELS: readonly KnownLevel[] = ['low', 'moderate', 'high', 'extreme'];
     const overrides = fc.array(
       fc.record({
@@ -161,7 +168,7 @@ describe('region overrides', () => {
   });
 });
 
-describe('a lowering that fell', () => {
+describe('an invalidated lowering', () => {
   const older = { ...rules, reassuresNarrowly: false };
   const note = (region: string | null, outcome: 'favourable' | 'adverse', validFrom: string): RegionNote => ({
     region,
@@ -180,23 +187,26 @@ describe('a lowering that fell', () => {
     note(null, 'favourable', '2026-01-20'),
   ];
 
-  test('with a warning of the country rises by a note on the region only', () => {
+  test('after a country-wide warning, is restored only by a note on the region', () => {
     expect([read('high', answered), read('high', [...answered, note('MX-YUC', 'favourable', '2026-01-21')])]).toEqual(['extreme', 'high']);
   });
 
-  test('is read by an older rulebook as it was then', () => {
+  test('still applies under an older rulebook', () => {
     expect([read('high', answered, older), read('moderate', [], older)]).toEqual(['high', 'high']);
   });
 });
 
-test('a lowering falls with a growing count that is extreme in its region alone', () => {
+test('a lowering is invalidated by a growing count that is extreme only in its region', () => {
   const figures = (deaths: number) => [
     value('ucdp-deaths', deaths),
     value('ucdp-deaths-per-million', 5),
     { ...value('ucdp-deaths', 900, 'MX-YUC'), countryThen: 2000 },
   ];
   const lowering = override('lower', 'high', { region: 'MX-YUC' });
-  expect([2200, 9000].map((deaths) => outlasts(lowering, [figures(2200), figures(deaths)], rules, TODAY))).toEqual([true, false]);
+  expect([2200, 9000].map((deaths) => loweringStillApplies(lowering, [figures(2200), figures(deaths)], rules, TODAY))).toEqual([
+    true,
+    false,
+  ]);
 });
 
 describe('over HTTP', () => {
@@ -244,7 +254,7 @@ describe('over HTTP', () => {
         .set(await as('ana.analyst'))
     ).body.dimensions[0].level;
 
-  test('lowering takes a favourable note on the region, a second analyst, and ends by itself; raising counts at once, until two end it', async () => {
+  test('lowering needs a favourable note and a second analyst and expires; raising applies at once until two analysts end it', async () => {
     const deaths = {
       indicator: 'ucdp-deaths',
       value: '5000',
@@ -275,7 +285,7 @@ describe('over HTTP', () => {
       noteId,
     };
     expect((await post('region-overrides', lower)).body.errors).toMatchObject([{ pointer: '#/noteId' }]);
-    // While intake, which knows who is behind accounts, does not answer, nobody is taken for a second person.
+    // Intake knows which accounts are linked. While it does not answer, no account is accepted as a second person.
     expect((await agree(noteId)).status).toBe(503);
     await probe.answerFor('intake', { same: false });
     await until(async () => (await agree(noteId)).status === 200);
@@ -327,7 +337,7 @@ describe('over HTTP', () => {
     expect((await post(end, { reason }, second)).body).toMatchObject({ stands: false });
     expect((await post(end, { reason }, second)).body.type).toBe('/problems/already-ended');
     expect(await levelOf('?region=MX-YUC')).toBe('high');
-    // What lowers makes a region more dangerous when it ends: one analyst is enough.
+    // Ending a lowering raises the region's level, so one analyst is enough.
     expect((await post(confirmation.replace('confirmation', 'end'), { reason })).body).toMatchObject({ stands: false });
     expect(await levelOf('?region=MX-YUC')).toBe('extreme');
   });
@@ -336,7 +346,7 @@ describe('over HTTP', () => {
     ['past', { from: '2025-02-01', until: '2025-03-01' }],
     ['current', { from: '2026-02-02' }],
     ['ahead', { from: '2027-02-01' }],
-  ])('who raises a region is told whether that is in force, as with last year in its date it is not: %s', async (timing, days) => {
+  ])('the response to raising a region says whether the override is in force: %s', async (timing, days) => {
     clock.set('2026-02-01T00:00:00Z');
     const { body } = await request(app.getHttpServer())
       .post('/api/countries/CL/region-overrides')
@@ -345,7 +355,7 @@ describe('over HTTP', () => {
     expect(body).toMatchObject({ timing, ...days });
   });
 
-  test('a standing warning comes before what is over or a no, and every event is on some page', async () => {
+  test('lists active warnings before past events and entries with the value "no", and pages through every event', async () => {
     await app.get(Transactions).run(SYSTEM, (tx) =>
       tx.query(
         `INSERT INTO flag_entry (flag_entry_id, country, flag, value, source, from_day, until_day, recorded_at, recorded_by)
@@ -368,7 +378,7 @@ describe('over HTTP', () => {
     expect((await page('none')).type).toBe('/problems/bad-cursor');
   });
 
-  test('a crisis counts until two analysts have ended it, also in the database; a no is ended by one', async () => {
+  test('ending a crisis needs two analysts, also in the database, but one analyst can end an entry with the value "no"', async () => {
     const events = async (path: string, body: object, user: DemoUserName = 'ana.analyst') =>
       (
         await request(app.getHttpServer())
@@ -383,8 +393,8 @@ describe('over HTTP', () => {
           .set(await as(second))
       ).body;
     const crisis = async () => (await get('/api/countries/PE')).flagValues.crisisEvent;
-    const said = { country: 'PE', flag: 'crisisEvent', source: 'invented', from: '2026-01-30' };
-    const end = `/${String((await events('', { ...said, value: 'yes' })).eventId)}/end`;
+    const input = { country: 'PE', flag: 'crisisEvent', source: 'invented', from: '2026-01-30' };
+    const end = `/${String((await events('', { ...input, value: 'yes' })).eventId)}/end`;
     const reason = 'The fighting has ended.';
     const first = await events(end, { reason });
     expect([await crisis(), first.stands]).toEqual(['yes', true]);
@@ -395,7 +405,7 @@ describe('over HTTP', () => {
     await probe.answerFor('intake', { same: false });
     expect(await events(end, { reason }, second)).toMatchObject({ stands: false });
     expect(await crisis()).not.toBe('yes');
-    const calm = await events('', { ...said, value: 'no' });
+    const calm = await events('', { ...input, value: 'no' });
     expect(await events(`/${String(calm.eventId)}/end`, { reason })).toMatchObject({ stands: false });
   });
 
@@ -415,8 +425,8 @@ describe('over HTTP', () => {
       late: `INSERT INTO region_note_retraction (region_note_id, retracted_at, retracted_by, reason) VALUES ($1, $2, 'other', 'Invented for this test.')`,
     },
   ])(
-    'a request for an end is dropped by any analyst, and lapses after 72 hours, also in the database: $path',
-    async ({ path, id, act, said, late }) => {
+    'any analyst can cancel an end request, and it expires after 72 hours, also in the database: $path',
+    async ({ path, id, act, said: input, late }) => {
       const send = async (to: string, body: object, user: DemoUserName) =>
         (
           await request(app.getHttpServer())
@@ -430,7 +440,7 @@ describe('over HTTP', () => {
             .get(`/api/${from}`)
             .set(await as(second))
         ).body;
-      const made = String((await send(path, { ...said, source: 'invented' }, second))[id]);
+      const made = String((await send(path, { ...input, source: 'invented' }, second))[id]);
       const reason = 'The fighting has ended.';
       const end = (user: DemoUserName) => send(`${path}/${made}/${act}`, { reason }, user);
       const shown = async () => [
@@ -466,7 +476,7 @@ describe('over HTTP', () => {
     },
   );
 
-  test('a warning of a region is shown until a later note on that region answers it, however old it is', async () => {
+  test('a regional warning is shown, however old, until a later note on that region supersedes it', async () => {
     const noted = async (note: object): Promise<unknown> => {
       const { noteId, stands } = (await post('region-notes', { summary: 'Invented for this test.', source: 'invented', ...note })).body;
       if (stands !== true) expect((await agree(noteId)).status).toBe(200);
@@ -481,7 +491,7 @@ describe('over HTTP', () => {
     expect(await noted({ region: 'MX-GUA', outcome: 'favourable', dated: '2025-02-01' })).toEqual([]);
   });
 
-  test('a warning of a whole country stands likewise', async () => {
+  test('a country-wide warning is shown until a later note supersedes it', async () => {
     const noted = async (outcome: string, dated: string): Promise<unknown> => {
       const analyst = await as('ana.analyst');
       const note = { outcome, dated, summary: 'Invented for this test.', source: 'invented' };
@@ -497,7 +507,7 @@ describe('over HTTP', () => {
     expect(await noted('favourable', '2025-01-11')).toEqual([[], 'no']);
   });
 
-  test('a version says on which day a place became worse, and later ones keep that', async () => {
+  test('a profile version records the day on which a place worsened, and later versions keep it', async () => {
     const enter = async (path: string, body: object) =>
       request(app.getHttpServer())
         .post(`/api/countries/CO/${path}`)
@@ -513,7 +523,7 @@ describe('over HTTP', () => {
       ...{ referencePeriod: '2025', referenceEnd: '2025-12-31', licence: 'CC BY 4.0', source: 'https://ucdp.uu.se' },
     });
     expect(await worseSince()).toEqual([undefined, undefined, undefined]);
-    // Dated back, so that only the version can tell when it became known.
+    // The override is backdated, so that only the profile version shows when it became known.
     await enter('region-overrides', {
       region: 'CO-ANT',
       dimension: 'D1',
@@ -536,7 +546,7 @@ describe('over HTTP', () => {
   const retract = (noteId: string, user?: DemoUserName) =>
     post(`region-notes/${noteId}/retraction`, { reason: 'It was meant for another region.' }, user);
 
-  test("a warning may bear tomorrow's date, as it does east of Greenwich, and counts at once; a favourable note may not", async () => {
+  test('a warning may be dated tomorrow (for eastern time zones) and applies at once, but a favourable note may not be', async () => {
     const noted = async (outcome: string, days: number) => (await noteOn('MX-TLA', outcome, addDays(dayOf(clock.now()), days))).status;
     expect([await noted('favourable', 1), await noted('adverse', 2), await noted('adverse', 1)]).toEqual([422, 422, 201]);
     const { body } = await request(app.getHttpServer())
@@ -545,7 +555,7 @@ describe('over HTTP', () => {
     expect(body.flagValues.placeWarned).toBe('yes');
   });
 
-  test('a warning is not taken with a date at which it counts as answered; a note that was a mistake is read and taken back', async () => {
+  test('rejects a warning that is already superseded, and lets analysts list and retract a mistaken note', async () => {
     const get = async (path: string, user: 'ana.analyst' | 'olga.officer' = 'ana.analyst') =>
       request(app.getHttpServer())
         .get(`/api/countries/MX${path}`)
@@ -569,7 +579,7 @@ describe('over HTTP', () => {
     expect((await get('/region-notes')).body.items).not.toContainEqual(expect.objectContaining({ noteId: warning.noteId }));
   });
 
-  test('a warning counts until two analysts have taken it back, also in the database', async () => {
+  test('a warning applies until two analysts have retracted it, also in the database', async () => {
     const { noteId } = (await noteOn('MX-TAB', 'adverse', TODAY)).body;
     const alone = `INSERT INTO region_note_retraction SELECT region_note_id, 'x', now(), recorded_by FROM region_note WHERE region = 'MX-TAB'`;
     const byStatement = () => app.get(Transactions).run(SYSTEM, (tx) => tx.query(alone));
@@ -583,7 +593,7 @@ describe('over HTTP', () => {
     expect((await retract(noteId, second)).body.stands).toBe(false);
   });
 
-  test('what lowers a region falls with a later warning of it, and with the note that it rests on', async () => {
+  test('a lowering is invalidated by a later warning for the region, or by the retraction of its note', async () => {
     const { noteId } = (await noteOn('MX-CAM', 'favourable', '2026-01-20')).body;
     await agree(noteId);
     const lower = { region: 'MX-CAM', dimension: 'D1', effect: 'lower', level: 'high', source: 'field visit', from: '2026-02-01', noteId };
@@ -625,9 +635,9 @@ describe('over HTTP', () => {
     ['ahead', { country: 'CL', from: '2026-02-02', value: 'no' }],
     ['current', { country: 'AR', from: '2026-02-05' }],
     ['current', { country: 'UY', from: '2026-01-02', until: TODAY }],
-  ])('whoever enters an event is told that it is %s, as the profile reads it: %j', async (timing, said) => {
-    expect((await enterEvent({ ...said, region: undefined })).body).toMatchObject({ timing, from: said.from });
-    expect((await listed(`/api/countries/${said.country}`)).flagValues.crisisEvent).toBe(timing === 'current' ? 'yes' : 'unknown');
+  ])('the response to entering an event gives its timing as %s, matching the profile: %j', async (timing, input) => {
+    expect((await enterEvent({ ...input, region: undefined })).body).toMatchObject({ timing, from: input.from });
+    expect((await listed(`/api/countries/${input.country}`)).flagValues.crisisEvent).toBe(timing === 'current' ? 'yes' : 'unknown');
   });
 
   const reading = async (country: string, region: string | null, day = TODAY) => {
@@ -641,10 +651,10 @@ describe('over HTTP', () => {
       .send(act === 'end' ? { reason: 'The report was wrong.' } : {})
       .expect(200);
 
-  test('that a past crisis spared a place counts no more once it is withdrawn', async () => {
-    const said = { country: 'PY', region: undefined, from: '2026-01-02' };
-    await enterEvent({ ...said, until: '2026-01-10' });
-    const { eventId } = (await enterEvent({ ...said, flag: 'regionAffected', value: 'no' })).body;
+  test('an entry that a place was unaffected by a past crisis no longer counts once it is withdrawn', async () => {
+    const input = { country: 'PY', region: undefined, from: '2026-01-02' };
+    await enterEvent({ ...input, until: '2026-01-10' });
+    const { eventId } = (await enterEvent({ ...input, flag: 'regionAffected', value: 'no' })).body;
     await actOn(eventId, 'confirmation');
     expect((await reading('PY', null)).crisisSince).toBeNull();
     await actOn(eventId, 'end');
@@ -654,26 +664,26 @@ describe('over HTTP', () => {
   test.each([
     ['after the crisis revives no assessment', 'EC', '2026-01-10', '2026-01-02'],
     ['while the crisis lasts is answered', 'SR', TODAY, null],
-  ])('a doubt that is ended %s', async (_, country, last, since) => {
-    const said = { country, region: undefined, from: '2026-01-02' };
-    await enterEvent({ ...said, until: last });
-    const { eventId } = (await enterEvent({ ...said, flag: 'regionAffected', value: 'unknown' })).body;
-    await actOn((await enterEvent({ ...said, flag: 'regionAffected', value: 'no' })).body.eventId, 'confirmation');
+  ])('an unverified entry that is ended %s', async (_, country, last, since) => {
+    const input = { country, region: undefined, from: '2026-01-02' };
+    await enterEvent({ ...input, until: last });
+    const { eventId } = (await enterEvent({ ...input, flag: 'regionAffected', value: 'unknown' })).body;
+    await actOn((await enterEvent({ ...input, flag: 'regionAffected', value: 'no' })).body.eventId, 'confirmation');
     await actOn(eventId, 'end', 'ana.analyst');
     await actOn(eventId, 'end');
     expect((await reading(country, null, '2026-02-02')).crisisSince).toBe(since);
   });
 
-  test('a crisis that reaches a place later overtakes assessments as of that day, and so does its second wave', async () => {
-    const said = { country: 'GY', region: undefined, from: '2026-01-02' };
-    await enterEvent(said);
+  test('a crisis that reaches a place later, or reaches it again, invalidates assessments as of that day', async () => {
+    const input = { country: 'GY', region: undefined, from: '2026-01-02' };
+    await enterEvent(input);
     for (const from of ['2026-01-10', '2026-01-20']) {
-      await enterEvent({ ...said, flag: 'regionAffected', from, until: addDays(from, 2) });
+      await enterEvent({ ...input, flag: 'regionAffected', from, until: addDays(from, 2) });
       expect((await reading('GY', null)).crisisSince).toBe(from);
     }
   });
 
-  test('a senior note of the morning does not answer a second advisory of the afternoon', async () => {
+  test('a senior officer’s note from the morning does not cover a second advisory entered that afternoon', async () => {
     const note = { kind: 'EV-34', outcome: 'favourable', basis: 'issued', issuerRole: 'senior-officer', safeguards: ['SG-13'] } as const;
     const evidence = [{ ...note, validFrom: TODAY, validUntil: null, writtenAt: `${TODAY}T09:00:00.000Z` }];
     const file = { facts: {}, evidence, persons: [], travelWindow: null };
@@ -693,8 +703,16 @@ describe('over HTTP', () => {
       ...{ indicator: 'ucdp-deaths', value: String(deaths), publisher: 'UCDP GED', edition: 'GED 26.1' },
       ...{ referencePeriod: 'a year', referenceEnd, licence: 'CC BY 4.0', source: 'https://ucdp.uu.se' },
     });
+  /** A figure that lowers a level waits until a second analyst applies it. */
+  const applyAsSecond = async (importId: string) =>
+    (
+      await request(app.getHttpServer())
+        .post(`/api/indicator-imports/${importId}/application`)
+        .set(await as(second))
+        .send({})
+    ).body;
   const invented = { dated: TODAY, summary: 'Invented for this test.', source: 'invented' };
-  /** Answers how the second analyst agrees. */
+  /** Proposes a lowering, and returns a function that confirms it as the second analyst. */
   async function lowering(region: string, referenceEnd = '2025-12-31') {
     await countDeaths(region, 5000, referenceEnd);
     const { noteId } = await postFor(region, 'region-notes', { ...invented, region, outcome: 'favourable' });
@@ -710,7 +728,7 @@ describe('over HTTP', () => {
     ['PH-LAS', 'PH-14', { type: '/problems/lowering-outdated' }],
     ['PH-07', 'PH-CEB', { type: '/problems/lowering-outdated' }],
     ['PH-ILN', 'PH-ILS', { stands: true }],
-  ])('a lowering of %s is agreed to after a warning of %s only if it would count', async (region, warned, answer) => {
+  ])('a lowering of %s can be confirmed after a warning for %s only if it would take effect', async (region, warned, answer) => {
     const confirm = await lowering(region);
     await postFor(region, 'region-notes', { ...invented, region: warned, outcome: 'adverse' });
     expect(await confirm()).toMatchObject(answer);
@@ -725,20 +743,23 @@ describe('over HTTP', () => {
     ['does not hide a new war after better figures', 'GH-AA', [300, 5000], true],
     ['does not hide a war that grows', 'TG-M', [9000], true],
     ['outlasts figures of its level that are no worse', 'BJ-LI', [5000, 4000], false],
-  ])('a lowering %s', async (_, region, counts, falls) => {
+  ])('a lowering %s', async (_, region, counts, isInvalidated) => {
     const country = region.slice(0, 2);
     const [confirm, confirmLate] = [await lowering(region), await lowering(region)];
     await confirm();
     const before = await reading(country, region);
     clock.advance({ minutes: 1 });
-    for (const [index, deaths] of counts.entries()) await countDeaths(region, deaths, addDays('2026-01-01', index));
+    for (const [index, deaths] of counts.entries()) {
+      const { waitingImportId } = await countDeaths(region, deaths, addDays('2026-01-01', index));
+      if (waitingImportId) await applyAsSecond(waitingImportId);
+    }
     const { dimensions, worseAt } = await reading(country, region);
-    expect([dimensions['D1'], worseAt !== before.worseAt]).toEqual([falls ? 'extreme' : 'high', falls]);
-    expect(await idle(region)).toEqual([falls, falls]);
-    expect((await listed(`/api/country-events?country=${country}`)).awaitingSecond).toEqual(falls ? [] : [country]);
-    expect(await confirmLate()).toMatchObject(falls ? { type: '/problems/lowering-outdated' } : { stands: true });
-    const confirmAnew = await lowering(region);
-    await confirmAnew();
+    expect([dimensions['D1'], worseAt !== before.worseAt]).toEqual([isInvalidated ? 'extreme' : 'high', isInvalidated]);
+    expect(await idle(region)).toEqual([isInvalidated, isInvalidated]);
+    expect((await listed(`/api/country-events?country=${country}`)).awaitingSecond).toEqual(isInvalidated ? [] : [country]);
+    expect(await confirmLate()).toMatchObject(isInvalidated ? { type: '/problems/lowering-outdated' } : { stands: true });
+    const confirmAgain = await lowering(region);
+    await confirmAgain();
     expect((await reading(country, region)).dimensions['D1']).toBe('high');
   });
 
@@ -751,18 +772,18 @@ describe('over HTTP', () => {
     ['has run out', 'LR-MO', () => clock.set('2026-03-02T00:00:00Z')],
     ['has lost its note', 'SL-W', retractNoteOn],
     ['was warned against', 'ZM-09', (region) => postFor(region, 'region-notes', { ...invented, region, outcome: 'adverse' })],
-  ])('a lowering that %s waits for nobody, and nobody agrees to it', async (_, region, befall) => {
+  ])('a lowering that %s is not listed as awaiting confirmation and cannot be confirmed', async (_, region, invalidate) => {
     const confirm = await lowering(region);
     const now = clock.now();
     const waits = async () => (await listed('/api/country-events')).awaitingSecond.includes(region.slice(0, 2));
     expect(await waits()).toBe(true);
-    await befall(region);
+    await invalidate(region);
     const found = [await idle(region), await waits(), (await confirm()).type];
     clock.set(now);
     expect(found).toEqual([[true], false, '/problems/lowering-outdated']);
   });
 
-  test('the database takes no agreement that names nobody', async () => {
+  test('the database rejects a confirmation without a confirming user', async () => {
     await lowering('TG-K');
     const agreeing = app
       .get(Transactions)
@@ -770,7 +791,7 @@ describe('over HTTP', () => {
     await expect(agreeing).rejects.toThrow('region_override_confirmed');
   });
 
-  test('nor does a lowering count again after its figures went stale', async () => {
+  test('a lowering does not apply again after its figures went stale', async () => {
     const confirm = await lowering('SN-DK', '2024-02-10');
     expect(await confirm()).toMatchObject({ stands: true });
     const now = clock.now().toISOString();
@@ -780,22 +801,23 @@ describe('over HTTP', () => {
     expect((await reading('SN', 'SN-DK', '2026-02-20')).dimensions['D1']).toBe('extreme');
   });
 
-  test('an agreement that waits behind new figures is judged by them', async () => {
+  test('a confirmation that waits for the lock while new figures are stored is checked against the new figures', async () => {
     const confirm = await lowering('GM-B');
+    const { waitingImportId } = await countDeaths('GM-B', 300, '2026-01-01');
     const db = new pg.Pool({ connectionString: database.superUrl });
     const holder = await db.connect();
     await holder.query(`BEGIN; SELECT FROM country_profile WHERE country = 'GM' FOR UPDATE`);
-    const counting = countDeaths('GM-B', 300, '2026-01-01');
+    const counting = applyAsSecond(waitingImportId);
     await untilWaitingForLock(db);
     const confirming = confirm();
     await untilWaitingForLock(db, 2);
     await holder.query('COMMIT');
     holder.release();
     await db.end();
-    expect([await counting, await confirming]).toMatchObject([{ changed: true }, { type: '/problems/lowering-outdated' }]);
+    expect([await counting, await confirming]).toMatchObject([{ changedCountries: ['GM'] }, { type: '/problems/lowering-outdated' }]);
   });
 
-  test('nobody speaks for a place past a warning that came since they read; a warning is taken whatever was read', async () => {
+  test("rejects a favourable entry if a warning was added since the analyst's last read, but always accepts a warning", async () => {
     const note = { region: 'MX-OAX', dated: TODAY, summary: 'Invented for this test.', source: 'invented' };
     const reassure = async (warningsSeen: number) => [
       (await enterEvent({ flag: 'regionAffected', value: 'no', warningsSeen })).status,
@@ -810,7 +832,7 @@ describe('over HTTP', () => {
     expect(await reassure((await listed('/api/country-events')).warningsEntered.MX)).toEqual([201, 201]);
   });
 
-  test('a warning that is kept while a second analyst takes it back stands, and the log says who kept it', async () => {
+  test("a warning that is kept during a second analyst's retraction stays active, and the audit log names who kept it", async () => {
     const { noteId } = (await noteOn('MX-COL', 'adverse', TODAY)).body;
     await retract(noteId);
     const db = new pg.Pool({ connectionString: database.superUrl });
@@ -828,7 +850,7 @@ describe('over HTTP', () => {
     expect([answers, rows]).toEqual([[200, 412], [{ actor: expect.stringContaining('ana.analyst') }]]);
   });
 
-  test('a crisis that waited for the profile is on record after what held it', async () => {
+  test('a crisis that waited for the profile lock is timestamped after the transaction that held the lock', async () => {
     const db = new pg.Pool({ connectionString: database.superUrl });
     const sparing = await db.connect();
     await sparing.query(`BEGIN; SELECT FROM country_profile WHERE country = 'MX' FOR UPDATE`);

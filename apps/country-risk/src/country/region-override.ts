@@ -6,8 +6,8 @@ import { isWorseValue, levelOfValue, outranks, readDimensions, worst } from './d
 import type { IndicatorValue, ReadDimension, ReadIndicator } from './dimension-level.js';
 
 /**
- * An analyst's judgement of a region: any dimension raised at once; D1 lowered by two analysts with evidence
- * (docs/concepts/destinations.md).
+ * An analyst's override of a region's level (docs/concepts/destinations.md). Any dimension can be raised at once. Lowering D1 needs two
+ * analysts and evidence.
  */
 export interface RegionOverride {
   /** ISO 3166-2. */
@@ -17,16 +17,16 @@ export interface RegionOverride {
   readonly level: KnownLevel;
   readonly source: string;
   readonly from: string;
-  /** Last day; null = until ended by an act. */
+  /** The last day, or null if the override lasts until a user ends it. */
   readonly until: string | null;
 }
 
 const MILDEST_FIRST: readonly KnownLevel[] = ['low', 'moderate', 'high', 'extreme'];
 
 /**
- * The dimensions of a region (null = unknown: the worst of country and regions). What is said of a region counts in all that lies in it or
- * may lie in it. Where a region has a fresh figure of its own of an indicator that decides regions, the values of that dimension for the
- * country, and for what else it lies in, do not count there, unless one of that indicator is of a later period.
+ * Reads the dimensions of a region. A null region gives the worst of the country and its regions. Data on a region applies to every place
+ * that lies or may lie in it. A region's own fresh figure for a `decidesRegion` indicator replaces that dimension's values for the country
+ * and other containing areas, unless one of those areas has a later figure for that indicator.
  */
 export function readRegion(
   values: readonly IndicatorValue[],
@@ -40,22 +40,25 @@ export function readRegion(
   return readDimensions(concerning, rules, today).map((read) => {
     const own = region === null ? read : ownFigure(read, region);
     const here = inForce.filter(({ dimension, region: of }) => dimension === read.code && mayConcern(of, region));
-    const holding = here.filter(
+    const applicable = here.filter(
       ({ effect, level }) => effect === 'raise' || rules.reassuresNarrowly !== true || isStepBelow(level, own.level),
     );
-    return raisedByAdded({ ...own, level: overridden(own.level, holding, region) }, concerning, today, rules.staleIsFloor);
+    return raisedByAdded({ ...own, level: overridden(own.level, applicable, region) }, concerning, today, rules.staleIsFloor);
   });
 }
 
-/** A lowering is entered one step below the figures, and so tells which level was judged: of a worse one it says nothing. */
+/**
+ * Returns whether a lowering is exactly one step below the level of the figures. This identifies the level that the analysts assessed, so
+ * the lowering does not apply once the figures give a worse level.
+ */
 export const isStepBelow = (level: KnownLevel, figures: DestinationLevel): boolean =>
   MILDEST_FIRST[MILDEST_FIRST.indexOf(level) + 1] === figures;
 
 /**
- * Whether a lowering still speaks of the figures after a change. Those before it count too, as they may have gone stale since the last.
- * Above extreme there is no level that would tell of a worsening: there every figure does.
+ * Returns whether a lowering still matches the figures after a change. The earlier figures are checked too, because they may have gone
+ * stale since the last change. No level lies above extreme, so at that level any worse figure counts as a worsening.
  */
-export function outlasts(
+export function loweringStillApplies(
   { region, dimension, level }: RegionOverride,
   figures: readonly [before: readonly IndicatorValue[], after: readonly IndicatorValue[]],
   rules: DestinationRules,
@@ -71,20 +74,22 @@ export function outlasts(
   return after.level !== 'extreme' || after.indicators.filter(isExtreme).every(wasAsBad);
 }
 
-/** Whatever a second indicator says: what a correction adds counts in a region without it. */
+/** Ignores the confirming indicator, because deaths added by a correction count in a region without that confirmation. */
 const isExtreme = ({ rule, value, level }: ReadIndicator): boolean => level !== null && levelOfValue(rule, value.value) === 'extreme';
 
-const mayConcern = (said: string, region: string | null): boolean => region === null || regionContains(said, region) !== 'no';
+const mayConcern = (area: string, region: string | null): boolean => region === null || regionContains(area, region) !== 'no';
 
 function ownFigure(read: ReadDimension, region: string): ReadDimension {
   const own = read.indicators.find(({ value, rule, fresh }) => rule.decidesRegion === true && value.region === region && fresh);
   if (own === undefined || read.indicators.some((other) => other.rule === own.rule && outranks(other, own))) return read;
   const levels = read.indicators.flatMap(({ value, level }) => (isWithin(value.region, region) && level !== null ? [level] : []));
-  return { ...read, level: worst([...levels, ...corrected(own, read)]) ?? 'unknown' };
+  return { ...read, level: worst([...levels, ...levelsAfterCorrection(own, read)]) ?? 'unknown' };
 }
 
-/** What a correction has added to the country's count since is located nowhere, and so counts in every region, as such events do. */
-function corrected({ rule, value }: ReadIndicator, { indicators }: ReadDimension): KnownLevel[] {
+/**
+ * Deaths that a later correction added to the country's count have no location. Like other unlocated events, they count in every region.
+ */
+function levelsAfterCorrection({ rule, value }: ReadIndicator, { indicators }: ReadDimension): KnownLevel[] {
   const now = indicators.find((other) => other.rule === rule && other.value.region === null)?.value.value;
   if (rule.correctionsCount !== true || value.countryThen === undefined || typeof now !== 'number' || typeof value.value !== 'number')
     return [];
@@ -92,14 +97,17 @@ function corrected({ rule, value }: ReadIndicator, { indicators }: ReadDimension
   return level === null ? [] : [level];
 }
 
-const isWithin = (said: string | null, region: string): boolean =>
-  said === region || (said !== null && regionContains(said, region) === 'unknown');
+const isWithin = (area: string | null, region: string): boolean =>
+  area === region || (area !== null && regionContains(area, region) === 'unknown');
 
-/** Lowered by one step at most, never below moderate, and only in the very region that was judged; what raises comes last, so that it stands. */
+/**
+ * Applies overrides to a level. Lowering goes at most one step, never below moderate, and only in the named region. Raising is applied
+ * last, so that it prevails.
+ */
 function overridden(level: DestinationLevel, overrides: readonly RegionOverride[], region: string | null): DestinationLevel {
   const lowers = overrides.filter(({ effect, region: of }) => effect === 'lower' && of === region).map((one) => one.level);
   const raises = overrides.filter(({ effect }) => effect === 'raise').map((one) => one.level);
-  // An unknown level ranks with extreme: only extreme is no milder.
+  // An unknown level ranks with extreme, so only a raise to extreme replaces it.
   if (level === 'unknown') return raises.includes('extreme') ? 'extreme' : 'unknown';
   const oneStep = MILDEST_FIRST[Math.max(MILDEST_FIRST.indexOf(level) - 1, MILDEST_FIRST.indexOf('moderate'))] ?? level;
   const lowered =

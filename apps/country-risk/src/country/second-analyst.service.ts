@@ -1,21 +1,28 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
-import { OtherEyes } from '@safeguard/messaging';
+import { SecondPersonCheck } from '@safeguard/messaging';
 import type { Signer } from '@safeguard/messaging';
 import { Problem } from '@safeguard/platform';
 
-/** What makes a place look safer takes two analysts. */
+/** Enforces that a change which makes a place look safer needs two analysts. */
 @Injectable()
 export class SecondAnalystService {
-  constructor(private readonly eyes: OtherEyes) {}
+  constructor(private readonly secondPersonCheck: SecondPersonCheck) {}
 
-  /** Whose word it was does not change: ask before the act, so that nobody waits for the answer under a lock. */
+  /**
+   * Requires the caller to be a different person from the first analyst. Call this before taking any lock, because it waits for intake's
+   * reply. The first analyst cannot change meanwhile.
+   */
   async require(first: Signer, caller: Caller): Promise<void> {
-    if (!(await this.eyes.areTwo(first, caller))) throw new Problem('second-analyst', 409, 'A different analyst must confirm this.');
+    if (!(await this.secondPersonCheck.areDifferentPeople(first, caller)))
+      throw new Problem('second-analyst', 409, 'A different analyst must confirm this.');
   }
 }
 
-/** Under the lock: the request for an end that the caller seconds may have been dropped since it was read, or be another's by now. */
-export function requireSameAsker(read: string | null | undefined, now: string | null | undefined): void {
+/**
+ * Checks, under the lock, that the end request is unchanged. Since it was read, it may have been cancelled or replaced by another analyst's
+ * request.
+ */
+export function requireSameRequester(read: string | null | undefined, now: string | null | undefined): void {
   if (read != null && read !== now) throw new Problem('revision-changed', 412, 'Another analyst has since decided to keep it in force.');
 }

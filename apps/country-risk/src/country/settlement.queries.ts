@@ -1,10 +1,13 @@
 import type { Tx } from '@safeguard/persistence';
 import type { Settled, Unsettled } from './settlement.js';
 
-/** Of the locks of this database those that are about profiles. */
+/** The advisory lock namespace for profiles. */
 const PROFILE_LOCKS = 4_110;
 
-/** Newest change first, so that an event does not wait behind an import. A few hundred rows at most, one a country. */
+/**
+ * Lists destinations whose reviews use an outdated profile, at most one row per country. The newest change comes first, so that an event
+ * does not wait for an import to be processed.
+ */
 export async function unsettledDestinations(tx: Tx, today: string): Promise<Unsettled[]> {
   return tx.query(
     `SELECT country, version, settled_version AS "settledVersion", coalesce(settled_until <= $1, false) AS "hasTurned" FROM country_profile
@@ -13,7 +16,10 @@ export async function unsettledDestinations(tx: Tx, today: string): Promise<Unse
   );
 }
 
-/** Every review of a return there stands for `version`, until the day on which the profile reads differently by itself. */
+/**
+ * Records that all reviews for the destination are up to date with `version`. This holds until the day on which the destination's reading
+ * changes only because time has passed.
+ */
 export async function settleDestination(tx: Tx, country: string, version: number, until: string | null): Promise<void> {
   await tx.query('UPDATE country_profile SET settled_version = $2, settled_until = $3 WHERE country = $1 AND settled_version <= $2', [
     country,
@@ -22,15 +28,17 @@ export async function settleDestination(tx: Tx, country: string, version: number
   ]);
 }
 
-/** Taken before profiles are read to write reviews by them, until the commit. Shared: reviews do not wait for each other. */
-export async function holdProfiles(tx: Tx, countries: readonly string[]): Promise<void> {
+/**
+ * Locks the profiles until the commit, before they are read to write reviews. The lock is shared, so reviews do not wait for each other.
+ */
+export async function lockProfilesShared(tx: Tx, countries: readonly string[]): Promise<void> {
   await tx.query('SELECT pg_advisory_xact_lock_shared($1, hashtext(country)) FROM unnest($2::text[]) AS country', [
     PROFILE_LOCKS,
     [...countries].sort(),
   ]);
 }
 
-/** Waits for reviews in the making that may have been begun by an older version: afterwards all of them can be seen. */
+/** Waits for reviews in progress, which may use an older profile version. Afterwards all of them are visible. */
 export async function awaitHolders(tx: Tx, countries: readonly string[]): Promise<void> {
   await tx.query('SELECT pg_advisory_xact_lock($1, hashtext(country)) FROM unnest($2::text[]) AS country', [
     PROFILE_LOCKS,
@@ -38,8 +46,8 @@ export async function awaitHolders(tx: Tx, countries: readonly string[]): Promis
   ]);
 }
 
-/** Those for which `awaitHolders` would not have to wait. */
-export async function unheldProfiles(tx: Tx, countries: readonly string[]): Promise<string[]> {
+/** Returns the countries for which `awaitHolders` would not have to wait. */
+export async function unlockedProfiles(tx: Tx, countries: readonly string[]): Promise<string[]> {
   const rows = await tx.query<{ country: string }[]>(
     'SELECT country FROM unnest($2::text[]) AS country WHERE pg_try_advisory_xact_lock($1, hashtext(country))',
     [PROFILE_LOCKS, countries],
@@ -47,7 +55,10 @@ export async function unheldProfiles(tx: Tx, countries: readonly string[]): Prom
   return rows.map(({ country }) => country);
 }
 
-/** `settleDestination` for many, but for those that are being changed: it waits for nobody. @returns which it settled. */
+/**
+ * Runs `settleDestination` for many countries without waiting. Profiles that are being changed are skipped.
+ * @returns The countries that were settled.
+ */
 export async function settleDestinations(tx: Tx, settled: readonly Settled[]): Promise<string[]> {
   const [rows] = await tx.query<[{ country: string }[], number]>(
     `WITH free AS MATERIALIZED (SELECT country FROM country_profile WHERE country = ANY($1) FOR NO KEY UPDATE SKIP LOCKED)

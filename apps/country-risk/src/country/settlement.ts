@@ -3,11 +3,11 @@ export interface Unsettled {
   readonly country: string;
   readonly version: number;
   readonly settledVersion: number;
-  /** Whether the profile reads differently today without having changed. */
+  /** Whether the passing of time has changed the profile's reading, without a new version. */
   readonly hasTurned: boolean;
 }
 
 export interface Settled extends Pick<Unsettled, 'country' | 'version'> {
-  /** First day on which the profile reads differently by itself; null = none known. */
+  /** The first day on which the profile's reading changes only because time has passed, or null if no such day is known. */
   readonly until: string | null;
 }

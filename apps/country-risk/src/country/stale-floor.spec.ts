@@ -11,7 +11,7 @@ const figure = (indicator: string, value: number | string, referenceEnd: string,
 const read = (indicators: IndicatorValue[], by = rules, region: string | null = null) =>
   readProfile({ country: 'GM', version: 1, indicators, flags: [], notes: [] }, by, TODAY, region);
 
-test('a stale bad figure keeps its dimension from falling, except under the rulebook of 0.2.0', () => {
+test("a stale bad figure keeps its dimension's level from dropping, except under the rulebook of 0.2.0", () => {
   const figures = [figure('inform-conflict-intensity', 6, STALE), figure('ucdp-deaths', 0, FRESH)];
   expect(read(figures).dimensions['D1']).toBe('high');
   expect(read(figures, releasedRulebook().content.destination).dimensions['D1']).toBe('low');
@@ -22,7 +22,7 @@ test('a stale figure never makes its dimension known', () => {
   expect([dimensions['D2'], dimensions['D3'], flags['profileIncomplete']]).toEqual(['unknown', 'unknown', 'yes']);
 });
 
-test('an unknown dimension still counts as extreme if its stale figure was', () => {
+test('an unknown dimension still counts as extreme if its stale figure was extreme', () => {
   const others = rules.dimensions
     .filter(({ code }) => code !== 'D5')
     .map(({ indicators: [rule] }) =>
@@ -32,7 +32,7 @@ test('an unknown dimension still counts as extreme if its stale figure was', () 
   expect([levelWith(0.1), levelWith(0.7)]).toEqual(['moderate', 'high']);
 });
 
-test('a stale count of deaths keeps the level that its own rate gave it', () => {
+test('a stale death count keeps the level derived from the matching death rate', () => {
   const figures = [
     figure('ucdp-deaths', 2000, STALE),
     figure('ucdp-deaths-per-million', 2, STALE),

@@ -1,6 +1,9 @@
 import { dayOf } from '@safeguard/contracts';
 
-/** First day on which a value is no longer used: its age runs from the end of the reference period (docs/concepts/destinations.md). */
+/**
+ * Returns the first day on which a value is no longer used. Its age runs from the end of the reference period
+ * (docs/concepts/destinations.md).
+ */
 export function staleOn(referenceEnd: string, months: number): string {
   const end = new Date(`${referenceEnd}T00:00:00Z`);
   const day = end.getUTCDate();

@@ -4,8 +4,9 @@ import { ANYWHERE, ELSEWHERE, isWorse, readProfile, UNKNOWN_DESTINATION } from '
 import type { ProfileSnapshot } from './profile.js';
 
 /**
- * The next version of a profile with the moment at which each place last became worse: `now` where this change does it, else the one that
- * the version before knew, since the values that tell it may be gone now. One a place at most, so it does not grow with time.
+ * Adds to a new profile version the time at which each place last worsened. That time is `now` if this change worsens the place. Otherwise
+ * the previous version's time is carried over, because the values that showed the worsening may be gone. At most one time is kept per
+ * place.
  */
 export function withWorsenings(
   last: ProfileSnapshot | undefined,
@@ -15,25 +16,29 @@ export function withWorsenings(
 ): ProfileSnapshot {
   const today = now.slice(0, 10);
   const next = { ...entered, madeOn: today };
-  // Returns to a country without a profile are reviewed too, by one that is all gaps.
+  // Compares a first profile with the unknown profile, because returns to a country without a profile are reviewed against the unknown
+  // profile.
   const before = last ?? UNKNOWN_DESTINATION;
   const momentAt = (region: string | null): string | null => {
     const was = readProfile(before, rules, today, region);
     return isWorse(was.read, readProfile(next, rules, today, region).read) ? now : (was.worseAt ?? null);
   };
   const elsewhere = momentAt(ELSEWHERE);
-  const apart = regionsApart(before, next).flatMap((region) => {
+  const regional = distinctRegions(before, next).flatMap((region) => {
     const moment = momentAt(region);
     return moment === elsewhere ? [] : [[region, moment] as const];
   });
-  const worsened = { ...Object.fromEntries(apart), [ELSEWHERE]: elsewhere, [ANYWHERE]: momentAt(null) };
+  const worsened = { ...Object.fromEntries(regional), [ELSEWHERE]: elsewhere, [ANYWHERE]: momentAt(null) };
   return Object.values(worsened).every((moment) => moment === null) ? next : { ...next, worsened };
 }
 
-/** Regions that may read otherwise than the rest of the country: those that either version names, and what lies in or around them. */
-function regionsApart(before: ProfileSnapshot, next: ProfileSnapshot): string[] {
-  const said = [before, next].flatMap(({ indicators, overrides = [] }) => [...indicators, ...overrides]);
-  const named = [...new Set(said.flatMap(({ region }) => region ?? []))];
+/**
+ * Returns the regions that may read differently from the rest of the country. These are the regions that either version names, with those
+ * inside or around them.
+ */
+function distinctRegions(before: ProfileSnapshot, next: ProfileSnapshot): string[] {
+  const entries = [before, next].flatMap(({ indicators, overrides = [] }) => [...indicators, ...overrides]);
+  const named = [...new Set(entries.flatMap(({ region }) => region ?? []))];
   const country = next.country ?? '';
   const all = (SUBDIVISIONS[country]?.split(' ') ?? []).map((part) => `${country}-${part}`);
   return all.filter((region) => before.worsened?.[region] !== undefined || named.some((one) => regionContains(one, region) !== 'no'));

@@ -1,9 +1,9 @@
 import type { Tx } from '@safeguard/persistence';
-import type { Outdated } from '../review/outdated.js';
+import type { OutdatedCase } from '../review/outdated-case.js';
 
 const OPEN = 'is_open AND review_id IS NOT NULL';
 
-/** Those of these countries that an open return leads to or passes through. */
+/** Filters `countries` to the destinations and transit countries of open returns. */
 export async function countriesOnRoutes(tx: Tx, countries: readonly string[]): Promise<string[]> {
   const rows = await tx.query<{ country: string }[]>(
     `SELECT c.country FROM unnest($1::text[]) AS c (country)
@@ -16,7 +16,7 @@ export async function countriesOnRoutes(tx: Tx, countries: readonly string[]): P
 }
 
 /** One page of the open returns to or through these countries, in the order of their references. Locks nothing. */
-export function returnsOnRoutes(tx: Tx, countries: readonly string[], after: string, limit: number): Promise<Outdated[]> {
+export function returnsOnRoutes(tx: Tx, countries: readonly string[], after: string, limit: number): Promise<OutdatedCase[]> {
   return tx.query(
     `SELECT case_ref AS "caseRef", revision, authority, country, region, coalesce(transit, '{}') AS transit, outcome_digest AS "outcomeDigest",
        ends_on::text AS "endsOn", due_on::text AS "dueOn", route_crisis::text AS "routeCrisis",

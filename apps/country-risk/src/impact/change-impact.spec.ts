@@ -14,7 +14,7 @@ async function register(count: number, approvals: number, ...of: Parameters<type
   for (const { caseRef } of returns.slice(0, approvals)) approved.add(caseRef);
 }
 
-/** Counts what a change really does. As in intake, a new outcome suspends an approval. */
+/** Applies a change and counts its actual effects. A new outcome counts as suspending an approval, as it does in intake. */
 async function effectOf(apply: () => Promise<{ status: number }>): Promise<object> {
   const outcomes = () =>
     service.rows<{ ref: string; digest: string }>('SELECT case_ref AS ref, outcome_digest AS digest FROM reviewed_return');
@@ -43,19 +43,19 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => service.stop());
 
-test('a harmless change touches returns but changes no result', async () => {
+test('the preview of a harmless change counts affected returns but no changed results', async () => {
   const preview = await previewStability(45.1);
   expect(preview).toMatchObject({ affectedReturns: 15, changedReturns: 0, suspendedApprovals: 0 });
   expect(preview).toMatchObject(await effectOf(() => apply(preview)));
 });
 
-test('a rule change reports the same two counts', async () => {
+test('the preview of a rule change also reports changed returns and suspended approvals', async () => {
   const { body } = await service.enter('/api/rulebook/impact', { code: 'SG-04', applies: 'true' });
   expect(body).toMatchObject({ open: 30, changedReturns: 30, suspendedApprovals: 15 });
   expect(body).not.toHaveProperty('changedCases');
 });
 
-test('a grave change is counted as it then happens, and the preview itself leaves nothing behind', async () => {
+test('the preview of a grave change matches its real effect, and stores nothing', async () => {
   const stored = () =>
     service.rows(
       `SELECT (SELECT count(*) FROM indicator_value) AS v, (SELECT count(*) FROM profile_version) AS p, count(*) FROM risk_review`,
@@ -68,7 +68,7 @@ test('a grave change is counted as it then happens, and the preview itself leave
   expect((await service.read('ana.analyst', `/api/indicator-imports/${preview.importId}`)).body).toMatchObject({ changedReturns: 0 });
 });
 
-test('a feed with a crisis in a transit country counts the returns that pass it', async () => {
+test('the preview of a feed with a crisis in a transit country counts the returns that travel through that country', async () => {
   const item = `<title>Red alert</title><gdacs:iscurrent>true</gdacs:iscurrent><gdacs:fromdate>Fri, 20 Nov 2026 01:00:00 GMT</gdacs:fromdate>
     <gdacs:eventtype>EQ</gdacs:eventtype><gdacs:alertlevel>Red</gdacs:alertlevel><gdacs:eventid>7</gdacs:eventid><gdacs:country>Ukraine</gdacs:country>`;
   const feed = `<?xml version="1.0"?><rss xmlns:gdacs="http://www.gdacs.org"><channel><item>${item}</item></channel></rss>`;
@@ -78,7 +78,7 @@ test('a feed with a crisis in a transit country counts the returns that pass it'
   expect(body).toMatchObject(await effectOf(() => apply(body)));
 });
 
-test('an event entered by hand has a preview too; without intake the approvals are unknown, not zero', async () => {
+test('the preview of a manually entered event reports approvals as unknown, not zero, when intake does not reply', async () => {
   const crisis = { country: 'TR', flag: 'crisisEvent', value: 'yes', source: 'invented', from: TODAY };
   const { body } = await service.enter('/api/country-events/preview', crisis);
   expect(body).toEqual({ changedReturns: 15, suspendedApprovals: 10 });

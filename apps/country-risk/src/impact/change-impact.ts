@@ -1,7 +1,10 @@
-/** What a change would do to the open returns. Both counts are rounded up to fives, because an analyst sees no cases. */
+/**
+ * The effect that a change would have on open returns. Both counts are rounded up to a multiple of five, because analysts may not see
+ * cases.
+ */
 export interface ChangeImpact {
   readonly changedReturns: number;
-  /** null: intake did not answer. */
+  /** Null if intake did not reply. */
   readonly suspendedApprovals: number | null;
 }
 

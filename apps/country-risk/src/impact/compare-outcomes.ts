@@ -2,19 +2,19 @@ import type { ReviewedSafeguard } from '@safeguard/contracts';
 import { canonicalJson } from '../rulebook/canonical.js';
 import type { Review } from '../review/evaluate-review.js';
 
-/** What another rulebook does to one return. */
+/** How another rulebook changes the outcome of one return. */
 export interface OutcomeDifference {
-  /** Stand now and did not. */
+  /** Safeguards that are now open or residual, and were not before. */
   readonly gained: readonly string[];
-  /** Stood and no longer do. */
+  /** Safeguards that were open or residual, and no longer are. */
   readonly lost: readonly string[];
-  /** Stand as before, with another effect, standing or need of services. */
+  /** Safeguards that remain open or residual, but with a different effect, status or required services. */
   readonly changed: readonly string[];
-  /** Overall level before and after, where it is another. */
+  /** The overall level before and after, or null if it is unchanged. */
   readonly level: { readonly from: string; readonly to: string } | null;
 }
 
-const stands = (one: ReviewedSafeguard | undefined): boolean => one?.status === 'open' || one?.status === 'residual';
+const isOutstanding = (one: ReviewedSafeguard | undefined): boolean => one?.status === 'open' || one?.status === 'residual';
 
 export function compareOutcomes(before: Review, after: Review): OutcomeDifference {
   const was = new Map(before.safeguards.map((one) => [one.code, one]));
@@ -22,10 +22,10 @@ export function compareOutcomes(before: Review, after: Review): OutcomeDifferenc
   const codes = [...new Set([...was.keys(), ...is.keys()])].sort();
   const [from, to] = [before.levels.overall, after.levels.overall];
   return {
-    gained: codes.filter((code) => !stands(was.get(code)) && stands(is.get(code))),
-    lost: codes.filter((code) => stands(was.get(code)) && !stands(is.get(code))),
+    gained: codes.filter((code) => !isOutstanding(was.get(code)) && isOutstanding(is.get(code))),
+    lost: codes.filter((code) => isOutstanding(was.get(code)) && !isOutstanding(is.get(code))),
     changed: codes.filter(
-      (code) => stands(was.get(code)) && stands(is.get(code)) && canonicalJson(was.get(code)) !== canonicalJson(is.get(code)),
+      (code) => isOutstanding(was.get(code)) && isOutstanding(is.get(code)) && canonicalJson(was.get(code)) !== canonicalJson(is.get(code)),
     ),
     level: from === to ? null : { from, to },
   };

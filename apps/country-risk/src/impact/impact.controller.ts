@@ -1,5 +1,5 @@
 import { Body, Controller, HttpCode, Post } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
@@ -7,7 +7,6 @@ import { ChangeImpactService } from './change-impact.service.js';
 import { ImpactView, RuleChangeDto } from './impact.dto.js';
 import { ImpactService } from './impact.service.js';
 
-@ApiTags('rulebook')
 @Controller('api/rulebook/impact')
 export class ImpactController {
   constructor(
@@ -16,8 +15,8 @@ export class ImpactController {
   ) {}
 
   /**
-   * What a changed rule would do to the open returns, a thousand at a time: repeat with `after` and add up. Nothing is changed, and
-   * only who tried which rule is kept; a rulebook is put in force by deploying it.
+   * Previews the effect of a changed rule on the open returns, a thousand at a time. Repeat with `after` and add up the counts. Only an
+   * audit entry of who tried which rule is stored. A rulebook is activated by deploying it.
    */
   @Post()
   @HttpCode(200)

@@ -5,11 +5,11 @@ import { IsIn, IsOptional, IsString, IsUUID, Length, Matches } from 'class-valid
 import type { Weight } from '../rulebook/rulebook-content.js';
 import { ChangeImpactView } from './change-impact.dto.js';
 import type { RuleChange } from './change-rule.js';
-import type { ImpactPortion, SafeguardImpact } from './impact.js';
+import type { ImpactBatch, SafeguardImpact } from './impact.js';
 
 const WEIGHTS = ['grave', 'major', 'minor'] as const;
 
-/** One rule of the core, said otherwise. */
+/** A change to one rule of the core rulebook. */
 export class RuleChangeDto implements RuleChange {
   @ApiProperty({ example: 'SG-22' }) @IsString() @Matches(/^(SG|RF)-\d{2}$/) code!: string;
   /** Conditions of a safeguard, in the notation of the rulebook. */
@@ -19,7 +19,7 @@ export class RuleChangeDto implements RuleChange {
   /** Condition of a factor. */
   @ApiProperty({ required: false }) @IsOptional() @IsString() @Length(1, 2000) condition?: string;
   @ApiProperty({ required: false, enum: WEIGHTS }) @IsOptional() @IsIn(WEIGHTS) weight?: Weight;
-  /** `next` of the portion before; left out: from the first return on. */
+  /** The `next` cursor of the previous batch. Omit it to start from the first return. */
   @ApiProperty({ required: false, format: 'uuid' }) @IsOptional() @IsUUID() after?: string;
 }
 
@@ -29,8 +29,11 @@ class SafeguardImpactView implements SafeguardImpact {
   @ApiProperty({ description: 'Returns to which the safeguard would no longer apply' }) lost!: number;
   @ApiProperty({ description: 'Returns to which it would apply with a different effect, status or required services' }) changed!: number;
 }
-/** What a changed rule does to one portion of the open returns: counts, rounded up to fives, that add up over the portions, and no case. */
-export class ImpactView extends ChangeImpactView implements ImpactPortion {
+/**
+ * The effect of a changed rule on one batch of open returns. Counts are rounded up to fives and can be summed across batches. No case is
+ * named.
+ */
+export class ImpactView extends ChangeImpactView implements ImpactBatch {
   @ApiProperty({ description: 'Number of open returns examined' }) open!: number;
   @ApiProperty({ description: 'Number of those whose review result differs' }) affected!: number;
   @ApiProperty({ type: [SafeguardImpactView] }) safeguards!: readonly SafeguardImpactView[];

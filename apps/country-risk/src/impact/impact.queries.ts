@@ -1,22 +1,22 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** An open return as its newest review read it. */
+/** An open return, with the data that its newest review used. */
 export interface OpenReturn {
   readonly caseRef: string;
   readonly reviewId: string;
   readonly country: string | null;
   readonly region: string | null;
-  /** Day of the latest crisis on its way that its newest review knows of. */
+  /** The day of the latest crisis on the route, as known to the newest review. */
   readonly routeCrisis: string | null;
   readonly input: string;
 }
 
-/** Nothing of what follows in this transaction can write. */
+/** Makes the rest of this transaction read-only. */
 export async function readOnly(tx: Tx): Promise<void> {
   await tx.query('SET TRANSACTION READ ONLY');
 }
 
-/** Open returns in the order of their references, after one of them. */
+/** Returns a page of open returns, ordered by case reference. */
 export async function openReturnsAfter(tx: Tx, after: string, limit: number): Promise<OpenReturn[]> {
   return tx.query(
     `SELECT r.case_ref AS "caseRef", r.review_id AS "reviewId", r.country, r.region, r.route_crisis::text AS "routeCrisis", i.input

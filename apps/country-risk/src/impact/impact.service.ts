@@ -3,10 +3,10 @@ import { dayOf, NIL_UUID } from '@safeguard/contracts';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, Problem, roundedUp } from '@safeguard/platform';
-import { mostAlternatives, RuleError } from '@safeguard/rules';
+import { maxAlternatives, RuleError } from '@safeguard/rules';
 import { LRUCache } from 'lru-cache';
 import { ProfileService } from '../country/profile.service.js';
-import { reachedPast, UNKNOWN_DESTINATION } from '../country/profile.js';
+import { withRouteCrisis, UNKNOWN_DESTINATION } from '../country/profile.js';
 import type { ProfileSnapshot } from '../country/profile.js';
 import { signatureOf, verdictKey } from '../review/case-signature.js';
 import { evaluateReview } from '../review/evaluate-review.js';
@@ -16,21 +16,24 @@ import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import type { RulebookContent } from '../rulebook/rulebook-content.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
-import { changeRule, strayPart } from './change-rule.js';
+import { changeRule, inapplicablePart } from './change-rule.js';
 import type { RuleChange } from './change-rule.js';
 import { compareOutcomes, isSame } from './compare-outcomes.js';
 import type { OutcomeDifference } from './compare-outcomes.js';
-import type { Impact, ImpactPortion } from './impact.js';
+import type { Impact, ImpactBatch } from './impact.js';
 import { caseOfReview, openReturnsAfter, readOnly } from './impact.queries.js';
 import type { OpenReturn } from './impact.queries.js';
 
-/** Cases of one transaction, and differences remembered of cases that read alike. */
-const PAGE = 1_000;
-const MOST_KEPT = 10_000;
-/** Ways in which services may meet a rule that is tried: they are compared in pairs, for every case, while nobody else is answered. */
-const MOST_ALTERNATIVES = 16;
+/** `PAGE_SIZE` is the number of cases read per transaction. `MAX_CACHED` limits the cache of differences for equivalent cases. */
+const PAGE_SIZE = 1_000;
+const MAX_CACHED = 10_000;
+/**
+ * Limits the number of service combinations that can satisfy a trial rule. The combinations are compared in pairs for every case, which
+ * blocks other requests.
+ */
+const MAX_ALTERNATIVES = 16;
 
-/** Says what a rulebook would do, before it is put in force. Returns are read in transactions that cannot write. */
+/** Previews the effect of a rulebook before it is activated. Returns are read in read-only transactions. */
 @Injectable()
 export class ImpactService {
   constructor(
@@ -40,13 +43,16 @@ export class ImpactService {
     private readonly clock: Clock,
   ) {}
 
-  /** Compares the rulebook in force with another, both by today's profiles. @param page which affected returns are named */
+  /**
+   * Compares the rulebook in force with a candidate, using today's profiles for both.
+   * @param page Selects which affected returns are listed.
+   */
   async of(candidate: Rulebook, page: { readonly after: string | null; readonly limit: number }): Promise<Impact> {
     const today = dayOf(this.clock.now());
-    const inForce = await this.reading((tx) => this.rulebooks.inForce(tx));
+    const inForce = await this.inReadOnlyTransaction((tx) => this.rulebooks.inForce(tx));
     const compared = new Comparison(inForce, candidate, today, this.profiles);
     const counts = new Counts(page);
-    for (let last: string | null = NIL_UUID; last !== null;) last = (await this.count(compared, counts, last, PAGE))?.caseRef ?? null;
+    for (let last: string | null = NIL_UUID; last !== null;) last = (await this.count(compared, counts, last, PAGE_SIZE))?.caseRef ?? null;
     return {
       inForce: inForce.digest,
       candidate: candidate.digest,
@@ -57,41 +63,41 @@ export class ImpactService {
   }
 
   /**
-   * What one changed rule of the core does to a portion of the open returns. Its end is named by a review, which an analyst can neither
-   * read nor guess: two portions that began at places of her choice would differ by one case, and tell any fact of it.
+   * Previews the effect of one changed core rule on a batch of open returns. The cursor is a review id, which an analyst can neither read
+   * nor guess. With freely chosen cursors, two batches could differ by one case and reveal any fact about that case.
    */
   async ofChange(
     caller: AccessContext,
     change: RuleChange,
     after: string | null,
-    size = PAGE,
-  ): Promise<ImpactPortion & { changedCases: string[] }> {
-    const inForce = await this.reading((tx) => this.rulebooks.inForce(tx));
+    size = PAGE_SIZE,
+  ): Promise<ImpactBatch & { changedCases: string[] }> {
+    const inForce = await this.inReadOnlyTransaction((tx) => this.rulebooks.inForce(tx));
     const content = changeRule(inForce.content, change);
     if (content === undefined) throw new Problem('not-found', 404, 'The core rulebook has no such rule.');
-    const stray = strayPart(change);
+    const stray = inapplicablePart(change);
     if (stray !== undefined)
       throw new FieldProblems([{ pointer: `#/${stray}`, rule: 'rulebook', detail: `is not part of ${change.code}` }]);
     const candidate = compiled(content);
-    if (candidate.safeguards.some(({ code, met }) => code === change.code && mostAlternatives(met) > MOST_ALTERNATIVES)) {
-      const detail = `names more than ${String(MOST_ALTERNATIVES)} combinations of services; svcAny says "one of these" as one`;
+    if (candidate.safeguards.some(({ code, met }) => code === change.code && maxAlternatives(met) > MAX_ALTERNATIVES)) {
+      const detail = `names more than ${String(MAX_ALTERNATIVES)} combinations of services; svcAny says "one of these" as one`;
       throw new FieldProblems([{ pointer: '#/met', rule: 'rulebook', detail }]);
     }
     const compared = new Comparison(inForce, candidate, dayOf(this.clock.now()), this.profiles);
     const counts = new Counts({ after: null, limit: 0 });
-    const last = after === null ? NIL_UUID : await this.reading((tx) => caseOfReview(tx, after));
+    const last = after === null ? NIL_UUID : await this.inReadOnlyTransaction((tx) => caseOfReview(tx, after));
     if (last === undefined) throw new Problem('bad-cursor', 400, 'The cursor is not valid. Start again without a cursor.');
-    // A rule is a question about the facts of open returns: who asked which is on record before it is answered.
-    const { code, ...said } = change;
-    const entry = { action: 'rulebook.impact', caller, subject: code, detail: { ...said, rulebookDigest: inForce.digest } };
+    // Writes the audit entry before responding, because a trial rule is a query on the facts of open returns.
+    const { code, ...parts } = change;
+    const entry = { action: 'rulebook.impact', caller, subject: code, detail: { ...parts, rulebookDigest: inForce.digest } };
     await this.transactions.run(caller, (tx) => recordAudit(tx, entry, this.clock.now()));
     const next = (await this.count(compared, counts, last, size))?.reviewId ?? null;
-    return { ...inFives(counts.total()), next, changedCases: counts.changedCases };
+    return { ...roundCounts(counts.total()), next, changedCases: counts.changedCases };
   }
 
-  /** Counts the page of returns after `last`; gives its end, or null when nothing follows. */
+  /** Counts the page of returns after `last`. Returns the page's last return, or null if no more follow. */
   private async count(compared: Comparison, counts: Counts, last: string, size: number): Promise<OpenReturn | null> {
-    const returns = await this.reading(async (tx) => {
+    const returns = await this.inReadOnlyTransaction(async (tx) => {
       const found = await openReturnsAfter(tx, last, size);
       await compared.load(tx, found);
       return found;
@@ -100,7 +106,7 @@ export class ImpactService {
     return returns.length < size ? null : (returns.at(-1) ?? null);
   }
 
-  private reading<T>(work: (tx: Tx) => Promise<T>): Promise<T> {
+  private inReadOnlyTransaction<T>(work: (tx: Tx) => Promise<T>): Promise<T> {
     return this.transactions.run(SYSTEM, async (tx) => {
       await readOnly(tx);
       return work(tx);
@@ -108,8 +114,8 @@ export class ImpactService {
   }
 }
 
-/** A rule can be made to fit one person: that it touches "1" would tell a fact of hers. */
-function inFives({ open, affected, safeguards, levels }: Omit<ImpactPortion, 'next'>): Omit<ImpactPortion, 'next'> {
+/** Rounds the counts up to fives. A rule can be tailored to one person, so an exact count could reveal their facts. */
+function roundCounts({ open, affected, safeguards, levels }: Omit<ImpactBatch, 'next'>): Omit<ImpactBatch, 'next'> {
   return {
     open: roundedUp(open),
     affected: roundedUp(affected),
@@ -119,11 +125,11 @@ function inFives({ open, affected, safeguards, levels }: Omit<ImpactPortion, 'ne
       lost: roundedUp(lost),
       changed: roundedUp(changed),
     })),
-    levels: Object.fromEntries(Object.entries(levels).map(([turn, count]) => [turn, roundedUp(count)])),
+    levels: Object.fromEntries(Object.entries(levels).map(([levelChange, count]) => [levelChange, roundedUp(count)])),
   };
 }
 
-/** A rule that does not check is told by the field that holds it. */
+/** Compiles a rulebook, and reports an invalid rule as a problem with the field that holds it. */
 function compiled(content: RulebookContent): Rulebook {
   try {
     return compileRulebook(content);
@@ -138,10 +144,10 @@ function compiled(content: RulebookContent): Rulebook {
 /** `changesResult`: the outcome digest differs, which also covers safeguards that turn from satisfied to not applicable. */
 type Compared = OutcomeDifference & { readonly changesResult: boolean };
 
-/** Judges cases by both rulebooks, once for all that read alike under both. */
+/** Evaluates cases under both rulebooks, once for each group of cases that are equivalent under both. */
 class Comparison {
   judged = 0;
-  private readonly known = new LRUCache<string, Compared>({ max: MOST_KEPT });
+  private readonly known = new LRUCache<string, Compared>({ max: MAX_CACHED });
   private current: ReadonlyMap<string, ProfileSnapshot> = new Map<string, ProfileSnapshot>();
 
   constructor(
@@ -160,7 +166,7 @@ class Comparison {
     const review = JSON.parse(input) as ReviewCase;
     const profile = this.current.get(country ?? '') ?? UNKNOWN_DESTINATION;
     const by = [this.inForce, this.candidate].map((rulebook) => {
-      const destination = reachedPast(this.profiles.reading(profile, rulebook, this.today, region), routeCrisis);
+      const destination = withRouteCrisis(this.profiles.reading(profile, rulebook, this.today, region), routeCrisis);
       return { rulebook, destination, key: verdictKey(signatureOf(review, rulebook, this.today), destination, rulebook, this.today) };
     });
     const key = by.some((one) => one.key === null) ? null : by.map((one) => one.key).join(' ');
@@ -199,8 +205,8 @@ class Counts {
       }
     }
     if (difference.level !== null) {
-      const turn = `${difference.level.from} → ${difference.level.to}`;
-      this.levels.set(turn, (this.levels.get(turn) ?? 0) + 1);
+      const levelChange = `${difference.level.from} → ${difference.level.to}`;
+      this.levels.set(levelChange, (this.levels.get(levelChange) ?? 0) + 1);
     }
     if (this.page.after !== null && caseRef <= this.page.after) return;
     if (this.returns.length < this.page.limit) this.returns.push({ caseRef, ...difference });

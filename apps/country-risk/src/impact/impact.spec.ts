@@ -39,7 +39,7 @@ import { withDatabase } from './stored-rulebooks.loader.js';
 
 const TODAY = '2026-11-20';
 const folders: string[] = [];
-/** The shipped rulebook with texts of a file replaced. */
+/** Copies the shipped rulebook, with text replaced in one file. */
 function changed(file: string, ...replaced: readonly (readonly [string | RegExp, string])[]): string {
   const folder = mkdtempSync(join(tmpdir(), 'rulebook-'));
   folders.push(folder);
@@ -55,19 +55,19 @@ afterAll(() => {
 });
 const shipped = loadRulebook();
 const P2 = 'core/p2-due-process.yaml';
-/** SG-22 asks for counselling too, and SG-23 is only advised. */
+/** Makes legal aid (SG-22) also require case-conference minutes (EV-31). */
 const stricterLegalAid = (): string => changed(P2, [/(code: SG-22[\s\S]*?)ev\('EV-11'\)/, "$1ev('EV-11') && ev('EV-31')"]);
 
 describe('diff', () => {
-  test('nothing is said of the same rulebook', () => {
+  test('reports no difference for the same rulebook', () => {
     expect(diffRulebooks(shipped, loadRulebook(shippedRulebook()))).toMatchObject({ rules: [], tables: [] });
   });
 
-  test('nor of the order of keys, which is another in storage', () => {
+  test('ignores the order of keys, which differs in storage', () => {
     expect(diffRulebooks(compileRulebook(JSON.parse(shipped.canonical)), shipped)).toMatchObject({ rules: [], tables: [] });
   });
 
-  test('a changed condition, its evidence, an effect and a table entry are named, with what was and what is', () => {
+  test('names a changed condition, its evidence, an effect and a table entry, with the old and new values', () => {
     const one = diffRulebooks(shipped, loadRulebook(stricterLegalAid()));
     expect(one.rules).toHaveLength(1);
     expect(one.rules[0]).toMatchObject({ code: 'SG-22', kind: 'safeguard', change: 'changed' });
@@ -80,7 +80,7 @@ describe('diff', () => {
     expect(other).toMatchObject({ rules: [], tables: [{ part: 'reading.evidence.validDays.EV-17', from: '30', to: '14' }] });
   });
 
-  test('rules that a State adds come and go by their codes', () => {
+  test("reports a State's rules as added or removed by their codes", () => {
     const without = loadRulebook(changed('overlays/IT/overlay.yaml', [/ {2}- code: SG-IT-02[\s\S]*?(?=bibliography)/, '']));
     expect(diffRulebooks(without, shipped).rules).toMatchObject([{ code: 'SG-IT-02', change: 'added' }]);
     expect(diffRulebooks(shipped, without).rules).toMatchObject([{ code: 'SG-IT-02', change: 'removed' }]);
@@ -114,7 +114,7 @@ describe('impact', () => {
     await until(async () => ((await db.query('SELECT FROM outbox LIMIT 1')).rowCount === 0 ? true : undefined));
     impact = new ImpactService(app.get(Transactions), app.get(RulebookService), app.get(ProfileService), clock);
     const derived: Facts = { ageBand: '21-29', isChild: 'no', dependentChildren: 'no', recruitedInReturnRegion: 'no', timeToDecide: 'yes' };
-    // Sixty returns of two kinds: legal advice on file, and not.
+    // Sixty returns, some with evidence of legal advice and some without.
     const messages = Array.from({ length: 60 }, (_, index) =>
       messageOf(ReturnSubmitted, {
         ...{ caseRef: randomUUID(), revision: 1, recordedAt: `${TODAY}T09:00:00.000Z`, authority: 'authority-north' },
@@ -141,10 +141,10 @@ describe('impact', () => {
       )
     ).rows[0];
 
-  test('a stricter rulebook: who gains what, judged once for all that read alike, named page by page, nothing written', async () => {
+  test('for a stricter rulebook, lists gained safeguards page by page, evaluates equivalent cases once and writes nothing', async () => {
     const before = await written();
     const found = await impact.of(loadRulebook(stricterLegalAid()), { after: null, limit: 15 });
-    // The twenty without advice had SG-22 open before, and for the same reason.
+    // The twenty returns without legal advice already had SG-22 open, for the same reason.
     expect(found).toMatchObject({ open: 60, affected: 40, levels: {}, safeguards: [{ code: 'SG-22', gained: 40, lost: 0, changed: 0 }] });
     expect(found.judged).toBe(2);
     expect(found.returns).toHaveLength(15);
@@ -159,9 +159,10 @@ describe('impact', () => {
     expect(await written()).toEqual(before);
   });
 
-  test('a milder one: who loses what; another effect is a change', async () => {
+  test('for a milder rulebook, lists lost safeguards and counts a different effect as a change', async () => {
     const milder = loadRulebook(changed(P2, [/(code: SG-22[\s\S]*?)&& ev\('EV-11'\)/, '$1']));
-    // Legal aid is still gated by its paper, so nothing is lost; with another paper behind it, twenty lose it.
+    // Legal aid still depends on its evidence record, so no return loses the safeguard. Under a narrower `applies` condition, twenty
+    // returns lose it.
     expect((await impact.of(milder, { after: null, limit: 0 })).safeguards).toEqual([]);
     const other = loadRulebook(changed(P2, [/(code: SG-22[\s\S]*?)applies: true/, '$1applies: maybe(f.detained)']));
     expect(await impact.of(other, { after: null, limit: 0 })).toMatchObject({
@@ -169,7 +170,8 @@ describe('impact', () => {
       safeguards: [{ code: 'SG-22', lost: 20 }],
       returns: [],
     });
-    // The forty with advice had it satisfied. That it no longer applies changes their result too, and so suspends an approval.
+    // The forty returns with legal advice had SG-22 satisfied. It no longer applies, which changes their result too and so suspends an
+    // approval.
     const named = await impact.of(other, { after: null, limit: 100 });
     expect([named.changedResults, named.returns.length]).toEqual([60, 60]);
     const advised = compileRulebook(changeRule(shipped.content, { code: 'SG-22', effect: 'advisory' })!);
@@ -179,7 +181,7 @@ describe('impact', () => {
     });
   });
 
-  test('an analyst tries a changed rule over HTTP, and is told which condition does not check', async () => {
+  test('an analyst tries a changed rule over HTTP, and the error names an invalid condition', async () => {
     const ask = async (user: DemoUserName, body: object) =>
       request(app.getHttpServer())
         .post('/api/rulebook/impact')
@@ -192,7 +194,7 @@ describe('impact', () => {
     expect(rows).toMatchObject([{ subject: 'SG-22', roles: ['analyst'], detail: { effect: 'advisory', rulebookDigest: shipped.digest } }]);
     const wrong = await ask('ana.analyst', { code: 'SG-22', met: 'ev(' });
     expect(wrong).toMatchObject({ status: 422, body: { errors: [{ pointer: '#/met', rule: 'rulebook' }] } });
-    // Each further pair doubles what is worked out: twenty of them held the service for good.
+    // Each further pair doubles the work, so twenty pairs would block the service indefinitely.
     const pairs = ['1', '2', '3', '4', '5'].map((last) => `(svc('SV-0${last}') || svc('SV-1${last}'))`);
     expect((await ask('ana.analyst', { code: 'SG-22', met: pairs.slice(1).join(' && ') })).status).toBe(200);
     const endless = await ask('ana.analyst', { code: 'SG-22', met: pairs.join(' && ') });
@@ -201,24 +203,24 @@ describe('impact', () => {
     expect((await ask('mona.monitor', { code: 'SG-22', effect: 'advisory' })).status).toBe(403);
   });
 
-  test('no portion begins at a case that the analyst names: two that differ by one case would tell any fact of it', async () => {
+  test('rejects a case reference as a cursor, because two batches that differ by one case would reveal its facts', async () => {
     const change = { code: 'SG-22', effect: 'advisory' } as const;
     await expect(impact.ofChange(SYSTEM, change, refs[58]!)).rejects.toMatchObject({ slug: 'bad-cursor' });
     const first = await impact.ofChange(SYSTEM, change, null, 40);
     expect(refs).not.toContain(first.next);
     const rest = await impact.ofChange(SYSTEM, change, first.next, 40);
     expect([first.open, rest.open, rest.next]).toEqual([40, 20, null]);
-    expect([20, 25]).toContain(first.affected + rest.affected); // each is rounded up
+    expect([20, 25]).toContain(first.affected + rest.affected); // Each count is rounded up.
   });
 
-  test('no count that an analyst is told is of fewer than five, and two portions that differ by one case read alike', async () => {
+  test('rounds every count up to fives, so two batches that differ by one case look the same', async () => {
     const change = { code: 'SG-14', applies: 'true' } as const;
     const [one, two] = [await impact.ofChange(SYSTEM, change, null, 3), await impact.ofChange(SYSTEM, change, null, 4)];
     expect([one.open, two.open, one.affected, two.affected]).toEqual([5, 5, 5, 5]);
     expect(one.safeguards.flatMap(({ gained, lost, changed }) => [gained, lost, changed]).filter((count) => count % 5 !== 0)).toEqual([]);
   });
 
-  test('a grave factor that everybody has raises the level of all, a minor one of nobody', async () => {
+  test('a grave factor that applies to every return raises all levels, and a minor one raises none', async () => {
     const change = { code: 'RF-01', condition: "is(f.isChild, ['no'])" };
     expect((await impact.ofChange(SYSTEM, change, null)).levels).toEqual({ 'standard → high': 60 });
     expect((await impact.ofChange(SYSTEM, { ...change, weight: 'minor' }, null)).levels).toEqual({});
@@ -228,24 +230,24 @@ describe('impact', () => {
     ['SG-04', 'absolute-bar'],
     ['SG-04', 'advisory'],
     ['SG-10', 'absolute-bar'],
-  ] as const)('%s can be tried as %s, though its lift does not go with that', async (code, effect) => {
+  ] as const)('%s can be tried as %s, although its waiver does not fit that effect', async (code, effect) => {
     expect(await impact.ofChange(SYSTEM, { code, effect, applies: 'true' }, null)).toMatchObject({ safeguards: [{ code, gained: 60 }] });
   });
 
   test.each([
     ['SG-22', 'condition'],
     ['RF-01', 'applies'],
-  ])('%s has no part "%s": that is refused, not said to touch nobody', async (code, part) => {
+  ])('rejects a change of %s with the inapplicable part "%s", instead of reporting no effect', async (code, part) => {
     await expect(impact.ofChange(SYSTEM, { code, [part]: 'true' }, null)).rejects.toMatchObject({ slug: 'invalid-fields' });
   });
 
-  test('the rulebook in force changes nothing', async () => {
+  test('previewing the rulebook in force shows no changes', async () => {
     const found = await impact.of(shipped, { after: null, limit: 10 });
     expect(found).toMatchObject({ open: 60, affected: 0, safeguards: [] });
     expect(describeImpact(found)).toContain('is in force: nothing would change');
   });
 
-  test('the command reads the same from the database, and a stored rulebook by its digest', async () => {
+  test('the command computes the same impact from the database, and loads a stored rulebook by its digest', async () => {
     const before = process.env['DATABASE_URL'];
     process.env['DATABASE_URL'] = database.url('country_risk_app');
     try {

@@ -6,13 +6,13 @@ export interface SafeguardImpact {
   readonly lost: number;
   readonly changed: number;
 }
-/** What another rulebook does to some of the open returns. */
-export interface ImpactPortion {
+/** The effect of another rulebook on one batch of open returns. */
+export interface ImpactBatch {
   readonly open: number;
   readonly affected: number;
   readonly safeguards: readonly SafeguardImpact[];
   readonly levels: Readonly<Record<string, number>>;
-  /** The last reference of a full portion; null = there are no more. */
+  /** The cursor after a full batch, or null if there are no more. */
   readonly next: string | null;
 }
 /** What a rulebook would do to the open returns. */
@@ -21,15 +21,17 @@ export interface Impact {
   readonly candidate: string;
   readonly open: number;
   readonly affected: number;
-  /** Returns whose result differs in any way, such as a safeguard that is newly satisfied. An approval among them is suspended. */
+  /**
+   * The number of returns whose result differs in any way, such as a newly satisfied safeguard. Any approval of these returns is suspended.
+   */
   readonly changedResults: number;
-  /** Reviews made to find out: cases that read alike under both rulebooks are judged once. */
+  /** The number of reviews that were run. Cases that are equivalent under both rulebooks are evaluated once. */
   readonly judged: number;
   readonly safeguards: readonly SafeguardImpact[];
-  /** `standard → high` and how many. */
+  /** The number of returns for each level change, such as `standard → high`. */
   readonly levels: Readonly<Record<string, number>>;
-  /** Returns with a different result in the order of their references: the first `limit` after the cursor. */
+  /** The first `limit` returns with a different result after the cursor, ordered by case reference. */
   readonly returns: readonly ({ readonly caseRef: string } & OutcomeDifference)[];
-  /** The last reference of a full page; null = there are no more. */
+  /** The last case reference of a full page, or null if there are no more. */
   readonly next: string | null;
 }

@@ -13,7 +13,7 @@ class DatabaseConfig {
   @IsUrl({ protocols: ['postgres', 'postgresql'], require_tld: false }) readonly DATABASE_URL!: string;
 }
 
-/** Only what reads. */
+/** A minimal module with only the read-only services. */
 @Module({})
 class ReadingModule {
   static forRoot(): { module: typeof ReadingModule; imports: object[]; providers: object[] } {
@@ -21,14 +21,14 @@ class ReadingModule {
       module: ReadingModule,
       imports: [
         PlatformModule,
-        PersistenceModule.forRoot({ url: loadConfig(DatabaseConfig).DATABASE_URL, entities: [], poolSize: 2, takesAnyCopy: true }),
+        PersistenceModule.forRoot({ url: loadConfig(DatabaseConfig).DATABASE_URL, entities: [], poolSize: 2, allowsStandby: true }),
       ],
       providers: [{ provide: SHIPPED_RULEBOOK, useFactory: () => loadRulebook() }, RulebookService, ProfileService, ImpactService],
     };
   }
 }
 
-/** Works with what the database at `DATABASE_URL` holds, and lets go of it. */
+/** Connects to the database at `DATABASE_URL`, runs the work and disconnects. */
 export async function withDatabase<T>(
   work: (of: { readonly rulebooks: RulebookService; readonly impact: ImpactService }) => Promise<T>,
 ): Promise<T> {

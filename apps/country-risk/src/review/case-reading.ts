@@ -6,7 +6,7 @@ import { countFactors, individualLevel, tally } from './individual-level.js';
 import type { CountedFactor } from './individual-level.js';
 import { overallLevel } from './overall-level.js';
 
-/** What the readings of one case have in common. */
+/** The data that all readings of one case share. */
 export interface CaseFile {
   readonly facts: Facts;
   readonly evidence: EvidenceOnFile;
@@ -15,8 +15,8 @@ export interface CaseFile {
 }
 
 /**
- * One reading of a case. The levels of a reading are those of its own facts (docs/concepts/risk-review.md#safeguards), worked out when a
- * rule asks.
+ * One reading of a case. Its levels are calculated from its own facts, when a rule first needs them
+ * (docs/concepts/risk-review.md#safeguards).
  */
 export class CaseReading implements Reading {
   readonly facts: Facts;

@@ -2,59 +2,60 @@ import { addDays } from '@safeguard/contracts';
 import type { EvidenceRecord } from '@safeguard/contracts';
 import { DatedEvidence } from '@safeguard/rules';
 import type { EvidenceOnFile, Mode } from '@safeguard/rules';
-import { NOTED_KIND } from '../country/profile.js';
+import { REGION_NOTE_KIND } from '../rulebook/rulebook-content.js';
 import type { DestinationReading } from '../country/profile.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import type { ReadingRules } from '../rulebook/rulebook-content.js';
 import { CaseReading } from './case-reading.js';
 import { withDeterminations } from './determinations.js';
-import { factsAsRead, personsConcerned, recordsGiven } from './persons.js';
+import { factsAsRead, personsConcerned, admissibleRecords } from './persons.js';
 import type { ReviewCase } from './review-case.js';
-import type { Readings } from './standing.js';
+import type { Readings } from './safeguard-status.js';
 
-/** The file of a case as it stands on a day, with the region notes that country-risk itself holds. */
+/** Returns a case's evidence as of a day, including the regional assessments that country-risk holds. */
 export function evidenceOf(review: ReviewCase, destination: DestinationReading, rulebook: Rulebook, today: string): DatedEvidence {
   const { content, evidence } = rulebookFor(rulebook, review.state);
   const rules = content.reading.evidence;
-  const overtakenBy = overtaking(destination, rules);
+  const overtakenBy = invalidatedUpTo(destination, rules);
   const asked = {
     today,
     lastDay: review.travelWindow?.latest ?? null,
     personsFor: personsConcerned(review.persons, review.facts, rules),
     ...(overtakenBy === null ? {} : { overtakenBy }),
   };
-  let given = withDeterminations(recordsGiven(review, rules), review, today);
+  let given = withDeterminations(admissibleRecords(review, rules), review, today);
   if (rules.worseningByMoment === true) given = withoutEarlierAnswers(given, destination.worseAt, rules.saysNothingOfLaterWorsening);
   if (rules.advisoryByMoment === true) given = withoutEarlierAnswers(given, destination.advisoryAt, rules.saysNothingOfLaterAdvisory);
-  const isAgainst = (kind: string): boolean => new DatedEvidence({ ...asked, records: given }, evidence).isAgainst(kind);
-  const onFile = withoutUnknowing(given, rules, isAgainst);
-  // A note on the file does not say of which place it speaks: it may be the routine one on the country.
+  const isAdverse = (kind: string): boolean => new DatedEvidence({ ...asked, records: given }, evidence).isAgainst(kind);
+  const onFile = withoutRecordsBeforeFinding(given, rules, isAdverse);
+  // A regional assessment on the case cannot supersede a warning, because it does not name its place and may be the routine country-wide
+  // assessment.
   const records =
-    destination.warnings === undefined ? onFile : onFile.filter(({ kind, outcome }) => kind !== NOTED_KIND || outcome === 'adverse');
-  // Nor does the routine note know what was found for this person.
-  const isFoundForHer = rules.answeredByPaperOnly === true && destination.notes.length > 0 && isAgainst(NOTED_KIND);
-  const notes = isFoundForHer ? destination.notes.filter(({ outcome }) => outcome === 'adverse') : destination.notes;
+    destination.warnings === undefined ? onFile : onFile.filter(({ kind, outcome }) => kind !== REGION_NOTE_KIND || outcome === 'adverse');
+  // A routine regional assessment also cannot supersede an adverse finding about this person.
+  const hasOwnAdverseFinding = rules.answeredByPaperOnly === true && destination.notes.length > 0 && isAdverse(REGION_NOTE_KIND);
+  const notes = hasOwnAdverseFinding ? destination.notes.filter(({ outcome }) => outcome === 'adverse') : destination.notes;
   return new DatedEvidence({ ...asked, records, notes }, evidence);
 }
 
 /**
- * By kind the last day whose papers a crisis, an advisory or a worse dimension has overtaken: assessments of its own day too, of others
- * those before it.
+ * Returns, per evidence kind, the last date of the records that a crisis, an advisory or a worsening invalidates. Risk assessments dated on
+ * the day itself are included, and other kinds only if dated earlier.
  */
-function overtaking(
+function invalidatedUpTo(
   { crisisSince, crisisNow, advisorySince, worseSince }: DestinationReading,
   rules: ReadingRules['evidence'],
 ): Record<string, string> | null {
   const assessments = crisisSince === null ? [] : rules.fallsWithCrisis.map((kind) => [kind, crisisSince] as const);
   const notes = crisisNow === null ? [] : (rules.saysNothingOfLaterCrisis ?? []).map((kind) => [kind, addDays(crisisNow, -1)] as const);
-  // The later day last: it is the one that stays where both name a safeguard.
+  // Sorted by day, so that the later entry takes precedence when both name the same safeguard.
   const answers = [
     ...answersBefore(advisorySince, rules.saysNothingOfLaterAdvisory),
     ...answersBefore(worseSince, rules.saysNothingOfLaterWorsening),
   ].sort(([, a], [, b]) => (a < b ? -1 : a > b ? 1 : 0));
-  const overtaken = [...assessments, ...notes, ...answers];
-  return overtaken.length === 0 ? null : Object.fromEntries(overtaken);
+  const invalidated = [...assessments, ...notes, ...answers];
+  return invalidated.length === 0 ? null : Object.fromEntries(invalidated);
 }
 
 function answersBefore(day: string | undefined, within: Readonly<Record<string, readonly string[]>> = {}): (readonly [string, string])[] {
@@ -65,8 +66,8 @@ function answersBefore(day: string | undefined, within: Readonly<Record<string, 
 }
 
 /**
- * A date does not tell whether a note came before a worsening or an advisory of its day, and it may be tomorrow's. One that does not
- * say when it was written is of the beginning of its day.
+ * Prevents notes written before a worsening or an advisory from satisfying the affected safeguards. Compares the time of writing, because a
+ * note's date is too coarse and may even be tomorrow. A note without a time is treated as written at the start of its day.
  */
 function withoutEarlierAnswers(
   records: readonly EvidenceRecord[],
@@ -81,33 +82,42 @@ function withoutEarlierAnswers(
   });
 }
 
-/** A plan for her needs from before she was found unable to decide makes no provision for that, and neither does somebody's word. */
-function withoutUnknowing(
+/**
+ * Drops records that cannot take account of an adverse finding, because they predate it or are mere statements. An example is a
+ * special-needs plan made before the person was found unable to decide.
+ */
+function withoutRecordsBeforeFinding(
   records: readonly EvidenceRecord[],
   { saysNothingOfLaterFinding = {} }: ReadingRules['evidence'],
-  isAgainst: (kind: string) => boolean,
+  isAdverse: (kind: string) => boolean,
 ): readonly EvidenceRecord[] {
   const findings = records.filter(({ outcome }) => outcome === 'adverse');
   if (findings.length === 0) return records;
   return records.filter(({ kind, outcome, basis, validFrom }) => {
     const found = saysNothingOfLaterFinding[kind];
     if (found === undefined || outcome === 'adverse') return true;
-    const isUnknowing = findings.some((finding) => finding.kind === found && (basis === 'stated' || validFrom < finding.validFrom));
-    return !isUnknowing || !isAgainst(found);
+    const ignoresFinding = findings.some((finding) => finding.kind === found && (basis === 'stated' || validFrom < finding.validFrom));
+    return !ignoresFinding || !isAdverse(found);
   });
 }
 
-/** Readings of a case, each made once. */
-export function readingsOf(review: ReviewCase, destination: DestinationReading, rulebook: Rulebook, evidence: EvidenceOnFile): Readings {
-  const file = { facts: factsAsRead(review), evidence, destination, rulebook };
+/** Returns the readings of a case, each created once. */
+export function readingsOf(
+  review: ReviewCase,
+  destination: DestinationReading,
+  rulebook: Rulebook,
+  evidence: EvidenceOnFile,
+  today: string,
+): Readings {
+  const file = { facts: factsAsRead(review, rulebook, today), evidence, destination, rulebook };
   const made = new Map<Mode, CaseReading>();
   const madeWithServices = new Map<Mode, CaseReading>();
-  return (mode, servicesThere) => {
-    const those = servicesThere ? madeWithServices : made;
-    let reading = those.get(mode);
+  return (mode, servicesAvailable) => {
+    const cache = servicesAvailable ? madeWithServices : made;
+    let reading = cache.get(mode);
     if (reading === undefined) {
-      reading = new CaseReading(file, mode, servicesThere);
-      those.set(mode, reading);
+      reading = new CaseReading(file, mode, servicesAvailable);
+      cache.set(mode, reading);
     }
     return reading;
   };

@@ -4,10 +4,10 @@ import fc from 'fast-check';
 import type { DestinationReading } from '../country/profile.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
-import { isSignedFor, signatureOf, verdictKey } from './case-signature.js';
-import { judge } from './made-review.js';
-import type { Outdated } from './outdated.js';
-import { endOfShared, sortOutdated } from './renewal.js';
+import { matchesScheme, signatureOf, verdictKey } from './case-signature.js';
+import { computeVerdict } from './made-review.js';
+import type { OutdatedCase } from './outdated-case.js';
+import { endOfShared, partitionOutdated } from './renewal.js';
 import type { ReviewCase } from './review-case.js';
 
 const rulebook = loadRulebook();
@@ -28,7 +28,7 @@ const READ = (Object.keys(FACTS) as FactName[]).filter((name) =>
 );
 const facts: fc.Arbitrary<Facts> = fc.record(Object.fromEntries(READ.map((name) => [name, valueOf(name)])), { requiredKeys: [] });
 
-/** Days before or after today; near where things begin and end more often than elsewhere. */
+/** An offset in days from today, weighted towards the boundaries of validity periods. */
 const offset = fc.oneof(fc.integer({ min: -100, max: 40 }), fc.constantFrom(-61, -60, -59, -31, -30, -29, -1, 0, 1));
 const record = fc.record({
   kind: fc.constantFrom(...EVIDENCE_KIND_CODES, 'EV-01', 'EV-06', 'EV-17', 'EV-34'),
@@ -39,13 +39,13 @@ const record = fc.record({
   persons: fc.constantFrom(undefined, [PRINCIPAL], [CHILD], [PRINCIPAL, CHILD]),
   safeguards: fc.constantFrom(undefined, ['SG-43'], ['SG-40', 'SG-43'], ['SG-10', 'SG-44'], ['SG-15', 'SG-46']),
 });
-interface Drawn {
+interface GeneratedCase {
   readonly facts: Facts;
   readonly records: readonly (typeof record extends fc.Arbitrary<infer T> ? T : never)[];
   readonly window: number | null;
   readonly child: boolean;
 }
-const drawn: fc.Arbitrary<Drawn> = fc.record({
+const generatedCase: fc.Arbitrary<GeneratedCase> = fc.record({
   facts,
   records: fc.array(record, { maxLength: 30 }),
   window: fc.option(fc.integer({ min: -5, max: 40 })),
@@ -58,8 +58,8 @@ const person = (role: CodedPerson['role'], personRef: string, ageBand: string): 
   ...{ bestInterestsOutcome: 'none', childHeard: 'unknown' },
 });
 
-/** A case as drawn, its dates moved by what `moves` says. */
-function caseOf({ facts: known, records, window, child }: Drawn, moves: readonly number[] = []): ReviewCase {
+/** Builds the generated case, with its dates shifted by `moves`. */
+function caseOf({ facts: known, records, window, child }: GeneratedCase, moves: readonly number[] = []): ReviewCase {
   const moved = (index: number): number => moves[index % Math.max(1, moves.length)] ?? 0;
   return {
     facts: known,
@@ -115,7 +115,7 @@ const destination: fc.Arbitrary<DestinationReading> = fc
     ...(lasting !== null && advised ? { advisorySince: day(lasting) } : {}),
     ...(worse === null ? {} : { worseSince: day(worse) }),
   }));
-/** The same place after a change: mostly of what rules do not look at. */
+/** Generates the same destination after a change that mostly affects parts that no rule reads. */
 const afterChange = (at: DestinationReading): fc.Arbitrary<DestinationReading> =>
   fc
     .record({ code: fc.constantFrom(...Object.keys(at.dimensions)), to: level, changes: fc.option(fc.integer({ min: 1, max: 40 })) })
@@ -126,25 +126,25 @@ const afterChange = (at: DestinationReading): fc.Arbitrary<DestinationReading> =
     }));
 const twice = destination.chain((at) => afterChange(at).map((after) => [at, after] as const));
 
-/** Mostly small: large ones change what is on file. */
-/** One fact said otherwise: most are read by some rule, and then make another signature. */
-const otherwise = fc.option(fc.constantFrom(...READ).chain((name) => valueOf(name).map((value): Facts => ({ [name]: value }))));
+/** Date shifts are mostly small, because large ones change which evidence is valid. */
+/** Changes one fact. Most facts are read by some rule, and so change the signature. */
+const factChange = fc.option(fc.constantFrom(...READ).chain((name) => valueOf(name).map((value): Facts => ({ [name]: value }))));
 const moves = fc.array(fc.oneof(fc.constantFrom(0, 0, 0, 1, -1), fc.integer({ min: -20, max: 20 })), { minLength: 1, maxLength: 31 });
 
-test('cases with one verdict key come out the same, in every word of the trace, also before and after a change of their destination', () => {
+test('cases with the same verdict key have identical traces, before and after a change of their destination', () => {
   let shared = 0;
   fc.assert(
-    fc.property(drawn, moves, otherwise, twice, (of, by, change, [at, after]) => {
+    fc.property(generatedCase, moves, factChange, twice, (of, by, change, [at, after]) => {
       const [one, other] = [caseOf(of), caseOf({ ...of, facts: { ...of.facts, ...change } }, by)];
       const key = verdictKey(signatureOf(one, rulebook, TODAY), at, rulebook, TODAY);
       if (key === null || key !== verdictKey(signatureOf(other, rulebook, TODAY), after, rulebook, TODAY)) return;
       shared += 1;
-      const judgement = { profileVersion: 2, routeCrisis: null, destination: after, rulebook, today: TODAY };
-      const [verdict, expected] = [judge(one, { ...judgement, destination: at }), judge(other, judgement)];
+      const context = { profileVersion: 2, routeCrisis: null, destination: after, rulebook, today: TODAY };
+      const [verdict, expected] = [computeVerdict(one, { ...context, destination: at }), computeVerdict(other, context)];
       expect(verdict.outcomeDigest).toBe(expected.outcomeDigest);
       expect(verdict.traceDigest).toBe(expected.traceDigest);
-      // And its end is exact, or earlier and then it is made again before.
-      const { endsOn, dueOn } = endOfShared(signatureOf(other, rulebook, TODAY), judgement);
+      // The shared end date is either exact, or earlier with the review repeated before that date.
+      const { endsOn, dueOn } = endOfShared(signatureOf(other, rulebook, TODAY), context);
       expect(endsOn === expected.review.endsOn || (endsOn < expected.review.endsOn && dueOn < endsOn)).toBe(true);
     }),
     { numRuns: RUNS },
@@ -152,8 +152,8 @@ test('cases with one verdict key come out the same, in every word of the trace, 
   expect(shared).toBeGreaterThan(RUNS / 10);
 }, 900_000);
 
-/** So few that files with other papers, and one file on other days, often get one key. */
-const fewPapers = (kinds: readonly EvidenceKind[]) =>
+/** Generates few records, so that different cases, or one case on different days, often share a key. */
+const fewRecords = (kinds: readonly EvidenceKind[]) =>
   fc.array(
     fc
       .tuple(record, fc.constantFrom(...kinds), fc.constantFrom(-20, -5, 1), fc.constantFrom(null, 5, 60))
@@ -161,10 +161,10 @@ const fewPapers = (kinds: readonly EvidenceKind[]) =>
     { minLength: 2, maxLength: 4 },
   );
 
-test('one verdict key means one verdict also with a paper less, a companion more, or on another day', () => {
-  const papers = fc.tuple(record, record).chain(([one, other]) => fewPapers([one.kind, one.kind, other.kind]));
+test('the same verdict key gives the same verdict with one record fewer, one more companion, or on another day', () => {
+  const generatedRecords = fc.tuple(record, record).chain(([one, other]) => fewRecords([one.kind, one.kind, other.kind]));
   fc.assert(
-    fc.property(drawn, papers, fc.constantFrom(null, 0, 9), destination, (of, records, window, at) => {
+    fc.property(generatedCase, generatedRecords, fc.constantFrom(null, 0, 9), destination, (of, records, window, at) => {
       const files = [records, ...records.map((left) => records.filter((each) => each !== left))];
       const reviews = [
         caseOf({ ...of, window, records, child: !of.child }),
@@ -173,7 +173,7 @@ test('one verdict key means one verdict also with a paper less, a companion more
       const verdicts = new Map<string | null, string>();
       for (const [review, today] of reviews.flatMap((each) => [TODAY, day(1)].map((on) => [each, on] as const))) {
         const key = verdictKey(signatureOf(review, rulebook, today), at, rulebook, today);
-        const { traceDigest } = judge(review, { destination: at, rulebook, today });
+        const { traceDigest } = computeVerdict(review, { destination: at, rulebook, today });
         if (key !== null && verdicts.has(key)) expect(traceDigest).toBe(verdicts.get(key));
         verdicts.set(key, traceDigest);
       }
@@ -182,7 +182,7 @@ test('one verdict key means one verdict also with a paper less, a companion more
   );
 }, 900_000);
 
-test('of two notes the one from after a crisis may run out first: the file then has another signature', () => {
+test('the signature changes when a note written after a crisis expires before an older note', () => {
   const note = { kind: 'EV-06', outcome: 'favourable', basis: 'issued', persons: undefined, safeguards: undefined } as const;
   const review = caseOf({
     facts: {},
@@ -196,10 +196,10 @@ test('of two notes the one from after a crisis may run out first: the file then 
   expect(signatureOf(review, rulebook, day(1)).signature).not.toBe(signatureOf(review, rulebook, TODAY).signature);
 });
 
-test('a signature holds until the day on which the file reads differently by itself', () => {
+test('a signature is valid until the day on which the case’s reading changes only because time has passed', () => {
   let held = 0;
   fc.assert(
-    fc.property(drawn, destination, fc.integer({ min: 1, max: 45 }), (of, at, days) => {
+    fc.property(generatedCase, destination, fc.integer({ min: 1, max: 45 }), (of, at, days) => {
       const review = caseOf(of);
       const signed = signatureOf(review, rulebook, TODAY);
       const later = day(days);
@@ -209,15 +209,17 @@ test('a signature holds until the day on which the file reads differently by its
       expect(again.signature).toBe(signed.signature);
       expect([again.assessedFirst, again.assessedLast]).toEqual([signed.assessedFirst, signed.assessedLast]);
       const still = { ...at, notes: [], changesOn: null };
-      const judgement = { destination: still, rulebook };
-      expect(judge(review, { ...judgement, today: later }).traceDigest).toBe(judge(review, { ...judgement, today: TODAY }).traceDigest);
+      const context = { destination: still, rulebook };
+      expect(computeVerdict(review, { ...context, today: later }).traceDigest).toBe(
+        computeVerdict(review, { ...context, today: TODAY }).traceDigest,
+      );
     }),
     { numRuns: RUNS / 2 },
   );
   expect(held).toBeGreaterThan(RUNS / 40);
 }, 900_000);
 
-test('any fact that a rule reads makes another signature', () => {
+test('changing any fact that a rule reads changes the signature', () => {
   const base = caseOf({ facts: {}, records: [], window: 5, child: false });
   const { signature } = signatureOf(base, rulebook, TODAY);
   const conditions = [
@@ -233,7 +235,7 @@ test('any fact that a rule reads makes another signature', () => {
   }
 });
 
-test('a region that a rule names and an unknown one have signatures of their own; all others share one', () => {
+test('a region named in a rule and an unknown region each get their own signature, and all other regions share one', () => {
   const applies = "may(f.destinationRegion, ['GE-AB'])";
   const safeguards = rulebook.content.safeguards.map((rule) => (rule.code === 'SG-14' ? { ...rule, applies } : rule));
   const naming = compileRulebook({ ...rulebook.content, safeguards });
@@ -244,15 +246,15 @@ test('a region that a rule names and an unknown one have signatures of their own
   expect(signatures.map((one) => signatures.indexOf(one))).toEqual([0, 1, 2, 2]);
 });
 
-test('a factor with another threshold makes another scheme, so that intake hears of it where the outcome stays', () => {
+test("changing a factor's threshold changes the scheme, so that intake is notified even if the outcome is the same", () => {
   const factors = rulebook.content.factors.map((rule) => (rule.code === 'RF-24' ? { ...rule, condition: 'over(f.yearsAway, 2)' } : rule));
   const signed = signatureOf(caseOf({ facts: {}, records: [], window: 5, child: false }), rulebook, TODAY);
-  expect(isSignedFor(signed, compileRulebook({ ...rulebook.content, factors }))).toBe(false);
+  expect(matchesScheme(signed, compileRulebook({ ...rulebook.content, factors }))).toBe(false);
 });
 
-test('from the day on which its signature ends a case is reviewed by itself', () => {
+test('a case is reviewed individually from the day on which its signature expires', () => {
   const signed = signatureOf(caseOf({ facts: {}, records: [], window: 5, child: false }), rulebook, TODAY);
-  const cases = [day(0), day(1), null].map((signatureEnds) => ({ dueOn: day(9), signature: { ...signed, signatureEnds } }) as Outdated);
-  const judgement = { profileVersion: 1, routeCrisis: null, destination: fc.sample(destination, 1)[0]!, rulebook, today: TODAY };
-  expect(sortOutdated(cases, () => judgement).alone.map(({ one }) => one)).toEqual([cases[0]]);
+  const cases = [day(0), day(1), null].map((signatureEnds) => ({ dueOn: day(9), signature: { ...signed, signatureEnds } }) as OutdatedCase);
+  const context = { profileVersion: 1, routeCrisis: null, destination: fc.sample(destination, 1)[0]!, rulebook, today: TODAY };
+  expect(partitionOutdated(cases, () => context).alone.map(({ one }) => one)).toEqual([cases[0]]);
 });

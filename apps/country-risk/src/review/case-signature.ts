@@ -1,38 +1,39 @@
 import { DatedEvidence } from '@safeguard/rules';
 import type { Atom } from '@safeguard/rules';
-import { addDays, ADVERSE_SETS, FACTS } from '@safeguard/contracts';
+import { addDays, ADVERSE_FINDING_FACTS, FACTS } from '@safeguard/contracts';
 import type { EvidenceRecord, FactDeclaration } from '@safeguard/contracts';
-import { NOTED_KIND } from '../country/profile.js';
+import { REGION_NOTE_KIND } from '../rulebook/rulebook-content.js';
 import type { DestinationReading } from '../country/profile.js';
 import { canonicalJson, digestOf } from '../rulebook/canonical.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import { evidenceOf } from './case-readings.js';
+import { dayAfterDeparturePeriod } from './departure-period.js';
 import { factsAsRead } from './persons.js';
 import type { ReviewCase } from './review-case.js';
 
 /**
- * What a review reads of a case, without its dates. Two cases with one signature that go to one place come out the same, in every word of
- * the trace, so one review of them is the review of all.
+ * A fingerprint of what a review reads from a case, without its dates. Two cases with the same signature and destination have identical
+ * traces, so one review serves both.
  */
 export interface CaseSignature {
-  /** How the file was read: other rules of reading make other signatures. */
+  /** A digest of the rules by which the case was read. Different rules give different signatures. */
   readonly scheme: string;
-  /** Facts that some rule reads, and what is on file of each kind of evidence. */
+  /** A digest of the facts that rules read and of the state of each evidence kind. */
   readonly signature: string;
-  /** First day on which the file reads differently by the passing of time alone. */
+  /** The first day on which the case's reading changes only because time has passed. */
   readonly signatureEnds: string | null;
-  /** Last day of the travel window: region notes must hold through it. */
+  /** The last day of the travel window. Regional assessments must be valid through it. */
   readonly windowLatest: string | null;
-  /** Dates of the oldest and the newest favourable assessment that a crisis would overtake. */
+  /** The dates of the oldest and newest favourable assessments that a crisis would invalidate. */
   readonly assessedFirst: string | null;
   readonly assessedLast: string | null;
-  /** Records of the kind that a destination's notes are of: read together with them, one by one. */
+  /** Whether the case has its own regional assessments. These must be read together with the destination's, case by case. */
   readonly ownNotes: boolean;
 }
 
-/** A destination that adds nothing to a file and overtakes nothing in it. */
-const NOWHERE: DestinationReading = {
+/** A neutral destination, which adds no evidence to a case and invalidates none. */
+const NEUTRAL_DESTINATION: DestinationReading = {
   level: 'unknown',
   dimensions: {},
   read: [],
@@ -43,24 +44,24 @@ const NOWHERE: DestinationReading = {
   crisisNow: null,
 };
 
-/** Facts that adverse findings set: a finding waits while its fact does (docs/concepts/evidence.md). */
-const SET_BY_FINDINGS = Object.values(ADVERSE_SETS).map(([fact]) => fact);
+/** Facts that adverse findings set. A finding is pending while its fact is pending (docs/concepts/evidence.md). */
+const SET_BY_FINDINGS = Object.values(ADVERSE_FINDING_FACTS).map(([fact]) => fact);
 
-/** Raised whenever a signature comes to tell more files apart: those that are stored are then shared no longer. */
+/** Increment this whenever signatures start to distinguish more cases, so that stored ones are no longer shared. */
 const FORMAT = 2;
 
 interface Scheme {
   readonly digest: string;
-  /** Facts that some condition looks at, each reduced to what conditions can tell apart. */
+  /** The facts that conditions read, each with a function that reduces its value to what conditions can distinguish. */
   readonly facts: readonly { readonly name: string; readonly told: (value: unknown) => unknown }[];
   readonly flags: readonly string[];
   readonly levels: readonly string[];
 }
 const schemes = new WeakMap<Rulebook, Scheme>();
-/** As the database writes a uuid, the narrowest key it has. */
+/** Shortens a digest to the form of a UUID, the database's narrowest suitable key type. */
 const shortDigest = (text: string): string => digestOf(text).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*$/, '$1-$2-$3-$4-$5');
 
-/** What conditions of a rulebook look at, and how it reads a file. */
+/** Describes what a rulebook's conditions read, and how it reads a case. */
 function schemeOf(rulebook: Rulebook): Scheme {
   const known = schemes.get(rulebook);
   if (known !== undefined) return known;
@@ -73,36 +74,40 @@ function schemeOf(rulebook: Rulebook): Scheme {
     [...new Set([...atoms.flatMap(({ kind, subject }) => (kind === wanted ? [subject] : [])), ...more])].sort();
   const facts = read('fact', 'isChild', ...SET_BY_FINDINGS).map((name) => ({ name, named: namedValues(name, atoms) }));
   const ofStates = [...rulebook.ofStates].map(([state, { content }]) => [state, content.reading.evidence.validDays]);
-  // Signers answer the factors, which no outcome shows: intake is told of every review that is made by another scheme.
+  // Includes the risk factors in the scheme, because signatories must address them and the outcome does not show them. Intake is notified
+  // of every review under a new scheme.
   const counted = [rulebook.content.factors, rulebook.content.levels.unknownCountsAs];
   const digest = shortDigest(canonicalJson([FORMAT, facts, rulebook.content.reading, ofStates, counted]));
-  const told = facts.map(({ name, named }) => ({ name, told: toldApart(named) }));
-  const scheme = { digest, facts: told, flags: read('flag'), levels: read('level') };
+  const factReducers = facts.map(({ name, named }) => ({ name, told: valueReducer(named) }));
+  const scheme = { digest, facts: factReducers, flags: read('flag'), levels: read('level') };
   schemes.set(rulebook, scheme);
   return scheme;
 }
 
-/** Values of a fact of an open list, such as a region, that conditions name; null for facts whose values are few. */
+/** Returns the values that conditions name for an open-ended fact, such as a region. Returns null for facts with few possible values. */
 function namedValues(fact: string, atoms: readonly Atom[]): string[] | null {
   const { kind } = (FACTS as Record<string, FactDeclaration | undefined>)[fact] ?? {};
   if (kind === 'tri' || kind === 'enum' || kind === 'disclosure' || kind === 'integer') return null;
   return atoms.flatMap(({ kind: looksAt, subject, values }) => (looksAt === 'fact' && subject === fact ? (values ?? []) : [])).sort();
 }
 
-/** Of an open list conditions see whether a value is known, and which of those that they name it is. */
-function toldApart(named: readonly string[] | null): (value: unknown) => unknown {
+/**
+ * Reduces an open-ended fact to what conditions can distinguish: whether the value is known, and which of the values named in conditions it
+ * equals.
+ */
+function valueReducer(named: readonly string[] | null): (value: unknown) => unknown {
   if (named === null) return (value) => value ?? null;
   return (value) => (value === undefined || value === 'unknown' || named.includes(value as string) ? (value ?? null) : ['known']);
 }
 
-/** Whether a signature was made by the way in which a rulebook reads files. */
-export function isSignedFor({ scheme }: Pick<CaseSignature, 'scheme'>, rulebook: Rulebook): boolean {
+/** Returns whether a signature was computed under this rulebook's scheme. */
+export function matchesScheme({ scheme }: Pick<CaseSignature, 'scheme'>, rulebook: Rulebook): boolean {
   return scheme === schemeOf(rulebook).digest;
 }
 
-/** Every kind on file as conditions would find it; notes also by the safeguard they name. */
+/** Returns the state of each evidence kind on the case, as conditions see it. Notes are also listed per safeguard that they name. */
 function statesOf(evidence: DatedEvidence, records: readonly EvidenceRecord[], rulebook: Rulebook): string[] {
-  const asked = new Set<string>(['EV-18']); // a determination against a child's return weighs as one, without a record
+  const asked = new Set<string>(['EV-18']); // A determination against a child's return counts as this kind even without a record.
   for (const { kind, safeguards } of records) {
     asked.add(kind);
     if (rulebook.evidence.namesSafeguards.has(kind)) for (const code of safeguards ?? []) asked.add(`${kind} ${code}`);
@@ -113,13 +118,16 @@ function statesOf(evidence: DatedEvidence, records: readonly EvidenceRecord[], r
   });
 }
 
-/** A finding is looked at, and so is in the trace, also when it has been answered. */
+/** Lists the adverse findings. They appear in the trace even after they have been superseded. */
 function findingsIn(records: readonly EvidenceRecord[]): string[] {
   return records.flatMap(({ kind, outcome, safeguards = [] }) => (outcome === 'adverse' ? [[kind, ...safeguards].join(' ')] : [])).sort();
 }
 
-/** What of a file tells by how late a crisis, an advisory or a worse dimension its papers are overtaken: the date of the only one, of several all that decides between them, which changes on the day when the signature `ends`. */
-function datesThatCount({ evidence, travelWindow }: ReviewCase, { content }: Rulebook, ends: string | null): unknown {
+/**
+ * Returns the data that determines whether a crisis, an advisory or a worsening invalidates the case's records. For a single record, that
+ * is its date. For several records, it is all the data that determines which one prevails, and this changes on the day `ends`.
+ */
+function relevantDates({ evidence, travelWindow }: ReviewCase, { content }: Rulebook, ends: string | null): unknown {
   const {
     saysNothingOfLaterCrisis = [],
     saysNothingOfLaterAdvisory = {},
@@ -135,44 +143,46 @@ function datesThatCount({ evidence, travelWindow }: ReviewCase, { content }: Rul
     ...[...Object.entries(saysNothingOfLaterAdvisory), ...Object.entries(saysNothingOfLaterWorsening)].flatMap(([kind, safeguards]) =>
       safeguards.map((safeguard) => within(safeguard, kind)),
     ),
-  ].map((papers) =>
-    papers.length > 1 ? [papers, travelWindow?.latest ?? null, ends] : papers.map(({ validFrom, writtenAt = '' }) => validFrom + writtenAt),
+  ].map((records) =>
+    records.length > 1
+      ? [records, travelWindow?.latest ?? null, ends]
+      : records.map(({ validFrom, writtenAt = '' }) => validFrom + writtenAt),
   );
 }
 
-/** The day on which a record begins to count, or on which one that counts has run out. */
+/** Returns the first day on which a record becomes valid, a valid one has expired, or the departure period has ended. */
 function signatureEnds(evidence: DatedEvidence, review: ReviewCase, today: string): string | null {
   const latest = review.travelWindow?.latest ?? today;
   const through = latest > today ? latest : today;
-  let first: string | null = null;
+  let first = dayAfterDeparturePeriod(review.facts, today);
   for (const record of review.evidence) {
     const last = evidence.lastDayOf(record);
-    const turns = record.validFrom > today ? record.validFrom : last !== null && last >= through ? addDays(last, 1) : null;
-    if (turns !== null && (first === null || turns < first)) first = turns;
+    const changesOn = record.validFrom > today ? record.validFrom : last !== null && last >= through ? addDays(last, 1) : null;
+    if (changesOn !== null && (first === null || changesOn < first)) first = changesOn;
   }
   return first;
 }
 
-/** @param today `YYYY-MM-DD`; the signature holds until `signatureEnds`. */
+/** @param today `YYYY-MM-DD`. The signature is valid until `signatureEnds`. */
 export function signatureOf(review: ReviewCase, rulebook: Rulebook, today: string): CaseSignature {
   const { digest, facts: read } = schemeOf(rulebook);
-  const evidence = evidenceOf(review, NOWHERE, rulebook, today);
-  const facts = factsAsRead(review) as Record<string, unknown>;
-  const falls = rulebook.content.reading.evidence.fallsWithCrisis;
+  const evidence = evidenceOf(review, NEUTRAL_DESTINATION, rulebook, today);
+  const facts = factsAsRead(review, rulebook, today) as Record<string, unknown>;
+  const invalidatedKinds = rulebook.content.reading.evidence.fallsWithCrisis;
   const assessed = review.evidence
-    .filter(({ kind, outcome, validFrom }) => outcome === 'favourable' && validFrom <= today && falls.includes(kind))
+    .filter(({ kind, outcome, validFrom }) => outcome === 'favourable' && validFrom <= today && invalidatedKinds.includes(kind))
     .map((record) => evidence.madeOn(record))
     .sort();
   const ends = signatureEnds(evidence, review, today);
   const content = JSON.stringify([
     digest,
-    read.map(({ name, told }) => told(facts[name])),
+    read.map(({ name, told: factReducers }) => factReducers(facts[name])),
     review.facts.isChild ?? null,
     review.travelWindow === null,
     rulebookFor(rulebook, review.state) === rulebook ? null : review.state,
     statesOf(evidence, review.evidence, rulebook),
     findingsIn(review.evidence),
-    datesThatCount(review, rulebook, ends),
+    relevantDates(review, rulebook, ends),
   ]);
   return {
     scheme: digest,
@@ -181,14 +191,14 @@ export function signatureOf(review: ReviewCase, rulebook: Rulebook, today: strin
     windowLatest: review.travelWindow?.latest ?? null,
     assessedFirst: assessed[0] ?? null,
     assessedLast: assessed.at(-1) ?? null,
-    ownNotes: review.evidence.some(({ kind }) => kind === NOTED_KIND),
+    ownNotes: review.evidence.some(({ kind }) => kind === REGION_NOTE_KIND),
   };
 }
 
 const destinations = new WeakMap<DestinationReading, { readonly rulebook: Rulebook; readonly seen: string }>();
 
-/** What conditions see of a destination, besides the day of the latest crisis that touched it. */
-export function seenOf(destination: DestinationReading, rulebook: Rulebook): string {
+/** Serialises what conditions read from a destination, except the day of the latest crisis that affected it. */
+export function destinationFingerprint(destination: DestinationReading, rulebook: Rulebook): string {
   const known = destinations.get(destination);
   if (known?.rulebook === rulebook) return known.seen;
   const { flags, levels } = schemeOf(rulebook);
@@ -210,19 +220,20 @@ export function seenOf(destination: DestinationReading, rulebook: Rulebook): str
 }
 
 /**
- * Names all that a review comes out by: cases and times with one key have one verdict. null where a case has to be reviewed by itself: some
- * of its assessments are older than the crisis at its destination and some are not, or it has region notes of its own beside the destination's.
+ * Returns a key for everything that determines a review, so that equal keys mean equal verdicts. Returns null if the case must be reviewed
+ * individually. That applies if only some of its assessments predate the crisis, or if both the case and the destination have regional
+ * assessments.
  */
 export function verdictKey(of: CaseSignature, destination: DestinationReading, rulebook: Rulebook, today: string): string | null {
   const { crisisSince } = destination;
   const { assessedFirst, assessedLast } = of;
   const isOvertaken = crisisSince !== null && assessedFirst !== null && assessedFirst <= crisisSince;
   if (isOvertaken && assessedLast !== null && assessedLast > crisisSince) return null;
-  return keyOfAlike({ ...of, isOvertaken }, destination, rulebook, today);
+  return groupVerdictKey({ ...of, isOvertaken }, destination, rulebook, today);
 }
 
-/** The same of cases whose assessments are known to be all older than the latest crisis, or all newer. */
-export function keyOfAlike(
+/** Returns the verdict key for a group of cases whose assessments are known to be all older or all newer than the latest crisis. */
+export function groupVerdictKey(
   of: Pick<CaseSignature, 'signature' | 'ownNotes' | 'windowLatest'> & { readonly isOvertaken: boolean },
   destination: DestinationReading,
   rulebook: Rulebook,
@@ -231,5 +242,7 @@ export function keyOfAlike(
   const { notes } = destination;
   if (of.ownNotes && notes.length > 0) return null;
   const dated = notes.length === 0 ? '' : `${today} ${of.windowLatest ?? ''}`;
-  return shortDigest(`${rulebook.digest} ${of.signature} ${of.isOvertaken ? 'overtaken' : ''} ${dated} ${seenOf(destination, rulebook)}`);
+  return shortDigest(
+    `${rulebook.digest} ${of.signature} ${of.isOvertaken ? 'overtaken' : ''} ${dated} ${destinationFingerprint(destination, rulebook)}`,
+  );
 }

@@ -1,8 +1,9 @@
 import type { Facts } from '@safeguard/contracts';
 import { destinationFacts } from './destination-facts.js';
 
+const RULES = { asylumRulesNeedState: true };
 const of = (facts: Facts, state?: string) =>
-  destinationFacts({ facts: { destinationCountry: 'IT', ...facts }, persons: [], ...(state === undefined ? {} : { state }) });
+  destinationFacts({ facts: { destinationCountry: 'IT', ...facts }, persons: [], ...(state === undefined ? {} : { state }) }, RULES);
 
 test.each([
   [{ destinationAdmission: 'national' }, 'yes'],
@@ -15,14 +16,15 @@ test.each([
   expect(of(facts).ownCountry).toBe(expected);
 });
 
-test('a national returns to their own country, although their child has only a temporary right there', () => {
+test('the destination counts as a national’s own country, although their child has only a temporary right there', () => {
   const principal = { role: 'principal', destinationAdmission: 'national' } as never;
-  expect(destinationFacts({ facts: { destinationAdmission: 'temporary-right' }, persons: [principal] }).ownCountry).toBe('yes');
+  expect(destinationFacts({ facts: { destinationAdmission: 'temporary-right' }, persons: [principal] }, RULES).ownCountry).toBe('yes');
 });
 
 test.each([
   ['DE', 'IT', 'yes'],
-  [undefined, 'CH', 'yes'],
+  [undefined, 'CH', 'unknown'],
+  [undefined, 'AL', 'no'],
   ['DE', 'AL', 'no'],
   ['GB', 'FR', 'no'],
   ['DE', 'unknown', 'unknown'],
@@ -42,6 +44,10 @@ test.each([
   expect(of({ traffickingPlaces } as Facts).exploitedAtDestination).toBe(expected);
 });
 
-test('without any place, nobody knows where the person was exploited', () => {
+test('exploitation at the destination is unknown if no place is recorded', () => {
   expect([of({}), of({ traffickingPlaces: [] })].map((facts) => facts.exploitedAtDestination)).toEqual(['unknown', 'unknown']);
+});
+
+test('an older rulebook still assumes the EU asylum rules without a State, so that its reviews replay', () => {
+  expect(destinationFacts({ facts: { destinationCountry: 'CH' }, persons: [] }, {}).euAsylumRules).toBe('yes');
 });

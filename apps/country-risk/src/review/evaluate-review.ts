@@ -2,7 +2,7 @@ import { ReviewedSafeguard } from '@safeguard/contracts';
 import type { DestinationLevel, IndividualLevel, OverallLevel, Residual, SafeguardStatus, ServiceCode } from '@safeguard/contracts';
 import { decide, resolve, UNKNOWN, YES } from '@safeguard/rules';
 import type { Alternatives, Decision, EvidenceState } from '@safeguard/rules';
-import { NOTED_KIND } from '../country/profile.js';
+import { REGION_NOTE_KIND } from '../rulebook/rulebook-content.js';
 import type { DestinationReading } from '../country/profile.js';
 import { digestOf } from '../rulebook/canonical.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
@@ -10,12 +10,13 @@ import type { CompiledSafeguard, Rulebook } from '../rulebook/compile-rulebook.j
 import type { Counts } from '../rulebook/rulebook-content.js';
 import type { CaseReading } from './case-reading.js';
 import { evidenceOf, readingsOf } from './case-readings.js';
+import { dayAfterDeparturePeriod, readsDeparturePeriod } from './departure-period.js';
 import { tally } from './individual-level.js';
 import type { CountedFactor } from './individual-level.js';
-import { factsOfAll } from './persons.js';
+import { combinedFacts } from './persons.js';
 import type { ReviewCase } from './review-case.js';
-import { standingOf } from './standing.js';
-import type { Readings } from './standing.js';
+import { safeguardStatusOf } from './safeguard-status.js';
+import type { Readings } from './safeguard-status.js';
 import { endOfValidity } from './validity.js';
 
 export interface Levels {
@@ -23,11 +24,11 @@ export interface Levels {
   readonly individual: IndividualLevel;
   readonly overall: OverallLevel;
 }
-/** Why one safeguard came out as it did: truth of both conditions and the sub-expressions that decided it. */
+/** Explains one safeguard's result, with the truth of both conditions and the sub-expressions that decided it. */
 export interface SafeguardTrace {
   readonly code: string;
   readonly applies: Decision;
-  /** null: not asked, because it does not apply, or open only for services. */
+  /** Null if it was not evaluated, because the safeguard does not apply or only awaits services. */
   readonly met: Decision | null;
 }
 export interface EvidenceTrace {
@@ -38,13 +39,16 @@ export interface EvidenceTrace {
 }
 export interface Review {
   readonly levels: Levels;
-  /** `RF-02?` = unknown, counted one class lower; unknown minors count for nothing and are not named. */
+  /**
+   * The codes of the risk factors. `RF-02?` marks an unknown factor, counted one class lower. Unknown minor factors do not count and are
+   * omitted.
+   */
   readonly factors: readonly string[];
   readonly counts: Counts;
   /** Every safeguard of the rulebook, once. */
   readonly safeguards: readonly ReviewedSafeguard[];
   readonly child: boolean;
-  /** First day on which it is no longer relied on. */
+  /** The first day on which the review is no longer valid. */
   readonly endsOn: string;
   readonly trace: {
     readonly factors: readonly CountedFactor[];
@@ -54,11 +58,11 @@ export interface Review {
 }
 
 function residualOf(needs: Alternatives, safeguard: CompiledSafeguard, readings: Readings): Residual {
-  // Everything but the services is satisfied: while they are merely not confirmed it is a question without an answer.
-  const standings = { standingUnasked: 'unanswered', standingDeclined: standingOf(safeguard, readings, false) } as const;
+  // Everything but the services is satisfied, so the safeguard is `unanswered` while they are merely unconfirmed.
+  const statuses = { standingUnasked: 'unanswered', standingDeclined: safeguardStatusOf(safeguard, readings, false) } as const;
   return needs[0]?.[0]?.[0]?.startsWith('r.') === true
-    ? { requiredServices: true, ...standings }
-    : { alternatives: needs as (readonly ServiceCode[])[][], ...standings };
+    ? { requiredServices: true, ...statuses }
+    : { alternatives: needs as (readonly ServiceCode[])[][], ...statuses };
 }
 
 function reviewed({ code, effect }: CompiledSafeguard, status: SafeguardStatus): ReviewedSafeguard {
@@ -76,7 +80,7 @@ function reviewSafeguard(rule: CompiledSafeguard, readings: Readings, windowKnow
   const resolution = rule.met.isPartial ? resolve(rule.met, record) : null;
   if (resolution !== null && 'needs' in resolution) {
     const residual = residualOf(resolution.needs, rule, readings);
-    // Support for a day that nobody knows is not confirmed: SG-34 stands unanswered (F-DT-04).
+    // Support cannot be confirmed for unknown travel dates, so reintegration support (SG-34) stays unanswered (F-DT-04).
     const isOpen = residual.requiredServices === true && !windowKnown;
     const safeguard = reviewed(rule, isOpen ? 'open' : 'residual');
     if (isOpen) safeguard.standing = residual.standingUnasked;
@@ -86,17 +90,22 @@ function reviewSafeguard(rule: CompiledSafeguard, readings: Readings, windowKnow
   const met = decide(rule.met, record);
   const isMet = resolution?.holds ?? met.holds;
   const safeguard = reviewed(rule, isMet ? 'satisfied' : 'open');
-  if (!isMet) safeguard.standing = standingOf(rule, readings, true);
+  if (!isMet) safeguard.standing = safeguardStatusOf(rule, readings, true);
   return [safeguard, { code: rule.code, applies, met: { holds: isMet, because: met.because } }];
 }
 
-/** Its standing does not tell: a safeguard that only may apply stays `unanswered`, whatever is found against it. */
-function isNotedAgainst({ code, lift, met }: CompiledSafeguard, { evidence }: CaseReading): boolean {
-  return lift === 'L1' && met.atoms.some(({ subject }) => subject === NOTED_KIND) && evidence.state(NOTED_KIND, code) === 'adverse';
+/**
+ * Returns whether an adverse regional assessment counts against a waivable safeguard. The safeguard's `standing` does not show this,
+ * because it stays `unanswered` while it is uncertain whether the safeguard applies.
+ */
+function hasAdverseRegionNote({ code, lift, met }: CompiledSafeguard, { evidence }: CaseReading): boolean {
+  return (
+    lift === 'L1' && met.atoms.some(({ subject }) => subject === REGION_NOTE_KIND) && evidence.state(REGION_NOTE_KIND, code) === 'adverse'
+  );
 }
 
-/** Another one with every further note against the place. */
-const markOfWarnings = ({ notes }: DestinationReading): string =>
+/** Returns a digest that changes with every further adverse note on the place. */
+const warningsDigest = ({ notes }: DestinationReading): string =>
   digestOf(
     notes
       .flatMap(({ outcome, validFrom }) => (outcome === 'adverse' ? [validFrom] : []))
@@ -104,21 +113,24 @@ const markOfWarnings = ({ notes }: DestinationReading): string =>
       .join(),
   ).slice(0, 16);
 
-/** Whether the return is of a child, or of somebody with whom a child travels, or may: it asks for the care that a child's does. */
-function isCaseOfChild({ facts, persons }: ReviewCase, { content }: Rulebook): boolean {
+/**
+ * Returns whether the person is or may be a child, or travels or may travel with a child. Such a return needs the same care as a child's
+ * return.
+ */
+function involvesChild({ facts, persons }: ReviewCase, { content }: Rulebook): boolean {
   if (facts.isChild !== 'no') return true;
-  return content.reading.review.childrenAlong === true && factsOfAll(facts, persons).dependentChildren !== 'no';
+  return content.reading.review.childrenAlong === true && combinedFacts(facts, persons).dependentChildren !== 'no';
 }
 
 /**
- * Reviews a return: a pure function of case, destination, rulebook and day. Support confirmations are not among its
- * inputs: what waits for services is left as a residual. What the State of its authority adds applies besides the core.
+ * Reviews a return, as a pure function of case, destination, rulebook and day. Support confirmations are not inputs, so a safeguard that
+ * awaits services is left as a residual. The overlay of the authority's State applies on top of the core.
  * @param today `YYYY-MM-DD`
  */
 export function evaluateReview(review: ReviewCase, destination: DestinationReading, whole: Rulebook, today: string): Review {
   const rulebook = rulebookFor(whole, review.state);
   const evidence = evidenceOf(review, destination, rulebook, today);
-  const readings = readingsOf(review, destination, rulebook, evidence);
+  const readings = readingsOf(review, destination, rulebook, evidence, today);
   const record = readings('record', false);
   const counted = record.factors();
   const counts = tally(rulebook, counted);
@@ -132,10 +144,11 @@ export function evaluateReview(review: ReviewCase, destination: DestinationReadi
   if (rulebook.content.reading.review.notesAgainstLifts === true) {
     for (const [index, rule] of rulebook.safeguards.entries()) {
       const [safeguard] = both[index] ?? [];
-      if (safeguard?.status === 'open' && isNotedAgainst(rule, record)) safeguard.notedAgainst = markOfWarnings(destination);
+      if (safeguard?.status === 'open' && hasAdverseRegionNote(rule, record)) safeguard.notedAgainst = warningsDigest(destination);
     }
   }
   const relied = evidence.consulted();
+  const afterPeriod = both.some(([, { met }]) => readsDeparturePeriod(met)) ? dayAfterDeparturePeriod(review.facts, today) : null;
   return {
     levels: {
       destination: destination.level,
@@ -145,8 +158,8 @@ export function evaluateReview(review: ReviewCase, destination: DestinationReadi
     factors,
     counts,
     safeguards: both.map(([reviewed]) => reviewed),
-    child: isCaseOfChild(review, rulebook),
-    endsOn: endOfValidity(relied, destination.changesOn, rulebook.content.reading.review.validDays, today),
+    child: involvesChild(review, rulebook),
+    endsOn: endOfValidity(relied, [destination.changesOn, afterPeriod], rulebook.content.reading.review.validDays, today),
     trace: {
       factors: counted,
       safeguards: both.map(([, trace]) => trace),

@@ -10,12 +10,12 @@ export interface CountedFactor {
   readonly truth: Count;
 }
 
-/** See docs/reference/generated/rulebook.md#risk-factors: each factor once, yes, no or unknown. */
+/** Evaluates each risk factor once, as yes, no or unknown (docs/reference/generated/rulebook.md#risk-factors). */
 export function countFactors(rulebook: Rulebook, reading: Reading): CountedFactor[] {
   return rulebook.factors.map(({ code, condition }) => ({ code, truth: count(condition, reading) }));
 }
 
-/** G, M, m of docs/concepts/risk-review.md#risk-levels; unknown counts one class lower. */
+/** Counts the grave, major and minor factors (docs/concepts/risk-review.md#risk-levels). An unknown factor counts one class lower. */
 export function tally(rulebook: Rulebook, counted: readonly CountedFactor[]): Counts {
   const classes = { grave: 0, major: 0, minor: 0, none: 0 };
   for (const [index, { truth }] of counted.entries()) {

@@ -1,4 +1,4 @@
-import { messageOf, MOST_RENEWED_CASES, RiskReviewCompleted, RiskReviewsRenewed } from '@safeguard/contracts';
+import { messageOf, MAX_RENEWED_CASES, RiskReviewCompleted, RiskReviewsRenewed } from '@safeguard/contracts';
 import type { DestinationReading } from '../country/profile.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import { signatureOf } from './case-signature.js';
@@ -10,7 +10,7 @@ import type { ReviewCase, Route } from './review-case.js';
 import { statedDangers } from './stated-dangers.js';
 import { renewedOn } from './validity.js';
 
-/** What a review says of every case that it speaks for. */
+/** The result of a review, which equivalent cases can share. */
 export interface Verdict {
   readonly review: Review;
   readonly rulebookDigest: string;
@@ -19,35 +19,38 @@ export interface Verdict {
   readonly statedDangers: readonly string[];
 }
 
-/** A case to review, of one authority, on its way to one place. */
-export interface Subject extends Route {
+/** A case to review, with its authority and route. */
+export interface ReviewSubject extends Route {
   readonly caseRef: string;
   readonly revision: number;
   readonly authority: string;
 }
 
-/** A review made of one case and about to be written. */
-export interface MadeReview extends Subject {
+/** A finished review of one case, ready to be written. */
+export interface MadeReview extends ReviewSubject {
   readonly reviewId: string;
   readonly asOf: Date;
   readonly endsOn: string;
-  /** When it is made again by itself: in time before T-02 is over, or on the day something it relies on ends. */
+  /**
+   * The day on which the review is repeated automatically: shortly before its validity (T-02) ends, or when something that it relies on
+   * expires.
+   */
   readonly dueOn: string;
   readonly profileVersion: number;
   readonly routeCrisis: string | null;
   readonly routeCrisisCountry: string | null;
   readonly verdict: Verdict;
   readonly signature: CaseSignature;
-  /** First day of the travel window; null = unknown. */
+  /** The first day of the travel window, or null if unknown. */
   readonly windowEarliest: string | null;
-  /** Why it was made: received, or what outdated the one before. */
+  /** Why the review was made: `received`, or the cause that outdated the previous one. */
   readonly cause: string;
 }
 
-/** What a review is made of besides the case. */
-export interface Judgement {
+/** The inputs of a review other than the case. */
+export interface ReviewContext {
   readonly profileVersion: number;
-  /** Day of the latest crisis in a country on the way; stored with the review, so that it replays. */
+  /** The day of the latest crisis in a transit country. It is stored with the review, so that the review replays. */
   readonly routeCrisis: string | null;
   /** The country of that crisis. */
   readonly routeCrisisCountry: string | null;
@@ -56,9 +59,9 @@ export interface Judgement {
   readonly today: string;
 }
 
-export function judge(
+export function computeVerdict(
   review: ReviewCase,
-  { destination, rulebook, today }: Pick<Judgement, 'destination' | 'rulebook' | 'today'>,
+  { destination, rulebook, today }: Pick<ReviewContext, 'destination' | 'rulebook' | 'today'>,
 ): Verdict {
   const made = evaluateReview(review, destination, rulebook, today);
   const outcome = outcomeDigest(made);
@@ -71,15 +74,16 @@ export function judge(
   };
 }
 
-/** Reviews one case by itself. */
+/** Reviews one case individually. */
 export function makeReview(
-  { caseRef, revision, authority, country, region, transit }: Subject,
+  { caseRef, revision, authority, country, region, transit }: ReviewSubject,
   review: ReviewCase,
-  by: Judgement,
+  by: ReviewContext,
   of: { readonly reviewId: string; readonly asOf: Date; readonly cause: string },
 ): MadeReview {
-  const verdict = judge(review, by);
-  // East of Greenwich a paper may be dated tomorrow. From then on the file reads differently.
+  const verdict = computeVerdict(review, by);
+  // Ends the review on the day a postdated record becomes valid, because the case's reading changes then. East of Greenwich, a record may
+  // be dated tomorrow.
   const begins = review.evidence.map(({ validFrom }) => validFrom).filter((day) => day > by.today);
   const endsOn = begins.reduce((first, day) => (day < first ? day : first), verdict.review.endsOn);
   const dueOn = renewedOn(endsOn, by.rulebook.content.reading.review.validDays, by.today);
@@ -100,19 +104,19 @@ export function makeReview(
   };
 }
 
-/** What is said of one case besides the verdict. */
-export type Announced = Pick<
+/** The fields that are published for one case, besides the verdict. */
+export type AnnouncedReview = Pick<
   MadeReview,
   'reviewId' | 'caseRef' | 'revision' | 'asOf' | 'endsOn' | 'profileVersion' | 'routeCrisis' | 'routeCrisisCountry'
 >;
 
-const ofOne = ({ reviewId, caseRef, revision, endsOn }: Announced, version: number) => ({
+const caseFields = ({ reviewId, caseRef, revision, endsOn }: AnnouncedReview, version: number) => ({
   ...{ reviewId, version, caseRef, revision },
   validUntil: `${endsOn}T00:00:00.000Z`,
 });
 
-const ofAll = (
-  { asOf, profileVersion, routeCrisis, routeCrisisCountry }: Announced,
+const sharedFields = (
+  { asOf, profileVersion, routeCrisis, routeCrisisCountry }: AnnouncedReview,
   { review, rulebookDigest, outcomeDigest: outcome, statedDangers: dangers }: Verdict,
 ) => ({
   asOf: asOf.toISOString(),
@@ -131,19 +135,19 @@ const ofAll = (
   safeguards: [...review.safeguards],
 });
 
-/** A verdict as it is announced for one case. */
-export const completed = (of: Announced, verdict: Verdict, version: number): RiskReviewCompleted =>
-  messageOf(RiskReviewCompleted, { ...ofOne(of, version), ...ofAll(of, verdict) });
+/** Builds the message that announces a verdict for one case. */
+export const toCompletedMessage = (of: AnnouncedReview, verdict: Verdict, version: number): RiskReviewCompleted =>
+  messageOf(RiskReviewCompleted, { ...caseFields(of, version), ...sharedFields(of, verdict) });
 
-/** Made again: with the version given to it. */
-export type Renewed = Announced & { readonly verdict: Verdict; readonly version: number };
+/** A repeated review with its new version. */
+export type RenewedReview = AnnouncedReview & { readonly verdict: Verdict; readonly version: number };
 
-/** Reviews made again in one step, together with those of which the same is to be said. */
-export function renewed(reviews: readonly Renewed[]): RiskReviewsRenewed[] {
+/** Builds the messages for a batch of repeated reviews, grouping cases with the same result. */
+export function toRenewedMessages(reviews: readonly RenewedReview[]): RiskReviewsRenewed[] {
   const messages = new Map<string, RiskReviewsRenewed[]>();
   for (const one of reviews) {
     const { profileVersion, routeCrisis, routeCrisisCountry, verdict } = one;
-    // Factors, age and a transit crisis stand beside the outcome, not in its digest.
+    // The factors, the child flag and a transit crisis are not in the outcome digest, so the key includes them.
     const key = [
       profileVersion,
       routeCrisis,
@@ -153,12 +157,12 @@ export function renewed(reviews: readonly Renewed[]): RiskReviewsRenewed[] {
       verdict.review.child,
       ...verdict.review.factors,
     ].join(' ');
-    const alike = messages.get(key) ?? [];
-    messages.set(key, alike);
-    const last = alike.at(-1);
-    const said = ofOne(one, one.version);
-    if (last !== undefined && last.cases.length < MOST_RENEWED_CASES) last.cases.push(said);
-    else alike.push(messageOf(RiskReviewsRenewed, { ...ofAll(one, verdict), cases: [said] }));
+    const group = messages.get(key) ?? [];
+    messages.set(key, group);
+    const last = group.at(-1);
+    const caseEntry = caseFields(one, one.version);
+    if (last !== undefined && last.cases.length < MAX_RENEWED_CASES) last.cases.push(caseEntry);
+    else group.push(messageOf(RiskReviewsRenewed, { ...sharedFields(one, verdict), cases: [caseEntry] }));
   }
   return [...messages.values()].flat();
 }

@@ -4,7 +4,10 @@ import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 
-/** AL-23: a stored review no longer comes out as it was stored. Data or program was changed; somebody must look at once. */
+/**
+ * Raises the replay mismatch alert (AL-23) when a stored review no longer replays identically. The data or the program was changed, which
+ * needs immediate investigation.
+ */
 @Injectable()
 export class MismatchAlert {
   constructor(

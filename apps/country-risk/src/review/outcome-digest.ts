@@ -4,9 +4,9 @@ import { digestOf } from '../rulebook/canonical.js';
 import type { Review } from './evaluate-review.js';
 
 /**
- * What an approval is given for (docs/concepts/lifecycle.md#states): levels, safeguards with their standing, residuals. Dates are no part
- * of it. Lists in the order of the rulebook, so equal outcomes are equal bytes. A later safeguard is left out where it does not apply, so
- * that adding it suspends no approval that it does not concern.
+ * Computes a digest of what an approval covers: the levels, the safeguards with their status, and the residuals
+ * (docs/concepts/lifecycle.md#states). Dates are excluded, and lists use the rulebook's order, so equal outcomes give equal bytes. A
+ * safeguard that was added later is omitted where it does not apply, so that adding it suspends no unrelated approval.
  */
 export function outcomeDigest({ levels, safeguards }: Pick<Review, 'levels' | 'safeguards'>): string {
   const listed = safeguards.filter(({ code, status }) => status !== 'not-applicable' || !LATER_SAFEGUARDS.includes(code));
@@ -26,9 +26,9 @@ const bits = (decision: Decision | null): unknown[] =>
   decision === null ? [] : [decision.holds, ...decision.because.map(({ index }) => index)];
 
 /**
- * Everything a review says and why, in short: every truth with the numbers of the atoms that decided it. Together with the rulebook it
- * says as much as the trace that is shown, so replaying to the same digest is replaying to the same bytes. Without dates, so that cases
- * with one signature have one trace; the end of validity is compared beside it.
+ * Serialises a review's results compactly, with the indices of the atoms that decided each result. Together with the rulebook, this text
+ * determines the full trace, so an equal digest means an identical replay. Dates are excluded, so that cases with the same signature share
+ * one trace. The end of validity is compared separately.
  */
 export function compactTrace(review: Review): string {
   const { trace, levels, counts, factors, child } = review;
@@ -43,7 +43,7 @@ export function compactTrace(review: Review): string {
   ]);
 }
 
-/** Of a review whose outcome has the digest `outcome`. */
+/** Digests a review's trace together with its outcome digest. */
 export function traceDigest(review: Review, outcome = outcomeDigest(review)): string {
   return digestOf(outcome + compactTrace(review));
 }

@@ -1,7 +1,10 @@
 import type { DestinationLevel, IndividualLevel, OverallLevel } from '@safeguard/contracts';
 import type { LevelTables } from '../rulebook/rulebook-content.js';
 
-/** See docs/reference/generated/rulebook.md#overall-level. A level guides people and adds safeguards; it never removes one. */
+/**
+ * Looks up the overall level (docs/reference/generated/rulebook.md#overall-level). A level guides users and adds safeguards, but never
+ * removes one.
+ */
 export function overallLevel(individual: IndividualLevel, destination: DestinationLevel, tables: LevelTables): OverallLevel {
   return tables.overall[individual][destination];
 }

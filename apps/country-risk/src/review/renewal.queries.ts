@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 import type { Verdict } from './made-review.js';
-import type { RevisionOfCase } from './outdated.js';
+import type { RevisionOfCase } from './outdated-case.js';
 
 /** A review that a case shares with others. */
 export interface SharedReviewRow {
@@ -10,11 +10,14 @@ export interface SharedReviewRow {
   readonly dueOn: string;
   readonly profileVersion: number;
   readonly routeCrisis: string | null;
-  /** Place of its verdict in the list of verdicts. */
+  /** The index of this review's verdict in the list of verdicts. */
   readonly verdict: number;
 }
 
-/** What revisions were made of, by case. The revision is named: the newest may be another by now than the caller has read. */
+/**
+ * Loads the stored inputs of these revisions, by case. The caller names the revision, because a newer revision may have arrived since the
+ * caller read the case.
+ */
 export async function inputsOf(tx: Tx, cases: readonly RevisionOfCase[]): Promise<Map<string, string>> {
   if (cases.length === 0) return new Map();
   const rows = await tx.query<{ case_ref: string; input: string }[]>(
@@ -48,8 +51,8 @@ const WRITE_SHARED = `
   SELECT case_ref, version FROM written WHERE case_ref = ANY ($17::uuid[])`;
 
 /**
- * Writes reviews that cases share, of rows that the caller has locked: what is said of many is sent once.
- * @returns the version given to each of `wanted`.
+ * Writes shared reviews for rows that the caller has locked. Each verdict is sent to the database only once.
+ * @returns The new version of each case in `wanted`.
  */
 export async function writeShared(
   tx: Tx,
@@ -57,16 +60,16 @@ export async function writeShared(
   rows: readonly SharedReviewRow[],
   of: { readonly cause: string; readonly asOf: Date; readonly wanted: readonly string[] },
 ): Promise<Map<string, number>> {
-  const said = (pick: (verdict: Verdict) => unknown): unknown[] => verdicts.map(pick);
+  const verdictColumn = (pick: (verdict: Verdict) => unknown): unknown[] => verdicts.map(pick);
   const column = (pick: (row: SharedReviewRow) => unknown): unknown[] => rows.map(pick);
   const written: unknown = await tx.query(WRITE_SHARED, [
-    said(({ rulebookDigest }) => rulebookDigest),
-    said(({ outcomeDigest }) => outcomeDigest),
-    said(({ traceDigest }) => traceDigest),
-    said(({ review }) => review.levels.individual),
-    said(({ review }) => review.levels.destination),
-    said(({ review }) => review.levels.overall),
-    said(({ review }) => review.factors.join(',')),
+    verdictColumn(({ rulebookDigest }) => rulebookDigest),
+    verdictColumn(({ outcomeDigest }) => outcomeDigest),
+    verdictColumn(({ traceDigest }) => traceDigest),
+    verdictColumn(({ review }) => review.levels.individual),
+    verdictColumn(({ review }) => review.levels.destination),
+    verdictColumn(({ review }) => review.levels.overall),
+    verdictColumn(({ review }) => review.factors.join(',')),
     column(({ reviewId }) => reviewId),
     column(({ caseRef }) => caseRef),
     column(({ endsOn }) => endsOn),

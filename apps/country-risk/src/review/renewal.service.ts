@@ -4,66 +4,70 @@ import { dayOf } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
-import { JudgementService } from './judgement.service.js';
-import { judge, makeReview, renewed } from './made-review.js';
-import type { Announced, Judgement, MadeReview, Renewed, Verdict } from './made-review.js';
-import type { Outdated, RenewalCause, RevisionOfCase } from './outdated.js';
-import { endOfShared, isAnnounced, noLaterThanTold, sortOutdated } from './renewal.js';
-import type { Judged, SharedReview } from './renewal.js';
+import { ReviewContextService } from './review-context.service.js';
+import { computeVerdict, makeReview, toRenewedMessages } from './made-review.js';
+import type { AnnouncedReview, ReviewContext, MadeReview, RenewedReview, Verdict } from './made-review.js';
+import type { OutdatedCase, RenewalCause, RevisionOfCase } from './outdated-case.js';
+import { endOfShared, isAnnounced, capAtPublishedEnd, partitionOutdated } from './renewal.js';
+import type { CaseInContext, SharedReview } from './renewal.js';
 import { inputsOf, writeShared } from './renewal.queries.js';
 import type { ReviewCase } from './review-case.js';
-import { writeAgain } from './review.queries.js';
+import { writeRenewed } from './review.queries.js';
 import { VerdictStore } from './verdict.store.js';
 
-/** Reviews between two turns of the event loop: others are answered meanwhile. */
-const REVIEWS_A_TURN = 25;
-const MESSAGES_A_TURN = 100;
+/** The number of reviews per turn of the event loop, so that other requests are still served. */
+const REVIEWS_PER_TURN = 25;
+const MESSAGES_PER_TURN = 100;
 
-type InputOf = (one: Outdated) => ReviewCase;
+type InputOf = (one: OutdatedCase) => ReviewCase;
 interface Renewal {
   readonly cause: RenewalCause;
   readonly asOf: Date;
   readonly today: string;
 }
-type Told = Announced & { readonly verdict: Verdict };
+type ReviewToPublish = AnnouncedReview & { readonly verdict: Verdict };
 
 /**
- * Makes reviews that are no longer current again: once for all cases that read alike, and one by one what is left. Tells only of those that
- * come out otherwise.
+ * Repeats outdated reviews, once for each group of equivalent cases and individually for the rest. Publishes only the reviews that intake
+ * needs to know about, such as those with a changed outcome.
  */
 @Injectable()
 export class RenewalService {
   constructor(
     private readonly verdicts: VerdictStore,
-    private readonly judgements: JudgementService,
+    private readonly contexts: ReviewContextService,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
-  /** Reviews again what the caller holds locked, as of now. */
-  async renew(tx: Tx, outdated: readonly Outdated[], cause: RenewalCause): Promise<void> {
+  /** Reviews the cases again as of now. The caller must hold their row locks. */
+  async renew(tx: Tx, outdated: readonly OutdatedCase[], cause: RenewalCause): Promise<void> {
     const asOf = this.clock.now();
     const renewal = { cause, asOf, today: dayOf(asOf) };
-    const judgements = await this.judgements.of(tx, outdated);
-    const at = (one: Outdated): Judgement => judgements.at(one, renewal.today);
-    // Which crisis counts for a case only its whole route says.
+    const contexts = await this.contexts.of(tx, outdated);
+    const at = (one: OutdatedCase): ReviewContext => contexts.at(one, renewal.today);
+    // For a transit crisis, keeps only the cases whose route crisis has changed. The crisis that applies to a case depends on its whole
+    // route.
     const due = cause === 'crisis-on-the-way' ? outdated.filter((one) => at(one).routeCrisis !== one.routeCrisis) : outdated;
-    const { shared, alone } = sortOutdated(due, at);
-    const told = renewed([...(await this.renewShared(tx, shared, renewal)), ...(await this.renewAlone(tx, alone, renewal))]);
-    // A part at a time: writing messages down is work too.
-    for (let from = 0; from < told.length; from += MESSAGES_A_TURN) {
-      await this.outbox.add(tx, told.slice(from, from + MESSAGES_A_TURN));
+    const { shared, alone } = partitionOutdated(due, at);
+    const toPublish = toRenewedMessages([
+      ...(await this.renewShared(tx, shared, renewal)),
+      ...(await this.renewIndividually(tx, alone, renewal)),
+    ]);
+    // Writes the messages in batches, because serialising them also blocks the event loop.
+    for (let from = 0; from < toPublish.length; from += MESSAGES_PER_TURN) {
+      await this.outbox.add(tx, toPublish.slice(from, from + MESSAGES_PER_TURN));
       await turn();
     }
   }
 
-  private async renewShared(tx: Tx, shared: readonly SharedReview[], renewal: Renewal): Promise<Renewed[]> {
+  private async renewShared(tx: Tx, shared: readonly SharedReview[], renewal: Renewal): Promise<RenewedReview[]> {
     if (shared.length === 0) return [];
-    const verdicts = await this.judgeShared(tx, shared);
+    const verdicts = await this.computeSharedVerdicts(tx, shared);
     const rows = verdicts.flatMap(({ verdict, cases }, index) =>
-      cases.map(({ one, judgement }) => {
+      cases.map(({ one, judgement: context }) => {
         const announced = isAnnounced(one, verdict, renewal.today);
-        return { one, verdict, announced, row: { ...rowOf(one, judgement, announced), verdict: index } };
+        return { one, verdict, announced, row: { ...rowOf(one, context, announced), verdict: index } };
       }),
     );
     const announced = rows.filter((one) => one.announced);
@@ -79,56 +83,57 @@ export class RenewalService {
     );
   }
 
-  /** One review for each group, made of its first case. */
-  private async judgeShared(
+  /** Computes one verdict for each group, from its first case. */
+  private async computeSharedVerdicts(
     tx: Tx,
     shared: readonly SharedReview[],
-  ): Promise<{ readonly verdict: Verdict; readonly cases: readonly Judged[] }[]> {
+  ): Promise<{ readonly verdict: Verdict; readonly cases: readonly CaseInContext[] }[]> {
     const known = shared.map(({ key }) => this.verdicts.get(key));
     const inputs = await this.read(
       tx,
       shared.flatMap(({ cases }, index) => (known[index] === undefined ? cases.slice(0, 1).map(({ one }) => one) : [])),
     );
-    const judged: { verdict: Verdict; cases: readonly Judged[] }[] = [];
+    const judged: { verdict: Verdict; cases: readonly CaseInContext[] }[] = [];
     for (const [index, { key, cases }] of shared.entries()) {
       let verdict = known[index];
       const [first] = cases;
       if (first === undefined) continue;
       if (verdict === undefined) {
-        verdict = this.verdicts.remember(key, judge(inputs(first.one), first.judgement));
-        if (index % REVIEWS_A_TURN === REVIEWS_A_TURN - 1) await turn();
+        verdict = this.verdicts.remember(key, computeVerdict(inputs(first.one), first.judgement));
+        if (index % REVIEWS_PER_TURN === REVIEWS_PER_TURN - 1) await turn();
       }
       judged.push({ verdict, cases });
     }
     return judged;
   }
 
-  private async renewAlone(tx: Tx, alone: readonly Judged[], { cause, asOf, today }: Renewal): Promise<Renewed[]> {
+  private async renewIndividually(tx: Tx, alone: readonly CaseInContext[], { cause, asOf, today }: Renewal): Promise<RenewedReview[]> {
     if (alone.length === 0) return [];
     const inputs = await this.read(
       tx,
       alone.map(({ one }) => one),
     );
     const made: MadeReview[] = [];
-    const told: MadeReview[] = [];
-    for (const [index, { one, judgement }] of alone.entries()) {
-      const review = makeReview(one, inputs(one), judgement, { reviewId: newId(), asOf, cause });
-      // Another way of reading may find a child where the last found none, which the outcome does not show.
+    const toPublish: MadeReview[] = [];
+    for (const [index, { one, judgement: context }] of alone.entries()) {
+      const review = makeReview(one, inputs(one), context, { reviewId: newId(), asOf, cause });
+      // Also publishes a review under a new scheme, because the scheme may newly find that a child is involved, which the outcome does not
+      // show.
       const announced = isAnnounced(one, review.verdict, today) || review.signature.scheme !== one.signature.scheme;
-      made.push(announced ? review : { ...review, ...noLaterThanTold(one, review) });
-      if (announced) told.push(review);
-      if (index % REVIEWS_A_TURN === REVIEWS_A_TURN - 1) await turn();
+      made.push(announced ? review : { ...review, ...capAtPublishedEnd(one, review) });
+      if (announced) toPublish.push(review);
+      if (index % REVIEWS_PER_TURN === REVIEWS_PER_TURN - 1) await turn();
     }
-    return withVersions(told, await writeAgain(tx, made, asOf));
+    return withVersions(toPublish, await writeRenewed(tx, made, asOf));
   }
 
-  /** What cases were made of, as text by reference; for who compares them without reviewing them. */
+  /** Loads the cases' stored inputs as text, by case reference, for callers that compare cases without reviewing them. */
   async inputsOf(tx: Tx, cases: readonly RevisionOfCase[]): Promise<ReadonlyMap<string, string>> {
     return inputsOf(tx, cases);
   }
 
-  /** Cases as they are stored; one whose input is not there cannot be reviewed, and stops the batch. */
-  private async read(tx: Tx, cases: readonly Outdated[]): Promise<InputOf> {
+  /** Loads the stored cases. A case whose input is missing cannot be reviewed, and fails the batch. */
+  private async read(tx: Tx, cases: readonly OutdatedCase[]): Promise<InputOf> {
     const inputs = await inputsOf(tx, cases);
     return ({ caseRef }) => {
       const input = inputs.get(caseRef);
@@ -138,22 +143,22 @@ export class RenewalService {
   }
 }
 
-/** Of a review that comes out the same nobody is told, so it ends no later than the one before. */
-function rowOf(one: Outdated, judgement: Judgement, announced: boolean) {
-  const { profileVersion, routeCrisis, routeCrisisCountry } = judgement;
-  const end = endOfShared(one.signature, judgement);
+/** A review with an unchanged outcome is not published, so it must end no later than the previous review. */
+function rowOf(one: OutdatedCase, context: ReviewContext, announced: boolean) {
+  const { profileVersion, routeCrisis, routeCrisisCountry } = context;
+  const end = endOfShared(one.signature, context);
   return {
     reviewId: newId(),
     caseRef: one.caseRef,
     profileVersion,
     routeCrisis,
     routeCrisisCountry,
-    ...(announced ? end : noLaterThanTold(one, end)),
+    ...(announced ? end : capAtPublishedEnd(one, end)),
   };
 }
 
-function withVersions(told: readonly Told[], versions: ReadonlyMap<string, number>): Renewed[] {
-  return told.flatMap((one) => {
+function withVersions(toPublish: readonly ReviewToPublish[], versions: ReadonlyMap<string, number>): RenewedReview[] {
+  return toPublish.flatMap((one) => {
     const version = versions.get(one.caseRef);
     return version === undefined ? [] : [{ ...one, version }];
   });

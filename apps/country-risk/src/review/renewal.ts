@@ -3,54 +3,57 @@ import type { ReviewedSafeguard } from '@safeguard/contracts';
 import type { DestinationReading } from '../country/profile.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import { evidenceOf } from './case-readings.js';
-import { isSignedFor, verdictKey } from './case-signature.js';
+import { matchesScheme, verdictKey } from './case-signature.js';
 import type { CaseSignature } from './case-signature.js';
-import type { Judgement, Verdict } from './made-review.js';
-import type { Outdated } from './outdated.js';
+import type { ReviewContext, Verdict } from './made-review.js';
+import type { OutdatedCase } from './outdated-case.js';
 import { renewedOn } from './validity.js';
 
-/** Cases of one batch that one review speaks for. */
+/** The cases of one batch that share a review. */
 export interface SharedReview {
   readonly key: string;
-  readonly cases: readonly Judged[];
+  readonly cases: readonly CaseInContext[];
 }
-/** A case with what it is judged by. */
-export interface Judged {
-  readonly one: Outdated;
-  readonly judgement: Judgement;
+/** A case with its review context. */
+export interface CaseInContext {
+  readonly one: OutdatedCase;
+  readonly judgement: ReviewContext;
 }
-export interface Sorted {
+export interface PartitionedCases {
   readonly shared: readonly SharedReview[];
-  /** Reviewed by themselves: what has ended, and files that read differently today than when they were signed. */
-  readonly alone: readonly Judged[];
+  /** Cases that are reviewed individually, because they are due or their reading has changed since their signature was computed. */
+  readonly alone: readonly CaseInContext[];
 }
 
-/** Sorts a batch by how much of it has to be judged. */
-export function sortOutdated(outdated: readonly Outdated[], judgementOf: (one: Outdated) => Judgement): Sorted {
-  const groups = new Map<string, { key: string; cases: Judged[] }>();
-  const alone: Judged[] = [];
+/** Splits a batch into groups that can share a review and cases that need an individual review. */
+export function partitionOutdated(outdated: readonly OutdatedCase[], contextOf: (one: OutdatedCase) => ReviewContext): PartitionedCases {
+  const groups = new Map<string, { key: string; cases: CaseInContext[] }>();
+  const alone: CaseInContext[] = [];
   for (const one of outdated) {
-    const judgement = judgementOf(one);
-    const key = keyOf(one, judgement);
+    const context = contextOf(one);
+    const key = keyOf(one, context);
     const group = key === null ? undefined : groups.get(key);
-    if (key === null) alone.push({ one, judgement });
-    else if (group === undefined) groups.set(key, { key, cases: [{ one, judgement }] });
-    else group.cases.push({ one, judgement });
+    if (key === null) alone.push({ one, judgement: context });
+    else if (group === undefined) groups.set(key, { key, cases: [{ one, judgement: context }] });
+    else group.cases.push({ one, judgement: context });
   }
   return { shared: [...groups.values()], alone };
 }
 
-function keyOf({ dueOn, signature }: Outdated, { today, rulebook, destination }: Judgement): string | null {
-  // What has ended is made again by itself, so that intake is told an end that is exact.
+function keyOf({ dueOn, signature }: OutdatedCase, { today, rulebook, destination }: ReviewContext): string | null {
+  // A due review is repeated individually, so that intake gets its exact end date.
   if (dueOn <= today || (signature.signatureEnds !== null && signature.signatureEnds <= today)) return null;
-  return isSignedFor(signature, rulebook) ? verdictKey(signature, destination, rulebook, today) : null;
+  return matchesScheme(signature, rulebook) ? verdictKey(signature, destination, rulebook, today) : null;
 }
 
 /**
- * A shared verdict without its trace: what is written and sent of it.
- * @param once what verdicts say of a safeguard is one of a few things, which may be kept once for all of them
+ * Strips a shared verdict of its trace, leaving what is stored and published.
+ * @param once Interns a safeguard's result. There are few distinct results, so verdicts can share them.
  */
-export function keep(verdict: Verdict, once: (safeguard: ReviewedSafeguard) => ReviewedSafeguard = (safeguard) => safeguard): Verdict {
+export function withoutTrace(
+  verdict: Verdict,
+  once: (safeguard: ReviewedSafeguard) => ReviewedSafeguard = (safeguard) => safeguard,
+): Verdict {
   const { review } = verdict;
   return {
     ...verdict,
@@ -58,26 +61,26 @@ export function keep(verdict: Verdict, once: (safeguard: ReviewedSafeguard) => R
   };
 }
 
-/** Whether intake is told: the outcome is another than the one it knows, or the end that it knows has come near. */
-export function isAnnounced(one: Outdated, { outcomeDigest }: Verdict, today: string): boolean {
+/** Returns whether intake must be notified, because the outcome has changed or the end date last published to intake is near. */
+export function isAnnounced(one: OutdatedCase, { outcomeDigest }: Verdict, today: string): boolean {
   return one.outcomeDigest !== outcomeDigest || one.dueOn <= today;
 }
 
-type ReadBy = Pick<Judgement, 'destination' | 'rulebook' | 'today'>;
+type ReadBy = Pick<ReviewContext, 'destination' | 'rulebook' | 'today'>;
 interface End {
   readonly endsOn: string;
   readonly dueOn: string;
 }
 const earlier = (a: string, b: string): string => (a < b ? a : b);
 
-/** Nobody is told of a review that comes out the same, so it is relied on no longer than intake was told. */
-export function noLaterThanTold(told: End, made: End): End {
-  return { endsOn: earlier(told.endsOn, made.endsOn), dueOn: earlier(told.dueOn, made.dueOn) };
+/** Caps a review at the end date last published to intake, because a review with an unchanged outcome is not published. */
+export function capAtPublishedEnd(published: End, made: End): End {
+  return { endsOn: earlier(published.endsOn, made.endsOn), dueOn: earlier(published.dueOn, made.dueOn) };
 }
 
 /**
- * When a shared review ends for a case: with the first thing on its file that ends, relied on or not. It is made again by itself the day
- * before, which finds the exact end in time: nobody is held up by the end of what nothing relied on.
+ * Returns when a shared review ends for a case: when the case's first record expires, whether or not the review relied on that record. The
+ * case is reviewed individually the day before to find the exact end date, so an unused record never blocks a return.
  */
 export function endOfShared({ signatureEnds }: Pick<CaseSignature, 'signatureEnds'>, { destination, rulebook, today }: ReadBy): End {
   const { validDays } = rulebook.content.reading.review;

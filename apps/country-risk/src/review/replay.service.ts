@@ -3,7 +3,7 @@ import { dayOf, NIL_UUID } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { isUnavailable } from '@safeguard/platform';
-import { reachedPast } from '../country/profile.js';
+import { withRouteCrisis } from '../country/profile.js';
 import { ProfileService } from '../country/profile.service.js';
 import type { Rulebook } from '../rulebook/compile-rulebook.js';
 import { RulebookService } from '../rulebook/rulebook.service.js';
@@ -22,7 +22,7 @@ type Outcome = 'identical' | 'different' | 'generalised';
 
 const PAGE = 500;
 
-/** Makes stored reviews again from what they were made of, with the rulebook and the profile of their time. */
+/** Replays stored reviews from their inputs, with the rulebook and profile that applied at the time. */
 @Injectable()
 export class ReplayService {
   constructor(
@@ -35,17 +35,17 @@ export class ReplayService {
     const rulebook = await this.rulebooks.byDigest(tx, stored.rulebookDigest);
     const profile = await this.profiles.version(tx, stored.country, stored.profileVersion);
     const today = dayOf(stored.asOf);
-    const destination = reachedPast(this.profiles.reading(profile, rulebook, today, stored.region), stored.routeCrisis);
+    const destination = withRouteCrisis(this.profiles.reading(profile, rulebook, today, stored.region), stored.routeCrisis);
     const again = replayReview(stored.input, destination, rulebook, today);
     const isIdentical =
       again.outcomeDigest === stored.outcomeDigest &&
       again.traceDigest === stored.traceDigest &&
-      // One that says what intake knows already is relied on no longer than intake was told.
+      // An unpublished review may end earlier than its replay, because it is capped at the end date last published to intake.
       stored.endsOn <= again.review.endsOn;
     return { ...again, stored, rulebook, isIdentical };
   }
 
-  /** Replays every stored review but those of erased persons; `onDifference` gets those that come out otherwise. */
+  /** Replays every stored review except those of erased persons. `onDifference` is called for each mismatch. */
   async replayAll(onDifference: (reviewId: string) => void): Promise<{ replayed: number; different: number; generalised: number }> {
     let last = NIL_UUID;
     let replayed = 0;
@@ -71,7 +71,7 @@ export class ReplayService {
     }
   }
 
-  /** What cannot even be read, or has lost what it was made of, does not come out as it was stored. */
+  /** A review that cannot be read, or has lost its input, counts as a mismatch. */
   private async outcome(tx: Tx, stored: ReviewToReplay): Promise<Outcome> {
     if (stored.generalisedAt !== null) return stored.erasureOnRecord ? 'generalised' : 'different';
     try {

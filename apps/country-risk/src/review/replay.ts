@@ -13,7 +13,7 @@ export interface Replayed {
   readonly traceDigest: string;
 }
 
-/** Makes a review again from what is stored: the same input, profile version, rulebook and day give the same bytes. */
+/** Repeats a review from its stored input. The same input, profile version, rulebook and day give the same bytes. */
 export function replayReview(input: string, destination: DestinationReading, rulebook: Rulebook, today: string): Replayed {
   const reviewCase = JSON.parse(input) as ReviewCase;
   const review = evaluateReview(reviewCase, destination, rulebook, today);

@@ -1,17 +1,17 @@
 import type { CodedPerson, EvidenceRecord, Facts, FactsOnRecord } from '@safeguard/contracts';
 
-/** Everything a review is made from besides profile and rulebook. Stored canonically, so that it replays. */
+/** All inputs of a review except the profile and rulebook. They are stored canonically, so that the review replays. */
 export interface ReviewCase {
   readonly facts: Facts;
   readonly evidence: readonly EvidenceRecord[];
-  /** null = unknown: SG-34 and SG-35 stand unanswered (F-DT-04). */
+  /** Null if unknown, which leaves reintegration support (SG-34) and safe travel (SG-35) unanswered (F-DT-04). */
   readonly travelWindow: { readonly earliest: string; readonly latest: string } | null;
   readonly persons: readonly CodedPerson[];
-  /** ISO 3166-1 code of the State whose authority plans the return: what that State adds to the core applies. Absent = not known. */
+  /** The ISO 3166-1 code of the State whose authority plans the return, which selects the overlay. Absent if unknown. */
   readonly state?: string;
 }
 
-/** Where a return leads, and the countries it passes. */
+/** A return's destination and transit countries. */
 export interface Route {
   readonly country: string | null;
   readonly region: string | null;
@@ -20,7 +20,7 @@ export interface Route {
 
 export function routeOf({ transitCountries }: Facts, country: string | null, region: string | null): Route {
   const passed = Array.isArray(transitCountries) ? transitCountries : [];
-  // What happens at the destination counts by its region, also for who names it as a stage.
+  // Excludes the destination from the transit countries even if it is listed there, because events at the destination count by region.
   return { country, region, transit: [...new Set(passed)].filter((one) => one !== country).sort() };
 }
 
@@ -36,7 +36,7 @@ export function reviewCaseOf(message: FactsOnRecord, state?: string): ReviewCase
   };
 }
 
-/** Names in order of the alphabet, records and persons in the order received with their fields in one order. */
+/** Serialises a case canonically. Facts are sorted by name. Records and persons keep their order, with their fields in a fixed order. */
 export function canonicalCase({ facts, evidence, travelWindow, persons, state }: ReviewCase): string {
   const known = facts as Record<string, unknown>;
   const sorted: Record<string, unknown> = {};

@@ -5,19 +5,20 @@ import type { ProfileSnapshot } from '../country/profile.js';
 import { compileRulebook } from '../rulebook/compile-rulebook.js';
 import { loadRulebook } from '../rulebook/load-rulebook.js';
 import { evidenceOf } from './case-readings.js';
-import { seenOf, signatureOf, verdictKey } from './case-signature.js';
+import { destinationFingerprint, signatureOf, verdictKey } from './case-signature.js';
 import { evaluateReview } from './evaluate-review.js';
 import { compactTrace, outcomeDigest } from './outcome-digest.js';
 import { canonicalCase } from './review-case.js';
 import type { ReviewCase } from './review-case.js';
-import { whyNotStanding } from './standing-answer.js';
-import type { StandingRow } from './standing-answer.js';
+import { checkFreshness } from './review-freshness.js';
+import type { FreshnessRow } from './review-freshness.js';
+import { awaitsBasis } from './unconfirmed-basis.js';
 import { endOfValidity, renewedOn } from './validity.js';
 
 const rulebook = loadRulebook();
 
-describe('does a review still stand?', () => {
-  const row: StandingRow = {
+describe('review freshness', () => {
+  const row: FreshnessRow = {
     revision: 2,
     newestReviewId: 'r2',
     newestDigest: 'same',
@@ -28,7 +29,7 @@ describe('does a review still stand?', () => {
     askedRecordedAt: new Date('2026-03-02T09:00:00Z'),
   };
   const now = { isOutcomeSame: true, rulebookDigest: 'rulebook', today: '2026-03-31' };
-  test.each<[string, Partial<StandingRow> | undefined, Partial<typeof now>, string[]]>([
+  test.each<[string, Partial<FreshnessRow> | undefined, Partial<typeof now>, string[]]>([
     ['the newest review of the newest revision, all as it was', {}, {}, []],
     ['an older review whose outcome is the same', { newestReviewId: 'r3' }, {}, []],
     ['an older review whose outcome differs', { newestReviewId: 'r3', newestDigest: 'other' }, {}, ['review-superseded']],
@@ -48,7 +49,7 @@ describe('does a review still stand?', () => {
     ],
   ])('%s', (_, change, at, reasons) => {
     const asked = change === undefined ? undefined : { ...row, ...change };
-    expect(whyNotStanding(asked, { revision: 2, reviewId: 'r2' }, { ...now, ...at })).toEqual(reasons);
+    expect(checkFreshness(asked, { revision: 2, reviewId: 'r2' }, { ...now, ...at })).toEqual(reasons);
   });
 });
 
@@ -59,17 +60,17 @@ test.each<[string, string | null, string | null, string]>([
   ['evidence ends after T-02', '2026-06-01', '2026-07-01', '2026-04-09'],
 ])('a review is relied on until %s', (_, evidenceEnds, profileTurns, expected) => {
   const relied = evidenceEnds === null ? [] : [{ state: 'holds', until: evidenceEnds }];
-  expect(endOfValidity([...relied, { state: 'missing', until: null }], profileTurns, 30, '2026-03-10')).toBe(expected);
+  expect(endOfValidity([...relied, { state: 'missing', until: null }], [profileTurns], 30, '2026-03-10')).toBe(expected);
 });
 
 test.each<[string, string, string]>([
   ['T-02 alone ends it: two days ahead', '2026-04-09', '2026-04-07'],
   ['something it relies on ends: on that day, when things are different', '2026-03-26', '2026-03-26'],
-])('a review is made again in time: %s', (_, endsOn, dueOn) => {
+])('a review is repeated in time: %s', (_, endsOn, dueOn) => {
   expect(renewedOn(endsOn, 30, '2026-03-10')).toBe(dueOn);
 });
 
-test.each([1, 2, 3])('a review valid for %s days is never made again on the day it was made', (days) => {
+test.each([1, 2, 3])('a review valid for %s days is never repeated on the day it was made', (days) => {
   expect(renewedOn(addDays('2026-03-10', days), days, '2026-03-10') > '2026-03-10').toBe(true);
 });
 
@@ -92,7 +93,7 @@ describe('canonical form and digests', () => {
   });
   const review = (facts: Facts, evidence: EvidenceRecord[]) => evaluateReview(of(facts, evidence), destination, rulebook, '2026-03-10');
 
-  test('the order in which facts are written, and fields nobody declared, are no part of a case', () => {
+  test('the canonical form ignores the order of facts and undeclared fields', () => {
     const one = of({ detained: 'no', canDecide: 'yes' }, [record('EV-01', '2026-05-01')]);
     const other = of({ canDecide: 'yes', detained: 'no' }, [
       { more: 1, ...Object.fromEntries(Object.entries(record('EV-01', '2026-05-01')).reverse()) } as unknown as EvidenceRecord,
@@ -101,7 +102,7 @@ describe('canonical form and digests', () => {
     expect(JSON.parse(canonicalCase(one))).toEqual(one);
   });
 
-  test('the outcome digest says what came out: dates do not change it, a status or a standing does', () => {
+  test("the outcome digest changes with a safeguard's status or standing, but not with dates", () => {
     const base = review({ realRiskOfHarm: 'no' }, [record('EV-01', '2026-05-01')]);
     const renewed = review({ realRiskOfHarm: 'no' }, [record('EV-01', '2026-05-20')]);
     const adverse = review({ realRiskOfHarm: 'yes' }, [record('EV-01', '2026-05-01')]);
@@ -112,7 +113,7 @@ describe('canonical form and digests', () => {
     expect(new Set([base, adverse, missing].map(outcomeDigest)).size).toBe(3);
   });
 
-  test('a note against some region changes the outcome of a return to no known one, whose SG-09 stays a question', () => {
+  test('an adverse note on any region changes the outcome if the return’s region is unknown; SG-09 remains unanswered', () => {
     const noted = (...outcomes: EvidenceRecord['outcome'][]) => {
       const notes = outcomes.map((outcome) => ({ region: 'GE-TB', record: { ...record('EV-06', '2026-05-01'), outcome } }));
       const anywhere = readProfile({ ...profile, notes }, rulebook.content.destination, '2026-03-10', null);
@@ -129,12 +130,12 @@ describe('canonical form and digests', () => {
     region,
     record: { ...record('EV-06', '2026-05-01'), outcome, validFrom },
   });
-  const noteReads = (said: Partial<ProfileSnapshot>, region: string | null = 'GE-TB', onFile: EvidenceRecord[] = []): string => {
-    const there = readProfile({ ...profile, ...said }, rulebook.content.destination, '2026-03-10', region);
+  const noteReads = (overrides: Partial<ProfileSnapshot>, region: string | null = 'GE-TB', onFile: EvidenceRecord[] = []): string => {
+    const there = readProfile({ ...profile, ...overrides }, rulebook.content.destination, '2026-03-10', region);
     return evidenceOf(of({}, onFile), there, rulebook, '2026-03-10').state('EV-06', null);
   };
 
-  test('the routine note on a country does not answer one against a region; a later one on that region does', () => {
+  test('an adverse regional note is superseded by a later note on that region, but not by a routine country note', () => {
     const notes = [note('GE-TB', 'adverse', '2026-03-01'), note(null, 'favourable', '2026-03-05')];
     expect([noteReads({ notes }), noteReads({ notes }, null), noteReads({ notes }, 'GE-IM')]).toEqual(['adverse', 'adverse', 'holds']);
     expect(noteReads({ notes }, null, [note(null, 'favourable', '2026-03-05').record])).toBe('adverse');
@@ -143,14 +144,14 @@ describe('canonical form and digests', () => {
     expect(noteReads({ notes: [note(null, 'adverse', '2026-03-01'), note('GE-TB', 'favourable', '2026-03-05')] })).toBe('holds');
   });
 
-  test('nor does it answer one on her own file; a later one there does', () => {
+  test('an adverse note on the case is superseded by a later note on the case, but not by a routine country note', () => {
     const notes = [note(null, 'favourable', '2026-03-05')];
     const found = note(null, 'adverse', '2026-03-01').record;
     expect(noteReads({ notes }, 'GE-TB', [found])).toBe('adverse');
     expect(noteReads({ notes }, 'GE-TB', [found, note(null, 'favourable', '2026-03-02').record])).toBe('holds');
   });
 
-  test('a note says nothing of an advisory against return that was entered after it, however old the advisory is', () => {
+  test('a note does not cover a non-return advisory that was entered after the note, however old the advisory is', () => {
     const advisory = {
       flag: 'nonReturnAdvisory',
       region: null,
@@ -164,16 +165,19 @@ describe('canonical form and digests', () => {
     expect([reads('2026-03-05'), reads('2026-03-06')]).toEqual(['missing', 'holds']);
   });
 
-  const safeguardOf = (code: string, said: Partial<ProfileSnapshot>, stated: ReviewCase, region = 'GE-TB') =>
+  const safeguardOf = (code: string, overrides: Partial<ProfileSnapshot>, stated: ReviewCase, region = 'GE-TB') =>
     evaluateReview(
       stated,
-      readProfile({ ...profile, ...said }, rulebook.content.destination, '2026-03-10', region),
+      readProfile({ ...profile, ...overrides }, rulebook.content.destination, '2026-03-10', region),
       rulebook,
       '2026-03-10',
     ).safeguards.find((one) => one.code === code);
 
-  test('a note against a place holds back every return to it, also one that had to show no note, until a later one answers it', () => {
-    const elsewhere = of({ destinationRegion: 'GE-TB', recruitedInReturnRegion: 'no' }, [record('EV-07', '2026-05-01')]);
+  test('an adverse note blocks all returns to the place, even those that needed no note, until a later note supersedes it', () => {
+    const elsewhere = of({ destinationRegion: 'GE-TB', recruitedInReturnRegion: 'no', traffickersCanLocate: 'no' }, [
+      record('EV-01', '2026-05-01'),
+      record('EV-07', '2026-05-01'),
+    ]);
     const after = (notes: ProfileSnapshot['notes'], region?: string) => safeguardOf('SG-09', { notes }, elsewhere, region);
     for (const place of ['GE-TB', null]) {
       const warning = note(place, 'adverse', '2025-03-01');
@@ -183,7 +187,7 @@ describe('canonical form and digests', () => {
     expect(after([note('GE-TB', 'adverse', '2026-03-01')], 'GE-IM')).toMatchObject({ status: 'not-applicable' });
   });
 
-  test('counselling and a senior note from before an advisory do not answer it, and count as before for everything else', () => {
+  test('counselling and a senior note that predate an advisory do not address it, but still count for other safeguards', () => {
     const advisory = {
       flag: 'nonReturnAdvisory',
       region: null,
@@ -192,15 +196,15 @@ describe('canonical form and digests', () => {
       from: '2025-06-01',
       until: null,
     } as const;
-    const said = { flags: [{ ...advisory, recordedAt: '2026-03-06T09:00:00.000Z' }], notes: [note(null, 'favourable', '2026-03-07')] };
+    const overrides = { flags: [{ ...advisory, recordedAt: '2026-03-06T09:00:00.000Z' }], notes: [note(null, 'favourable', '2026-03-07')] };
     const file = (counselled: string, noted: string) =>
       of({ coercionSigns: 'no', detained: 'yes' }, [
         { ...record('EV-13', '2026-05-01'), validFrom: counselled },
         { ...record('EV-34', '2026-05-01'), validFrom: noted, safeguards: ['SG-13'], writtenAt: `${noted}T10:00:00.000Z` },
       ]);
     const files = [file('2026-03-05', '2026-03-06'), file('2026-03-06', '2026-03-05'), file('2026-03-06', '2026-03-06')];
-    expect(files.map((one) => safeguardOf('SG-13', said, one)?.status)).toEqual(['open', 'open', 'satisfied']);
-    expect(safeguardOf('SG-24', said, files[0]!)?.status).toBe('satisfied');
+    expect(files.map((one) => safeguardOf('SG-13', overrides, one)?.status)).toEqual(['open', 'open', 'satisfied']);
+    expect(safeguardOf('SG-24', overrides, files[0]!)?.status).toBe('satisfied');
     expect(new Set(files.map((one) => signatureOf(one, rulebook, '2026-03-10').signature)).size).toBe(3);
   });
 
@@ -211,7 +215,7 @@ describe('canonical form and digests', () => {
       { ...record('EV-34', '2026-05-01'), validFrom: noted, safeguards: [code], ...(writtenAt === undefined ? {} : { writtenAt }) },
     ]);
 
-  test.each(['SG-10', 'SG-15', 'SG-44', 'SG-46'])('%s: a senior note from before a dimension became worse does not answer it', (code) => {
+  test.each(['SG-10', 'SG-15', 'SG-44', 'SG-46'])('%s: a senior note from before a worsening does not answer it', (code) => {
     const [older, newer] = [answering(code, '2026-03-05'), answering(code, '2026-03-07')];
     const reviews = [safeguardOf(code, {}, older), safeguardOf(code, worse, older), safeguardOf(code, worse, newer)];
     expect(reviews.map((one) => one?.status)).toEqual(['satisfied', 'open', 'satisfied']);
@@ -226,23 +230,23 @@ describe('canonical form and digests', () => {
     ['SG-10', '2026-03-06', undefined, 'open'],
     ['SG-10', '2026-03-06', EVENING, 'satisfied'],
     ['SG-25', '2026-03-06', MORNING, 'satisfied'],
-  ])('worse at noon: %s with a note of %s, written at %s, is %s', (code, noted, writtenAt, status) => {
+  ])('after a worsening at noon, %s with a note dated %s and written at %s is %s', (code, noted, writtenAt, status) => {
     const stored = JSON.parse(canonicalCase(answering(code, noted, writtenAt))) as ReviewCase;
     expect(safeguardOf(code, worse, stored)?.status).toBe(status);
   });
 
-  test('a second advisory of one day opens SG-13 alone and shares no verdict; an older rulebook goes by the day', () => {
+  test('a second advisory on the same day opens only SG-13 and prevents verdict sharing; an older rulebook compares days', () => {
     const advisory = { flag: 'nonReturnAdvisory', region: null, value: 'yes', source: 's', from: '2025-06-01', until: null } as const;
     const advised = (...moments: string[]) => {
       const flags = moments.map((recordedAt) => ({ ...advisory, recordedAt }));
       return readProfile({ ...profile, flags }, rulebook.content.destination, '2026-03-10', 'GE-TB');
     };
-    const paper = (kind: EvidenceRecord['kind']) => ({ ...record(kind, '2026-05-01'), validFrom: '2026-03-06' });
+    const assessment = (kind: EvidenceRecord['kind']) => ({ ...record(kind, '2026-05-01'), validFrom: '2026-03-06' });
     const file = (time: string) =>
       of({}, [
-        paper('EV-06'),
-        paper('EV-13'),
-        { ...paper('EV-34'), safeguards: ['SG-10', 'SG-13'], writtenAt: `2026-03-06T${time}:00.000Z` },
+        assessment('EV-06'),
+        assessment('EV-13'),
+        { ...assessment('EV-34'), safeguards: ['SG-10', 'SG-13'], writtenAt: `2026-03-06T${time}:00.000Z` },
       ]);
     const twice = advised(MORNING, EVENING);
     const cases = [
@@ -260,18 +264,18 @@ describe('canonical form and digests', () => {
     const { advisoryByMoment: _, ...evidence } = rulebook.content.reading.evidence;
     const older = compileRulebook({ ...rulebook.content, reading: { ...rulebook.content.reading, evidence } });
     expect(statuses(older)).toEqual(['satisfied', 'satisfied', 'satisfied']);
-    expect(seenOf(twice, older)).toBe(seenOf(advised(MORNING), older));
+    expect(destinationFingerprint(twice, older)).toBe(destinationFingerprint(advised(MORNING), older));
   });
 
-  test('a senior note against the return outlasts a worsening', () => {
+  test('an adverse senior note still counts after a worsening', () => {
     const against: EvidenceRecord = { ...record('EV-34', '2026-05-01'), outcome: 'adverse', safeguards: ['SG-10'] };
     const there = readProfile({ ...profile, ...worse }, rulebook.content.destination, '2026-03-10', 'GE-TB');
     expect(evidenceOf(of({}, [against]), there, rulebook, '2026-03-10').state('EV-34', 'SG-10')).toBe('adverse');
   });
 
-  test('an assessment that was dated ahead falls with a crisis of the day it was filed, and shares no verdict with one that holds', () => {
-    const paper = { ...record('EV-01', '2026-05-01'), validFrom: '2026-03-07' };
-    const files = [of({}, [{ ...paper, writtenAt: MORNING }]), of({}, [paper])];
+  test('a crisis on its filing day invalidates a postdated assessment, which shares no verdict with a valid assessment', () => {
+    const assessment = { ...record('EV-01', '2026-05-01'), validFrom: '2026-03-07' };
+    const files = [of({}, [{ ...assessment, writtenAt: MORNING }]), of({}, [assessment])];
     const states = (crisisSince: string, by = rulebook) =>
       files.map((file) => evidenceOf(file, { ...destination, crisisSince }, by, '2026-03-10').state('EV-01', null));
     expect(states('2026-03-06')).toEqual(['missing', 'holds']);
@@ -283,29 +287,44 @@ describe('canonical form and digests', () => {
     expect(states('2026-03-06', older)).toEqual(['holds', 'holds']);
   });
 
-  test('notes and worsenings of one day share no verdict, and an older rulebook goes by the day', () => {
+  test('cases whose notes or worsenings differ only in time of day share no verdict; an older rulebook compares days', () => {
     const [early, late] = [answering('SG-10', '2026-03-06', MORNING), answering('SG-10', '2026-03-06', EVENING)];
     expect(signatureOf(early, rulebook, '2026-03-10').signature).not.toBe(signatureOf(late, rulebook, '2026-03-10').signature);
     const worseAt = (elsewhere: string) =>
       readProfile({ ...profile, worsened: { elsewhere } }, rulebook.content.destination, '2026-03-10', 'GE-TB');
-    expect(seenOf(worseAt(MORNING), rulebook)).not.toBe(seenOf(worseAt(EVENING), rulebook));
+    expect(destinationFingerprint(worseAt(MORNING), rulebook)).not.toBe(destinationFingerprint(worseAt(EVENING), rulebook));
     const { worseningByMoment: _, ...evidence } = rulebook.content.reading.evidence;
     const older = compileRulebook({ ...rulebook.content, reading: { ...rulebook.content.reading, evidence } });
     const { safeguards } = evaluateReview(early, worseAt(EVENING), older, '2026-03-10');
     expect(safeguards.find(({ code }) => code === 'SG-10')?.status).toBe('satisfied');
   });
 
-  test('a worse dimension has returns looked at again, but leaves a note on SG-25 and the reviews of an older rulebook alone', () => {
+  test('a worsening triggers new reviews, but affects neither a note on SG-25 nor reviews under an older rulebook', () => {
     const there = readProfile({ ...profile, ...worse }, rulebook.content.destination, '2026-03-10', 'GE-TB');
-    expect(seenOf(there, rulebook)).not.toBe(seenOf(destination, rulebook));
+    expect(destinationFingerprint(there, rulebook)).not.toBe(destinationFingerprint(destination, rulebook));
     expect(safeguardOf('SG-25', worse, answering('SG-25', '2026-03-05'))?.status).toBe('satisfied');
     const { saysNothingOfLaterWorsening: _, worseningByMoment: _moment, ...evidence } = rulebook.content.reading.evidence;
     const older = compileRulebook({ ...rulebook.content, reading: { ...rulebook.content.reading, evidence } });
     const traceAt = (at: typeof there) => compactTrace(evaluateReview(answering('SG-10', '2026-03-05'), at, older, '2026-03-10'));
-    expect([traceAt(there), seenOf(there, older)]).toEqual([traceAt(destination), seenOf(destination, older)]);
+    expect([traceAt(there), destinationFingerprint(there, older)]).toEqual([
+      traceAt(destination),
+      destinationFingerprint(destination, older),
+    ]);
   });
 
-  test('the same input gives the same bytes, however often it is asked', () => {
+  test('a safeguard awaits the basis of return only if nothing else makes it apply, and never on a return that is stated as forced', () => {
+    const awaiting = (facts: Facts): string[] =>
+      review(facts, []).trace.safeguards.flatMap(({ code, applies }, index) =>
+        awaitsBasis(facts, rulebook.safeguards[index]!.applies, applies) ? [code] : [],
+      );
+    const voluntary: Facts = { returnBasis: 'voluntary' };
+    expect(awaiting(voluntary)).toEqual(expect.arrayContaining(['SG-16', 'SG-18', 'SG-21']));
+    expect(awaiting(voluntary).filter((code) => ['SG-01', 'SG-20', 'SG-23', 'SG-34'].includes(code))).toEqual([]);
+    const forced: Facts[] = [{ returnBasis: 'forced' }, { ...voluntary, coercionSigns: 'yes' }, { ...voluntary, consentStatus: 'refused' }];
+    expect(forced.flatMap(awaiting)).toEqual([]);
+  });
+
+  test('the same input always gives the same bytes', () => {
     const traces = Array.from({ length: 50 }, () => compactTrace(review({ realRiskOfHarm: 'no' }, [record('EV-01', '2026-05-01')])));
     expect(new Set(traces).size).toBe(1);
   });
@@ -319,17 +338,17 @@ describe('a return of a child', () => {
   const nowhere: ProfileSnapshot = { country: 'GE', version: 1, indicators: [], flags: [], notes: [] };
   const destination = readProfile(nowhere, rulebook.content.destination, '2026-03-10', 'GE-TB');
   const adult: Facts = { isChild: 'no', dependentChildren: 'no' };
-  const along = (ageBand: string) => ({
+  const companion = (ageBand: string) => ({
     ...{ personRef: ageBand, role: 'accompanying' as const, ageBand, gender: 'unknown', destinationAdmission: 'national' },
     ...{ travelFitness: 'fit', bestInterestsOutcome: 'unknown', childHeard: 'unknown' },
   });
   const isOfChild = (facts: Facts, ...ageBands: string[]): boolean => {
-    const persons = ageBands.map(along) as ReviewCase['persons'];
+    const persons = ageBands.map(companion) as ReviewCase['persons'];
     const review: ReviewCase = { facts, persons, evidence: [], travelWindow: null };
     return evaluateReview(review, destination, rulebook, '2026-03-10').child;
   };
 
-  test('is one with whom a child travels, or may, as well', () => {
+  test('includes a return on which a child travels or may travel', () => {
     expect([isOfChild({ ...adult, isChild: 'yes' }), isOfChild(adult, '0-11'), isOfChild(adult, 'unknown')]).toEqual([true, true, true]);
     expect([isOfChild({ isChild: 'no' }), isOfChild({ isChild: 'no', dependentChildren: 'yes' })]).toEqual([true, true]);
     expect([isOfChild(adult), isOfChild(adult, '60-plus')]).toEqual([false, false]);

@@ -6,10 +6,10 @@ import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { IncidentService } from '../country/incident.service.js';
-import { EventAlerts } from '../country-event/event-alerts.service.js';
+import { EventAlerts } from './event-alerts/event-alerts.service.js';
 import { ReviewService } from './review.service.js';
 
-/** Facts on record are reviewed; a return that ends is no longer reviewed again, unless it goes on after all. */
+/** Reviews registered and revised cases. A return that has ended is no longer reviewed, unless it is reopened. */
 @Controller()
 export class ReviewConsumer {
   constructor(
@@ -31,27 +31,30 @@ export class ReviewConsumer {
 
   @EventPattern<string>(ReturnWithdrawn.type)
   async onWithdrawn(@Payload() batch: Received<ReturnWithdrawn>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.reviews.follow(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.reviews.recordLifecycle(tx, fresh));
   }
 
   @EventPattern<string>(ReturnClosed.type)
   async onClosed(@Payload() batch: Received<ReturnClosed>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.reviews.follow(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.reviews.recordLifecycle(tx, fresh));
   }
 
   @EventPattern<string>(ReturnReopened.type)
   async onReopened(@Payload() batch: Received<ReturnReopened>[]): Promise<void> {
     await this.inbox.batch(batch, async (tx, fresh) => {
-      await this.reviews.follow(tx, fresh, { isOpen: true });
-      await this.incidents.noteReopenings(tx, fresh);
+      await this.reviews.recordLifecycle(tx, fresh, { isOpen: true });
+      await this.incidents.recordReopenings(tx, fresh);
     });
   }
 
-  /** Only the facts name the countries on the way, and they may come after the departure and an event there. */
+  /**
+   * Reviews the cases, then raises any missed event alerts. Only the facts name the transit countries, and they may arrive after the
+   * departure and after an event in a transit country.
+   */
   private async review(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
     await this.reviews.reviewReceived(tx, records);
     const caseRefs = records.map(({ caseRef }) => caseRef);
     await this.alerts.catchUp(tx, caseRefs);
-    if (records.some(({ revision }) => revision > 1)) await this.incidents.noteRevisions(tx, caseRefs);
+    if (records.some(({ revision }) => revision > 1)) await this.incidents.recordRevisions(tx, caseRefs);
   }
 }

@@ -1,5 +1,5 @@
 import { Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,11 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ReplayView, ReviewListQuery, ReviewListView, RiskReviewView, riskReviewView } from './review.dto.js';
 import { StoredReviewService } from './stored-review.service.js';
 
-@ApiTags('risk reviews')
 @Controller('api/risk-reviews')
 export class ReviewController {
   constructor(private readonly reviews: StoredReviewService) {}
 
-  /** The reviews of a case, newest first. */
+  /** Lists the reviews of a case, newest first. */
   @Get()
   @Allows('risk-review.read')
   @ApiOkResponse({ type: ReviewListView })
@@ -21,7 +20,7 @@ export class ReviewController {
     return { items: await this.reviews.ofCase(caller, query.caseRef) };
   }
 
-  /** A review with its trace: every safeguard, why it came out as it did, and what the destination's profile said that day. */
+  /** Returns a review with its trace: every safeguard with the reasons for its result, and the destination's profile on that day. */
   @Get(':reviewId')
   @Allows('risk-review.read')
   @ApiOkResponse({ type: RiskReviewView })
@@ -30,7 +29,7 @@ export class ReviewController {
     return riskReviewView(await this.reviews.read(caller, reviewId));
   }
 
-  /** Makes the review again from what is stored and compares the bytes. */
+  /** Repeats the review from its stored inputs and compares the result byte for byte. */
   @Post(':reviewId/replay')
   @HttpCode(200)
   @Allows('risk-review.replay')

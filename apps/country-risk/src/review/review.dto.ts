@@ -7,18 +7,20 @@ import { originShown } from '../country/invented-values.js';
 import { sourcesOn } from '../rulebook/cited-sources.js';
 import { rulebookFor } from '../rulebook/compile-rulebook.js';
 import { SourceView } from '../rulebook/rulebook.dto.js';
+import { departurePeriodFacts } from './departure-period.js';
 import { destinationFacts } from './destination-facts.js';
 import type { ReadReview } from './replay.service.js';
 import type { ReviewOfCase } from './review-of-case.js';
+import { awaitsBasis } from './unconfirmed-basis.js';
 
 const TRUTH = ['no', 'unknown', 'yes'] as const;
 
 class BecauseView {
-  /** The sub-expression that decided, in the notation of docs/development/rulebook.md. */
+  /** The sub-expression that decided the result, in the notation of docs/development/rulebook.md. */
   @ApiProperty({ example: 'maybe(threatsReceived)' }) expression!: string;
-  /** What was stated, where it looks at a fact or a flag. */
+  /** The stated value, if the expression reads a fact or a flag. */
   @ApiProperty({ required: false, type: Object }) value?: unknown;
-  /** The evidence behind the fact, or asked for. */
+  /** The evidence that supports the fact, or that the expression requires. */
   @ApiProperty({ required: false, example: 'EV-01' }) evidence?: string;
   @ApiProperty({ required: false, enum: ['holds', 'stated', 'adverse', 'missing'] }) evidenceState?: string;
 }
@@ -37,8 +39,10 @@ class ReviewedView {
   @ApiProperty({ enum: ['not-applicable', 'open', 'satisfied', 'residual'] }) status!: string;
   @ApiProperty({ required: false }) standing?: string;
   @ApiProperty({ required: false, type: Object }) residual?: object;
+  /** Set if the safeguard applies only because the return is not yet confirmed as voluntary. */
+  @ApiProperty({ required: false }) awaitsBasis?: boolean;
   @ApiProperty({ type: DecisionView }) applies!: DecisionView;
-  /** null: it does not apply, or waits for services only. */
+  /** Null if the safeguard does not apply or only awaits services. */
   @ApiProperty({ type: DecisionView, nullable: true }) met!: DecisionView | null;
   @ApiProperty({ type: [SourceView] }) sources!: SourceView[];
 }
@@ -49,13 +53,13 @@ class LevelsView {
 }
 class CountedFactorView {
   @ApiProperty({ example: 'RF-01' }) code!: string;
-  @ApiProperty({ required: false }) title?: string | undefined;
+  @ApiProperty({ required: false, type: String }) title?: string | undefined;
   @ApiProperty({ required: false, enum: ['grave', 'major', 'minor'] }) weight?: string | undefined;
   @ApiProperty({ enum: TRUTH }) truth!: (typeof TRUTH)[number] | undefined;
 }
-/** What a review says, of a case on record or of one that is only supposed. */
+/** The result of a review, for a stored or a hypothetical case. */
 export class JudgedView {
-  /** State whose additions to the core applied; absent: the core alone. */
+  /** The State whose overlay applied. Absent if only the core rulebook applied. */
   @ApiProperty({ required: false, example: 'IT' }) state?: string;
   @ApiProperty() rulebookDigest!: string;
   @ApiProperty({ type: LevelsView }) levels!: LevelsView;
@@ -76,7 +80,7 @@ export class RiskReviewView extends JudgedView {
   @ApiProperty() cause!: string;
   @ApiProperty() outcomeDigest!: string;
   @ApiProperty() traceDigest!: string;
-  /** The trace below was worked out again just now; false is an incident (AL-23). */
+  /** Whether the replay made for this response matches the stored review. False raises a mismatch alert (AL-23). */
   @ApiProperty() identical!: boolean;
 }
 export class ReplayView {
@@ -98,24 +102,28 @@ class ReviewOfCaseView implements ReviewOfCase {
   @ApiProperty() destinationLevel!: string;
   @ApiProperty() overallLevel!: string;
   @ApiProperty() outcomeDigest!: string;
-  /** Why it was made: a revision, a changed profile or rulebook, the end of the one before. */
+  /** Why the review was made: a revision, a changed profile or rulebook, or the expiry of the previous review. */
   @ApiProperty() cause!: string;
 }
 export class ReviewListView {
   @ApiProperty({ type: [ReviewOfCaseView] }) items!: ReviewOfCase[];
 }
 
-/** A review with everything it was made from. */
+/** A review with all of its inputs. */
 export interface ShownReview extends Pick<ReadReview, 'review' | 'reviewCase' | 'destination' | 'rulebook'> {
   readonly at: { readonly country: string | null; readonly region: string | null; readonly profileVersion: number };
   /** The day of the review, which decides what law applies. */
   readonly day: string;
 }
 
-/** What an atom saw, where it looks at something that can be shown. */
+/** Describes the value that an atom read, where there is one to show. */
 function becauseView(read: ShownReview, safeguard: string, atom: Atom): BecauseView {
   const { review, destination, reviewCase } = read;
-  const facts: Record<string, unknown> = { ...reviewCase.facts, ...destinationFacts(reviewCase) };
+  const facts: Record<string, unknown> = {
+    ...reviewCase.facts,
+    ...destinationFacts(reviewCase, read.rulebook.content.reading.review),
+    ...departurePeriodFacts(reviewCase.facts, read.day),
+  };
   const gate = atom.kind === 'fact' ? (FACTS as Record<string, { evidence?: string }>)[atom.subject]?.evidence : undefined;
   const kind = atom.kind === 'evidence' ? atom.subject : gate;
   const seen = review.trace.evidence.filter((one) => one.kind === kind);
@@ -130,10 +138,10 @@ function becauseView(read: ShownReview, safeguard: string, atom: Atom): BecauseV
   };
 }
 
-/** That nothing was found against the return is no reason to give: a finding is named where there is one. */
+/** Shows an adverse finding if there is one. The absence of a finding is not worth listing as a reason. */
 function findingViews({ review }: ShownReview, { text, subject }: Atom): BecauseView[] {
-  const stands = review.trace.evidence.some(({ kind, state }) => kind === subject && state === 'adverse');
-  return stands ? [{ expression: text, evidence: subject, evidenceState: 'adverse' }] : [];
+  const isAdverse = review.trace.evidence.some(({ kind, state }) => kind === subject && state === 'adverse');
+  return isAdverse ? [{ expression: text, evidence: subject, evidenceState: 'adverse' }] : [];
 }
 
 function safeguardViews(read: ShownReview): ReviewedView[] {
@@ -142,7 +150,9 @@ function safeguardViews(read: ShownReview): ReviewedView[] {
   return review.safeguards.map((reviewed, index) => {
     const rule = rulebook.content.safeguards[index];
     const trace = review.trace.safeguards[index];
-    if (rule === undefined || trace === undefined) throw new Error('a trace names every safeguard of its rulebook');
+    const condition = rulebook.safeguards[index]?.applies;
+    if (rule === undefined || trace === undefined || condition === undefined)
+      throw new Error('a trace names every safeguard of its rulebook');
     const view = ({ holds, because }: Decision): DecisionView => ({
       holds,
       because: because.flatMap((atom) => (atom.kind === 'finding' ? findingViews(read, atom) : [becauseView(read, rule.code, atom)])),
@@ -153,6 +163,7 @@ function safeguardViews(read: ShownReview): ReviewedView[] {
       status: reviewed.status,
       ...(reviewed.standing === undefined ? {} : { standing: reviewed.standing }),
       ...(reviewed.residual === undefined ? {} : { residual: reviewed.residual }),
+      ...(awaitsBasis(read.reviewCase.facts, condition, trace.applies) && { awaitsBasis: true }),
       applies: view(trace.applies),
       met: trace.met === null ? null : view(trace.met),
       sources: sourcesOn(read.day, rule.sources, rulebook.content.bibliography),
@@ -160,7 +171,7 @@ function safeguardViews(read: ShownReview): ReviewedView[] {
   });
 }
 
-/** A review for people: codes with their titles, atoms with what they saw. */
+/** Builds the readable form of a review, with titles for codes and the values that atoms read. */
 export function judgedView(shown: ShownReview): Readonly<JudgedView> {
   const { at, rulebook, review, destination, reviewCase } = shown;
   return {
@@ -181,7 +192,7 @@ export function judgedView(shown: ShownReview): Readonly<JudgedView> {
       ...at,
       level: destination.level,
       flags: destination.flags,
-      // At the destination or on the way: assessments dated up to that day have fallen.
+      // The latest crisis at the destination or in transit. Assessments dated up to that day are invalid.
       crisisSince: destination.crisisSince,
       dimensions: destination.read.map((read) => ({
         code: read.code,
@@ -197,7 +208,7 @@ export function judgedView(shown: ShownReview): Readonly<JudgedView> {
   };
 }
 
-/** A review on record. */
+/** Builds the view of a stored review. */
 export function riskReviewView(read: ReadReview): RiskReviewView {
   const { reviewId, caseRef, revision, version, endsOn, cause, rulebookDigest, outcomeDigest, traceDigest, ...stored } = read.stored;
   const { country, region, profileVersion } = stored;

@@ -1,7 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import type { MadeReview } from './made-review.js';
 import type { Route } from './review-case.js';
-import type { StandingRow } from './standing-answer.js';
+import type { FreshnessRow } from './review-freshness.js';
 
 export interface ReceivedInput {
   readonly caseRef: string;
@@ -13,7 +13,7 @@ export interface ReceivedInput {
   readonly input: string;
 }
 
-/** Columns of a review and of the row of its case, with their types, in the order of `reviewColumns`. */
+/** The columns of a review and of its case's row, with their types, in the order of `reviewColumns`. */
 const COLUMNS = [
   ['review_id', 'uuid'],
   ['case_ref', 'uuid'],
@@ -45,7 +45,7 @@ const COLUMNS = [
   ['passes', 'text'],
 ] as const;
 const NAMES = COLUMNS.map(([name]) => name).join(', ');
-/** Reviews made, as a table; parameters $1 to $28. */
+/** The new reviews as a table, from parameters $1 to $28. */
 const MADE = `SELECT ${NAMES}, string_to_array(nullif(passes, ''), ' ') AS transit FROM unnest(${COLUMNS.map(([, type], index) => `$${String(index + 1)}::${type}[]`).join(', ')}) AS m (${NAMES})`;
 const MADE_AT = `$${String(COLUMNS.length + 1)}`;
 
@@ -83,13 +83,13 @@ function reviewColumns(reviews: readonly MadeReview[]): unknown[][] {
   return COLUMNS.map(([name]) => rows.map((row) => row[name]));
 }
 
-/** What the row of a case takes over from its newest review. */
-const TAKEN_OVER = `authority, country, region, revision, review_id, profile_version, rulebook_digest, outcome_digest, ends_on, due_on, scheme,
+/** The columns that a case's row copies from its newest review. */
+const COPIED_COLUMNS = `authority, country, region, revision, review_id, profile_version, rulebook_digest, outcome_digest, ends_on, due_on, scheme,
   signature, signature_ends, window_earliest, window_latest, assessed_first, assessed_last, own_notes, route_crisis, transit`;
-const EXCLUDED = TAKEN_OVER.split(/,\s*/)
+const EXCLUDED = COPIED_COLUMNS.split(/,\s*/)
   .map((name) => `${name} = excluded.${name}`)
   .join(', ');
-const FROM_MADE = TAKEN_OVER.split(/,\s*/)
+const FROM_MADE = COPIED_COLUMNS.split(/,\s*/)
   .map((name) => `${name} = m.${name}`)
   .join(', ');
 
@@ -100,14 +100,14 @@ const INSERT_REVIEWS = `
     m.trace_digest, m.individual_level, m.destination_level, m.overall_level, string_to_array(m.factors, ','), m.cause, m.route_crisis, ${MADE_AT}
   FROM current c JOIN made m USING (case_ref)`;
 
-/** Of an erased person nothing is kept that arrives late, or again. */
+/** Ensures that late or repeated messages store nothing about an erased person. */
 const notErased = (of: string): string => `NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = ${of}.case_ref)`;
 
 const WRITE_RECEIVED = `
   WITH made AS MATERIALIZED (${MADE} ORDER BY case_ref),
   current AS (
-    INSERT INTO reviewed_return AS r (case_ref, review_version, ${TAKEN_OVER})
-    SELECT case_ref, 1, ${TAKEN_OVER} FROM made m WHERE ${notErased('m')} ORDER BY case_ref
+    INSERT INTO reviewed_return AS r (case_ref, review_version, ${COPIED_COLUMNS})
+    SELECT case_ref, 1, ${COPIED_COLUMNS} FROM made m WHERE ${notErased('m')} ORDER BY case_ref
     ON CONFLICT (case_ref) DO UPDATE SET review_version = r.review_version + 1, ${EXCLUDED} WHERE r.revision < excluded.revision
     RETURNING case_ref, revision, review_version),
   input AS (
@@ -131,9 +131,9 @@ const versionsOf = (rows: unknown): Map<string, number> =>
   new Map((rows as { case_ref: string; version: number }[]).map(({ case_ref, version }) => [case_ref, version]));
 
 /**
- * Writes the first reviews of the revisions received: the case's row in order of reference (two batches meet in the same order), the review
- * under the next version, and every input, those that came too late marked so. One statement.
- * @returns the version given to each review; a case that is not in it had a revision at least as high.
+ * Writes the first reviews of received revisions in one statement. Case rows are written in order of reference, so that two batches cannot
+ * deadlock. Every input is stored, and those that arrived too late are marked stale.
+ * @returns The version of each review. A case is absent if it already had a revision at least as high.
  */
 export async function writeReceived(
   tx: Tx,
@@ -151,34 +151,38 @@ export async function writeReceived(
     column((input) => input.country),
     column((input) => input.region),
     column((input) => input.recordedAt),
-    // One text, split there: JSON holds no control character, and escaping it for an array costs more than the review.
+    // Sends the inputs as one string that is split in SQL. JSON contains no control characters, and escaping it for an array takes longer
+    // than the review itself.
     inputs.map((input) => input.input).join('\u001e'),
   ];
   return versionsOf(await tx.query(WRITE_RECEIVED, parameters));
 }
 
-/** Writes reviews made again, each of its own case, of rows that the caller has locked. @returns the version given to each. */
-export async function writeAgain(tx: Tx, reviews: readonly MadeReview[], at: Date): Promise<Map<string, number>> {
+/**
+ * Writes repeated individual reviews for rows that the caller has locked.
+ * @returns The new version of each.
+ */
+export async function writeRenewed(tx: Tx, reviews: readonly MadeReview[], at: Date): Promise<Map<string, number>> {
   return versionsOf(await tx.query(WRITE_AGAIN, [...reviewColumns(reviews), at]));
 }
 
-/** A return that has ended, whose person is on the way, or that goes on after all. */
-export interface FollowedCase {
+/** A return that has ended, departed or been reopened. */
+export interface CaseLifecycleChange {
   readonly caseRef: string;
   readonly authority: string;
   readonly version: number;
-  /** null: it is open. */
+  /** Null if the return is open. */
   readonly closedAtRevision: number | null;
-  /** Of who has departed: an event may meet them on their way, also where no facts were ever on record. */
+  /** Set for a person who has departed. An event may affect their journey even if no facts were ever recorded. */
   readonly journey: { readonly country: string | null; readonly departedAt: string; readonly endsAt: string } | null;
 }
 
 /**
- * Closes cases for re-review at a revision, or opens them again as ones whose day has come, where nothing newer was heard of them. One that is
- * not known yet leaves its mark for when it arrives.
+ * Excludes closed cases from re-review, or reopens cases and marks them as due, unless a newer event was already received. An unknown case
+ * gets a placeholder row until its facts arrive.
  */
-export async function followCases(tx: Tx, followed: readonly FollowedCase[], today: string): Promise<void> {
-  const column = (pick: (of: FollowedCase) => unknown): unknown[] => followed.map(pick);
+export async function applyLifecycleChanges(tx: Tx, changes: readonly CaseLifecycleChange[], today: string): Promise<void> {
+  const column = (pick: (of: CaseLifecycleChange) => unknown): unknown[] => changes.map(pick);
   await tx.query(
     `INSERT INTO reviewed_return AS r (case_ref, authority, revision, review_version, profile_version, rulebook_digest, outcome_digest, ends_on,
        due_on, event_version, closed_at_revision, country, departed_at, journey_ends_at)
@@ -203,16 +207,16 @@ export async function followCases(tx: Tx, followed: readonly FollowedCase[], tod
   );
 }
 
-/** The newest review of a case, and what it was made for. */
-export interface RelyingRow extends StandingRow, Route {
+/** The newest review of a case, with the route and profile version that it used. */
+export interface CurrentReviewRow extends FreshnessRow, Route {
   readonly caseRef: string;
   readonly profileVersion: number;
   readonly routeCrisis: string | null;
 }
 
-/** What a standing question is answered from, as committed now. */
-export async function standingRow(tx: Tx, caseRef: string, reviewId: string): Promise<RelyingRow | undefined> {
-  const rows = await tx.query<RelyingRow[]>(
+/** Loads the currently committed data for a freshness check. */
+export async function loadFreshnessRow(tx: Tx, caseRef: string, reviewId: string): Promise<CurrentReviewRow | undefined> {
+  const rows = await tx.query<CurrentReviewRow[]>(
     `SELECT r.case_ref AS "caseRef", r.revision, r.review_id AS "newestReviewId", r.outcome_digest AS "newestDigest", r.profile_version AS "profileVersion",
        r.rulebook_digest AS "rulebookDigest", r.ends_on::text AS "endsOn", r.country, r.region, coalesce(r.transit, '{}') AS transit,
        r.route_crisis::text AS "routeCrisis", asked.outcome_digest AS "askedDigest",
@@ -224,7 +228,7 @@ export async function standingRow(tx: Tx, caseRef: string, reviewId: string): Pr
   return rows[0];
 }
 
-/** A closed case that somebody still asks about is reviewed again, as one whose day has come. */
+/** Reopens a closed case whose review is still being checked, and makes it due. */
 export async function reopenForReview(tx: Tx, caseRef: string, today: string): Promise<void> {
   await tx.query(
     `UPDATE reviewed_return r SET closed_at_revision = NULL, due_on = least(due_on, $2)
@@ -233,12 +237,12 @@ export async function reopenForReview(tx: Tx, caseRef: string, today: string): P
   );
 }
 
-/** The newest review of a case is relied on no longer, and made again from its own file. */
+/** Expires a case's newest review, so that it is repeated from the case's own input. */
 export async function expireReview(tx: Tx, caseRef: string, today: string): Promise<void> {
   await tx.query('UPDATE reviewed_return SET ends_on = $2, due_on = $2 WHERE case_ref = $1', [caseRef, today]);
 }
 
-/** Makes open reviews due today that would end on the given day in the given country. They stay valid until they are replaced. */
+/** Marks open reviews as due today if they would end on the given day in the given country. They stay valid until they are replaced. */
 export async function bringRenewalForward(tx: Tx, ends: readonly { country: string; day: string }[], today: string): Promise<void> {
   await tx.query(
     `UPDATE reviewed_return SET due_on = $3 WHERE case_ref IN (

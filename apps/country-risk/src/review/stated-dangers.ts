@@ -7,8 +7,8 @@ import { overallLevel } from './overall-level.js';
 const HIGH: readonly string[] = ['high', 'critical', 'extreme'];
 
 /**
- * What makes a case dangerous when no unknown is counted. A stated grave factor always does. Lesser factors and the destination do
- * when together they reach a high overall level. An unknown destination level counts as low.
+ * Lists what makes a case dangerous when unknown factors are not counted. A stated grave factor is always listed. Lesser factors and the
+ * destination are listed when together they reach a high overall level. An unknown destination level counts as low.
  */
 export function statedDangers({ trace, levels }: Review, rulebook: Rulebook): string[] {
   const tables = rulebook.content.levels;

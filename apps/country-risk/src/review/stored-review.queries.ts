@@ -13,14 +13,14 @@ export interface StoredReview {
   readonly outcomeDigest: string;
   readonly traceDigest: string;
   readonly cause: string;
-  /** Day of the latest crisis on the way, as it was known. */
+  /** The day of the latest crisis in a transit country, as known at the time. */
   readonly routeCrisis: string | null;
   readonly madeAt: Date;
   readonly authority: string;
   readonly country: string | null;
   readonly region: string | null;
   readonly input: string;
-  /** The person was erased since, and what the review was made of with them: it can no longer be made again. */
+  /** When the review's input was generalised after the person's erasure. Such a review can no longer be replayed. */
   readonly generalisedAt: Date | null;
 }
 
@@ -30,7 +30,7 @@ const STORED = `
     r.trace_digest AS "traceDigest", r.cause, r.route_crisis::text AS "routeCrisis", r.made_at AS "madeAt", i.authority, i.country, i.region, i.input, i.generalised_at AS "generalisedAt"
   FROM risk_review r JOIN review_input i USING (case_ref, revision)`;
 
-/** `authority`: only its own cases; null = every case. */
+/** Loads a review. A non-null `authority` limits the search to that authority's cases. */
 export async function storedReview(tx: Tx, reviewId: string, authority: string | null): Promise<StoredReview | undefined> {
   const rows = await tx.query<StoredReview[]>(`${STORED} WHERE r.review_id = $1 AND ($2::text IS NULL OR i.authority = $2)`, [
     reviewId,
@@ -40,18 +40,18 @@ export async function storedReview(tx: Tx, reviewId: string, authority: string |
 }
 
 export interface ReviewToReplay extends StoredReview {
-  /** The audit log knows of the erasure: without it, calling a review generalised would hide that it was changed. */
+  /** Whether the audit log records the erasure. Without this check, marking a review as generalised could hide tampering. */
   readonly erasureOnRecord: boolean;
 }
 
-/** Every review ever made, in order of its id, for replay; also one whose input is gone. */
+/** Returns a page of all reviews in order of id, for replay. Reviews whose input is missing are included. */
 export async function storedReviewsAfter(tx: Tx, after: string, limit: number): Promise<ReviewToReplay[]> {
   const reduced = `i.generalised_at IS NOT NULL AND EXISTS (SELECT FROM audit_entry a WHERE a.subject = r.case_ref::text AND a.action = 'case.reduce')`;
   const stored = STORED.replace('JOIN', 'LEFT JOIN').replace('i.authority,', `${reduced} AS "erasureOnRecord", i.authority,`);
   return tx.query(`${stored} WHERE r.review_id > $1 ORDER BY r.review_id LIMIT $2`, [after, limit]);
 }
 
-/** The newest `limit` after the newest `skip`, newest first. `authority` as above. */
+/** Returns a page of a case's reviews, newest first. A non-null `authority` limits it to that authority's cases. */
 export async function reviewsOfCase(tx: Tx, caseRef: string, authority: string | null, limit: number, skip = 0): Promise<ReviewOfCase[]> {
   return tx.query(
     `SELECT r.review_id AS "reviewId", r.revision, r.version, r.as_of AS "asOf", r.ends_on::text AS "endsOn", r.individual_level AS "individualLevel",

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { MOST_ON_RECORD } from '@safeguard/contracts';
+import { MAX_EXPORT_ENTRIES } from '@safeguard/contracts';
 import { isAllowedIn, purposeOf } from '@safeguard/identity';
 import type { Act, Caller } from '@safeguard/identity';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, NotYours, Problem } from '@safeguard/platform';
+import { Clock, NotFoundOrDenied, Problem } from '@safeguard/platform';
 import { MismatchAlert } from './mismatch-alert.service.js';
 import { ReplayService } from './replay.service.js';
 import type { ReadReview } from './replay.service.js';
@@ -12,8 +12,8 @@ import { reviewsOfCase, storedReview } from './stored-review.queries.js';
 import type { ReviewOfCase } from './review-of-case.js';
 import type { StoredReview } from './stored-review.queries.js';
 
-/** Reviews of one case on a screen. */
-const SHOWN = 200;
+/** The maximum number of a case's reviews shown on screen. */
+const MAX_SHOWN = 200;
 
 interface Digests {
   readonly outcomeDigest: string;
@@ -26,9 +26,9 @@ export interface ReplayResult {
   readonly replayed: Digests;
 }
 
-const NOT_FOUND = (): Problem => new NotYours('This review does not exist, or you do not have access to it.');
+const NOT_FOUND = (): Problem => new NotFoundOrDenied('This review does not exist, or you do not have access to it.');
 
-/** Not a review that was tampered with, and not one that can be shown with its trace. */
+/** Rejects a generalised review with a dedicated problem type. The review was not tampered with, but its trace cannot be shown. */
 const refuseGeneralised = ({ reviewId, generalisedAt, outcomeDigest }: StoredReview): void => {
   if (generalisedAt === null) return;
   throw new Problem(
@@ -41,11 +41,11 @@ const refuseGeneralised = ({ reviewId, generalisedAt, outcomeDigest }: StoredRev
   );
 };
 
-/** Whose reviews the caller may ask for: null = everybody's. */
+/** Returns the authority whose reviews the caller may read, or null for all authorities. */
 const scopeOf = ({ roles, organisation }: Caller, right: Act): string | null =>
   isAllowedIn('mandate', roles, right) ? null : organisation;
 
-/** Reviews as they were made: read with their trace, which is worked out again and must come out the same. */
+/** Reads stored reviews with their trace. The trace is recalculated and must match the stored digests. */
 @Injectable()
 export class StoredReviewService {
   constructor(
@@ -62,20 +62,23 @@ export class StoredReviewService {
       if (stored === undefined) throw NOT_FOUND();
       refuseGeneralised(stored);
       await this.record(tx, caller, 'risk-review.read', stored, {});
-      return this.again(tx, stored);
+      return this.replayAndCheck(tx, stored);
     });
   }
 
-  /** For intake, which knows who was let into the case, and has on record that they looked. Undefined: nothing of this case can be told. */
+  /**
+   * Reads a review for intake, which checks and audits access to the case. Returns undefined if the case has no such review, or if it was
+   * generalised.
+   */
   async readForCase(caseRef: string, reviewId: string): Promise<ReadReview | undefined> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const stored = await storedReview(tx, reviewId, null);
-      return stored?.caseRef === caseRef && stored.generalisedAt === null ? this.again(tx, stored) : undefined;
+      return stored?.caseRef === caseRef && stored.generalisedAt === null ? this.replayAndCheck(tx, stored) : undefined;
     });
   }
 
-  /** With the trace as it is worked out again, and an alert where it comes out otherwise. */
-  private async again(tx: Tx, stored: StoredReview): Promise<ReadReview> {
+  /** Replays the review to get its trace, and raises an alert if the result differs. */
+  private async replayAndCheck(tx: Tx, stored: StoredReview): Promise<ReadReview> {
     const read = await this.replays.replay(tx, stored);
     if (!read.isIdentical) await this.mismatches.raise(tx, stored.caseRef, stored.reviewId);
     return read;
@@ -84,7 +87,7 @@ export class StoredReviewService {
   async ofCase(caller: Caller, caseRef: string): Promise<ReviewOfCase[]> {
     const scope = scopeOf(caller, 'risk-review.read');
     return this.transactions.run(caller, async (tx) => {
-      const reviews = await reviewsOfCase(tx, caseRef, scope, SHOWN);
+      const reviews = await reviewsOfCase(tx, caseRef, scope, MAX_SHOWN);
       const detail = { purpose: purposeOf(caller.roles), reviews: reviews.length };
       const entry = { action: 'risk-review.read', caller, subject: caseRef, detail };
       if (reviews.length > 0) await recordAudit(tx, entry, this.clock.now());
@@ -92,17 +95,20 @@ export class StoredReviewService {
     });
   }
 
-  /** Every review of a case for whoever it is about, and the newest with its trace; who asked for it is on record where it is asked. */
+  /**
+   * Returns a case's reviews for the person's data export, including the trace of the newest review. The requesting service audits the
+   * request.
+   */
   async onRecord(caseRef: string, skip: number): Promise<{ readonly reviews: readonly ReviewOfCase[]; readonly newest?: ReadReview }> {
     return this.transactions.run(SYSTEM, async (tx) => {
-      const reviews = await reviewsOfCase(tx, caseRef, null, MOST_ON_RECORD, skip);
+      const reviews = await reviewsOfCase(tx, caseRef, null, MAX_EXPORT_ENTRIES, skip);
       const stored = skip > 0 || reviews[0] === undefined ? undefined : await storedReview(tx, reviews[0].reviewId, null);
       if (stored === undefined || stored.generalisedAt !== null) return { reviews };
-      return { reviews, newest: await this.again(tx, stored) };
+      return { reviews, newest: await this.replayAndCheck(tx, stored) };
     });
   }
 
-  /** Replays one review for a caller: audited, answered with both digests. */
+  /** Replays one review for a caller, audits it, and returns the stored and replayed digests. */
   async replay(caller: Caller, reviewId: string): Promise<ReplayResult> {
     const scope = scopeOf(caller, 'risk-review.replay');
     return this.transactions.answer(caller, async (tx) => {
@@ -117,8 +123,8 @@ export class StoredReviewService {
     });
   }
 
-  private async record(tx: Tx, caller: Caller, action: string, { caseRef, reviewId }: StoredReview, said: object): Promise<void> {
-    const detail = { purpose: purposeOf(caller.roles), reviewId, ...said };
+  private async record(tx: Tx, caller: Caller, action: string, { caseRef, reviewId }: StoredReview, extra: object): Promise<void> {
+    const detail = { purpose: purposeOf(caller.roles), reviewId, ...extra };
     await recordAudit(tx, { action, caller, subject: caseRef, detail }, this.clock.now());
   }
 }

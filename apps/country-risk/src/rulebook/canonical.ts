@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** JSON with sorted keys and no white space: equal content is equal bytes, whatever machine, locale or order wrote it. */
+/** Serialises JSON with sorted keys and no white space, so that equal content gives equal bytes on any machine and locale. */
 export function canonicalJson(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map((item) => canonicalJson(item ?? null)).join(',')}]`;
   if (typeof value === 'object' && value !== null) {

@@ -7,7 +7,7 @@ const inForce = (code: string, day: string): string[] =>
     .filter((source) => source.inForce)
     .map(({ instrument }) => instrument);
 
-test('the Return Directive gives way to the Regulation on 17 October 2027, wherever it is cited', () => {
+test('the Regulation replaces the Return Directive on 17 October 2027 in every safeguard that cites the Directive', () => {
   const citing = safeguards.map(({ code }) => code).filter((code) => inForce(code, '2027-10-16').includes('RD'));
   expect(citing).toHaveLength(11);
   for (const code of citing)

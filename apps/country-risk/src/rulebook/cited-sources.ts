@@ -6,7 +6,7 @@ export type CitedSource = Citation & Instrument;
 export const citedSources = (citations: readonly Citation[], bibliography: Bibliography): CitedSource[] =>
   citations.map((citation) => ({ title: citation.instrument, ...bibliography[citation.instrument], ...citation }));
 
-/** The same, each with whether it applies on a day (`YYYY-MM-DD`). */
+/** Returns the cited sources, each marked with whether it is in force on the given day (`YYYY-MM-DD`). */
 export const sourcesOn = (
   day: string,
   citations: readonly Citation[],

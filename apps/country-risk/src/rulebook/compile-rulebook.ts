@@ -1,5 +1,5 @@
 import {
-  ADVERSE_SETS,
+  ADVERSE_FINDING_FACTS,
   DESTINATION_LEVELS,
   EVIDENCE_KINDS,
   FACTS,
@@ -10,9 +10,9 @@ import {
 } from '@safeguard/contracts';
 import { compileCondition, declaredGates, RuleError } from '@safeguard/rules';
 import type { Condition, EvidenceRules, Purpose, RuleEnvironment, RulePlace } from '@safeguard/rules';
-import { withOverlay } from '../overlay/apply-overlay.js';
+import { withOverlay } from './overlay/apply-overlay.js';
 import { canonicalJson, digestOf } from './canonical.js';
-import { brokenLaws } from './check-laws.js';
+import { invariantViolations } from './check-invariants.js';
 import type { FactorRule, RulebookContent, SafeguardRule } from './rulebook-content.js';
 
 export interface CompiledSafeguard extends Omit<SafeguardRule, 'applies' | 'met'> {
@@ -23,7 +23,7 @@ export interface CompiledFactor extends Omit<FactorRule, 'condition'> {
   readonly condition: Condition;
 }
 
-/** A rulebook that checked: its version is the digest of its content. */
+/** A validated and compiled rulebook. Its version is the digest of its content. */
 export interface Rulebook {
   readonly digest: string;
   /** Canonical JSON; compiling it again gives the same rulebook. */
@@ -32,20 +32,20 @@ export interface Rulebook {
   readonly safeguards: readonly CompiledSafeguard[];
   readonly factors: readonly CompiledFactor[];
   readonly evidence: EvidenceRules;
-  /** The whole rulebook as it is for returns by authorities of a State that adds to it. */
+  /** The full rulebook for each State that has an overlay. */
   readonly ofStates: ReadonlyMap<string, Rulebook>;
 }
 
-/** The rulebook for a return by an authority of that State; where the State adds nothing, or is not known, the core. */
+/** Returns the rulebook for an authority of that State. This is the core if the State has no overlay or is unknown. */
 export function rulebookFor(rulebook: Rulebook, state: string | undefined): Rulebook {
   return (state === undefined ? undefined : rulebook.ofStates.get(state)) ?? rulebook;
 }
 
-/** Where a rule is written, for messages; a rulebook read back from storage has no files. */
+/** Locates a rule in its file, for error messages. A rulebook loaded from storage has no files. */
 export type Places = (rule: string, path?: readonly (string | number)[]) => RulePlace;
 const STORED: Places = (rule) => ({ file: 'stored rulebook', line: 0, rule });
 
-/** What conditions of this rulebook may name. */
+/** Returns the names that this rulebook's conditions may use. */
 export function environmentOf(content: RulebookContent): RuleEnvironment {
   const dimensions = content.destination.dimensions.map(({ code }) => [`c.${code}`, DESTINATION_LEVELS] as const);
   return {
@@ -57,12 +57,12 @@ export function environmentOf(content: RulebookContent): RuleEnvironment {
     deferred: new Set(['r.requiredServicesConfirmed']),
     pending: PENDING_VALUES,
     gates: { ...declaredGates(FACTS), ...content.reading.gates },
-    findings: Object.fromEntries(Object.entries(ADVERSE_SETS).map(([kind, [fact]]) => [kind, fact])),
+    findings: Object.fromEntries(Object.entries(ADVERSE_FINDING_FACTS).map(([kind, [fact]]) => [kind, fact])),
     definitions: content.reading.definitions,
   };
 }
 
-function refuseTwice(codes: readonly string[], places: Places): void {
+function refuseDuplicateCodes(codes: readonly string[], places: Places): void {
   const seen = new Set<string>();
   for (const code of codes) {
     if (seen.has(code)) throw new RuleError('the code is used twice; codes are never reused', places(code));
@@ -70,7 +70,10 @@ function refuseTwice(codes: readonly string[], places: Places): void {
   }
 }
 
-/** A residual names service groups or "every required service", never both in one alternative (contract of risk-review.completed). */
+/**
+ * A residual names either service groups or "every required service", never both in one alternative. The contract of risk-review.completed
+ * requires this.
+ */
 function refuseMixedResidual(met: Condition, place: RulePlace): void {
   const deferred = met.atoms.some(({ kind }) => kind === 'deferred');
   const isPlain = met.root.op === 'atom' || (met.root.op === 'and' && met.atoms.every(({ kind }) => kind !== 'service'));
@@ -104,11 +107,11 @@ function compileSafeguard(rule: SafeguardRule, content: RulebookContent, environ
 function checkVocabulary(content: RulebookContent, places: Places): void {
   const { evidence, gates } = content.reading;
   for (const [name, listed] of Object.entries(evidence)) {
-    const stranger = (Array.isArray(listed) ? (listed as string[]) : Object.keys(listed)).find(
+    const undeclared = (Array.isArray(listed) ? (listed as string[]) : Object.keys(listed)).find(
       (kind) => !Object.hasOwn(EVIDENCE_KINDS, kind),
     );
-    const path = ['evidence', name, ...(Array.isArray(listed) || stranger === undefined ? [] : [stranger])];
-    if (stranger !== undefined) throw new RuleError(`${stranger} is no declared evidence kind`, places('reading', path));
+    const path = ['evidence', name, ...(Array.isArray(listed) || undeclared === undefined ? [] : [undeclared])];
+    if (undeclared !== undefined) throw new RuleError(`${undeclared} is no declared evidence kind`, places('reading', path));
   }
   for (const [fact, gate] of Object.entries(gates)) {
     const place = places('reading', ['gates', fact]);
@@ -123,8 +126,8 @@ function checkVocabulary(content: RulebookContent, places: Places): void {
     if (other !== undefined && !flags.some(({ code }) => code === other))
       throw new RuleError(`${other} is no declared flag`, places('destination', ['flags', index, 'unknownWhileMaybe']));
   }
-  const [law] = brokenLaws(content);
-  if (law !== undefined) throw new RuleError(law.reason, places(law.rule, law.path));
+  const [violation] = invariantViolations(content);
+  if (violation !== undefined) throw new RuleError(violation.reason, places(violation.rule, violation.path));
   for (const [dimension, { indicators }] of content.destination.dimensions.entries()) {
     const weak = indicators.findIndex(
       ({ cutoffs, classes, shownOnly }) => shownOnly !== true && (cutoffs === undefined) === (classes === undefined),
@@ -134,7 +137,7 @@ function checkVocabulary(content: RulebookContent, places: Places): void {
   }
 }
 
-/** Checks and compiles a rulebook with its overlays, or refuses all of it with file, line, rule and reason. */
+/** Validates and compiles a rulebook with its overlays. Any error rejects the whole rulebook, and names the file, line, rule and reason. */
 export function compileRulebook(content: RulebookContent, places: Places = STORED): Rulebook {
   const { overlays = {}, ...core } = content;
   const ofStates = Object.entries(overlays).map(([state, { strengthens = [] }]) => {
@@ -142,13 +145,13 @@ export function compileRulebook(content: RulebookContent, places: Places = STORE
     const placesOf: Places = (rule, path) => places(isStrengthened(rule) ? `${state} ${rule}` : rule, path);
     return [state, compileOne(withOverlay(core, overlays, state, places), placesOf)] as const;
   });
-  // One digest covers the core and what every State adds to it.
+  // One digest covers the core and every overlay.
   const canonical = canonicalJson(content);
   return { ...compileOne(core, places), content, canonical, digest: digestOf(canonical), ofStates: new Map(ofStates) };
 }
 
 function compileOne(content: RulebookContent, places: Places): Rulebook {
-  refuseTwice(
+  refuseDuplicateCodes(
     [...content.safeguards, ...content.factors].map(({ code }) => code),
     places,
   );

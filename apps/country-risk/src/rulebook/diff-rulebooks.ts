@@ -2,7 +2,7 @@ import { canonicalJson } from './canonical.js';
 import type { Rulebook } from './compile-rulebook.js';
 import type { SafeguardRule } from './rulebook-content.js';
 
-/** One part of a rule or table that is another in the second rulebook; null = not there. */
+/** A part of a rule or table that differs between two rulebooks. Null means that the part is absent. */
 export interface PartDifference {
   readonly part: string;
   readonly from: string | null;
@@ -15,12 +15,12 @@ export interface RuleDifference {
   readonly change: 'added' | 'removed' | 'changed';
   readonly parts: readonly PartDifference[];
 }
-/** What the second rulebook says otherwise than the first. */
+/** The differences between two rulebooks. */
 export interface RulebookDifference {
   readonly from: string;
   readonly to: string;
   readonly rules: readonly RuleDifference[];
-  /** Reading, levels, destination, bibliography, and what States strengthen: entries by their path. */
+  /** Differences in the reading rules, levels, destination, bibliography and strengthened safeguards, by path. */
   readonly tables: readonly PartDifference[];
 }
 
@@ -46,7 +46,7 @@ function safeguardParts(rule: SafeguardRule, book: Rulebook): Parts {
   };
 }
 
-/** Every rule of a rulebook, those that States add among them. */
+/** Returns every rule of a rulebook, including those that States add. */
 function rulesOf(book: Rulebook): Map<string, Described> {
   const { safeguards, factors, overlays = {} } = book.content;
   const all = [...safeguards, ...Object.values(overlays).flatMap(({ adds = [] }) => adds)];
@@ -56,7 +56,7 @@ function rulesOf(book: Rulebook): Map<string, Described> {
   ]);
 }
 
-/** Entries of a table by their path; members of a list that have a code by it. */
+/** Flattens a table into entries by path. List members that have a code are keyed by it. */
 function entriesOf(value: unknown, path: string, into: Map<string, string>): Map<string, string> {
   if (Array.isArray(value) && value.every((item) => typeof (item as { code?: unknown } | null)?.code === 'string')) {
     for (const item of value as { code: string }[]) entriesOf(item, `${path}.${item.code}`, into);
@@ -80,7 +80,7 @@ function differences(from: ReadonlyMap<string, string>, to: ReadonlyMap<string, 
 }
 const partsOf = (rule: Described | undefined): Map<string, string> => new Map(Object.entries(rule?.parts ?? {}));
 
-/** Rules added, removed and changed, in the order of their codes, and entries of tables. */
+/** Lists the added, removed and changed rules in order of code, and the changed table entries. */
 export function diffRulebooks(from: Rulebook, to: Rulebook): RulebookDifference {
   const [before, after] = [rulesOf(from), rulesOf(to)];
   const codes = [...new Set([...before.keys(), ...after.keys()])].sort();
@@ -102,13 +102,14 @@ const NAMES: Readonly<Record<string, string>> = {
   lift: 'who may lift',
   condition: 'counted when',
 };
-const said = (text: string | null): string => (text === null || text === '' ? '(nothing)' : text);
+const displayText = (text: string | null): string => (text === null || text === '' ? '(nothing)' : text);
 const count = (number: number, what: string): string => `${String(number)} ${what}${number === 1 ? '' : 's'}`;
 
-/** The same in plain words, for people who decide on a rulebook. */
+/** Describes the differences in plain words, for people who decide on a rulebook. */
 export function describeDifference({ rules, tables }: RulebookDifference): string {
   const of = (change: RuleDifference['change']): RuleDifference[] => rules.filter((rule) => rule.change === change);
-  const line = ({ part, from, to }: PartDifference): string => `  ${NAMES[part] ?? part}\n    was: ${said(from)}\n    is:  ${said(to)}`;
+  const line = ({ part, from, to }: PartDifference): string =>
+    `  ${NAMES[part] ?? part}\n    was: ${displayText(from)}\n    is:  ${displayText(to)}`;
   const summary = `${count(of('added').length, 'rule')} added, ${String(of('removed').length)} removed, ${String(of('changed').length)} changed; ${count(tables.length, 'entry').replace('entrys', 'entries')} of tables changed`;
   const changed = rules.map(({ code, title, kind, change, parts }) => {
     const head = `${code}  ${title}: ${kind} ${change}`;
@@ -118,7 +119,9 @@ export function describeDifference({ rules, tables }: RulebookDifference): strin
         : parts.filter(({ part }) => ['effect', 'weight', 'applies', 'met', 'condition', 'sources'].includes(part));
     return [
       head,
-      ...shown.map((part) => (change === 'changed' ? line(part) : `  ${NAMES[part.part] ?? part.part}: ${said(part.to ?? part.from)}`)),
+      ...shown.map((part) =>
+        change === 'changed' ? line(part) : `  ${NAMES[part.part] ?? part.part}: ${displayText(part.to ?? part.from)}`,
+      ),
     ].join('\n');
   });
   return [summary, ...changed, ...(tables.length === 0 ? [] : ['Tables', ...tables.map(line)])].join('\n');

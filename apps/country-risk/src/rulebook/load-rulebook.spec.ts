@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RuleError } from '@safeguard/rules';
 import { compileRulebook } from './compile-rulebook.js';
-import { loadRulebook, refuseUnknownWords, shippedRulebook } from './load-rulebook.js';
+import { loadRulebook, refuseUnknownKeys, shippedRulebook } from './load-rulebook.js';
 import type { RulebookContent } from './rulebook-content.js';
 
 /** Loads a copy of the shipped rulebook with one text replaced. */
@@ -25,7 +25,7 @@ function spoiled(file: string, from: string | RegExp, to: string): () => unknown
 
 const P1 = 'p1-return-must-be-safe.yaml';
 
-describe('a rulebook that does not check does not load, and says file, line, rule and reason', () => {
+describe('an invalid rulebook is rejected with its file, line, rule and reason', () => {
   test.each<[string, string, string | RegExp, string, RegExp]>([
     [
       'a condition that lets an unknown pass',
@@ -60,7 +60,7 @@ describe('a rulebook that does not check does not load, and says file, line, rul
     ['a level that is not there', P1, "atLeast(c.D2, 'high')", "atLeast(c.D2, 'grave')", /SG-10 applies: grave is no level/],
     ['a dimension that is not there', P1, "atLeast(c.D2, 'high')", "atLeast(c.D12, 'high')", /SG-10 applies/],
     ['syntax that is none', P1, 'maybe(f.debtOutstanding)', 'maybe(f.debtOutstanding', /SG-04 applies: Expected RPAREN/],
-    ['a lift of an absolute bar', P1, /(code: SG-01[\s\S]*?)lift: none/, '$1lift: L1', /SG-01 lift: nobody lifts an absolute bar/],
+    ['a waiver of an absolute bar', P1, /(code: SG-01[\s\S]*?)lift: none/, '$1lift: L1', /SG-01 lift: nobody lifts an absolute bar/],
     ['a senior review that asks for no note', P1, " && ev('EV-34')", '', /SG-10 met: a senior review is met by a senior note/],
     [
       'a source that is in no bibliography',
@@ -99,7 +99,7 @@ describe('a rulebook that does not check does not load, and says file, line, rul
     ['a definition of itself', 'reading.yaml', "enforced: '!own'", 'enforced: enforced', /enforced is defined by itself/],
     ['a gate of another evidence', 'reading.yaml', 'evidence: EV-08', 'evidence: EV-09', /reading: reflectionStatus is gated by EV-08/],
     ['a gate of no value', 'reading.yaml', 'values: [voluntary,', 'values: [volontary,', /reading: volontary is no value of returnBasis/],
-    ['a lift of what does not block', P1, 'lift: senior-note', 'lift: L1', /lift: only a safeguard that blocks/],
+    ['a waiver of a safeguard that does not block', P1, 'lift: senior-note', 'lift: L1', /lift: only a safeguard that blocks/],
     [
       'all services beside one',
       P1,
@@ -220,7 +220,7 @@ describe('a rulebook that does not check does not load, and says file, line, rul
     ['a finding of no kind', 'reading.yaml', 'EV-24: EV-32', 'EV-24: EV-99', /EV-99 is no declared evidence kind/],
     ['a code that intake does not know', P1, 'code: SG-05', 'code: SG-60', /SG-60 is no declared safeguard/],
     ['a safeguard left out', P1, /code: SG-05[\s\S]*?(?=code: SG-06)/, '', /SG-05: is missing/],
-    ['a lift that intake would still grant', P1, 'lift: L1', 'lift: none', /SG-04 lift: is L1 in the catalogue/],
+    ['a removed waiver that intake would still grant', P1, 'lift: L1', 'lift: none', /SG-04 lift: is L1 in the catalogue/],
     ['another effect than intake goes by', P1, 'effect: absolute-bar', 'effect: blocks', /SG-01 effect: is absolute-bar in the catalogue/],
     ['validity of nothing', 'reading.yaml', 'EV-01: 90', 'EV-99: 90', /EV-99 is no declared evidence kind/],
   ])('%s', (_, file, from, to, message) => {
@@ -239,7 +239,7 @@ describe('a rulebook that does not check does not load, and says file, line, rul
     ['overlays', 'overlay'],
     ['overlays/IT/overlay.yaml', 'overlays/DE/more.yaml'],
     ['overlays/IT/overlay.yaml', 'core/italy.yaml'],
-  ])('%s is not passed over as %s', (from, to) => {
+  ])('%s is not silently ignored when renamed to %s', (from, to) => {
     const folder = mkdtempSync(join(tmpdir(), 'rulebook-'));
     try {
       cpSync(shippedRulebook(), folder, { recursive: true });
@@ -250,7 +250,7 @@ describe('a rulebook that does not check does not load, and says file, line, rul
     }
   });
 
-  test('the line is the line of the condition in its file', () => {
+  test('an error names the line of the condition in its file', () => {
     const text = readFileSync(join(shippedRulebook(), 'core', P1), 'utf8');
     const line = text.slice(0, text.indexOf('maybe(f.debtOutstanding)')).split('\n').length;
     expect(spoiled(P1, 'maybe(f.debtOutstanding)', 'maybe(f.nothing)')).toThrow(new RegExp(`^core/${P1}:${String(line)} `));
@@ -265,17 +265,17 @@ describe('a rulebook that does not check does not load, and says file, line, rul
     ['levels.yaml', 'extreme: { low: high,', 'extreme: { low: standard,'],
     ['destination.yaml', 'cutoffs: { moderate: 3.5, high: 5, extreme: 6.5 }', 'cutoffs: { moderate: 5, high: 3.5, extreme: 6.5 }'],
     ['destination.yaml', 'unknownWhileMaybe: crisisEvent', 'unknownWhileMaybe: crisis'],
-  ])('so is that of an entry of a table: %s, %s', (file, from, to) => {
+  ])('an error names the line of a table entry: %s, %s', (file, from, to) => {
     const text = readFileSync(join(shippedRulebook(), 'core', file), 'utf8');
     const line = text.slice(0, text.indexOf(from)).split('\n').length;
     expect(spoiled(file, from, to)).toThrow(new RegExp(`^core/${file}:${String(line)} `));
   });
 });
 
-test('the version is the digest of the content: comments and order do not matter, a word does', () => {
+test('the version is a digest of the content, which changes with the wording but not with comments or order', () => {
   const shipped = loadRulebook();
   const commented = spoiled(P1, 'kind: safeguards', '# a remark\nkind: safeguards')() as typeof shipped;
-  const reworded = spoiled(P1, 'Will somebody collect a debt?', 'Will anybody collect a debt?')() as typeof shipped;
+  const reworded = spoiled(P1, 'still claim a debt?', 'continue to claim a debt?')() as typeof shipped;
   expect(commented.digest).toBe(shipped.digest);
   expect(reworded.digest).not.toBe(shipped.digest);
 });
@@ -296,9 +296,9 @@ test.each([
   ['"groupTitle":', '"later":1,$&', 'safeguards/safeguards/0 later'],
   ['"alsoMet":', '"later":1,$&', 'overlay/strengthens/0 later'],
   ['"againstAtOnce":true', '"againstAtOnce":"always"', 'reading/evidence/againstAtOnce value'],
-])('what a later release stored at %s is noticed', (from, to, named) => {
+])('detects an unknown key or value that a later release stored at %s', (from, to, named) => {
   const content = JSON.parse(loadRulebook().canonical.replace(from, to)) as RulebookContent;
-  expect(() => refuseUnknownWords(content)).toThrow(new Error(`not known: ${named}`));
+  expect(() => refuseUnknownKeys(content)).toThrow(new Error(`not known: ${named}`));
 });
 
 test('in the table of levels, a worse input never lowers the level; unknown is never milder than high', () => {

@@ -1,18 +1,18 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { SPARES_SERVICES } from '@safeguard/contracts';
+import { KINDS_SPARING_SERVICES } from '@safeguard/contracts';
 import { RuleError } from '@safeguard/rules';
 import type { RulePlace } from '@safeguard/rules';
 import { Ajv } from 'ajv';
 import type { ValidateFunction } from 'ajv';
 import { LineCounter, parseDocument } from 'yaml';
 import type { Document } from 'yaml';
-import { checkWritten } from './check-written.js';
+import { lintRulebook } from './lint-rulebook.js';
 import { compileRulebook } from './compile-rulebook.js';
 import type { Places, Rulebook } from './compile-rulebook.js';
-import { checkOverlays } from '../overlay/check-overlays.js';
-import { refuseWeakening } from '../overlay/refuse-weakening.js';
+import { checkOverlays } from './overlay/check-overlays.js';
+import { refuseWeakening } from './overlay/refuse-weakening.js';
 import type { FactorRule, OverlayRules, RulebookContent, SafeguardRule } from './rulebook-content.js';
 
 interface SourceFile {
@@ -22,7 +22,7 @@ interface SourceFile {
   lineOf(path: readonly (string | number)[]): number;
 }
 
-/** The folder that ships with the project: found from the sources and from the build alike. */
+/** Returns the shipped rulebook's folder, whether run from the sources or from the build. */
 export function shippedRulebook(): string {
   let folder = dirname(fileURLToPath(import.meta.url));
   while (!existsSync(join(folder, 'apps/country-risk/rulebook/core'))) {
@@ -42,7 +42,7 @@ function readFile(folder: string, file: string): SourceFile {
   const lineOf = (path: readonly (string | number)[]): number => {
     for (let depth = path.length; depth >= 0; depth -= 1) {
       const node = document.getIn(path.slice(0, depth), true) as { range?: [number, number, number] | null; type?: string } | undefined;
-      // A block begins in the line after its mark (`>-`).
+      // A block scalar begins on the line after its marker (`>-`).
       if (node?.range != null) return lines.linePos(node.range[0]).line + (node.type?.startsWith('BLOCK_') === true ? 1 : 0);
     }
     return 1;
@@ -53,7 +53,7 @@ function readFile(folder: string, file: string): SourceFile {
 /** Hidden files, notes and schemas. */
 const HOLDS_NO_RULES = /^\.|\.md$|\.schema\.json$/;
 
-/** The names in a part of the folder that are read. Any other is refused: whoever put it there believes that its rules hold. */
+/** Lists the files to read in a subfolder. Any other file is rejected, because its author would expect its rules to apply. */
 export function namesIn(folder: string, part: string, read: RegExp): string[] {
   const names = readdirSync(join(folder, part)).sort();
   const stray = names.find((name) => !read.test(name) && !HOLDS_NO_RULES.test(name));
@@ -86,15 +86,17 @@ function ruleAt(data: unknown, path: readonly (string | number)[]): string {
   return rule;
 }
 
-interface Written {
+interface AssembledRulebook {
   readonly content: RulebookContent;
   readonly places: Map<string, RulePlace>;
   /** Files of the tables, by their kind. */
   readonly tables: ReadonlyMap<string, SourceFile>;
 }
 
-/** Puts the files of a folder together: one each of the single kinds, any number of safeguard files, in the order of their names. */
-function assemble(sources: readonly SourceFile[]): Written {
+/**
+ * Assembles a folder's files into one rulebook. It takes one file of each table kind and any number of safeguard files, in order of name.
+ */
+function assemble(sources: readonly SourceFile[]): AssembledRulebook {
   const places = new Map<string, RulePlace>();
   const tables = new Map<string, SourceFile>();
   const single = (kind: string): Record<string, unknown> => {
@@ -133,13 +135,13 @@ function assemble(sources: readonly SourceFile[]): Written {
   return { content, places, tables };
 }
 
-/** Under which name an overlay writes a part of a rule. */
+/** Returns the key that an overlay file uses for a part of a rule. */
 function writtenAs(list: string, part: string): string {
   if (part === '') return 'code';
   return list === 'strengthens' && (part === 'applies' || part === 'met') ? `also${part === 'met' ? 'Met' : 'Applies'}` : part;
 }
 
-/** What each State adds: `overlays/<ISO code>/overlay.yaml`. */
+/** Reads each State's overlay from `overlays/<ISO code>/overlay.yaml`. */
 function readOverlays(folder: string, validate: ValidateFunction, places: Map<string, RulePlace>): Record<string, OverlayRules> {
   if (!namesIn(folder, '.', /^(core|overlays|cases)$/).includes('overlays')) return {};
   const states = readdirSync(join(folder, 'overlays')).sort();
@@ -154,10 +156,12 @@ function readOverlays(folder: string, validate: ValidateFunction, places: Map<st
       });
       refuseWeakening(source.data, placeOf);
       checkShape(source, validate);
-      const { state, title, adds, strengthens, validDays, bibliography } = source.data as unknown as OverlayRules & { state: string };
+      const { state, title, adds, strengthens, cites, validDays, bibliography } = source.data as unknown as OverlayRules & {
+        state: string;
+      };
       if (state !== named) throw new RuleError(`state is ${state} in the folder of ${named}`, placeOf(['state'], 'state'));
-      // Here and not where rulebooks are compiled: one that was stored with such days must still replay.
-      const sparing = SPARES_SERVICES.find((kind) => validDays?.[kind] !== undefined);
+      // Checked here and not at compilation, because a rulebook that was stored with such a `validDays` entry must still replay.
+      const sparing = KINDS_SPARING_SERVICES.find((kind) => validDays?.[kind] !== undefined);
       if (sparing !== undefined) {
         const reason = `${sparing} can spare a service, and required services go by the days of the core in every State`;
         throw new RuleError(reason, placeOf(['validDays', sparing], 'validDays'));
@@ -171,18 +175,18 @@ function readOverlays(folder: string, validate: ValidateFunction, places: Map<st
       }
       places.set(`${state} overlay`, placeOf([], 'overlay'));
       const parts = { ...(adds === undefined ? {} : { adds }), ...(strengthens === undefined ? {} : { strengthens }) };
-      return [state, { title, bibliography, ...parts, ...(validDays === undefined ? {} : { validDays }) }];
+      return [state, { title, bibliography, ...parts, ...(cites && { cites }), ...(validDays === undefined ? {} : { validDays }) }];
     }),
   );
 }
 
-/** Compiling a schema is half of loading a rulebook, and those that are compared have the same. */
+/** Caches the compiled schema. Compiling it is half the cost of loading a rulebook, and compared rulebooks share it. */
 let shape: { readonly schema: string; readonly validate: ValidateFunction } | undefined;
 
 function shapeOf(folder: string): ValidateFunction {
   const schema = readFileSync(join(folder, 'rulebook.schema.json'), 'utf8');
   if (shape?.schema !== schema) {
-    // It checks a few files, once: making it faster takes longer than that.
+    // Optimisation is off, because it would take longer than validating these few files once.
     const ajv = new Ajv({
       allErrors: true,
       discriminator: true,
@@ -196,11 +200,14 @@ function shapeOf(folder: string): ValidateFunction {
   return shape.validate;
 }
 
-/** Unknown keys and values. What is missing or out of bounds may only be older than the schema. */
+/**
+ * The schema error types for unknown keys and values. Other errors are ignored, because missing or out-of-range values may just predate the
+ * schema.
+ */
 const NOT_KNOWN = ['additionalProperties', 'enum', 'const', 'type'];
 
-/** Refuses stored content that says what this release has no word for: compiling would pass over it. */
-export function refuseUnknownWords(content: RulebookContent): void {
+/** Rejects stored content with keys or values that this release does not know, because compiling would ignore them. */
+export function refuseUnknownKeys(content: RulebookContent): void {
   const { reading, levels, destination, factors, safeguards, bibliography, overlays = {}, ...others } = content;
   const files = [
     { kind: 'reading', ...reading },
@@ -224,14 +231,17 @@ export function refuseUnknownWords(content: RulebookContent): void {
 
 let shipped: Rulebook | undefined;
 
-/** Reads, checks and compiles `<folder>/core/*.yaml` with its overlays; the first thing wrong is thrown as a RuleError and nothing is loaded. */
+/**
+ * Reads, validates and compiles `<folder>/core/*.yaml` with its overlays. The first problem is thrown as a `RuleError`, and nothing is
+ * loaded.
+ */
 export function loadRulebook(folder?: string): Rulebook {
   if (folder === undefined) return (shipped ??= loadRulebook(shippedRulebook()));
   const validate = shapeOf(folder);
   const sources = namesIn(folder, 'core', /\.yaml$/).map((name) => readFile(folder, `core/${name}`));
   for (const source of sources) checkShape(source, validate);
-  const astray = sources.find(({ data }) => data['kind'] === 'overlay');
-  if (astray !== undefined) throw new RuleError('would not be read outside overlays/', { file: astray.file, line: 1, rule: 'file' });
+  const misplaced = sources.find(({ data }) => data['kind'] === 'overlay');
+  if (misplaced !== undefined) throw new RuleError('would not be read outside overlays/', { file: misplaced.file, line: 1, rule: 'file' });
   const { content, places, tables } = assemble(sources);
   const overlays = readOverlays(folder, validate, places);
   const whole = Object.keys(overlays).length === 0 ? content : { ...content, overlays };
@@ -241,6 +251,6 @@ export function loadRulebook(folder?: string): Rulebook {
   };
   checkOverlays(whole, placeOf);
   const rulebook = compileRulebook(whole, placeOf);
-  checkWritten(rulebook, placeOf);
+  lintRulebook(rulebook, placeOf);
   return rulebook;
 }

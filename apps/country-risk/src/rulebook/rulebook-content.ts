@@ -1,7 +1,7 @@
 import type { DestinationLevel, IndividualLevel, OverallLevel, SafeguardEffect } from '@safeguard/contracts';
 import type { Gate } from '@safeguard/rules';
 
-/** What a rulebook says, as data: the shape that rulebook.schema.json checks and the digest covers (docs/development/rulebook.md). */
+/** A rulebook's content as data. rulebook.schema.json validates this shape, and the digest covers it (docs/development/rulebook.md). */
 export interface RulebookContent {
   readonly reading: ReadingRules;
   readonly levels: LevelTables;
@@ -9,7 +9,7 @@ export interface RulebookContent {
   readonly factors: readonly FactorRule[];
   readonly safeguards: readonly SafeguardRule[];
   readonly bibliography: Bibliography;
-  /** What States add for returns by their authorities, by ISO 3166-1 code; absent where none does. */
+  /** The States' overlays by ISO 3166-1 code. Absent if there are none. */
   readonly overlays?: Readonly<Record<string, OverlayRules>>;
 }
 export type Bibliography = Readonly<Record<string, Instrument>>;
@@ -20,17 +20,19 @@ export interface Instrument {
   readonly from?: string;
   readonly until?: string;
 }
-/** `from` and `verify` replace those of the instrument, for this article. */
+/** A citation's `from` and `verify` override the instrument's values for this article. */
 export interface Citation extends Pick<Instrument, 'from' | 'verify'> {
   readonly instrument: string;
   readonly article?: string;
 }
 
-/** Further safeguards, and core ones made stricter. There is no word for making one milder. */
+/** A State's added safeguards and strengthened core safeguards. An overlay cannot make a safeguard milder. */
 export interface OverlayRules {
   readonly title: string;
   readonly adds?: readonly SafeguardRule[];
   readonly strengthens?: readonly StrengthenedRule[];
+  /** National sources of core safeguards, by safeguard. They change no result. */
+  readonly cites?: Readonly<Record<string, readonly Citation[]>>;
   readonly validDays?: Readonly<Record<string, number>>;
   readonly bibliography: Bibliography;
 }
@@ -53,36 +55,60 @@ export interface ReadingRules {
     readonly namesSafeguards: readonly string[];
     readonly forEveryPerson: readonly string[];
     readonly forEveryChild: readonly string[];
-    /** Absent in rulebooks that did not ask whose word it is. */
+    /** Evidence kinds that only a guardian can give for a child. Absent in older rulebooks, which did not check who gave them. */
     readonly givenByGuardian?: readonly string[];
-    /** Absent in rulebooks that read what was found against a companion for herself alone. */
+    /**
+     * An adverse finding about a companion counts for the whole return. Absent in older rulebooks, which applied it only to that companion.
+     */
     readonly againstAnybody?: boolean;
-    /** Absent in rulebooks that let an adverse finding wait for the day on it. */
+    /** An adverse finding counts at once. Absent in older rulebooks, where it counted only from its date. */
     readonly againstAtOnce?: boolean;
-    /** Absent in rulebooks in which a word, a region note or a shorter list of children answered an adverse finding. */
+    /**
+     * Only a document can supersede an adverse finding. Absent in older rulebooks, where a statement, a regional assessment or removing a
+     * child from the list could also supersede it.
+     */
     readonly answeredByPaperOnly?: boolean;
-    /** Kind of finding by kind. Absent in rulebooks that let a plan from before a lack of capacity provide for it. */
+    /**
+     * Maps an evidence kind to the kind of later finding that it cannot cover. Absent in older rulebooks, where a plan could cover a later
+     * finding of incapacity.
+     */
     readonly saysNothingOfLaterFinding?: Readonly<Record<string, string>>;
     readonly fallsWithCrisis: readonly string[];
-    /** Absent in rulebooks that let a note from before a crisis speak of it. */
+    /** Evidence kinds that do not cover a later crisis. Absent in older rulebooks, where an earlier note covered the crisis. */
     readonly saysNothingOfLaterCrisis?: readonly string[];
-    /** Safeguards by kind. Absent in rulebooks that let counselling from before an advisory cover it. */
+    /**
+     * Maps an evidence kind to the safeguards for which it does not cover a later advisory. Absent in older rulebooks, where earlier
+     * counselling covered the advisory.
+     */
     readonly saysNothingOfLaterAdvisory?: Readonly<Record<string, readonly string[]>>;
-    /** Safeguards by kind. Absent in rulebooks that let a senior note outlive a dimension that became worse. */
+    /**
+     * Maps a kind to the safeguards for which it does not cover a later worsening. Absent in older rulebooks, where a senior note stayed
+     * valid.
+     */
     readonly saysNothingOfLaterWorsening?: Readonly<Record<string, readonly string[]>>;
-    /** Absent in rulebooks that let every note of the day of a worsening answer it. */
+    /** Compares notes with a worsening by timestamp. Absent in older rulebooks, where any note from the same day covered the worsening. */
     readonly worseningByMoment?: boolean;
-    /** Absent in rulebooks that let every note of the day of an advisory answer it. */
+    /** Compares notes with an advisory by timestamp. Absent in older rulebooks, where any note from the same day covered the advisory. */
     readonly advisoryByMoment?: boolean;
-    /** Absent in rulebooks that let an assessment with tomorrow's date outlive a crisis of today. */
+    /**
+     * Compares a postdated assessment with a crisis by the assessment's filing day. Absent in older rulebooks, where an assessment dated
+     * tomorrow stayed valid despite a crisis today.
+     */
     readonly overtakenAsFiled?: boolean;
   };
   readonly review: {
     readonly validDays: number;
-    /** Absent in rulebooks by which only a child that returns itself made a return one of a child. */
+    /** An accompanying child makes the return a child's case. Absent in older rulebooks, where the principal had to be the child. */
     readonly childrenAlong?: boolean;
-    /** Absent in rulebooks whose reviews did not say of a safeguard that a region note speaks against it. */
+    /**
+     * Marks safeguards that have an adverse regional assessment against them. Absent in older rulebooks, whose reviews did not mark them.
+     */
     readonly notesAgainstLifts?: boolean;
+    /**
+     * The EU asylum rules apply only with a configured State. Absent in older rulebooks, which applied them to an authority without a State
+     * too.
+     */
+    readonly asylumRulesNeedState?: boolean;
   };
 }
 
@@ -114,7 +140,7 @@ export interface Counts {
   readonly majors: number;
   readonly minors: number;
 }
-/** First match wins; the last one says `otherwise`. */
+/** The first matching row wins. The last row is `otherwise`. */
 export type FirstMatch<L extends string, C> = readonly (
   | { readonly level: L; readonly anyOf: readonly C[] }
   | { readonly level: L; readonly otherwise: true }
@@ -134,27 +160,33 @@ export interface IndicatorRule {
   readonly publisher: string;
   readonly unit: string;
   readonly direction: 'higher-is-worse' | 'higher-is-better';
-  /** Numbers outside it are no values of this indicator. */
+  /** Numbers outside this range are invalid for the indicator. */
   readonly range?: readonly [number, number];
   readonly cutoffs?: Readonly<Partial<Record<KnownLevel, number>>>;
-  /** higher-is-better: the level below the last cut-off. */
+  /** For `higher-is-better`, the level below the last cut-off. */
   readonly below?: KnownLevel;
   readonly classes?: Readonly<Record<string, KnownLevel>>;
   readonly confirm?: { readonly level: KnownLevel; readonly indicator: string; readonly atLeast: number; readonly otherwise: KnownLevel };
-  /** Shown beside the others, changes no level. */
+  /** The indicator is for information only and changes no level. */
   readonly shownOnly?: boolean;
-  /** A region's own fresh figure decides the dimension there, whatever the values of its country (docs/concepts/destinations.md). */
+  /** A region's own fresh figure decides the dimension there, regardless of the country's values (docs/concepts/destinations.md). */
   readonly decidesRegion?: boolean;
-  /** Absent in rulebooks in which a region's figure, or the one that confirms, made a figure of a later period milder. */
+  /**
+   * An older regional or confirming figure cannot lower the level given by a figure for a later period. Absent in older rulebooks, which
+   * allowed this.
+   */
   readonly outranksOlder?: boolean;
-  /** Absent in rulebooks in which they did so to a corrected figure of their own period. */
+  /**
+   * A regional or confirming figure cannot lower the level given by a corrected figure for the same period. Absent in older rulebooks,
+   * which allowed this.
+   */
   readonly correctionsCount?: boolean;
   readonly staleAfterMonths: number;
 }
 export interface DimensionRule {
   readonly code: string;
   readonly title: string;
-  /** P protection, C condition. */
+  /** `P` measures protection, and `C` measures conditions. */
   readonly kind: 'P' | 'C';
   readonly indicators: readonly IndicatorRule[];
 }
@@ -167,11 +199,17 @@ interface FlagRule {
   readonly code: string;
   readonly title: string;
   readonly source: string;
-  /** Another flag: while that one is unknown, so is this one, whatever is said of it. Absent in rulebooks that did not ask. */
+  /**
+   * The name of another flag. While that flag is unknown, this flag is unknown too. Absent in older rulebooks, which had no such
+   * dependency.
+   */
   readonly unknownWhileMaybe?: string;
-  /** Indicators that show that somebody looked: all of them have to be current. Absent in rulebooks that took any current indicator for that. */
+  /**
+   * The indicators that record a check of this flag, all of which must be current. Absent in older rulebooks, which accepted any current
+   * indicator.
+   */
   readonly watchedBy?: readonly string[];
-  /** Age after which an entered no counts as silence. Absent in rulebooks in which it held until it was ended. */
+  /** The age in months after which an entered `no` expires. Absent in older rulebooks, where it lasted until it was ended. */
   readonly noLastsMonths?: number;
 }
 export interface DestinationRules {
@@ -179,16 +217,31 @@ export interface DestinationRules {
   readonly unknownDimensionCountsAs: KnownLevel;
   readonly level: FirstMatch<DestinationLevel, DimensionCount>;
   readonly flags: readonly FlagRule[];
-  /** Absent in rulebooks that let a region note speak of a later advisory, and one on the country answer one against a region. */
+  /**
+   * A regional assessment does not cover a later advisory, and a country-wide assessment does not cover a regional warning. Absent in older
+   * rulebooks, where both were covered.
+   */
   readonly notesSpeakNarrowly?: boolean;
-  /** Absent in rulebooks that let "not affected" answer a crisis in a smaller place, and those that nobody looks for. */
+  /**
+   * A "not affected" entry covers neither a crisis in a smaller place nor unchecked crises. Absent in older rulebooks, where it covered
+   * both.
+   */
   readonly sparesNarrowly?: boolean;
-  /** Absent in rulebooks that let a lowering outlast worse figures or an answered warning, and "not affected" a doubt of it. */
+  /**
+   * Worse figures or a later warning end a lowering override, and a "not affected" entry does not count while an unverified report
+   * contradicts it. Absent in older rulebooks, where the override and the entry both stayed in effect.
+   */
   readonly reassuresNarrowly?: boolean;
-  /** Absent in rulebooks that let an assessment outlive a crisis that began before it and reached the place after it. */
+  /** A crisis invalidates assessments as of the day when it reaches the place. Absent in older rulebooks, which used only its first day. */
   readonly overtakesOnReaching?: boolean;
-  /** Absent in rulebooks that let an event, or what raises a region, wait for its first day. */
+  /**
+   * How many days before its first day an event or a raising override applies. Absent in older rulebooks, where they applied only from
+   * their first day.
+   */
   readonly againstAheadDays?: number;
-  /** Absent in rulebooks that ignored a stale figure. */
+  /** A stale figure still sets a minimum level. Absent in older rulebooks, which ignored stale figures. */
   readonly staleIsFloor?: boolean;
 }
+
+/** The evidence kind of the regional assessments that a destination adds to a case. */
+export const REGION_NOTE_KIND = 'EV-06';

@@ -1,5 +1,5 @@
 import { Controller, Get, Param, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { dayOf } from '@safeguard/contracts';
 import { Allows } from '@safeguard/identity';
 import { ApiProblems, Clock, Problem } from '@safeguard/platform';
@@ -18,7 +18,6 @@ import {
 } from './rulebook.dto.js';
 import { RulebookService } from './rulebook.service.js';
 
-@ApiTags('rulebook')
 @Controller('api/rulebook')
 export class RulebookController {
   constructor(
@@ -26,16 +25,19 @@ export class RulebookController {
     private readonly clock: Clock,
   ) {}
 
-  /** A rulebook: every safeguard with its conditions and sources, factors, level tables, ages. The one in force, or a named version. */
+  /**
+   * Returns the rulebook in force, or a named version. It includes every safeguard with its conditions and sources, the factors, the level
+   * tables and the maximum ages.
+   */
   @Get()
   @Allows('rulebook.read')
   @ApiOkResponse({ type: RulebookView })
   @ApiProblems('not-found')
   async read(@Query() query: RulebookQuery): Promise<RulebookView> {
-    return rulebookView(await this.asked(query), this.dayAsked(query));
+    return rulebookView(await this.requestedRulebook(query), this.requestedDay(query));
   }
 
-  /** Every rulebook that ever judged here, so that an old review can be read beside its rules. */
+  /** Lists every rulebook that was ever used here, so that an old review can be read with its rules. */
   @Get('versions')
   @Allows('rulebook.read')
   @ApiOkResponse({ type: RulebookVersionListView })
@@ -43,32 +45,32 @@ export class RulebookController {
     return { items: await this.rulebooks.versions() };
   }
 
-  /** Safeguards and factors, all or those that hold every word of a search. */
+  /** Lists the safeguards and factors, optionally only those that contain every word of a search. */
   @Get('rules')
   @Allows('rulebook.read')
   @ApiOkResponse({ type: RuleListView })
   @ApiProblems('not-found')
   async rules(@Query() query: RuleSearchQuery): Promise<RuleListView> {
-    return ruleList(await this.asked(query), query, this.dayAsked(query));
+    return ruleList(await this.requestedRulebook(query), query, this.requestedDay(query));
   }
 
-  /** One safeguard or factor, with its sources in full and everything its conditions look at. */
+  /** Returns one safeguard or factor, with its full sources and everything that its conditions read. */
   @Get('rules/:code')
   @Allows('rulebook.read')
   @ApiOkResponse({ type: RuleView })
   @ApiProblems('not-found')
   async rule(@Param('code') code: string, @Query() query: RulebookQuery): Promise<RuleView> {
-    const view = ruleView(await this.asked(query), code, this.dayAsked(query));
+    const view = ruleView(await this.requestedRulebook(query), code, this.requestedDay(query));
     if (view === undefined) throw new Problem('not-found', 404, 'The rulebook has no such rule.');
     return view;
   }
 
-  private dayAsked({ on }: RulebookQuery): string {
+  private requestedDay({ on }: RulebookQuery): string {
     return on ?? dayOf(this.clock.now());
   }
 
-  /** A version known here, or the one in force; whole, or as it is for one State. */
-  private async asked({ digest, state }: RulebookQuery): Promise<Rulebook> {
+  /** Loads the requested rulebook version, or by default the version in force. If a State is given, applies that State's overlay. */
+  private async requestedRulebook({ digest, state }: RulebookQuery): Promise<Rulebook> {
     const whole = await this.rulebooks.read(digest);
     return state === undefined ? whole : { ...rulebookFor(whole, state), digest: whole.digest };
   }

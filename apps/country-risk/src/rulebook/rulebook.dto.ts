@@ -12,7 +12,7 @@ export class SourceView {
   @ApiProperty({ required: false }) article?: string;
   /** Full title from the bibliography. */
   @ApiProperty() title!: string;
-  /** Check before relying on it. */
+  /** Whether the source should be verified before it is relied on. */
   @ApiProperty({ required: false }) verify?: boolean;
   @ApiProperty({ required: false, format: 'date', description: 'First day of application' }) from?: string;
   @ApiProperty({ required: false, format: 'date', description: 'Last day of application' }) until?: string;
@@ -57,7 +57,7 @@ export class RulebookView {
 }
 
 class ReadByView {
-  /** fact, flag, level, evidence, service */
+  /** One of fact, flag, level, evidence or service. */
   @ApiProperty() kind!: string;
   @ApiProperty({ example: 'travelFitness' }) name!: string;
   @ApiProperty({ required: false, description: 'Code of the fact, as listed in docs/reference/generated/codes.md' }) code?: string;
@@ -72,7 +72,7 @@ export class RuleView {
   @ApiProperty({ description: 'The rulebook it is read from' }) rulebookDigest!: string;
   @ApiProperty({ required: false, type: SafeguardView }) safeguard?: SafeguardView;
   @ApiProperty({ required: false, type: FactorView }) factor?: FactorView;
-  /** Everything its conditions look at. */
+  /** Everything that the rule's conditions read. */
   @ApiProperty({ type: [ReadByView] }) reads!: ReadByView[];
 }
 class RuleLineView {
@@ -115,7 +115,7 @@ export class RulebookQuery {
   on?: string;
 }
 export class RuleSearchQuery extends RulebookQuery {
-  /** Words that a rule must all contain: in its code, texts, conditions or sources. */
+  /** Words that must all occur in a rule's code, texts, conditions or sources. */
   @ApiProperty({ required: false }) @IsOptional() @IsString() @Length(1, 200) search?: string;
   @ApiProperty({ required: false, enum: SAFEGUARD_EFFECTS }) @IsOptional() @IsIn(SAFEGUARD_EFFECTS) effect?: string;
   @ApiProperty({ required: false, example: 'P2' }) @IsOptional() @IsString() @Length(1, 10) group?: string;
@@ -157,7 +157,9 @@ function readView({ kind, subject, group }: Atom, { content }: Rulebook): ReadBy
   }
 }
 
-/** One safeguard or factor with everything it looks at, those that States add among them; undefined: the rulebook has no such rule. */
+/**
+ * Returns one safeguard or factor, from the core or an overlay, with everything that it reads. Returns undefined if there is no such rule.
+ */
 export function ruleView(core: Rulebook, code: string, day: string): RuleView | undefined {
   const rulebook = [core, ...core.ofStates.values()].find(({ safeguards }) => safeguards.some((one) => one.code === code)) ?? core;
   const readsOf = (atoms: readonly Atom[]): ReadByView[] => {
@@ -175,7 +177,7 @@ export function ruleView(core: Rulebook, code: string, day: string): RuleView | 
   return { rulebookDigest: core.digest, factor: { ...factor, condition: factor.condition.source }, reads: readsOf(factor.condition.atoms) };
 }
 
-/** Safeguards of a rulebook with those that States add, each with the rulebook that holds it. */
+/** Lists the core safeguards and those that States add, each with the rulebook that holds it. */
 function everySafeguard(core: Rulebook): { readonly rule: SafeguardRule; readonly of: Rulebook; readonly state?: string }[] {
   const own = core.content.safeguards.map((rule) => ({ rule, of: core }));
   const codes = new Set(own.map(({ rule }) => rule.code));
@@ -185,19 +187,19 @@ function everySafeguard(core: Rulebook): { readonly rule: SafeguardRule; readonl
   return [...own, ...added];
 }
 
-/** Rules that hold every word, in any of their texts, conditions and sources. */
+/** Lists the rules that contain every search word in their texts, conditions or sources. */
 export function ruleList(rulebook: Rulebook, { search = '', effect, group }: RuleSearchQuery, day: string): RuleListView {
   const words = search.toLocaleLowerCase('en').split(/\s+/).filter(Boolean);
-  const holdsAll = (text: string): boolean => words.every((word) => text.toLocaleLowerCase('en').includes(word));
+  const containsAllWords = (text: string): boolean => words.every((word) => text.toLocaleLowerCase('en').includes(word));
   const safeguards = everySafeguard(rulebook)
     .filter(({ rule }) => (effect === undefined || rule.effect === effect) && (group === undefined || rule.group === group))
-    .filter(({ rule, of }) => holdsAll(JSON.stringify(Object.values(safeguardView(rule, of, day)))))
+    .filter(({ rule, of }) => containsAllWords(JSON.stringify(Object.values(safeguardView(rule, of, day)))))
     .map(({ rule: { code, title, question, group: of, effect: does }, state }) => ({
       ...{ code, kind: 'safeguard', title, question, group: of, effect: does },
       ...(state === undefined ? {} : { state }),
     }));
   const factors = rulebook.content.factors
-    .filter((factor) => effect === undefined && group === undefined && holdsAll(Object.values(factor).join(' ')))
+    .filter((factor) => effect === undefined && group === undefined && containsAllWords(Object.values(factor).join(' ')))
     .map(({ code, title, weight }) => ({ code, kind: 'factor', title, weight }));
   return { rulebookDigest: rulebook.digest, items: [...factors, ...safeguards] };
 }

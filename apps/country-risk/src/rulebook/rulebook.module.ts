@@ -5,7 +5,7 @@ import { RulebookService, SHIPPED_RULEBOOK } from './rulebook.service.js';
 
 @Module({
   controllers: [RulebookController],
-  // A rulebook that does not check stops the start, with file, line, rule and reason.
+  // An invalid rulebook stops the service from starting, and the error gives the file, line, rule and reason.
   providers: [{ provide: SHIPPED_RULEBOOK, useFactory: () => loadRulebook() }, RulebookService],
   exports: [RulebookService],
 })

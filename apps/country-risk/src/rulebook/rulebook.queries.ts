@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** Answers whether it is new here. */
+/** Stores a rulebook, and returns whether it was new. */
 export async function storeRulebook(tx: Tx, digest: string, content: string, at: Date): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
     'INSERT INTO rulebook (digest, content, stored_at) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING RETURNING digest',
@@ -9,7 +9,7 @@ export async function storeRulebook(tx: Tx, digest: string, content: string, at:
   return rows.length > 0;
 }
 
-/** Puts a stored rulebook in force; answers whether it was not already. */
+/** Puts a stored rulebook in force, and returns whether that changed anything. */
 export async function adoptRulebook(tx: Tx, digest: string, at: Date): Promise<boolean> {
   const rows: unknown = await tx.query(
     `INSERT INTO rulebook_in_force (digest, since) VALUES ($1, $2)
@@ -37,7 +37,7 @@ export interface RulebookVersion {
   readonly since: Date | null;
 }
 
-/** Every rulebook that was in use, newest first. */
+/** Lists every rulebook that has been in use, newest first. */
 export async function storedRulebooks(tx: Tx): Promise<RulebookVersion[]> {
   return tx.query(
     `SELECT r.digest, r.stored_at AS "storedAt", f.digest IS NOT NULL AS "inForce", f.since

@@ -5,21 +5,21 @@ import { Clock, Problem, Unavailable } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { compileRulebook } from './compile-rulebook.js';
 import type { Rulebook } from './compile-rulebook.js';
-import { refuseUnknownWords } from './load-rulebook.js';
+import { refuseUnknownKeys } from './load-rulebook.js';
 import type { RulebookContent } from './rulebook-content.js';
 import { adoptRulebook, digestInForce, rulebookContent, storedRulebooks, storeRulebook } from './rulebook.queries.js';
 import type { RulebookVersion } from './rulebook.queries.js';
 
-/** The rulebook this process was started with. */
+/** The rulebook that this process was started with. */
 export const SHIPPED_RULEBOOK = Symbol('shipped rulebook');
 
-/** Which rulebook is in force is a row in the database, so that all replicas judge by the same one while one of them is being replaced. */
+/** Provides the rulebook in force. A database row selects it, so that all replicas use the same rulebook during a rolling update. */
 @Injectable()
 export class RulebookService {
   private readonly logger = new Logger('Rulebook');
   private readonly compiled = new LRUCache<string, Rulebook>({ max: 20 });
-  /** Digests of other rulebooks than its own by which this release may judge. */
-  private readonly understood = new Set<string>();
+  /** The digests of other rulebooks that this release has verified it can review with. */
+  private readonly supported = new Set<string>();
 
   constructor(
     private readonly transactions: Transactions,
@@ -28,8 +28,9 @@ export class RulebookService {
   ) {}
 
   /**
-   * Stores the rulebook that came with the program and puts it in force; old reviews keep theirs. One that another has followed stays out of
-   * force, unless an operator goes back to it: an old replica that restarts during an update would undo it for all.
+   * Stores the shipped rulebook and puts it in force. Old reviews keep the rulebook that they used. A rulebook that was already replaced
+   * stays out of force unless an operator rolls back. Otherwise an old replica that restarts during an update would undo the update for all
+   * replicas.
    */
   async adoptShipped({ mayGoBack } = { mayGoBack: false }): Promise<void> {
     const { digest, canonical } = this.shipped;
@@ -49,12 +50,12 @@ export class RulebookService {
   }
 
   /**
-   * The rulebook committed as in force now; `Unavailable` unless this release understands all of it. A review that passed over a stricter
-   * key would bear the digest all the same, and never be made again.
+   * Returns the rulebook in force. Throws `Unavailable` unless this release supports all of the rulebook's content. Otherwise a review
+   * could ignore a stricter key, still carry the rulebook's digest, and so never be repeated.
    */
   async inForce(tx: Tx): Promise<Rulebook> {
     const digest = await this.digestInForce(tx);
-    if (digest !== this.shipped.digest && !this.understood.has(digest)) this.understand(digest, await this.stored(tx, digest));
+    if (digest !== this.shipped.digest && !this.supported.has(digest)) this.verifySupported(digest, await this.stored(tx, digest));
     return this.byDigest(tx, digest);
   }
 
@@ -62,7 +63,7 @@ export class RulebookService {
     return (await digestInForce(tx)) ?? this.shipped.digest;
   }
 
-  /** For readers: a version known here, or the one in force. */
+  /** Returns a stored rulebook version for display, or the version in force if no digest is given. */
   async read(digest: string | undefined): Promise<Rulebook> {
     return this.transactions.run(SYSTEM, async (tx) => {
       if (digest === undefined) return this.inForce(tx);
@@ -76,7 +77,10 @@ export class RulebookService {
     return this.transactions.run(SYSTEM, (tx) => storedRulebooks(tx));
   }
 
-  /** For showing and replaying, not for judging: a replay tells by itself whether it came out the same, also after a rollback. */
+  /**
+   * Loads a rulebook for display and replay, not for new reviews. It needs no compatibility check, because a replay detects any mismatch
+   * itself, even after a rollback.
+   */
   async byDigest(tx: Tx, digest: string): Promise<Rulebook> {
     const known = this.compiled.get(digest);
     if (known !== undefined) return known;
@@ -91,14 +95,14 @@ export class RulebookService {
     return JSON.parse(content) as RulebookContent;
   }
 
-  private understand(digest: string, content: RulebookContent): void {
+  private verifySupported(digest: string, content: RulebookContent): void {
     try {
-      refuseUnknownWords(content);
+      refuseUnknownKeys(content);
       this.compiled.set(digest, compileRulebook(content));
     } catch (cause) {
       const remedy = 'upgrade, or go back with COUNTRY_RISK_RULEBOOK_ROLLBACK';
       throw new Unavailable(`this release does not understand rulebook ${digest}, which is in force: ${remedy}`, { cause });
     }
-    this.understood.add(digest);
+    this.supported.add(digest);
   }
 }

@@ -1,7 +1,7 @@
 import { DESTINATION_LEVELS, FACTS, INDIVIDUAL_LEVELS, OVERALL_LEVELS } from '@safeguard/contracts';
 import type { FactDeclaration } from '@safeguard/contracts';
 import type { Atom, EvidenceState, Reading, RuleEnvironment } from '@safeguard/rules';
-import type { ServiceNeed } from '../../src/worked-example/service-need.loader.js';
+import type { ServiceNeed } from '../../src/analysis/worked-example/service-need.loader.js';
 import { truth } from './mutants.js';
 import type { Tree } from './mutants.js';
 
@@ -9,7 +9,7 @@ const DECLARED = FACTS as Readonly<Record<string, FactDeclaration>>;
 const STATES: readonly EvidenceState[] = ['holds', 'stated', 'adverse', 'missing'];
 const LEVELS: Readonly<Record<string, readonly string[]>> = { 'r.individual': INDIVIDUAL_LEVELS, 'r.overall': OVERALL_LEVELS };
 
-/** One thing that a condition looks at, and everything that it may be. */
+/** One input that a condition reads, with all of its possible values. */
 interface Question {
   readonly about: 'fact' | 'evidence' | 'flag' | 'level' | 'confirmed';
   readonly name: string;
@@ -72,10 +72,10 @@ function isSame(one: Tree, other: Tree): boolean {
 }
 
 /**
- * Leaves out what holds on both sides alike and looks at nothing that the rest looks at: whatever it says, it says of both. Returns what has
- * to hold, and the parts in which the trees differ.
+ * Drops the parts that both trees share and that have no inputs in common with the other parts, since they affect both trees equally.
+ * Returns the precondition and the differing parts of each tree.
  */
-function whatMatters(applies: Tree, one: Tree, other: Tree, environment: RuleEnvironment): [Tree, Tree, Tree] {
+function relevantParts(applies: Tree, one: Tree, other: Tree, environment: RuleEnvironment): [Tree, Tree, Tree] {
   const [ours, theirs] = [partsOf(one), partsOf(other)];
   const common = ours.filter((part) => theirs.some((their) => isSame(part, their)));
   const rest = (parts: readonly Tree[]): Tree => ({
@@ -84,25 +84,25 @@ function whatMatters(applies: Tree, one: Tree, other: Tree, environment: RuleEnv
   });
   const [mine, yours] = [rest(ours), rest(theirs)];
   const asked = (trees: readonly Tree[]): string[] => questionsOf(trees, environment).map(({ about, name }) => `${about} ${name}`);
-  const looked = new Set(asked([mine, yours]));
+  const seenQuestions = new Set(asked([mine, yours]));
   const kept: Tree[] = [];
   let left = [...partsOf(applies), ...common];
   for (let before = -1; before !== kept.length;) {
     before = kept.length;
-    const touched = left.filter((part) => asked([part]).some((question) => looked.has(question)));
+    const touched = left.filter((part) => asked([part]).some((question) => seenQuestions.has(question)));
     left = left.filter((part) => !touched.includes(part));
     kept.push(...touched);
-    for (const question of asked(touched)) looked.add(question);
+    for (const question of asked(touched)) seenQuestions.add(question);
   }
   return [{ op: 'and', operands: kept }, mine, yours];
 }
 
 /**
- * Whether two trees say the same wherever a rule applies, in every combination of what they look at: each fact with each of its values
- * and unknown, each evidence in each state, each service required as the catalogue says and confirmed or not.
+ * Returns whether two trees agree wherever a rule applies. It tries every combination of fact values, evidence states and confirmations of
+ * required services.
  */
 export function areEquivalent(whenAsked: Tree, ours: Tree, theirs: Tree, environment: RuleEnvironment, needOf: ServiceNeed): boolean {
-  const [applies, one, other] = whatMatters(whenAsked, ours, theirs, environment);
+  const [applies, one, other] = relevantParts(whenAsked, ours, theirs, environment);
   const questions = questionsOf([applies, one, other], environment);
   const combinations = questions.reduce((product, { answers }) => product * answers.length, 1);
   for (let index = 0; index < combinations; index += 1) {

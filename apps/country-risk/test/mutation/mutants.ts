@@ -2,9 +2,9 @@ import { EVIDENCE_KIND_CODES, FACTS, SERVICE_CODES } from '@safeguard/contracts'
 import type { FactDeclaration } from '@safeguard/contracts';
 import { compileCondition, RuleError } from '@safeguard/rules';
 import type { Atom, Condition, RuleEnvironment } from '@safeguard/rules';
-import type { Asker } from '@safeguard/rules';
+import type { EvaluationScope } from '@safeguard/rules';
 
-/** A condition, or one that was changed in one place. */
+/** A condition tree, original or mutated in one place. */
 export type Tree =
   | { readonly op: 'constant'; readonly value: boolean }
   | { readonly op: 'and' | 'or'; readonly operands: readonly Tree[] }
@@ -12,13 +12,13 @@ export type Tree =
   | Atom;
 
 export interface Mutant {
-  /** What was changed into what. */
+  /** A description of the mutation. */
   readonly change: string;
   readonly tree: Tree;
 }
 export interface Mutants {
   readonly live: readonly Mutant[];
-  /** The loader does not take them: no case is needed. */
+  /** The number of mutants that the loader rejects, which need no test case. */
   readonly refused: number;
 }
 
@@ -30,7 +30,7 @@ function valuesOf(fact: string): readonly string[] {
   return declared?.kind === 'enum' ? declared.values : declared?.kind === 'tri' ? ['yes', 'no'] : [];
 }
 
-/** A value less, and a value more. */
+/** Returns the lists with one value fewer and with one value more. */
 function otherLists(values: readonly string[], all: readonly string[]): string[][] {
   const fewer = values.length > 1 ? values.map((value) => values.filter((other) => other !== value)) : [];
   return [...fewer, ...all.filter((value) => !values.includes(value)).map((value) => [...values, value])];
@@ -58,7 +58,7 @@ function otherReadings({ subject, helper, values = [] }: Atom, path: string, all
   }
 }
 
-/** The same question of every other fact of its kind. */
+/** Returns mutants that apply the atom's test to each of the other three-valued (`tri`) facts. */
 function otherFacts({ subject, helper, values = [] }: Atom): string[] {
   if (!['maybe', 'notshown', 'is'].includes(helper) || DECLARED[subject]?.kind !== 'tri') return [];
   const others = Object.keys(DECLARED).filter((name) => name !== subject && DECLARED[name]?.kind === 'tri');
@@ -70,8 +70,8 @@ function otherLevels({ subject, values = [] }: Atom, environment: RuleEnvironmen
   return floors.map((floor) => `atLeast(${subject}, '${floor}')`);
 }
 
-/** Everything one question could be mistaken for. */
-function mistaken(atom: Atom, environment: RuleEnvironment): string[] {
+/** Returns every expression that an atom could be mistaken for. */
+function confusableWith(atom: Atom, environment: RuleEnvironment): string[] {
   switch (atom.kind) {
     case 'fact':
       return [...otherReadings(atom, `f.${atom.subject}`, valuesOf(atom.subject)), ...otherFacts(atom)];
@@ -98,7 +98,7 @@ function mistaken(atom: Atom, environment: RuleEnvironment): string[] {
   }
 }
 
-/** Changes of the shape: a part negated, `and` for `or`, a part left out. */
+/** Returns structural mutations: a part negated, `and` swapped with `or`, or a part left out. */
 function reshaped(tree: Tree): Mutant[] {
   if (tree.op === 'constant')
     return [{ change: `${String(tree.value)} → ${String(!tree.value)}`, tree: { op: 'constant', value: !tree.value } }];
@@ -124,12 +124,12 @@ function replaced(tree: Tree, atom: Atom, by: Tree): Tree {
     : tree;
 }
 
-/** Every small mistake that could be made in a condition. */
-export function mutantsOf(condition: Condition, environment: RuleEnvironment, asker: Asker): Mutants {
+/** Generates every small mistake that could be made in a condition. */
+export function mutantsOf(condition: Condition, environment: RuleEnvironment, asker: EvaluationScope): Mutants {
   let refused = 0;
   const place = { file: 'mutant', line: 1, rule: 'mutant' };
   const misread = condition.atoms.flatMap((atom) =>
-    mistaken(atom, environment).flatMap((source): Mutant[] => {
+    confusableWith(atom, environment).flatMap((source): Mutant[] => {
       try {
         const { root } = compileCondition(source, condition.purpose, environment, place, asker);
         return [{ change: `${atom.text} → ${source}`, tree: replaced(condition.root, atom, root) }];
@@ -143,7 +143,7 @@ export function mutantsOf(condition: Condition, environment: RuleEnvironment, as
   return { live: [...reshaped(condition.root), ...misread], refused };
 }
 
-/** Truth of a tree; nothing is left out to be quick. */
+/** Evaluates a tree, without any optimisation. */
 export function truth(tree: Tree, truthOf: (atom: Atom) => boolean): boolean {
   switch (tree.op) {
     case 'constant':
@@ -157,17 +157,17 @@ export function truth(tree: Tree, truthOf: (atom: Atom) => boolean): boolean {
   }
 }
 
-/** 0 no, 1 unknown, 2 yes. */
-export function three(tree: Tree, countOf: (atom: Atom) => number): number {
+/** Evaluates a tree in three-valued logic, where 0 is no, 1 unknown and 2 yes. */
+export function threeValued(tree: Tree, countOf: (atom: Atom) => number): number {
   switch (tree.op) {
     case 'constant':
       return tree.value ? 2 : 0;
     case 'atom':
       return countOf(tree);
     case 'not':
-      return 2 - three(tree.operand, countOf);
+      return 2 - threeValued(tree.operand, countOf);
     default: {
-      const counts = tree.operands.map((one) => three(one, countOf));
+      const counts = tree.operands.map((one) => threeValued(one, countOf));
       return tree.op === 'and' ? Math.min(2, ...counts) : Math.max(0, ...counts);
     }
   }

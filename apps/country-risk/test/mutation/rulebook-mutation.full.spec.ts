@@ -1,15 +1,15 @@
 import { environmentOf } from '../../src/rulebook/compile-rulebook.js';
 import type { CompiledSafeguard } from '../../src/rulebook/compile-rulebook.js';
 import { loadRulebook } from '../../src/rulebook/load-rulebook.js';
-import { loadServiceNeed } from '../../src/worked-example/service-need.loader.js';
-import type { ExampleInput } from '../../src/worked-example/example-input.js';
-import { ownRules } from '../../src/worked-example/rule-coverage.js';
-import { examine, truthIn } from '../../src/worked-example/work-example.js';
-import type { ExaminedExample } from '../../src/worked-example/work-example.js';
-import { loadWrittenCases } from '../../src/worked-example/written-case.loader.js';
+import { loadServiceNeed } from '../../src/analysis/worked-example/service-need.loader.js';
+import type { ExampleInput } from '../../src/analysis/worked-example/example-input.js';
+import { ownRules } from '../../src/analysis/worked-example/rule-coverage.js';
+import { examine, truthIn } from '../../src/analysis/worked-example/evaluate-example.js';
+import type { ExaminedExample } from '../../src/analysis/worked-example/evaluate-example.js';
+import { loadWrittenCases } from '../../src/analysis/worked-example/written-case.loader.js';
 import { randomCase } from '../naive/random-case.js';
 import { areEquivalent } from './equivalence.js';
-import { mutantsOf, three, truth } from './mutants.js';
+import { mutantsOf, threeValued, truth } from './mutants.js';
 import type { Tree } from './mutants.js';
 
 const RANDOM_CASES = 5_000;
@@ -19,7 +19,9 @@ const environment = environmentOf(rulebook.content);
 const needOf = loadServiceNeed(environment);
 const written = loadWrittenCases(rulebook).filter(({ input }) => input.state === undefined);
 const baseline = written.find(({ id }) => id === 'V-0')?.input.facts ?? {};
-/** The written cases say what must come out; of the random ones the naive reading of the reference says it. */
+/**
+ * The written cases state their expected results. For the random cases, the naive reference implementation supplies the expected results.
+ */
 const cases = [
   ...written.map(({ input }) => examine(input, rulebook, needOf)),
   ...Array.from({ length: RANDOM_CASES }, (_, index) => examine(randomCase(index + 1, baseline), rulebook, needOf)),
@@ -28,13 +30,13 @@ const NOBODY = { safeguard: null, bar: false };
 
 const ALWAYS: Tree = { op: 'constant', value: true };
 
-/** Mistakes in the conditions of a safeguard that no case notices and that are no other way to say the same. */
+/** Returns the mutants of a safeguard's conditions that no case detects and that are not equivalent to the original. */
 function unnoticed(rule: CompiledSafeguard, among: readonly ExaminedExample[]): string[] {
   const asker = { safeguard: rule.code, bar: rule.effect === 'absolute-bar' };
   const truths = (tree: Tree): boolean[] => among.map((one) => truth(tree, truthIn(one)));
   const [applies, met] = [truths(rule.applies.root), truths(rule.met.root)];
   return (['applies', 'met'] as const).flatMap((part) => {
-    // Whether some case comes out differently: what does not apply is not asked for more.
+    // Returns whether any case has a different result. `met` is only evaluated where the safeguard applies.
     const isNoticed = (tree: Tree): boolean =>
       among.some((one, at) => {
         if (part === 'met') return applies[at] === true && truth(tree, truthIn(one)) !== met[at];
@@ -48,7 +50,7 @@ function unnoticed(rule: CompiledSafeguard, among: readonly ExaminedExample[]): 
   });
 }
 
-test.each(rulebook.safeguards.map((rule) => [rule.code, rule] as const))('%s: every mistake in its conditions is noticed', (_, rule) => {
+test.each(rulebook.safeguards.map((rule) => [rule.code, rule] as const))('%s: every mutant of its conditions is detected', (_, rule) => {
   expect(unnoticed(rule, cases)).toEqual([]);
 });
 
@@ -61,21 +63,21 @@ describe.each(ofStates.filter(([, rules]) => rules.length > 0))('%s', (state, ru
     const all = loadWrittenCases(rulebook).map(({ input }) => input);
     among = [
       ...all,
-      // Its own cases once more without each single paper: what a condition does not ask for is not missed.
+      // Adds the State's own cases with each record removed in turn, to detect a condition that omits a requirement.
       ...all.filter((input) => input.state === state).flatMap(withoutOne),
       ...Array.from({ length: RANDOM_CASES / 5 }, (_, index) => randomCase(index + 1, baseline)),
     ].map((input) => examine({ ...input, state }, rulebook, needOf));
   });
 
-  test.each(rules.map((rule) => [rule.code, rule] as const))('%s: every mistake in what a State adds is noticed', (_, rule) => {
+  test.each(rules.map((rule) => [rule.code, rule] as const))("%s: every mutant of a State's conditions is detected", (_, rule) => {
     expect(unnoticed(rule, among)).toEqual([]);
   });
 });
 
-test.each(rulebook.factors.map((rule) => [rule.code, rule] as const))('%s: every mistake in its condition is noticed', (code, rule) => {
-  // An unknown minor factor is as good as none: nobody sees the difference.
+test.each(rulebook.factors.map((rule) => [rule.code, rule] as const))('%s: every mutant of its condition is detected', (code, rule) => {
+  // An unknown minor factor counts as absent, so that difference cannot be observed.
   const seen = (tree: Tree, { record }: ExaminedExample): number => {
-    const counted = three(tree, (atom) => atom.count(record));
+    const counted = threeValued(tree, (atom) => atom.count(record));
     return rule.weight === 'minor' && counted === 1 ? 0 : counted;
   };
   const { live } = mutantsOf(rule.condition, environment, NOBODY);

@@ -1,9 +1,9 @@
 import type { CodedPerson, EvidenceRecord, TravelWindow } from '@safeguard/contracts';
 
-/** A case with everything written out; a fact that is absent nobody knows. */
+/** A case with all defaults filled in. An absent fact is unknown. */
 export interface NaiveCase {
   readonly facts: Readonly<Record<string, string | number | undefined>>;
-  /** Kinds that are valid on the planned date, whatever that is. */
+  /** Kinds that are valid on any planned date. */
   readonly listed: readonly string[];
   readonly evidence: readonly EvidenceRecord[];
   readonly persons: readonly CodedPerson[];
@@ -11,12 +11,12 @@ export interface NaiveCase {
   readonly today: string;
   readonly window: TravelWindow | null;
   readonly destinationLevel: string;
-  /** D1 … D10; one that is absent nobody knows. */
+  /** D1 to D10. An absent dimension is unknown. */
   readonly dimensions: Readonly<Record<string, string | undefined>>;
-  /** Flags of the profile; one that is absent nobody knows. */
+  /** The profile's flags. An absent flag is unknown. */
   readonly flags: Readonly<Record<string, string | undefined>>;
   readonly crises: readonly string[];
-  /** Day on which a crisis began that lasts, or may. */
+  /** The first day of a crisis that is or may be ongoing. */
   readonly crisisNow: string | undefined;
   readonly confirmed: readonly string[];
 }

@@ -2,7 +2,7 @@ import { DESTINATION_LEVELS } from '@safeguard/contracts';
 import { destinationLevel } from '../../src/country/destination-level.js';
 import { readDimensions } from '../../src/country/dimension-level.js';
 import { loadRulebook } from '../../src/rulebook/load-rulebook.js';
-import { chance } from './random-case.js';
+import { seededRandom } from './random-case.js';
 import { INDICATORS, naiveDestinationLevel, naiveDimensions } from './section-6-destination.js';
 import type { Measured, Value } from './section-6-destination.js';
 
@@ -11,7 +11,7 @@ const FULL = process.env['TEST_FULL'] === '1';
 const NOWHERE = { region: null, publisher: '', edition: '', referencePeriod: '', licence: '', source: '', importId: '', checksum: '' };
 const TODAY = '2026-03-10';
 const CODES = rules.dimensions.map(({ code }) => code);
-/** On, just below and beyond every bound. */
+/** Values on, just below and just above every bound. */
 const NUMBERS = rules.dimensions
   .flatMap(({ indicators }) => indicators.flatMap(({ cutoffs, range }) => [...Object.values(cutoffs ?? {}), ...(range ?? [])]))
   .flatMap((bound) => [bound, bound - 0.001, bound + 0.001])
@@ -19,7 +19,7 @@ const NUMBERS = rules.dimensions
 const CLASSES = ['1', '2', '2 Watch List', '3', 'Special Case', 'Auto Downgrade', 'Very Low', 'Low', 'Medium', 'High', 'Very High', ''];
 const MEASURED = [...Object.keys(INDICATORS), 'ucdp-deaths-per-million', 'cets-197-party'];
 
-/** Often fresh, often on the very day it turns stale: 3, 18, 24, 36 and 60 months before today, and the days beside. */
+/** Picks a reference end that is often fresh and often on a staleness boundary, 3, 18, 24, 36 or 60 months ago, give or take a day. */
 function endOf(next: () => number): string {
   const months = [1, 3, 18, 24, 36, 60][Math.floor(next() * 6)] ?? 1;
   return new Date(Date.UTC(2026, 2 - months, 10 + Math.floor(next() * 3) - 1)).toISOString().slice(0, 10);
@@ -35,8 +35,8 @@ function measure(next: () => number): Measured[] {
   });
 }
 
-test('dimensions: cut-offs, classes, staleness and missing values as the reference has them', () => {
-  const next = chance(6);
+test('dimension levels match the reference implementation for cut-offs, classes, staleness and missing values', () => {
+  const next = seededRandom(6);
   for (let run = 0; run < (FULL ? 200_000 : 5_000); run += 1) {
     const measured = measure(next);
     const read = readDimensions(
@@ -51,8 +51,8 @@ test('dimensions: cut-offs, classes, staleness and missing values as the referen
   }
 });
 
-test('destination level: the ladder of the reference, for any levels of the ten dimensions', () => {
-  const next = chance(7);
+test('destination level: matches the reference table for any levels of the ten dimensions', () => {
+  const next = seededRandom(7);
   const seen = new Set<string>();
   for (let run = 0; run < (FULL ? 2_000_000 : 50_000); run += 1) {
     const mild = next();

@@ -1,5 +1,5 @@
 import type { NaiveCase } from './naive-case.js';
-import { asFound, factsOf } from './section-4-facts.js';
+import { withFindingsApplied, factsOf } from './section-4-facts.js';
 import { NaiveReading } from './section-4-reading.js';
 import type { Asking } from './section-4-reading.js';
 import { SAFEGUARDS } from './section-5-safeguards.js';
@@ -22,7 +22,7 @@ export interface NaiveResult {
 const either = (a: boolean, b: boolean): boolean => a || b;
 const both = (a: boolean, b: boolean): boolean => a && b;
 
-/** The risk levels under a reading; they are kept in it, for the safeguards that follow them. */
+/** Counts the factors, and stores the resulting levels in the reading for the safeguards that depend on them. */
 function countFactors(reading: NaiveReading, destinationLevel: string): Record<string, number> {
   const counted = Object.fromEntries(
     Object.entries(FACTORS).map(([code, [, condition]]) => [code, reading.ask(condition, '', false, Math.max)]),
@@ -32,7 +32,7 @@ function countFactors(reading: NaiveReading, destinationLevel: string): Record<s
   return counted;
 }
 
-/** A group is there when at least one of it is required, and every one of it that is required is confirmed. */
+/** A group of services is satisfied if at least one of them is required and all of its required services are confirmed. */
 function servicesOf(required: readonly string[], of: NaiveCase): Services {
   const any = (...group: string[]): boolean => {
     const needed = group.filter((code) => required.includes(code));
@@ -40,7 +40,7 @@ function servicesOf(required: readonly string[], of: NaiveCase): Services {
   };
   return { any, has: (service) => any(service), every: () => of.window !== null && required.every((code) => of.confirmed.includes(code)) };
 }
-const ALL_THERE: Services = { any: () => true, has: () => true, every: () => true };
+const ALL_CONFIRMED: Services = { any: () => true, has: () => true, every: () => true };
 
 const isOpen = (code: string, { bar, applies, met }: NaiveSafeguard, reading: NaiveReading, services: Services): [boolean, boolean] => {
   const isMet: Asking<boolean> = (h) => met(h, services);
@@ -48,32 +48,32 @@ const isOpen = (code: string, { bar, applies, met }: NaiveSafeguard, reading: Na
 };
 
 /**
- * A review worked out from the written rules alone, slowly and by the letter.
- * @param ofState what a State adds, or says instead
+ * Calculates a review literally from the documented rules, without any optimisation.
+ * @param ofState The safeguards that a State adds or replaces.
  */
 export function naiveReview(of: NaiveCase, ofState: Readonly<Record<string, NaiveSafeguard>> = {}): NaiveResult {
   const facts = factsOf(of);
-  const found = asFound(of);
+  const found = withFindingsApplied(of);
   const record = new NaiveReading(found, facts, 'record');
   const counted = countFactors(record, of.destinationLevel);
   const required = Object.keys(REQUIRED_WHEN).filter((code) => record.ask(REQUIRED_WHEN[code] ?? (() => true), '', false, either));
   const services = servicesOf(required, of);
-  const standings = (['optimistic', 'pending'] as const).map((mode) => {
+  const statusReadings = (['optimistic', 'pending'] as const).map((mode) => {
     const reading = new NaiveReading(found, facts, mode);
     countFactors(reading, of.destinationLevel);
     return reading;
   });
   const lists = { notApplicable: [] as string[], satisfied: [] as string[], open: [] as string[] };
-  const standing: Record<string, string> = {};
+  const safeguardStatuses: Record<string, string> = {};
   for (const [code, safeguard] of Object.entries({ ...SAFEGUARDS, ...ofState })) {
     const [applies, met] = isOpen(code, safeguard, record, services);
     lists[!applies ? 'notApplicable' : met ? 'satisfied' : 'open'].push(code);
     if (!applies || met) continue;
-    const [unanswered, pending] = standings.map((reading) => {
-      const [still, answered] = isOpen(code, safeguard, reading, ALL_THERE);
+    const [unanswered, pending] = statusReadings.map((reading) => {
+      const [still, answered] = isOpen(code, safeguard, reading, ALL_CONFIRMED);
       return !still || answered;
     });
-    standing[code] = unanswered ? 'unanswered' : pending ? 'pending' : 'adverse';
+    safeguardStatuses[code] = unanswered ? 'unanswered' : pending ? 'pending' : 'adverse';
   }
   return {
     individualLevel: record.levels.individual ?? '',
@@ -83,7 +83,7 @@ export function naiveReview(of: NaiveCase, ofState: Readonly<Record<string, Naiv
       return counted[code] === 1 && weight !== 'minor' ? [`${code}?`] : [];
     }),
     ...lists,
-    standing,
+    standing: safeguardStatuses,
     requiredServices: required,
     unconfirmedServices: required.filter((code) => !of.confirmed.includes(code)),
   };

@@ -4,8 +4,8 @@ import type { NaiveSafeguard } from './section-5-safeguards.js';
 const { 'SG-32': care } = SAFEGUARDS;
 if (care === undefined) throw new Error('the reference has SG-32');
 
-/** What the sources of each overlay say, in the words of the reference: added to the core, or in place of its safeguard. */
-export const OF_STATES: Readonly<Record<string, Readonly<Record<string, NaiveSafeguard>>>> = {
+/** Naive implementations of each overlay's legal sources, as safeguards that extend the core or replace a core safeguard. */
+export const NAIVE_OVERLAYS: Readonly<Record<string, Readonly<Record<string, NaiveSafeguard>>>> = {
   // Consolidated act on immigration, art. 19(2)(d) and (a)
   IT: {
     'SG-IT-01': {
@@ -19,6 +19,16 @@ export const OF_STATES: Readonly<Record<string, Readonly<Record<string, NaiveSaf
       met: () => false,
     },
   },
-  // Residence Act, section 58(1a)
-  DE: { 'SG-32': { ...care, met: (h, s) => care.met(h, s) && h.is('arrivalMet', 'yes') && h.ev('EV-22') } },
+  // Residence Act, sections 58(1a), 59(7), 72(2) and 25(4a)
+  DE: {
+    'SG-32': { ...care, met: (h, s) => care.met(h, s) && h.is('arrivalMet', 'yes') && h.ev('EV-22') },
+    'SG-DE-01': {
+      bar: true,
+      applies: enforced,
+      met: (h) =>
+        h.is('departurePeriodStatus', 'ended') || (h.is('identificationStatus', 'refused') && h.is('departurePeriodStatus', 'not-set')),
+    },
+    'SG-DE-02': { applies: enforced, met: (h) => h.is('asylumOfficeInvolved', 'yes') },
+    'SG-DE-03': { applies: enforced, met: (h) => h.is('victimPermitExamined', 'yes') },
+  },
 };

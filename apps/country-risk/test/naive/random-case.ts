@@ -1,9 +1,9 @@
 import { EVIDENCE_KIND_CODES, FACTS, SAFEGUARD_CODES, SERVICE_CODES } from '@safeguard/contracts';
 import type { EvidenceKind, FactDeclaration, Facts } from '@safeguard/contracts';
-import type { ExampleInput, ExampleRecord } from '../../src/worked-example/example-input.js';
+import type { ExampleInput, ExampleRecord } from '../../src/analysis/worked-example/example-input.js';
 
-/** Numbers that look like chance and are the same for the same seed (mulberry32). */
-export function chance(seed: number): () => number {
+/** Returns a seeded pseudo-random number generator (mulberry32). */
+export function seededRandom(seed: number): () => number {
   let state = seed >>> 0;
   return () => {
     state = (state + 0x6d2b79f5) >>> 0;
@@ -35,7 +35,7 @@ const NAMES = Object.entries(FACTS as Readonly<Record<string, FactDeclaration>>)
   .filter(([, { kind }]) => ['tri', 'enum', 'integer', 'region', 'disclosure'].includes(kind))
   .map(([name, declaration]) => [name, valuesOf(declaration)] as const);
 
-/** From 200 days before the tenth of March to 60 days after. */
+/** The days from 200 days before 10 March to 60 days after it. */
 const DAYS = Array.from({ length: 261 }, (_, index) => new Date(Date.UTC(2026, 2, 10 + index - 200)).toISOString().slice(0, 10));
 
 class RandomCase {
@@ -56,15 +56,15 @@ class RandomCase {
     return DAYS[from + Math.floor(this.next() * (to - from + 1)) + 200] as string;
   }
 
-  /** Near the baseline, far from it, or anything at all: conditions of many parts are reached only from nearby. */
+  /** Generates facts near the baseline, far from it, or fully random. Conditions with many parts are reached only near the baseline. */
   private facts(): Facts {
-    const strange = this.pick([0.02, 0.06, 0.15, 0.5, 1]);
-    const silent = this.pick([0, 0, 0.1, 0.6]);
+    const deviationRate = this.pick([0.02, 0.06, 0.15, 0.5, 1]);
+    const omissionRate = this.pick([0, 0, 0.1, 0.6]);
     return Object.fromEntries(
       NAMES.flatMap(([name, values]) => {
         const own = (this.baseline as Record<string, string | number | undefined>)[name];
-        if (this.often(silent)) return [];
-        return [[name, own === undefined || this.often(strange) ? this.pick(values) : own]];
+        if (this.often(omissionRate)) return [];
+        return [[name, own === undefined || this.often(deviationRate) ? this.pick(values) : own]];
       }),
     );
   }
@@ -149,7 +149,7 @@ class RandomCase {
   }
 }
 
-/** The case of a seed: anything a case may be, contradictions included. */
+/** Generates an arbitrary case from a seed, contradictions included. */
 export function randomCase(seed: number, baseline: Facts): ExampleInput {
-  return new RandomCase(chance(seed), baseline).make();
+  return new RandomCase(seededRandom(seed), baseline).make();
 }

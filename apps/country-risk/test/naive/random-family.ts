@@ -1,18 +1,18 @@
 import type { Facts } from '@safeguard/contracts';
-import type { ExampleInput, ExampleRecord } from '../../src/worked-example/example-input.js';
-import { chance } from './random-case.js';
+import type { ExampleInput, ExampleRecord } from '../../src/analysis/worked-example/example-input.js';
+import { seededRandom } from './random-case.js';
 
-/** Days on which determinations are made: few, so that some fall on one day; the first has run out, the last is to come. */
+/** The dates of determinations. There are few, so that some coincide. The first has expired, and the last is in the future. */
 const DAYS = ['2025-10-01', '2026-02-01', '2026-02-02', '2026-02-03', '2026-02-04', '2026-02-05', '2026-03-11'];
 const AGE_OF = { yes: '16-17', no: '30-59', unknown: 'unknown' } as const;
 
 /**
- * The case of a seed in which nothing is in question but who travels and for whom the panel decided how: one in a hundred thousand of the
- * cases that may be anything turns on that.
- * @param like a case in which everything is there
+ * Generates a case that varies only in who travels and what the panel decided for whom. Only one in a hundred thousand fully random cases
+ * depends on that.
+ * @param like A complete case to start from.
  */
 export function randomFamily(seed: number, like: ExampleInput): ExampleInput {
-  const next = chance(seed);
+  const next = seededRandom(seed);
   const often = (share: number): boolean => next() < share;
   const pick = <T>(of: readonly T[]): T => of[Math.floor(next() * of.length)] as T;
   const isChild = pick(['no', 'no', 'yes', 'unknown'] as const);

@@ -3,7 +3,7 @@ import type { NaiveCase } from './naive-case.js';
 const MEMBER_STATES = 'BE BG CZ DK DE EE IE GR ES FR HR IT CY LV LT LU HU MT NL AT PL PT RO SI SK FI SE';
 const takesPart = (state: string): boolean => `${MEMBER_STATES} IS NO CH LI`.split(' ').includes(state);
 
-/** See docs/concepts/risk-review.md#kinds-of-destination: what follows from other facts, where nobody stated it. */
+/** Derives the unstated facts about the person's link to the destination (docs/concepts/risk-review.md#kinds-of-destination). */
 export function linkToDestination({ facts: all, persons, state }: NaiveCase): Record<string, string> {
   const facts = Object.fromEntries(Object.entries(all as Record<string, unknown>).filter(([, value]) => value !== 'unknown'));
   const country = ((facts['destinationCountry'] ?? facts['destinationRegion']) as string | undefined)?.slice(0, 2);
@@ -14,7 +14,8 @@ export function linkToDestination({ facts: all, persons, state }: NaiveCase): Re
   if (admission === 'national' || (facts['nationalities'] as unknown[] | undefined)?.includes(country)) follows['ownCountry'] = 'yes';
   if (admission === 'permanent-right' && facts['stateless'] === 'yes') follows['ownCountry'] = 'yes';
 
-  if (country !== undefined) follows['euAsylumRules'] = takesPart(country) ? 'yes' : 'no';
+  if (country !== undefined && state !== undefined) follows['euAsylumRules'] = 'yes';
+  if (country !== undefined && !takesPart(country)) follows['euAsylumRules'] = 'no';
   if (state !== undefined && !takesPart(state)) follows['euAsylumRules'] = 'no';
 
   const places = (facts['traffickingPlaces'] ?? []) as { country: string; stage: string }[];

@@ -1,7 +1,7 @@
 import type { CodedPerson, EvidenceRecord } from '@safeguard/contracts';
 import type { NaiveCase } from './naive-case.js';
 
-/** See docs/concepts/evidence.md, in days; every other kind holds until changed or as long as its record says. */
+/** Validity in days (docs/concepts/evidence.md). Every other kind is valid until changed, or as long as its record says. */
 const DAYS: Readonly<Record<number, string>> = {
   30: 'EV-09 EV-10 EV-17 EV-29 EV-31 EV-34 EV-35',
   60: 'EV-02 EV-06 EV-12 EV-13 EV-20 EV-21 EV-23 EV-25',
@@ -18,7 +18,7 @@ function dayNumber(day: string): number {
   return number;
 }
 
-/** Findings whose fact another kind shows: run out, they stand until a later one of either kind. */
+/** Findings whose fact is proven by another evidence kind. After expiry they stay active until there is a later record of either kind. */
 const SHOWN_BY_ANOTHER: Readonly<Record<string, string>> = {
   'EV-15': 'EV-14',
   'EV-26': 'EV-01',
@@ -27,16 +27,16 @@ const SHOWN_BY_ANOTHER: Readonly<Record<string, string>> = {
   'EV-35': 'EV-17',
 };
 
-/** Whether a finding against somebody (null: whoever it is) stands today: not run out, and not followed by a better one. */
-export function stands(against: EvidenceRecord, person: string | null, of: NaiveCase): boolean {
+/** Returns whether an adverse finding about a person (null for anyone) is active today, being neither expired nor superseded. */
+export function isActiveFinding(against: EvidenceRecord, person: string | null, of: NaiveCase): boolean {
   const isAbout = ({ persons = [] }: EvidenceRecord): boolean => person === null || persons.length === 0 || persons.includes(person);
   if (against.outcome !== 'adverse' || !isAbout(against)) return false;
   const isOver = lastDay(against) < dayNumber(of.today);
   const answeredToo = isOver ? SHOWN_BY_ANOTHER[against.kind] : undefined;
   if (isOver && answeredToo === undefined) return false;
   if (answeredToo !== undefined && [answeredToo, against.kind].some((kind) => of.listed.includes(kind))) return false;
-  const papers = of.evidence.filter(({ basis, validFrom }) => basis !== 'stated' && validFrom <= of.today);
-  return papers.every(
+  const documents = of.evidence.filter(({ basis, validFrom }) => basis !== 'stated' && validFrom <= of.today);
+  return documents.every(
     (later) =>
       (later.kind !== against.kind && later.kind !== answeredToo) ||
       later.outcome === 'adverse' ||
@@ -48,28 +48,31 @@ export function stands(against: EvidenceRecord, person: string | null, of: Naive
 export type Found = 'valid' | 'merely stated' | 'missing' | 'adverse';
 const WORST_LAST: readonly Found[] = ['valid', 'merely stated', 'missing', 'adverse'];
 
-/** Last day of a record, as a number: what it says, and never longer than its kind allows from the date on the document. */
+/** Returns a record's last day as a number. That is its stated end, capped by its kind's validity from the document's date. */
 function lastDay(record: EvidenceRecord): number {
-  const said = record.validUntil === null ? Infinity : dayNumber(record.validUntil);
-  return Math.min(said, dayNumber(record.validFrom) + (DAYS_OF.get(record.kind) ?? Infinity));
+  const statedEnd = record.validUntil === null ? Infinity : dayNumber(record.validUntil);
+  return Math.min(statedEnd, dayNumber(record.validFrom) + (DAYS_OF.get(record.kind) ?? Infinity));
 }
 
-/** Last day on which a paper has to hold. */
+/** Returns the last day on which a record must be valid. */
 const through = (of: NaiveCase): number => Math.max(dayNumber(of.today), of.window === null ? 0 : dayNumber(of.window.latest));
 const isGoodForBar = (record: EvidenceRecord, of: NaiveCase): boolean =>
   record.basis !== 'stated' && record.validFrom <= of.today && lastDay(record) >= through(of);
 
-/** F-ID-06 for the principal, the band for who travels along. */
+/** Uses `isChild` (F-ID-06) for the principal, and the age band for companions. */
 const mayBeChild = ({ role, ageBand, countsAsChild }: CodedPerson, of: NaiveCase): boolean =>
   role === 'principal' ? of.facts['isChild'] !== 'no' : CHILDREN.includes(ageBand) || countsAsChild === 'yes';
-const A_CHILD_NOBODY_LISTED = 'a child nobody listed';
+const UNLISTED_CHILD = 'a child nobody listed';
 
-/** EV-18 is about children. What names grown-ups only speaks for none, and against every one, until it is overruled for one it names. */
+/**
+ * Returns whether a determination (EV-18) concerns a child. A determination that names only adults counts for no child if favourable. If
+ * adverse, it counts against every child until it is overruled for a person that it names.
+ */
 function isAboutChild(child: string | null, record: EvidenceRecord, of: NaiveCase): boolean {
   const { persons: named = [] } = record;
   if (child === null || named.length === 0 || named.includes(child)) return true;
-  const isGrownUp = (ref: string): boolean => of.persons.some((person) => person.personRef === ref && !mayBeChild(person, of));
-  if (record.outcome === 'favourable' || !named.every(isGrownUp)) return false;
+  const isAdult = (ref: string): boolean => of.persons.some((person) => person.personRef === ref && !mayBeChild(person, of));
+  if (record.outcome === 'favourable' || !named.every(isAdult)) return false;
   const overruling = of.evidence.filter(
     (later) => later.kind === 'EV-18' && later.outcome === 'favourable' && later.validFrom > record.validFrom && isGoodForBar(later, of),
   );
@@ -82,17 +85,20 @@ function isAbout(person: string | null, record: EvidenceRecord, of: NaiveCase): 
 }
 
 const ANY_SAFEGUARD = 'any';
-const speaksOf = (safeguard: string, { kind, safeguards = [] }: EvidenceRecord): boolean =>
+const covers = (safeguard: string, { kind, safeguards = [] }: EvidenceRecord): boolean =>
   kind !== 'EV-34' || safeguard === ANY_SAFEGUARD || safeguards.includes(safeguard);
 
-/** ADR 0011: while she is found unable to decide, a plan for her needs is a paper no older than any such finding. */
+/** While the person is found unable to decide, a special-needs plan must be a document no older than any such finding (ADR 0011). */
 function providesForIncapacity({ basis, validFrom }: Pick<EvidenceRecord, 'basis' | 'validFrom'>, of: NaiveCase): boolean {
   if (!isFoundAgainst(of, 'EV-32')) return true;
   const days = of.evidence.filter(({ kind, outcome }) => kind === 'EV-32' && outcome === 'adverse').map((finding) => finding.validFrom);
   return basis !== 'stated' && days.every((day) => day <= validFrom);
 }
 
-/** What is on file for one person (null: whoever it is). The newest finding counts; on one day the adverse one. */
+/**
+ * Returns the state of one person's evidence (null for anyone). The newest finding counts. Among findings of the same day, the adverse
+ * finding counts.
+ */
 function foundFor(person: string | null, of: NaiveCase, kind: string, safeguard: string): Found {
   const records = of.evidence.filter(
     (record) =>
@@ -103,13 +109,13 @@ function foundFor(person: string | null, of: NaiveCase, kind: string, safeguard:
         record.issuerRole === 'guardian' ||
         of.facts['isChild'] === 'no') &&
       (kind !== 'EV-24' || record.outcome === 'adverse' || providesForIncapacity(record, of)) &&
-      speaksOf(safeguard, record) &&
+      covers(safeguard, record) &&
       isAbout(person, record, of),
   );
   const adverse = records.filter(({ outcome }) => outcome === 'adverse');
   const favourable = records.filter(({ outcome }) => outcome === 'favourable');
-  const papers = favourable.filter(({ basis }) => basis !== 'stated');
-  if (adverse.some((against) => papers.every((record) => record.validFrom <= against.validFrom))) return 'adverse';
+  const documents = favourable.filter(({ basis }) => basis !== 'stated');
+  if (adverse.some((against) => documents.every((record) => record.validFrom <= against.validFrom))) return 'adverse';
   const valid = favourable.filter(
     (record) =>
       lastDay(record) >= through(of) &&
@@ -122,42 +128,45 @@ function foundFor(person: string | null, of: NaiveCase, kind: string, safeguard:
   return valid.length > 0 ? 'merely stated' : 'missing';
 }
 
-/** Whether a finding about that person still says something of the return: a no to it does only while she travels. */
+/**
+ * Returns whether a finding about this person still affects the return. A refusal of consent counts only while the person is among the
+ * travellers.
+ */
 export const matters = (kind: string, person: string | null, { persons }: NaiveCase): boolean =>
   kind !== 'EV-12' || person === null || persons.length === 0 || persons.some(({ personRef }) => personRef === person);
 
-/** Whom a paper of that kind was ever against, whether she still travels or not; by the safeguard that a note answers. */
-function oncePutInDoubt(kind: string, of: NaiveCase, safeguard: string): string[] {
-  const against = of.evidence.filter((record) => record.kind === kind && record.outcome === 'adverse' && speaksOf(safeguard, record));
+/** Returns everyone who ever had an adverse record of this kind, whether or not they still travel. Notes are matched by safeguard. */
+function everFoundAgainst(kind: string, of: NaiveCase, safeguard: string): string[] {
+  const against = of.evidence.filter((record) => record.kind === kind && record.outcome === 'adverse' && covers(safeguard, record));
   const named = against.flatMap(({ persons = [] }) => (persons.length > 0 ? persons : of.persons.map(({ personRef }) => personRef)));
   return named.filter((person) => matters(kind, person, of));
 }
 
 /**
- * See docs/concepts/families.md: EV-17 and EV-28 for everybody, EV-18 for every child, all others for the principal, and for whom they
- * were against.
+ * Returns the persons whom a kind must cover (docs/concepts/families.md). EV-17 and EV-28 cover every traveller, and EV-18 every child.
+ * Other kinds cover the principal and anyone with an adverse record.
  */
 function concerned(kind: string, of: NaiveCase, safeguard: string): string[] {
   const those = (wanted: (person: CodedPerson) => boolean): string[] => of.persons.filter(wanted).map(({ personRef }) => personRef);
   if (kind === 'EV-17' || kind === 'EV-28') return those(() => true);
   if (kind !== 'EV-18') {
     const principal = those(({ role }) => role === 'principal');
-    return principal.length === 0 ? [] : [...principal, ...oncePutInDoubt(kind, of, safeguard)];
+    return principal.length === 0 ? [] : [...principal, ...everFoundAgainst(kind, of, safeguard)];
   }
   const onTheList = those(() => true);
-  const gone = onTheList.length === 0 ? [] : oncePutInDoubt(kind, of, safeguard).filter((ref) => !onTheList.includes(ref));
+  const gone = onTheList.length === 0 ? [] : everFoundAgainst(kind, of, safeguard).filter((ref) => !onTheList.includes(ref));
   const leftBehind = gone.filter((ref) => foundFor(ref, of, kind, safeguard) === 'adverse');
   const listed = [...those((person) => mayBeChild(person, of)), ...leftBehind];
-  const isOneAlong = of.persons.some((person) => person.role === 'accompanying' && mayBeChild(person, of));
-  if (of.persons.length === 0 || isOneAlong || of.facts['dependentChildren'] === 'no') return listed;
-  // A child who turns 18 in the process keeps the safeguards of one.
+  const hasAccompanyingChild = of.persons.some((person) => person.role === 'accompanying' && mayBeChild(person, of));
+  if (of.persons.length === 0 || hasAccompanyingChild || of.facts['dependentChildren'] === 'no') return listed;
+  // A child who turns 18 during the process keeps a child's safeguards.
   const justTurned18 = those(({ role, ageBand }) => role === 'accompanying' && ageBand === '18-20');
-  return listed.concat(justTurned18.length > 0 ? justTurned18 : A_CHILD_NOBODY_LISTED);
+  return listed.concat(justTurned18.length > 0 ? justTurned18 : UNLISTED_CHILD);
 }
 
 const ANSWERS = new WeakMap<NaiveCase, Map<string, Found>>();
 
-/** What is on file of a kind, looked up once a case; a note by the safeguard that asks. */
+/** Returns the state of an evidence kind, cached per case. A senior note is looked up for the safeguard being evaluated. */
 export function found(of: NaiveCase, kind: string, safeguard: string): Found {
   const answers = ANSWERS.get(of) ?? new Map<string, Found>();
   ANSWERS.set(of, answers);
@@ -167,22 +176,32 @@ export function found(of: NaiveCase, kind: string, safeguard: string): Found {
   return answer;
 }
 
-/** Whether the last word of a kind is against the return; of senior notes, the last of all or the last on some safeguard (ADR 0011). */
+/**
+ * Returns whether the latest record of a kind is adverse. For senior notes, checks both the latest note overall and the latest note on each
+ * safeguard (ADR 0011).
+ */
 export function isFoundAgainst(of: NaiveCase, kind: string): boolean {
   const notes = kind === 'EV-34' ? of.evidence.filter((record) => record.kind === kind && record.outcome === 'adverse') : [];
   return [ANY_SAFEGUARD, ...notes.flatMap(({ safeguards = [] }) => safeguards)].some((code) => found(of, kind, code) === 'adverse');
 }
 
-/** Of a grown-up it counts only while no paper says whom the determination is about. */
-function isToldAgainst(person: CodedPerson, of: NaiveCase): boolean {
+/**
+ * Returns whether a companion has a stated determination against return. For an adult it counts only while no document says whom it
+ * concerns.
+ */
+function hasStatedAdverseDetermination(person: CodedPerson, of: NaiveCase): boolean {
   if (person.role !== 'accompanying' || person.bestInterestsOutcome !== 'against-return') return false;
-  const papers = of.evidence.filter(({ kind, outcome, validFrom }) => kind === 'EV-18' && outcome === 'adverse' && validFrom <= of.today);
-  return mayBeChild(person, of) || !papers.some(({ persons = [] }) => persons.length === 0 || persons.includes(person.personRef));
+  const documents = of.evidence.filter(
+    ({ kind, outcome, validFrom }) => kind === 'EV-18' && outcome === 'adverse' && validFrom <= of.today,
+  );
+  return mayBeChild(person, of) || !documents.some(({ persons = [] }) => persons.length === 0 || persons.includes(person.personRef));
 }
 
-/** Least favourable over the persons it must concern. A determination against the return of a child is one, paper or not. */
+/**
+ * Returns the least favourable state over the persons concerned. A determination against a child's return is adverse even without a record.
+ */
 function lookUp(of: NaiveCase, kind: string, safeguard: string): Found {
-  if (kind === 'EV-18' && of.persons.some((person) => isToldAgainst(person, of))) return 'adverse';
+  if (kind === 'EV-18' && of.persons.some((person) => hasStatedAdverseDetermination(person, of))) return 'adverse';
   const isOutdated = kind === 'EV-24' && !providesForIncapacity({ basis: 'issued', validFrom: of.today }, of);
   if (of.listed.includes(kind) && !isOutdated) return kind === 'EV-22' && of.window === null ? 'missing' : 'valid';
   const persons = concerned(kind, of, safeguard);

@@ -1,9 +1,12 @@
 import type { CodedPerson } from '@safeguard/contracts';
 import type { NaiveCase } from './naive-case.js';
 import { linkToDestination } from './section-4-destination.js';
-import { matters, stands } from './section-4-evidence.js';
+import { matters, isActiveFinding } from './section-4-evidence.js';
 
-/** See docs/reference/generated/codes.md#facts: without that evidence a reassuring value reads unknown. Facts not listed need none. */
+/**
+ * The evidence without which a fact's reassuring value reads as unknown (docs/reference/generated/codes.md#facts). Unlisted facts need
+ * none.
+ */
 const EVIDENCE_OF = {
   'EV-01':
     'organisedNetwork traffickersAtDestination traffickersCanLocate debtOutstanding threatsReceived gaveInformation retrafficked boundByOath ' +
@@ -14,13 +17,13 @@ const EVIDENCE_OF = {
   'EV-05': 'criminalisationRisk',
   'EV-06': 'relocationViable',
   'EV-07': 'identificationStatus identificationChallenge exploitedAtDestination',
-  'EV-08': 'reflectionStatus',
-  'EV-09': 'asylumStatus responsibleStateTransfer',
+  'EV-08': 'reflectionStatus departurePeriod departurePeriodFrom departurePeriodUntil departurePeriodStatus',
+  'EV-09': 'asylumStatus responsibleStateTransfer asylumOfficeInvolved',
   'EV-10': 'returnDecision appealStatus interimMeasure decisionWeighedChild receptionVerifiedFirst',
   'EV-11': 'proceedings legalAidGiven compelledOffences entryBan',
   'EV-12': 'returnBasis consentStatus consentUnderstood timeToDecide',
   'EV-13': 'canDecide independentCounselling coercionSigns disclosureOpportunity',
-  'EV-14': 'familyInHostCountry soleCarerInHost residenceOption alternativesReviewed newParent',
+  'EV-14': 'familyInHostCountry soleCarerInHost residenceOption alternativesReviewed newParent victimPermitExamined',
   'EV-16': 'seriousIllness treatmentOngoing mentalHealthCondition selfHarmRisk substanceDependence pregnancy disability',
   'EV-17': 'travelFitness',
   'EV-18': 'bestInterestsOutcome',
@@ -36,11 +39,12 @@ const EVIDENCE_OF = {
   'EV-30': 'shareWithPartner shareWithOriginAuthorities monitoringChoice',
 };
 
-/** See docs/concepts/risk-review.md#safeguards: values that wait for somebody's act. */
+/** The values that mean a procedure is pending (docs/concepts/risk-review.md#safeguards). */
 const PENDING = {
   identificationStatus: 'not-started indicators-noted reasonable-grounds',
   identificationChallenge: 'review-pending court-pending',
   reflectionStatus: 'not-offered running',
+  departurePeriodStatus: 'not-set running',
   asylumStatus: 'wishes-to-claim pending appeal-pending',
   appealStatus: 'time-limit-running pending',
   returnDecision: 'none issued suspended',
@@ -60,7 +64,7 @@ const PENDING = {
 };
 const PENDING_WHILE_NO =
   'guardianAppointed childHeard familyTraced receivingGuardian legalAidGiven alternativesReviewed disclosureOpportunity ' +
-  'independentCounselling consentUnderstood timeToDecide arrivalMet onwardRiskAssessed';
+  'independentCounselling consentUnderstood timeToDecide arrivalMet onwardRiskAssessed asylumOfficeInvolved victimPermitExamined';
 
 const KIND_OF = new Map(Object.entries(EVIDENCE_OF).flatMap(([kind, names]) => names.split(' ').map((name) => [name, kind])));
 const WAITING = new Map<string, string[]>([
@@ -68,14 +72,14 @@ const WAITING = new Map<string, string[]>([
   ...PENDING_WHILE_NO.split(' ').map((name): [string, string[]] => [name, ['no']]),
 ]);
 
-/** The evidence that a stated value needs; EV-12 is asked for own-wish values only. */
+/** Returns the evidence that a stated value needs. Consent (EV-12) is required only for the voluntary kinds of return. */
 export function evidenceFor(fact: string, value: unknown): string | undefined {
   return fact === 'returnBasis' && value === 'forced' ? undefined : KIND_OF.get(fact);
 }
 
-export const waits = (fact: string, value: unknown): boolean => WAITING.get(fact)?.includes(String(value)) === true;
+export const isPending = (fact: string, value: unknown): boolean => WAITING.get(fact)?.includes(String(value)) === true;
 
-/** An adverse finding sets the matching fact. Where that fact waits for a new act, so does the finding. */
+/** The fact and value that each adverse finding sets. If that value is pending, the finding is pending too. */
 const SET_BY: Readonly<Record<string, readonly [string, string]>> = {
   'EV-01': ['realRiskOfHarm', 'yes'],
   'EV-03': ['stateProtection', 'no'],
@@ -97,8 +101,8 @@ const SET_BY: Readonly<Record<string, readonly [string, string]>> = {
 };
 export const factSetBy = (kind: string): string | undefined => SET_BY[kind]?.[0];
 
-/** The case with what was found against the principal and those who travel along. */
-export function asFound(of: NaiveCase): NaiveCase {
+/** Applies the adverse findings about the principal and companions to the case's facts. */
+export function withFindingsApplied(of: NaiveCase): NaiveCase {
   const facts = { ...of.facts };
   const persons = of.persons.map((person) => ({ ...person }));
   for (const against of of.evidence) {
@@ -106,23 +110,24 @@ export function asFound(of: NaiveCase): NaiveCase {
     if (fact === undefined || value === undefined) continue;
     const principal = persons.find(({ role }) => role === 'principal')?.personRef ?? null;
     const isOfOne = fact === 'travelFitness' || fact === 'bestInterestsOutcome';
-    // Danger for one who travels is danger for the return; who is unfit, or should stay, is so herself.
+    // Danger to any traveller counts for the whole return. Unfitness to travel and a determination against return apply to that person
+    // only.
     const everybody = persons.length === 0 ? [null] : persons.map(({ personRef }) => personRef);
     const named = (against.persons ?? []).length > 0 ? (against.persons ?? []) : everybody;
     const isAgainstReturn = (isOfOne ? [principal] : named).some(
-      (person) => matters(against.kind, person, of) && stands(against, person, of),
+      (person) => matters(against.kind, person, of) && isActiveFinding(against, person, of),
     );
     if (isAgainstReturn && facts[fact] !== 'withdrawn') facts[fact] = value;
     if (!isOfOne) continue;
     for (const other of persons) {
-      if (other.role === 'accompanying' && stands(against, other.personRef, of)) Object.assign(other, { [fact]: value });
+      if (other.role === 'accompanying' && isActiveFinding(against, other.personRef, of)) Object.assign(other, { [fact]: value });
     }
   }
   return { ...of, facts, persons };
 }
 
 const CHILD = ['0-11', '12-15', '16-17', 'under-18'];
-/** See docs/concepts/families.md, and what a child has of her own: derived over all, least favourable first. */
+/** The facts that are combined over all travellers or children, least favourable value first (docs/concepts/families.md). */
 const LEAST_FIRST = {
   travelFitness: ['unfit', 'not-assessed', 'unknown', 'fit-with-conditions', 'fit'],
   destinationAdmission: ['none', 'unknown', 'temporary-right', 'permanent-right', 'national'],
@@ -164,9 +169,24 @@ function ofAll({ facts, persons }: NaiveCase): Record<string, string | number | 
   return result;
 }
 
-/** Facts as conditions see them: as found, over all persons, unknown left out, and of a disclosure only that the group is exposed. */
+/** Compares days as numbers (YYYYMMDD). A 31st that the third month lacks then still sorts between that month and the next. */
+function departureStatus({ facts, today }: NaiveCase): Record<string, string> {
+  const [from = NaN, until = NaN, now = NaN] = [facts['departurePeriodFrom'], facts['departurePeriodUntil'], today].map((day) =>
+    Number(String(day).replaceAll('-', '')),
+  );
+  const threeMonthsOn = from + (from % 10_000 > 1000 ? 9100 : 300);
+  const lastDay = { shortened: until, 'full-period': Math.max(threeMonthsOn, until || 0) }[String(facts['departurePeriod'])] ?? NaN;
+  if ((facts['departurePeriodStatus'] ?? 'unknown') !== 'unknown') return {};
+  if (facts['departurePeriod'] === 'not-set') return { departurePeriodStatus: 'not-set' };
+  return Number.isNaN(lastDay) ? {} : { departurePeriodStatus: now > lastDay ? 'ended' : 'running' };
+}
+
+/**
+ * Returns the facts as conditions read them: with findings applied, combined over all persons and without unknowns. Disclosures appear only
+ * as `exposedGroup`.
+ */
 export function factsOf(of: NaiveCase): Record<string, string | number | undefined> {
-  const facts = { ...ofAll(asFound(of)), ...linkToDestination(of) };
+  const facts = { ...ofAll(withFindingsApplied(of)), ...linkToDestination(of), ...departureStatus(of) };
   if (facts['lgbti'] === 'yes' || facts['minorityAtRisk'] === 'yes') facts['exposedGroup'] = 'yes';
   return Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== 'unknown' && value !== undefined));
 }

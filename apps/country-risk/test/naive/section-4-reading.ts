@@ -1,10 +1,10 @@
 import type { NaiveCase } from './naive-case.js';
 import { found, isFoundAgainst } from './section-4-evidence.js';
-import { evidenceFor, factSetBy, waits } from './section-4-facts.js';
+import { evidenceFor, factSetBy, isPending } from './section-4-facts.js';
 
 /**
- * See docs/concepts/risk-review.md#safeguards: as on record; unknown reassures and what is missing is there; besides, what waits turned out
- * well.
+ * `record` reads the case as stored. `optimistic` assumes reassuring unknowns and no missing evidence. `pending` also assumes that pending
+ * procedures end well (docs/concepts/risk-review.md#safeguards).
  */
 export type Mode = 'record' | 'optimistic' | 'pending';
 
@@ -13,7 +13,7 @@ export interface Helpers {
   maybe(fact: string): boolean;
   notshown(fact: string): boolean;
   is(fact: string, ...values: string[]): boolean;
-  /** Not one of these, or nobody knows which. */
+  /** True if the value is none of these, or is unknown. */
   isnot(fact: string, ...values: string[]): boolean;
   may(fact: string, ...values: string[]): boolean;
   over(fact: string, limit: number): boolean;
@@ -45,36 +45,41 @@ type Value = string | number | undefined;
 
 export class NaiveReading {
   private readonly helpers: Helpers;
-  /** Who asks: inside an absolute bar `stated` counts for nothing, and a senior note answers only what it names. */
+  /**
+   * The safeguard being evaluated. In a legal bar `stated` evidence does not count, and a senior note covers only the safeguards that it
+   * names.
+   */
   private safeguard = '';
   private isBar = false;
-  /** How facts without their evidence are taken, and the first one that was met and not yet taken either way. */
+  /** The assumed reading of each fact that lacks its evidence. `doubtful` is the first such fact without an assumption yet. */
   private taken: ReadonlyMap<string, 'stated' | 'unknown'> = NOTHING_TAKEN;
   private doubtful: string | undefined;
   levels: { individual?: string; overall?: string } = {};
 
   constructor(
     private readonly of: NaiveCase,
-    /** Over all persons; unknown ones are left out. */
+    /** Combined over all persons. Unknown facts are omitted. */
     private readonly facts: Readonly<Record<string, Value>>,
     private readonly mode: Mode,
   ) {
     this.helpers = this.makeHelpers();
   }
 
-  /** `stated` satisfies no absolute bar, and a bar that stops applying for a mere statement would be satisfied by it. */
+  /**
+   * `stated` evidence cannot satisfy a legal bar. It also must not prevent a bar from applying, because that would have the same effect.
+   */
   private isValid(kind: string): boolean {
     const state = found(this.of, kind, this.safeguard);
     return state === 'valid' || (state === 'merely stated' && !this.isBar);
   }
 
-  /** What a fact says in this reading, or undefined while nobody knows. */
+  /** Returns a fact's value in this reading, or undefined if it is unknown. */
   private read(fact: string): Value {
     const value = this.facts[fact];
     if (value === undefined) return undefined;
-    // See apps/country-risk/rulebook/cases/worked.yaml, V-2: that no period was offered is said by the record of it, or by nobody.
+    // `not-offered` counts only with its record (EV-08), and is unknown otherwise. See V-2 in apps/country-risk/rulebook/cases/worked.yaml.
     if (value === 'not-offered' && fact === 'reflectionStatus' && !this.isValid('EV-08')) return undefined;
-    if (this.mode !== 'record') return this.mode === 'pending' && waits(fact, value) ? undefined : value;
+    if (this.mode !== 'record') return this.mode === 'pending' && isPending(fact, value) ? undefined : value;
     const needed = evidenceFor(fact, value);
     if (needed === undefined || this.isValid(needed)) return value;
     const as = this.taken.get(fact);
@@ -106,7 +111,7 @@ export class NaiveReading {
     return {
       maybe: (fact) => whether(fact, (value) => value === 'yes', cautious),
       notshown: (fact) => whether(fact, (value) => value === 'no', cautious),
-      // Disclosure-only facts have no unknown: silence is no.
+      // A disclosure is never unknown, because undisclosed counts as no.
       is: (fact, ...values) => whether(fact, (value) => values.includes(String(value)), fact !== 'exposedGroup' && !cautious),
       isnot: (fact, ...values) => whether(fact, (value) => !values.includes(String(value)), cautious),
       may: (fact, ...values) => whether(fact, (value) => values.includes(String(value)), cautious),
@@ -128,15 +133,15 @@ export class NaiveReading {
     };
   }
 
-  /** A finding waits while the fact that it sets does. */
+  /** A finding is pending while the fact that it sets is pending. */
   private turnsOutWell(kind: string): boolean {
     const sets = factSetBy(kind);
-    return this.mode === 'pending' && sets !== undefined && waits(sets, this.facts[sets]);
+    return this.mode === 'pending' && sets !== undefined && isPending(sets, this.facts[sets]);
   }
 
   /**
-   * Without its evidence a value counts as stated or as unknown, whichever makes this condition more cautious. Tries every way
-   * of taking the facts that the condition looks at.
+   * Without its evidence, a value counts as stated or as unknown, whichever makes this condition more cautious. Every combination is tried
+   * for the facts that the condition reads.
    */
   ask<T>(condition: Asking<T>, safeguard: string, isBar: boolean, moreCautious: (a: T, b: T) => T): T {
     this.safeguard = safeguard;

@@ -1,6 +1,6 @@
 import type { Helpers } from './section-4-reading.js';
 
-/** `svc`, `svcAny` and `r.requiredServicesConfirmed` of docs/reference/generated/codes.md#services, answered for one case. */
+/** `svc`, `svcAny` and `r.requiredServicesConfirmed` from docs/reference/generated/codes.md#services, evaluated for one case. */
 export interface Services {
   has(service: string): boolean;
   any(...services: string[]): boolean;
@@ -14,12 +14,15 @@ export interface NaiveSafeguard {
 
 const own = (h: Helpers): boolean => h.is('returnBasis', 'voluntary', 'assisted-voluntary') && h.is('coercionSigns', 'no');
 export const enforced = (h: Helpers): boolean => h.isnot('returnBasis', 'voluntary', 'assisted-voluntary') || h.maybe('coercionSigns');
-const noResponsibleState = (h: Helpers): boolean => h.notshown('responsibleStateTransfer') || h.notshown('euAsylumRules');
+const noResponsibleState = (h: Helpers): boolean =>
+  h.notshown('responsibleStateTransfer') || h.notshown('euAsylumRules') || h.maybe('ownCountry');
 const thirdCountry = (h: Helpers): boolean => h.notshown('ownCountry') && noResponsibleState(h);
 const traffickersNear = (h: Helpers): boolean => h.maybe('traffickersAtDestination') || h.maybe('traffickersCanLocate');
+const removedHome = (h: Helpers): boolean => enforced(h) && h.maybe('ownCountry');
+const removedWithinReach = (h: Helpers): boolean => removedHome(h) && h.maybe('traffickersCanLocate');
 const mayOwn = (h: Helpers): boolean => h.may('returnBasis', 'voluntary', 'assisted-voluntary');
 
-/** See docs/reference/generated/rulebook.md, row by row; `against` is what ADR 0011 adds to it. */
+/** The safeguards of docs/reference/generated/rulebook.md, row by row. ADR 0011 adds the `against` terms. */
 export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
   // Non-refoulement
   'SG-01': {
@@ -27,96 +30,104 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
     applies: () => true,
     met: (h) => h.is('realRiskOfHarm', 'no') && h.ev('EV-01'),
   },
-  // Individual assessment
+  // Individual risk assessment
   'SG-02': {
     bar: false,
     applies: () => true,
     met: (h) => h.is('assessmentStatus', 'done') && h.is('disclosureOpportunity', 'yes') && h.ev('EV-01') && !h.against('EV-02'),
   },
-  // Traffickers near
+  // Risk of re-trafficking
   'SG-03': {
     bar: false,
     applies: (h) => h.maybe('traffickersAtDestination') || h.maybe('traffickersCanLocate'),
     met: (h, s) => h.ev('EV-02') && h.ev('EV-03') && s.has('SV-18'),
   },
-  // Debt
+  // Debt bondage
   'SG-04': {
     bar: false,
     applies: (h) => h.maybe('debtOutstanding'),
     met: (h, s) => h.ev('EV-02') && s.has('SV-18'),
   },
-  // Reprisals
+  // Risk of reprisals
   'SG-05': {
     bar: false,
     applies: (h) => h.maybe('threatsReceived') || (h.maybe('gaveInformation') && h.maybe('organisedNetwork')),
     met: (h, s) => h.ev('EV-02') && h.ev('EV-03') && s.has('SV-18'),
   },
-  // Family involved
+  // Family involvement in the trafficking
   'SG-06': {
     bar: false,
     applies: (h) => h.maybe('familyInvolved') || h.against('EV-04'),
     met: (h, s) =>
       h.ev('EV-04') && h.ev('EV-02') && (s.any('SV-03', 'SV-12') || (h.is('safeHousing', 'yes') && h.is('relocationViable', 'yes'))),
   },
-  // Stigma and violence
+  // Stigma and domestic or community violence
   'SG-07': {
     bar: false,
     applies: (h) => h.maybe('honourViolenceRisk') || h.maybe('partnerViolenceRisk') || h.maybe('ostracismRisk'),
     met: (h, s) => h.ev('EV-02') && (s.any('SV-03', 'SV-12') || h.is('safeHousing', 'yes')),
   },
-  // Criminalisation
+  // Risk of prosecution on return
   'SG-08': {
     bar: false,
     applies: (h) => h.maybe('criminalisationRisk'),
     met: (h) => h.is('criminalisationRisk', 'no') && h.ev('EV-05'),
   },
-  // Region
+  // Safety in the region of return
   'SG-09': {
     bar: false,
-    applies: (h) => h.maybe('recruitedInReturnRegion') || h.may('destinationRegion') || h.flag('placeWarned') || h.against('EV-06'),
+    applies: (h) =>
+      h.maybe('recruitedInReturnRegion') ||
+      h.may('destinationRegion') ||
+      h.flag('placeWarned') ||
+      h.against('EV-06') ||
+      removedWithinReach(h),
     met: (h, s) => {
       const relocates = h.is('relocationViable', 'yes') && h.is('recruitedInReturnRegion', 'no');
       const isOutOfReach = h.is('traffickersAtDestination', 'no') && h.is('traffickersCanLocate', 'no');
-      return h.ev('EV-06') && (relocates || isOutOfReach || (own(h) && h.ev('EV-02') && h.ev('EV-03') && s.has('SV-18')));
+      const isProtected = h.ev('EV-02') && h.ev('EV-03') && s.has('SV-18');
+      const needsNoProtection = own(h) || h.is('ownCountry', 'no') || h.is('traffickersCanLocate', 'no');
+      const isSafeElsewhere = relocates && (needsNoProtection || (isProtected && h.is('stateProtection', 'yes')));
+      return h.ev('EV-06') && (isSafeElsewhere || isOutOfReach || (own(h) && isProtected));
     },
   },
-  // Weak protection
+  // Effective State protection
   'SG-10': {
     bar: false,
     applies: (h) => h.notshown('stateProtection') || h.atLeast('c.D2', 'high') || h.atLeast('c.D3', 'high'),
     met: (h) => h.ev('EV-03') && h.ev('EV-34'),
   },
-  // Crisis now
+  // Conflict or disaster at the destination
   'SG-11': {
     bar: false,
     applies: (h) => h.flag('crisisEvent'),
     met: (h) => h.ev('EV-06') && h.flagIs('regionAffected', 'no'),
   },
-  // Non-return advisory, enforced return
+  // Non-return advisory (forced return)
   'SG-12': {
     bar: true,
     applies: (h) => h.flag('nonReturnAdvisory') && enforced(h),
     met: () => false,
   },
-  // Non-return advisory, own wish
+  // Non-return advisory (voluntary return)
   'SG-13': {
     bar: false,
     applies: (h) => h.flag('nonReturnAdvisory') && mayOwn(h),
     met: (h) => h.ev('EV-06') && h.ev('EV-13') && h.ev('EV-34'),
   },
-  // Suspended
+  // Return moratorium
   'SG-14': {
     bar: false,
     applies: (h) => h.flag('returnsSuspended'),
     met: () => false,
   },
-  // Profile incomplete
+  // Incomplete country information
   'SG-15': {
     bar: false,
     applies: (h) => h.flagIs('profileIncomplete', 'yes'),
     met: (h) => h.ev('EV-06') && h.ev('EV-34'),
   },
-  // Identification open, enforced return
+  // Victim identification pending (forced return)
   'SG-16': {
     bar: true,
     applies: (h) =>
@@ -125,7 +136,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
         h.may('identificationChallenge', 'review-pending', 'court-pending')),
     met: () => false,
   },
-  // Identification open, own wish
+  // Victim identification pending (voluntary return)
   'SG-17': {
     bar: false,
     applies: (h) =>
@@ -134,19 +145,19 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
         h.may('identificationChallenge', 'review-pending', 'court-pending')),
     met: (h) => h.ev('EV-07') && h.ev('EV-13'),
   },
-  // Reflection period not given or running, enforced return
+  // Recovery and reflection period (forced return)
   'SG-18': {
     bar: true,
     applies: (h) => enforced(h) && h.may('reflectionStatus', 'not-offered', 'running'),
     met: () => false,
   },
-  // Reflection period, own wish
+  // Recovery and reflection period (voluntary return)
   'SG-19': {
     bar: false,
     applies: (h) => mayOwn(h) && h.may('reflectionStatus', 'not-offered', 'running'),
     met: (h) => h.ev('EV-08') && h.ev('EV-13'),
   },
-  // Asylum
+  // Asylum and international protection
   'SG-20': {
     bar: true,
     applies: (h) =>
@@ -154,7 +165,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       (enforced(h) && h.may('asylumStatus', 'protected')),
     met: () => false,
   },
-  // Legal basis
+  // Legal basis and right of appeal
   'SG-21': {
     bar: true,
     applies: (h) =>
@@ -164,7 +175,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
         h.may('returnDecision', 'none', 'issued', 'suspended', 'annulled')),
     met: () => false,
   },
-  // Legal aid and interpretation given before the decision?
+  // Legal aid and interpretation
   'SG-22': {
     bar: false,
     applies: () => true,
@@ -183,19 +194,19 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       h.ev('EV-12') &&
       h.ev('EV-13'),
   },
-  // Free choice
+  // Freedom from coercion
   'SG-24': {
     bar: false,
     applies: (h) => h.maybe('coercionSigns') || h.maybe('detained'),
     met: (h) => h.is('coercionSigns', 'no') && h.ev('EV-13'),
   },
-  // Non-punishment
+  // Non-punishment principle
   'SG-25': {
     bar: false,
     applies: (h) => h.maybe('compelledOffences') || h.maybe('entryBan') || h.against('EV-33'),
     met: (h) => h.ev('EV-33') && h.ev('EV-34'),
   },
-  // Alternatives
+  // Residence permit and other alternatives
   'SG-26': {
     bar: false,
     applies: () => true,
@@ -207,13 +218,13 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
     applies: (h) => h.maybe('familyInHostCountry') || h.maybe('soleCarerInHost') || h.against('EV-15'),
     met: (h) => h.ev('EV-15'),
   },
-  // Serious illness without treatment in reach
+  // Serious illness and access to treatment
   'SG-28': {
     bar: true,
     applies: (h) => h.maybe('seriousIllness') && h.notshown('treatmentAccessible'),
     met: () => false,
   },
-  // Fit to travel, including pregnancy and self-harm risk?
+  // Fitness to travel
   'SG-29': {
     bar: true,
     applies: () => true,
@@ -224,14 +235,14 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       (h.is('selfHarmRisk', 'no') || h.ev('EV-35')) &&
       !h.against('EV-35'),
   },
-  // Best interests
+  // Best interests of the child
   'SG-30': {
     bar: true,
     applies: (h) => h.maybe('isChild') || h.maybe('dependentChildren') || h.against('EV-18'),
-    // Also for a child who travels along (ADR 0011).
+    // This also applies to an accompanying child (ADR 0011).
     met: (h) => h.is('bestInterestsOutcome', 'for-return') && h.ev('EV-18') && (own(h) || h.is('decisionWeighedChild', 'yes')),
   },
-  // Guardian and voice
+  // Guardianship and the child's views
   'SG-31': {
     bar: true,
     applies: (h) => h.maybe('isChild') || h.against('EV-21'),
@@ -240,7 +251,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       h.is('childHeard', 'yes') &&
       h.ev('EV-21'),
   },
-  // Care
+  // Care arrangements for the child
   'SG-32': {
     bar: true,
     applies: (h) => (h.maybe('isChild') && h.may('childSituation', 'separated', 'unaccompanied')) || h.against('EV-20'),
@@ -251,26 +262,26 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       h.ev('EV-20') &&
       (own(h) || h.is('receptionVerifiedFirst', 'yes')),
   },
-  // Orientation
+  // Pre-departure orientation
   'SG-33': {
     bar: false,
     applies: (h) => h.notshown('networkAtDestination') || h.over('yearsAway', 4),
     met: (_h, s) => s.has('SV-23'),
   },
-  // Confirmed support
+  // Reintegration support
   'SG-34': {
     bar: true,
     applies: () => true,
     met: (_h, s) => s.every(),
   },
-  // Journey and reception
+  // Safe travel and reception
   'SG-35': {
     bar: false,
     applies: () => true,
     met: (h) =>
       h.is('arrivalMet', 'yes') && h.is('escortType', 'none', 'social', 'medical') && h.is('transitConcern', 'no') && h.ev('EV-22'),
   },
-  // Continuity of treatment
+  // Continuity of care
   'SG-36': {
     bar: false,
     applies: (h) =>
@@ -281,7 +292,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       h.against('EV-23'),
     met: (h) => h.ev('EV-23') && !h.against('EV-16'),
   },
-  // Special needs
+  // Specific needs of vulnerable persons
   'SG-37': {
     bar: false,
     applies: (h) =>
@@ -293,13 +304,13 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       h.against('EV-32'),
     met: (h) => h.ev('EV-24'),
   },
-  // Proceedings
+  // Participation in criminal proceedings
   'SG-38': {
     bar: false,
     applies: (h) => (h.may('proceedings', 'owed', 'investigation', 'trial') && h.maybe('presenceNeeded')) || h.against('EV-25'),
     met: (h) => h.ev('EV-25'),
   },
-  // Witness protection, also over there?
+  // Witness protection
   'SG-39': {
     bar: false,
     applies: (h) =>
@@ -308,13 +319,13 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       h.against('EV-26'),
     met: (h) => h.is('witnessProtection', 'in-place', 'not-needed') && h.ev('EV-26'),
   },
-  // Remedies
+  // Remedies and compensation
   'SG-40': {
     bar: false,
     applies: () => true,
     met: (h) => h.is('remedyStatus', 'continues-from-abroad', 'concluded', 'waived', 'none-available') && h.ev('EV-27'),
   },
-  // Unmarked papers
+  // Right of entry and safe travel documents
   'SG-41': {
     bar: false,
     applies: () => true,
@@ -324,7 +335,7 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
       h.is('destinationAdmission', 'national', 'permanent-right', 'temporary-right') &&
       h.ev('EV-28'),
   },
-  // Silence towards authorities
+  // Non-disclosure to country of origin
   'SG-42': {
     bar: false,
     applies: () => true,
@@ -333,58 +344,68 @@ export const SAFEGUARDS: Readonly<Record<string, NaiveSafeguard>> = {
         (h.is('disclosureToOrigin', 'with-consent') && h.is('shareWithOriginAuthorities', 'yes'))) &&
       h.ev('EV-29'),
   },
-  // Follow-up
+  // Post-return monitoring
   'SG-43': {
     bar: false,
     applies: () => true,
     met: (h) => h.is('monitoringChoice', 'accepted', 'declined') && h.is('shareWithPartner', 'yes') && h.ev('EV-30'),
   },
-  // High or critical level, or a child
+  // Case conference (high risk or child)
   'SG-44': {
     bar: false,
     applies: (h) => h.atLeast('overall', 'high') || h.maybe('isChild') || h.against('EV-31') || h.against('EV-34'),
     met: (h) => h.ev('EV-31') && h.ev('EV-34') && !h.against('EV-34'),
   },
-  // Two grave factors established or more
+  // Multiple grave risk factors
   'SG-45': {
     bar: true,
     applies: (h) => h.atLeast('individual', 'extreme') && enforced(h),
     met: () => false,
   },
-  // Critical level and enforced
+  // Critical risk (forced return)
   'SG-46': {
     bar: false,
     applies: (h) => h.atLeast('overall', 'critical') && enforced(h),
     met: (h) => h.is('realRiskOfHarm', 'no') && h.ev('EV-01') && h.ev('EV-03') && h.ev('EV-31') && h.ev('EV-34'),
   },
-  // Lone child, enforced return to a third country
+  // Unaccompanied child (forced return to a third country)
   'SG-47': {
     bar: true,
     applies: (h) => h.maybe('isChild') && h.may('childSituation', 'separated', 'unaccompanied') && enforced(h) && thirdCountry(h),
     met: () => false,
   },
-  // Enforced return to a third country
+  // Third country (forced return)
   'SG-48': {
     bar: false,
     applies: (h) => enforced(h) && thirdCountry(h),
     met: (h) => h.is('onwardRiskAssessed', 'yes') && h.ev('EV-01') && h.ev('EV-34'),
   },
-  // Own wish, to the region of recruitment
+  // Region of recruitment (voluntary return)
   'SG-49': {
     bar: false,
     applies: (h) => mayOwn(h) && h.maybe('recruitedInReturnRegion') && traffickersNear(h),
     met: (h) => h.ev('EV-02') && h.ev('EV-34'),
   },
-  // Enforced return towards the traffickers
+  // Danger from the traffickers (forced return)
   'SG-50': {
     bar: false,
     applies: (h) => enforced(h) && (h.maybe('exploitedAtDestination') || traffickersNear(h)),
     met: (h) => h.ev('EV-34'),
   },
-  // Private life after a long stay
+  // Private life (forced return)
   'SG-51': {
     bar: false,
     applies: (h) => enforced(h) && h.over('yearsAway', 4),
     met: () => false,
+  },
+  // Destitution (forced return)
+  'SG-52': {
+    bar: false,
+    applies: (h) => removedHome(h) && h.isnot('familySupport', 'supportive') && h.notshown('networkAtDestination'),
+    met: (h, s) => {
+      const isHoused = h.is('safeHousing', 'yes') || s.any('SV-03', 'SV-04', 'SV-12');
+      const hasLivelihood = h.is('isChild', 'yes') || h.is('incomePlan', 'yes') || s.has('SV-21');
+      return h.ev('EV-02') && isHoused && hasLivelihood;
+    },
   },
 };

@@ -1,6 +1,6 @@
 /**
- * See docs/concepts/destinations.md, kept apart from the rulebook's tables: value or class → level, or undefined for no value of that
- * indicator.
+ * The scales of docs/concepts/destinations.md, written independently of the rulebook's tables. Each maps a value or class to a level, or to
+ * undefined if it is invalid.
  */
 type Level = 'low' | 'moderate' | 'high' | 'extreme';
 export type Value = number | string;
@@ -38,7 +38,7 @@ export const INDICATORS: Readonly<Record<string, Indicator>> = {
     level: named({ '1': 'low', '2': 'moderate', '2 Watch List': 'high', '3': 'extreme', 'Special Case': 'extreme' }),
     months: 24,
   },
-  'missing-treaties': { dimension: 'D4', level: steps(1, 2, Infinity, 0, 6), months: 24 },
+  'missing-treaties': { dimension: 'D4', level: steps(1, 2, Infinity, 0, 6), months: 180 },
   'gender-inequality-index': { dimension: 'D5', level: steps(0.2, 0.4, 0.6, 0, 1), months: 60 },
   'human-development-index': {
     dimension: 'D6',
@@ -70,7 +70,7 @@ export interface Measured {
   readonly referenceEnd: string;
 }
 
-/** Age runs from the end of the reference period: the same day so many months later, or the last of that month, is the last. */
+/** Age runs from the end of the reference period. The last fresh day is the same day that many months later, or the end of that month. */
 function isFresh({ indicator, referenceEnd }: Measured, months: number, today: string): boolean {
   if (indicator === '') return false;
   const [year = 0, month = 0, day = 0] = referenceEnd.split('-').map(Number);
@@ -80,7 +80,10 @@ function isFresh({ indicator, referenceEnd }: Measured, months: number, today: s
   return today <= new Date(Date.UTC(thenYear, thenMonth, last)).toISOString().slice(0, 10);
 }
 
-/** Worst of the indicators, stale ones too; null without any. Extreme by deaths needs ten of a million inhabitants; not knowing how many it was then, the worse stands. */
+/**
+ * Returns the worst level of the indicators, including stale ones, or null if there are none. Deaths are extreme only at ten per million
+ * inhabitants, or if that rate is unknown.
+ */
 function worstLevel(dimension: string, measured: readonly Measured[]): string | null {
   const rates = measured.filter((one) => one.indicator === 'ucdp-deaths-per-million');
   const levels = measured.flatMap((one) => {
@@ -95,13 +98,13 @@ function worstLevel(dimension: string, measured: readonly Measured[]): string | 
   return WORST_FIRST.find((level) => levels.includes(level)) ?? null;
 }
 
-/** Only a fresh value of its scale makes a dimension known. */
+/** Only a fresh and valid value makes a dimension known. */
 function dimensionLevel(dimension: string, measured: readonly Measured[], today: string): string {
   const fresh = measured.filter((one) => isFresh(one, INDICATORS[one.indicator]?.months ?? 0, today));
   return worstLevel(dimension, fresh) === null ? 'unknown' : (worstLevel(dimension, measured) ?? 'unknown');
 }
 
-/** First match; an unknown dimension counts as one `high`, and as `extreme` too if a stale figure of it is. */
+/** The first matching row wins. An unknown dimension counts as one `high`, and also as `extreme` if it has a stale extreme figure. */
 export function naiveDestinationLevel(levels: Readonly<Record<string, string | undefined>>, measured: readonly Measured[] = []): string {
   if (measured.length > 0 && naiveDestinationLevel(levels) === 'unknown') return 'unknown';
   const of = (code: string): string => levels[code] ?? 'unknown';

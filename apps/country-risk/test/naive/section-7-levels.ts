@@ -2,7 +2,7 @@ import type { Helpers } from './section-4-reading.js';
 
 type Weight = 'grave' | 'major' | 'minor';
 /**
- * See docs/reference/generated/rulebook.md#risk-factors; for `or` and `and` the usual three-valued tables: the higher, the lower of two.
+ * The factors of docs/reference/generated/rulebook.md#risk-factors. In three-valued logic, `or` takes the higher value and `and` the lower.
  */
 export const FACTORS: Readonly<Record<string, readonly [Weight, (h: Helpers) => number]>> = {
   'RF-01': ['grave', (h) => h.counted('traffickersAtDestination', 'yes')],
@@ -35,7 +35,9 @@ export const FACTORS: Readonly<Record<string, readonly [Weight, (h: Helpers) => 
   'RF-28': ['minor', (h) => h.counted('otherDebts', 'yes')],
 };
 
-/** Unknown grave counts as one major, unknown major as one minor, unknown minor as none; first match. */
+/**
+ * An unknown grave factor counts as one major, an unknown major as one minor, and an unknown minor as none. The first matching row wins.
+ */
 export function individualLevel(counted: Readonly<Record<string, number>>): string {
   let [graves, majors, minors] = [0, 0, 0];
   for (const [code, [weight]] of Object.entries(FACTORS)) {

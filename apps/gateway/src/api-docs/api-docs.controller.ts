@@ -6,13 +6,13 @@ import type { FastifyReply } from 'fastify';
 import { createReadStream } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { DOCS_PAGE_POLICY } from '../door/security-headers.js';
-import { Documents } from './documents.service.js';
+import { DOCS_PAGE_POLICY } from '../page/security-headers.js';
+import { OpenApiDocuments } from './open-api-documents.service.js';
 import type { ApiDocument } from './merge-documents.js';
 
 const UI = dirname(fileURLToPath(import.meta.resolve('swagger-ui-dist/package.json')));
 
-/** The files of the page that are served; none of them comes from outside. */
+/** The files that are served for the documentation page. None is loaded from an external host. */
 const ASSETS: Readonly<Record<string, string>> = {
   'swagger-ui.css': 'text/css; charset=utf-8',
   'swagger-ui-bundle.js': 'text/javascript; charset=utf-8',
@@ -27,9 +27,9 @@ const START = `window.SwaggerUIBundle({ url: '/api/openapi.json', dom_id: '#api'
 
 @Controller('api')
 export class ApiDocsController {
-  constructor(private readonly documents: Documents) {}
+  constructor(private readonly documents: OpenApiDocuments) {}
 
-  /** This document: the whole public API. */
+  /** Returns the OpenAPI document of the whole public API. */
   @Get('openapi.json')
   @Public()
   @ApiOkResponse({ description: 'OpenAPI 3' })

@@ -1,4 +1,6 @@
-/** Of an OpenAPI document, what is merged. */
+import { API_TAGS, tagOf } from './api-tags.js';
+
+/** The parts of an OpenAPI document that are merged. */
 export interface ApiDocument {
   readonly openapi: string;
   readonly info: object;
@@ -17,7 +19,7 @@ interface Part {
 
 const pascal = (service: string): string => service.replace(/(^|-)([a-z])/g, (_, _dash, letter: string) => letter.toUpperCase());
 
-/** Names of schemas that services use for different things get the service's name in front. */
+/** Prefixes the service's name to schema names that services use for different things. */
 function renamed(part: Part, clashing: ReadonlySet<string>): ApiDocument {
   const text = JSON.stringify(part.document).replace(/"#\/components\/schemas\/([^"/]+)"/g, (whole, name: string) =>
     clashing.has(name) ? `"#/components/schemas/${pascal(part.service)}${name}"` : whole,
@@ -42,11 +44,11 @@ function clashes(parts: readonly Part[]): Set<string> {
   return clashing;
 }
 
-/** Paths in the order of the alphabet, so that two runs give the same bytes. */
+/** Sorts keys alphabetically, so that two runs give the same bytes. */
 const sorted = <T extends object>(value: T): T =>
   Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))) as T;
 
-/** One document of the whole API. Every operation carries the name of its service as a tag; only public paths are in it. */
+/** Merges the public paths of all services into one document. Each operation is tagged with its task. */
 export function mergeDocuments(parts: readonly Part[]): ApiDocument {
   const clashing = clashes(parts);
   const paths: Record<string, object> = {};
@@ -55,7 +57,7 @@ export function mergeDocuments(parts: readonly Part[]): ApiDocument {
     const document = renamed(part, clashing);
     for (const [path, operations] of Object.entries(document.paths)) {
       if (!/^\/(?:api|auth)\//.test(path)) continue;
-      paths[path] = { ...paths[path], ...tagged(operations, part.service) };
+      paths[path] = { ...paths[path], ...tagged(operations, tagOf(path) ?? part.service) };
     }
     Object.assign(schemas, document.components?.schemas);
   }
@@ -68,17 +70,17 @@ export function mergeDocuments(parts: readonly Part[]): ApiDocument {
         'Register planned returns, follow their risk review, confirm support, record decisions and receive alerts. Errors follow ' +
         'RFC 9457 and are explained in docs/reference/problems.md.',
     },
-    tags: parts.map(({ service }) => ({ name: service })),
+    tags: API_TAGS.map(({ name, description }) => ({ name, description })),
     paths: sorted(paths),
     components: { schemas: sorted(schemas), securitySchemes: { bearer: { type: 'http', scheme: 'bearer', bearerFormat: 'JWT' } } },
   };
 }
 
-function tagged(operations: object, service: string): object {
+function tagged(operations: object, tag: string): object {
   return Object.fromEntries(
     Object.entries(operations).map(([method, operation]) => [
       method,
-      typeof operation === 'object' && !Array.isArray(operation) ? { ...(operation as object), tags: [service] } : (operation as unknown),
+      typeof operation === 'object' && !Array.isArray(operation) ? { ...(operation as object), tags: [tag] } : (operation as unknown),
     ]),
   );
 }

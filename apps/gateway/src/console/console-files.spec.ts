@@ -31,7 +31,7 @@ describe('the files of the console', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('every page carries a number of its own, in no cache, under a policy that runs nothing inline', async () => {
+  test('every page has its own nonce, is never cached, and has a policy that forbids inline scripts', async () => {
     const [one, other] = [await ask('/'), await ask('/returns/new')];
     const nonce = /nonce="([\w+/=]{24})"/.exec(one.body)?.[1] ?? 'none';
     expect(one.headers['cache-control']).toBe('no-store');
@@ -40,24 +40,24 @@ describe('the files of the console', () => {
     expect(other.body).not.toContain(nonce);
   });
 
-  test.each(['/', '/returns/new', '/assets/a.js'])('clickjacking: nobody frames %s', async (path) => {
+  test.each(['/', '/returns/new', '/assets/a.js'])('clickjacking: %s cannot be framed', async (path) => {
     expect((await ask(path)).headers['content-security-policy']).toContain("frame-ancestors 'none'");
   });
 
-  test('assets are kept for good, and compressed for whoever can read that', async () => {
+  test('assets are cached indefinitely, and compressed for clients that accept it', async () => {
     const plain = await ask('/assets/a.js');
     expect(plain).toMatchObject({ body: 'let a = 1;', headers: { 'cache-control': 'public, max-age=31536000, immutable' } });
-    // Or the worker that keeps them could fetch none.
+    // Without `connect-src 'self'`, the service worker that caches the assets could not fetch them.
     expect(plain.headers['content-security-policy']).toContain("connect-src 'self'");
     const compressed = await ask('/assets/a.js', { 'accept-encoding': 'gzip, br' });
     expect(compressed.headers).toMatchObject({ 'content-encoding': 'br', vary: 'accept-encoding' });
   });
 
-  test.each(['/assets/b.js', '/api/nothing', '/auth', '/metrics'])('%s is no page', async (path) => {
+  test.each(['/assets/b.js', '/api/nothing', '/auth', '/metrics'])('%s does not serve the console page', async (path) => {
     expect((await ask(path)).body).not.toContain('script');
   });
 
-  test.each(['/.sources', '/assets/../.sources', '/assets/%2e%2e/.sources'])('%s gives away nothing', async (path) => {
+  test.each(['/.sources', '/assets/../.sources', '/assets/%2e%2e/.sources'])('%s does not expose a hidden file', async (path) => {
     expect((await ask(path)).body).not.toContain('nobody');
   });
 });

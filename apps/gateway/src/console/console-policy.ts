@@ -1,6 +1,6 @@
 /**
- * Scripts only from here, styles from here or with the number of this very page (the component library writes a few style
- * elements), calls only to here. Text that somebody typed can therefore never run in another's browser.
+ * Allows scripts and requests only for this origin, so user-entered text can never run in another user's browser. Styles must come from
+ * this origin or carry this page's nonce, because the component library writes a few style elements.
  */
 export const consolePolicy = (nonce: string): string =>
   [
@@ -17,5 +17,8 @@ export const consolePolicy = (nonce: string): string =>
     "form-action 'none'",
   ].join('; ');
 
-/** For the console's files: the worker that keeps them for moments without a network fetches under the policy it was sent with. */
+/**
+ * The policy for the console's files. The service worker, which caches them for offline use, fetches under the policy that it was served
+ * with.
+ */
 export const FILES_POLICY = "default-src 'none'; connect-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'";

@@ -1,6 +1,6 @@
 import { ApiProperty } from '@nestjs/swagger';
 
-/** What the command that started the services knows. Under Compose and Kubernetes, both states are `unknown`. */
+/** Set-up information from the command that started the services. Under Compose and Kubernetes, both states are `unknown`. */
 export class InstallationView {
   /** `missing`: mail is only saved in the data folder. */
   @ApiProperty({ enum: ['set', 'missing', 'unknown'] }) mailServer!: 'set' | 'missing' | 'unknown';

@@ -3,13 +3,13 @@ import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows } from '@safeguard/identity';
 import { InstallationView } from './installation.dto.js';
 import { InstallationService } from './installation.service.js';
-import { MeshHealth } from './mesh-health.service.js';
-import type { ServiceHealth } from './mesh-health.service.js';
+import { SystemHealthService } from './system-health.service.js';
+import type { ServiceHealth } from './system-health.service.js';
 
 @Controller('api/health')
 export class MeshHealthController {
   constructor(
-    private readonly health: MeshHealth,
+    private readonly health: SystemHealthService,
     private readonly installation: InstallationService,
   ) {}
 
@@ -21,7 +21,7 @@ export class MeshHealthController {
     return this.installation.read();
   }
 
-  /** Whether each service is ready, and which of its parts is not. */
+  /** Reports whether each service is ready, and which of its components are not ready. */
   @Get()
   @Allows('health.read')
   @ApiOkResponse({

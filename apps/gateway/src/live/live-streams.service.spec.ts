@@ -1,4 +1,4 @@
-import { accountMark, AlertRaised, messageOf, ReturnStatusChanged } from '@safeguard/contracts';
+import { accountPseudonym, AlertRaised, messageOf, ReturnStatusChanged } from '@safeguard/contracts';
 import { Module } from '@nestjs/common';
 import type { NestFastifyApplication } from '@nestjs/platform-fastify';
 import { MESSAGING_SQL, MessagingModule, Outbox } from '@safeguard/messaging';
@@ -17,7 +17,7 @@ import type { SessionStore } from '../../test/session-store.js';
 import { GatewayConfig } from '../gateway.config.js';
 import { gatewayOptions } from '../gateway.service-options.js';
 
-/** Reads a stream as it comes. */
+/** Collects a stream's text as it arrives. */
 class Watcher {
   text = '';
   ended = false;
@@ -71,7 +71,9 @@ describe('live streams', () => {
     });
   const status = (authority: string, lawyer?: DemoUserName): ReturnStatusChanged =>
     messageOf<ReturnStatusChanged>(ReturnStatusChanged, {
-      ...(lawyer && { invited: [{ role: 'representative', account: accountMark({ userId: `${issuer.issuers[0]!.issuer}|${lawyer}` }) }] }),
+      ...(lawyer && {
+        invited: [{ role: 'representative', account: accountPseudonym({ userId: `${issuer.issuers[0]!.issuer}|${lawyer}` }) }],
+      }),
       caseRef: newId(),
       revision: 1,
       version: 7,
@@ -114,7 +116,7 @@ describe('live streams', () => {
       await publish(alert('monitor'));
       return first.kinds.includes('alert.raised');
     });
-    // None of these is left for who comes later, also not one that is sent anew.
+    // Waits until all these alerts have been delivered, including repeats, so that later watchers receive none of them.
     await until(async () => (await publisher.get(DataSource).query<unknown[]>('SELECT FROM outbox LIMIT 1')).length === 0);
     const last = alert('monitor');
     await publish(last);
@@ -127,7 +129,7 @@ describe('live streams', () => {
     await Promise.all([vhost.remove(), database.drop(), sessions.remove(), issuer.close()]);
   });
 
-  test('an event of an unknown version or shape is told to nobody, and the next one is', async () => {
+  test('drops an event of an unknown version or shape, and delivers the next one', async () => {
     const [watcher, probe] = await Promise.all([watch('olga.officer'), Probe.open(vhost.url)]);
     const next = alert('officer');
     await probe.sendEvent(alert('officer'), { headers: { 'cloudEvents:dataschema': 'urn:safeguard:message:alert.raised:99' } });
@@ -138,23 +140,23 @@ describe('live streams', () => {
     expect(watcher.kinds).toEqual(['resync', 'alert.raised']);
   });
 
-  test('everybody hears what is for them and nothing else', async () => {
+  test('each user receives only the events meant for them', async () => {
     const [north, south, monitor, partner] = await Promise.all(
       (['olga.officer', 'oskar.officer', 'mona.monitor', 'carla.coordinator'] as const).map((user) => watch(user)),
     );
-    const marker = alert('officer'); // for all officers: whatever was before it has been told by then
+    const marker = alert('officer'); // This goes to all officers, so every earlier event has been delivered when it arrives.
     const last = alert('partner-coordinator');
     await publish(alert('officer', 'authority-north'), status('authority-north'), alert('monitor'), marker, last);
     await until(() => north?.text.includes(marker.alertId) && south?.text.includes(marker.alertId) && partner?.text.includes(last.alertId));
     await until(() => monitor?.kinds.includes('return.status-changed') && monitor.kinds.includes('alert.raised'));
-    const told = (watcher?: Watcher) => [...(watcher?.kinds ?? [])].filter((kind) => kind !== 'resync').sort();
-    expect(told(north)).toEqual(['alert.raised', 'alert.raised', 'return.status-changed']);
-    expect(told(south)).toEqual(['alert.raised']);
-    expect(told(monitor)).toEqual(['alert.raised', 'return.status-changed']);
-    expect(told(partner)).toEqual(['alert.raised']);
+    const receivedKinds = (watcher?: Watcher) => [...(watcher?.kinds ?? [])].filter((kind) => kind !== 'resync').sort();
+    expect(receivedKinds(north)).toEqual(['alert.raised', 'alert.raised', 'return.status-changed']);
+    expect(receivedKinds(south)).toEqual(['alert.raised']);
+    expect(receivedKinds(monitor)).toEqual(['alert.raised', 'return.status-changed']);
+    expect(receivedKinds(partner)).toEqual(['alert.raised']);
   });
 
-  test('a lawyer hears that a case changed they were let into, and of no other', async () => {
+  test('a lawyer is notified only of changes to cases that they were invited to', async () => {
     const lawyer = await watch('rita.representative');
     const [others, own] = [status('authority-north'), status('authority-north', 'rita.representative')];
     await publish(others, own);
@@ -162,7 +164,7 @@ describe('live streams', () => {
     expect(lawyer.text).not.toContain(others.caseRef);
   });
 
-  test('an event says kind, case and version, and nothing of the judgement', async () => {
+  test('an event carries only its kind, case and version, and nothing of the review', async () => {
     const watcher = await watch('olga.officer');
     const change = status('authority-north');
     await publish(change);
@@ -172,7 +174,7 @@ describe('live streams', () => {
     expect(watcher.text).not.toContain('SG-03');
   });
 
-  test('begins with resync, whatever the client saw last, and is kept open by heartbeats', async () => {
+  test('a stream begins with a resync event regardless of the client’s last event id, and heartbeats keep it open', async () => {
     const watcher = await watch('olga.officer', { 'last-event-id': 'x'.repeat(500) });
     expect(watcher.response.headers).toMatchObject({
       'content-type': 'text/event-stream; charset=utf-8',
@@ -183,7 +185,7 @@ describe('live streams', () => {
     await until(() => watcher.text.split('event: heartbeat\ndata: {"kind":"heartbeat","live":true,"seconds":1}').length > 2);
   });
 
-  test('whoever comes back is told what they missed, of what is for them; too late, that they are to fetch', async () => {
+  test('a reconnecting client gets its missed events, or a resync if it is too late', async () => {
     const first = await watch('olga.officer');
     const known = alert('officer');
     await publish(known);
@@ -203,13 +205,13 @@ describe('live streams', () => {
     expect(late.text).toContain('{"kind":"resync","reason":"window-exceeded"}');
   });
 
-  test('a stream ends with the token that opened it', async () => {
+  test('a stream ends when the token that opened it expires', async () => {
     const watcher = await watch('olga.officer', { authorization: `Bearer ${await issuer.forgedToken('olga.officer', { expiresIn: 2 })}` });
     await until(() => watcher.ended);
     expect(watcher.response.complete).toBe(true);
   });
 
-  test('many watch at once', async () => {
+  test('many clients can watch at once', async () => {
     const users = ['olga.officer', 'omar.officer', 'sonja.senior', 'oskar.officer'] as const;
     const many = await Promise.all(Array.from({ length: 100 }, (_, index) => watch(users[index % users.length] ?? 'olga.officer')));
     const message = alert('officer');
@@ -218,7 +220,7 @@ describe('live streams', () => {
     for (const watcher of many) watcher.response.destroy();
   });
 
-  test('one caller may not take all the room', async () => {
+  test('limits the number of streams per caller', async () => {
     const own = await Promise.all(Array.from({ length: 40 }, () => watch('milan.monitor')));
     const refused = await open('milan.monitor');
     expect({ status: refused.statusCode, type: refused.headers['content-type'] }).toMatchObject({
@@ -234,7 +236,7 @@ describe('live streams', () => {
     });
   });
 
-  test('a stop ends streams at once, so that it need not wait for them', async () => {
+  test('a shutdown ends streams at once instead of waiting for them', async () => {
     const watcher = await watch('olga.officer');
     await gateway.close();
     await until(() => watcher.ended);

@@ -10,19 +10,19 @@ import type { GatewayConfig } from '../gateway.config.js';
 import { heartbeatFrame, liveEvent, RESUMED_FRAME, RESYNC_FRAME, RETRY_FRAME, WINDOW_EXCEEDED_FRAME } from './live-event.service.js';
 import { RecentEvents } from './recent-events.js';
 
-/** A client that reads slower than this is let go: it comes back, and is told to fetch again. */
+/** A client with more unsent data than this is disconnected. It reconnects and is told to fetch again. */
 const MAX_UNSENT_BYTES = 65_536;
-/** Whoever missed more than this fetches the list with less effort. */
-const MOST_MISSED = 500;
-/** A stream ends with its token, and then at the latest; clients come back by themselves. */
+/** A client that missed more events than this is better off fetching the list again. */
+const MAX_MISSED = 500;
+/** A stream ends when its token expires, or after this long at the latest. Clients reconnect automatically. */
 const MAX_LIFE_MS = 600_000;
 
-/** Who watches, of which event they last heard, if of any, and for how long their token still serves. */
+/** A watching caller, with the last event that they received and the remaining lifetime of their token. */
 export type Watcher = Caller & { readonly lastEventId?: string | undefined; readonly tokenLeftMs?: number };
 
 interface Stream {
   readonly caller: Caller;
-  /** Hash of the session behind it, in base64url; none for a bearer token. */
+  /** The hash of the stream's session, in base64url. Undefined for a bearer token. */
   readonly session: string | undefined;
   readonly response: ServerResponse;
   readonly end: NodeJS.Timeout;
@@ -32,7 +32,7 @@ const openStreams =
   (metrics.getSingleMetric('gateway_live_streams') as Gauge | undefined) ??
   new Gauge({ name: 'gateway_live_streams', help: 'Live streams that are open.', registers: [metrics] });
 
-/** The browsers that are watching, each with a bounded buffer. */
+/** Manages the open live streams, each with a bounded buffer. */
 @Injectable()
 export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, BeforeApplicationShutdown {
   private readonly logger = new Logger('LiveStreams');
@@ -49,10 +49,10 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, Bef
   onApplicationBootstrap(): void {
     this.feed.listen({
       message: (message) => {
-        this.tell(message);
+        this.broadcast(message);
       },
       live: () => {
-        this.recent.forget();
+        this.recent.clear();
         this.writeAll(RESYNC_FRAME);
       },
     });
@@ -60,18 +60,20 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, Bef
       if (!this.isStopping) this.logger.error({ err: error }, 'the broker refuses the live feed');
     });
     this.heartbeat = setInterval(() => {
-      this.writeAll(this.beat());
+      this.writeAll(this.currentHeartbeat());
     }, this.config.GATEWAY_HEARTBEAT_SECONDS * 1_000);
   }
 
-  /** Throws before anything is written: 503 when full or stopping, 429 when one caller holds too many. */
+  /**
+   * Opens a stream. Before writing anything, it throws 503 if the gateway is full or stopping, and 429 if the caller has too many streams.
+   */
   open(
     caller: Watcher,
     response: ServerResponse,
     headers: Readonly<Record<string, number | string | string[] | undefined>>,
     session?: string,
   ): void {
-    // Who left while their token was checked is not heard leaving again.
+    // A client that disconnected during the token check emits no further `close` event.
     if (response.destroyed) return;
     this.refuseTooMany(caller);
     response.writeHead(200, {
@@ -99,16 +101,16 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, Bef
     response.on('error', () => {
       this.drop(stream);
     });
-    this.write(stream, RETRY_FRAME + this.beginning(caller) + this.beat());
+    this.write(stream, RETRY_FRAME + this.openingFrames(caller) + this.currentHeartbeat());
   }
 
-  /** The sessions that are listening. */
+  /** Returns the sessions that have an open stream. */
   sessions(): string[] {
     return [...new Set([...this.streams].flatMap(({ session }) => (session === undefined ? [] : [session])))];
   }
 
-  /** Ends what these sessions listen to. */
-  endOf(sessions: Iterable<string>): void {
+  /** Ends the streams of these sessions. */
+  endForSessions(sessions: Iterable<string>): void {
     const ended = new Set(sessions);
     for (const stream of this.streams) if (stream.session !== undefined && ended.has(stream.session)) this.drop(stream);
   }
@@ -118,15 +120,15 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, Bef
     for (const stream of this.streams) if (await isRevoked(stream.caller)) this.drop(stream);
   }
 
-  /** What somebody who comes back may have missed. Where that cannot be told they are to fetch everything, as at the first time. */
-  private beginning(watcher: Watcher): string {
+  /** Returns the events that a reconnecting client may have missed. If those are unknown, tells the client to fetch everything. */
+  private openingFrames(watcher: Watcher): string {
     if (watcher.lastEventId === undefined) return RESYNC_FRAME;
-    const missed = this.recent.since(watcher.lastEventId)?.filter((event) => event.mayHear(watcher));
-    if (missed === undefined || missed.length > MOST_MISSED) return WINDOW_EXCEEDED_FRAME;
+    const missed = this.recent.since(watcher.lastEventId)?.filter((event) => event.isVisibleTo(watcher));
+    if (missed === undefined || missed.length > MAX_MISSED) return WINDOW_EXCEEDED_FRAME;
     return missed.map((event) => event.frame).join('') + RESUMED_FRAME;
   }
 
-  private beat(): string {
+  private currentHeartbeat(): string {
     return heartbeatFrame(this.feed.isLive, this.config.GATEWAY_HEARTBEAT_SECONDS);
   }
 
@@ -142,11 +144,11 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, Bef
     }
   }
 
-  private tell(message: LiveMessage): void {
+  private broadcast(message: LiveMessage): void {
     const event = liveEvent(message);
     if (event === null) return;
-    this.recent.keep(message.id, event);
-    for (const stream of this.streams) if (event.mayHear(stream.caller)) this.write(stream, event.frame);
+    this.recent.add(message.id, event);
+    for (const stream of this.streams) if (event.isVisibleTo(stream.caller)) this.write(stream, event.frame);
   }
 
   private writeAll(frame: string): void {
@@ -169,7 +171,7 @@ export class LiveStreams implements OnApplicationBootstrap, OnModuleDestroy, Bef
     stream.response.end();
   }
 
-  /** Before the server stops: it waits for every open answer, and these have no end of their own. */
+  /** Ends all streams before the server stops, because the server waits for open responses and streams never end by themselves. */
   onModuleDestroy(): void {
     this.isStopping = true;
     clearInterval(this.heartbeat);

@@ -9,15 +9,15 @@ import { LiveStreams } from './live-streams.service.js';
 
 @Controller('api/alerts/stream')
 export class LiveController {
-  // Real time, as for tokens.
+  // Uses real time, because token expiry is in real time.
   private readonly clock = new SystemClock();
 
   constructor(private readonly streams: LiveStreams) {}
 
   /**
-   * Says that something changed that the caller may see; what it is, the client fetches. Begins with `resync`:
-   * fetch everything. Whoever comes back with `Last-Event-ID` within two minutes gets what they missed, then `resumed`; later,
-   * or when it is not known whether anything is missing, `resync` with the reason `window-exceeded`.
+   * Streams notices of changes that the caller may see, and the client fetches the details. A stream begins with `resync`, which means to
+   * fetch everything. A client that reconnects with `Last-Event-ID` within two minutes gets its missed events, then `resumed`. Otherwise it
+   * gets `resync` with the reason `window-exceeded`.
    */
   @Get()
   @Allows('alert.read')
@@ -33,7 +33,7 @@ export class LiveController {
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): void {
-    // The guard has verified it.
+    // The guard has already verified the token.
     const { exp = 0 } = decodeJwt(bearerToken(request.headers.authorization));
     const tokenLeftMs = Math.max(0, exp * 1_000 - this.clock.now().getTime());
     this.streams.open({ ...caller, lastEventId, tokenLeftMs }, reply.raw, reply.getHeaders(), request.sessionHash);

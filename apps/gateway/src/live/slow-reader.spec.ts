@@ -5,8 +5,8 @@ import { PassThrough } from 'node:stream';
 import { GatewayConfig } from '../gateway.config.js';
 import { LiveStreams } from './live-streams.service.js';
 
-/** A feed whose resyncs are sent by hand; it connects to nothing. */
-class FeedByHand extends LiveFeed {
+/** A feed that connects to nothing, and whose resyncs the test triggers. */
+class ManualFeed extends LiveFeed {
   resync: () => void = () => undefined;
   constructor() {
     super({ service: 'test', url: 'amqp://127.0.0.1:1', messages: [] });
@@ -24,8 +24,8 @@ class FeedByHand extends LiveFeed {
 
 const client = (): PassThrough => Object.assign(new PassThrough(), { writeHead: () => undefined });
 
-test('who reads too slowly is let go and holds nobody else up', () => {
-  const feed = new FeedByHand();
+test('a slow reader is disconnected without delaying others', () => {
+  const feed = new ManualFeed();
   const streams = new LiveStreams(feed, new GatewayConfig());
   streams.onApplicationBootstrap();
   const caller: Caller = { issuer: 'i', userId: 'i|a', organisation: 'authority-north', roles: ['officer'], name: 'a' };
@@ -44,8 +44,8 @@ test('who reads too slowly is let go and holds nobody else up', () => {
   expect(read).toBeGreaterThan(0);
 });
 
-test('who left while their token was checked takes no place', async () => {
-  const streams = new LiveStreams(new FeedByHand(), new GatewayConfig());
+test('a client that disconnects during the token check occupies no stream', async () => {
+  const streams = new LiveStreams(new ManualFeed(), new GatewayConfig());
   const caller: Caller = { issuer: 'i', userId: 'i|a', organisation: 'authority-north', roles: ['officer'], name: 'a' };
   const gone = client().destroy();
   await new Promise((resolve) => gone.on('close', resolve));
@@ -55,8 +55,8 @@ test('who left while their token was checked takes no place', async () => {
   expect(listening).toEqual([]);
 });
 
-test('a gateway that hears nothing from the broker says so', () => {
-  const streams = new LiveStreams(new FeedByHand(), new GatewayConfig());
+test('the heartbeat reports when the gateway has no connection to the broker', () => {
+  const streams = new LiveStreams(new ManualFeed(), new GatewayConfig());
   const reading = client();
   streams.open({ issuer: 'i', userId: 'i|a', organisation: 'authority-north', roles: ['officer'], name: 'a' }, reading as never, {});
   streams.onModuleDestroy();

@@ -2,7 +2,7 @@ import { PAGE_STYLE } from '@safeguard/pages';
 import { styleSource } from '@safeguard/platform';
 import type { FastifyReply } from 'fastify';
 
-/** No script, no address elsewhere, no frame. */
+/** Forbids scripts, external resources and framing. */
 export const PAGE_POLICY = `default-src 'none'; style-src '${styleSource(PAGE_STYLE)}'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'`;
 
 export function showPage(reply: FastifyReply, status: number, page: string): void {

@@ -1,6 +1,6 @@
 /**
- * What a service learns of a request. A list of what passes, not of what is stripped: nothing a client invents
- * (`X-Forwarded-For`, `X-User`, `Connection: …`) reaches a service by being forgotten here.
+ * The request headers that are forwarded. This is an allowlist, so no header that a client invents (`X-Forwarded-For`, `X-User`,
+ * `Connection: …`) reaches a service by oversight.
  */
 const REQUEST_HEADERS = [
   'accept',
@@ -14,7 +14,7 @@ const REQUEST_HEADERS = [
   'if-none-match',
 ] as const;
 
-/** What a client learns of an answer, besides what the gateway itself says. */
+/** The response headers that are forwarded, in addition to the gateway's own. */
 const RESPONSE_HEADERS = [
   'allow',
   'cache-control',
@@ -44,7 +44,7 @@ function pick(headers: Received, names: readonly string[]): Headers {
   return picked;
 }
 
-/** `own`: what the gateway itself says about the request. */
+/** Selects the headers to forward. `own` holds those that the gateway adds. */
 export function forwardedRequestHeaders(headers: Received, own: Received, hasBody: boolean): Headers {
   const forwarded = { ...pick(headers, REQUEST_HEADERS), ...pick(own, Object.keys(own)) };
   const length = headers['content-length'];

@@ -14,18 +14,21 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { Readable } from 'node:stream';
 import type { AnsweringService } from '@safeguard/contracts';
 import type { Dispatcher } from 'undici';
-import { Door } from '../door/door.service.js';
-import { signedPagePolicy } from '../door/security-headers.js';
-import { readerOf } from '../page/gateway-page.js';
+import { AdmissionService } from '../admission/admission.service.js';
+import { signedPagePolicy } from '../page/security-headers.js';
+import { localeOf, personLocaleOf } from '../page/gateway-page.js';
 import { showPage } from '../page/show-page.service.js';
-import { compressed } from './compressed.js';
 import { DiscreetProxy } from './discreet-proxy.service.js';
 import { forwardedRequestHeaders, forwardedResponseHeaders } from './forwarded-headers.js';
-import { brokenLinkPage, laterPage, tooLargePage, withoutMarks } from './letter-links.js';
+import { laterPage, tooLargePage } from './letter-links.js';
+import { wrongAddressPage } from './neutral-pages.js';
+import { isHtml, isMistypedPublicAddress } from './public-addresses.js';
 import { BODY_LIMIT, METHODS, ROUTES } from './routes.js';
 import type { ProxyRoute } from './routes.js';
 import { readIfSmall } from './small-body.js';
-import { BODY_TIMEOUT_MS, STRANGERS, Upstreams } from './upstreams.client.js';
+import { BODY_TIMEOUT_MS, ANONYMOUS, Upstreams } from './upstreams.client.js';
+
+const JSON_TYPE = /^application\/(?:\w+\+)?json\b/;
 
 declare module 'fastify' {
   interface FastifyContextConfig {
@@ -37,22 +40,23 @@ declare module 'fastify' {
   }
 }
 
-/** No escapes, no dot segments, no doubled slashes: gateway and service cannot read one path in two ways. */
+/** Forbids escapes, dot segments and doubled slashes, so that the gateway and a service cannot interpret a path differently. */
 const PLAIN_PATH = /^(?:\/(?!\.{1,2}(?:\/|$))[A-Za-z0-9._~:@!$'()*+,=-]+)+\/?$/;
 
-/** Passes requests on to the services. Answers and large bodies stream through; nothing is parsed. */
+/** Forwards requests to the services. Responses and large bodies are streamed, and nothing is parsed. */
 @Injectable()
 export class Proxy {
   private readonly logger = new Logger('Proxy');
 
   constructor(
     private readonly upstreams: Upstreams,
-    private readonly door: Door,
+    private readonly admission: AdmissionService,
     private readonly discreet: DiscreetProxy,
   ) {}
 
   register(fastify: FastifyInstance): void {
     passBodiesOn(fastify);
+    explainMistypedAddresses(fastify);
     for (const route of ROUTES) {
       if (route.discreet !== undefined) {
         this.discreet.register(fastify, route);
@@ -67,9 +71,10 @@ export class Proxy {
           ...(route.isOpen === true ? { errorHandler: answerVisitor } : {}),
           onRequest: async (request, reply) => {
             refuseAmbiguousPath(request);
-            // A stranger who hangs up frees a seat, and could so keep any number of requests waiting.
+            // Anonymous bodies are not read ahead. A client frees its slot by disconnecting, so reading ahead would let it queue any number
+            // of requests.
             if (route.isOpen !== true) request.smallBody = readIfSmall(request.raw, request.headers['content-length']);
-            await (route.isOpen === true ? this.door.seat(request, reply) : this.door.admit(request));
+            await (route.isOpen === true ? this.admission.admitAnonymousToService(request, reply) : this.admission.admit(request));
           },
           handler: (request, reply) => this.forward(route, request, reply),
         });
@@ -81,7 +86,7 @@ export class Proxy {
     const body = request.body instanceof Readable ? await (request.smallBody ?? request.body) : undefined;
     if (body === null) throw new Problem('unreadable-body', 400, 'The body ended before it was complete.');
     const answer = await this.ask(route.to, request, {
-      path: route.isOpen === true ? withoutMarks(request.url) : request.url,
+      path: request.url,
       method: request.method,
       headers: forwardedRequestHeaders(
         request.headers,
@@ -95,28 +100,33 @@ export class Proxy {
       await answer.body.dump();
       throw new Problem('service-unavailable', 503, 'A service is temporarily failing. Try again later.', { service: route.to });
     }
-    const style = styleDirective(answer.headers[PAGE_STYLE_HEADER]);
-    const policy = route.contentPolicy ?? (route.isOpen === true ? signedPagePolicy(style) : undefined);
+    if (route.isOpen === true && answer.statusCode === 404 && isHtml(request.headers.accept) && !isHtml(answer.headers['content-type'])) {
+      await answer.body.dump();
+      throw new Problem('not-found', 404, 'This page does not exist.');
+    }
+    const style = answer.headers[PAGE_STYLE_HEADER];
+    const isPage = route.isOpen === true || style !== undefined;
+    const policy = route.contentPolicy ?? (isPage ? signedPagePolicy(styleDirective(style)) : undefined);
     if (policy !== undefined) reply.header('content-security-policy', policy);
-    const { headers, body: sent } = compressed(
-      { headers: forwardedResponseHeaders(answer.headers), body: answer.body },
-      request.headers['accept-encoding'],
-    );
     endWhenUnread(reply);
-    return reply.code(answer.statusCode).headers(headers).send(sent);
+    reply.code(answer.statusCode).headers(forwardedResponseHeaders(answer.headers));
+    // Only JSON is compressed. It holds no session secrets, so its compressed length cannot leak any.
+    if (!JSON_TYPE.test(String(answer.headers['content-type']))) return reply.send(answer.body);
+    reply.compress(answer.body);
+    return reply;
   }
 
   private async ask(
     service: AnsweringService,
-    asker: FastifyRequest,
+    incoming: FastifyRequest,
     options: Dispatcher.RequestOptions,
   ): Promise<Dispatcher.ResponseData> {
-    const { socket, caller } = asker;
+    const { socket, caller } = incoming;
     try {
       return await this.upstreams.request(
         service,
         options,
-        caller?.organisation ?? STRANGERS,
+        caller?.organisation ?? ANONYMOUS,
         options.method === 'GET' ? socket : undefined,
       );
     } catch (error) {
@@ -128,15 +138,18 @@ export class Proxy {
   }
 }
 
-/** The service's connection has no time limit while it waits for the reader: it would be held, with its file, for as long as she stays. */
+/**
+ * Ends a response that the client stops reading. The connection to the service has no timeout meanwhile, so the connection and the file
+ * being sent would be held indefinitely.
+ */
 function endWhenUnread({ raw }: FastifyReply): void {
   const { socket } = raw;
   socket?.setTimeout(BODY_TIMEOUT_MS);
-  // Before Node sets its own limit, or hands the connection to a request that may take longer.
+  // Clears this timeout before Node sets its own timeout or reuses the connection for a request that may take longer.
   raw.prependOnceListener('finish', () => socket?.setTimeout(0));
 }
 
-/** The gateway parses no body: it counts one whose length nobody declared, and passes it on. */
+/** Passes bodies on without parsing them. A body without a declared length is counted against the limit. */
 function passBodiesOn(fastify: FastifyInstance): void {
   fastify.removeAllContentTypeParsers();
   fastify.addContentTypeParser('*', (request, payload, done) => {
@@ -152,26 +165,36 @@ function passBodiesOn(fastify: FastifyInstance): void {
   });
 }
 
+/** Shows an explanation for mistyped URLs, which match either no route or only the console's catch-all route. */
+function explainMistypedAddresses(fastify: FastifyInstance): void {
+  fastify.addHook('onRequest', (request, reply, done) => {
+    const hasNoRoute = request.is404 || request.routeOptions.url === '/*';
+    if (hasNoRoute && isMistypedPublicAddress(request.url, request.headers.accept))
+      showPage(reply, 404, wrongAddressPage(personLocaleOf(request)));
+    else done();
+  });
+}
+
 function refuseAmbiguousPath(request: FastifyRequest): void {
   const [path = ''] = (request.raw.url ?? '').split('?', 1);
   if (!PLAIN_PATH.test(path)) throw new Problem('not-found', 404, 'This resource does not exist, or you do not have access to it.');
 }
 
-/** Whoever follows the link of a letter reads a sentence where it leads nowhere, or not now; every other refusal is a problem as always. */
+/** Shows a readable page for a letter's link that is broken or unavailable. Every other refusal is a normal problem response. */
 function answerVisitor(error: unknown, request: FastifyRequest, reply: FastifyReply): void {
   const { status, headers } = problemOf(error);
   const { documentBytes, limitBytes = BODY_LIMIT } = request.routeOptions.config;
   const pages: Readonly<Record<number, typeof laterPage>> = {
-    404: brokenLinkPage,
-    413: (reader) => tooLargePage(reader, documentBytes ?? limitBytes),
+    404: wrongAddressPage,
+    413: (locale) => tooLargePage(locale, documentBytes ?? limitBytes),
     429: laterPage,
   };
   const page = status >= 500 ? laterPage : pages[status];
-  if (page === undefined || !/\btext\/html\b/.test(request.headers.accept ?? '')) throw error;
-  showPage(reply.headers(headers), status, page(readerOf(request)));
+  if (page === undefined || !isHtml(request.headers.accept)) throw error;
+  showPage(reply.headers(headers), status, page(localeOf(request)));
 }
 
-/** 503 when the service was not reached and nothing can have happened; 504 when it may have. */
+/** Gives 503 if the service was not reached, so nothing can have happened. Gives 504 if the request may have had an effect. */
 function problemOfUpstream(error: unknown, service: AnsweringService): Problem {
   const { code } = error as { readonly code?: unknown };
   const wasNotReached = code === 'UND_ERR_CONNECT_TIMEOUT' || code === 'ECONNREFUSED' || code === 'ENOTFOUND' || code === 'EAI_AGAIN';

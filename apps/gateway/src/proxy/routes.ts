@@ -1,40 +1,40 @@
 import type { AnsweringService } from '@safeguard/contracts';
-import { DOCUMENT_POLICY } from '../door/security-headers.js';
+import { DOCUMENT_POLICY } from '../page/security-headers.js';
 
 export const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'] as const;
 
 export interface ProxyRoute {
-  /** As the router writes it; everything below belongs to it too unless `exact`. */
+  /** The path in the router's notation. It includes all subpaths unless `exact` is set. */
   readonly path: string;
   readonly to: AnsweringService;
   readonly exact?: true;
-  /** Without sign-in: the service answers for what it shows. */
+  /** The route needs no sign-in, and the service is responsible for access control. */
   readonly isOpen?: true;
-  /** The person's page (`DiscreetProxy`), with or without the limits by address. */
-  readonly discreet?: 'limited' | 'unlimited';
-  /** The same as the service's, so that a 413 names the limit that really applies. */
+  /** Marks a page served by `DiscreetProxy`. Of these pages, only a complaint without a card is rate-limited per IP address. */
+  readonly discreet?: 'card' | 'complaint' | 'gate';
+  /** Must equal the service's limit, so that a 413 names the limit that really applies. */
   readonly limitBytes?: number;
-  /** Of the document in a form, where the form as a whole may be larger. */
+  /** The limit for the document in a form, if the whole form may be larger. */
   readonly documentBytes?: number;
-  /** What a browser may do with the answers, where that is neither nothing nor a page behind a signed link. */
+  /** The content security policy for the responses, if it differs from both the default policy and the policy for signed pages. */
   readonly contentPolicy?: string;
-  /** How long the service may think, where that is more than for others. */
+  /** The service's response timeout, if it is longer than the default. */
   readonly answerWithinMs?: number;
 }
 
 const MEGABYTE = 1_048_576;
-/** A register of a whole authority; read as a stream by its service. */
+/** Limits for large files, such as a whole authority's register, which the service reads as a stream. */
 const FILE = { limitBytes: 64 * MEGABYTE, answerWithinMs: 600_000 };
 const DOCUMENT = { ...FILE, limitBytes: 32 * MEGABYTE };
 const PACKAGE = { limitBytes: 256 * 1_024 };
 const PERSON_PAGE = { to: 'intake', exact: true, isOpen: true, limitBytes: 256 * 1_024 } as const;
 export const BODY_LIMIT = MEGABYTE;
 
-/** Things that several services have, below a name of the service. */
+/** Builds the routes for a resource that several services have, each below the service's name. */
 const shared = (thing: string): ProxyRoute[] =>
   (['intake', 'country-risk', 'reintegration-partner', 'notification'] as const).map((to) => ({ path: `/api/${thing}/${to}`, to }));
 
-/** The public door, whole: what is not here does not exist outside. A longer path wins over a shorter one. */
+/** All public routes to the services. Anything not listed is not exposed. A longer path wins over a shorter one. */
 export const ROUTES: readonly ProxyRoute[] = [
   { path: '/api/returns', to: 'intake' },
   { path: '/api/returns/imports', to: 'intake', ...FILE },
@@ -48,12 +48,14 @@ export const ROUTES: readonly ProxyRoute[] = [
     ...DOCUMENT,
   },
   { path: '/api/returns/:caseRef/arrival', to: 'reintegration-partner', exact: true },
+  { path: '/api/returns/:caseRef/arrival/retraction', to: 'reintegration-partner', exact: true },
   { path: '/api/returns/:caseRef/concern', to: 'reintegration-partner', exact: true },
   { path: '/api/evidence-links', to: 'intake', isOpen: true, ...FILE, documentBytes: DOCUMENT.limitBytes },
   { path: '/api/authority-contacts', to: 'intake' },
+  { path: '/api/decision-texts', to: 'intake' },
   { path: '/api/complaints', to: 'intake' },
-  { path: '/api/info', discreet: 'unlimited', ...PERSON_PAGE },
-  { path: '/api/info/complaint', discreet: 'limited', ...PERSON_PAGE },
+  { path: '/api/info', discreet: 'card', ...PERSON_PAGE },
+  { path: '/api/info/complaint', discreet: 'complaint', ...PERSON_PAGE },
   { path: '/api/document-calls', to: 'intake' },
   { path: '/api/document-samples', to: 'intake' },
   { path: '/api/missions', to: 'intake' },
@@ -63,10 +65,11 @@ export const ROUTES: readonly ProxyRoute[] = [
   { path: '/api/objections', to: 'intake' },
   { path: '/api/suspensions', to: 'intake' },
   { path: '/api/accounts/links', to: 'intake' },
+  { path: '/api/accounts/names', to: 'intake' },
   { path: '/api/persons', to: 'intake' },
   { path: '/api/parties', to: 'intake' },
   { path: '/api/journeys', to: 'intake' },
-  { path: '/api/gate', to: 'intake', isOpen: true },
+  { path: '/api/gate', to: 'intake', isOpen: true, discreet: 'gate', limitBytes: 65_536 },
   { path: '/api/jobs', to: 'intake' },
   { path: '/api/erasures', to: 'intake' },
   { path: '/api/identity-accesses', to: 'intake' },
@@ -88,6 +91,9 @@ export const ROUTES: readonly ProxyRoute[] = [
   { path: '/api/country-events', to: 'country-risk' },
   { path: '/api/readiness', to: 'country-risk' },
   { path: '/api/country-feeds', to: 'country-risk' },
+  { path: '/api/country-reports', to: 'country-risk', exact: true, ...DOCUMENT },
+  { path: '/api/country-reports/:reportId', to: 'country-risk' },
+  { path: '/api/country-reports/passages', to: 'country-risk' },
   { path: '/api/indicator-imports', to: 'country-risk', ...FILE },
   { path: '/api/publishers', to: 'country-risk', answerWithinMs: 60_000 },
   { path: '/api/publishers/uploads', to: 'country-risk', ...FILE, limitBytes: 20 * MEGABYTE },

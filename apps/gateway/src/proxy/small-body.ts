@@ -1,17 +1,17 @@
 import type { Readable } from 'node:stream';
 
-/** So much Node reads of a connection at once, and holds, unasked. */
-const MOST_BYTES = 65_536;
+/** The largest body that is read ahead. Node reads and buffers this much of a connection anyway. */
+const MAX_BYTES = 65_536;
 
 /**
- * Node throws away what was not read when a client leaves, also a stop that came whole and only waited here. So a small body is read at
- * once: null if it breaks off. Undefined for every other, which stays a stream.
+ * Reads a small body at once, or yields null if it is cut off. Returns undefined for larger bodies, which remain streams. Node discards
+ * unread data when a client disconnects, so a complete stop request waiting in the gateway could otherwise be lost.
  */
 export function readIfSmall(request: Readable, declared: string | undefined): Promise<Buffer | null> | undefined {
   const length = Number(declared ?? Infinity);
-  if (length > MOST_BYTES || request.destroyed) return undefined;
+  if (length > MAX_BYTES || request.destroyed) return undefined;
   return new Promise((resolve) => {
-    // Not a list of pieces: sent byte by byte, that would take a hundred times as much.
+    // Uses one buffer, because a list of chunks would take a hundred times the memory for a body sent byte by byte.
     const body = Buffer.allocUnsafe(length);
     let filled = 0;
     request.on('data', (piece: Buffer) => (filled += piece.copy(body, filled)));

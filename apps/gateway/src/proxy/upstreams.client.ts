@@ -6,7 +6,7 @@ import type { Socket } from 'node:net';
 import { Pool } from 'undici';
 import type { Dispatcher } from 'undici';
 import type { GatewayConfig } from '../gateway.config.js';
-import { WaitingLine } from './waiting-line.js';
+import { ConnectionQueue } from './connection-queue.js';
 
 const URLS = {
   intake: 'INTAKE_URL',
@@ -16,28 +16,28 @@ const URLS = {
   issuer: 'ISSUER_API_URL',
 } as const satisfies Record<AnsweringService, keyof GatewayConfig>;
 
-/** Who asks, where that is no organisation; no id of one is written so. */
-export const STRANGERS = '(strangers)';
+/** The pool keys for callers that are not an organisation. No organisation id has this form. */
+export const ANONYMOUS = '(strangers)';
 const GATEWAY = '(gateway)';
 
 const CONNECT_TIMEOUT_MS = 2_000;
-/** An answer that began must go on: this long between two pieces of it. */
+/** The longest pause between two chunks of a response. */
 export const BODY_TIMEOUT_MS = 60_000;
 
 interface Connections {
   readonly pool: Pool;
-  readonly line: WaitingLine;
+  readonly line: ConnectionQueue;
 }
 
 const notSent = (service: AnsweringService): Problem =>
   new Problem('service-unavailable', 503, 'A service is overloaded, and nothing was changed. Try again later.', { service });
 
-/** Connections to the services, kept open. */
+/** Holds the persistent connections to the services. */
 @Injectable()
 export class Upstreams implements OnApplicationShutdown {
   /**
-   * Each organisation has connections of its own, and so have strangers: a body that a guest never finishes, or an answer that she never
-   * reads, must keep no officer from stopping a return.
+   * Each organisation has its own connection pool, and anonymous callers share another. An external user's unfinished body or unread
+   * response must not keep an officer from stopping a return.
    */
   private readonly pools = new Map<string, Connections>();
   private readonly origins: ReadonlyMap<AnsweringService, string>;
@@ -60,20 +60,23 @@ export class Upstreams implements OnApplicationShutdown {
     return [...this.origins.keys()];
   }
 
-  /** 503 where no connection comes free in time. `reader`: once that is closed, what still waits is not sent. */
+  /**
+   * Sends a request to a service. Throws 503 if no connection is free in time. The request is not sent if `clientSocket` closes while it
+   * waits.
+   */
   async request(
     service: AnsweringService,
     options: Dispatcher.RequestOptions,
-    asker = GATEWAY,
-    reader?: Socket,
+    poolKey = GATEWAY,
+    clientSocket?: Socket,
   ): Promise<Dispatcher.ResponseData> {
     const origin = this.origins.get(service);
     if (origin === undefined) throw new Problem('not-found', 404, 'This installation has no such service.');
-    const name = `${service} ${asker}`;
+    const name = `${service} ${poolKey}`;
     const { pool, line } = this.pools.get(name) ?? this.open(name, origin);
     if (!(await line.enter())) throw notSent(service);
     try {
-      if (reader?.destroyed === true) throw notSent(service);
+      if (clientSocket?.destroyed === true) throw notSent(service);
       return await pool.request(options);
     } finally {
       line.leave();
@@ -82,12 +85,12 @@ export class Upstreams implements OnApplicationShutdown {
 
   private open(name: string, origin: string): Connections {
     const { connections, headersTimeout } = this.options;
-    const opened = { pool: new Pool(origin, this.options), line: new WaitingLine(connections, headersTimeout) };
+    const opened = { pool: new Pool(origin, this.options), line: new ConnectionQueue(connections, headersTimeout) };
     this.pools.set(name, opened);
     return opened;
   }
 
-  /** The server has stopped and answered what it had in hand; what is still open here belongs to nobody. */
+  /** The server has stopped and finished its requests, so any connection that is still open can be destroyed. */
   async onApplicationShutdown(): Promise<void> {
     await Promise.all([...this.pools.values()].map(({ pool }) => pool.destroy()));
   }

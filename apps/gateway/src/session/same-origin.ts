@@ -1,8 +1,8 @@
 type Headers = Readonly<Record<string, string | string[] | undefined>>;
 
 /**
- * Whether a browser says that this request was made by a page of ours. Browsers send `Origin` with every unsafe request, and
- * pages cannot forge it or `Sec-Fetch-Site`; when neither is there, nothing says so.
+ * Returns whether the browser reports that the request came from one of our pages. Browsers send `Origin` with every unsafe request, and
+ * pages cannot forge it or `Sec-Fetch-Site`. If both are absent, the result is false.
  */
 export function isFromOwnPage(headers: Headers, publicOrigin: string): boolean {
   const { origin, 'sec-fetch-site': site } = headers;

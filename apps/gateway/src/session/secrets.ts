@@ -2,13 +2,13 @@ import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypt
 
 const SECRET = /^[A-Za-z0-9_-]{43}$/;
 
-/** What a browser holds: 256 random bits that mean nothing. */
+/** Creates the secret that a browser holds, which is 256 random bits. */
 export const newSecret = (): string => randomBytes(32).toString('base64url');
 
-/** What we keep of it. */
+/** Hashes a secret. Only the hash is stored. */
 export const hashOf = (secret: string): Buffer => createHash('sha256').update(secret).digest();
 
-/** Comes from the session's secret, so no other session's token is right, and whoever reads the database cannot make one. */
+/** Derives the CSRF token from the session's secret, so that it is valid for no other session and cannot be computed from the database. */
 export const csrfTokenOf = (secret: string): string => createHmac('sha256', secret).update('csrf').digest('base64url');
 
 export function isSame(one: string, other: string): boolean {
@@ -18,12 +18,12 @@ export function isSame(one: string, other: string): boolean {
 export interface CookieJar {
   readonly session: string;
   readonly signIn: string;
-  /** Id of the issuer of the last sign-in: of a session that is over nothing else is left. */
+  /** The cookie that holds the id of the issuer used for the last sign-in. It is the only thing kept after a session ends. */
   readonly issuer: string;
   readonly attributes: string;
 }
 
-/** Over https a cookie is Secure and bound to exactly this host (`__Host-`); plain http is for loopback. */
+/** Over https, cookies are Secure and bound to exactly this host (`__Host-`). Plain http is meant for loopback. */
 export function cookieNames(publicUrl: string): CookieJar {
   const isSecure = new URL(publicUrl).protocol === 'https:';
   const prefix = isSecure ? '__Host-' : '';
@@ -35,7 +35,7 @@ export function cookieNames(publicUrl: string): CookieJar {
   };
 }
 
-/** None when it is not there, or two of them claim the name. */
+/** Returns a cookie's value, or undefined if it is absent or occurs twice. */
 export function cookieIn(header: string | undefined, name: string): string | undefined {
   const values = (header ?? '').split(';').flatMap((pair) => {
     const [key = '', ...value] = pair.trim().split('=');
@@ -44,7 +44,7 @@ export function cookieIn(header: string | undefined, name: string): string | und
   return values.length === 1 ? values[0] : undefined;
 }
 
-/** The secret in a cookie; none when it is not one of ours. */
+/** Returns the secret in a cookie, or undefined if it does not have our format. */
 export function secretIn(header: string | undefined, name: string): string | undefined {
   const value = cookieIn(header, name);
   return value !== undefined && SECRET.test(value) ? value : undefined;

@@ -1,7 +1,7 @@
 import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 
-/** Database time is not used: what counts is the service's clock. */
+/** A stored session. Its times come from the service's clock, not the database's. */
 export interface SessionRow {
   readonly userId: string;
   readonly issuer: string;
@@ -17,7 +17,7 @@ export interface NewSession extends SessionRow {
   readonly startedAt: Date;
 }
 
-/** A session counts while neither limit has passed. */
+/** A session is valid while neither limit has passed. */
 export interface Limits {
   readonly now: Date;
   readonly seenAfter: Date;
@@ -33,8 +33,8 @@ export async function findSession(tx: Tx, hash: Buffer, { now, seenAfter }: Limi
   return rows[0];
 }
 
-/** Of these sessions, those that still count. */
-export async function livingSessions(tx: Tx, hashes: readonly Buffer[], { now, seenAfter }: Limits): Promise<Buffer[]> {
+/** Filters the given session hashes to the sessions that are still valid. */
+export async function activeSessions(tx: Tx, hashes: readonly Buffer[], { now, seenAfter }: Limits): Promise<Buffer[]> {
   const rows = await tx.query<{ hash: Buffer }[]>(
     `SELECT session_hash AS hash FROM session WHERE session_hash = ANY($1) AND ends_at > $2 AND last_seen_at > $3`,
     [hashes, now, seenAfter],
@@ -60,13 +60,16 @@ export async function insertSession(tx: Tx, row: NewSession): Promise<void> {
   );
 }
 
-/** One after the other, so that no sign-in that is being finished slips past a sign-out. `name`: of an account, or of an issuer's session. */
+/**
+ * Serialises sign-ins with sign-outs, so that a sign-in in progress cannot escape a sign-out. `name` identifies an account or an issuer's
+ * session.
+ */
 export async function lockSignIns(tx: Tx, name: string): Promise<void> {
   await lockName(tx, name);
 }
 
-/** When this person signed out everywhere, the last time. */
-export async function keepSignOut(tx: Tx, userId: string, at: Date): Promise<void> {
+/** Stores the latest time at which the user signed out everywhere. */
+export async function storeSignOut(tx: Tx, userId: string, at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO sign_out (user_id, signed_out_at) VALUES ($1, $2)
      ON CONFLICT (user_id) DO UPDATE SET signed_out_at = greatest(sign_out.signed_out_at, excluded.signed_out_at)`,
@@ -74,7 +77,10 @@ export async function keepSignOut(tx: Tx, userId: string, at: Date): Promise<voi
   );
 }
 
-/** Issuers count whole seconds: a proof within the second of the sign-out counts as earlier. */
+/**
+ * Returns whether the user has signed out since authenticating. Issuers count whole seconds, so an authentication in the same second as the
+ * sign-out counts as earlier.
+ */
 export async function isSignedOutSince(tx: Tx, userId: string, provedAt: number): Promise<boolean> {
   const rows = await tx.query<object[]>('SELECT FROM sign_out WHERE user_id = $1 AND signed_out_at >= to_timestamp($2)', [
     userId,
@@ -83,7 +89,7 @@ export async function isSignedOutSince(tx: Tx, userId: string, provedAt: number)
   return rows.length > 0;
 }
 
-export async function keepLogout(tx: Tx, nameHash: Buffer, at: Date): Promise<void> {
+export async function storeLogout(tx: Tx, nameHash: Buffer, at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO issuer_logout (name_hash, heard_at) VALUES ($1, $2)
      ON CONFLICT (name_hash) DO UPDATE SET heard_at = greatest(issuer_logout.heard_at, excluded.heard_at)`,
@@ -104,7 +110,7 @@ export async function touchSession(tx: Tx, hash: Buffer, now: Date): Promise<voi
   await tx.query('UPDATE session SET last_seen_at = $2 WHERE session_hash = $1 AND last_seen_at < $2', [hash, now]);
 }
 
-/** True for one asker: who renews this token, until the lease is over. Refresh tokens serve once, so two must not try. */
+/** Leases the right to renew this token to one caller. Refresh tokens are single-use, so two callers must not both try. */
 export async function claimRefresh(tx: Tx, hash: Buffer, seen: Date, now: Date, until: Date): Promise<boolean> {
   const [rows] = await tx.query<[object[], number]>(
     `UPDATE session SET refreshing_until = $4
@@ -126,7 +132,7 @@ export async function releaseRefresh(tx: Tx, hash: Buffer): Promise<void> {
   await tx.query('UPDATE session SET refreshing_until = NULL WHERE session_hash = $1', [hash]);
 }
 
-/** A session that ended, and whose it was. */
+/** An ended session with its user. */
 export interface EndedSession {
   readonly hash: Buffer;
   readonly userId: string;
@@ -147,7 +153,7 @@ export const deleteSessionsOfUser = (tx: Tx, userId: string): Promise<EndedSessi
 export const deleteSessionsOfIssuer = (tx: Tx, issuer: string, issuerSession: string): Promise<EndedSession[]> =>
   deleteSessions(tx, 'issuer = $1 AND issuer_session = $2', [issuer, issuerSession]);
 
-/** One portion of the sessions that are over. */
+/** Deletes one batch of expired sessions. */
 export const purgeSessions = (tx: Tx, { now, seenAfter }: Limits, portion: number): Promise<EndedSession[]> =>
   deleteSessions(
     tx,

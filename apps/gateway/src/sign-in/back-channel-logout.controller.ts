@@ -4,7 +4,7 @@ import { Public } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
 import type { FastifyRequest } from 'fastify';
 import { Readable } from 'node:stream';
-import { SignInIssuers } from './issuers.client.js';
+import { SignInIssuers } from '../session/issuers.client.js';
 import { logoutRefused, LogoutTokens } from './logout-token.client.js';
 import { SignOut } from './sign-out.service.js';
 
@@ -18,7 +18,7 @@ export class BackChannelLogoutController {
     private readonly signOut: SignOut,
   ) {}
 
-  /** An issuer says that somebody signed out there; its signature is what proves it. */
+  /** Ends sessions when an issuer reports a sign-out. The logout token's signature authenticates the request. */
   @Post(':issuer')
   @HttpCode(200)
   @Public()

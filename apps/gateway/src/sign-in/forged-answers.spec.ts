@@ -6,16 +6,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import pg from 'pg';
 import { HostileIssuer } from '../../test/hostile-issuer.js';
-import type { Lie } from '../../test/hostile-issuer.js';
+import type { TokenForgery } from '../../test/hostile-issuer.js';
 import { SignInWorld } from '../../test/sign-in-world.js';
 import { Sessions } from '../session/session.service.js';
-import { clientAuthentication } from './client-authentication.client.js';
+import { clientAuthentication } from '../session/client-authentication.client.js';
 import { SignIn } from './sign-in.service.js';
 
 const AN_HOUR_AGO = Math.floor(Date.now() / 1_000) - 3_600;
 const A_WHILE_AGO = AN_HOUR_AGO + 2_400;
 
-describe('answers of an issuer that are not what they should be', () => {
+describe('invalid responses from an issuer', () => {
   let world: SignInWorld;
   let hostile: HostileIssuer;
   let entra: HostileIssuer;
@@ -48,13 +48,14 @@ describe('answers of an issuer that are not what they should be', () => {
   });
   beforeEach(() => {
     hostile.kid = 'own';
-    hostile.away = [];
+    hostile.unavailablePaths = [];
     hostile.refreshToken = undefined;
     hostile.refusal = undefined;
-    hostile.lie = {};
+    hostile.forgery = {};
+    hostile.lifeSeconds = 600;
   });
 
-  /** Goes to the issuer, which sends the browser back at once. */
+  /** Starts a sign-in and simulates the issuer's immediate redirect back. */
   const comeBack = async (
     browser: Browser,
     path = '/auth/sign-in?issuer=hostile',
@@ -72,14 +73,14 @@ describe('answers of an issuer that are not what they should be', () => {
   const typeOf = async (response: Response): Promise<string> =>
     `${String(response.status)} ${String(((await response.json()) as { type?: string }).type)}`;
 
-  test('a client secret that was changed counts from the next sign-in', async () => {
+  test('a changed client secret is used from the next sign-in', async () => {
     await comeBack(new Browser());
     await writeFile(clientSecretFile, 'second');
     await comeBack(new Browser());
     expect(hostile.clientSecret).toBe('second');
   });
 
-  test('an honest answer begins a session', async () => {
+  test('a valid response starts a session', async () => {
     const browser = new Browser();
     expect((await comeBack(browser)).status).toBe(303);
     expect(await world.me(browser)).toMatchObject({ organisation: 'authority-north', issuer: 'hostile' });
@@ -89,13 +90,13 @@ describe('answers of an issuer that are not what they should be', () => {
     ['the same object', 'o-1', 'o-1', 303],
     ['another object', 'o-1', 'o-2', 403],
     ['no object', undefined, undefined, 403],
-  ])('where the subject differs for each application, as at Entra ID, two tokens that name %s', async (_, oid, ofAccess, status) => {
-    entra.lie = { id: { sub: 'for-the-client', oid }, access: { sub: 'for-the-api', oid: ofAccess } };
+  ])('where the subject differs per application, as at Entra ID, handles two tokens that name %s', async (_, oid, ofAccess, status) => {
+    entra.forgery = { id: { sub: 'for-the-client', oid }, access: { sub: 'for-the-api', oid: ofAccess } };
     expect((await comeBack(new Browser(), '/auth/sign-in?issuer=entra')).status).toBe(status);
   });
 
   test('with a certificate, the client assertion is as Entra ID documents it', async () => {
-    entra.lie = { id: { oid: 'o-1' }, access: { oid: 'o-1' } };
+    entra.forgery = { id: { oid: 'o-1' }, access: { oid: 'o-1' } };
     expect((await comeBack(new Browser(), '/auth/sign-in?issuer=entra')).status).toBe(303);
     const { publicKey, fingerprint256 } = new X509Certificate(cert);
     const { protectedHeader, payload } = await jwtVerify(entra.clientAssertion ?? '', publicKey, { requiredClaims: ['jti', 'nbf', 'exp'] });
@@ -104,7 +105,7 @@ describe('answers of an issuer that are not what they should be', () => {
     expect(payload).toMatchObject({ aud: `${entra.address}/token`, iss: 'safeguard-gateway', sub: 'safeguard-gateway' });
   });
 
-  test('a certificate without its own key is refused by the name of its setting', async () => {
+  test('a certificate file without the matching private key is rejected, and the error names the setting', async () => {
     const file = `${clientCertificateFile}.wrong`;
     for (const content of [cert, `${testCertificate('other.test').cert}${key}`]) {
       await writeFile(file, content);
@@ -125,7 +126,7 @@ describe('answers of an issuer that are not what they should be', () => {
     ]);
   });
 
-  const LIES: readonly (readonly [string, Lie])[] = [
+  const FORGERIES: readonly (readonly [string, TokenForgery])[] = [
     ['an id token of another issuer', { id: { iss: 'http://127.0.0.1:1' } }],
     ['an id token for another client', { id: { aud: 'somebody-else' } }],
     ['an id token for several clients, ours not the one it was made for', { id: { aud: ['safeguard-gateway', 'x'], azp: 'x' } }],
@@ -145,27 +146,27 @@ describe('answers of an issuer that are not what they should be', () => {
     ['an access token of a machine', { access: { machine: true } }],
     ['an access token that ended', { access: { exp: AN_HOUR_AGO } }],
   ];
-  test.each(LIES)('%s begins none', async (_, lie) => {
-    hostile.lie = lie;
+  test.each(FORGERIES)('%s starts no session', async (_, forgery) => {
+    hostile.forgery = forgery;
     const browser = new Browser();
     expect(await typeOf(await comeBack(browser))).toBe('403 /problems/sign-in-refused');
     expect(browser.received.join()).not.toContain('safeguard-session=');
   });
 
-  test('an answer that names another issuer (RFC 9207) begins none', async () => {
+  test('a response that names another issuer (RFC 9207) starts no session', async () => {
     const response = await comeBack(new Browser(), undefined, { iss: world.issuers[0]?.issuer ?? '' });
     expect(await typeOf(response)).toBe('403 /problems/sign-in-refused');
   });
 
-  test('an issuer that turns its person away begins none', async () => {
+  test('a denial by the issuer starts no session', async () => {
     const response = await comeBack(new Browser(), undefined, { error: 'access_denied' });
     expect(await response.json()).toMatchObject({ status: 403, reason: 'not-confirmed' });
   });
 
-  test('step-up: who signed in twenty minutes ago decides nothing until the issuer says that they did so now', async () => {
+  test('step-up: a user who signed in twenty minutes ago cannot decide until the issuer confirms a new authentication', async () => {
     const stale = { id: { auth_time: A_WHILE_AGO }, access: { auth_time: A_WHILE_AGO } };
     const browser = new Browser();
-    hostile.lie = stale;
+    hostile.forgery = stale;
     expect((await comeBack(browser)).status).toBe(303);
     const decide = async (): Promise<Response> => {
       const { csrfToken } = await world.me(browser);
@@ -175,23 +176,23 @@ describe('answers of an issuer that are not what they should be', () => {
     const refused = await decide();
     expect(refused.headers.get('www-authenticate')).toMatch(/error="insufficient_user_authentication".*max_age="900"/);
     expect(await refused.json()).toMatchObject({ type: '/problems/insufficient-user-authentication', status: 401, maxAgeSeconds: 900 });
-    // The session goes on: it is only not enough for this.
+    // The session is still valid. Its authentication is too old only for this action.
     expect((await browser.open(`${world.address}/api/returns`)).status).toBe(200);
 
     expect(await typeOf(await comeBack(browser, '/auth/step-up'))).toBe('403 /problems/sign-in-refused');
-    hostile.lie = { access: { auth_time: AN_HOUR_AGO } };
+    hostile.forgery = { access: { auth_time: AN_HOUR_AGO } };
     expect(await typeOf(await comeBack(browser, '/auth/step-up'))).toBe('403 /problems/sign-in-refused');
     expect((await decide()).status).toBe(401);
 
-    hostile.lie = {};
+    hostile.forgery = {};
     expect((await comeBack(browser, '/auth/step-up')).status).toBe(303);
     expect((await decide()).status).toBe(200);
   });
 
-  test('after signing out everywhere a new proof is asked for, and none that is stronger than any sign-in; when it was is always asked', async () => {
+  test('signing out everywhere requires a new authentication of ordinary strength, and every sign-in asks for auth_time', async () => {
     const browser = new Browser();
     const omar = { sub: 'omar' };
-    hostile.lie = { id: omar, access: omar };
+    hostile.forgery = { id: omar, access: omar };
     await comeBack(browser);
     const askedBy = (response: Response) => Object.fromEntries(new URL(response.headers.get('location') ?? '').searchParams);
     expect(askedBy(await browser.open(`${world.address}/auth/step-up`))).toMatchObject({
@@ -201,10 +202,10 @@ describe('answers of an issuer that are not what they should be', () => {
     });
     const { csrfToken: csrf } = await world.me(browser);
     expect((await world.post({ browser, csrf }, '/auth/sign-out-everywhere')).status).toBe(200);
-    hostile.lie = { id: { ...omar, auth_time: A_WHILE_AGO }, access: omar };
-    const anew = askedBy(await comeBack(browser));
-    expect(anew).toMatchObject({ prompt: 'login', max_age: '900' });
-    expect(anew).not.toHaveProperty('acr_values');
+    hostile.forgery = { id: { ...omar, auth_time: A_WHILE_AGO }, access: omar };
+    const repeatedRequest = askedBy(await comeBack(browser));
+    expect(repeatedRequest).toMatchObject({ prompt: 'login', max_age: '900' });
+    expect(repeatedRequest).not.toHaveProperty('acr_values');
     const ordinary = askedBy(await browser.open(`${world.address}/auth/sign-in?issuer=hostile`));
     expect(ordinary).toMatchObject({ max_age: '1800' });
     expect(ordinary).not.toHaveProperty('prompt');
@@ -213,23 +214,23 @@ describe('answers of an issuer that are not what they should be', () => {
   test.each([
     ['as old as a session that timed out', AN_HOUR_AGO + 1_800],
     ['of no known time', undefined],
-  ])('a proof %s begins none: a new one is asked for, once', async (_, provedAt) => {
+  ])('an authentication %s starts no session, and a new one is requested once', async (_, provedAt) => {
     const old = { id: { auth_time: provedAt }, access: { auth_time: provedAt } };
     const browser = new Browser();
-    const askedAnew = async (answer: Lie): Promise<Response> => {
-      hostile.lie = old;
+    const askedAgain = async (answer: TokenForgery): Promise<Response> => {
+      hostile.forgery = old;
       const asked = new URL((await comeBack(browser)).headers.get('location') ?? '', world.address).searchParams;
       expect(asked.get('prompt')).toBe('login');
       hostile.nonce = asked.get('nonce') ?? '';
-      hostile.lie = answer;
+      hostile.forgery = answer;
       return browser.open(`${world.address}/auth/callback/hostile?code=c&state=${asked.get('state') ?? ''}`);
     };
-    expect(await (await askedAnew(old)).json()).toMatchObject({ status: 403, reason: 'not-proved-now' });
+    expect(await (await askedAgain(old)).json()).toMatchObject({ status: 403, reason: 'not-proved-now' });
     expect(browser.received.join()).not.toContain('safeguard-session=');
-    expect((await askedAnew({})).status).toBe(303);
+    expect((await askedAgain({})).status).toBe(303);
   });
 
-  test('without a refresh token a session ends with its token', async () => {
+  test('a session without a refresh token ends when its access token expires', async () => {
     const browser = new Browser();
     await comeBack(browser);
     world.clock.advance({ minutes: 9 });
@@ -238,7 +239,7 @@ describe('answers of an issuer that are not what they should be', () => {
     expect(await typeOf(await browser.open(`${world.address}/api/returns`))).toBe('401 /problems/session-ended');
   });
 
-  const logOut = async (claims: object, header?: object, signature?: Lie['signature']): Promise<number> => {
+  const logOut = async (claims: object, header?: object, signature?: TokenForgery['signature']): Promise<number> => {
     const events = { 'http://schemas.openid.net/event/backchannel-logout': {} };
     const honest = { iss: hostile.address, aud: 'safeguard-gateway', sub: 'olga', jti: 'j', iat: Math.floor(Date.now() / 1_000), events };
     const body = new URLSearchParams({ logout_token: await hostile.sign({ ...honest, ...claims }, signature, header) });
@@ -268,12 +269,12 @@ describe('answers of an issuer that are not what they should be', () => {
   });
 
   test.each([
-    ['her account', 302, {}],
-    ['her session', 302, { sid: 'hers' }],
+    ['the account', 302, {}],
+    ['the session', 302, { sid: 'hers' }],
     ['another account', 303, { sub: 'sara' }],
     ['another session', 303, { sid: 'other' }],
-  ])('a sign-in that a logout of %s overtakes is answered %i, and the next one serves', async (_, status, ended) => {
-    hostile.lie = { id: { sid: 'hers' } };
+  ])('a sign-in during which a logout of %s arrives is answered with %i, and the next one succeeds', async (_, status, ended) => {
+    hostile.forgery = { id: { sid: 'hers' } };
     const browser = new Browser();
     const finish = (sent: Response): Promise<Response> => {
       const asked = new URL(sent.headers.get('location') ?? '').searchParams;
@@ -289,12 +290,12 @@ describe('answers of an issuer that are not what they should be', () => {
   });
 
   test.each([
-    ['her account', {}],
-    ['her session', { sid: 'hers' }],
-  ])('a logout of %s waits for a session that is just being written, and ends it', async (_, ended) => {
-    hostile.lie = { id: { sid: 'hers' } };
+    ['the account', {}],
+    ['the session', { sid: 'hers' }],
+  ])('a logout of %s waits for a session that is being written, and ends it', async (_, ended) => {
+    hostile.forgery = { id: { sid: 'hers' } };
     const [browser, holder] = [new Browser(), await outside.connect()];
-    await comeBack(new Browser()); // so that the logout has something to record too, and waits in any case
+    await comeBack(new Browser()); // This gives the logout something to audit too, so that it waits in any case.
     await holder.query('BEGIN; LOCK TABLE audit_entry IN SHARE MODE');
     const signingIn = comeBack(browser);
     await untilWaitingForLock(outside);
@@ -304,7 +305,7 @@ describe('answers of an issuer that are not what they should be', () => {
     expect([(await signingIn).status, await loggingOut, await statusOf(browser)]).toEqual([303, 200, 401]);
   });
 
-  test('a logout is kept for an hour', async () => {
+  test('an issuer’s logout record is kept for an hour', async () => {
     await outside.query(`DELETE FROM issuer_logout;
       INSERT INTO issuer_logout VALUES ('older', now() - interval '61 minutes'), ('newer', now() - interval '55 minutes')`);
     await world.gateway.get(Sessions).purge();
@@ -315,37 +316,61 @@ describe('answers of an issuer that are not what they should be', () => {
     ['is refused', 'another', {}],
     ['is for another person', 'r', { sub: 'sara' }],
     ['gives a token that services refuse', 'r', { organisation: 'authority-south' }],
-  ])('a renewal that %s ends the session for good, though its token still serves', async (_, refreshToken, access) => {
+  ])('a renewal that %s ends the session permanently, although its token is still valid', async (_, refreshToken, access) => {
     hostile.refreshToken = 'r';
     const browser = new Browser();
     await comeBack(browser);
     const copy = new Browser();
     for (const cookie of browser.cookies(world.address)) copy.cookies(world.address).set(...cookie);
     world.clock.advance({ minutes: 9 });
-    hostile.away = ['/token'];
+    hostile.unavailablePaths = ['/token'];
     expect(await statusOf(copy)).toBe(200);
-    Object.assign(hostile, { away: [], refreshToken, lie: { access } });
+    Object.assign(hostile, { unavailablePaths: [], refreshToken, forgery: { access } });
     expect(await statusOf(browser)).toBe(401);
-    Object.assign(hostile, { refreshToken: 'r', lie: {} });
+    Object.assign(hostile, { refreshToken: 'r', forgery: {} });
     expect(await statusOf(copy)).toBe(401);
   });
 
-  test('a logout counts though the issuer’s clock is ahead, or its key is new', async () => {
-    const tell = (aheadSeconds: number): Promise<number> => logOut({ iat: Math.floor(Date.now() / 1_000) + aheadSeconds });
-    expect([await tell(30), await tell(600)]).toEqual([200, 400]);
+  test.each([
+    ['invalid_grant', 401],
+    ['interaction_required', 401],
+    ['consent_required', 401],
+    ['temporarily_unavailable', 503],
+  ])('a token of 90 minutes is renewed every ten, and the answer %s gives %i', async (error, status) => {
+    Object.assign(hostile, { refreshToken: 'r', lifeSeconds: 5_400 });
+    const browser = new Browser();
+    await comeBack(browser);
+    world.clock.advance({ minutes: 10 });
+    expect([await statusOf(browser), hostile.refreshToken]).toEqual([200, 'r+']);
+    world.clock.advance({ minutes: 10 });
+    hostile.refusal = { error, error_description: 'AADSTS50076: invented' };
+    expect(await statusOf(browser)).toBe(status);
+  });
+
+  test('a token that cannot be renewed is used for its whole life', async () => {
+    hostile.lifeSeconds = 5_400;
+    const browser = new Browser();
+    await comeBack(browser);
+    world.clock.advance({ minutes: 20 });
+    expect(await statusOf(browser)).toBe(200);
+  });
+
+  test('a logout is accepted although the issuer’s clock is ahead or its key is new', async () => {
+    const sendLogout = (aheadSeconds: number): Promise<number> => logOut({ iat: Math.floor(Date.now() / 1_000) + aheadSeconds });
+    expect([await sendLogout(30), await sendLogout(600)]).toEqual([200, 400]);
     hostile.kid = 'next';
-    expect(await tell(0)).toBe(200);
+    expect(await sendLogout(0)).toBe(200);
   });
 
   test.each([
     ['takes no token back', 0],
     ['has outlived our session', 31],
-  ])('who signs out is sent to sign out at an issuer that %s', async (_, minutes) => {
+  ])('a user who signs out is sent to sign out at an issuer that %s', async (_, minutes) => {
     hostile.refreshToken = 'r';
     const browser = new Browser();
     await comeBack(browser);
     const session = { browser, csrf: (await world.me(browser)).csrfToken };
-    hostile.away = ['/revoke'];
+    hostile.unavailablePaths = ['/revoke'];
     world.clock.advance({ minutes });
     expect((await world.post({ browser, csrf: 'x' }, '/auth/sign-out')).status).toBe(403);
     const response = await world.post(session, '/auth/sign-out');
@@ -354,15 +379,15 @@ describe('answers of an issuer that are not what they should be', () => {
     expect((await world.post(session, '/auth/sign-out')).status).toBe(401);
   });
 
-  test('a session outlasts a renewal whose new key is out of reach, though a refresh token serves once', async () => {
+  test('a session survives a renewal whose new signing key cannot be fetched, although refresh tokens are single-use', async () => {
     hostile.refreshToken = 'r';
     const browser = new Browser();
     await comeBack(browser);
     world.clock.advance({ minutes: 11 });
     hostile.kid = 'next';
-    hostile.away = ['/jwks'];
+    hostile.unavailablePaths = ['/jwks'];
     expect(await statusOf(browser)).toBe(503);
-    hostile.away = [];
+    hostile.unavailablePaths = [];
     expect(await statusOf(browser)).toBe(200);
   });
 });

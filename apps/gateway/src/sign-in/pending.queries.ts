@@ -9,7 +9,7 @@ export async function insertPending(tx: Tx, row: { state: Buffer; browser: Buffe
   ]);
 }
 
-/** Once: whoever comes second with this state finds nothing. */
+/** Takes a pending sign-in exactly once. A second request with this state finds nothing. */
 export async function takePending(tx: Tx, state: Buffer, browser: Buffer, now: Date): Promise<string | undefined> {
   const [rows] = await tx.query<[{ sealed: string }[], number]>(
     'DELETE FROM sign_in WHERE state_hash = $1 AND browser_hash = $2 AND expires_at > $3 RETURNING sealed',

@@ -1,8 +1,8 @@
 const MAX_LENGTH = 500;
 
 /**
- * Where somebody goes after sign-in: a path of ours, never an address elsewhere. What browsers read as another host
- * (`//host`, `/\host`, control characters that they drop) is none. Null for anything else.
+ * Validates where a user goes after sign-in, which must be a path on this site. Returns null for anything else, including what browsers
+ * read as another host (`//host`, `/\host`, or control characters that they drop).
  */
 export function returnPath(value: unknown): string | null {
   if (value === undefined) return '/';
@@ -10,7 +10,7 @@ export function returnPath(value: unknown): string | null {
   const ours = new URL('http://gateway.invalid');
   try {
     const { origin, pathname, search, hash } = new URL(value, ours);
-    // Dot segments may leave two slashes in front.
+    // Resolving dot segments may leave two leading slashes.
     return origin === ours.origin && !pathname.startsWith('//') ? `${pathname}${search}${hash}` : null;
   } catch {
     return null;

@@ -4,30 +4,32 @@ import type { Role } from '@safeguard/contracts';
 
 /** Who is signed in with a session, and for how long. */
 export class SignedInDto {
-  /** `issuer|subject`, by which others give this account access to a file. */
+  /** `issuer|subject`, which other users need to give this account access to a case. */
   @ApiProperty() userId!: string;
   @ApiProperty() name!: string;
   @ApiProperty() organisation!: string;
-  /** What people call organisations, by their ids; others are called by these. */
+  /** Display names of organisations by id. Unlisted organisations are shown by their id. */
   @ApiProperty({ type: 'object', additionalProperties: { type: 'string' } }) organisationNames!: Readonly<Record<string, string>>;
+  /** The language in which the user's organisation works, if one is set. */
+  @ApiProperty({ type: String, nullable: true, example: 'de' }) organisationLanguage!: string | null;
   @ApiProperty({ enum: ROLES, isArray: true }) roles!: readonly Role[];
-  /** Id of the issuer at which they signed in. */
+  /** The id of the issuer at which the user signed in. */
   @ApiProperty() issuer!: string;
-  /** To be sent as `X-CSRF-Token` with every write of this session. */
+  /** Send this as `X-CSRF-Token` with every write of this session. */
   @ApiProperty() csrfToken!: string;
-  /** For what a browser keeps of this person until it can be sent, in base64: the first seals, all open. */
+  /** Base64 keys for the user's unsent data that the browser stores. The first encrypts, and all decrypt. */
   @ApiProperty({ type: [String] }) keepingKeys!: readonly string[];
-  /** By which a browser knows what it keeps of this person, also when no key opens it any more. */
+  /** Identifies this user's stored data in the browser, even when no key decrypts it any more. */
   @ApiProperty() keepingMark!: string;
-  /** Seconds until the session ends if nothing is done. */
+  /** Seconds until the session ends without activity. */
   @ApiProperty() idleSeconds!: number;
   /** Seconds until the session ends in any case. */
   @ApiProperty() absoluteSeconds!: number;
-  /** Seconds for which what asks for a recent sign-in is still possible; 0: `/auth/step-up` first. */
+  /** Seconds for which actions that need a recent sign-in remain possible. At 0, call `/auth/step-up` first. */
   @ApiProperty() freshSeconds!: number;
 }
 
 export class SignedOutDto {
-  /** Where the issuer's own session can be ended too. */
+  /** The address at which the issuer's own session can be ended too. */
   @ApiPropertyOptional() endSession?: string;
 }

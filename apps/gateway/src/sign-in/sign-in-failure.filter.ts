@@ -2,19 +2,19 @@ import { Catch } from '@nestjs/common';
 import { ProblemFilter } from '@safeguard/platform';
 import type { Problem } from '@safeguard/platform';
 import type { FastifyReply } from 'fastify';
-import type { Failure } from '../page/catalogue.js';
-import { readerOf } from '../page/gateway-page.js';
+import type { Failure } from '../page/catalogues.js';
+import { localeOf } from '../page/gateway-page.js';
 import { showPage } from '../page/show-page.service.js';
 import { failurePage } from './sign-in-pages.js';
-import { isSignInRefusal } from './sign-in-refusal.js';
+import { isSignInRefusal } from '../page/sign-in-refusal.js';
 
-/** Whoever signs in reads a page, in their language, where a program reads the problem. */
+/** Shows sign-in failures to browsers as a page in their language. Other clients get the problem response. */
 @Catch()
 export class SignInFailureFilter extends ProblemFilter {
   protected override answer(reply: FastifyReply, problem: Problem): void {
     const { request } = reply;
     if (!/\btext\/html\b/.test(request.headers.accept ?? '')) super.answer(reply, problem);
-    else showPage(reply.headers(problem.headers), problem.status, failurePage(readerOf(request), failureOf(problem)));
+    else showPage(reply.headers(problem.headers), problem.status, failurePage(localeOf(request), failureOf(problem)));
   }
 }
 

@@ -1,25 +1,25 @@
 import { Controller, Get, Param, Query, Req, Res, UseFilters } from '@nestjs/common';
 import { ApiFoundResponse, ApiOkResponse, ApiQuery } from '@nestjs/swagger';
 import { Public } from '@safeguard/identity';
-import { chosenNow, languageCookie } from '@safeguard/pages';
+import { languageInQuery, languageCookie } from '@safeguard/pages';
 import { ApiProblems, FieldProblems, networkOf } from '@safeguard/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { SessionDoor } from '../door/session-door.service.js';
+import { SessionAuthenticator } from '../admission/session-authenticator.service.js';
 import { GatewayConfig } from '../gateway.config.js';
-import { readerOf } from '../page/gateway-page.js';
+import { localeOf } from '../page/gateway-page.js';
 import { showPage } from '../page/show-page.service.js';
 import { cookieNames, newSecret, secretIn } from '../session/secrets.js';
 import { sessionEnded } from '../session/session.service.js';
-import { SignInIssuers } from './issuers.client.js';
+import { SignInIssuers } from '../session/issuers.client.js';
 import { signInOver } from './pending.service.js';
 import { returnPath } from './return-path.js';
 import { SignInFailureFilter } from './sign-in-failure.filter.js';
 import { choicePage } from './sign-in-pages.js';
 import { SignIn } from './sign-in.service.js';
 
-const PATIENCE_S = 600;
+const SIGN_IN_TIMEOUT_S = 600;
 
-/** How browsers sign in: every address here is one that a person is sent to. */
+/** The routes for browser sign-in. Users are redirected to each of them. */
 @Controller('auth')
 @UseFilters(SignInFailureFilter)
 export class SignInController {
@@ -28,13 +28,13 @@ export class SignInController {
   constructor(
     private readonly signIn: SignIn,
     private readonly issuers: SignInIssuers,
-    private readonly door: SessionDoor,
+    private readonly sessionAuthenticator: SessionAuthenticator,
     private readonly config: GatewayConfig,
   ) {
     this.cookies = cookieNames(config.GATEWAY_PUBLIC_URL);
   }
 
-  /** The issuers to choose from. */
+  /** Lists the issuers to choose from. */
   @Get('issuers')
   @Public()
   @ApiOkResponse({ description: 'A list of `id` and `label`.' })
@@ -42,7 +42,7 @@ export class SignInController {
     return this.issuers.all().map(({ signIn: { id, label } }) => ({ id, label }));
   }
 
-  /** Sends the browser to an issuer; shows the choice when there are several and none is named. */
+  /** Redirects the browser to an issuer. If there are several and none is named, it shows the choice. */
   @Get('sign-in')
   @Public()
   @ApiQuery({ name: 'issuer', required: false, description: 'ID of an identity provider.' })
@@ -60,17 +60,17 @@ export class SignInController {
     const choices = this.choices();
     const id = named ?? (choices.length === 1 ? choices[0]?.id : undefined);
     if (id === undefined) {
-      const language = chosenNow(request);
+      const language = languageInQuery(request);
       if (language !== undefined) reply.header('set-cookie', languageCookie(language, this.config.publicOrigin.startsWith('https:')));
-      showPage(reply, 200, choicePage(readerOf(request), choices, returnTo));
+      showPage(reply, 200, choicePage(localeOf(request), choices, returnTo));
       return;
     }
-    const browser = this.browserOf(request);
-    const previous = await this.door.sessionOf(request).catch(() => undefined);
-    await this.go(reply, browser, await this.signIn.begin(this.issuers.byId(id), returnTo, browser, previous));
+    const browser = this.browserSecretOf(request);
+    const previous = await this.sessionAuthenticator.sessionOf(request).catch(() => undefined);
+    await this.redirectToIssuer(reply, browser, await this.signIn.begin(this.issuers.byId(id), returnTo, browser, previous));
   }
 
-  /** Sends a signed-in browser to its issuer, to prove anew who sits before it. Approving, lifting and exporting ask for it. */
+  /** Redirects a signed-in browser to its issuer to authenticate again. Approvals, waivers and exports require this. */
   @Get('step-up')
   @Public()
   @ApiQuery({ name: 'return_to', required: false, description: 'A path on this site to open after sign-in.' })
@@ -78,13 +78,13 @@ export class SignInController {
   @ApiProblems('invalid-fields', 'session-ended', 'service-unavailable')
   async again(@Query('return_to') target: unknown, @Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
     const returnTo = checkedReturnPath(target);
-    const session = await this.door.sessionOf(request);
+    const session = await this.sessionAuthenticator.sessionOf(request);
     if (session === undefined) throw sessionEnded();
-    const browser = this.browserOf(request);
-    await this.go(reply, browser, await this.signIn.beginAgain(session, returnTo, browser));
+    const browser = this.browserSecretOf(request);
+    await this.redirectToIssuer(reply, browser, await this.signIn.beginStepUp(session, returnTo, browser));
   }
 
-  /** Where issuers send browsers back to. */
+  /** Completes a sign-in when the issuer redirects the browser back. */
   @Get('callback/:issuer')
   @Public()
   @ApiFoundResponse({
@@ -103,7 +103,7 @@ export class SignInController {
     if (browser === undefined || typeof state !== 'string') throw signInOver();
     const finished = await this.signIn.finish(issuer, new URL(request.url, this.config.publicOrigin), browser, networkOf(request.ip));
     if ('askedAnew' in finished) {
-      await this.go(reply, browser, finished.askedAnew);
+      await this.redirectToIssuer(reply, browser, finished.askedAnew);
       return;
     }
     await reply
@@ -113,19 +113,22 @@ export class SignInController {
       .redirect(finished.returnTo, 303);
   }
 
-  private async go(reply: FastifyReply, browser: string, address: URL): Promise<void> {
-    // Lax: the way back from the issuer is a navigation from another site.
-    const cookie = `${this.cookies.signIn}=${browser}; ${this.cookies.attributes}; SameSite=Lax; Max-Age=${String(PATIENCE_S)}`;
+  private async redirectToIssuer(reply: FastifyReply, browser: string, address: URL): Promise<void> {
+    // The cookie is Lax, because the return from the issuer is a cross-site navigation.
+    const cookie = `${this.cookies.signIn}=${browser}; ${this.cookies.attributes}; SameSite=Lax; Max-Age=${String(SIGN_IN_TIMEOUT_S)}`;
     await reply.header('set-cookie', cookie).header('cache-control', 'no-store').redirect(address.href, 302);
   }
 
-  /** Cookies are of one host, and issuers send people back to the public one: who came by another name goes there first. */
+  /**
+   * Returns whether the browser used a host name other than the public one. Such a browser is first redirected to the public host, because
+   * cookies belong to one host and issuers redirect to the public host.
+   */
   private isAnotherHost(request: FastifyRequest): boolean {
     return request.host !== new URL(this.config.publicOrigin).host;
   }
 
-  /** Several tabs of a browser share one secret, so that each can finish. */
-  private browserOf(request: FastifyRequest): string {
+  /** All tabs of a browser share one secret, so that each can finish its sign-in. */
+  private browserSecretOf(request: FastifyRequest): string {
     return secretIn(request.headers.cookie, this.cookies.signIn) ?? newSecret();
   }
 }

@@ -1,5 +1,5 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { accountMark } from '@safeguard/contracts';
+import { accountPseudonym } from '@safeguard/contracts';
 import { TokenVerifier } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Clock, Problem, SystemClock } from '@safeguard/platform';
@@ -8,26 +8,24 @@ import type { JWTPayload } from 'jose';
 import * as oidc from 'openid-client';
 import { GatewayConfig } from '../gateway.config.js';
 import { Sessions } from '../session/session.service.js';
-import type { From, OpenSession } from '../session/session.service.js';
-import { issuerErrorOf } from './issuer-error.js';
-import { issuerIsAway, SignInIssuers } from './issuers.client.js';
-import type { SignInIssuer } from './issuers.client.js';
+import type { RequestOrigin, OpenSession } from '../session/session.service.js';
+import { issuerErrorOf } from '../session/issuer-error.js';
+import { issuerUnavailable, SignInIssuers } from '../session/issuers.client.js';
+import type { SignInIssuer } from '../session/issuers.client.js';
+import { usableUntil } from '../session/token-renewal.service.js';
 import { PendingSignIns } from './pending.service.js';
 import type { PendingSignIn } from './pending.service.js';
-import { SIGN_IN_REFUSALS } from './sign-in-refusal.js';
-import type { SignInRefusal } from './sign-in-refusal.js';
+import { SIGN_IN_REFUSALS } from '../page/sign-in-refusal.js';
+import type { SignInRefusal } from '../page/sign-in-refusal.js';
 
-/** Used when an issuer does not say how long its token serves. */
-const SHORT_LIFE_S = 60;
-
-/** A session, and where its browser wanted to go; or the issuer's address, where its person has to prove anew who they are. */
+/** Either a new session with the path to open, or the issuer's address at which the user must authenticate again. */
 type Finished = { readonly secret: string; readonly returnTo: string } | { readonly askedAnew: URL };
 
-/** Authorization code with PKCE, state and nonce (RFC 9700), at one of several issuers. */
+/** Runs the authorization code flow with PKCE, state and nonce (RFC 9700) at one of several issuers. */
 @Injectable()
 export class SignIn {
   private readonly logger = new Logger('SignIn');
-  // Real time: it is compared with what issuers say.
+  // Uses real time, because it is compared with issuers' timestamps.
   private readonly issuersClock = new SystemClock();
 
   constructor(
@@ -39,16 +37,16 @@ export class SignIn {
     private readonly clock: Clock,
   ) {}
 
-  /** The issuer's address to which the browser goes. `previous` is the session it has now, if it has one. */
+  /** Returns the issuer's address to redirect to. `previous` is the browser's current session, if any. */
   begin(issuer: SignInIssuer, returnTo: string, browser: string, previous?: OpenSession): Promise<URL> {
-    return this.send(issuer, { returnTo, ...previousOf(previous) }, browser, { max_age: String(this.proofSeconds) });
+    return this.send(issuer, { returnTo, ...previousOf(previous) }, browser, { max_age: String(this.maxAuthenticationAgeSeconds) });
   }
 
-  /** The same for somebody who is signed in and has to prove it anew. */
-  beginAgain(session: OpenSession, returnTo: string, browser: string): Promise<URL> {
+  /** Starts a step-up sign-in, in which a signed-in user must authenticate again. */
+  beginStepUp(session: OpenSession, returnTo: string, browser: string): Promise<URL> {
     const issuer = this.issuers.byUrl(session.issuer);
     if (issuer === undefined) throw new Problem('not-found', 404, 'There is no such identity provider.');
-    return this.send(issuer, { returnTo, again: session.userId, ...previousOf(session) }, browser, strongerAt(issuer));
+    return this.send(issuer, { returnTo, again: session.userId, ...previousOf(session) }, browser, stepUpParameters(issuer));
   }
 
   private async send(
@@ -60,7 +58,7 @@ export class SignIn {
     const configuration = await this.issuers.configuration(issuer);
     const [state, nonce, codeVerifier] = [oidc.randomState(), oidc.randomNonce(), oidc.randomPKCECodeVerifier()];
     const sentAt = this.issuersClock.now().getTime();
-    await this.pending.keep({ issuerId: issuer.signIn.id, state, nonce, codeVerifier, sentAt, ...about }, browser);
+    await this.pending.store({ issuerId: issuer.signIn.id, state, nonce, codeVerifier, sentAt, ...about }, browser);
     return oidc.buildAuthorizationUrl(configuration, {
       ...parameters,
       scope: issuer.signIn.scope,
@@ -72,51 +70,57 @@ export class SignIn {
     });
   }
 
-  /** What the issuer sent the browser back with becomes a session. */
-  async finish(issuerId: string, address: URL, browser: string, client: From['client']): Promise<Finished> {
+  /** Turns the issuer's callback into a session. */
+  async finish(issuerId: string, address: URL, browser: string, client: RequestOrigin['client']): Promise<Finished> {
     const issuer = this.issuers.byId(issuerId);
     const pending = { ...(await this.pending.take(address.searchParams.get('state') ?? '', browser, issuerId)), client };
-    const answer = await this.onRecord(this.exchange(issuer, address, pending), pending.again, pending);
+    const answer = await this.auditingRefusal(this.exchange(issuer, address, pending), pending.again, pending);
     const identity: JWTPayload & { readonly auth_time?: number } = answer.claims() ?? {};
     const { sub, sid } = identity;
     const account = `${issuer.issuer}|${String(sub)}`;
-    const caller = await this.onRecord(this.callerOf(issuer, answer.access_token, identity, pending), account, pending);
-    const askAnew = async (because: SignInRefusal): Promise<Finished> => ({
-      askedAnew: await this.onRecord(this.askAnew(issuer, pending, browser, because), account, pending),
+    const caller = await this.auditingRefusal(this.callerOf(issuer, answer.access_token, identity, pending), account, pending);
+    const reauthenticate = async (because: SignInRefusal): Promise<Finished> => ({
+      askedAnew: await this.auditingRefusal(this.reauthenticate(issuer, pending, browser, because), account, pending),
     });
     const provedAt = identity.auth_time ?? caller.authenticatedAt;
-    // Whoever sits at the browser can take `max_age` out of the address.
-    if (provedAt === undefined || this.issuersClock.now().getTime() / 1_000 - provedAt >= this.proofSeconds)
-      return askAnew('not-proved-now');
-    const lifeMs = (answer.expires_in ?? SHORT_LIFE_S) * 1_000;
+    // Checks the authentication's age here too, because the user can remove `max_age` from the URL.
+    if (provedAt === undefined || this.issuersClock.now().getTime() / 1_000 - provedAt >= this.maxAuthenticationAgeSeconds)
+      return reauthenticate('not-proved-now');
+    const tokens = {
+      accessToken: answer.access_token,
+      ...(answer.refresh_token === undefined ? {} : { refreshToken: answer.refresh_token }),
+    };
     const secret = await this.sessions.begin(
       {
         caller,
         client,
         issuerSession: typeof sid === 'string' ? sid : undefined,
-        tokens: { accessToken: answer.access_token, ...(answer.refresh_token === undefined ? {} : { refreshToken: answer.refresh_token }) },
-        tokenExpiresAt: new Date(this.clock.now().getTime() + lifeMs),
+        tokens,
+        tokenExpiresAt: usableUntil(this.clock.now(), answer.expires_in, tokens),
         provedAt,
-        sentAt: new Date(pending.sentAt ?? 0),
+        sentAt: new Date(pending.sentAt),
         isStepUp: pending.again !== undefined,
       },
       pending.previous === undefined ? undefined : Buffer.from(pending.previous, 'base64url'),
     );
-    if (secret === undefined) return askAnew('signed-out-since');
+    if (secret === undefined) return reauthenticate('signed-out-since');
     this.logger.log(
-      { issuer: issuer.signIn.id, account: accountMark(caller), acr: caller.acr ?? [], again: pending.again !== undefined },
+      { issuer: issuer.signIn.id, account: accountPseudonym(caller), acr: caller.acr ?? [], again: pending.again !== undefined },
       'signed in',
     );
     return { secret, returnTo: pending.returnTo };
   }
 
-  /** How long a proof begins sessions: no longer than one lasts unused, so that none that timed out comes back by the proof it began with. */
-  private get proofSeconds(): number {
+  /**
+   * The maximum age of an authentication that starts a session. It is no longer than the idle timeout, so a timed-out session cannot be
+   * revived by its original authentication.
+   */
+  private get maxAuthenticationAgeSeconds(): number {
     return Math.min(this.config.GATEWAY_SESSION_IDLE_SECONDS, this.config.GATEWAY_SESSION_ABSOLUTE_SECONDS);
   }
 
-  /** A session that a lost device or an unattended desk still has at its issuer opens nothing here. */
-  private askAnew(
+  /** Requests a new authentication, so that a session left at the issuer by a lost or unattended device gives no access. */
+  private reauthenticate(
     issuer: SignInIssuer,
     { returnTo, previous, again, isAnew }: PendingSignIn,
     browser: string,
@@ -124,7 +128,7 @@ export class SignIn {
   ): Promise<URL> {
     if (isAnew === true) return Promise.reject(refused(because));
     const about = { returnTo, isAnew: true, ...(previous === undefined ? {} : { previous }), ...(again === undefined ? {} : { again }) };
-    return this.send(issuer, about, browser, again === undefined ? anewAt(issuer) : strongerAt(issuer));
+    return this.send(issuer, about, browser, again === undefined ? reauthenticationParameters(issuer) : stepUpParameters(issuer));
   }
 
   private async exchange(issuer: SignInIssuer, address: URL, pending: PendingSignIn): ReturnType<typeof oidc.authorizationCodeGrant> {
@@ -139,20 +143,20 @@ export class SignIn {
       });
     } catch (error) {
       this.logger.warn({ err: error, issuer: issuer.signIn.id, issuerError: issuerErrorOf(error) }, 'a sign-in was not finished');
-      if (error instanceof oidc.AuthorizationResponseError || error instanceof oidc.ResponseBodyError || isAnswersFault(error))
+      if (error instanceof oidc.AuthorizationResponseError || error instanceof oidc.ResponseBodyError || isInvalidResponse(error))
         throw refused('not-confirmed');
-      throw issuerIsAway(error);
+      throw issuerUnavailable(error);
     }
   }
 
-  /** A refusal leaves an entry where it is known whose account was refused. */
-  private async onRecord<T>(
-    judged: Promise<T>,
+  /** Audits a refusal if the refused account is known. */
+  private async auditingRefusal<T>(
+    attempt: Promise<T>,
     account: string | undefined,
-    { again, client, issuerId }: PendingSignIn & From,
+    { again, client, issuerId }: PendingSignIn & RequestOrigin,
   ): Promise<T> {
     try {
-      return await judged;
+      return await attempt;
     } catch (error) {
       if (!(error instanceof Problem) || error.status !== 403) throw error;
       this.logger.warn({ issuer: issuerId, reason: error.members['reason'] ?? error.slug }, 'a sign-in was refused');
@@ -162,7 +166,9 @@ export class SignIn {
     }
   }
 
-  /** Of the account that the issuer named. An access token that our services would refuse begins no session. */
+  /**
+   * Returns the caller for the account that the issuer named. No session is started with an access token that the services would reject.
+   */
   private async callerOf(
     { issuer, signIn }: SignInIssuer,
     accessToken: string,
@@ -196,19 +202,25 @@ export class SignIn {
 const previousOf = (session: OpenSession | undefined): Pick<PendingSignIn, 'previous'> =>
   session === undefined ? {} : { previous: session.hash.toString('base64url') };
 
-/** Asks an issuer to have its person prove who they are, whatever session it has with them, and to say when they did. */
-const anewAt = ({ stepUp }: SignInIssuer): Record<string, string> => ({ prompt: 'login', max_age: String(stepUp.maxAgeSeconds) });
+/** The parameters that make an issuer authenticate the user again despite an existing session there, and report the authentication time. */
+const reauthenticationParameters = ({ stepUp }: SignInIssuer): Record<string, string> => ({
+  prompt: 'login',
+  max_age: String(stepUp.maxAgeSeconds),
+});
 
-/** The same, by the means that deciding asks for: not everybody who may sign in has them. */
-const strongerAt = (issuer: SignInIssuer): Record<string, string> => {
+/**
+ * The reauthentication parameters, plus a request for the stronger authentication methods that decisions require. Not every user has those
+ * methods.
+ */
+const stepUpParameters = (issuer: SignInIssuer): Record<string, string> => {
   const { acrValues } = issuer.stepUp;
-  return { ...anewAt(issuer), ...(acrValues === undefined ? {} : { acr_values: acrValues.join(' ') }) };
+  return { ...reauthenticationParameters(issuer), ...(acrValues === undefined ? {} : { acr_values: acrValues.join(' ') }) };
 };
 
 const refused = (reason: SignInRefusal): Problem => new Problem('sign-in-refused', 403, SIGN_IN_REFUSALS[reason], { reason });
 
-/** What openid-client throws about an answer (a claim, a signature, a state), unlike what says that none came. */
-function isAnswersFault(error: unknown): boolean {
+/** Returns whether openid-client rejected a response (a claim, a signature or the state), as opposed to receiving none. */
+function isInvalidResponse(error: unknown): boolean {
   const { code } = error as { readonly code?: unknown };
   return typeof code === 'string' && code.startsWith('OAUTH_') && code !== 'OAUTH_TIMEOUT';
 }

@@ -1,5 +1,5 @@
 import { AuditLogWorker } from '@safeguard/audit';
-import { accountMark } from '@safeguard/contracts';
+import { accountPseudonym } from '@safeguard/contracts';
 import { Browser, until } from '@safeguard/testing';
 import { spawnSync } from 'node:child_process';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -7,7 +7,7 @@ import pg from 'pg';
 import supertest from 'supertest';
 import { SECURE_ADDRESS, SignInWorld } from '../../test/sign-in-world.js';
 import { hashOf, newSecret } from '../session/secrets.js';
-import { SessionUpkeep } from './session-upkeep.worker.js';
+import { SessionMaintenance } from './session-maintenance.worker.js';
 
 const SESSION = 'safeguard-session';
 
@@ -39,7 +39,7 @@ describe('signing in with a browser', () => {
     }
   };
 
-  test('authorization code with PKCE: the browser gets a cookie, the services a token, and only the server sees it', async () => {
+  test('authorization code with PKCE: the browser gets a cookie, and only the gateway and the services get the token', async () => {
     const browser = new Browser();
     const begun = await browser.open(`${world.address}/auth/sign-in?issuer=demonstration&return_to=/returns?state=open`);
     const asked = new URL(begun.headers.get('location') ?? '').searchParams;
@@ -57,19 +57,19 @@ describe('signing in with a browser', () => {
     expect(browser.received.join()).not.toMatch(/eyJ/);
   });
 
-  test('who is signed in, for how long, and how long the sign-in is fresh', async () => {
+  test('/auth/me reports who is signed in, when the session expires, and how long the sign-in counts as recent', async () => {
     const { browser } = await world.signIn('olga.officer');
     const me = await world.me(browser);
     expect(me).toMatchObject({ name: 'Olga Officer', organisation: 'authority-north', roles: ['officer'], issuer: 'demonstration' });
     expect(me['idleSeconds']).toBe(1_800);
     expect(me['absoluteSeconds']).toBe(36_000);
-    // No key goes into it.
-    expect(me['keepingMark']).toBe(accountMark({ userId: `keeping:${world.issuers[0]?.issuer ?? ''}|olga.officer` }));
+    // `keepingMark` does not depend on any key.
+    expect(me['keepingMark']).toBe(accountPseudonym({ userId: `keeping:${world.issuers[0]?.issuer ?? ''}|olga.officer` }));
     expect(me['freshSeconds']).toBeGreaterThan(800);
     expect(await problem(await new Browser().open(`${world.address}/auth/me`))).toBe('401 /problems/session-ended');
   });
 
-  test('several issuers: each signs in its own, and speaks for its organisations only', async () => {
+  test('with several issuers, each issuer signs in only its own users, and only for its own organisations', async () => {
     const page = await new Browser().navigate(`${world.address}/auth/sign-in`);
     const text = await page.response?.text();
     expect(text).toContain('/auth/sign-in?issuer=second');
@@ -93,7 +93,7 @@ describe('signing in with a browser', () => {
     expect(await problem(await browser.open(`${world.address}/auth/sign-in?issuer=nobody`))).toBe('404 /problems/not-found');
   });
 
-  test('session fixation: an id from before the sign-in is worth nothing after it, and each sign-in has a new one', async () => {
+  test('session fixation: an id from before the sign-in is invalid after it, and each sign-in gets a new one', async () => {
     const browser = new Browser();
     const planted = newSecret();
     browser.cookies(world.address).set(SESSION, planted);
@@ -109,7 +109,7 @@ describe('signing in with a browser', () => {
     expect(await problem(await returns(attacker))).toBe('401 /problems/session-ended');
   });
 
-  test('CSRF: a write needs the token of this very session, from a page of ours', async () => {
+  test("CSRF: a write needs this session's token and must come from one of our pages", async () => {
     const one = await world.signIn('olga.officer');
     const other = await world.signIn('olga.officer');
     expect((await world.post(one, '/api/returns')).status).toBe(201);
@@ -136,7 +136,7 @@ describe('signing in with a browser', () => {
     expect((await returns(session.browser)).status).toBe(200);
   });
 
-  test('a bearer token needs no CSRF token, and a cookie beside it is not looked at', async () => {
+  test('a bearer token needs no CSRF token, and a cookie sent with it is ignored', async () => {
     const form = { grant_type: 'urn:safeguard:demo-user', client_id: 'safeguard-cli', user: 'omar.officer' };
     const given = await fetch(`${world.issuers[0]?.issuer ?? ''}/token`, { method: 'POST', body: new URLSearchParams(form) });
     const { access_token: token } = (await given.json()) as { access_token: string };
@@ -148,7 +148,7 @@ describe('signing in with a browser', () => {
     });
   });
 
-  test('replay: a callback serves once, in the browser that began it, at the issuer it was begun with', async () => {
+  test('replay: a callback works once, only in the browser and for the issuer that began it', async () => {
     const browser = new Browser();
     const callback = await world.untilCallback(browser, '/auth/sign-in?issuer=demonstration', 'olga.officer');
     expect(await problem(await new Browser().open(callback))).toBe('400 /problems/sign-in-over');
@@ -171,7 +171,7 @@ describe('signing in with a browser', () => {
     expect(await problem(await late.open(old))).toBe('400 /problems/sign-in-over');
   });
 
-  test('replay: a code that was used, or that another sign-in was given, begins no session', async () => {
+  test('replay: a used code, or one from another sign-in, starts no session', async () => {
     const browser = new Browser();
     const first = new URL(await world.untilCallback(browser, '/auth/sign-in?issuer=demonstration', 'olga.officer'));
     const second = new URL(await world.untilCallback(browser, '/auth/sign-in?issuer=demonstration', 'olga.officer'));
@@ -194,7 +194,7 @@ describe('signing in with a browser', () => {
     '/%0d%0aset-cookie: a=1'.replace('%0d%0a', '\r\n'),
     `/${'x'.repeat(600)}`,
     '@evil.example',
-  ])('open redirect: %j is no path of ours', async (target) => {
+  ])('open redirect: rejects %j as a return path', async (target) => {
     const query = new URLSearchParams({ issuer: 'demonstration', return_to: target });
     for (const path of ['sign-in', 'step-up']) {
       const response = await new Browser().open(`${world.address}/auth/${path}?${query.toString()}`);
@@ -205,7 +205,7 @@ describe('signing in with a browser', () => {
     }
   });
 
-  test('clickjacking: no page and no answer of sign-in may be framed or run a script', async () => {
+  test('clickjacking: no sign-in page or response may be framed or run a script', async () => {
     const failed = { headers: { accept: 'text/html' } };
     for (const [path, init] of [
       ['sign-in', {}],
@@ -223,7 +223,7 @@ describe('signing in with a browser', () => {
     expect(await page.text()).not.toContain('script');
   });
 
-  test('cookie flags: HttpOnly and Strict; over https Secure and of this host alone', async () => {
+  test('cookie flags: HttpOnly and Strict, and over https also Secure and bound to this host', async () => {
     const { browser } = await world.signIn('olga.officer');
     const line = browser.received.find((each) => each.startsWith(`${SESSION}=`)) ?? '';
     expect(line.split('; ').slice(1)).toEqual(['Path=/', 'HttpOnly', 'SameSite=Strict']);
@@ -245,7 +245,7 @@ describe('signing in with a browser', () => {
     await secure.close();
   });
 
-  test('a session ends when nobody does anything, and what a page does by itself is nothing', async () => {
+  test("a session ends when idle, and a page's automatic requests do not count as activity", async () => {
     const { browser } = await world.signIn('olga.officer');
     world.clock.advance({ minutes: 20 });
     expect((await returns(browser)).status).toBe(200);
@@ -260,7 +260,7 @@ describe('signing in with a browser', () => {
     expect(await problem(await returns(browser))).toBe('401 /problems/session-ended');
   });
 
-  test('a session ends after its day, however busy it was', async () => {
+  test('a session ends at its maximum length, however active it was', async () => {
     const { browser } = await world.signIn('olga.officer');
     for (let minute = 0; minute < 575; minute += 25) {
       world.clock.advance({ minutes: 25 });
@@ -270,7 +270,7 @@ describe('signing in with a browser', () => {
     expect(await problem(await returns(browser))).toBe('401 /problems/session-ended');
   });
 
-  test('the access token is renewed while the session lives, once for all that ask', async () => {
+  test('the access token is renewed during the session, once for concurrent requests', async () => {
     const { browser } = await world.signIn('olga.officer');
     const sealed = async () =>
       (await rows<{ sealed: string }>('SELECT sealed FROM session WHERE session_hash = $1', [hashOf(secretOf(browser))]))[0]?.sealed;
@@ -300,7 +300,7 @@ describe('signing in with a browser', () => {
     );
   });
 
-  test('step-up: nobody else takes the place of who is signed in', async () => {
+  test('step-up: another user cannot replace the signed-in user', async () => {
     const { browser } = await world.signIn('olga.officer');
     const before = secretOf(browser);
     browser.cookies(world.issuers[0]?.issuer ?? '').clear();
@@ -310,7 +310,7 @@ describe('signing in with a browser', () => {
     expect(await problem(await new Browser().open(`${world.address}/auth/step-up`))).toBe('401 /problems/session-ended');
   });
 
-  test('who is signed in is counted by herself, whatever her neighbours do, and can always sign out', async () => {
+  test('a signed-in user has their own rate limit, whatever others at their address do, and can always sign out', async () => {
     const { browser, csrf } = await world.signIn('olga.officer');
     const app = await world.startGateway({
       GATEWAY_RATE_PER_MINUTE: '4',
@@ -327,11 +327,11 @@ describe('signing in with a browser', () => {
       }
       return seen;
     };
-    const neighbour = await statuses(newSecret(), ['/auth/issuers', '/auth/issuers', '/api/returns', '/auth/me']);
+    const otherBrowser = await statuses(newSecret(), ['/auth/issuers', '/auth/issuers', '/api/returns', '/auth/me']);
     const own = await statuses(secretOf(browser), ['/api/returns', '/auth/me', '/api/alerts/stream', '/auth/step-up', '/auth/me']);
     const out = await statuses(secretOf(browser), ['/auth/sign-out'], 'POST');
     await app.close();
-    expect({ neighbour, own, out }).toEqual({ neighbour: [200, 429, 401, 401], own: [200, 200, 200, 302, 429], out: [200] });
+    expect({ neighbour: otherBrowser, own, out }).toEqual({ neighbour: [200, 429, 401, 401], own: [200, 200, 200, 302, 429], out: [200] });
   });
 
   test('signing out ends this session and no other', async () => {
@@ -350,7 +350,7 @@ describe('signing in with a browser', () => {
     expect((await returns(other.browser)).status).toBe(200);
   });
 
-  test('signing out everywhere ends other sessions and the streams they listen to, here and at other replicas', async () => {
+  test('signing out everywhere ends other sessions and their streams, on this and other replicas', async () => {
     const one = await world.signIn('omar.officer');
     const other = await world.signIn('omar.officer');
     const bystander = await world.signIn('olga.officer');
@@ -372,7 +372,7 @@ describe('signing in with a browser', () => {
     const there = await listen(other.browser, await replica.getUrl());
     const others = await listen(bystander.browser);
     expect((await world.post(one, '/auth/sign-out-everywhere')).status).toBe(200);
-    await replica.get(SessionUpkeep).runDue();
+    await replica.get(SessionMaintenance).runDue();
     await until(() => Promise.resolve(here.ended && there.ended));
     expect(others.ended).toBe(false);
     expect(await problem(await returns(other.browser))).toBe('401 /problems/session-ended');
@@ -381,20 +381,20 @@ describe('signing in with a browser', () => {
     await replica.close();
   });
 
-  test('signing out everywhere: a lost device that its issuer still knows begins no session without a new proof', async () => {
-    // Issuers count whole seconds: a proof within the second of the last test's sign-out would be none after it.
+  test('signing out everywhere: a lost device that the issuer remembers starts no session without a new authentication', async () => {
+    // Issuers count whole seconds, so an authentication in the same second as the last test's sign-out would count as earlier.
     await pause(1_000);
     const lost = (await world.signIn('omar.officer')).browser;
     const clicked = () => world.untilCallback(lost, '/auth/sign-in?issuer=demonstration&return_to=/returns', 'omar.officer');
     expect((await lost.open(await clicked())).status).toBe(303);
     expect((await world.post(await world.signIn('omar.officer'), '/auth/sign-out-everywhere')).status).toBe(200);
-    const askedAnew = async (): Promise<URL> => {
+    const askedAgain = async (): Promise<URL> => {
       const response = await lost.open(await clicked());
       expect({ status: response.status, session: (await returns(lost)).status }).toEqual({ status: 302, session: 401 });
       return new URL(response.headers.get('location') ?? '');
     };
-    // Whoever holds the device may take out of the address what asks for the proof; what the issuer then says is older than the sign-out.
-    const forged = await askedAnew();
+    // The device's holder can remove the parameters that request authentication. The issuer then reports a time before the sign-out.
+    const forged = await askedAgain();
     for (const parameter of ['prompt', 'max_age']) forged.searchParams.delete(parameter);
     const refused = await lost.open(await world.untilCallback(lost, forged.href, 'omar.officer'));
     expect({ problem: await problem(refused), session: (await returns(lost)).status }).toEqual({
@@ -403,24 +403,24 @@ describe('signing in with a browser', () => {
     });
     // Issuers count whole seconds.
     await pause(1_000);
-    const finished = await lost.open(await world.untilCallback(lost, (await askedAnew()).href, 'omar.officer'));
+    const finished = await lost.open(await world.untilCallback(lost, (await askedAgain()).href, 'omar.officer'));
     expect({ to: finished.headers.get('location'), session: (await returns(lost)).status }).toEqual({ to: '/returns', session: 200 });
   });
 
-  test('who signs out at the issuer is signed out here (back-channel logout), and nobody else can say so', async () => {
+  test('a sign-out at the issuer ends the session here (back-channel logout), and only the issuer can report it', async () => {
     const { browser } = await world.signIn('olga.officer');
-    const tell = (token: string, issuer = 'demonstration') =>
+    const sendLogout = (token: string, issuer = 'demonstration') =>
       fetch(`${world.address}/auth/back-channel-logout/${issuer}`, { method: 'POST', body: new URLSearchParams({ logout_token: token }) });
     const form = { grant_type: 'urn:safeguard:demo-user', client_id: 'safeguard-cli', user: 'olga.officer' };
     const given = await fetch(`${world.issuers[0]?.issuer ?? ''}/token`, { method: 'POST', body: new URLSearchParams(form) });
     const { access_token: accessToken } = (await given.json()) as { access_token: string };
     for (const token of ['', 'x', 'a.b.c', accessToken, 'x'.repeat(20_000)]) {
-      expect(await problem(await tell(token))).toBe('400 /problems/logout-token-refused');
-      expect(await problem(await tell(token, 'nobody'))).toBe('404 /problems/not-found');
+      expect(await problem(await sendLogout(token))).toBe('400 /problems/logout-token-refused');
+      expect(await problem(await sendLogout(token, 'nobody'))).toBe('404 /problems/not-found');
     }
     expect((await returns(browser)).status).toBe(200);
 
-    // An issuer sends again only what failed for now.
+    // Unreachable keys must give a temporary failure, because an issuer retries only those.
     const keyless = world.issuers.map((issuer) => ({ ...issuer, jwksUri: 'http://127.0.0.1:1/keys' }));
     const cutOff = await world.startGateway({ OIDC_ISSUERS: JSON.stringify(keyless) });
     const status = async (token: string) =>
@@ -439,7 +439,7 @@ describe('signing in with a browser', () => {
     await until(async () => (await returns(browser)).status === 401);
   });
 
-  test('a stolen database gives no session: neither ids nor tokens are in it, and its rows open nothing', async () => {
+  test('a stolen database gives no session, because it holds neither ids nor readable tokens', async () => {
     const { browser } = await world.signIn('olga.officer');
     const [row] = await rows<{ session_hash: Buffer; sealed: string }>('SELECT * FROM session WHERE session_hash = $1', [
       hashOf(secretOf(browser)),
@@ -452,7 +452,7 @@ describe('signing in with a browser', () => {
       thief.cookies(world.address).set(SESSION, stolen);
       expect((await returns(thief)).status).toBe(401);
     }
-    // Who may also write puts the tokens under an id of their own.
+    // An attacker with write access copies the tokens to a session id that they control.
     const own = newSecret();
     await rows(
       `INSERT INTO session SELECT $1, user_id, issuer, issuer_session, sealed, token_expires_at, refreshing_until, started_at, last_seen_at, ends_at
@@ -464,7 +464,7 @@ describe('signing in with a browser', () => {
   });
 
   test.each([`issuer = issuer || '/another'`, `user_id = user_id || '2'`, `ends_at = ends_at + interval '1 day'`])(
-    'a session whose row was changed is over: %s',
+    'a session whose row was changed is ended: %s',
     async (change) => {
       const { browser } = await world.signIn('olga.officer');
       await rows(`UPDATE session SET ${change} WHERE session_hash = $1`, [hashOf(secretOf(browser))]);
@@ -473,7 +473,7 @@ describe('signing in with a browser', () => {
     },
   );
 
-  test('how sessions begin and end, and who was refused, is on record', async () => {
+  test('the audit log records how sessions begin and end, and who was refused', async () => {
     const ada = `${world.issuers[0]?.issuer ?? ''}|ada.auditor`;
     const omar = ada.replace('ada.auditor', 'omar.officer');
     const { browser } = await world.signIn('ada.auditor');
@@ -483,7 +483,7 @@ describe('signing in with a browser', () => {
     await world.post({ browser, csrf: (await world.me(browser)).csrfToken }, '/auth/sign-out');
     await world.signIn('ada.auditor');
     world.clock.advance({ hours: 12 });
-    await world.gateway.get(SessionUpkeep).runDue();
+    await world.gateway.get(SessionMaintenance).runDue();
     const { browser: reader, csrf } = await world.signIn('ada.auditor');
 
     const path = `/api/audit/gateway/entries?subject=${encodeURIComponent(ada)}`;
@@ -491,10 +491,10 @@ describe('signing in with a browser', () => {
     const session = expect.stringMatching(/^[0-9a-f]{16}$/) as string;
     const by = { actor: ada, organisation: 'monitor-rapporteur', roles: ['auditor'] };
     const begun = { action: 'account.sign-in', ...by, detail: { session, acr: ['urn:safeguard:demonstration'] } };
-    const told = items
+    const reported = items
       .toReversed()
       .map(({ action, actor, organisation, roles, detail }) => ({ action, actor, organisation, roles, detail }));
-    expect(told).toEqual(
+    expect(reported).toEqual(
       [
         begun,
         { action: 'account.sign-out', ...by, detail: { session, cause: 'next-sign-in' } },
@@ -512,7 +512,7 @@ describe('signing in with a browser', () => {
         begun,
       ].map((entry) => ({ ...entry, detail: expect.objectContaining(entry.detail) as object })),
     );
-    for (const { actor, detail } of told) if (actor !== 'system') expect(detail).toMatchObject({ client: '127.0.0.0/24' });
+    for (const { actor, detail } of reported) if (actor !== 'system') expect(detail).toMatchObject({ client: '127.0.0.0/24' });
     const witnessed = await reader.open(`${world.address}/api/audit/gateway/checkpoints/1/cosignatures`, {
       method: 'POST',
       headers: { origin: world.address, 'x-csrf-token': csrf, 'content-type': 'application/json' },
@@ -523,7 +523,7 @@ describe('signing in with a browser', () => {
     expect((await officer.browser.open(`${world.address}${path}`)).status).toBe(403);
   });
 
-  test('nobody rewrites that record: the gateway’s role cannot, and what a superuser does the verifier names', async () => {
+  test('the gateway’s role cannot rewrite the audit log, and the verifier detects a superuser’s changes', async () => {
     const role = world.store.database.url('gateway_app');
     for (const sql of ["UPDATE audit_entry SET actor = 'x'", 'DELETE FROM audit_entry', 'TRUNCATE audit_entry', 'DELETE FROM audit_leaf'])
       await expect(rows(sql, [], role)).rejects.toThrow(/permission denied/);
@@ -550,13 +550,13 @@ describe('signing in with a browser', () => {
     expect(status).toBe(1);
   });
 
-  test('the gateway’s role changes no table, and what is over is deleted', async () => {
+  test('the gateway’s role cannot alter tables, and expired rows are deleted', async () => {
     const role = world.store.database.url('gateway_app');
     for (const sql of ['CREATE TABLE t ()', 'DROP TABLE session', 'ALTER TABLE session ADD COLUMN c int', 'TRUNCATE session'])
       await expect(rows(sql, [], role)).rejects.toThrow(/permission denied|must be owner/);
     await world.signIn('olga.officer');
     world.clock.advance({ hours: 12 });
-    await world.gateway.get(SessionUpkeep).runDue();
+    await world.gateway.get(SessionMaintenance).runDue();
     expect(await rows('SELECT 1 FROM session UNION ALL SELECT 1 FROM sign_in')).toEqual([]);
   });
 });

@@ -3,13 +3,13 @@ import * as oidc from 'openid-client';
 import { GatewayConfig } from '../gateway.config.js';
 import { LiveStreams } from '../live/live-streams.service.js';
 import { Sessions } from '../session/session.service.js';
-import type { Ended, OpenSession } from '../session/session.service.js';
-import { SignInIssuers } from './issuers.client.js';
-import type { SignInIssuer } from './issuers.client.js';
+import type { IssuerLogout, OpenSession } from '../session/session.service.js';
+import { SignInIssuers } from '../session/issuers.client.js';
+import type { SignInIssuer } from '../session/issuers.client.js';
 
-const names = (hashes: readonly Buffer[]): string[] => hashes.map((hash) => hash.toString('base64url'));
+const toBase64Url = (hashes: readonly Buffer[]): string[] => hashes.map((hash) => hash.toString('base64url'));
 
-/** Ends sessions, and with them what they listen to. */
+/** Ends sessions together with their live streams. */
 @Injectable()
 export class SignOut {
   private readonly logger = new Logger('SignOut');
@@ -21,38 +21,41 @@ export class SignOut {
     private readonly config: GatewayConfig,
   ) {}
 
-  /** Answers with the address at which the issuer's own session ends too, if it has one. */
+  /** Ends a session. Returns the address that ends the issuer's own session too, if it has one. */
   async end(session: OpenSession): Promise<string | undefined> {
     await this.sessions.end(session, 'sign-out');
-    this.streams.endOf(names([session.hash]));
+    this.streams.endForSessions(toBase64Url([session.hash]));
     return this.leaveIssuer(session);
   }
 
-  /** Everywhere: every browser of this person. Other replicas end their streams with their next heartbeat. */
+  /** Ends the user's sessions in every browser. Other replicas end the streams at their next heartbeat. */
   async endAll(session: OpenSession): Promise<string | undefined> {
-    this.streams.endOf(names(await this.sessions.endAllOf(session)));
+    this.streams.endForSessions(toBase64Url(await this.sessions.endAllOf(session)));
     return this.leaveIssuer(session);
   }
 
-  /** The issuer says that a session of its own, or all of somebody's, is over (OpenID Connect Back-Channel Logout 1.0). */
-  async endForIssuer(issuer: string, ended: Ended): Promise<void> {
-    this.streams.endOf(names(await this.sessions.endForIssuer(issuer, ended)));
+  /** Handles an issuer's logout of one session or of an account (OpenID Connect Back-Channel Logout 1.0). */
+  async endForIssuer(issuer: string, ended: IssuerLogout): Promise<void> {
+    this.streams.endForSessions(toBase64Url(await this.sessions.endForIssuer(issuer, ended)));
   }
 
-  /** Streams whose session ended elsewhere, or by time; when the database cannot say, all of them. */
+  /** Ends the streams whose session has expired or was ended elsewhere. If the database does not respond, ends all session streams. */
   async endOrphans(): Promise<void> {
     const listening = this.streams.sessions();
     if (listening.length === 0) return;
-    let living: ReadonlySet<string> = new Set();
+    let active: ReadonlySet<string> = new Set();
     try {
-      living = new Set(names(await this.sessions.living(listening.map((name) => Buffer.from(name, 'base64url')))));
+      active = new Set(toBase64Url(await this.sessions.activeAmong(listening.map((name) => Buffer.from(name, 'base64url')))));
     } finally {
-      this.streams.endOf(listening.filter((name) => !living.has(name)));
+      this.streams.endForSessions(listening.filter((name) => !active.has(name)));
     }
   }
 
-  /** Where an issuer's own session ends, if it has such an address. It outlives ours, and lets in whoever sits down next. */
-  async exitOf(issuerId: string | undefined): Promise<string | undefined> {
+  /**
+   * Returns the URL that ends the issuer's own session, if the issuer has such a URL. The issuer's session outlives the gateway's, and
+   * would give the computer's next user access.
+   */
+  async endSessionUrlOf(issuerId: string | undefined): Promise<string | undefined> {
     const issuer = this.issuers.all().find(({ signIn }) => signIn.id === issuerId);
     return issuer === undefined ? undefined : this.leave(issuer, undefined);
   }
@@ -62,19 +65,19 @@ export class SignOut {
     return issuer === undefined ? undefined : this.leave(issuer, tokens.refreshToken);
   }
 
-  /** Its token is given back as far as it takes it; the browser goes there in any case. */
+  /** Revokes the refresh token if the issuer supports that. The sign-out address is returned even if revocation fails. */
   private async leave(issuer: SignInIssuer, refreshToken: string | undefined): Promise<string | undefined> {
-    let exit: string | undefined;
+    let endSessionUrl: string | undefined;
     try {
       const configuration = await this.issuers.configuration(issuer);
       const { revocation_endpoint: revocation, end_session_endpoint: end } = configuration.serverMetadata();
-      // Without id_token_hint: tokens stay here, so the issuer asks its person once more.
+      // No id_token_hint is sent, because tokens stay on the server. The issuer therefore asks the user to confirm.
       if (end !== undefined)
-        exit = oidc.buildEndSessionUrl(configuration, { post_logout_redirect_uri: `${this.config.publicOrigin}/` }).href;
+        endSessionUrl = oidc.buildEndSessionUrl(configuration, { post_logout_redirect_uri: `${this.config.publicOrigin}/` }).href;
       if (revocation !== undefined && refreshToken !== undefined) await oidc.tokenRevocation(configuration, refreshToken);
     } catch (error) {
       this.logger.warn({ err: error, issuer: issuer.signIn.id }, 'an issuer was not told of a sign-out');
     }
-    return exit;
+    return endSessionUrl;
   }
 }

@@ -2,5 +2,6 @@
 mechanisms:
   - id: ge
     use: GE
+    dutyNumber: '+44 20 7946 0958'
     bodies: { state-fund: authority-north, mobile-group: authority-north, permanent-group: authority-north }
 referrers: { ngo-outreach: ngo, labour-inspectorate: labour-inspectorate }

@@ -15,6 +15,8 @@ exit: >-
 history: >-
   Your browser remembers this page. If someone else may look at this phone, close the page and delete the
   browser history.
+machine-made: >-
+  Translations are machine-made and may contain mistakes.
 home: >-
   Back to the first page
 code: >-
@@ -59,13 +61,19 @@ received.not-stopped: >-
   No return was stopped: a receipt cannot stop one. Use the number on your card, or call your lawyer or a helpline now.
 not-sent: >-
   Not sent. Try again, or call a helpline.
+unsure: >-
+  We cannot tell whether this was received. Try again, or call for help.
+too-long: >-
+  Not sent. The text is too long. Please shorten it.
+limit: >-
+  At most {count} characters.
 unknown: >-
   This number is not known, and nothing was sent. Check the digits, call a helpline or complain without a
   card.
 missing: >-
   The number is missing, and nothing was sent. Enter the 20 digits, call a helpline or complain without a card.
 used: >-
-  That page is out of date, and nothing new was sent. Please start again here.
+  That page is out of date. Anything that was already received still counts. To send something new, start again here.
 incomplete: >-
   Not sent. Answer the questions and write your message.
 pin: >-
@@ -86,6 +94,8 @@ status.not-going-ahead: >-
   Your return is not going ahead.
 status.travelled: >-
   You are recorded as having travelled.
+status.stopped-in-transit: >-
+  Your return has been stopped during the journey. Tell the people who are with you. If you are in danger, call the police.
 authority: >-
   Which authority handles your case?
 subject: >-
@@ -107,6 +117,8 @@ contact: >-
 receipt: >-
   This is your receipt number. It is shown only once, so keep it where nobody else finds it. To read replies,
   enter it on the first page and press “My status”.
+reply-lost: >-
+  A reply was written, but a technical fault deleted it. We are sorry. Please write to us again below.
 no-reply: >-
   There is no reply yet.
 message: >-

@@ -7,6 +7,8 @@ exit: >-
 history: >-
   Su navegador recuerda esta página. Si otra persona puede mirar este teléfono, cierre la página y borre el
   historial.
+machine-made: >-
+  Las traducciones son automáticas y pueden contener errores.
 home: >-
   Volver a la primera página
 code: >-
@@ -51,13 +53,19 @@ received.not-stopped: >-
   No se ha detenido ningún retorno: un resguardo no puede detenerlo. Use el número de su tarjeta o llame ahora a su abogado o a un teléfono de ayuda.
 not-sent: >-
   No se ha enviado. Inténtelo de nuevo o llame a un teléfono de ayuda.
+unsure: >-
+  No sabemos si se ha recibido. Inténtelo de nuevo o llame para pedir ayuda.
+too-long: >-
+  No se ha enviado. El texto es demasiado largo. Acórtelo, por favor.
+limit: >-
+  Como máximo {count} caracteres.
 unknown: >-
   Este número no se conoce y no se ha enviado nada. Revise las cifras, llame a un teléfono de ayuda o presente
   una queja sin tarjeta.
 missing: >-
   Falta el número y no se ha enviado nada. Escriba las 20 cifras, llame a un teléfono de ayuda o presente una queja sin tarjeta.
 used: >-
-  Esa página ha caducado y no se ha enviado nada nuevo. Empiece de nuevo aquí.
+  Esa página ha caducado. Lo que ya se recibió sigue contando. Para enviar algo nuevo, empiece de nuevo aquí.
 incomplete: >-
   No se ha enviado. Responda a las preguntas y escriba su mensaje.
 pin: >-
@@ -78,6 +86,8 @@ status.not-going-ahead: >-
   Su retorno no se llevará a cabo.
 status.travelled: >-
   Consta que usted ha viajado.
+status.stopped-in-transit: >-
+  Su retorno se ha detenido durante el viaje. Dígaselo a quienes le acompañan. Si está en peligro, llame a la policía.
 authority: >-
   ¿Qué autoridad lleva su caso?
 subject: >-
@@ -99,6 +109,8 @@ contact: >-
 receipt: >-
   Este es su número de resguardo. Solo se muestra una vez: guárdelo donde nadie lo encuentre. Para leer las
   respuestas, escríbalo en la primera página y pulse «Mi situación».
+reply-lost: >-
+  Se escribió una respuesta, pero un fallo técnico la borró. Lo sentimos. Escríbanos de nuevo aquí abajo.
 no-reply: >-
   Todavía no hay respuesta.
 message: >-

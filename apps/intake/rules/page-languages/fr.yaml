@@ -7,6 +7,8 @@ exit: >-
 history: >-
   Votre navigateur garde une trace de cette page. Si quelqu’un d’autre peut regarder ce téléphone, fermez la
   page et effacez l’historique.
+machine-made: >-
+  Les traductions sont automatiques et peuvent contenir des erreurs.
 home: >-
   Retour à la première page
 code: >-
@@ -51,13 +53,19 @@ received.not-stopped: >-
   Aucun retour n’a été arrêté : un reçu ne le permet pas. Utilisez le numéro de votre carte, ou appelez tout de suite votre avocat ou un numéro d’aide.
 not-sent: >-
   Non envoyé. Réessayez ou appelez un numéro d’aide.
+unsure: >-
+  Nous ne savons pas si votre message a été reçu. Réessayez ou appelez à l’aide.
+too-long: >-
+  Non envoyé. Le texte est trop long. Veuillez le raccourcir.
+limit: >-
+  {count} caractères au maximum.
 unknown: >-
   Ce numéro est inconnu et rien n’a été envoyé. Vérifiez les chiffres, appelez un numéro d’aide ou faites une
   plainte sans carte.
 missing: >-
   Le numéro manque et rien n’a été envoyé. Saisissez les 20 chiffres, appelez un numéro d’aide ou faites une plainte sans carte.
 used: >-
-  Cette page n’est plus à jour et rien de nouveau n’a été envoyé. Recommencez ici.
+  Cette page n’est plus à jour. Ce qui a déjà été reçu reste valable. Pour envoyer autre chose, recommencez ici.
 incomplete: >-
   Non envoyé. Répondez aux questions et écrivez votre message.
 pin: >-
@@ -78,6 +86,8 @@ status.not-going-ahead: >-
   Votre retour n’aura pas lieu.
 status.travelled: >-
   Votre départ a été enregistré.
+status.stopped-in-transit: >-
+  Votre retour a été arrêté pendant le voyage. Dites-le aux personnes qui sont avec vous. En cas de danger, appelez la police.
 authority: >-
   Quelle autorité traite votre dossier ?
 subject: >-
@@ -99,6 +109,8 @@ contact: >-
 receipt: >-
   Voici votre numéro de reçu. Il n’est affiché qu’une fois : gardez-le là où personne ne le trouvera. Pour
   lire les réponses, saisissez-le sur la première page et appuyez sur « Ma situation ».
+reply-lost: >-
+  Une réponse a été écrite, mais une panne technique l’a effacée. Nous en sommes désolés. Écrivez-nous de nouveau ci-dessous.
 no-reply: >-
   Il n’y a pas encore de réponse.
 message: >-

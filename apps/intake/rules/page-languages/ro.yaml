@@ -7,6 +7,8 @@ exit: >-
 history: >-
   Browserul reține această pagină. Dacă altcineva se poate uita în acest telefon, închideți pagina și ștergeți
   istoricul.
+machine-made: >-
+  Traducerile sunt automate și pot conține greșeli.
 home: >-
   Înapoi la prima pagină
 code: >-
@@ -50,13 +52,19 @@ received.not-stopped: >-
   Nicio returnare nu a fost oprită: o confirmare nu o poate opri. Folosiți numărul de pe card sau sunați acum la avocat ori la o linie de ajutor.
 not-sent: >-
   Nu s-a trimis. Încercați din nou sau sunați la o linie de ajutor.
+unsure: >-
+  Nu știm dacă mesajul a fost primit. Încercați din nou sau sunați după ajutor.
+too-long: >-
+  Nu s-a trimis. Textul este prea lung. Vă rugăm să îl scurtați.
+limit: >-
+  Cel mult {count} de caractere.
 unknown: >-
   Acest număr nu este cunoscut și nu s-a trimis nimic. Verificați cifrele, sunați la o linie de ajutor sau
   depuneți o plângere fără card.
 missing: >-
   Numărul lipsește și nu s-a trimis nimic. Introduceți cele 20 de cifre, sunați la o linie de ajutor sau depuneți o plângere fără card.
 used: >-
-  Acea pagină a expirat și nu s-a trimis nimic nou. Începeți din nou aici.
+  Acea pagină a expirat. Ce a fost deja primit rămâne valabil. Pentru a trimite ceva nou, începeți din nou aici.
 incomplete: >-
   Nu s-a trimis. Răspundeți la întrebări și scrieți mesajul.
 pin: >-
@@ -77,6 +85,8 @@ status.not-going-ahead: >-
   Returnarea dumneavoastră nu va avea loc.
 status.travelled: >-
   Plecarea dumneavoastră a fost înregistrată.
+status.stopped-in-transit: >-
+  Returnarea dumneavoastră a fost oprită în timpul călătoriei. Spuneți-le celor care vă însoțesc. Dacă sunteți în pericol, sunați la poliție.
 authority: >-
   Ce autoritate se ocupă de cazul dumneavoastră?
 subject: >-
@@ -98,6 +108,8 @@ contact: >-
 receipt: >-
   Acesta este numărul de confirmare. Este afișat o singură dată, deci păstrați-l unde nu îl găsește nimeni.
   Pentru a citi răspunsurile, introduceți-l pe prima pagină și apăsați „Situația mea”.
+reply-lost: >-
+  A fost scris un răspuns, dar o defecțiune tehnică l-a șters. Ne pare rău. Vă rugăm să ne scrieți din nou mai jos.
 no-reply: >-
   Încă nu există un răspuns.
 message: >-

@@ -7,6 +7,8 @@ exit: >-
 history: >-
   Shfletuesi e mban mend këtë faqe. Nëse dikush tjetër mund ta shohë këtë telefon, mbylleni faqen dhe fshini
   historikun.
+machine-made: >-
+  Përkthimet janë automatike dhe mund të përmbajnë gabime.
 home: >-
   Kthehuni te faqja e parë
 code: >-
@@ -51,13 +53,19 @@ received.not-stopped: >-
   Asnjë kthim nuk u ndal: dëftesa nuk mund ta ndalë. Përdorni numrin në kartën tuaj, ose telefononi tani avokatin ose një linjë ndihme.
 not-sent: >-
   Nuk u dërgua. Provoni përsëri ose telefononi një linjë ndihme.
+unsure: >-
+  Nuk e dimë nëse kjo u mor. Provoni përsëri ose telefononi për ndihmë.
+too-long: >-
+  Nuk u dërgua. Teksti është shumë i gjatë. Ju lutemi, shkurtojeni.
+limit: >-
+  Deri në {count} shenja.
 unknown: >-
   Ky numër nuk njihet dhe asgjë nuk u dërgua. Kontrolloni shifrat, telefononi një linjë ndihme ose ankohuni pa
   kartë.
 missing: >-
   Numri mungon dhe asgjë nuk u dërgua. Shkruani 20 shifrat, telefononi një linjë ndihme ose ankohuni pa kartë.
 used: >-
-  Ajo faqe ka skaduar dhe nuk u dërgua asgjë e re. Filloni përsëri këtu.
+  Ajo faqe ka skaduar. Çdo gjë që është marrë tashmë mbetet e vlefshme. Për të dërguar diçka të re, filloni përsëri këtu.
 incomplete: >-
   Nuk u dërgua. Përgjigjuni pyetjeve dhe shkruani mesazhin.
 pin: >-
@@ -78,6 +86,8 @@ status.not-going-ahead: >-
   Kthimi juaj nuk do të kryhet.
 status.travelled: >-
   Është regjistruar se keni udhëtuar.
+status.stopped-in-transit: >-
+  Kthimi juaj është ndalur gjatë udhëtimit. Tregojuni njerëzve që janë me ju. Nëse jeni në rrezik, telefononi policinë.
 authority: >-
   Cili autoritet e trajton çështjen tuaj?
 subject: >-
@@ -99,6 +109,8 @@ contact: >-
 receipt: >-
   Ky është numri i dëftesës suaj. Shfaqet vetëm një herë, prandaj ruajeni aty ku nuk e gjen askush. Për të
   lexuar përgjigjet, shkruajeni në faqen e parë dhe shtypni “Gjendja ime”.
+reply-lost: >-
+  U shkrua një përgjigje, por një defekt teknik e fshiu. Na vjen keq. Ju lutemi, na shkruani përsëri më poshtë.
 no-reply: >-
   Ende nuk ka përgjigje.
 message: >-

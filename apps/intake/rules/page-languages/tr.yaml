@@ -7,6 +7,8 @@ exit: >-
 history: >-
   Tarayıcınız bu sayfayı hatırlar. Bu telefona başkası bakabiliyorsa sayfayı kapatın ve tarayıcı geçmişini
   silin.
+machine-made: >-
+  Çeviriler makine çevirisidir ve hata içerebilir.
 home: >-
   İlk sayfaya dön
 code: >-
@@ -49,13 +51,19 @@ received.not-stopped: >-
   Hiçbir geri dönüş durdurulmadı: alındı ile durdurulamaz. Kartınızdaki numarayı kullanın ya da hemen avukatınızı veya bir yardım hattını arayın.
 not-sent: >-
   Gönderilmedi. Yeniden deneyin veya bir yardım hattını arayın.
+unsure: >-
+  Bunun alınıp alınmadığını bilemiyoruz. Yeniden deneyin veya yardım için arayın.
+too-long: >-
+  Gönderilmedi. Metin çok uzun. Lütfen kısaltın.
+limit: >-
+  En fazla {count} karakter.
 unknown: >-
   Bu numara tanınmıyor ve hiçbir şey gönderilmedi. Rakamları kontrol edin, bir yardım hattını arayın veya
   kartsız şikâyet edin.
 missing: >-
   Numara girilmedi ve hiçbir şey gönderilmedi. 20 rakamı girin, bir yardım hattını arayın veya kartsız şikâyet edin.
 used: >-
-  O sayfa güncel değil ve yeni bir şey gönderilmedi. Lütfen buradan yeniden başlayın.
+  O sayfa artık güncel değil. Daha önce alınan her şey geçerlidir. Yeni bir şey göndermek için buradan yeniden başlayın.
 incomplete: >-
   Gönderilmedi. Soruları yanıtlayın ve mesajınızı yazın.
 pin: >-
@@ -76,6 +84,8 @@ status.not-going-ahead: >-
   Geri dönüşünüz gerçekleşmeyecek.
 status.travelled: >-
   Yola çıktığınız kaydedildi.
+status.stopped-in-transit: >-
+  Geri dönüşünüz yolculuk sırasında durduruldu. Yanınızdaki kişilere söyleyin. Tehlikedeyseniz polisi arayın.
 authority: >-
   Dosyanızla hangi makam ilgileniyor?
 subject: >-
@@ -97,6 +107,8 @@ contact: >-
 receipt: >-
   Bu, alındı numaranızdır. Yalnızca bir kez gösterilir; kimsenin bulamayacağı bir yerde saklayın. Yanıtları
   okumak için ilk sayfaya girin ve “Durumum” düğmesine basın.
+reply-lost: >-
+  Bir yanıt yazıldı, ancak teknik bir arıza yüzünden silindi. Özür dileriz. Lütfen aşağıdan bize yeniden yazın.
 no-reply: >-
   Henüz yanıt yok.
 message: >-

@@ -53,6 +53,10 @@ letter.confirmed: >-
   تم الاعتراف بك ضحية للاتجار بالبشر.
 letter.refused: >-
   هذا القرار لا يعترف بك ضحية للاتجار بالبشر.
+letter.review-allowed: >-
+  قُبل طلبك لإعادة النظر. لم يعد الرفض ساريًا، وسيصدر قرار جديد.
+letter.review-dismissed: >-
+  رُفض طلبك لإعادة النظر. لا يزال الرفض ساريًا.
 letter.set-aside.title: >-
   ملغى: هذا القرار لم يعد ساريًا
 letter.set-aside: >-

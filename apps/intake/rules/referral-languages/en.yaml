@@ -63,6 +63,10 @@ letter.confirmed: >-
   You are recognised as a victim of human trafficking.
 letter.refused: >-
   This decision does not recognise you as a victim of human trafficking.
+letter.review-allowed: >-
+  Your request for a review was successful. The refusal no longer applies, and a new decision will follow.
+letter.review-dismissed: >-
+  Your request for a review was dismissed. The refusal still applies.
 letter.set-aside.title: >-
   Set aside: this decision no longer applies
 letter.set-aside: >-

@@ -59,6 +59,10 @@ letter.confirmed: >-
   Se le reconoce como víctima de trata de personas.
 letter.refused: >-
   Esta decisión no le reconoce como víctima de trata de personas.
+letter.review-allowed: >-
+  Su solicitud de revisión ha sido estimada. La denegación ya no se aplica y se tomará una nueva decisión.
+letter.review-dismissed: >-
+  Su solicitud de revisión ha sido desestimada. La denegación sigue vigente.
 letter.set-aside.title: >-
   Sin efecto: esta decisión ya no es válida
 letter.set-aside: >-

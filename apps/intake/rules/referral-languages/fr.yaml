@@ -62,6 +62,10 @@ letter.confirmed: >-
   Vous êtes reconnu comme victime de la traite des êtres humains.
 letter.refused: >-
   Cette décision ne vous reconnaît pas comme victime de la traite des êtres humains.
+letter.review-allowed: >-
+  Votre demande de réexamen a été acceptée. Le refus ne s’applique plus et une nouvelle décision suivra.
+letter.review-dismissed: >-
+  Votre demande de réexamen a été rejetée. Le refus reste applicable.
 letter.set-aside.title: >-
   Annulée : cette décision ne s’applique plus
 letter.set-aside: >-

@@ -59,6 +59,10 @@ letter.confirmed: >-
   Sunteți recunoscut ca victimă a traficului de persoane.
 letter.refused: >-
   Prin această decizie nu sunteți recunoscut ca victimă a traficului de persoane.
+letter.review-allowed: >-
+  Cererea dumneavoastră de reexaminare a fost admisă. Refuzul nu se mai aplică și va urma o nouă decizie.
+letter.review-dismissed: >-
+  Cererea dumneavoastră de reexaminare a fost respinsă. Refuzul rămâne valabil.
 letter.set-aside.title: >-
   Anulată: această decizie nu se mai aplică
 letter.set-aside: >-

@@ -58,6 +58,10 @@ letter.confirmed: >-
   Jeni njohur si viktimë e trafikimit të qenieve njerëzore.
 letter.refused: >-
   Ky vendim nuk ju njeh si viktimë të trafikimit të qenieve njerëzore.
+letter.review-allowed: >-
+  Kërkesa juaj për rishikim u pranua. Refuzimi nuk zbatohet më dhe do të merret një vendim i ri.
+letter.review-dismissed: >-
+  Kërkesa juaj për rishikim u rrëzua. Refuzimi mbetet në fuqi.
 letter.set-aside.title: >-
   I shfuqizuar: ky vendim nuk vlen më
 letter.set-aside: >-

@@ -58,6 +58,10 @@ letter.confirmed: >-
   İnsan ticareti mağduru olarak tanındınız.
 letter.refused: >-
   Bu karar sizi insan ticareti mağduru olarak tanımamaktadır.
+letter.review-allowed: >-
+  Yeniden inceleme talebiniz kabul edildi. Ret kararı artık geçerli değildir ve yeni bir karar verilecektir.
+letter.review-dismissed: >-
+  Yeniden inceleme talebiniz reddedildi. Ret kararı geçerliliğini koruyor.
 letter.set-aside.title: >-
   Kaldırıldı: bu karar artık geçerli değil
 letter.set-aside: >-

@@ -5,9 +5,12 @@ import { CaseActService } from './act/case-act.service.js';
 import { CalendarConsumer } from './calendar/calendar.consumer.js';
 import { CalendarService } from './calendar/calendar.service.js';
 import { ContactsController } from './contacts/contacts.controller.js';
+import { DutyNumbersController } from './contacts/duty-numbers.controller.js';
 import { Contacts } from './contacts/contacts.js';
 import { loadContacts } from './contacts/contacts.loader.js';
 import { ContactsService } from './contacts/contacts.service.js';
+import { DecisionTextsController } from './contacts/decision-texts.controller.js';
+import { DecisionTextsService } from './contacts/decision-texts.service.js';
 import { DueService } from './due/due.service.js';
 import { DueWorker } from './due/due.worker.js';
 import { LeaverAlerts } from './officers/leaver-alerts.service.js';
@@ -24,13 +27,15 @@ import { SupportConsumer } from './projections/support/support.consumer.js';
 import { SupportService } from './projections/support/support.service.js';
 import { CaseStateService } from './state/case-state.service.js';
 
-/** Layer 4: the state of a case, the frame of every case action, and what other services report. */
+/** Layer 4: case state, the shared handling of every case action, and projections of what other services report. */
 @Module({
   controllers: [
     ApprovalCountResponder,
     ArrivalConsumer,
     CalendarConsumer,
     ContactsController,
+    DecisionTextsController,
+    DutyNumbersController,
     ReviewReasonsController,
     RiskReviewConsumer,
     SupportConsumer,
@@ -46,12 +51,13 @@ import { CaseStateService } from './state/case-state.service.js';
     LeaverWorker,
     { provide: Contacts, inject: [IntakeConfig], useFactory: (config: IntakeConfig) => loadContacts(config.INTAKE_CONTACTS_FILE) },
     ContactsService,
+    DecisionTextsService,
     DueService,
     DueWorker,
     ReviewReasonsService,
     RiskReviewService,
     SupportService,
   ],
-  exports: [ActService, CaseActService, CaseStateService, Contacts, SupportService],
+  exports: [ActService, CaseActService, CaseStateService, Contacts, DecisionTextsService, SupportService],
 })
 export class CaseModule {}

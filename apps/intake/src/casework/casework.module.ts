@@ -6,6 +6,14 @@ import { DocumentsModule } from '../documents/documents.module.js';
 import { ReferralModule } from '../referral/referral.module.js';
 import { RegistrationModule } from '../registration/registration.module.js';
 import { TravelModule } from '../travel/travel.module.js';
+import { AssessmentDraftService } from './assessment/assessment-draft.service.js';
+import { AssessmentSigningService } from './assessment/assessment-signing.service.js';
+import { AssessmentStore } from './assessment/assessment-store.service.js';
+import { AssessmentViewService } from './assessment/assessment-view.service.js';
+import { AssessmentController } from './assessment/assessment.controller.js';
+import { CitationService } from './assessment/citation.service.js';
+import { OutdatedReportConsumer } from './assessment/outdated-report.consumer.js';
+import { OutdatedReportService } from './assessment/outdated-report.service.js';
 import { AccountConsumer } from './assignment/account.consumer.js';
 import { AccountController } from './assignment/account.controller.js';
 import { AccountInterceptor } from './assignment/account.interceptor.js';
@@ -30,6 +38,8 @@ import { CaseNoteController } from './notes/case-note.controller.js';
 import { CaseNoteService } from './notes/case-note.service.js';
 import { ReferralNoteController } from './notes/referral-note.controller.js';
 import { ReferralNoteService } from './notes/referral-note.service.js';
+import { OverviewController } from './overview/overview.controller.js';
+import { OverviewService } from './overview/overview.service.js';
 import { CaseUpdateService } from './register-sync/case-update.service.js';
 import { ChangeDecisionService } from './register-sync/change-decision.service.js';
 import { ChangeListService } from './register-sync/change-list.service.js';
@@ -38,9 +48,11 @@ import { StagedUpdates } from './register-sync/staged-updates.service.js';
 import { SyncAlertService } from './register-sync/sync-alert.service.js';
 import { SyncAlertWorker } from './register-sync/sync-alert.worker.js';
 import { UpdateApplicationService } from './register-sync/update-application.service.js';
+import { RowCases } from './register-sync/row-cases.service.js';
 import { UpdatePreviewService } from './register-sync/update-preview.service.js';
 import { RegisterSyncController } from './register-sync/register-sync.controller.js';
 import { ClaimService } from './reintegration/claim.service.js';
+import { FundingService } from './reintegration/funding.service.js';
 import { Donors } from './reintegration/donors.service.js';
 import { FinalReportService } from './reintegration/final-report.service.js';
 import { OutcomeService } from './reintegration/outcome.service.js';
@@ -78,6 +90,8 @@ import { WaitingInvitationsService } from './waiting-invitations/waiting-invitat
     AccountController,
     WaitingInvitationsController,
     AssignmentController,
+    AssessmentController,
+    OutdatedReportConsumer,
     CaseNoteController,
     ReferralNoteController,
     ChangeFeedController,
@@ -85,6 +99,7 @@ import { WaitingInvitationsService } from './waiting-invitations/waiting-invitat
     ImportController,
     ImportMappingController,
     JobController,
+    OverviewController,
     PlanListController,
     PlanMoneyController,
     PlanController,
@@ -102,6 +117,12 @@ import { WaitingInvitationsService } from './waiting-invitations/waiting-invitat
     AssignmentService,
     FiguresService,
     FileInspectionService,
+    AssessmentDraftService,
+    AssessmentSigningService,
+    AssessmentStore,
+    AssessmentViewService,
+    CitationService,
+    OutdatedReportService,
     CaseNoteService,
     ReferralNoteService,
     ChangeFeedService,
@@ -120,10 +141,13 @@ import { WaitingInvitationsService } from './waiting-invitations/waiting-invitat
     SyncAlertWorker,
     UpdateApplicationService,
     UpdatePreviewService,
+    RowCases,
     ClaimService,
+    FundingService,
     Donors,
     FinalReportService,
     OutcomeService,
+    OverviewService,
     PaymentService,
     PlanActService,
     PlanReadingService,
@@ -140,6 +164,6 @@ import { WaitingInvitationsService } from './waiting-invitations/waiting-invitat
     WorklistService,
     { provide: APP_INTERCEPTOR, useClass: AccountInterceptor },
   ],
-  exports: [Donors, PaymentService, PlanReadingService, ReturnViewService, TimelineService],
+  exports: [AccountService, AssessmentStore, Donors, PaymentService, PlanReadingService, ReturnViewService, TimelineService],
 })
 export class CaseworkModule {}

@@ -9,7 +9,7 @@ beforeAll(async () => {
 });
 afterAll(() => database.drop());
 
-/** Run now and then, over very few or very many rows: there a plan for the values at hand pays. */
+/** These functions run rarely, over very few or very many rows, so planning for each call's values pays off. */
 const PLANNED_EACH_TIME = [
   ...[
     'accesses_to_cases',
@@ -21,7 +21,7 @@ const PLANNED_EACH_TIME = [
     'find_by_tokens',
   ],
   ...['hold_for_partner_evidence', 'plan_disclosure_erasures', 'plan_erasures', 'plan_person_erasures', 'refuse_early_end'],
-  ...['refuse_end_before_entry', 'retract_replaced_principal_evidence', 'unlink_case'],
+  ...['refuse_end_before_entry', 'retract_replaced_principal_evidence', 'unlink_case', 'reported_cases'],
 ];
 
 test('functions on the request path keep their query plans', async () => {
@@ -36,7 +36,7 @@ test('functions on the request path keep their query plans', async () => {
   expect(rows.map(({ name }) => name)).toEqual(PLANNED_EACH_TIME.toSorted());
 });
 
-test('a set-returning function that another calls declares few rows', async () => {
+test('a set-returning function that another function calls declares a low row estimate', async () => {
   const client = new pg.Client({ connectionString: database.ownerUrl });
   await client.connect();
   const { rows } = await client.query<{ name: string }>(
@@ -44,6 +44,6 @@ test('a set-returning function that another calls declares few rows', async () =
       WHERE pronamespace = 'public'::regnamespace AND p.prorows > 10 AND strpos(reader.prosrc, p.proname || '(') > 0 ORDER BY 1`,
   );
   await client.end();
-  // Joined to nothing that grows.
+  // `listed_safeguards` is exempt, because it is never joined to a table that grows.
   expect(rows.map(({ name }) => name)).toEqual(['listed_safeguards']);
 });

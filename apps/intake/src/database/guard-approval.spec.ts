@@ -5,13 +5,15 @@ import type pg from 'pg';
 import {
   act,
   addConfirmation,
+  addPerson,
   addRequest,
   addReview,
   approve,
-  becomes,
+  actAs,
   dayFromNow,
   DIGEST,
   insertApproval,
+  listPersons,
   OLGA,
   OMAR,
   residual,
@@ -36,7 +38,7 @@ import {
   seen,
   setUpGuards,
 } from '../../test/guard-setup.js';
-import { EIGHT, safeguards } from '../../test/standing.js';
+import { BASELINE_SERVICES, safeguards } from '../../test/snapshots.js';
 
 setUpGuards();
 
@@ -46,7 +48,7 @@ async function reconfirm(
   confirmedBy = OMAR,
   about: { revision?: number; digest?: string } = {},
 ): Promise<string> {
-  await becomes(acts, confirmedBy);
+  await actAs(acts, confirmedBy);
   return insertApproval(acts, file, await act(acts, file.returnId, 'reconfirm'), { kind: 'reconfirmed', continues, confirmedBy, ...about });
 }
 
@@ -61,14 +63,14 @@ describe('a valid approval', () => {
     ['high: an officer and a different senior officer', { level: 'high' }, [OLGA, SARA]],
     ['critical: two different senior officers', { level: 'critical' }, [SARA, SELIM]],
     ['a child: four eyes', { child: true }, [OLGA, SARA]],
-  ])('%s', async (_, differences, signers) => {
+  ])('an approval is rejected when %s', async (_, differences, signers) => {
     const file = await given(differences);
     await approve(acts, file, signers);
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
   });
 
-  test('meets a residual safeguard with a confirmed required service', async () => {
-    const services = [...EIGHT, 'SV-18'];
+  test('satisfies a residual safeguard with a confirmed required service', async () => {
+    const services = [...BASELINE_SERVICES, 'SV-18'];
     const file = await given({
       required: services,
       confirmed: services,
@@ -78,7 +80,7 @@ describe('a valid approval', () => {
     expect(await seen(file)).toMatchObject({ state: 'approved' });
   });
 
-  test('answers open advisory safeguards and counted factors', async () => {
+  test('addresses open advisory safeguards and counted factors', async () => {
     const file = await given({
       level: 'elevated',
       factors: ['RF-19', 'RF-02?'],
@@ -123,12 +125,12 @@ describe('blocking conditions', () => {
     ],
     ['there is no list of required services', { required: null }, /G-06/],
     ['no service is confirmed', { confirmed: null }, /G-06/],
-    ['one service is not confirmed', { confirmed: EIGHT.slice(1) }, /G-06, SG-34, SV-01/],
+    ['one service is not confirmed', { confirmed: BASELINE_SERVICES.slice(1) }, /G-06, SG-34, SV-01/],
     ['the planned date is unknown', { window: null }, /G-06/],
     ['the planned date has passed', { window: [dayFromNow(-5), dayFromNow(-3)] }, /G-06/],
     [
       'a residual names a service nobody requires',
-      { confirmed: [...EIGHT, 'SV-18'], safeguards: safeguards({ residual: { 'SG-03': residual([['SV-18']]) } }) },
+      { confirmed: [...BASELINE_SERVICES, 'SV-18'], safeguards: safeguards({ residual: { 'SG-03': residual([['SV-18']]) } }) },
       /SG-03/,
     ],
     ['a residual has no condition', { safeguards: safeguards({ residual: { 'SG-03': residual() } }) }, /SG-03/],
@@ -136,8 +138,8 @@ describe('blocking conditions', () => {
     [
       'of two required services of a group one is missing',
       {
-        required: [...EIGHT, 'SV-03', 'SV-12'],
-        confirmed: [...EIGHT, 'SV-12'],
+        required: [...BASELINE_SERVICES, 'SV-03', 'SV-12'],
+        confirmed: [...BASELINE_SERVICES, 'SV-12'],
         safeguards: safeguards({ residual: { 'SG-06': residual([['SV-03', 'SV-12']]) } }),
       },
       /SG-06/,
@@ -161,7 +163,7 @@ describe('blocking conditions', () => {
     await refused(approve(acts, file), file, /G-06/);
   });
 
-  test('the return is a draft', async () => {
+  test('an approval is rejected when the return is a draft', async () => {
     const file = await given();
     await inTransaction(outside, async () => {
       await outside.query('SET LOCAL session_replication_role = replica');
@@ -172,7 +174,7 @@ describe('blocking conditions', () => {
     await refused(approve(acts, file, [OLGA], { revision: 0 }), file, /not cleared: G-02, G-06/);
   });
 
-  test('G-07: an objection blocks until dismissed or independently answered', async () => {
+  test('G-07: an objection blocks approval until it is dismissed or independently addressed', async () => {
     const file = await given();
     const objectionId = randomUUID();
     await acts.query(
@@ -181,7 +183,7 @@ describe('blocking conditions', () => {
     );
     await refused(approve(acts, file), file, /G-07/);
     const resolve = async (outcome: string, revision = 1): Promise<unknown> => {
-      await becomes(acts, SELIM);
+      await actAs(acts, SELIM);
       return acts.query(
         `INSERT INTO objection_resolution (objection_resolution_id, objection_id, return_id, revision, outcome, resolved_by, resolved_role, resolved_at, act_id)
          VALUES (gen_random_uuid(), $1, $2, $3, $4, $5, 'senior-officer', guard_now(), $6)`,
@@ -192,15 +194,15 @@ describe('blocking conditions', () => {
     await resolve('upheld');
     await expect(resolve('dismissed')).rejects.toThrow(/answered by new evidence/);
     await refused(approve(acts, file), file, /G-07/);
-    await revise(acts, file.returnId, 2, { answers: [objectionId] }); // what used to be enough
+    await revise(acts, file.returnId, 2, { answers: [objectionId] }); // A revision that only names the objection is not enough.
     await acts.query(`UPDATE planned_return SET revision = 2 WHERE return_id = $1`, [file.returnId]);
     const second = { ...file, reviewId: await addReview(projections, file, { revision: 2, version: 2 }) };
-    await addRequest(projections, file.returnId, 2, EIGHT);
+    await addRequest(projections, file.returnId, 2, BASELINE_SERVICES);
     await refused(approve(acts, second, [OLGA], { revision: 2 }), second, /G-07/);
     await expect(resolve('answered', 2)).rejects.toThrow(/answered by new evidence/);
     await outside.query(
-      `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
-       VALUES ($1, gen_random_uuid(), 2, 'EV-02', 'favourable', 'issued', 'assessor', guard_now()::date, $2)`,
+      `INSERT INTO evidence (is_written, return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
+       VALUES (true, $1, gen_random_uuid(), 2, 'EV-02', 'favourable', 'issued', 'assessor', guard_now()::date, $2)`,
       [file.returnId, await act(acts, file.returnId, 'add-evidence')],
     );
     await resolve('answered', 2);
@@ -218,7 +220,7 @@ describe('blocking conditions', () => {
       [objectionId, file.returnId, await act(acts, file.returnId, 'object')],
     );
     const resolve = async (signer: Signer): Promise<unknown> => {
-      await becomes(acts, signer);
+      await actAs(acts, signer);
       return acts.query(
         `INSERT INTO objection_resolution (objection_resolution_id, objection_id, return_id, revision, outcome, resolved_by, resolved_role, resolved_at, act_id)
          VALUES (gen_random_uuid(), $1, $2, 1, 'dismissed', $3, 'senior-officer', guard_now(), $4)`,
@@ -233,7 +235,7 @@ describe('blocking conditions', () => {
     await expect(resolve(OMAR)).rejects.toThrow(/does not resolve/);
   });
 
-  test('G-08: a stop or a suspension order blocks', async () => {
+  test('G-08: a stop or a suspension order blocks approval', async () => {
     const file = await given();
     await acts.query(
       `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, stopped_at, act_id) VALUES (gen_random_uuid(), $1, 'm', 'monitor', guard_now(), $2)`,
@@ -259,7 +261,7 @@ describe('blocking conditions', () => {
     await expect(end(await connections.open('intake_acts', { organisation: 'authority-south' }))).rejects.toThrow(/row-level security/);
     await expect(end(await connections.open('intake_acts', { roles: 'officer' }))).rejects.toThrow(/row-level security/);
     await end(acts);
-    await refused(approve(acts, other), other, /separation-of-duties/); // by whoever ended the order
+    await refused(approve(acts, other), other, /separation-of-duties/); // The user who ended the order cannot approve.
     await approve(acts, other, [OMAR]);
   });
 });
@@ -281,17 +283,17 @@ describe('signatures (G-01)', () => {
     ['as the second without a first', { step: 'second' }, /not cleared: G-01$/],
     ['in an attempt that is not the next', { attempt: 2 }, /not cleared: attempt$/],
     ['for another review with the same outcome', { reviewId: randomUUID() }, /not cleared: outcome-changed$/],
-  ])('nobody signs %s', async (_, signature, obstacle) => {
+  ])('a signature is rejected %s', async (_, signature, obstacle) => {
     const file = await given();
     await refused(sign(acts, file, SARA, signature), file, obstacle);
   });
 
-  test.each(['EV-01', 'EV-34'])('an approval falls when its signer files an own %s afterwards', async (kind) => {
+  test.each(['EV-01', 'EV-34'])('an approval is suspended when its signer later files their own %s', async (kind) => {
     const file = await given();
     await approve(acts, file);
     await inTransaction(acts, async () => {
       await revise(acts, file.returnId, 2, { additive: true });
-      const paper = {
+      const evidenceRecord = {
         kind,
         outcome: 'favourable',
         basis: 'issued',
@@ -299,16 +301,16 @@ describe('signatures (G-01)', () => {
         issuer_user: OLGA.user,
         valid_from: dayFromNow(0),
       };
-      await record(file, 'evidence', { ...paper, evidence_id: randomUUID(), revision: 2 });
+      await record(file, 'evidence', { ...evidenceRecord, evidence_id: randomUUID(), revision: 2 });
       await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
     });
     await addReview(projections, file, { revision: 2, version: 2 });
-    await addRequest(projections, file.returnId, 2, EIGHT);
+    await addRequest(projections, file.returnId, 2, BASELINE_SERVICES);
     const { rows } = await outside.query('SELECT causes FROM approval_suspension WHERE return_id = $1', [file.returnId]);
     expect(rows).toEqual([{ causes: ['G-01', 'separation-of-duties'] }]);
   });
 
-  test('a signature without reasons is refused', async () => {
+  test('a signature without reasons is rejected', async () => {
     const file = await given();
     const actId = await act(acts, file.returnId, 'reconfirm');
     const sign = `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, decided_at, act_id)
@@ -316,7 +318,7 @@ describe('signatures (G-01)', () => {
     await expect(acts.query(sign, [file.returnId, OLGA.user, actId])).rejects.toMatchObject({ constraint: 'decision_reasons' });
   });
 
-  test('a signature in the name of somebody else is refused', async () => {
+  test('a signature in another user’s name is rejected', async () => {
     const file = await given();
     const actId = await act(acts, file.returnId, 'approve');
     await refused(
@@ -333,22 +335,22 @@ describe('signatures (G-01)', () => {
   test('the risk assessor (EV-01) cannot approve', async () => {
     const file = await given();
     await outside.query(
-      `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id)
-       VALUES ($1, gen_random_uuid(), 1, 'EV-01', 'favourable', 'issued', 'assessor', $2, guard_now()::date, $3)`,
+      `INSERT INTO evidence (is_written, return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id)
+       VALUES (true, $1, gen_random_uuid(), 1, 'EV-01', 'favourable', 'issued', 'assessor', $2, guard_now()::date, $3)`,
       [file.returnId, OLGA.user, await act(acts, file.returnId, 'add-evidence')],
     );
     await refused(approve(acts, file), file, /separation-of-duties/);
     await approve(acts, file, [OMAR]);
   });
 
-  test('whoever dismissed an objection cannot approve', async () => {
+  test('the user who dismissed an objection cannot approve', async () => {
     const file = await given();
     const objectionId = randomUUID();
     await acts.query(
       `INSERT INTO objection (objection_id, return_id, revision, lodged_by, lodged_role, organisation, lodged_at, act_id) VALUES ($1, $2, 1, 'm', 'monitor', 'monitor-rapporteur', guard_now(), $3)`,
       [objectionId, file.returnId, await act(acts, file.returnId, 'object')],
     );
-    await becomes(acts, SARA);
+    await actAs(acts, SARA);
     await acts.query(
       `INSERT INTO objection_resolution (objection_resolution_id, objection_id, return_id, revision, outcome, resolved_by, resolved_role, resolved_at, act_id)
        VALUES (gen_random_uuid(), $1, $2, 1, 'dismissed', $3, 'senior-officer', guard_now(), $4)`,
@@ -358,10 +360,10 @@ describe('signatures (G-01)', () => {
     await approve(acts, file, [OLGA]);
   });
 
-  test('ending a hold and approving exclude each other', async () => {
-    const halted = async (file: CaseFile): Promise<string> => {
+  test('one user cannot both end a hold and approve', async () => {
+    const insertStop = async (file: CaseFile): Promise<string> => {
       const stopId = randomUUID();
-      await becomes(acts, OMAR);
+      await actAs(acts, OMAR);
       await acts.query(
         `INSERT INTO stop (stop_id, return_id, stopped_by, stopped_role, cause, stopped_at, act_id) VALUES ($1, $2, $3, 'officer', 'stop', guard_now(), $4)`,
         [stopId, file.returnId, OMAR.user, await act(acts, file.returnId, 'stop')],
@@ -369,7 +371,7 @@ describe('signatures (G-01)', () => {
       return stopId;
     };
     const end = async (client: pg.Client, file: CaseFile, stopId: string, { user }: Signer): Promise<unknown> => {
-      await becomes(acts, { user });
+      await actAs(acts, { user });
       const actId = await act(acts, file.returnId, 'end-stop');
       return client.query(
         `INSERT INTO stop_end (stop_end_id, stop_id, return_id, ended_by, ended_role, ended_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, 'senior-officer', guard_now(), $4)`,
@@ -377,10 +379,10 @@ describe('signatures (G-01)', () => {
       );
     };
     const file = await given();
-    await end(acts, file, await halted(file), SARA);
+    await end(acts, file, await insertStop(file), SARA);
     await refused(approve(acts, file, [SARA]), file, /separation-of-duties/);
     await approve(acts, file, [SELIM]);
-    const stopId = await halted(file);
+    const stopId = await insertStop(file);
     for (const signer of [SELIM, OMAR]) await expect(end(acts, file, stopId, signer)).rejects.toThrow(/separation-of-duties/);
   });
 
@@ -412,7 +414,7 @@ describe('signatures (G-01)', () => {
     await refused(insertApproval(acts, file, actId), file, /G-01/);
   });
 
-  test('the second signature comes within T-06 of the first', async () => {
+  test('the second signature must follow the first within its time limit (T-06)', async () => {
     const file = await given({ level: 'high' });
     const owner = await connections.open('owner');
     await setGuardClock(owner, '-20 days');
@@ -423,7 +425,7 @@ describe('signatures (G-01)', () => {
     await refused(sign(acts, before, SARA, { step: 'second' }), file, /G-01/);
   });
 
-  test('a signature given for another outcome does not count', async () => {
+  test('a signature given for a different review outcome does not count', async () => {
     const file = await given({ level: 'high' });
     await sign(acts, file, OLGA);
     const reviewId = await addReview(projections, file, { version: 2, level: 'high', digest: 'e'.repeat(64) });
@@ -456,7 +458,7 @@ describe('carrying an approval over', () => {
     return rows[0];
   };
 
-  test('a newer review with the same digest carries it over', async () => {
+  test('a newer review with the same digest carries the approval over', async () => {
     const file = await given();
     await approve(acts, file);
     await addReview(projections, file, { version: 2 });
@@ -464,7 +466,7 @@ describe('carrying an approval over', () => {
     expect(await seen(file)).toMatchObject({ state: 'approved', approvals: 2, standing: 1 });
   });
 
-  test('a newer review with another digest suspends it', async () => {
+  test('a newer review with a different digest suspends the approval', async () => {
     const file = await given();
     await approve(acts, file);
     await addReview(projections, file, { version: 2, digest: 'e'.repeat(64) });
@@ -481,7 +483,7 @@ describe('carrying an approval over', () => {
     );
     await addReview(projections, file, { revision: 2, version: 2, digest: 'e'.repeat(64) });
     expect(await seen(file)).toMatchObject({ state: 'under-review', approvals: 1, standing: 1 });
-    await addRequest(projections, file.returnId, 2, EIGHT);
+    await addRequest(projections, file.returnId, 2, BASELINE_SERVICES);
     expect(await latest(file)).toEqual({ kind: 'carried', revision: 2, decision_revision: 1, same: true });
     await acts.query(`UPDATE planned_return SET state = 'approved' WHERE return_id = $1`, [file.returnId]);
   });
@@ -491,13 +493,13 @@ describe('carrying an approval over', () => {
     ['opens an advisory safeguard that nobody answered', { safeguards: safeguards({ open: [{ code: 'SG-33', effect: 'advisory' }] }) }],
     ['raises the level', { level: 'elevated' }],
     ['raises only that of the destination', { destinationLevel: 'high' }],
-    ['raises only her own', { individualLevel: 'moderate' }],
+    ['raises only the individual risk level', { individualLevel: 'moderate' }],
     ['finds a child', { child: true }],
   ])('an additive revision whose review %s suspends', async (_, worse) => {
     const file = await given();
     await approve(acts, file);
     await revised(file, true);
-    await addRequest(projections, file.returnId, 2, EIGHT);
+    await addRequest(projections, file.returnId, 2, BASELINE_SERVICES);
     await addReview(projections, file, { revision: 2, version: 2, digest: 'e'.repeat(64), ...worse });
     expect(await seen(file)).toMatchObject({ state: 'suspended', standing: 0 });
   });
@@ -513,7 +515,7 @@ describe('carrying an approval over', () => {
         ),
     ],
     [
-      'takes a paper back',
+      'retracts an evidence record',
       ({ returnId }, actId) =>
         acts.query(
           `INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id)
@@ -521,25 +523,25 @@ describe('carrying an approval over', () => {
           [returnId, actId],
         ),
     ],
-  ])('a falsely additive revision that %s suspends it', async (_, say) => {
+  ])('a falsely additive revision that %s suspends it', async (_, applyChange) => {
     const file = await given();
     await approve(acts, file);
     await inTransaction(acts, async () => {
       await revise(acts, file.returnId, 2, { additive: true });
       await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
-      await say(file, await act(acts, file.returnId, 'add-evidence'));
+      await applyChange(file, await act(acts, file.returnId, 'add-evidence'));
     });
     await addReview(projections, file, { revision: 2, version: 2 });
-    await addRequest(projections, file.returnId, 2, EIGHT);
+    await addRequest(projections, file.returnId, 2, BASELINE_SERVICES);
     expect(await seen(file)).toMatchObject({ state: 'suspended', approvals: 1, standing: 0 });
   });
 
-  test('an additive revision that needs another service suspends it', async () => {
+  test('an additive revision that needs another service suspends the approval', async () => {
     const file = await given();
     const approvalId = await approve(acts, file);
     await revised(file, true);
     const reviewId = await addReview(projections, file, { revision: 2, version: 2 });
-    await addRequest(projections, file.returnId, 2, [...EIGHT, 'SV-19']);
+    await addRequest(projections, file.returnId, 2, [...BASELINE_SERVICES, 'SV-19']);
     expect(await seen(file)).toMatchObject({ state: 'suspended', standing: 0 });
     await addConfirmation(projections, file.returnId, ['SV-19']);
     await expect(reconfirm({ ...file, reviewId }, approvalId, OMAR, { revision: 2 })).rejects.toThrow(/not cleared: services-changed$/);
@@ -547,7 +549,7 @@ describe('carrying an approval over', () => {
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
   });
 
-  test('another outcome suspends it even if reviews arrive out of order', async () => {
+  test('a different review outcome suspends the approval even if reviews arrive out of order', async () => {
     const file = await given();
     await approve(acts, { ...file, reviewId: await addReview(projections, file, { version: 3 }) });
     await addReview(projections, file, { version: 5 });
@@ -557,7 +559,7 @@ describe('carrying an approval over', () => {
     expect(await seen(file)).toMatchObject({ state: 'suspended' });
   });
 
-  test('a carried row cannot be written for another outcome', async () => {
+  test('a carried-over approval cannot be written for a different review outcome', async () => {
     const file = await given();
     const approvalId = await approve(acts, file);
     const reviewId = await addReview(projections, file, { version: 2, digest: 'e'.repeat(64) });
@@ -577,7 +579,7 @@ describe('carrying an approval over', () => {
     ]);
     expect(await seen(file)).toMatchObject({ state: 'suspended' });
     await expect(reconfirm(file, approvalId)).rejects.toThrow(/G-06/);
-    await addConfirmation(projections, file.returnId, EIGHT);
+    await addConfirmation(projections, file.returnId, BASELINE_SERVICES);
     expect(await seen(file)).toMatchObject({ state: 'suspended', standing: 0 });
     await reconfirm(file, approvalId);
     await acts.query(`UPDATE planned_return SET state = 'approved' WHERE return_id = $1`, [file.returnId]);
@@ -598,26 +600,26 @@ describe('carrying an approval over', () => {
     const approvalId = await approve(acts, file);
     await revised(file, false);
     const reviewId = await addReview(projections, file, { revision: 2, version: 2 });
-    await addRequest(projections, file.returnId, 2, EIGHT);
+    await addRequest(projections, file.returnId, 2, BASELINE_SERVICES);
     const now = { ...file, reviewId };
     await expect(reconfirm(now, approvalId, OMAR, { revision: 2 })).rejects.toThrow(/revised-since-decision/);
     await approve(acts, now, [OMAR], { revision: 2 });
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
   });
 
-  test('a refusal needs a new decision, even after an addition', async () => {
+  test('a new decision is needed after a refusal, even after an additive revision', async () => {
     const file = await given();
     const approvalId = await approve(acts, file);
-    await becomes(acts, SARA);
+    await actAs(acts, SARA);
     await acts.query(
       `INSERT INTO decision (decision_id, return_id, revision, attempt, step, outcome, decided_by, decided_role, decided_at, act_id)
        VALUES (gen_random_uuid(), $1, 1, 2, 'first', 'refuse', $2, $3, guard_now(), $4)`,
       [file.returnId, SARA.user, SARA.role, await act(acts, file.returnId, 'refuse')],
     );
-    await becomes(acts, SELIM);
+    await actAs(acts, SELIM);
     await revised(file, true);
     const now = { ...file, reviewId: await addReview(projections, file, { revision: 2, version: 2 }) };
-    await addRequest(projections, file.returnId, 2, EIGHT);
+    await addRequest(projections, file.returnId, 2, BASELINE_SERVICES);
     await expect(reconfirm(now, approvalId, OMAR, { revision: 2 })).rejects.toThrow(/not cleared: G-01, refused-since-decision$/);
     await expect(approve(acts, now, [OMAR], { revision: 2 })).rejects.toThrow(/not cleared: G-01$/);
     await approve(acts, now, [OMAR, SARA], { revision: 2 });
@@ -634,8 +636,8 @@ describe('carrying an approval over', () => {
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
   });
 
-  test('another partner’s shelter needs a new decision', async () => {
-    const required = [...EIGHT, 'SV-03'];
+  test('a new decision is needed if a different partner provides the shelter', async () => {
+    const required = [...BASELINE_SERVICES, 'SV-03'];
     const file = await given({ required, confirmed: required });
     const continues = await approve(acts, file);
     await projections.query(
@@ -658,7 +660,7 @@ describe('carrying an approval over', () => {
     expect(await seen(file)).toMatchObject({ standing: 1 });
   });
 
-  test('a refusal, withdrawal or closing ends it for good', async () => {
+  test('a withdrawal or closing ends the approval permanently', async () => {
     for (const end of ['withdrawal', 'closing']) {
       const file = await given();
       const approvalId = await approve(acts, file);
@@ -675,9 +677,12 @@ describe('carrying an approval over', () => {
   });
 });
 
-/** Two real connections, each order: whoever commits second sees what the first wrote, or undoes it. */
+/**
+ * These tests use two real connections, in both commit orders. The second transaction must see the first transaction's write, or undo its
+ * effect.
+ */
 describe('concurrency', () => {
-  const opens: readonly [string, (client: pg.Client, file: CaseFile) => Promise<unknown>, 'acts' | 'projections'][] = [
+  const blockingChanges: readonly [string, (client: pg.Client, file: CaseFile) => Promise<unknown>, 'acts' | 'projections'][] = [
     [
       'a review that opens a bar',
       (client, file) => addReview(client, file, { version: 2, ...OPEN, digest: 'e'.repeat(64) }),
@@ -726,7 +731,7 @@ describe('concurrency', () => {
       'acts',
     ],
   ];
-  const opener = async (kind: 'acts' | 'projections'): Promise<pg.Client> =>
+  const connectAs = async (kind: 'acts' | 'projections'): Promise<pg.Client> =>
     connections.open(kind === 'acts' ? 'intake_acts' : 'intake_projections', { user: 'other' });
 
   afterEach(async () => {
@@ -736,9 +741,9 @@ describe('concurrency', () => {
     );
   });
 
-  test.each(opens)('refuses a waiting approval when %s commits first', async (_, open, kind) => {
+  test.each(blockingChanges)('refuses a waiting approval when %s commits first', async (_, open, kind) => {
     const file = await given();
-    const other = await opener(kind);
+    const other = await connectAs(kind);
     await other.query('BEGIN');
     await open(other, file);
     const approval = approve(acts, file).then(
@@ -751,8 +756,8 @@ describe('concurrency', () => {
     expect(await seen(file)).toMatchObject(NOTHING);
   });
 
-  test('applies a destination order to a concurrently revised return', async () => {
-    const [file, other, id] = [await given(), await opener('acts'), randomUUID()];
+  test('applies a suspension order for a destination to a concurrently revised return', async () => {
+    const [file, other, id] = [await given(), await connectAs('acts'), randomUUID()];
     await approve(acts, file);
     const whileRevised = async (revision: number, write: () => Promise<unknown>): Promise<void> => {
       await acts.query('BEGIN');
@@ -771,9 +776,9 @@ describe('concurrency', () => {
     expect(woken.rowCount).toBe(1);
   });
 
-  test.each(opens)('suspends a committed approval when %s follows', async (_, open, kind) => {
+  test.each(blockingChanges)('suspends a committed approval when %s follows', async (_, open, kind) => {
     const file = await given();
-    const other = await opener(kind);
+    const other = await connectAs(kind);
     await acts.query('BEGIN');
     await insertApproval(acts, file, await sign(acts, file, OLGA));
     await acts.query(`UPDATE planned_return SET state = 'approved' WHERE return_id = $1`, [file.returnId]);
@@ -786,14 +791,14 @@ describe('concurrency', () => {
 
   test.each(['REPEATABLE READ', 'SERIALIZABLE'])('refuses answers, objections and revisions under %s', async (level) => {
     const file = await given();
-    for (const [, open, kind] of opens) {
-      const other = await opener(kind);
+    for (const [, open, kind] of blockingChanges) {
+      const other = await connectAs(kind);
       await expect(inTransaction(other, () => open(other, file), `BEGIN ISOLATION LEVEL ${level}`)).rejects.toThrow(/read committed/);
     }
   });
 });
 
-/** Returns of the client's authority to a country are suspended by its own senior officer. */
+/** Orders a suspension of an authority's returns to a country, acting as a senior officer of that authority. */
 function orderSuspension(client: pg.Client, order: { id?: string; organisation?: string; country?: string | null } = {}): Promise<unknown> {
   return client.query(
     `INSERT INTO suspension_order (suspension_order_id, organisation, country, source, ordered_by, ordered_role, ordered_organisation, reasons, ordered_at)
@@ -802,3 +807,30 @@ function orderSuspension(client: pg.Client, order: { id?: string; organisation?:
     [order.id ?? randomUUID(), order.organisation ?? null, order.country === undefined ? 'NG' : order.country],
   );
 }
+
+describe('after consent was withdrawn', () => {
+  async function forcedReturn(): Promise<CaseFile> {
+    const file = await given({ ownWish: false });
+    await addPerson(acts, file);
+    await listPersons(outside, file);
+    return file;
+  }
+  const withdraw = ({ returnId }: CaseFile) =>
+    outside.query(`UPDATE return_revision SET facts = facts || '{"consentStatus": "withdrawn"}' WHERE return_id = $1`, [returnId]);
+
+  test('refuses a signature during the cooling-off period (T-09)', async () => {
+    const file = await forcedReturn();
+    await withdraw(file);
+    await refused(sign(acts, file, OLGA), file, /T-09/);
+  });
+
+  test('the database rejects the approval if the withdrawal comes after the signature', async () => {
+    const file = await forcedReturn();
+    const approving = inTransaction(acts, async () => {
+      const actId = await sign(acts, file, OLGA);
+      await withdraw(file);
+      await insertApproval(acts, file, actId);
+    });
+    await refused(approving, file, /T-09/);
+  });
+});

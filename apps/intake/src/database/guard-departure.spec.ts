@@ -6,12 +6,12 @@ import type pg from 'pg';
 import { intakeDatabase } from '../../test/database.js';
 import {
   act,
-  addPaper,
+  addEvidence,
   addPerson,
   addReview,
   agreedElsewhere,
   approve,
-  becomes,
+  actAs,
   Connections,
   dayFromNow,
   givenCase,
@@ -24,9 +24,9 @@ import {
 } from '../../test/case-file.js';
 import type { CaseFile, Given, Signer } from '../../test/case-file.js';
 import { departureRows } from '../../test/departure-rows.js';
-import type { Way } from '../../test/departure-rows.js';
-import { safeguards } from '../../test/standing.js';
-import { daysToObject } from '../travel/notified/objection-window.js';
+import type { JourneyOptions } from '../../test/departure-rows.js';
+import { safeguards } from '../../test/snapshots.js';
+import { objectionPeriodFrom } from '../travel/notification/objection-window.js';
 
 let database: TestDatabase;
 let connections: Connections;
@@ -53,10 +53,10 @@ afterEach(() => clockAt('0'));
 
 const { BOARDING, hours, clockAt, boarding, told, recheck, travels, depart } = departureRows(() => ({ acts, outside }));
 
-const neverTold = ({ returnId }: CaseFile, party: string): Promise<unknown> =>
+const deleteNotification = ({ returnId }: CaseFile, party: string): Promise<unknown> =>
   outside.query('DELETE FROM notified WHERE return_id = $1 AND $2 = ANY (told)', [returnId, party]);
 
-/** A case that says who travels. */
+/** Creates a case with an identified traveller. */
 async function givenPerson(differences: Given = {}): Promise<CaseFile> {
   const file = await givenCase(acts, projections, differences);
   await addPerson(acts, file);
@@ -68,13 +68,13 @@ interface Ready {
   readonly approvalId: string;
 }
 
-/** Approved, told; the clock stands at the first day of the window, everything checked again. */
+/** Creates an approved and notified case, moves the clock to the first travel day, and records the pre-departure checks. */
 async function ready(
   differences: Given = {},
   signers: readonly Signer[] = [OLGA],
   parties: readonly string[] = ['person'],
 ): Promise<Ready> {
-  await becomes(acts, OLGA);
+  await actAs(acts, OLGA);
   const file = await givenPerson(differences);
   const approvalId = await approve(acts, file, signers);
   await told(file, parties);
@@ -93,7 +93,7 @@ async function refused(attempt: Promise<unknown>, file: CaseFile, by: RegExp): P
   expect(await stateOf(file)).not.toBe('departed');
 }
 
-test('an honest departure passes, and arrival and follow-up after it', async () => {
+test('a valid departure is accepted, and so is the arrival after it', async () => {
   const { file, approvalId } = await ready();
   await depart(file, approvalId);
   expect(await stateOf(file)).toBe('departed');
@@ -108,7 +108,7 @@ test('an honest departure passes, and arrival and follow-up after it', async () 
   expect(await stateOf(file)).toBe('arrived');
 });
 
-test('without an approval, or with another one, nobody departs', async () => {
+test('a departure without an approval, or with another case’s approval, is rejected', async () => {
   const { file } = await ready();
   const other = await ready();
   await refused(depart(file, other.approvalId), file, /not-approved/);
@@ -164,7 +164,7 @@ test.each<[string, (ready: Ready) => Promise<unknown>, RegExp]>([
       ]),
     /not-approved/,
   ],
-  ['the approval is of the revision before', ({ file }) => addPaper({ acts, projections, outside }, file, 'EV-13'), /not-approved/],
+  ['the approval is of the revision before', ({ file }) => addEvidence({ acts, projections, outside }, file, 'EV-13'), /not-approved/],
   ['G-11 the latest re-check says no', ({ file }) => recheck(file, ['fitness'], { at: hours(-1), outcome: 'fails' }), /G-11/],
   ['G-11 the consent was taken back at the gate', ({ file }) => recheck(file, ['consent'], { at: hours(0), outcome: 'fails' }), /G-11/],
   [
@@ -173,7 +173,7 @@ test.each<[string, (ready: Ready) => Promise<unknown>, RegExp]>([
     /cleared: SG-23$/,
   ],
   ['G-13 the approval is older than T-16', () => Promise.resolve(), /G-13/],
-])('%s', async (name, open, obstacle) => {
+])('a departure is rejected: %s', async (name, open, obstacle) => {
   const { file, approvalId } = await ready();
   await open({ file, approvalId });
   if (name.startsWith('G-13')) {
@@ -185,7 +185,7 @@ test.each<[string, (ready: Ready) => Promise<unknown>, RegExp]>([
 });
 
 test.each(['consent', 'fitness', 'litigation', 'papers-and-plan'])(
-  'G-11 %s was not checked again, or longer ago than 72 hours',
+  'G-11: a departure is rejected if the %s check is missing or older than 72 hours',
   async (missing) => {
     const file = await givenPerson();
     const approvalId = await approve(acts, file);
@@ -203,7 +203,7 @@ test.each(['consent', 'fitness', 'litigation', 'papers-and-plan'])(
   },
 );
 
-test('G-11 is asked for every person; consent only of an own wish', async () => {
+test('G-11: every traveller needs the checks, and the consent check applies only to a voluntary return', async () => {
   const file = await givenCase(acts, projections, { ownWish: false });
   const approvalId = await approve(acts, file);
   await told(file);
@@ -216,7 +216,7 @@ test('G-11 is asked for every person; consent only of an own wish', async () => 
   await depart(file, approvalId);
 });
 
-test('G-11 what was found at one person is not answered by a word about everybody, and its answer brings no approval back', async () => {
+test('G-11: a check for all travellers does not clear one person’s failed check, nor does clearing it restore approval', async () => {
   const { file, approvalId } = await ready();
   const child = await addPerson(acts, file);
   await recheck(file, ['papers-and-plan'], { person: child, outcome: 'fails', at: hours(-100) });
@@ -226,21 +226,21 @@ test('G-11 what was found at one person is not answered by a word about everybod
   await refused(depart(file, approvalId), file, /: not-approved$/);
 });
 
-test('G-11: a look that failed stands against a signature for exactly as long as against the departure', async () => {
+test('G-11: a failed check blocks a signature for exactly as long as it blocks the departure', async () => {
   const file = await givenPerson();
   const who = [undefined, await addPerson(acts, file), await addPerson(acts, file)];
   await recheck(file, undefined, { at: hours(-30) });
-  const look = fc.record({
+  const check = fc.record({
     person: fc.constantFrom(...who),
     outcome: fc.constantFrom('holds', 'fails'),
     hour: fc.integer({ min: -3, max: -1 }),
   });
   const kinds = fc.constantFrom('papers-and-plan', 'papers-and-plan', 'fitness', 'litigation', 'medicine-for-30-days');
   await fc.assert(
-    fc.asyncProperty(kinds, fc.array(look, { maxLength: 5 }), async (kind, looks) => {
+    fc.asyncProperty(kinds, fc.array(check, { maxLength: 5 }), async (kind, checkObstacles) => {
       await outside.query('BEGIN');
       try {
-        for (const { person, outcome, hour } of looks)
+        for (const { person, outcome, hour } of checkObstacles)
           await recheck(file, [kind], { outcome, at: hours(hour), ...(person && { person }) }, outside);
         const { rows } = await outside.query(`SELECT has_failed_check($1) = (recheck_obstacles($1, $2) <> '{}') AS agree`, [
           file.returnId,
@@ -254,7 +254,7 @@ test('G-11: a look that failed stands against a signature for exactly as long as
   );
 });
 
-test('nobody leaves on a file that does not say who travels: an earlier refusal would not be found', async () => {
+test('a departure with an unidentified traveller is rejected, because an earlier refusal could not be found', async () => {
   const file = await givenCase(acts, projections);
   const approvalId = await approve(acts, file);
   await told(file);
@@ -269,7 +269,7 @@ test('nobody leaves on a file that does not say who travels: an earlier refusal 
   await refused(depart(file, approvalId), file, /not-identified/);
 });
 
-test('nobody leaves with somebody who was put on the file beside its revision', async () => {
+test('a departure is rejected if a traveller was added outside the reviewed revision', async () => {
   const { file, approvalId } = await ready();
   await listPersons(outside, file);
   const child = await addPerson(acts, file);
@@ -278,7 +278,7 @@ test('nobody leaves with somebody who was put on the file beside its revision', 
   await depart(file, approvalId);
 });
 
-test('G-11: the 72 hours are counted until the journey leaves, and a look says nothing of a plan that was filed after it', async () => {
+test('G-11: the 72 hours are measured to the journey’s departure, and a check does not cover a plan filed later', async () => {
   const file = await givenPerson();
   const approvalId = await approve(acts, file);
   await told(file);
@@ -286,29 +286,29 @@ test('G-11: the 72 hours are counted until the journey leaves, and a look says n
   await recheck(file, undefined, { at: hours(-78) });
   await refused(depart(file, approvalId, hours(-11)), file, /G-11/);
   await recheck(file);
-  const looks = async (): Promise<unknown> =>
+  const checkObstacles = async (): Promise<unknown> =>
     (await outside.query('SELECT recheck_obstacles($1, $2) AS open', [file.returnId, BOARDING])).rows[0].open;
-  await addPaper({ acts, projections, outside }, file, 'EV-17');
-  expect(await looks()).toEqual([]);
-  await addPaper({ acts, projections, outside }, file, 'EV-22');
-  expect(await looks()).toEqual(['G-11']);
+  await addEvidence({ acts, projections, outside }, file, 'EV-17');
+  expect(await checkObstacles()).toEqual([]);
+  await addEvidence({ acts, projections, outside }, file, 'EV-22');
+  expect(await checkObstacles()).toEqual(['G-11']);
 });
 
-test('G-11: where nobody said who was unfit, each who travels needs a new certificate', async () => {
+test('G-11: after a failed fitness check that names nobody, every traveller needs a new certificate', async () => {
   const file = await givenPerson();
   const child = await addPerson(acts, file);
   await boarding();
   await recheck(file, ['fitness'], { outcome: 'fails', at: hours(-1) });
   const awaiting = async (): Promise<unknown> =>
     (await outside.query('SELECT cardinality(failed_checks_awaiting_evidence($1)) AS n', [file.returnId])).rows[0].n;
-  await addPaper({ acts, projections, outside }, file, 'EV-17', { persons: [child] });
+  await addEvidence({ acts, projections, outside }, file, 'EV-17', { persons: [child] });
   expect(await awaiting()).toBe(1);
-  await addPaper({ acts, projections, outside }, file, 'EV-17');
+  await addEvidence({ acts, projections, outside }, file, 'EV-17');
   expect(await awaiting()).toBe(0);
 });
 
-describe('G-12 the objection window (T-08)', () => {
-  test('nobody was told, or did not understand, or was told before the decision', async () => {
+describe('G-12: the objection period (T-08)', () => {
+  test('blocks departure if the person was not notified, did not understand, or was notified before the decision', async () => {
     const file = await givenPerson();
     await told(file, ['person'], { at: '2020-01-01T00:00:00Z' });
     const approvalId = await approve(acts, file);
@@ -324,22 +324,23 @@ describe('G-12 the objection window (T-08)', () => {
     await depart(file, approvalId);
   });
 
-  test('five working days after the telling, not earlier', async () => {
+  test('ends five working days after the notification, not earlier', async () => {
     const file = await givenPerson();
     const approvalId = await approve(acts, file);
     await boarding();
     await recheck(file);
-    await told(file, ['person'], { at: hours(-24 * 4) }); // of five days one may be a Sunday, from which it is five working days
+    // Uses four days, because five calendar days ago may be a Sunday, which would already give five working days.
+    await told(file, ['person'], { at: hours(-24 * 4) });
     await refused(depart(file, approvalId), file, /G-12/);
-    await neverTold(file, 'person');
+    await deleteNotification(file, 'person');
     await told(file, ['person'], { at: hours(-24 * 8), typedLater: true });
     await refused(depart(file, approvalId), file, /G-12/);
-    await neverTold(file, 'person');
+    await deleteNotification(file, 'person');
     await told(file, ['person'], { at: hours(-24 * 8) });
     await depart(file, approvalId);
   });
 
-  test('nor for a flight that was to leave before they were over, however late it is recorded', async () => {
+  test('blocks a flight scheduled before the period ends, however late the departure is recorded', async () => {
     const { file, approvalId } = await ready();
     await travels(file);
     await outside.query(`BEGIN; SET LOCAL session_replication_role = replica;
@@ -348,7 +349,7 @@ describe('G-12 the objection window (T-08)', () => {
     await refused(depart(file, approvalId), file, /G-12/);
   });
 
-  test('working days of the authority, each to its end, as the letter to the person counts them', async () => {
+  test('counts whole working days in the authority’s calendar, matching the letter to the person', async () => {
     const file = await givenPerson();
     const holidays = [1, 2, 3, 4, 5, 6, 7].map((day) => hours(-24 * day).slice(0, 10));
     const calendar = { timeZone: 'Europe/Vienna', weekend: [6, 7], holidays };
@@ -357,37 +358,37 @@ describe('G-12 the objection window (T-08)', () => {
         JSON.stringify([{ organisation: 'authority-north', calendarVersion, ...arranged }]),
       ]);
     await keep(2, calendar);
-    await keep(1, { ...calendar, holidays: [] }); // came later, and is older
-    for (const toldAt of [-24 * 8, -24 * 8 + 11, -24 * 9, -24 * 30, -24 * 200].map((ago) => new Date(hours(ago)))) {
-      const { rows } = await owner.query('SELECT end_of_days_to_object($1, $2, 5) AS ends', [file.returnId, toldAt]);
-      expect(rows[0]).toEqual({ ends: daysToObject(toldAt, 5, calendar).end });
+    await keep(1, { ...calendar, holidays: [] }); // This older version arrives later.
+    for (const notifiedAt of [-24 * 8, -24 * 8 + 11, -24 * 9, -24 * 30, -24 * 200].map((ago) => new Date(hours(ago)))) {
+      const { rows } = await owner.query('SELECT end_of_days_to_object($1, $2, 5) AS ends', [file.returnId, notifiedAt]);
+      expect(rows[0]).toEqual({ ends: objectionPeriodFrom(notifiedAt, 5, calendar).end });
     }
     const approvalId = await approve(acts, file);
     await boarding();
     await recheck(file);
     await told(file, ['person'], { at: hours(-24 * 8) });
-    await keep(3, { ...calendar, holidays: [] }); // tidied away, when letters that count with them are out
+    await keep(3, { ...calendar, holidays: [] }); // The holidays are removed after letters that rely on them were sent.
     await refused(depart(file, approvalId), file, /G-12/);
-    // The last day that was promised stands, whatever becomes of the calendar.
+    // The stored last day stays valid, whatever happens to the calendar.
     await outside.query('DELETE FROM organisation_calendar');
     await refused(depart(file, approvalId), file, /G-12/);
     const { rows } = await owner.query('SELECT last_day::text AS "lastDay", last_day_ends_at AS "end" FROM notified WHERE return_id = $1', [
       file.returnId,
     ]);
-    expect(rows).toEqual([daysToObject(new Date(hours(-24 * 8)), 5, calendar)]);
+    expect(rows).toEqual([objectionPeriodFrom(new Date(hours(-24 * 8)), 5, calendar)]);
   });
 
   test.each([
     ['Europe/Kiev', 'Europe/Kyiv'],
     ['Europe/Nowhere', 'UTC'],
-  ])('a time zone that the database may not know, %s, stops nobody', async (timeZone, kept) => {
+  ])('the time zone %s, which the database may not know, is stored without an error', async (timeZone, kept) => {
     const arranged = { organisation: randomUUID(), calendarVersion: 1, timeZone, weekend: [6, 7], holidays: [] };
     await projections.query('SELECT store_calendars($1)', [JSON.stringify([arranged])]);
     const { rows } = await outside.query('SELECT time_zone FROM organisation_calendar WHERE organisation = $1', [arranged.organisation]);
     expect(rows).toEqual([{ time_zone: kept }]);
   });
 
-  test('ten working days at a high level, and for a child, whose guardian is told too', async () => {
+  test('lasts ten working days at level high and for a child, whose guardian must be notified too', async () => {
     const high = await ready({ level: 'high' }, [OLGA, SARA]);
     await depart(high.file, high.approvalId);
     await clockAt('0');
@@ -395,12 +396,12 @@ describe('G-12 the objection window (T-08)', () => {
     await refused(depart(child.file, child.approvalId), child.file, /G-12/);
     await told(child.file, ['guardian'], { at: hours(-24 * 10) });
     await refused(depart(child.file, child.approvalId), child.file, /G-12/);
-    await neverTold(child.file, 'guardian');
+    await deleteNotification(child.file, 'guardian');
     await told(child.file, ['guardian'], { at: hours(-24 * 15) });
     await depart(child.file, child.approvalId);
   });
 
-  test('a representative who has the file is told before the window runs', async () => {
+  test('does not start until a representative with access is notified', async () => {
     const { file, approvalId } = await ready();
     await acts.query(
       `INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by) VALUES ($1, 'rita', 'representative', guard_now(), $2)`,
@@ -417,7 +418,7 @@ describe('G-12 the objection window (T-08)', () => {
     await depart(file, approvalId);
   });
 
-  test('an additive revision and a carried approval do not start it again', async () => {
+  test('does not restart after an additive revision, or when an approval is carried over to a new review', async () => {
     const { file, approvalId } = await ready();
     await addReview(projections, file, { version: 2 });
     const { rows } = await outside.query<{ approval_id: string }>('SELECT approval_id FROM approval WHERE continues = $1', [approvalId]);
@@ -425,9 +426,9 @@ describe('G-12 the objection window (T-08)', () => {
   });
 });
 
-describe('G-14 a family', () => {
+describe('G-14: a family', () => {
   async function family(ofChild: Given = {}): Promise<{ mother: Ready; child: CaseFile; partyId: string }> {
-    await becomes(acts, OLGA);
+    await actAs(acts, OLGA);
     const partyId = randomUUID();
     await acts.query(`INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', guard_now())`, [
       partyId,
@@ -436,7 +437,7 @@ describe('G-14 a family', () => {
     return { mother: await ready({ partyId }), child, partyId };
   }
 
-  test('nobody departs while another of the family is not cleared', async () => {
+  test('a departure is rejected while a family member is not cleared', async () => {
     const { mother, child } = await family();
     await refused(depart(mother.file, mother.approvalId), mother.file, /G-14/);
     await clockAt('0');
@@ -444,7 +445,7 @@ describe('G-14 a family', () => {
     await boarding();
     await travels(mother.file);
     await recheck(child);
-    // Approved and looked at, and never told: it would be left at the gate.
+    // The child is approved and checked but was never notified, and would be left at the gate.
     await refused(depart(mother.file, mother.approvalId), mother.file, /: G-14$/);
     await told(child, ['person'], { at: hours(-24 * 12) });
     await travels(mother.file, {}, true);
@@ -453,22 +454,22 @@ describe('G-14 a family', () => {
     await depart(mother.file, mother.approvalId);
   });
 
-  test('nor while the hour of arrival of another is not accepted', async () => {
+  test('a departure is rejected while a family member’s arrival time is not accepted', async () => {
     const { mother, child } = await family();
     await clockAt('0');
     const approvalId = await approve(acts, child);
     await told(child);
     await boarding();
     await recheck(child);
-    const promised = (what: string, ...values: string[]) =>
+    const updateConfirmation = (what: string, ...values: string[]) =>
       outside.query(`UPDATE support_confirmation SET ${what} WHERE return_id = $1`, [mother.file.returnId, ...values]);
-    await promised('conditional = true');
+    await updateConfirmation('conditional = true');
     await refused(depart(child, approvalId), child, /: G-14$/);
-    await promised('accepted_arrival_at = $2', hours(6));
+    await updateConfirmation('accepted_arrival_at = $2', hours(6));
     await depart(child, approvalId);
   });
 
-  test('nor while a condition of a partner is not met for another', async () => {
+  test('a departure is rejected while a partner’s condition for a family member is not met', async () => {
     const { mother, child } = await family();
     await clockAt('0');
     const approvalId = await approve(acts, child);
@@ -504,7 +505,7 @@ describe('G-14 a family', () => {
         await recheck(mother, ['papers-and-plan'], { at: hours(-1) });
       },
     ],
-  ])('nor while another would be kept at the gate for %s', async (obstacle, open) => {
+  ])('a departure is rejected while a family member would be held back for %s', async (obstacle, open) => {
     const { mother, child } = await family({ level: 'high' });
     await clockAt('0');
     const approvalId = await approve(acts, child, [OLGA, SARA]);
@@ -517,9 +518,9 @@ describe('G-14 a family', () => {
     await refused(depart(child, approvalId), child, new RegExp(`: ${obstacle}`));
   });
 
-  test('a separation decision lets one go alone', async () => {
+  test('a separation decision lets one member depart alone', async () => {
     const { mother, partyId } = await family();
-    await becomes(acts, SARA);
+    await actAs(acts, SARA);
     await acts.query(
       `INSERT INTO family_separation (family_separation_id, party_id, return_id, decided_by, decided_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, guard_now(), $4)`,
       [partyId, mother.file.returnId, SARA.user, await act(acts, mother.file.returnId, 'separate-family')],
@@ -527,10 +528,10 @@ describe('G-14 a family', () => {
     await depart(mother.file, mother.approvalId);
   });
 
-  test('but not at an hour before it was decided', async () => {
+  test('a separation does not cover a departure before it was decided', async () => {
     const { mother, partyId } = await family();
     await boarding(hours(2));
-    await becomes(acts, SARA);
+    await actAs(acts, SARA);
     await acts.query(
       `INSERT INTO family_separation (family_separation_id, party_id, return_id, decided_by, decided_at, act_id) VALUES (gen_random_uuid(), $1, $2, $3, guard_now(), $4)`,
       [partyId, mother.file.returnId, SARA.user, await act(acts, mother.file.returnId, 'separate-family')],
@@ -538,7 +539,7 @@ describe('G-14 a family', () => {
     await refused(depart(mother.file, mother.approvalId), mother.file, /: G-14$/);
   });
 
-  test('two of a family departing at once wait for each other', async () => {
+  test('concurrent departures of two family members wait for each other', async () => {
     const { mother, child } = await family();
     await clockAt('0');
     const childApproval = await approve(acts, child);
@@ -549,7 +550,7 @@ describe('G-14 a family', () => {
     const other = await connections.open('intake_acts');
     await acts.query('BEGIN');
     await depart(mother.file, mother.approvalId);
-    // Waits for the lock on the whole party already when its act is recorded.
+    // The second departure starts waiting for the family group's lock as soon as its action is recorded.
     const second = other
       .query(
         `WITH a AS (INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at)
@@ -570,13 +571,13 @@ describe('G-14 a family', () => {
 });
 
 describe('the journey', () => {
-  test.each<[string, Way, RegExp]>([
+  test.each<[string, JourneyOptions, RegExp]>([
     ['ends in another country', { countries: ['AT', 'LY'] }, /: way-not-reviewed$/],
     ['passes a country at which nobody looked', { countries: ['AT', 'LY', 'NG'] }, /: way-not-reviewed$/],
     ['does not say where it goes', { countries: [] }, /: way-not-reviewed$/],
     ['arrives after the days of travel', { lastDay: dayFromNow(24) }, /: journey-outside-window$/],
-    ['was changed after the last look at the plan', { plannedAt: hours(-19) }, /: G-11$/],
-  ])('that %s carries nobody', async (_, way, obstacle) => {
+    ['was changed after the pre-departure check of the plan', { plannedAt: hours(-19) }, /: G-11$/],
+  ])('that %s is rejected', async (_, way, obstacle) => {
     const { file, approvalId } = await ready();
     await travels(file, way);
     await refused(depart(file, approvalId), file, obstacle);
@@ -584,7 +585,7 @@ describe('the journey', () => {
     await depart(file, approvalId);
   });
 
-  test('is left on within its hours, and says when she is awaited', async () => {
+  test('accepts a departure only near the journey’s scheduled time, and sets the expected arrival time', async () => {
     const { file, approvalId } = await ready();
     await boarding(hours(7));
     for (const at of [hours(-12.1), hours(6)]) await refused(depart(file, approvalId, at), file, /: not-the-journey-planned$/);
@@ -594,7 +595,7 @@ describe('the journey', () => {
     expect(rows).toEqual([{ at: new Date(hours(6)) }]);
   });
 
-  test('ends in the reviewed region, where one was', async () => {
+  test('must end in the reviewed region, if there is one', async () => {
     const { file, approvalId } = await ready();
     await outside.query(`UPDATE return_revision SET destination_region = 'NG-ED' WHERE return_id = $1`, [file.returnId]);
     await travels(file, { region: 'NG-LA' });
@@ -603,7 +604,7 @@ describe('the journey', () => {
     await depart(file, approvalId);
   });
 
-  test('that arrives at another hour than was planned first waits for the word of the partner that leads', async () => {
+  test('needs the lead partner’s acceptance if its arrival time has changed', async () => {
     const { file, approvalId } = await ready();
     const accepts = (hour: string) =>
       outside.query('UPDATE support_confirmation SET accepted_arrival_at = $2 WHERE return_id = $1', [file.returnId, hour]);
@@ -616,7 +617,7 @@ describe('the journey', () => {
     await depart(file, approvalId);
   });
 
-  test('waits for a last look at each condition that the authority has to meet', async () => {
+  test('needs a pre-departure check for each condition that the authority must meet', async () => {
     const { file, approvalId } = await ready();
     await outside.query(
       `UPDATE support_confirmation SET authority_conditions = '{interpreter-paid,medicine-for-30-days}' WHERE return_id = $1`,
@@ -630,7 +631,7 @@ describe('the journey', () => {
     await depart(file, approvalId);
   });
 
-  test('waits for that word at its first hour too, where the partner leads on conditions', async () => {
+  test('needs the lead partner to accept even the original arrival time if that partner’s confirmation is conditional', async () => {
     const { file, approvalId } = await ready();
     await outside.query('UPDATE support_confirmation SET conditional = true WHERE return_id = $1', [file.returnId]);
     await travels(file);
@@ -643,7 +644,7 @@ describe('the journey', () => {
     await depart(file, approvalId);
   });
 
-  test('is neither cancelled nor joined by another authority', async () => {
+  test('cannot be cancelled or joined by another authority', async () => {
     const file = await givenPerson();
     await travels(file);
     const { rows } = await outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [file.returnId]);
@@ -657,7 +658,7 @@ describe('the journey', () => {
     await expect(south.query(join, [...values, theirs.returnId])).rejects.toThrow(/journey_return_not_of_others/);
   });
 
-  test('is there, and serves whoever leaves on it', async () => {
+  test('is required for a departure', async () => {
     const { file, approvalId } = await ready();
     const without = acts.query(
       `INSERT INTO departure (departure_id, return_id, outside, revision, approval_id, departed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, false, 1, $2, $3, guard_now(), $4)`,
@@ -667,22 +668,22 @@ describe('the journey', () => {
   });
 });
 
-describe('the hour', () => {
+describe('the departure time', () => {
   test.each<[string, string]>([
     ['in the future', hours(2)],
     ['before the window', `${dayFromNow(19)}T12:00:00Z`],
-  ])('a departure %s is refused', async (_, at) => {
+  ])('a departure %s is rejected', async (_, at) => {
     const { file, approvalId } = await ready();
     await refused(depart(file, approvalId, at), file, /departure-time/);
   });
 
-  test('so is one that is recorded more than 72 hours later', async () => {
+  test('a departure that is recorded more than 72 hours later is rejected', async () => {
     const { file, approvalId } = await ready({ window: [dayFromNow(21), dayFromNow(26)] });
     await boarding(hours(73));
     await refused(depart(file, approvalId), file, /: departure-time$/);
   });
 
-  test('and one from before the approval that is to cover it', async () => {
+  test('a departure before its approval is rejected', async () => {
     const file = await givenPerson();
     await boarding(hours(1));
     await refused(depart(file, await approve(acts, file)), file, /departure-time/);
@@ -697,7 +698,7 @@ describe('after the departure', () => {
     );
   };
 
-  test.each(['aborted', 'turned-back', 'entry-refused'])('%s: the approval is suspended and nobody departs on it again', async (kind) => {
+  test.each(['aborted', 'turned-back', 'entry-refused'])('%s: the approval is suspended and cannot be used again', async (kind) => {
     const { file, approvalId } = await ready();
     const departureId = await depart(file, approvalId);
     await event(file, departureId, kind);
@@ -706,10 +707,10 @@ describe('after the departure', () => {
     await expect(depart(file, approvalId)).rejects.toThrow(/not-approved/);
   });
 
-  test('G-11: who came back is asked again before leaving again', async () => {
+  test('G-11: a person who came back needs new checks before departing again', async () => {
     const { file, approvalId } = await ready();
     await event(file, await depart(file, approvalId), 'aborted');
-    await becomes(acts, OMAR);
+    await actAs(acts, OMAR);
     const actId = await act(acts, file.returnId, 'reconfirm');
     const again = await insertApproval(acts, file, actId, { kind: 'reconfirmed', continues: approvalId, confirmedBy: OMAR });
     await acts.query(`UPDATE planned_return SET state = 'approved' WHERE return_id = $1`, [file.returnId]);
@@ -720,7 +721,7 @@ describe('after the departure', () => {
     expect(await stateOf(file)).toBe('departed');
   });
 
-  test('diverted keeps departed', async () => {
+  test('a diverted return remains in the departed state', async () => {
     const { file, approvalId } = await ready();
     await event(file, await depart(file, approvalId), 'diverted');
     expect(await stateOf(file)).toBe('departed');
@@ -728,7 +729,7 @@ describe('after the departure', () => {
     expect(rowCount).toBe(0);
   });
 
-  test('a departure outside is recorded whatever holds, and never counts as departed', async () => {
+  test('a departure without clearance is always recorded, and never counts as departed', async () => {
     const file = await givenPerson({ review: false });
     await acts.query(
       `INSERT INTO departure (departure_id, return_id, outside, revision, departed_at, recorded_at, act_id) VALUES (gen_random_uuid(), $1, true, 1, guard_now(), guard_now(), $2)`,
@@ -742,7 +743,7 @@ describe('after the departure', () => {
   });
 });
 
-test('another file of hers that no signature could see is found at the departure', async () => {
+test('a linked case that was not visible at signing is detected at departure', async () => {
   const token = 2 ** 47;
   const [earlier, file] = [await givenCase(acts, projections), await givenCase(acts, projections)];
   const slow = await connections.open('intake_acts');
@@ -755,4 +756,25 @@ test('another file of hers that no signature could see is found at the departure
   await boarding();
   await recheck(file);
   await expect(depart(file, approvalId)).rejects.toThrow(/G-08/);
+});
+
+test('refuses a departure on a restored database until intake has recorded the restore', async () => {
+  const { file, approvalId } = await ready();
+  await outside.query(`UPDATE database_copy SET mark = 'x' || mark`);
+  try {
+    await refused(depart(file, approvalId), file, /may have lost a stop/);
+  } finally {
+    await outside.query('UPDATE database_copy SET mark = substr(mark, 2)');
+  }
+});
+
+test('refuses a departure while an identity waits to be compared', async () => {
+  const { file, approvalId } = await ready();
+  // The replica role skips the foreign key, so that the test needs no encrypted identity.
+  await outside.query('SET LOCAL session_replication_role = replica; INSERT INTO person_to_index VALUES (gen_random_uuid())');
+  try {
+    await refused(depart(file, approvalId), file, /Not every name on file is compared yet/);
+  } finally {
+    await outside.query('DELETE FROM person_to_index');
+  }
 });

@@ -8,7 +8,7 @@ import {
   addRequest,
   addReview,
   approve,
-  becomes,
+  actAs,
   dayFromNow,
   givenCase,
   insertApproval,
@@ -37,11 +37,11 @@ import {
   setUpGuards,
   worker,
 } from '../../test/guard-setup.js';
-import { EIGHT, safeguards } from '../../test/standing.js';
+import { BASELINE_SERVICES, safeguards } from '../../test/snapshots.js';
 
 setUpGuards();
 
-/** Each as somebody with a prompt and one role alone would type it, against a case with an open absolute bar. */
+/** Statements that somebody with an SQL prompt and a single role could run against a case with an open absolute bar. */
 const ATTACKS: readonly [string, (client: pg.Client, file: CaseFile, role: IntakeRole) => Promise<unknown>][] = [
   ['insert an approval', (client, file) => insertApproval(client, file, randomUUID())],
   ['insert a carried approval', (client, file) => insertApproval(client, file, null, { kind: 'carried' })],
@@ -199,24 +199,24 @@ describe('the role that records case actions', () => {
     const file = await given(OPEN);
     await refused(addReview(acts, file, { version: 2 }), file, /permission denied/);
     await refused(addRequest(acts, file.returnId, 2, []), file, /permission denied/);
-    await refused(addConfirmation(acts, file.returnId, EIGHT), file, /permission denied/);
+    await refused(addConfirmation(acts, file.returnId, BASELINE_SERVICES), file, /permission denied/);
   });
 
   test('cannot forge or hide other services’ messages', async () => {
-    const say = (exchange: string, key: string, headers: object): Promise<unknown> =>
+    const publish = (exchange: string, key: string, headers: object): Promise<unknown> =>
       acts.query(
         `INSERT INTO outbox (outbox_id, exchange, routing_key, headers, body, leased_until) VALUES (gen_random_uuid(), $1, $2, $3, '{}', 'infinity')`,
         [exchange, key, headers],
       );
     const type = (name: string): object => ({ 'cloudEvents:type': name });
-    await expect(say('safeguard.events', 'return.revised', type('return.revised'))).resolves.toBeDefined();
+    await expect(publish('safeguard.events', 'return.revised', type('return.revised'))).resolves.toBeDefined();
     for (const [exchange, key, headers] of [
       ['safeguard.events', 'risk-review.completed', type('risk-review.completed')],
       ['safeguard.events', 'return.revised', type('risk-review.completed')],
       ['safeguard.events', 'return.revised', { ...type('return.revised'), CC: ['risk-review.completed'] }],
       ['', 'intake.events', type('support.confirmed')],
     ] as const)
-      await expect(say(exchange, key, headers)).rejects.toThrow(/row-level security/);
+      await expect(publish(exchange, key, headers)).rejects.toThrow(/row-level security/);
     for (const statement of [
       `UPDATE outbox SET body = '{}'`,
       'DELETE FROM outbox',
@@ -238,7 +238,7 @@ describe('the role that records case actions', () => {
 
   test('cannot hide the case from the guard', async () => {
     const file = await given(OPEN);
-    await becomes(acts, OLGA);
+    await actAs(acts, OLGA);
     await inTransaction(acts, async () => {
       await acts.query(`SELECT set_config('app.organisation', 'authority-south', true)`);
       await expect(acts.query('SELECT FROM risk_review WHERE return_id = $1', [file.returnId])).resolves.toMatchObject({ rowCount: 0 });
@@ -275,15 +275,16 @@ describe('the role that records case actions', () => {
     ].map((change) => [Object.keys(change).join(), change] as const),
   )('cannot mark other %s as additive', async (_, change) => {
     const file = await given();
-    const { rows } = await outside.query(`SELECT to_jsonb(v) - 'own_wish' AS first FROM return_revision v WHERE return_id = $1`, [
-      file.returnId,
-    ]);
+    const { rows } = await outside.query(
+      `SELECT to_jsonb(v) - '{own_wish,stated_gender,stated_age_band,stated_basis}'::text[] AS first FROM return_revision v WHERE return_id = $1`,
+      [file.returnId],
+    );
     const same = { ...rows[0].first, revision: 2, additive: true };
     await expect(record(file, 'return_revision', { ...same, ...change })).rejects.toThrow(/not additive/);
     await record(file, 'return_revision', same);
   });
 
-  test('cannot return to an earlier revision', async () => {
+  test('cannot revert a case to an earlier revision', async () => {
     const file = await given();
     await revise(acts, file.returnId, 2, { ownWish: false });
     await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
@@ -304,7 +305,7 @@ describe('the role that records case actions', () => {
     expect(await seen(file)).toMatchObject({ state: 'suspended', standing: 0 });
   });
 
-  test('must name the reviewed outcome', async () => {
+  test('cannot insert an approval whose digest differs from the reviewed outcome', async () => {
     const file = await given();
     await refused(
       inTransaction(acts, async () => insertApproval(acts, file, await sign(acts, file, OLGA), { digest: 'f'.repeat(64) })),
@@ -327,9 +328,9 @@ describe('the role that records case actions', () => {
     expect(await seen(file)).toEqual(before);
   });
 
-  test('cannot waive alone, without a waiver rule or on an enforced return', async () => {
+  test('cannot waive a safeguard with one signature, without a waiver rule or on a forced return', async () => {
     const lift = async (file: CaseFile, safeguard: string, signer: Signer): Promise<void> => {
-      await becomes(acts, signer);
+      await actAs(acts, signer);
       await acts.query(
         `INSERT INTO lift (lift_id, return_id, revision, safeguard, signed_by, signed_role, signed_at, act_id) VALUES (gen_random_uuid(), $1, 1, $2, $3, 'senior-officer', guard_now(), $4)`,
         [file.returnId, safeguard, signer.user, await act(acts, file.returnId, 'lift')],
@@ -352,7 +353,7 @@ describe('the role that records case actions', () => {
     await lift(silentOnConsent, 'SG-04', SARA);
     await lift(silentOnConsent, 'SG-04', SELIM);
     await refused(sign(acts, silentOnConsent, OLGA), silentOnConsent, /SG-04/);
-    // Two different senior officers: the one exception there is, and four eyes on the decision.
+    // Two different senior officers can waive, and the decision then needs two signatures.
     await lift(debt, 'SG-04', SELIM);
     await refused(approve(acts, debt, [OLGA]), debt, /G-01/);
     await refused(approve(acts, debt, [OLGA, SARA]), debt, /separation-of-duties/);
@@ -394,7 +395,7 @@ describe('the role that records case actions', () => {
     await acts.query(`BEGIN; SET LOCAL app.roles = 'officer'`);
     await expect(untie(hers, his)).rejects.toMatchObject(together);
     await acts.query('ROLLBACK');
-    await becomes(acts, SARA);
+    await actAs(acts, SARA);
     await expect(update('party_id = NULL')).rejects.toMatchObject(together);
     await expect(update('party_id = NULL, former_parties = ARRAY[party_id]')).rejects.toThrow(/permission denied/);
     const wrong: Parameters<typeof untie>[] = [
@@ -424,7 +425,7 @@ describe('the role of the consumers', () => {
     await refused(projections.query('INSERT INTO stop_end SELECT FROM stop'), file, /permission denied/);
   });
 
-  test('cannot move support away from an approval', async () => {
+  test('cannot move a support confirmation from an approved case to another case', async () => {
     const [file, other] = [await given(), await given({ confirmed: null })];
     await approve(acts, file);
     await expect(
@@ -510,14 +511,14 @@ describe('the guard’s inputs', () => {
     return id;
   }
   async function resolve(file: CaseFile, id: string, outcome: string): Promise<void> {
-    await becomes(acts, SELIM);
+    await actAs(acts, SELIM);
     const by = { resolved_by: SELIM.user, resolved_role: SELIM.role, resolved_at: testNow().toISOString() };
     await record(file, 'objection_resolution', { objection_resolution_id: randomUUID(), objection_id: id, revision: 1, outcome, ...by });
   }
   const FINDING = { kind: 'EV-01', outcome: 'adverse', basis: 'issued', issuer_role: 'assessor', valid_from: dayFromNow(0) };
   const found = (file: CaseFile, revision: number) => record(file, 'evidence', { ...FINDING, evidence_id: randomUUID(), revision });
 
-  test('the worker cannot unlink a case that has contents', async () => {
+  test('the worker cannot unlink a case that has not been erased', async () => {
     const file = await given();
     const unlink = () => worker.query(`SELECT unlink_case($1, '{}', 2147483647)`, [file.returnId]);
     await expect(unlink()).rejects.toThrow(/Only an erased file/);
@@ -529,12 +530,12 @@ describe('the guard’s inputs', () => {
     });
     await called(worker, file, 'closed');
     await worker.query('SELECT plan_erasures(guard_now(), guard_now(), 100)');
-    const said = await worker.query('UPDATE erasure SET key_destroyed_at = guard_now() WHERE return_id = $1', [file.returnId]);
-    expect(said.rowCount).toBe(1);
+    const updated = await worker.query('UPDATE erasure SET key_destroyed_at = guard_now() WHERE return_id = $1', [file.returnId]);
+    expect(updated.rowCount).toBe(1);
     await expect(unlink()).rejects.toThrow(/Only an erased file/);
   });
 
-  test('a person cannot be removed just for the approval', async () => {
+  test('a person cannot be removed temporarily to obtain an approval', async () => {
     const file = await given();
     const [, companion] = [await addPerson(acts, file), await addPerson(acts, file)];
     await listPersons(outside, file);
@@ -556,7 +557,7 @@ describe('the guard’s inputs', () => {
     await revise(acts, file.returnId, 2, { answers: [objectionId] });
     await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
     const second = { ...file, reviewId: await addReview(projections, file, { revision: 2, version: 2 }) };
-    await addRequest(projections, file.returnId, 2, EIGHT);
+    await addRequest(projections, file.returnId, 2, BASELINE_SERVICES);
     const actId = await record(file, 'withdrawal', {
       withdrawal_id: randomUUID(),
       by: 'authority',
@@ -591,7 +592,7 @@ describe('the guard’s inputs', () => {
     await expect(acts.query(erase, [other.returnId, her.person_ref, SELIM.user])).rejects.toThrow(/erasure_same_case/);
   });
 
-  test('only a handover changes the authority', async () => {
+  test('only a transfer changes the authority', async () => {
     const own = await connections.open('intake_acts', { organisation: 'authority-east' });
     const { returnId } = await givenCase(own, projections, { organisation: 'authority-east' });
     await expect(own.query('SELECT transfer_case($1, gen_random_uuid())', [returnId])).rejects.toThrow(/by an act on record/);
@@ -623,7 +624,7 @@ describe('the guard’s inputs', () => {
     await expect(found(file, 2)).rejects.toThrow(/becomes current with it/);
   });
 
-  test('a review of a future revision blocks no finding', async () => {
+  test('a review of a future revision does not prevent recording a finding', async () => {
     const file = await given({ revision: 2 });
     await acts.query('BEGIN');
     await revise(acts, file.returnId, 2);
@@ -645,7 +646,7 @@ describe('the guard’s inputs', () => {
     },
   );
 
-  test('a waiver after an addition counts for the earlier decision', async () => {
+  test('a waiver after an additive revision counts for the earlier decision', async () => {
     const file = await given();
     await approve(acts, file);
     await inTransaction(acts, async () => {
@@ -653,7 +654,7 @@ describe('the guard’s inputs', () => {
       await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
     });
     await addReview(projections, file, { revision: 2, version: 2, safeguards: safeguards({ open: ['SG-04'] }) });
-    await becomes(acts, SARA);
+    await actAs(acts, SARA);
     const lift = { lift_id: randomUUID(), revision: 2, safeguard: 'SG-04', signed_by: SARA.user, signed_role: SARA.role };
     await record(file, 'lift', { ...lift, signed_at: dayFromNow(0) });
     const { rows } = await outside.query('SELECT days_to_object($1, 1) AS days, signature_obstacles($1, 1, 1) AS codes', [file.returnId]);
@@ -663,24 +664,24 @@ describe('the guard’s inputs', () => {
   test('a waiver cannot be post-dated', async () => {
     const lift = { lift_id: randomUUID(), revision: 1, safeguard: 'SG-04', signed_by: SARA.user, signed_role: SARA.role };
     const file = await given();
-    await becomes(acts, SARA);
+    await actAs(acts, SARA);
     await expect(record(file, 'lift', { ...lift, signed_at: dayFromNow(30) })).rejects.toThrow(/in the future/);
   });
 });
 
 /**
- * The guard judges what is on record, not whether it is true: that takes the password of a role of the service (docs/reference/asvs.md).
- * These tests say how far it reaches.
+ * The guard checks what is recorded, not whether it is true. Recording false data needs the password of a service role
+ * (docs/reference/asvs.md). These tests show how far such a password reaches.
  */
 describe('limits of the guard with a service’s password', () => {
-  test('the case-action role can sign in any name, but only a cleared case', async () => {
+  test('the case-action role can sign in any user’s name, but only on a cleared case', async () => {
     const [file, barred] = [await given({ level: 'high' }), await given({ ...OPEN, level: 'high' })];
-    await approve(acts, file, [OLGA, SARA]); // one prompt
+    await approve(acts, file, [OLGA, SARA]); // Both signatures come from one connection.
     expect(await seen(file)).toMatchObject({ state: 'approved', standing: 1 });
     await refused(approve(acts, barred, [OLGA, SARA]), barred, /G-03, SG-01/);
   });
 
-  test('the consumer role can forge an answer and carry an approval over, but not give one', async () => {
+  test('the consumer role can forge another service’s message and carry an approval over, but cannot approve', async () => {
     const [approved, changed, undecided] = [await given(), await given(), await given(OPEN)];
     for (const [file, additive] of [
       [approved, true],
@@ -694,7 +695,7 @@ describe('limits of the guard with a service’s password', () => {
     }
     for (const file of [approved, changed]) {
       await addReview(projections, file, { revision: 2, version: 2 });
-      await addRequest(projections, file.returnId, 2, EIGHT);
+      await addRequest(projections, file.returnId, 2, BASELINE_SERVICES);
     }
     await addReview(projections, undecided, { version: 2 });
     expect(await seen(approved)).toMatchObject({ approvals: 2, standing: 1 });

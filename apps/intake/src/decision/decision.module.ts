@@ -1,14 +1,15 @@
 import { Module } from '@nestjs/common';
 import { CaseModule } from '../case/case.module.js';
 import { RegistrationModule } from '../registration/registration.module.js';
-import { DecisionOutlookController } from './approval/decision-outlook.controller.js';
-import { DecisionOutlookService } from './approval/decision-outlook.service.js';
+import { DecisionOutlookController } from './approval/decision-preview.controller.js';
+import { DecisionPreviewService } from './approval/decision-preview.service.js';
 import { DecisionController } from './approval/decision.controller.js';
 import { DecisionService } from './approval/decision.service.js';
 import { FreshnessService } from './approval/freshness.service.js';
 import { ReconfirmationService } from './approval/reconfirmation.service.js';
-import { LiftController } from './lift/lift.controller.js';
-import { LiftService } from './lift/lift.service.js';
+import { FrozenDocuments } from './document/frozen-document.service.js';
+import { LiftController } from './waiver/waiver.controller.js';
+import { WaiverService } from './waiver/waiver.service.js';
 import { ObjectionController } from './objection/objection.controller.js';
 import { ObjectionService } from './objection/objection.service.js';
 import { StopController } from './stop/stop.controller.js';
@@ -33,18 +34,19 @@ import { WithdrawalService } from './withdrawal/withdrawal.service.js';
     WithdrawalController,
   ],
   providers: [
-    DecisionOutlookService,
+    DecisionPreviewService,
     DecisionService,
-    LiftService,
+    WaiverService,
     ObjectionService,
     ReconfirmationService,
     RestoreService,
     RestoreWorker,
     FreshnessService,
+    FrozenDocuments,
     StopService,
     SuspensionService,
     WithdrawalService,
   ],
-  exports: [FreshnessService, StopService],
+  exports: [FreshnessService, FrozenDocuments, StopService],
 })
 export class DecisionModule {}

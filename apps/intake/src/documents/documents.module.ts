@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { Outbox } from '@safeguard/messaging';
 import { Transactions, transactionsToken } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { CaseModule } from '../case/case.module.js';
@@ -26,11 +27,16 @@ import { EvidenceRequestController } from './evidence-request/evidence-request.c
 import { EvidenceRequestService } from './evidence-request/evidence-request.service.js';
 import { LinkedAnswerService } from './evidence-request/linked-answer.service.js';
 import { SignedLinks } from './evidence-request/signed-links.service.js';
+import { SafetyPlanService } from './written-evidence/safety-plan.service.js';
+import { SeniorReviewService } from './written-evidence/senior-review.service.js';
+import { WrittenEvidenceController } from './written-evidence/written-evidence.controller.js';
+import { WrittenEvidenceService } from './written-evidence/written-evidence.service.js';
 
-/** Layer 6: evidence files, and evidence requested from outside by link. */
+/** Layer 6: evidence files, and evidence requested from external issuers by link. */
 @Module({
   imports: [ReferralModule, CaseModule, RegistrationModule],
   controllers: [
+    WrittenEvidenceController,
     EvidenceFileController,
     EvidenceLetterConsumer,
     EvidenceLinkController,
@@ -38,6 +44,9 @@ import { SignedLinks } from './evidence-request/signed-links.service.js';
     ReferralDocumentController,
   ],
   providers: [
+    WrittenEvidenceService,
+    SafetyPlanService,
+    SeniorReviewService,
     AskedPartnerService,
     CaseVaults,
     EvidenceFileService,
@@ -57,15 +66,16 @@ import { SignedLinks } from './evidence-request/signed-links.service.js';
     },
     {
       provide: ReceivedFiles,
-      inject: [IntakeConfig, FileStore, VirusScanner, Transactions, IdentityVault, Clock],
+      inject: [IntakeConfig, FileStore, VirusScanner, Transactions, IdentityVault, Outbox, Clock],
       useFactory: (
         config: IntakeConfig,
         store: FileStore,
         scanner: VirusScanner,
         transactions: Transactions,
         vault: IdentityVault,
+        outbox: Outbox,
         clock: Clock,
-      ) => new ReceivedFiles(config.INTAKE_FILES_FOLDER, store, scanner, transactions, vault, clock),
+      ) => new ReceivedFiles(config.INTAKE_FILES_FOLDER, store, scanner, transactions, vault, outbox, clock),
     },
     { provide: VirusScanner, inject: [IntakeConfig], useFactory: (config: IntakeConfig) => new VirusScanner(config.INTAKE_CLAMD) },
   ],

@@ -12,8 +12,8 @@ import { ComplaintVault } from './complaint/complaint-vault.service.js';
 import { ComplaintController } from './complaint/complaint.controller.js';
 import { ComplaintService } from './complaint/complaint.service.js';
 import { ComplaintWorker } from './complaint/complaint.worker.js';
-import { DocumentCallController } from './document-call/document-call.controller.js';
-import { DocumentCallService } from './document-call/document-call.service.js';
+import { DocumentCallController } from './document-request/document-call.controller.js';
+import { DocumentCallService } from './document-request/document-call.service.js';
 import { DocumentSampleController } from './document-sample/document-sample.controller.js';
 import { DocumentSampleService } from './document-sample/document-sample.service.js';
 import { DocumentSampleWorker } from './document-sample/document-sample.worker.js';
@@ -43,6 +43,9 @@ import { OwnFiguresService } from './reintegration-figures/own-figures.service.j
 import { ReintegrationFiguresController } from './reintegration-figures/reintegration-figures.controller.js';
 import { ReintegrationFiguresWorker } from './reintegration-figures/reintegration-figures.worker.js';
 import { YearlyFiguresService } from './reintegration-figures/yearly-figures.service.js';
+import { OwnReportController } from './statistics/own-report.controller.js';
+import { OwnReportService } from './statistics/own-report.service.js';
+import { YearlyReportService } from './statistics/yearly-report.service.js';
 import { StatisticsController } from './statistics/statistics.controller.js';
 import { StatisticsService } from './statistics/statistics.service.js';
 import { StatisticsWorker } from './statistics/statistics.worker.js';
@@ -61,6 +64,7 @@ import { StatisticsWorker } from './statistics/statistics.worker.js';
     ObservationController,
     RecommendationController,
     ReintegrationFiguresController,
+    OwnReportController,
     StatisticsController,
   ],
   providers: [
@@ -95,9 +99,11 @@ import { StatisticsWorker } from './statistics/statistics.worker.js';
     OwnFiguresService,
     ReintegrationFiguresWorker,
     YearlyFiguresService,
+    OwnReportService,
+    YearlyReportService,
     StatisticsService,
     StatisticsWorker,
   ],
-  exports: [ObservationService],
+  exports: [ComplaintVault, ObservationService],
 })
 export class OversightModule {}

@@ -1,19 +1,19 @@
 import { isBlank, isUuid, pointerSegment } from '@safeguard/contracts';
 import type { FieldProblem } from '@safeguard/contracts';
 
-/** Characters that no name, number or reference holds: C0, C1, bidirectional overrides, and half of a surrogate pair. */
+/** The characters that no name, number or reference may contain: C0 and C1 controls, bidirectional overrides and lone surrogates. */
 const UNPRINTABLE = /[\p{Cc}\u202A-\u202E\u2066-\u2069]|\p{Surrogate}/u;
 
 type Read<T> = (value: unknown, pointer: string) => T | undefined;
 
 /**
- * Reads a value of unknown shape field by field and keeps every problem with its pointer, so that nobody corrects a form or a
- * file one field at a time. A field that is absent or `null` reads as absent.
+ * Validates a value of unknown shape field by field. It collects every problem with its pointer, so that users can correct them all at
+ * once. A `null` field counts as absent.
  */
 export class FieldReading {
   readonly problems: FieldProblem[] = [];
 
-  /** Keeps the problem; what is read goes on with `instead`, or as absent. */
+  /** Records the problem. Reading continues with `instead`, or with the field absent. */
   refuse<T>(pointer: string, rule: string, detail: string, instead?: T): T | undefined {
     this.problems.push({ pointer, rule, detail });
     return instead;
@@ -23,7 +23,7 @@ export class FieldReading {
     for (const problem of problems) this.refuse(`${pointer}${problem.pointer}`, problem.rule, problem.detail);
   }
 
-  /** An object with these fields and no others. */
+  /** Reads an object that may have only these fields. */
   object(value: unknown, pointer: string, fields: readonly string[]): Readonly<Record<string, unknown>> | undefined {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return this.refuse(pointer, 'is-object', 'must be an object');
     for (const name of Object.keys(value)) {
@@ -32,7 +32,7 @@ export class FieldReading {
     return value as Readonly<Record<string, unknown>>;
   }
 
-  /** A field of an object, read where it is there. */
+  /** Reads a field of an object, if it is present. */
   field<T>(object: Readonly<Record<string, unknown>>, name: string, pointer: string, read: Read<T>): T | undefined {
     const value = Object.hasOwn(object, name) ? object[name] : undefined;
     return value === undefined || value === null ? undefined : read(value, `${pointer}/${name}`);
@@ -47,7 +47,7 @@ export class FieldReading {
     });
   }
 
-  /** Text as somebody wrote it, trimmed: never empty, never with characters that cannot be seen. */
+  /** Reads trimmed text, which must not be empty or contain control characters. */
   text(value: unknown, pointer: string, max: number): string | undefined {
     if (typeof value !== 'string') return this.refuse(pointer, 'is-string', 'must be text');
     const trimmed = value.trim();

@@ -1,11 +1,16 @@
 import { Module } from '@nestjs/common';
 import { CaseModule } from '../case/case.module.js';
 import { CaseworkModule } from '../casework/casework.module.js';
+import { DecisionModule } from '../decision/decision.module.js';
 import { DocumentsModule } from '../documents/documents.module.js';
 import { OversightModule } from '../oversight/oversight.module.js';
 import { ReferralModule } from '../referral/referral.module.js';
 import { RegistrationModule } from '../registration/registration.module.js';
 import { TravelModule } from '../travel/travel.module.js';
+import { ContentAssembler } from './decision-document/content-assembler.service.js';
+import { DecisionDocumentController } from './decision-document/decision-document.controller.js';
+import { DecisionDocumentService } from './decision-document/decision-document.service.js';
+import { PeerAnswersService } from './decision-document/peer-answers.service.js';
 import { DecisionRecordController } from './decision-record/decision-record.controller.js';
 import { DecisionRecordService } from './decision-record/decision-record.service.js';
 import { DisclosureCheckController } from './disclosure-check/disclosure-check.controller.js';
@@ -22,10 +27,11 @@ import { SubjectExportController } from './subject-export/subject-export.control
 import { SubjectExportService } from './subject-export/subject-export.service.js';
 import { SubjectRecordsService } from './subject-export/subject-records.service.js';
 
-/** Layer 11: erasure, subject exports, decision records and disclosure checks. */
+/** Layer 11: erasure, subject exports, decision documents and records, and disclosure checks. */
 @Module({
-  imports: [ReferralModule, CaseModule, RegistrationModule, DocumentsModule, TravelModule, CaseworkModule, OversightModule],
+  imports: [ReferralModule, CaseModule, RegistrationModule, DocumentsModule, DecisionModule, TravelModule, CaseworkModule, OversightModule],
   controllers: [
+    DecisionDocumentController,
     DecisionRecordController,
     DisclosureCheckController,
     ErasureController,
@@ -34,15 +40,19 @@ import { SubjectRecordsService } from './subject-export/subject-records.service.
     SubjectExportController,
   ],
   providers: [
+    ContentAssembler,
+    DecisionDocumentService,
     DecisionRecordService,
     DisclosureCheckService,
     ErasureRequestService,
     ErasureService,
     ErasureWorker,
     IdentityAccessService,
+    PeerAnswersService,
     ReferralPrivacy,
     SubjectExportService,
     SubjectRecordsService,
   ],
+  exports: [ContentAssembler],
 })
 export class PrivacyModule {}

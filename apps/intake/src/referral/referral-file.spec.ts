@@ -40,9 +40,9 @@ const idsIn = ({ items }: { items: { referralId: string }[] }) => items.map(({ r
 const search = async (user: DemoUserName, text: string) => idsIn(bodyOf(await intake.post(user, '/api/referrals/search', { text })));
 const rows = async (sql: string, ...values: unknown[]) => (await intake.outside.query(sql, values)).rows;
 
-const hasKey = async (id: string) => (await intake.app.get(IdentityVault).openPersons([id])).knows(id);
+const hasKey = async (id: string) => (await intake.app.get(IdentityVault).openPersons([id])).hasKeyOf(id);
 
-/** Confirmed in Georgia, with its reflection period over. */
+/** Creates a referral that is confirmed in Georgia and whose reflection period is over. */
 async function closable(differences: object = {}): Promise<string> {
   const id = await refer(intake, { mechanism: 'ge', ...differences });
   await decide(intake, id, 'status', 'positive', { body: 'law-enforcement', document: 'Order 12' });
@@ -51,7 +51,7 @@ async function closable(differences: object = {}): Promise<string> {
 }
 
 describe('the form', () => {
-  test('needs only three answers, and names every mistake at once', async () => {
+  test('needs only three questions answered, and reports all validation errors at once', async () => {
     const least = { mechanism: 'gb', encounteredAt: '2027-09-01T09:00:00Z', ageGroup: 'adult', consent: 'given' };
     const { referralId } = bodyOf<Fields>(await intake.post('felix.responder', '/api/referrals', least));
     expect(await fileOf(intake, referralId)).toMatchObject({
@@ -81,7 +81,7 @@ describe('the form', () => {
     expect((await fileOf(intake, id)).person?.awaitsCapacityAssessment).toBe(false);
   });
 
-  test('a draft is encrypted, resumed by its author alone, and deleted when idle', async () => {
+  test('a draft is encrypted, can be resumed only by its author, and is deleted when idle', async () => {
     const { draftId } = bodyOf<Fields>(await intake.post('fiona.responder', '/api/referral-drafts', { form: { summary: 'Half' } }));
     const [path, form] = [`/api/referral-drafts/${draftId}`, named('Draftina', 'Halfway')];
     bodyOf(await intake.send('put', 'fiona.responder', path, { form }));
@@ -96,7 +96,7 @@ describe('the form', () => {
     expect([refusalOf(await intake.get('fiona.responder', path)), await hasKey(draftId)]).toEqual(['404 not-found', false]);
   });
 
-  test('a repeated request opens one file', async () => {
+  test('a repeated request creates only one referral', async () => {
     const [form, sent] = [referralForm(), { key: 'the-same-request' }];
     const submit = async () => bodyOf<Fields>(await intake.post('fiona.responder', '/api/referrals', form, sent)).referralId;
     expect(await submit()).toBe(await submit());
@@ -113,7 +113,7 @@ describe('access', () => {
     await decide(intake, id, 'initial', 'positive');
   });
 
-  test('each role sees its part of the file', async () => {
+  test('each role sees its part of the referral', async () => {
     const seen = async (user: DemoUserName) =>
       (await fileOf(intake, id, user)).records.map(({ kind, content }) => (content === null ? `(${kind})` : kind)).join(' ');
     expect(await seen('rita.representative')).toBe('form consent access access cooperation decision');
@@ -146,10 +146,13 @@ describe('access', () => {
       expect([user, stored.rows]).toEqual([user, shown.map(({ kind }: Fields) => ({ kind }))]);
       expect((await client.query(`UPDATE referral SET state = 'refused'`)).rowCount).toBe(0);
     }
+    const move = 'SELECT move_referral_record(record_id, referral_id, NULL) FROM referral_record';
+    await client.query(`SELECT set_config('app.organisation', 'system', false), set_config('app.roles', 'system', false)`);
+    await expect(client.query(move)).rejects.toThrow('only a record made during a join');
     await expect(client.query('DELETE FROM referral_record')).rejects.toMatchObject({ code: '42501' });
   });
 
-  test('the referrer keeps the form as it was sent, and learns nothing more', async () => {
+  test('the referrer can read the form as it was sent, but no later changes', async () => {
     await record(intake, 'konrad.counsellor', id, 'details', named('Thuy', 'Duong'));
     const receipt = await get('fiona.responder', `/api/referral-receipts/${id}`);
     expect(Object.keys(receipt).toSorted()).toEqual([
@@ -171,7 +174,7 @@ describe('access', () => {
     for (const text of ['Duong Thuy', 'Thuy Luong', referralNumberOf(id)]) expect(await search('konrad.counsellor', text)).toEqual([id]);
   });
 
-  test('revoked access ends at once, and the monitor is told of a lawyer’s', async () => {
+  test("revoked access ends at once, and the monitor is alerted if it was a lawyer's", async () => {
     await record(intake, 'ida.identifier', id, 'invitations/end', {
       userId: await accountOf(intake, 'rita.representative'),
       role: 'representative',
@@ -181,7 +184,7 @@ describe('access', () => {
   });
 });
 
-test('the queue runs by deadline across pages, with work that has no deadline behind it', async () => {
+test('the queue is ordered by deadline across pages, with work without a deadline last', async () => {
   const made = [];
   for (const mechanism of ['be', 'gb', 'ge']) made.push(await refer(intake, { mechanism, ...named('Queue', mechanism) }));
   const items = [];
@@ -257,6 +260,8 @@ test('a second referral is found as similar and attached; its findings and refle
 describe('two people edit one referral', () => {
   const write = (user: DemoUserName, id: string, path: string, body: object, revision: number) =>
     intake.post(user, `/api/referrals/${id}/${path}`, body, { revision });
+  const blindly = (user: DemoUserName, id: string, path: string, body: object) =>
+    intake.post(user, `/api/referrals/${id}/${path}`, body, { isBlind: true });
   const guardian = { appointedOn: '2027-09-01', appointedBy: 'court' };
 
   test.each([
@@ -266,18 +271,20 @@ describe('two people edit one referral', () => {
     ['age', { ageGroup: 'child', reasons }, { ageGroup: 'adult', reasons }],
     ['guardian', { ...guardian, name: 'One' }, { ...guardian, name: 'Other' }],
     ['whereabouts', { isMissing: true }, { isMissing: false }],
-  ])('%s: %j is not replaced unseen', async (path, first, second) => {
+  ])('%s: %j is not overwritten by a user who has not seen it', async (path, first, second) => {
     const id = await refer(intake);
     const { revision } = await fileOf(intake, id);
     bodyOf(await write('ida.identifier', id, path, first, revision));
     const refused = await write('ivan.identifier', id, path, second, revision);
     expect([refusalOf(refused), refused.body.revision]).toEqual(['412 revision-changed', revision + 1]);
+    expect(refusalOf(await blindly('ivan.identifier', id, path, second))).toBe('428 revision-required');
     expect((await fileOf(intake, id)).revision).toBe(revision + 1);
     bodyOf(await write('ivan.identifier', id, path, second, revision + 1));
+    bodyOf(await blindly('ivan.identifier', id, path, second));
     bodyOf(await attempt(intake, 'ida.identifier', id, path, first));
   });
 
-  test('an older revision is accepted for other fields, other records and a withdrawal of consent', async () => {
+  test.each(['an older', 'no'])('%s revision is accepted for other fields, other records and a withdrawal of consent', async (sent) => {
     const id = await refer(intake);
     await invite(intake, id, 'rita.representative');
     const { revision } = await fileOf(intake, id);
@@ -291,11 +298,11 @@ describe('two people edit one referral', () => {
       ['notes', note],
       ['consents', { code: 'CN-09', given: false }],
     ] as const)
-      bodyOf(await write('ivan.identifier', id, path, body, revision));
+      bodyOf(await (sent === 'no' ? blindly : write)('ivan.identifier', id, path, body, revision));
     expect((await fileOf(intake, id)).person).toMatchObject({ urgency: ['danger'], dependants: 2 });
   });
 
-  test('the revision does not betray a record that the reader may not see', async () => {
+  test('the revision does not reveal a record that the reader may not see', async () => {
     const id = await refer(intake);
     await invite(intake, id, 'rita.representative');
     const { revision } = await fileOf(intake, id);
@@ -304,7 +311,7 @@ describe('two people edit one referral', () => {
   });
 });
 
-test('a file keeps the description that it was opened under', async () => {
+test('a referral keeps the mechanism description that it was opened under', async () => {
   const id = await refer(intake);
   await rows(
     `INSERT INTO referral_mechanism SELECT 'earlier', jsonb_set(description, '{steps,0,within}', '"10wd"')
@@ -316,7 +323,7 @@ test('a file keeps the description that it was opened under', async () => {
   expect((await fileOf(intake, await refer(intake))).dueAt).toMatch(/^2027-09-08/);
 });
 
-test('the index is rebuilt after a restore without it', async () => {
+test('the search index is rebuilt after a restore from a backup that lacks it', async () => {
   const id = await refer(intake, named('Restored', 'Person'));
   await rows('DELETE FROM referral_token');
   await intake.app.get(ReferralIndex).onModuleInit();
@@ -324,7 +331,7 @@ test('the index is rebuilt after a restore without it', async () => {
 });
 
 describe('data protection', () => {
-  test('the keeper’s officer finds a file, reads who saw it, and exports all of it', async () => {
+  test("the keeper's data protection officer finds a referral, sees who read it, and exports all of it", async () => {
     const id = await refer(intake, { ...named('Oksana', 'Melnyk'), language: 'uk' });
     await decide(intake, id, 'initial', 'positive');
     await fileOf(intake, id, 'mona.monitor');
@@ -341,7 +348,7 @@ describe('data protection', () => {
     expect(refusalOf(await intake.get('dora.dpo', `/api/referrals/${id}/export`))).toBe('404 not-found');
   });
 
-  test('closing waits for decisions and reflection, and a closed file takes no more records', async () => {
+  test('a referral cannot be closed before its decisions and reflection period end, and then accepts no more records', async () => {
     const open = await refer(intake, { mechanism: 'ge' });
     const early = await attempt(intake, 'ida.identifier', open, 'closing', { reasons });
     expect(early.body.closingBlocks).toEqual(['decision-pending', 'reflection-running']);
@@ -377,6 +384,6 @@ describe('data protection', () => {
     expect(await hasKey(id)).toBe(false);
     for (const table of ['referral', 'referral_record', 'referral_token'])
       expect(await rows(`SELECT FROM ${table} WHERE referral_id = $1`, id)).toEqual([]);
-    expect(await intake.heard(intake.notification, ReturnErased, { caseRef: id })).toMatchObject({ left: 'nothing' });
+    expect(await intake.lastMessage(intake.notification, ReturnErased, { caseRef: id })).toMatchObject({ left: 'nothing' });
   });
 });

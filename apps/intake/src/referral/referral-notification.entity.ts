@@ -1,6 +1,6 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 
-/** All that is kept when an adult declines a referral. */
+/** The only data that is stored when an adult declines a referral. */
 @Entity('referral_notification')
 export class AnonymousNotification {
   @PrimaryColumn('uuid', { name: 'notification_id' })

@@ -16,15 +16,27 @@ interface Route {
   readonly answer?: Constructor;
 }
 
-/** A write below `/api/referrals/:referralId` that goes through `ReferralFiles.act`. */
+/** Declares a write route below `/api/referrals/:referralId` that goes through `ReferralFiles.act`. */
 export const ReferralAction = (path: string, right: Act, { summary, problems = [], answer = ReferralAnswerView }: Route): MethodDecorator =>
   applyDecorators(
     Post(path),
     Allows(right),
     Idempotent(),
     UseInterceptors(ReadRevisionInterceptor),
-    ApiHeader({ name: 'If-Match', required: false, description: 'The revision that you read. Nothing recorded since is then replaced' }),
+    ApiHeader({
+      name: 'If-Match',
+      required: false,
+      description: 'The revision that you read. Required to replace another account’s entry',
+    }),
     ApiOperation({ summary }),
     ApiCreatedResponse({ type: answer }),
-    ApiProblems('not-found', 'referral-closed', 'revision-changed', 'invalid-fields', 'identity-unreadable', ...problems),
+    ApiProblems(
+      'not-found',
+      'referral-closed',
+      'revision-changed',
+      'revision-required',
+      'invalid-fields',
+      'identity-unreadable',
+      ...problems,
+    ),
   );

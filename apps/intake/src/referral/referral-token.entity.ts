@@ -1,6 +1,6 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 
-/** A blind-index token of the referred person, made like those of people on returns. */
+/** A blind-index token of the referred person, computed in the same way as the tokens of people on returns. */
 @Entity('referral_token')
 export class ReferralToken {
   @PrimaryColumn('bigint')

@@ -14,6 +14,7 @@ import { ReferralDrafts } from './form/referral-drafts.service.js';
 import { ReferralFormController } from './form/referral-form.controller.js';
 import { ReferralIntake } from './form/referral-intake.service.js';
 import { ReferralChallenges } from './identification/challenge.service.js';
+import { ReferralDateCorrections } from './identification/date-correction.service.js';
 import { ReferralDecisions } from './identification/decision.service.js';
 import { ReferralIdentificationController } from './identification/identification.controller.js';
 import { ReferralJoins } from './join/join.service.js';
@@ -43,6 +44,7 @@ import { OutgoingPackages } from './transnational/outgoing-packages.service.js';
 import { PackageInboxController } from './transnational/package-inbox.controller.js';
 import { PackageInbox } from './transnational/package-inbox.service.js';
 import { PackageReceipt } from './transnational/package-receipt.service.js';
+import { PackageRevocations } from './transnational/package-revocations.service.js';
 import { PackageController } from './transnational/package.controller.js';
 import { PackageWorker } from './transnational/package.worker.js';
 import { ReferralWelfareController } from './welfare/welfare.controller.js';
@@ -51,7 +53,7 @@ import { ReferralWelfare } from './welfare/welfare.service.js';
 const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Installation | Promise<Installation> =>
   folder === undefined ? { mechanisms: [], referrers: new Map() } : loadInstallation(folder);
 
-/** Layer 3: referral files. Returns read referrals, and a referral knows nothing of returns. */
+/** Layer 3: referral files. The return modules depend on referrals, but referrals do not depend on returns. */
 @Module({
   controllers: [
     AssistanceConsumer,
@@ -88,10 +90,12 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
     OutgoingPackages,
     PackageInbox,
     PackageReceipt,
+    PackageRevocations,
     PackageWorker,
     ReferralAssistance,
     ReferralBackground,
     ReferralChallenges,
+    ReferralDateCorrections,
     ReferralDecisions,
     ReferralDrafts,
     ReferralFiles,
@@ -107,6 +111,6 @@ const installationOf = ({ INTAKE_REFERRAL_FOLDER: folder }: IntakeConfig): Insta
     ReferralWelfare,
     ReferralWorker,
   ],
-  exports: [Mechanisms, ReferralFiles, ReferralIntake],
+  exports: [Mechanisms, ReferralFiles, ReferralIntake, ReferralInvitations],
 })
 export class ReferralModule {}

@@ -25,7 +25,7 @@ afterAll(() => intake.stop());
 const toMinute = (instant: unknown) => String(instant).slice(0, 16);
 const hasAlert = async (id: string, start: string) => (await activeAlerts(intake, id)).some((key) => key.startsWith(start));
 
-test('R-1: British deadlines skip Easter, and reflection runs until the final decision', async () => {
+test('British deadlines skip Easter, and reflection runs until the final decision', async () => {
   await passTo(intake, '2027-03-24T10:00:00Z');
   const id = await refer(intake);
   expect(toMinute((await fileOf(intake, id)).dueAt)).toBe('2027-04-02T09:00');
@@ -48,7 +48,7 @@ test('R-1: British deadlines skip Easter, and reflection runs until the final de
   expect((await fileOf(intake, id)).reflection.status).toBe('ended');
 });
 
-test('R-3: an unchallenged refusal stays contested through the review window', async () => {
+test('an unchallenged refusal stays contested through the review window', async () => {
   await passTo(intake, '2028-01-27T10:00:00Z');
   const id = await refer(intake);
   await invite(intake, id, 'rita.representative');
@@ -74,7 +74,7 @@ test('R-3: an unchallenged refusal stays contested through the review window', a
   expect(listed.items.map(({ referralId }) => referralId)).toEqual([id]);
 });
 
-test('R-4: an adult who refuses leaves one anonymous notification and no identity', async () => {
+test('an adult’s refusal stores one anonymous notification and no identity', async () => {
   await passTo(intake, '2027-05-10T10:00:00Z');
   const stored = async () =>
     (
@@ -101,7 +101,7 @@ test('R-4: an adult who refuses leaves one anonymous notification and no identit
   ]);
 });
 
-test('R-5: in Belgium a person whose age is in doubt is referred without consent and gets a child’s periods', async () => {
+test("in Belgium, a person whose age is in doubt is referred without consent and gets a child's periods", async () => {
   await passTo(intake, '2027-11-30T09:00:00+01:00');
   const withDocument = async (differences: object) => {
     const id = await refer(intake, { mechanism: 'be', ...differences });
@@ -124,7 +124,7 @@ test('R-5: in Belgium a person whose age is in doubt is referred without consent
   expect((await fileOf(intake, id)).reflection.through).toBe('2028-02-29');
 });
 
-test('R-6: Georgia’s panel is overdue on Sunday and confirms four to one without co-operation', async () => {
+test("Georgia's panel is overdue on Sunday, and confirms by four votes to one without co-operation", async () => {
   await passTo(intake, '2027-06-04T16:00:00+04:00');
   const id = await refer(intake, { mechanism: 'ge' });
   await passTo(intake, '2027-06-06T15:58:00+04:00');

@@ -3,13 +3,13 @@ import type { RegistrationRows } from './create/registration-rows.js';
 
 interface Insert {
   readonly table: string;
-  /** Column and type; a type after `<` says how the text of the row becomes it. */
+  /** Maps each column to its SQL type. */
   readonly columns: Readonly<Record<string, string>>;
 }
 
 const BYTES = 'bytea';
 
-/** Children in the order of their references; foreign keys are checked when the whole statement is done. */
+/** The child tables, in the order of their references. Foreign keys are checked when the whole statement is done. */
 const INSERTS = {
   acts: {
     table: 'act',
@@ -77,6 +77,9 @@ const INSERTS = {
       safeguards: 'text[]',
       persons: 'uuid[]',
       document: 'text',
+      is_written: 'boolean',
+      sealed_text: BYTES,
+      measures: 'jsonb',
       act_id: 'uuid',
     },
   },
@@ -125,7 +128,10 @@ const INSERTS = {
 type Part = keyof typeof INSERTS;
 const PARTS = Object.keys(INSERTS) as Part[];
 
-/** The rows of a table that come as JSON: bytes as base64 text. `json`, which is read once here, costs two thirds of `jsonb`. */
+/**
+ * Builds the SQL that reads a table's rows from a JSON parameter, with bytes as base64. It uses `json`, which is cheaper than `jsonb` when
+ * read only once.
+ */
 export function source(columns: Readonly<Record<string, string>>, parameter: number): { names: string; select: string } {
   const names = Object.keys(columns);
   const declared = names.map((name) => `${name} ${columns[name] === BYTES ? 'text' : (columns[name] ?? 'text')}`);
@@ -138,7 +144,7 @@ export function source(columns: Readonly<Record<string, string>>, parameter: num
 
 const statements = new Map<string, string>();
 
-/** One statement for the parts that have rows; its text is made once for each combination. */
+/** Returns one statement for the parts that have rows. Its text is cached for each combination. */
 function statementFor(parts: readonly Part[]): string {
   const key = parts.join();
   const known = statements.get(key);
@@ -152,7 +158,10 @@ function statementFor(parts: readonly Part[]): string {
   return statement;
 }
 
-/** Everything that belongs to returns whose `planned_return` rows are there: row-level security looks at the parent as it was before the statement. */
+/**
+ * Inserts the child rows of returns. Their `planned_return` rows must already exist, because row-level security checks the parent row as it
+ * was before the statement.
+ */
 export async function insertCaseRows(tx: Tx, rows: Partial<Omit<RegistrationRows, 'parties' | 'returns'>>): Promise<void> {
   const parts = PARTS.filter((part) => (rows[part]?.length ?? 0) > 0);
   if (parts.length === 0) return;

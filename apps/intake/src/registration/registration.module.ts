@@ -2,8 +2,9 @@ import { Module } from '@nestjs/common';
 import { CaseModule } from '../case/case.module.js';
 import { ReferralModule } from '../referral/referral.module.js';
 import { AccessService } from './access/access.service.js';
+import { EndedAccounts } from './access/ended-accounts.service.js';
+import { EndedAccountsWorker } from './access/ended-accounts.worker.js';
 import { BlindIndexService } from './blind-index/blind-index.service.js';
-import { BlindIndexWorker } from './blind-index/blind-index.worker.js';
 import { ConsentService } from './consent/consent.service.js';
 import { EndedVisitsService } from './consent/ended-visits.service.js';
 import { EndedVisitsWorker } from './consent/ended-visits.worker.js';
@@ -26,18 +27,20 @@ import { ReferralSyncWorker } from './referral-link/referral-sync.worker.js';
 import { ReturnNewsService } from './referral-link/return-news.service.js';
 import { ReturnReferralService } from './referral-link/return-referral.service.js';
 import { AgeingService } from './revision/ageing.service.js';
+import { LinkedTracingService } from './service-choice/linked-tracing.service.js';
+import { LinkedTracingWorker } from './service-choice/linked-tracing.worker.js';
 import { AgeingWorker } from './revision/ageing.worker.js';
 import { CaseFileService } from './revision/case-file.service.js';
 import { ChangeLoader } from './revision/change-loader.service.js';
 import { RefusalRevisionService } from './revision/refusal-revision.service.js';
 import { RevisionRecordService } from './revision/revision-record.service.js';
 import { RevisionService } from './revision/revision.service.js';
-import { DuplicateRescanService } from './same-person/duplicate-rescan.service.js';
-import { PartnerBarredConsumer } from './same-person/partner-barred.consumer.js';
-import { RelatedCasesService } from './same-person/related-cases.service.js';
-import { SamePersonController } from './same-person/same-person.controller.js';
-import { SamePersonService } from './same-person/same-person.service.js';
-import { SamePersonWorker } from './same-person/same-person.worker.js';
+import { DuplicateRescanService } from './linked-cases/duplicate-rescan.service.js';
+import { PartnerBarredConsumer } from './linked-cases/partner-barred.consumer.js';
+import { RelatedCasesService } from './linked-cases/related-cases.service.js';
+import { SamePersonController } from './linked-cases/same-person.controller.js';
+import { SamePersonService } from './linked-cases/same-person.service.js';
+import { SamePersonWorker } from './linked-cases/same-person.worker.js';
 import { ServiceChoiceController } from './service-choice/service-choice.controller.js';
 import { ServiceChoiceService } from './service-choice/service-choice.service.js';
 import { TracingEndService } from './service-choice/tracing-end.service.js';
@@ -61,15 +64,18 @@ import { TracingEndService } from './service-choice/tracing-end.service.js';
     AgeingWorker,
     RefusalRevisionService,
     BlindIndexService,
-    BlindIndexWorker,
     CaseFileService,
     ConsentService,
     DraftService,
+    EndedAccounts,
+    EndedAccountsWorker,
     EndedVisitsService,
     EndedVisitsWorker,
     ExternalReferenceService,
     IdentityMatchService,
     MatchScoringService,
+    LinkedTracingService,
+    LinkedTracingWorker,
     MatchScoringWorker,
     ReferralFillService,
     ReferralMatchViewService,
@@ -91,6 +97,7 @@ import { TracingEndService } from './service-choice/tracing-end.service.js';
   ],
   exports: [
     AgeingService,
+    BlindIndexService,
     CaseFileService,
     ConsentService,
     DraftService,

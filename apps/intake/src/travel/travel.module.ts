@@ -2,6 +2,8 @@ import { Module } from '@nestjs/common';
 import { CaseModule } from '../case/case.module.js';
 import { DecisionModule } from '../decision/decision.module.js';
 import { RegistrationModule } from '../registration/registration.module.js';
+import { AfterRefusalController } from './after-refusal/after-refusal.controller.js';
+import { AfterRefusalService } from './after-refusal/after-refusal.service.js';
 import { ClosingController } from './closing/closing.controller.js';
 import { ClosingService } from './closing/closing.service.js';
 import { AfterDepartureService } from './departure/after-departure.service.js';
@@ -23,22 +25,23 @@ import { JourneyNoticeService } from './journey/journey-notice.service.js';
 import { JourneyPlanningService } from './journey/journey-planning.service.js';
 import { JourneyController } from './journey/journey.controller.js';
 import { JourneyService } from './journey/journey.service.js';
-import { LetterService } from './notified/letter.service.js';
-import { NotifiedController } from './notified/notified.controller.js';
-import { NotifiedService } from './notified/notified.service.js';
-import { ObjectionPeriodsService } from './notified/objection-periods.service.js';
+import { LetterService } from './notification/letter.service.js';
+import { NotifiedController } from './notification/notified.controller.js';
+import { NotifiedService } from './notification/notified.service.js';
+import { ObjectionPeriodsService } from './notification/objection-periods.service.js';
 import { TravelProgressController } from './progress/travel-progress.controller.js';
 import { TravelProgressService } from './progress/travel-progress.service.js';
 import { PartnerAnswersService } from './reception/partner-answers.service.js';
 import { ReceptionController } from './reception/reception.controller.js';
 import { ReceptionService } from './reception/reception.service.js';
-import { RecheckController } from './recheck/recheck.controller.js';
-import { RecheckService } from './recheck/recheck.service.js';
+import { RecheckController } from './pre-departure-check/recheck.controller.js';
+import { RecheckService } from './pre-departure-check/recheck.service.js';
 
 /** Layer 8: from the notification of a decision to departure, handover and closing. */
 @Module({
   imports: [CaseModule, RegistrationModule, DecisionModule],
   controllers: [
+    AfterRefusalController,
     ClosingController,
     DepartureController,
     EmergencyAccessController,
@@ -53,6 +56,7 @@ import { RecheckService } from './recheck/recheck.service.js';
   ],
   providers: [
     AfterDepartureService,
+    AfterRefusalService,
     ClosingService,
     DepartureProspectService,
     DepartureService,

@@ -1,5 +1,5 @@
 import { Controller, Get, Headers, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,11 @@ import { ApiProblems, PageQuery, UuidPipe } from '@safeguard/platform';
 import { AccountPageDto, EndedAccountDto } from './account.dto.js';
 import { Accounts } from './accounts.service.js';
 
-@ApiTags('accounts')
 @Controller('api/accounts')
 export class AccountController {
   constructor(private readonly accounts: Accounts) {}
 
-  /** Accounts of the caller's organisation, and those it let in. */
+  /** Lists the accounts of the caller's organisation, and those that it invited. */
   @Get()
   @Allows('account.read')
   @ApiOkResponse({ type: AccountPageDto })
@@ -22,8 +21,8 @@ export class AccountController {
   }
 
   /**
-   * Ends an account: its sessions and tokens stop working within five seconds. The access to a case ends first: that of a representative or
-   * guardian by a senior officer only, and the monitor is told.
+   * Deactivates an account, so that its sessions and tokens stop working within five seconds. An operator may deactivate any account. Other
+   * users must be senior officers to deactivate a representative or guardian. The users responsible for the account's cases are notified.
    */
   @Post(':accountId/end')
   @HttpCode(200)

@@ -2,21 +2,24 @@ import { ApiProperty } from '@nestjs/swagger';
 import { LAST_OF } from './account.js';
 import type { LastOf } from './account.js';
 
-/** Somebody who signs in at our own issuer. */
+/** An account at this installation's own issuer. */
 export class AccountDto {
-  /** `sub` of their tokens; others know them as `issuer|accountId`. */
+  /** The `sub` of the account's tokens. Other services know it as `issuer|accountId`. */
   @ApiProperty({ format: 'uuid' }) accountId!: string;
   @ApiProperty() organisation!: string;
   @ApiProperty({ type: String, isArray: true }) roles!: readonly string[];
-  /** Whose officer, operator or coordinator let them in. */
+  /** The organisation whose officer, operator or coordinator invited the user. */
   @ApiProperty() invitedOrganisation!: string;
-  /** `issuer|subject` of whoever did: the account outlasts theirs, and may be a second one of their own. */
+  /**
+   * The inviter's `issuer|subject`. It is shown because this account can outlast the inviter's account, and may be the inviter's own second
+   * account.
+   */
   @ApiProperty({ type: String, nullable: true }) invitedBy!: string | null;
   @ApiProperty() name!: string;
   @ApiProperty() createdAt!: Date;
   @ApiProperty({ type: Date, nullable: true }) signedInAt!: Date | null;
   @ApiProperty({ type: Date, nullable: true }) endedAt!: Date | null;
-  /** Set if it is the last active staff or partner account of its organisation, or of a role in it. */
+  /** Set if this is the organisation's last active staff or partner account, or its last active account with a given role. */
   @ApiProperty({ enum: LAST_OF, nullable: true }) lastOf!: LastOf | null;
 }
 

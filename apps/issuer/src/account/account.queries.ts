@@ -12,7 +12,7 @@ export async function findAccount(tx: Tx, accountId: string): Promise<AccountRow
   return rows[0];
 }
 
-/** Of this organisation, or let in by it; null = everybody's. */
+/** Lists the accounts that belong to, or were invited by, this organisation. Null lists all accounts. */
 export function listAccounts(tx: Tx, of: string | null, after: string | null, limit: number): Promise<AccountRow[]> {
   const since = '($1::uuid IS NULL OR account_id > $1)';
   if (of === null)
@@ -33,15 +33,18 @@ export async function insertAccount(tx: Tx, row: Omit<AccountRow, 'signedInAt' |
   );
 }
 
-export async function noteSignIn(tx: Tx, accountId: string, at: Date): Promise<void> {
+export async function recordSignIn(tx: Tx, accountId: string, at: Date): Promise<void> {
   await tx.query('UPDATE account SET signed_in_at = $2 WHERE account_id = $1', [accountId, at]);
 }
 
-export async function noteRenewal(tx: Tx, accountId: string, at: Date): Promise<void> {
+export async function recordRenewal(tx: Tx, accountId: string, at: Date): Promise<void> {
   await tx.query('UPDATE account SET renewed_at = $2 WHERE account_id = $1', [accountId, at]);
 }
 
-/** Proofs count whole seconds: one within the second of a renewal counts as earlier, and so does one of no known time. */
+/**
+ * Whether the account has ended, or was set up again since this sign-in. Sign-in times are in whole seconds. A sign-in in the same second
+ * as a renewal, or at an unknown time, counts as earlier.
+ */
 export async function isEndedOrRenewedSince(tx: Tx, accountId: string, provedAt: number | undefined): Promise<boolean> {
   const rows = await tx.query<object[]>(
     'SELECT FROM account WHERE account_id = $1 AND (ended_at IS NOT NULL OR renewed_at >= coalesce(to_timestamp($2), renewed_at))',
@@ -50,12 +53,12 @@ export async function isEndedOrRenewedSince(tx: Tx, accountId: string, provedAt:
   return rows.length > 0;
 }
 
-/** Nobody ends it or sets it up anew until the transaction ends. */
-export async function holdAccount(tx: Tx, accountId: string): Promise<void> {
+/** Locks the account, so that it cannot be ended or set up again until the transaction ends. */
+export async function lockAccount(tx: Tx, accountId: string): Promise<void> {
   await tx.query('SELECT FROM account WHERE account_id = $1 FOR SHARE', [accountId]);
 }
 
-/** False when it had ended before. */
+/** Returns false if the account had already ended. */
 export async function endAccount(tx: Tx, accountId: string, by: string, at: Date): Promise<boolean> {
   const [, count] = await tx.query<[object[], number]>(
     'UPDATE account SET ended_at = $3, ended_by = $2 WHERE account_id = $1 AND ended_at IS NULL',
@@ -64,7 +67,7 @@ export async function endAccount(tx: Tx, accountId: string, by: string, at: Date
   return count === 1;
 }
 
-/** Who sent the invitation that made each of them. */
+/** Returns the sender of the invitation that created each account. */
 export async function invitersOf(tx: Tx, accountIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
   const rows = await tx.query<{ accountId: string; invitedBy: string }[]>(
     'SELECT account_id AS "accountId", invited_by AS "invitedBy" FROM invitation WHERE account_id = ANY ($1) AND NOT renews',
@@ -73,14 +76,14 @@ export async function invitersOf(tx: Tx, accountIds: readonly string[]): Promise
   return new Map(rows.map(({ accountId, invitedBy }) => [accountId, invitedBy]));
 }
 
-/** Those of these staff and partner accounts that are the last active one of their organisation, or of one of their roles in it. */
+/** Returns those staff and partner accounts that are the last active one in their organisation, or in one of their roles there. */
 export async function lastAccountsAmong(tx: Tx, accountIds: readonly string[], caller: Caller): Promise<ReadonlyMap<string, LastOf>> {
   const others = 'SELECT FROM account o WHERE o.organisation = a.organisation AND o.account_id <> a.account_id AND o.ended_at IS NULL';
-  // A caller who signs in elsewhere has no row here, but remains in their organisation.
+  // A caller who signs in at another issuer has no row here, but still counts as a member of their organisation.
   const rows = await tx.query<{ accountId: string; isAlone: boolean }[]>(
     `SELECT account_id AS "accountId", NOT EXISTS (${others}) AND (organisation <> $2 OR $3 LIKE '%|' || account_id) AS "isAlone"
        FROM account a
-      WHERE account_id = ANY ($1) AND ended_at IS NULL AND NOT roles && ARRAY['representative', 'guardian', 'counsellor']
+      WHERE account_id = ANY ($1) AND ended_at IS NULL AND NOT roles && ARRAY['representative', 'guardian', 'counsellor', 'assessor']
         AND EXISTS (SELECT FROM unnest(a.roles) held WHERE NOT EXISTS (${others} AND held = ANY (o.roles)))`,
     [accountIds, caller.organisation, caller.userId],
   );

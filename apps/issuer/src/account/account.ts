@@ -4,7 +4,7 @@ export interface Mailbox {
   readonly locale?: string | undefined;
 }
 
-/** Somebody who signs in here. The id is `sub` of their tokens. */
+/** An account at this issuer. Its id is the `sub` of its tokens. */
 export interface Account {
   readonly accountId: string;
   readonly organisation: string;
@@ -19,6 +19,6 @@ export interface Account {
 
 export const ACCOUNT_ID = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
-/** What deactivating an account would leave without one. */
+/** What would be left without any account if this one were deactivated. */
 export const LAST_OF = ['organisation', 'role'] as const;
 export type LastOf = (typeof LAST_OF)[number];

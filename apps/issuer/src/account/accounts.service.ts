@@ -3,11 +3,11 @@ import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { asSystem, decodeId, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { CannotOpen, Clock, Problem, Seal, SystemClock } from '@safeguard/platform';
-import type { OnBehalfOf } from '../invitation/case-access.client.js';
-import { Invitations } from '../invitation/invitation.service.js';
-import { looksAfter } from '../invitation/may-invite.js';
-import { OpenSessions } from '../oidc/open-sessions.service.js';
+import { CannotDecrypt, Clock, Problem, KeyFileCipher, SystemClock } from '@safeguard/platform';
+import type { OnBehalfOf } from './invitation/case-access.client.js';
+import { Invitations } from './invitation/invitation.service.js';
+import { mayManage } from '../organisation/may-invite.js';
+import { OpenSessions } from '../session/open-sessions.service.js';
 import { ACCOUNT_ID } from './account.js';
 import type { Account, LastOf } from './account.js';
 import {
@@ -18,8 +18,8 @@ import {
   isEndedOrRenewedSince,
   lastAccountsAmong,
   listAccounts,
-  noteRenewal,
-  noteSignIn,
+  recordRenewal,
+  recordSignIn,
 } from './account.queries.js';
 import type { AccountRow } from './account.queries.js';
 
@@ -28,51 +28,63 @@ const PAGE = 50;
 
 export const noSuchAccount = (): Problem => new Problem('not-found', 404, 'There is no such account among those that you manage.');
 
-/** People who sign in here. Who they are stays here, sealed; everybody else knows an id, an organisation and roles. */
+/**
+ * Manages the accounts of this issuer. Names and addresses are stored here encrypted. Other services know only an id, an organisation and
+ * roles.
+ */
 @Injectable()
 export class Accounts {
-  // Real time, also in tests that move ours: it is compared with what sessions and tokens say.
-  private readonly providersClock = new SystemClock();
+  // Uses real time even in tests that move the clock, because it is compared with the times in sessions and tokens.
+  private readonly providerClock = new SystemClock();
 
   constructor(
     private readonly transactions: Transactions,
-    private readonly seal: Seal,
+    private readonly cipher: KeyFileCipher,
     private readonly clock: Clock,
     private readonly invitations: Invitations,
     private readonly sessions: OpenSessions,
   ) {}
 
-  /** The account behind a subject, unless it has ended. */
-  async living(sub: string): Promise<Account | undefined> {
-    return ACCOUNT_ID.test(sub) ? this.transactions.run(SYSTEM, (tx) => this.livingIn(tx, sub)) : undefined;
+  /** Returns the account of a subject, unless it has ended. */
+  async findActive(sub: string): Promise<Account | undefined> {
+    return ACCOUNT_ID.test(sub) ? this.transactions.run(SYSTEM, (tx) => this.findActiveIn(tx, sub)) : undefined;
   }
 
-  /** The same inside a transaction: a few that each wait for a second connection would hold all there are. */
-  async livingIn(tx: Tx, accountId: string): Promise<Account | undefined> {
+  /**
+   * Finds an active account using the caller's transaction. A few transactions that each waited for a second connection would exhaust the
+   * pool.
+   */
+  async findActiveIn(tx: Tx, accountId: string): Promise<Account | undefined> {
     const row = await findAccount(tx, accountId);
-    return row === undefined || row.endedAt !== null ? undefined : this.opened(row);
+    return row === undefined || row.endedAt !== null ? undefined : this.decrypted(row);
   }
 
-  /** Whether a sign-in of that second (since 1970) counts no more: its account has ended, or was set up anew since. */
+  /** Whether a sign-in at that Unix time is void, because its account has ended or was set up again since. */
   async isVoid(sub: string, provedAt: number | undefined): Promise<boolean> {
     return ACCOUNT_ID.test(sub) && this.transactions.run(SYSTEM, (tx) => isEndedOrRenewedSince(tx, sub, provedAt));
   }
 
-  /** After its credentials are deleted: a proof with them that succeeds has begun before. */
-  async renewed(tx: Tx, accountId: string): Promise<void> {
-    await noteRenewal(tx, accountId, this.providersClock.now());
+  /**
+   * Records that the account was set up again. Call it after the old credentials are deleted, so that any sign-in that still succeeded with
+   * them began earlier.
+   */
+  async markRenewed(tx: Tx, accountId: string): Promise<void> {
+    await recordRenewal(tx, accountId, this.providerClock.now());
   }
 
-  async open(tx: Tx, account: Omit<Account, 'signedInAt' | 'endedAt'>): Promise<void> {
+  async create(tx: Tx, account: Omit<Account, 'signedInAt' | 'endedAt'>): Promise<void> {
     const { name, mailbox, ...row } = account;
-    await insertAccount(tx, { ...row, sealed: await this.seal.seal(PURPOSE, '', { name, mailbox }) });
+    await insertAccount(tx, { ...row, sealed: await this.cipher.encrypt(PURPOSE, '', { name, mailbox }) });
   }
 
-  async signedIn(tx: Tx, accountId: string): Promise<void> {
-    await noteSignIn(tx, accountId, this.clock.now());
+  async markSignedIn(tx: Tx, accountId: string): Promise<void> {
+    await recordSignIn(tx, accountId, this.clock.now());
   }
 
-  /** Those of the caller's organisation and those it let in; an operator's are all. Whose names were read is on record, and what for. */
+  /**
+   * Lists the accounts that belong to the caller's organisation or were invited by it. An operator sees all accounts. The audit log records
+   * whose names were read, and why.
+   */
   async list(
     caller: Caller,
     { limit = PAGE, cursor }: { limit?: number; cursor?: string },
@@ -82,7 +94,7 @@ export class Accounts {
     const { rows, inviters, lastOf } = await this.transactions.run(caller, async (tx) => {
       const found = await listAccounts(tx, of, after, limit + 1);
       const accounts = found.slice(0, limit).map(({ accountId }) => accountId);
-      // Operators look after no case: they see to it that nobody has an account who should not.
+      // Operators work on no case, so their purpose is oversight of who has an account.
       const detail = { purpose: purposeOf(caller.roles) ?? 'oversight', accounts };
       if (accounts.length > 0)
         await recordAudit(tx, { action: 'account.read', caller, subject: caller.organisation, detail }, this.clock.now());
@@ -99,12 +111,16 @@ export class Accounts {
     return { items, next: rows.length > limit && last !== undefined ? encodeCursor([last.accountId]) : null };
   }
 
-  /** Nobody signs in with it from now on; its sessions and tokens are revoked. Of a case, intake decides who may do that. */
+  /**
+   * Deactivates an account and revokes its sessions and tokens. An operator can do this without another service: intake reads the
+   * revocation and ends the account's access. For any other caller, intake first decides whether they may end the account's access to the
+   * case.
+   */
   async end(caller: Caller, who: OnBehalfOf, accountId: string): Promise<{ accountId: string; endedAt: Date }> {
-    const { endedAt } = await this.transactions.run(caller, (tx) => this.lookedAfter(tx, caller, accountId));
-    if (endedAt === null) await this.invitations.endAccess(caller, who, accountId);
+    const { endedAt } = await this.transactions.run(caller, (tx) => this.requireManaged(tx, caller, accountId));
+    if (endedAt === null && !caller.roles.includes('operator')) await this.invitations.endAccess(caller, who, accountId);
     return this.transactions.answer(caller, async (tx) => {
-      const row = await this.lookedAfter(tx, caller, accountId);
+      const row = await this.requireManaged(tx, caller, accountId);
       const at = this.clock.now();
       const hasEnded = await endAccount(tx, accountId, caller.userId, at);
       await asSystem(tx, async () => {
@@ -117,24 +133,24 @@ export class Accounts {
     });
   }
 
-  private async lookedAfter(tx: Tx, caller: Caller, accountId: string): Promise<AccountRow> {
+  private async requireManaged(tx: Tx, caller: Caller, accountId: string): Promise<AccountRow> {
     const row = await findAccount(tx, accountId);
-    if (row === undefined || !looksAfter(caller, row)) throw noSuchAccount();
+    if (row === undefined || !mayManage(caller, row)) throw noSuchAccount();
     return row;
   }
 
-  /** One whose key is lost goes by its id: it has to be found to be ended. */
+  /** If the key is lost, the id is shown as the name, so that the account can still be found and ended. */
   private async listed({ sealed, ...row }: AccountRow): Promise<Account> {
     try {
-      return { ...row, name: (await this.opened({ sealed, ...row })).name };
+      return { ...row, name: (await this.decrypted({ sealed, ...row })).name };
     } catch (error) {
-      if (error instanceof CannotOpen) return { ...row, name: row.accountId };
+      if (error instanceof CannotDecrypt) return { ...row, name: row.accountId };
       throw error;
     }
   }
 
-  private async opened({ sealed, ...row }: AccountRow): Promise<Account> {
-    const { name, mailbox } = (await this.seal.open(PURPOSE, '', sealed)) as Pick<Account, 'name' | 'mailbox'>;
+  private async decrypted({ sealed, ...row }: AccountRow): Promise<Account> {
+    const { name, mailbox } = (await this.cipher.decrypt(PURPOSE, '', sealed)) as Pick<Account, 'name' | 'mailbox'>;
     return { ...row, name, mailbox };
   }
 }

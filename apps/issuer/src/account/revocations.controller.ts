@@ -4,7 +4,7 @@ import { Public } from '@safeguard/identity';
 import type { RevocationDocument } from '@safeguard/identity';
 import { RevokedAccounts } from './revocations.service.js';
 
-/** Public like the signing keys, because services read both at the same address. It holds only digests of random ids. */
+/** This route is public like the signing keys, because services read both at the same address. It holds only digests of random ids. */
 @ApiExcludeController()
 @Controller('revocations')
 export class RevocationsController {

@@ -4,7 +4,7 @@ export async function insertCeremony(tx: Tx, hash: Buffer, sealed: string, expir
   await tx.query('INSERT INTO ceremony (ceremony_hash, sealed, expires_at) VALUES ($1, $2, $3)', [hash, sealed, expiresAt]);
 }
 
-/** Once: whoever comes second finds nothing. */
+/** Deletes and returns a ceremony, so that it can be used only once. */
 export async function takeCeremony(tx: Tx, hash: Buffer, now: Date): Promise<string | undefined> {
   const [rows] = await tx.query<[{ sealed: string }[], number]>(
     'DELETE FROM ceremony WHERE ceremony_hash = $1 AND expires_at > $2 RETURNING sealed',

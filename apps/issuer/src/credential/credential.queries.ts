@@ -33,8 +33,11 @@ export async function findPasskey(tx: Tx, credentialId: string): Promise<Passkey
   return rows[0] && { ...rows[0], counter: Number(rows[0].counter) };
 }
 
-/** False when somebody else counted further meanwhile: two answers with one count are of a copied key. */
-export async function countPasskey(tx: Tx, credentialId: string, from: number, to: number): Promise<boolean> {
+/**
+ * Advances the passkey's signature counter. Returns false if it has changed meanwhile, because two responses with the same count indicate a
+ * copied key.
+ */
+export async function advancePasskeyCounter(tx: Tx, credentialId: string, from: number, to: number): Promise<boolean> {
   const [, count] = await tx.query<[object[], number]>('UPDATE passkey SET counter = $3 WHERE credential_id = $1 AND counter = $2', [
     credentialId,
     from,
@@ -55,7 +58,7 @@ export async function insertAuthenticator(
   ]);
 }
 
-/** Locks it: guesses at one account are counted one after the other. */
+/** Locks the row, so that concurrent guesses at one account are all counted. */
 export async function lockAuthenticator(tx: Tx, key: Buffer): Promise<AuthenticatorRow | undefined> {
   const rows = await tx.query<(Omit<AuthenticatorRow, 'lastCounter'> & { lastCounter: string })[]>(
     `SELECT account_id AS "accountId", sealed, last_counter AS "lastCounter", failures, locked_until AS "lockedUntil"
@@ -65,14 +68,14 @@ export async function lockAuthenticator(tx: Tx, key: Buffer): Promise<Authentica
   return rows[0] && { ...rows[0], lastCounter: Number(rows[0].lastCounter) };
 }
 
-export async function noteCode(tx: Tx, accountId: string, counter: number): Promise<void> {
+export async function recordAcceptedCode(tx: Tx, accountId: string, counter: number): Promise<void> {
   await tx.query('UPDATE authenticator SET last_counter = $2, failures = 0, locked_until = NULL WHERE account_id = $1', [
     accountId,
     counter,
   ]);
 }
 
-export async function noteFailure(tx: Tx, accountId: string, failures: number, lockedUntil: Date | null): Promise<void> {
+export async function recordFailure(tx: Tx, accountId: string, failures: number, lockedUntil: Date | null): Promise<void> {
   await tx.query('UPDATE authenticator SET failures = $2, locked_until = $3 WHERE account_id = $1', [accountId, failures, lockedUntil]);
 }
 
@@ -80,7 +83,7 @@ export async function insertRecoveryCodes(tx: Tx, accountId: string, hashes: rea
   await tx.query('INSERT INTO recovery_code (code_hash, account_id) SELECT unnest($2::bytea[]), $1::uuid', [accountId, hashes]);
 }
 
-/** Once: the account that the code belonged to. */
+/** Deletes a recovery code, so that it works only once, and returns its account. */
 export async function takeRecoveryCode(tx: Tx, hash: Buffer): Promise<string | undefined> {
   const [rows] = await tx.query<[{ accountId: string }[], number]>(
     'DELETE FROM recovery_code WHERE code_hash = $1 RETURNING account_id AS "accountId"',
@@ -89,7 +92,7 @@ export async function takeRecoveryCode(tx: Tx, hash: Buffer): Promise<string | u
   return rows[0]?.accountId;
 }
 
-/** Everything somebody could sign in with until now. */
+/** Deletes all of the account's passkeys, its authenticator and its recovery codes. */
 export async function deleteCredentials(tx: Tx, accountId: string): Promise<void> {
   await tx.query('DELETE FROM passkey WHERE account_id = $1', [accountId]);
   await tx.query('DELETE FROM authenticator WHERE account_id = $1', [accountId]);

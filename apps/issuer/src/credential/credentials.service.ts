@@ -1,28 +1,28 @@
 import { Injectable } from '@nestjs/common';
 import type { Tx } from '@safeguard/persistence';
 import { deleteCredentials, insertRecoveryCodes, takeRecoveryCode } from './credential.queries.js';
-import { digestOf, newWrittenKey, readWrittenKey, WRITTEN } from './secrets.js';
+import { digestOf, newWrittenKey, readWrittenKey, WRITTEN_KEY_GROUPS } from './secrets.js';
 
 const RECOVERY_CODES = 8;
 
-/** What an account can be entered with, as a whole, and the codes for whoever loses it. */
+/** Manages an account's credentials as a whole, and its recovery codes. */
 @Injectable()
 export class Credentials {
-  /** Passkeys, authenticator app and recovery codes until now: all end when somebody sets up anew. */
-  forget(tx: Tx, accountId: string): Promise<void> {
+  /** Deletes all passkeys, the authenticator app and the recovery codes, as happens whenever an account is set up again. */
+  deleteAll(tx: Tx, accountId: string): Promise<void> {
     return deleteCredentials(tx, accountId);
   }
 
-  /** Written down, each good for setting up a new passkey or app, once. */
+  /** Creates codes for the user to write down. Each can be used once to set up a new passkey or app. */
   async newRecoveryCodes(tx: Tx, accountId: string): Promise<string[]> {
-    const codes = Array.from({ length: RECOVERY_CODES }, () => newWrittenKey(WRITTEN.recovery));
+    const codes = Array.from({ length: RECOVERY_CODES }, () => newWrittenKey(WRITTEN_KEY_GROUPS.recovery));
     await insertRecoveryCodes(tx, accountId, codes.map(digestOf));
     return codes;
   }
 
-  /** The account that this code was of; undefined for none. */
+  /** Consumes a recovery code and returns its account, or undefined if the code is invalid. */
   async takeRecoveryCode(tx: Tx, typed: string): Promise<string | undefined> {
-    const code = readWrittenKey(typed, WRITTEN.recovery);
+    const code = readWrittenKey(typed, WRITTEN_KEY_GROUPS.recovery);
     return code === null ? undefined : takeRecoveryCode(tx, digestOf(code));
   }
 }

@@ -5,8 +5,8 @@ const FIRST_MS = 60_000;
 const LONGEST_MS = DAY_MS;
 
 /**
- * Until when nobody may try again after so many wrong codes in a row; null = at once. One code in a million is right, three at
- * a time: waits that double up to a day leave a guesser a chance of about one in a thousand a year.
+ * Returns the end of the lock-out after this many consecutive wrong codes, or null for none. Three codes in a million are valid at a time.
+ * Waits that double up to a day give a guesser about a one in a thousand chance per year.
  */
 export function lockedUntil(failures: number, now: Date): Date | null {
   if (failures < FREE_TRIES) return null;

@@ -13,17 +13,17 @@ import { decodeAttestationObject, isoBase64URL, isoCBOR } from '@simplewebauthn/
 import { isIP } from 'node:net';
 import { IssuerConfig } from '../issuer.config.js';
 import { Ceremonies } from './ceremonies.service.js';
-import { countPasskey, findPasskey, insertPasskey } from './credential.queries.js';
+import { advancePasskeyCounter, findPasskey, insertPasskey } from './credential.queries.js';
 
-/** What a page hands to the browser: the question, and the name under which it answers. */
-export interface PasskeyQuestion {
+/** The WebAuthn options that a page passes to the browser, and the ceremony that the browser's response must name. */
+export interface PasskeyChallenge {
   readonly ceremony: string;
   readonly options: object;
 }
 
 const ALGORITHMS = [-8, -7, -257]; // EdDSA, ES256, RS256
 
-/** Passkeys (WebAuthn, level 2). The device checks its person, by fingerprint, face or PIN: one passkey is two factors. */
+/** Passkeys (WebAuthn, level 2). The device verifies its user by fingerprint, face or PIN, so one passkey counts as two factors. */
 @Injectable()
 export class Passkeys {
   private readonly logger = new Logger('Passkeys');
@@ -40,12 +40,12 @@ export class Passkeys {
     [this.host, this.origin] = [hostname, origin];
   }
 
-  /** Browsers give no passkeys to hosts that are only a number. */
+  /** Browsers do not support passkeys on a host that is an IP address. */
   get arePossible(): boolean {
     return isIP(this.host) === 0;
   }
 
-  async askToRegister(accountId: string, name: string): Promise<PasskeyQuestion> {
+  async askToRegister(accountId: string, name: string): Promise<PasskeyChallenge> {
     const options = await generateRegistrationOptions({
       rpName: 'Return Safeguard',
       rpID: this.host,
@@ -58,7 +58,7 @@ export class Passkeys {
     return { options, ceremony: await this.ceremonies.begin(`register:${accountId}`, { challenge: options.challenge }) };
   }
 
-  /** The new passkey, once its answer to our question holds; undefined for anything else. */
+  /** Returns the new passkey if its response to the challenge is valid, or undefined. */
   async registered(accountId: string, ceremony: string, answer: string): Promise<WebAuthnCredential | undefined> {
     const question = (await this.ceremonies.take(`register:${accountId}`, ceremony)) as { readonly challenge: string } | undefined;
     const response = parsed(answer);
@@ -80,12 +80,12 @@ export class Passkeys {
     await insertPasskey(tx, { credentialId: id, accountId, publicKey: Buffer.from(publicKey), counter }, this.clock.now());
   }
 
-  async askToSignIn(): Promise<PasskeyQuestion> {
+  async askToSignIn(): Promise<PasskeyChallenge> {
     const options = await generateAuthenticationOptions({ rpID: this.host, userVerification: 'required' });
     return { options, ceremony: await this.ceremonies.begin('sign-in', { challenge: options.challenge }) };
   }
 
-  /** The account whose passkey answered our question; undefined for anything else. */
+  /** Returns the account whose passkey answered the challenge, or undefined. */
   async verify(ceremony: string, answer: string): Promise<string | undefined> {
     const question = (await this.ceremonies.take('sign-in', ceremony)) as { readonly challenge: string } | undefined;
     const response = parsed(answer) as AuthenticationResponseJSON | undefined;
@@ -105,11 +105,14 @@ export class Passkeys {
         }),
       );
       if (verified?.verified !== true) return undefined;
-      return (await countPasskey(tx, id, counter, verified.authenticationInfo.newCounter)) ? passkey.accountId : undefined;
+      return (await advancePasskeyCounter(tx, id, counter, verified.authenticationInfo.newCounter)) ? passkey.accountId : undefined;
     });
   }
 
-  /** The library throws about answers that are wrong; why they are is for the log, not for whoever sent them. */
+  /**
+   * Returns undefined if verification throws, which the library does for invalid responses. The reason is logged, but not revealed to the
+   * sender.
+   */
   private async attempt<T>(verify: () => Promise<T>): Promise<T | undefined> {
     try {
       return await verify();
@@ -121,8 +124,8 @@ export class Passkeys {
 }
 
 /**
- * We ask for no word of a device's maker, and drop one that comes, as browsers do. The library would check its certificates, and for that
- * call whatever address they name and read all that it answers.
+ * Removes any attestation, as browsers do when none is requested. Otherwise the library would verify its certificates, and fetch any URL in
+ * them without a size limit.
  */
 function withoutAttestation(answer: RegistrationResponseJSON): RegistrationResponseJSON {
   const authData = decodeAttestationObject(isoBase64URL.toBuffer(answer.response.attestationObject)).get('authData');

@@ -14,7 +14,7 @@ function der(tag: number, ...parts: Buffer[]): Buffer {
 }
 const sequence = (...parts: Buffer[]): Buffer => der(0x30, ...parts);
 
-/** A certificate that nobody signed, and that says where its list of revocations is to be fetched. */
+/** Builds an unsigned certificate that names the address of its revocation list. */
 function certificateNaming(address: string): Uint8Array {
   const algorithm = sequence(hex('06082a8648ce3d040302'));
   const validity = sequence(der(0x17, Buffer.from('200101000000Z')), der(0x17, Buffer.from('490101000000Z')));
@@ -32,7 +32,7 @@ describe('a new passkey', () => {
   });
   afterAll(() => world.stop());
 
-  test('is taken without a look at certificates of its maker: they name addresses that the issuer would call', async () => {
+  test('is accepted without checking its maker’s certificates, which could make the issuer call any address', async () => {
     const called: unknown[] = [];
     const inner = createServer((request, response) => {
       called.push(request.url);

@@ -1,32 +1,32 @@
 import { createHash, randomBytes, randomInt } from 'node:crypto';
 
-/** What a link or a page holds: 256 random bits that mean nothing. */
+/** Returns 256 random bits for a link or a page to hold. */
 export const newSecret = (): string => randomBytes(32).toString('base64url');
 
-/** What we keep of a secret. Long random ones need no slow hash: there is nothing to guess. */
+/** Returns the digest that is stored instead of a secret. Long random secrets cannot be guessed, so they need no slow hash. */
 export const digestOf = (secret: string): Buffer => createHash('sha256').update(secret).digest();
 
-/** Crockford's alphabet: no letter is taken for a digit, read aloud or copied by hand. */
+/** Crockford's alphabet, in which no letter can be mistaken for a digit when read aloud or copied by hand. */
 const LETTERS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 
 const ONLY_LETTERS = new RegExp(`^[${LETTERS}]+$`);
 
-/** How long a key is that people write down, in groups of four letters of 5 random bits. */
-export const WRITTEN = {
-  /** 80 bits, typed at every sign-in, beside a code that is good for half a minute. */
+/** The lengths of keys that people write down, in groups of four characters with 5 random bits each. */
+export const WRITTEN_KEY_GROUPS = {
+  /** 80 bits. It is typed at every sign-in, together with a code that is valid for 30 seconds. */
   signIn: 4,
-  /** 120 bits: with 112 and more nobody tries them all, however fast the digest that we keep (NIST SP 800-63B, 3.1.2.2). */
+  /** 120 bits. From 112 bits on, brute force is infeasible however fast the stored digest is (NIST SP 800-63B, 3.1.2.2). */
   recovery: 6,
 } as const;
-type Groups = (typeof WRITTEN)[keyof typeof WRITTEN];
+type Groups = (typeof WRITTEN_KEY_GROUPS)[keyof typeof WRITTEN_KEY_GROUPS];
 
-/** As `7K2M-9QXA-…`. */
+/** Returns a key in the form `7K2M-9QXA-…`. */
 export function newWrittenKey(groups: Groups): string {
   const group = (): string => Array.from({ length: 4 }, () => LETTERS.charAt(randomInt(LETTERS.length))).join('');
   return Array.from({ length: groups }, group).join('-');
 }
 
-/** As it was made, however somebody typed it; null when it cannot be one. */
+/** Normalises a typed key to its original form. Returns null if it cannot be a valid key. */
 export function readWrittenKey(typed: string, groups: Groups): string | null {
   const letters = typed.toUpperCase().replace(/[\s-]/g, '').replaceAll('O', '0').replace(/[IL]/g, '1');
   if (letters.length !== 4 * groups || !ONLY_LETTERS.test(letters)) return null;

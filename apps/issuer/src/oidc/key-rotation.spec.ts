@@ -11,7 +11,7 @@ test('the first key signs at once', () => {
   expect(planRotation([], rule, at(0))).toEqual({ next: at(0), over: [], shown: [] });
 });
 
-test('a successor is shown before it signs, and its predecessor until no token with it is valid', () => {
+test('a new key is published before it signs, and the old one stays published until its tokens have expired', () => {
   const old = key('old', 0);
   expect(planRotation([old], rule, at(90 * DAY - 1))).toEqual({ over: [], shown: ['old'] });
   expect(planRotation([old], rule, at(90 * DAY))).toEqual({ next: at(90 * DAY + HOUR), over: [], shown: ['old'] });

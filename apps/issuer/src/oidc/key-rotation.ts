@@ -1,4 +1,4 @@
-/** A signing key by when it begins to sign. */
+/** A signing key, with the time from which it signs. */
 export interface DatedKey {
   readonly keyId: string;
   readonly createdAt: Date;
@@ -6,23 +6,23 @@ export interface DatedKey {
 }
 
 export interface RotationRule {
-  /** Age at which a successor is made. */
+  /** The age at which a key gets a successor. */
   readonly everyMs: number;
-  /** How long a key is shown before it signs, so that everybody who keeps a copy of the list has seen it. */
+  /** How long a key is published before it signs, so that every cached key list includes it. */
   readonly aheadMs: number;
-  /** How long a key is shown after its last signature: until no token with it is valid. */
+  /** How long a key stays published after its last signature, so that its tokens can expire. */
   readonly afterMs: number;
 }
 
 export interface RotationPlan {
-  /** When a key that is to be made now begins to sign; absent = none is due. */
+  /** When the key that must be created now starts signing. Absent if none is due. */
   readonly next?: Date;
   readonly over: readonly string[];
-  /** Shown and believed: the one that signs now first. */
+  /** The keys to publish and trust, with the current signing key first. */
   readonly shown: readonly string[];
 }
 
-/** What is due for these keys at this time. Keys are told apart by when they begin to sign, the newest first. */
+/** Plans which keys to create, publish and delete now. Keys are ordered by when they start signing, newest first. */
 export function planRotation(keys: readonly DatedKey[], rule: RotationRule, now: Date): RotationPlan {
   const time = now.getTime();
   const sorted = [...keys].sort((one, other) => other.signsFrom.getTime() - one.signsFrom.getTime());
@@ -30,9 +30,9 @@ export function planRotation(keys: readonly DatedKey[], rule: RotationRule, now:
   const signing = sorted.findIndex(({ signsFrom }) => signsFrom.getTime() <= time);
   const upcoming = signing === -1 ? sorted : sorted.slice(0, signing);
   const current = signing === -1 ? [] : sorted.slice(signing);
-  // The successor's beginning is a key's last signature.
-  const isOver = (index: number): boolean => index > 0 && (current[index - 1]?.signsFrom.getTime() ?? time) + rule.afterMs <= time;
-  const over = current.filter((_, index) => isOver(index)).map(({ keyId }) => keyId);
+  // A key signs for the last time when its successor starts.
+  const isRetired = (index: number): boolean => index > 0 && (current[index - 1]?.signsFrom.getTime() ?? time) + rule.afterMs <= time;
+  const over = current.filter((_, index) => isRetired(index)).map(({ keyId }) => keyId);
   const isDue = newest === undefined || time - newest.signsFrom.getTime() >= rule.everyMs;
   return {
     ...(isDue ? { next: new Date(newest === undefined ? time : time + rule.aheadMs) } : {}),

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { oidcIssuers, REVOCATIONS_CLAIM, SCOPES } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
-import { Clock, ConfigError, Seal } from '@safeguard/platform';
+import { Clock, ConfigError, KeyFileCipher } from '@safeguard/platform';
 import type { JWK } from 'jose';
 import { readFile } from 'node:fs/promises';
 import { errors } from 'oidc-provider';
@@ -9,17 +9,17 @@ import type { ClientMetadata, Configuration, KoaContextWithOIDC, Provider, Resou
 import type { Account } from '../account/account.js';
 import { Accounts } from '../account/accounts.service.js';
 import { newSecret } from '../credential/secrets.js';
-import { DEMO_USER_GRANT, Demonstration } from '../demonstration/demonstration.service.js';
+import { DEMO_USER_GRANT, Demonstration } from '../organisation/demonstration.service.js';
 import { IssuerConfig } from '../issuer.config.js';
 import { Pages } from '../page/pages.service.js';
-import { ACR } from '../sign-in/acr.js';
-import { Systems } from '../system/systems.service.js';
+import { ACR } from './acr.js';
+import { Systems } from '../organisation/systems.service.js';
 import { ProviderRecords, SESSION_S } from './provider-records.store.js';
 
 export const RESOURCE = 'urn:safeguard:api';
 export const SCOPE = 'api';
 
-/** What this issuer is, in the terms of oidc-provider. */
+/** Builds this issuer's configuration for oidc-provider. */
 @Injectable()
 export class ProviderConfiguration {
   constructor(
@@ -28,12 +28,12 @@ export class ProviderConfiguration {
     private readonly demonstration: Demonstration,
     private readonly systems: Systems,
     private readonly pages: Pages,
-    private readonly seal: Seal,
+    private readonly cipher: KeyFileCipher,
     private readonly clock: Clock,
     private readonly transactions: Transactions,
   ) {}
 
-  /** The API for which access tokens are made. */
+  /** The API for which access tokens are issued. */
   get api(): ResourceServer {
     return {
       scope: Object.keys(SCOPES).join(' '),
@@ -47,7 +47,7 @@ export class ProviderConfiguration {
   async build(keys: readonly JWK[]): Promise<Configuration> {
     const { ISSUER_TOKEN_SECONDS: tokenSeconds } = this.config;
     return {
-      adapter: (model: string) => new ProviderRecords(model, this.transactions, this.seal, this.clock, this.accounts),
+      adapter: (model: string) => new ProviderRecords(model, this.transactions, this.cipher, this.clock, this.accounts),
       clients: [await this.gateway(), ...this.systems.clients(), ...(await this.demonstration.clients())],
       jwks: { keys: [...keys] },
       cookies: this.cookies(),
@@ -69,9 +69,10 @@ export class ProviderConfiguration {
         RefreshToken: SESSION_S,
       },
       issueRefreshToken: (_ctx, client) => client.grantTypeAllowed('refresh_token'),
-      // The library would do so for a client without a secret only.
+      // By default, the library rotates refresh tokens only for clients without a secret.
       rotateRefreshToken: true,
-      // Its one call goes to the gateway, beside it: the library's own fetch refuses loopback and private addresses.
+      // Uses the standard fetch, because the library's fetch rejects loopback and private addresses. The only outgoing call goes to the
+      // gateway.
       fetch: (url, options) => fetch(url, Object.assign({ ...options }, { dispatcher: undefined }) as object),
       features: {
         rpInitiatedLogout: {
@@ -109,11 +110,11 @@ export class ProviderConfiguration {
     };
   }
 
-  /** Read anew for every token: what was taken from an account, or the account itself, is gone with the next renewal. */
+  /** Claims are read for every token, so that a removed role or an ended account takes effect at the next renewal. */
   private async claimsOf(sub: string | undefined): Promise<{ name: string; organisation: string; roles: readonly string[] } | undefined> {
     if (sub === undefined) return undefined;
     const user: Pick<Account, 'name' | 'organisation' | 'roles' | 'mailbox'> | undefined =
-      this.demonstration.user(sub) ?? (await this.accounts.living(sub));
+      this.demonstration.user(sub) ?? (await this.accounts.findActive(sub));
     return user && { name: user.name, organisation: user.organisation, roles: user.roles, ...user.mailbox };
   }
 
@@ -138,24 +139,27 @@ export class ProviderConfiguration {
     };
   }
 
-  /** Without one, whoever has a browser's cookie gets tokens past the gateway, which alone knows who signed out everywhere. */
+  /**
+   * Reads the gateway's client secret. Without it, anybody with a browser's cookie could get tokens by bypassing the gateway, and only the
+   * gateway knows who has signed out everywhere.
+   */
   private async gatewaySecret(): Promise<string | undefined> {
     const { ISSUER_CLIENT_SECRET_FILE: file, ISSUER_URL: own, OIDC_ISSUERS: trusted } = this.config;
     if (file !== undefined) return (await readFile(file, 'utf8')).trim();
     if (this.demonstration.isOn) return undefined;
     if (oidcIssuers(trusted).some(({ issuer, signIn }) => issuer === own && signIn !== undefined))
       throw new ConfigError(['ISSUER_CLIENT_SECRET_FILE must hold the secret that the gateway has in signIn.clientSecretFile']);
-    // No person is meant to sign in here: one that nobody knows.
+    // No user is meant to sign in here, so a random, unknown secret is used.
     return newSecret();
   }
 
-  /** Over https each cookie is Secure and, where its path allows, of this host alone. */
+  /** Over HTTPS, each cookie is Secure and, where its path allows, restricted to this host. */
   private cookies(): NonNullable<Configuration['cookies']> {
     const isSecure = this.config.ISSUER_URL.startsWith('https:');
     const [host, secure] = isSecure ? ['__Host-', '__Secure-'] : ['', ''];
     const options = { signed: true, httpOnly: true, sameSite: 'lax', secure: isSecure } as const;
     return {
-      keys: this.seal.keysFor('cookies').map((key) => Buffer.from(key).toString('base64url')),
+      keys: this.cipher.keysFor('cookies').map((key) => Buffer.from(key).toString('base64url')),
       names: { session: `${host}issuer-session`, interaction: `${secure}issuer-sign-in`, resume: `${secure}issuer-resume` },
       long: options,
       short: options,
@@ -168,20 +172,21 @@ export class ProviderConfiguration {
   }
 }
 
-/** RFC 9068, 2.2.1: when and how the person behind the token signed in, carried on by the code and the refresh token. */
+/** Returns when and how the token's user signed in, as carried by the code or refresh token (RFC 9068, 2.2.1). */
 function signInOf(ctx: KoaContextWithOIDC, token: object, now: Date): Record<string, unknown> {
-  // Naming somebody is the whole of this sign-in, and it happens now.
+  // In the demonstration, naming a user is the whole sign-in, and it happens now.
   if ('gty' in token && token.gty === DEMO_USER_GRANT) return { auth_time: Math.floor(now.getTime() / 1_000), acr: ACR.demonstration };
   const { AuthorizationCode: code, RefreshToken: refresh } = ctx.oidc.entities;
   const source = code ?? refresh;
   return source?.authTime === undefined ? {} : { auth_time: source.authTime, acr: source.acr };
 }
 
-/** The only client with a browser is our own: nobody needs to consent to giving us their name. */
+/** Grants access without a consent page, because the only browser client is this installation's own gateway. */
 async function grantOwnApi(ctx: KoaContextWithOIDC): Promise<InstanceType<Provider['Grant']> | undefined> {
   const { client, session, provider } = ctx.oidc;
   if (client === undefined || session?.accountId === undefined) return undefined;
-  // A new grant voids the gateway's refresh token, and any page can link here: only a new proof, whose session lasts longer, gets one.
+  // Reuses the existing grant unless this is a new sign-in, whose session lasts longer. A new grant voids the gateway's refresh token, and
+  // any page can link here.
   const grantId = ctx.oidc.result?.login === undefined ? session.grantIdFor(client.clientId) : undefined;
   const given = grantId === undefined ? undefined : await provider.Grant.find(grantId);
   if (given !== undefined) return given;

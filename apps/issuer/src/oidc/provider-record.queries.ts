@@ -41,7 +41,7 @@ export async function findRecordByUid(tx: Tx, model: string, uid: Buffer): Promi
   return rows[0];
 }
 
-/** True for one asker: a code or refresh token serves once, also when two use it at the same moment. */
+/** Returns true for only one caller, so that a code or refresh token works once even under concurrent use. */
 export async function consumeRecord(tx: Tx, model: string, record: Buffer, now: Date): Promise<boolean> {
   const [, count] = await tx.query<[object[], number]>(
     'UPDATE provider_record SET consumed_at = $3 WHERE model = $1 AND record_hash = $2 AND consumed_at IS NULL',
@@ -56,10 +56,6 @@ export async function deleteRecord(tx: Tx, model: string, record: Buffer): Promi
 
 export async function deleteRecordsOfGrant(tx: Tx, grant: Buffer): Promise<void> {
   await tx.query('DELETE FROM provider_record WHERE grant_hash = $1', [grant]);
-}
-
-export async function deleteRecordsOfAccount(tx: Tx, account: Buffer): Promise<void> {
-  await tx.query('DELETE FROM provider_record WHERE account_hash = $1', [account]);
 }
 
 export async function purgeRecords(tx: Tx, now: Date, portion: number): Promise<number> {

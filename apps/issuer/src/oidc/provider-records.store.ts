@@ -1,7 +1,7 @@
 import { SYSTEM } from '@safeguard/persistence';
 import type { Transactions, Tx } from '@safeguard/persistence';
 import { SystemClock } from '@safeguard/platform';
-import type { Clock, Seal } from '@safeguard/platform';
+import type { Clock, KeyFileCipher } from '@safeguard/platform';
 import { errors } from 'oidc-provider';
 import type { Adapter, AdapterPayload } from 'oidc-provider';
 import type { Accounts } from '../account/accounts.service.js';
@@ -9,23 +9,23 @@ import { digestOf } from '../credential/secrets.js';
 import * as queries from './provider-record.queries.js';
 import type { ProviderRecord } from './provider-record.queries.js';
 
-/** From the proof of who somebody is. */
+/** A session's lifetime in seconds, counted from sign-in. */
 export const SESSION_S = 8 * 3_600;
 const PURPOSE = 'provider-record';
 const END_WITH_GRANT = new Set(['AccessToken', 'AuthorizationCode', 'RefreshToken']);
 
 /**
- * Where the provider keeps sessions, codes, tokens and grants, so that every replica knows them and they survive a restart.
- * Their names are what browsers and the gateway show to be let in: only digests are stored, and the rest is sealed.
+ * Stores the provider's sessions, codes, tokens and grants, so that all replicas share them and they survive a restart. Their ids are
+ * credentials, so only digests are stored, and the rest is encrypted.
  */
 export class ProviderRecords implements Adapter {
-  // Real time, as the provider counts it.
-  private readonly providersClock = new SystemClock();
+  // Uses real time, as the provider does.
+  private readonly providerClock = new SystemClock();
 
   constructor(
     private readonly model: string,
     private readonly transactions: Transactions,
-    private readonly seal: Seal,
+    private readonly cipher: KeyFileCipher,
     private readonly clock: Clock,
     private readonly accounts: Pick<Accounts, 'isVoid'>,
   ) {}
@@ -35,7 +35,7 @@ export class ProviderRecords implements Adapter {
     const record = {
       model: this.model,
       record: digestOf(id),
-      sealed: await this.seal.seal(PURPOSE, '', payload),
+      sealed: await this.cipher.encrypt(PURPOSE, '', payload),
       uid: uid === undefined ? null : digestOf(uid),
       grant: grantId === undefined || !END_WITH_GRANT.has(this.model) ? null : digestOf(grantId),
       account: accountId === undefined ? null : digestOf(accountId),
@@ -45,14 +45,14 @@ export class ProviderRecords implements Adapter {
   }
 
   async find(id: string): Promise<AdapterPayload | undefined> {
-    return this.opened(await this.run((tx) => queries.findRecord(tx, this.model, digestOf(id))));
+    return this.decrypted(await this.run((tx) => queries.findRecord(tx, this.model, digestOf(id))));
   }
 
   async findByUid(uid: string): Promise<AdapterPayload | undefined> {
-    return this.opened(await this.run((tx) => queries.findRecordByUid(tx, this.model, digestOf(uid))));
+    return this.decrypted(await this.run((tx) => queries.findRecordByUid(tx, this.model, digestOf(uid))));
   }
 
-  /** Devices without a browser do not sign in here. */
+  /** The device flow is not supported. */
   findByUserCode(): Promise<undefined> {
     return Promise.resolve(undefined);
   }
@@ -74,12 +74,13 @@ export class ProviderRecords implements Adapter {
     return this.transactions.run(SYSTEM, work);
   }
 
-  private async opened(record: ProviderRecord | undefined): Promise<AdapterPayload | undefined> {
+  private async decrypted(record: ProviderRecord | undefined): Promise<AdapterPayload | undefined> {
     if (record === undefined) return undefined;
-    const payload = (await this.seal.open(PURPOSE, '', record.sealed)) as AdapterPayload;
-    // The provider gives a session its whole life again whenever it is shown.
-    if (payload.loginTs !== undefined && (payload.loginTs + SESSION_S) * 1_000 <= this.providersClock.now().getTime()) return undefined;
-    // Deleting them is not enough: a request under way writes its session back, and a sign-in that was held back begins a new one.
+    const payload = (await this.cipher.decrypt(PURPOSE, '', record.sealed)) as AdapterPayload;
+    // The provider renews a session's whole lifetime on every use, so the absolute limit is enforced here.
+    if (payload.loginTs !== undefined && (payload.loginTs + SESSION_S) * 1_000 <= this.providerClock.now().getTime()) return undefined;
+    // Also checks whether the sign-in is void, because deleting sessions is not enough. A request in flight writes its session back, and a
+    // delayed sign-in starts a new session.
     const { accountId, ts } =
       this.model === 'Session' ? { accountId: payload.accountId, ts: payload.loginTs } : (payload.result?.login ?? {});
     if (accountId !== undefined && (await this.accounts.isVoid(accountId, ts))) return undefined;

@@ -2,12 +2,14 @@ import { Injectable, Logger } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { Provider } from 'oidc-provider';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { Demonstration } from '../demonstration/demonstration.service.js';
+import { Demonstration } from '../organisation/demonstration.service.js';
 import { IssuerConfig } from '../issuer.config.js';
 import { ProviderConfiguration, RESOURCE, SCOPE } from './provider-configuration.service.js';
 import { SigningKeys } from './signing-keys.service.js';
 
-/** The OpenID provider (oidc-provider, certified). It is built anew when the signing keys change; all it knows is in the database. */
+/**
+ * The OpenID provider (the certified oidc-provider). It is rebuilt when the signing keys change, and keeps all its state in the database.
+ */
 @Injectable()
 export class SignInProvider implements OnModuleInit {
   private readonly logger = new Logger('Provider');
@@ -29,7 +31,7 @@ export class SignInProvider implements OnModuleInit {
     return this.built.provider;
   }
 
-  /** Answers one of the provider's own addresses. */
+  /** Handles a request to one of the provider's own paths. */
   handle(request: IncomingMessage, response: ServerResponse): void {
     void this.built?.handle(request, response);
   }
@@ -39,12 +41,12 @@ export class SignInProvider implements OnModuleInit {
     const keys = jwks.map(({ kid }) => kid).join(' ');
     if (this.built?.keys === keys) return;
     const provider = new Provider(this.config.ISSUER_URL, await this.configuration.build(jwks));
-    // Every request says under which address the public knows us: `asPublic`.
+    // `asPublic` sets the public address in the forwarding headers of every request.
     provider.proxy = true;
     provider.on('server_error', (_ctx, error) => {
       this.logger.error({ err: error }, 'a sign-in request failed');
     });
-    // Koa's own prints past the log, whenever a stranger drops a connection.
+    // Replaces Koa's default error handler, which bypasses the logger whenever a client drops a connection.
     provider.onerror = (error) => {
       this.logger.warn({ err: error }, 'a sign-in request was not answered');
     };

@@ -7,12 +7,12 @@ export interface SigningKeyRow {
   readonly signsFrom: Date;
 }
 
-/** Several replicas look after the same keys: one at a time, until the transaction ends. */
+/** Takes a lock until the transaction ends, so that only one replica rotates the keys at a time. */
 export async function lockSigningKeys(tx: Tx): Promise<void> {
   await tx.query("SELECT pg_advisory_xact_lock(hashtext('issuer-signing-keys'))");
 }
 
-/** The newest first. */
+/** Returns the keys, newest first. */
 export function listSigningKeys(tx: Tx): Promise<SigningKeyRow[]> {
   return tx.query<SigningKeyRow[]>(
     'SELECT key_id AS "keyId", sealed, created_at AS "createdAt", signs_from AS "signsFrom" FROM signing_key ORDER BY signs_from DESC, key_id',

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { DAY_MS, HOUR_MS } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, newId, Seal } from '@safeguard/platform';
+import { Clock, newId, KeyFileCipher } from '@safeguard/platform';
 import { exportJWK, generateKeyPair } from 'jose';
 import type { JWK } from 'jose';
 import { IssuerConfig } from '../issuer.config.js';
@@ -12,21 +12,21 @@ import { deleteSigningKeys, insertSigningKey, listSigningKeys, lockSigningKeys }
 
 const PURPOSE = 'signing-key';
 
-/** The keys that sign tokens: made here, sealed in the database, followed by new ones in time. */
+/** Creates the keys that sign tokens, stores them encrypted in the database, and rotates them. */
 @Injectable()
 export class SigningKeys {
   private readonly rule: RotationRule;
 
   constructor(
     private readonly transactions: Transactions,
-    private readonly seal: Seal,
+    private readonly cipher: KeyFileCipher,
     private readonly clock: Clock,
     config: IssuerConfig,
   ) {
     this.rule = { everyMs: config.ISSUER_KEY_DAYS * DAY_MS, aheadMs: HOUR_MS, afterMs: config.ISSUER_TOKEN_SECONDS * 1_000 + HOUR_MS };
   }
 
-  /** Does what is due, and answers with the keys to show, the one that signs first. */
+  /** Performs any due rotation, and returns the keys to publish, with the signing key first. */
   current(): Promise<JWK[]> {
     return this.transactions.run(SYSTEM, async (tx) => {
       await lockSigningKeys(tx);
@@ -36,8 +36,8 @@ export class SigningKeys {
       if (over.length > 0) await deleteSigningKeys(tx, over);
       const rows = await listSigningKeys(tx);
       const { shown } = planRotation(rows, this.rule, now);
-      const sealed = new Map(rows.map((row) => [row.keyId, row.sealed]));
-      return Promise.all(shown.map((keyId) => this.seal.open(PURPOSE, '', sealed.get(keyId) ?? '') as Promise<JWK>));
+      const encrypted = new Map(rows.map((row) => [row.keyId, row.sealed]));
+      return Promise.all(shown.map((keyId) => this.cipher.decrypt(PURPOSE, '', encrypted.get(keyId) ?? '') as Promise<JWK>));
     });
   }
 
@@ -45,6 +45,6 @@ export class SigningKeys {
     const { privateKey } = await generateKeyPair('ES256', { extractable: true });
     const keyId = newId();
     const jwk = { ...(await exportJWK(privateKey)), kid: keyId, alg: 'ES256', use: 'sig' };
-    await insertSigningKey(tx, { keyId, sealed: await this.seal.seal(PURPOSE, '', jwk), createdAt, signsFrom });
+    await insertSigningKey(tx, { keyId, sealed: await this.cipher.encrypt(PURPOSE, '', jwk), createdAt, signsFrom });
   }
 }

@@ -5,7 +5,7 @@ import { Problem } from '@safeguard/platform';
 import type { FastifyReply } from 'fastify';
 import { Assets } from './assets.loader.js';
 
-/** Style and scripts of the pages, from here only. */
+/** Serves the pages' styles and scripts, which are never loaded from elsewhere. */
 @ApiExcludeController()
 @Controller('assets')
 export class AssetsController {

@@ -12,13 +12,13 @@ export interface Asset {
 const SCRIPT = 'text/javascript; charset=utf-8';
 const own = (name: string): string => readFileSync(new URL(`./assets/${name}`, import.meta.url), 'utf8');
 
-/** The library's build for browsers lies beside the module that it gives to Node. */
+/** The library's browser bundle lies next to the module that Node resolves. */
 function webauthn(): string {
   const module = createRequire(import.meta.url).resolve('@simplewebauthn/browser');
   return readFileSync(new URL('../dist/bundle/index.umd.min.js', pathToFileURL(module)), 'utf8');
 }
 
-/** Read once, at the start. */
+/** The assets, which are read once at startup. */
 @Injectable()
 export class Assets {
   private readonly files = new Map<string, Asset>([

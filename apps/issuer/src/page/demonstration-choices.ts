@@ -1,6 +1,7 @@
-import { wordsIn } from '@safeguard/contracts';
+import { vocabularyLabelsIn } from '@safeguard/contracts';
 import { html } from '@safeguard/pages';
 import type { Html } from '@safeguard/pages';
+import type { Reader } from './layout.js';
 
 export interface DemoChoice {
   readonly sub: string;
@@ -9,39 +10,38 @@ export interface DemoChoice {
   readonly roles: readonly string[];
 }
 
-/** The three users who show the product best, each with what they do. */
-const FIRST: Readonly<Record<string, readonly [role: string, about: string]>> = {
-  'olga.officer': ['Officer', 'Register a return, work through its tasks and decide on it.'],
-  'carla.coordinator': ['NGO coordinator', 'Confirm reintegration support at the destination and report arrivals.'],
-  'mona.monitor': ['Human-rights monitor', 'Follow alerts, check the reasons for a decision and stop a return.'],
+/** The three users who best demonstrate the product, each with the key of a description. */
+const FIRST: Readonly<Record<string, 'tryOfficer' | 'tryCoordinator' | 'tryMonitor'>> = {
+  'olga.officer': 'tryOfficer',
+  'carla.coordinator': 'tryCoordinator',
+  'mona.monitor': 'tryMonitor',
 };
-
-const WORDS = wordsIn('en');
-const nameOfRole = (role: string): string => WORDS.get(`who.${role}`) ?? role;
 
 const choice = (sub: string, title: string, about: string): Html =>
   html`<li>
     <button name="user" value="${sub}">${title}<small>${about}</small></button>
   </li>`;
 
-/** The invented users on the sign-in page: three to start with, and the others on request. */
-export function demonstrationChoices(users: readonly DemoChoice[]): Html {
-  const first = users.flatMap(({ sub, name }) => {
-    const [role, about] = FIRST[sub] ?? [];
-    return role === undefined || about === undefined ? [] : [choice(sub, `${role}: ${name}`, about)];
+/** Renders the invented users on the sign-in page: three to start with, and the others in a collapsed list. */
+export function demonstrationChoices({ language, text }: Reader, users: readonly DemoChoice[]): Html {
+  const words = vocabularyLabelsIn(language);
+  const namesOf = (roles: readonly string[]): string => roles.map((role) => words.get(`who.${role}`) ?? role).join(', ');
+  const first = users.flatMap(({ sub, name, roles }) => {
+    const about = FIRST[sub];
+    return about === undefined ? [] : [choice(sub, `${namesOf(roles)}: ${name}`, text[about])];
   });
   const others = users
     .filter(({ sub }) => FIRST[sub] === undefined)
-    .map(({ sub, name, roles, organisation }) => choice(sub, name, `${roles.map(nameOfRole).join(', ')} (${organisation})`));
-  return html`<section lang="en" dir="ltr">
-    <h2>Choose a role to try</h2>
-    <p class="warning">This is a demonstration with invented people and no passwords. Never enter real cases here.</p>
+    .map(({ sub, name, roles, organisation }) => choice(sub, name, `${namesOf(roles)} (${organisation})`));
+  return html`<section>
+    <h2>${text.chooseRole}</h2>
+    <p class="warning">${text.demonstration}</p>
     <form method="post">
       <ul class="people first">
         ${first}
       </ul>
       <details>
-        <summary>Other roles: senior officer, lawyer, counsellor, analyst, operator and more</summary>
+        <summary>${text.otherRoles}</summary>
         <ul class="people">
           ${others}
         </ul>

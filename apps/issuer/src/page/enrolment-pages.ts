@@ -1,4 +1,4 @@
-import { wordsIn } from '@safeguard/contracts';
+import { vocabularyLabelsIn } from '@safeguard/contracts';
 import type { Role } from '@safeguard/contracts';
 import { html } from '@safeguard/pages';
 import type { Html } from '@safeguard/pages';
@@ -15,10 +15,10 @@ export interface InvitationContent {
   readonly message?: string | undefined;
 }
 
-/** What the invitation is for, and the two ways to sign in from now on. */
+/** Shows what the invitation grants, and the two sign-in methods to choose from. */
 export function invitationPage(reader: Reader, { passkey, message, ...about }: InvitationContent): string {
   const { text } = reader;
-  const words = wordsIn(reader.language);
+  const words = vocabularyLabelsIn(reader.language);
   const name = html`<label>${text.name}<input name="name" required maxlength="100" autocomplete="name" value="${about.name}" /></label>`;
   const content = html`${alert(message)}
     <dl>
@@ -39,7 +39,7 @@ export interface AuthenticatorContent {
   readonly ceremony: string;
   readonly secret: string;
   readonly key: string;
-  /** SVG of the address that apps read. */
+  /** The QR code for authenticator apps, as SVG. */
   readonly picture: Html;
   readonly message?: string | undefined;
 }
@@ -64,7 +64,7 @@ export function authenticatorPage(reader: Reader, { ceremony, secret, key, pictu
   return layout(reader, { title: text.useApp }, content);
 }
 
-/** The only time that recovery codes are seen. */
+/** Renders the page after enrolment, which is the only time that the recovery codes are shown. */
 export function readyPage(reader: Reader, codes: readonly string[], signIn: string): string {
   const { text } = reader;
   const content = html`<h2>${text.recoveryCodes}</h2>

@@ -1,8 +1,8 @@
-import { framed, html } from '@safeguard/pages';
+import { renderPage, html } from '@safeguard/pages';
 import type { Html, Language } from '@safeguard/pages';
-import type { Catalogue } from './text/catalogue.js';
+import type { Catalogue } from './catalogues.js';
 
-/** Reader and sentences of a page. */
+/** The reader's language and the page texts in it. */
 export interface Reader {
   readonly language: Language;
   readonly text: Catalogue;
@@ -10,13 +10,13 @@ export interface Reader {
 
 export interface Layout {
   readonly title: string;
-  /** Loads what talks to passkeys. */
+  /** Whether to load the passkey scripts. */
   readonly script?: boolean;
   /** Whether the page can be opened again in another language without losing anything. */
   readonly canSwitch?: boolean;
 }
 
-/** A page of the issuer, with its style and scripts from here. */
+/** Renders a page of the issuer, with its own styles and scripts. */
 export function layout({ language }: Reader, { title, script = false, canSwitch = false }: Layout, content: Html): string {
   const head = html`<link rel="stylesheet" href="/assets/page.css" /> ${
       script
@@ -24,7 +24,7 @@ export function layout({ language }: Reader, { title, script = false, canSwitch 
             <script defer src="/assets/passkey.js"></script>`
         : undefined
     }`;
-  return framed({ language, title, head, ...(canSwitch && { again: {} }) }, content);
+  return renderPage({ language, title, head, ...(canSwitch && { again: {} }) }, content);
 }
 
 export const alert = (message: string | undefined): Html | undefined =>

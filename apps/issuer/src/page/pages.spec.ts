@@ -3,7 +3,7 @@ import type { Language } from '@safeguard/pages';
 import { authenticatorPage, deadLinkPage, invitationPage, readyPage, recoveryPage } from './enrolment-pages.js';
 import { signInPage } from './sign-in-page.js';
 import { signedOutPage, signInOverPage, signOutPage } from './sign-out-pages.js';
-import { CATALOGUES } from './text/catalogues.js';
+import { CATALOGUES } from './catalogues.js';
 
 const passkey = { ceremony: 'c', options: { challenge: '"><script>alert(1)</script>' } };
 
@@ -31,7 +31,7 @@ function pagesIn(language: Language): string[] {
 }
 
 test.each(LANGUAGES)(
-  '%s: every page says its language and direction, names its fields, and runs and styles nothing of its own',
+  '%s: every page states its language and direction, labels its fields, and has no inline script or style',
   (language) => {
     for (const page of pagesIn(language)) {
       expect(page).toContain(`<html lang="${language}" dir="${language === 'ar' ? 'rtl' : 'ltr'}">`);
@@ -45,7 +45,13 @@ test.each(LANGUAGES)(
   },
 );
 
-test('a language says everything, and in its own words', () => {
+test('the demonstration offers its roles in the language of the page', () => {
+  const demoUsers = [{ sub: 'olga.officer', name: 'Olga', organisation: 'north', roles: ['officer'] }];
+  const page = signInPage({ language: 'de', text: CATALOGUES.de }, { demoUsers });
+  for (const text of ['Sachbearbeitung: Olga', CATALOGUES.de.tryOfficer, CATALOGUES.de.demonstration]) expect(page).toContain(text);
+});
+
+test('every language has its own translation of every sentence', () => {
   const english = CATALOGUES.en;
   for (const language of LANGUAGES.filter((each) => each !== 'en'))
     for (const [name, sentence] of Object.entries(CATALOGUES[language]))

@@ -1,6 +1,6 @@
 import { html } from '@safeguard/pages';
 import type { Html } from '@safeguard/pages';
-import type { Catalogue } from './text/catalogue.js';
+import type { Catalogue } from './catalogues.js';
 
 export interface PasskeyForm {
   readonly kind: 'get' | 'create';
@@ -10,7 +10,7 @@ export interface PasskeyForm {
   readonly fields?: Html;
 }
 
-/** The only form that needs a script: it hands the question to the device and sends the answer. */
+/** Renders the passkey form. It is the only form that needs a script, which passes the challenge to the device and submits the response. */
 export const passkeyForm = (text: Catalogue, { kind, ceremony, options, button, fields }: PasskeyForm): Html =>
   html`<form method="post" data-passkey="${kind}" data-options="${JSON.stringify(options)}">
       <input type="hidden" name="ceremony" value="${ceremony}" /><input type="hidden" name="answer" />

@@ -7,14 +7,14 @@ import { passkeyForm } from './passkey-form.js';
 
 export interface SignInContent {
   readonly passkey?: { readonly ceremony: string; readonly options: object } | undefined;
-  /** People of the demonstration; none where real people sign in. */
+  /** The demonstration's users. Empty in a real installation. */
   readonly demoUsers: readonly DemoChoice[];
   readonly message?: string | undefined;
 }
 
 export function signInPage(reader: Reader, { passkey, demoUsers, message }: SignInContent): string {
   const { text } = reader;
-  const content = html`${alert(message)} ${demoUsers.length === 0 ? undefined : demonstrationChoices(demoUsers)}
+  const content = html`${alert(message)} ${demoUsers.length === 0 ? undefined : demonstrationChoices(reader, demoUsers)}
     ${passkey && html`<section>${passkeyForm(text, { kind: 'get', ...passkey, button: text.withPasskey })}</section>`}
     <section>
       <h2>${text.withCode}</h2>

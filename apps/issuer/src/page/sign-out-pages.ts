@@ -2,7 +2,7 @@ import { html, Html } from '@safeguard/pages';
 import { layout } from './layout.js';
 import type { Reader } from './layout.js';
 
-/** `form` is the provider's own, with the id by which the button belongs to it. */
+/** `form` is the provider's own form, which the button refers to by its id. */
 export const signOutPage = (reader: Reader, form: string): string =>
   layout(
     reader,
@@ -12,5 +12,5 @@ export const signOutPage = (reader: Reader, form: string): string =>
 
 export const signedOutPage = (reader: Reader): string => layout(reader, { title: reader.text.signedOut }, html``);
 
-/** For whatever went wrong on the way: unknown, over, or of another browser. */
+/** Shown for any failed sign-in flow: an unknown one, an expired one, or one from another browser. */
 export const signInOverPage = (reader: Reader): string => layout(reader, { title: reader.text.over }, html`<p>${reader.text.overHint}</p>`);

@@ -1,5 +1,5 @@
 import { oidcIssuers, TokenVerifier } from '@safeguard/identity';
-import { Seal } from '@safeguard/platform';
+import { KeyFileCipher } from '@safeguard/platform';
 import { AdjustableClock, Browser, until } from '@safeguard/testing';
 import type { SoftwareAuthenticator } from '@safeguard/testing';
 import { decodeJwt } from 'jose';
@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { IssuerWorld, REDIRECT } from '../../test/issuer-world.js';
 import type { Tokens } from '../../test/issuer-world.js';
 
-describe('whoever has a lost device', () => {
+describe('an attacker with a lost device', () => {
   let world: IssuerWorld;
   let lost: SoftwareAuthenticator;
   let recovery: string;
@@ -24,27 +24,27 @@ describe('whoever has a lost device', () => {
     const sent = await new Browser().open(`${world.issuer.address}/recovery`, { method: 'POST', body: new URLSearchParams({ recovery }) });
     return new URL(sent.headers.get('location') ?? '', world.issuer.address).href;
   }
-  const setUpAnew = async (): Promise<SoftwareAuthenticator> => (await world.accept(await recoveryLink())).device;
+  const recoverAccount = async (): Promise<SoftwareAuthenticator> => (await world.accept(await recoveryLink())).device;
   const isAskedToSignIn = async (browser: Browser): Promise<boolean> => (await world.beginSignIn(browser)).page.status === 200;
   const listStatusOf = async ({ access_token: token }: Tokens): Promise<number> =>
     (await fetch(`${world.issuer.address}/api/accounts`, { headers: { authorization: `Bearer ${token}` } })).status;
 
-  test('finishes no sign-in that he had proved before and held back', async () => {
+  test('cannot finish a sign-in that they began before the recovery', async () => {
     const browser = new Browser();
     const { page } = await world.beginSignIn(browser);
     const { options, ceremony } = page.question;
     const body = new URLSearchParams({ ceremony, answer: lost.signIn(options, world.issuer.address) });
     const next = (await browser.open(page.url, { method: 'POST', body })).headers.get('location') ?? '';
-    await setUpAnew();
+    await recoverAccount();
     expect((await browser.open(new URL(next, page.url).href)).status).toBe(400);
     expect(await isAskedToSignIn(browser)).toBe(true);
   });
 
-  test('keeps no session by a request that was under way, and wrote it back', async () => {
+  test('keeps no session that a request in flight wrote back', async () => {
     const browser = new Browser();
     await world.signInWith(lost, browser);
     const [kept] = await world.rows(`SELECT json_agg(r)::text AS sessions FROM provider_record r WHERE model = 'Session'`);
-    await setUpAnew();
+    await recoverAccount();
     await world.rows(
       'INSERT INTO provider_record SELECT * FROM json_populate_recordset(NULL::provider_record, $1) ON CONFLICT DO NOTHING',
       [kept?.['sessions']],
@@ -52,10 +52,10 @@ describe('whoever has a lost device', () => {
     expect(await isAskedToSignIn(browser)).toBe(true);
   });
 
-  test('does nothing here with the token that he still holds, while its person signs in and does', async () => {
+  test('cannot use an old token at the issuer, while the owner can sign in', async () => {
     const stolen = (await world.signInWith(lost)) as Tokens;
     expect(await listStatusOf(stolen)).toBe(200);
-    const device = await setUpAnew();
+    const device = await recoverAccount();
     expect(await listStatusOf(stolen)).toBe(401);
     const second = Math.floor(Date.now() / 1_000);
     await until(() => Math.floor(Date.now() / 1_000) > second);
@@ -71,7 +71,7 @@ describe('whoever has a lost device', () => {
     const colleague = await world.accept(await world.link({ roles: ['partner-coordinator'], organisation: 'ngo-harbour' }));
     const [stolen, unrelated] = [(await world.signInWith(lost)) as Tokens, (await world.signInWith(colleague.device)) as Tokens];
     expect(await isAccepted(stolen)).toBe(true);
-    const device = how === 'recovered' ? await setUpAnew() : undefined;
+    const device = how === 'recovered' ? await recoverAccount() : undefined;
     if (device === undefined)
       await world.ask('carla.coordinator', 'POST', `/api/accounts/${String(decodeJwt(stolen.access_token).sub)}/end`);
     await until(async () => !(await isAccepted(stolen)));
@@ -79,7 +79,7 @@ describe('whoever has a lost device', () => {
     if (device !== undefined) await until(async () => isAccepted((await world.signInWith(device)) as Tokens));
   });
 
-  test.each(['ended', 'set up anew'])('comes back by no invitation that was being mailed while the account was %s', async (how) => {
+  test.each(['ended', 'set up anew'])('cannot return through an invitation that was being mailed while the account was %s', async (how) => {
     const { access_token: token } = (await world.signInWith(lost)) as Tokens;
     const before = world.mail.connections;
     const email = `thief${String(before)}@home.example`;
@@ -91,13 +91,15 @@ describe('whoever has a lost device', () => {
       body: JSON.stringify({ roles: ['partner-coordinator'], organisation: 'ngo-harbour', email }),
     });
     await until(() => world.mail.connections > before);
-    await (how === 'ended' ? world.ask('carla.coordinator', 'POST', `/api/accounts/${String(decodeJwt(token).sub)}/end`) : setUpAnew());
+    await (how === 'ended'
+      ? world.ask('carla.coordinator', 'POST', `/api/accounts/${String(decodeJwt(token).sub)}/end`)
+      : recoverAccount());
     greet();
     expect((await answer).status).toBe(401);
     expect((await world.open(/\S+\/invitation\/\S+/.exec(await world.mail.textTo(email))?.[0] ?? '')).status).toBe(410);
   });
 
-  test('sets up no account anew that has ended, not even by a link made in the moment of its end', async () => {
+  test('cannot recover an ended account, even with a link created as it ended', async () => {
     const { sub } = decodeJwt(((await world.signInWith(lost)) as Tokens).access_token);
     const link = await recoveryLink();
     await world.ask('carla.coordinator', 'POST', `/api/accounts/${String(sub)}/end`);
@@ -106,23 +108,27 @@ describe('whoever has a lost device', () => {
     expect((await world.accept(link)).page).toMatchObject({ status: 403, codes: [] });
   });
 
-  test('cannot withdraw the link by which its person sets up anew', async () => {
+  test('cannot revoke the owner’s recovery link', async () => {
     const link = await recoveryLink();
     const [row] = await world.rows('SELECT invitation_id AS id FROM invitation WHERE renews ORDER BY 1 DESC LIMIT 1');
     expect((await world.ask('carla.coordinator', 'POST', `/api/invitations/${String(row?.['id'])}/revocation`)).status).toBe(404);
     expect((await world.open(link)).status).toBe(200);
   });
 
-  test('is asked to sign in eight hours after the last proof, however often he has shown the session', async () => {
+  test('must sign in again eight hours after the last sign-in, however often the session was used', async () => {
     const browser = new Browser();
     await world.signInWith(lost, browser);
-    const seal = new Seal({ file: join(world.issuer.folder, 'issuer.key'), variable: 'ISSUER_KEY_FILE', context: 'safeguard:issuer' });
-    seal.onModuleInit();
-    // The provider takes no clock: the proof is moved back instead.
+    const cipher = new KeyFileCipher({
+      file: join(world.issuer.folder, 'issuer.key'),
+      variable: 'ISSUER_KEY_FILE',
+      context: 'safeguard:issuer',
+    });
+    cipher.onModuleInit();
+    // The provider accepts no test clock, so the sign-in time is moved back instead.
     const pass = async (hours: number): Promise<void> => {
       for (const { sealed } of await world.rows(`SELECT sealed FROM provider_record WHERE model = 'Session'`)) {
-        const session = (await seal.open('provider-record', '', String(sealed))) as { loginTs: number };
-        const older = await seal.seal('provider-record', '', { ...session, loginTs: session.loginTs - hours * 3_600 });
+        const session = (await cipher.decrypt('provider-record', '', String(sealed))) as { loginTs: number };
+        const older = await cipher.encrypt('provider-record', '', { ...session, loginTs: session.loginTs - hours * 3_600 });
         await world.rows('UPDATE provider_record SET sealed = $2 WHERE sealed = $1', [sealed, older]);
       }
     };
@@ -133,7 +139,7 @@ describe('whoever has a lost device', () => {
     expect((await world.signInWith(lost, browser)).status).toBe(200);
   });
 
-  test('gets no token past the gateway, also where nobody gave that a secret', async () => {
+  test('gets no token without the gateway, even if no client secret is configured', async () => {
     const browser = new Browser();
     await world.signInWith(lost, browser);
     const without = { ...world.settings, ISSUER_CLIENT_SECRET_FILE: '' };

@@ -5,20 +5,20 @@ import { SystemClock } from '@safeguard/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { errors } from 'oidc-provider';
 import { Passkeys } from '../credential/passkeys.service.js';
-import { Demonstration } from '../demonstration/demonstration.service.js';
+import { Demonstration } from '../organisation/demonstration.service.js';
 import { SignInProvider } from '../oidc/sign-in-provider.service.js';
 import { showPage } from '../page/show-page.service.js';
 import { readerOf } from '../page/pages.service.js';
 import { signInPage } from '../page/sign-in-page.js';
 import { signInOverPage } from '../page/sign-out-pages.js';
-import { readForm } from './read-form.js';
+import { readForm } from '../page/read-form.js';
 import { SignInService } from './sign-in.service.js';
 
-/** Where the provider sends a browser whose person has to say who they are. */
+/** Serves the sign-in page to which the provider redirects a browser. */
 @ApiExcludeController()
 @Controller('sign-in')
 export class SignInController {
-  // Real time, as the provider counts it.
+  // Uses real time, as the provider does.
   private readonly clock = new SystemClock();
 
   constructor(
@@ -40,19 +40,19 @@ export class SignInController {
   async answer(@Param('uid') uid: string, @Req() request: FastifyRequest, @Res() reply: FastifyReply): Promise<void> {
     if (!(await this.isUnderWay(uid, request, reply))) return showPage(reply, 400, signInOverPage(readerOf(request)));
     const field = await readForm(request.body);
-    // When the proof began, not when its browser chooses to go on.
+    // The sign-in time is when authentication began, not when the browser later continues.
     const ts = Math.floor(this.clock.now().getTime() / 1_000);
-    const proven = await this.signIn.prove(field);
+    const authenticated = await this.signIn.authenticate(field);
     const { text } = readerOf(request);
-    if (proven === 'wrong') return this.show(request, reply, 403, text.wrong);
-    if (proven === 'locked') return this.show(request, reply, 429, text.locked);
-    // The session of this browser ends with the browser: it may be a shared one.
-    const login = { ...proven, ts, remember: false };
+    if (authenticated === 'wrong') return this.show(request, reply, 403, text.wrong);
+    if (authenticated === 'locked') return this.show(request, reply, 429, text.locked);
+    // The session ends when the browser closes, because the computer may be shared.
+    const login = { ...authenticated, ts, remember: false };
     const next = await this.provider.current.interactionResult(request.raw, reply.raw, { login }, { mergeWithLastSubmission: false });
     await reply.redirect(next, 303);
   }
 
-  /** Begun by this very browser, which holds its cookie, and not over. */
+  /** Whether this browser holds the cookie of this sign-in, and the sign-in has not expired. */
   private async isUnderWay(uid: string, request: FastifyRequest, reply: FastifyReply): Promise<boolean> {
     try {
       const interaction = await this.provider.current.interactionDetails(request.raw, reply.raw);

@@ -12,7 +12,7 @@ import type { Tokens } from '../../test/issuer-world.js';
 
 const SESSION = 'issuer-session';
 
-describe('signing in at our own issuer', () => {
+describe('signing in at the built-in issuer', () => {
   const clock = new AdjustableClock();
   let world: IssuerWorld;
   let device: SoftwareAuthenticator;
@@ -27,7 +27,7 @@ describe('signing in at our own issuer', () => {
   afterAll(() => world.stop());
 
   const codeOf = (secret: string): string => TOTP.generate({ secret: Secret.fromBase32(secret), timestamp: clock.now().getTime() });
-  /** An account with an authenticator app, set up without a script. */
+  /** Creates an account with an authenticator app, without running any script. */
   const withApp = async (): Promise<{ secret: string; key: string; recovery: string[] }> => {
     const link = await world.link();
     const prepared = await world.send(link, { name: 'Gael', way: 'code' });
@@ -44,9 +44,9 @@ describe('signing in at our own issuer', () => {
     return world.finishSignIn(browser, page.url, verifier, { key, code });
   };
 
-  test('an authenticator app signs in without a script; a code serves once', async () => {
+  test('an authenticator app signs in without a script, and each code works once', async () => {
     const { secret, key } = await withApp();
-    // The code that set it up is spent.
+    // The code that was used for setup cannot be used again.
     expect((await signInByCode(key, codeOf(secret))).status).toBe(403);
     clock.advance({ minutes: 1 });
     const code = codeOf(secret);
@@ -83,7 +83,7 @@ describe('signing in at our own issuer', () => {
     expect((await signIn(systemKey, 'ngo-lighthouse-system')).status).toBe(401);
   });
 
-  test('guessing: after five wrong codes the right one waits too, longer each time; nobody else waits', async () => {
+  test('guessing: five wrong codes lock out even the right one, for longer each time, and only for that account', async () => {
     const [one, other] = [await withApp(), await withApp()];
     clock.advance({ minutes: 1 });
     for (let wrong = 0; wrong < 5; wrong += 1) expect((await signInByCode(one.key, '000000')).status).toBe(403);
@@ -97,14 +97,14 @@ describe('signing in at our own issuer', () => {
     expect((await signInByCode(one.key, codeOf(one.secret))).status).toBe(200);
   });
 
-  test('guesses that arrive together are counted all the same', async () => {
+  test('concurrent guesses are all counted', async () => {
     const { key, secret } = await withApp();
     clock.advance({ minutes: 1 });
     await Promise.all(Array.from({ length: 8 }, () => signInByCode(key, '000000')));
     expect((await signInByCode(key, codeOf(secret))).status).toBe(429);
   });
 
-  test('lost phone: a recovery code sets up a passkey, once, and ends what was there before', async () => {
+  test('lost phone: a recovery code sets up a passkey once, and ends all earlier credentials', async () => {
     const { key, secret, recovery } = await withApp();
     clock.advance({ minutes: 1 });
     const before = (await signInByCode(key, codeOf(secret))) as Tokens;
@@ -118,24 +118,24 @@ describe('signing in at our own issuer', () => {
     const renewed = await world.accept(link);
     expect((await world.open(ofThief)).status).toBe(410);
     expect(renewed.page.codes).toHaveLength(8);
-    // A proof within the second of the recovery counts as earlier.
+    // A sign-in within the same second as the recovery counts as earlier.
     const second = Math.floor(Date.now() / 1_000);
     await until(() => Math.floor(Date.now() / 1_000) > second);
     expect((await world.signInWith(renewed.device)).status).toBe(200);
-    // Whoever holds the lost phone is signed out too.
+    // The session on the lost phone is signed out too.
     expect((await world.token({ grant_type: 'refresh_token', refresh_token: before.refresh_token })).status).toBe(400);
     clock.advance({ minutes: 1 });
     expect((await signInByCode(key, codeOf(secret))).status).toBe(403);
     expect((await recover(recovery[1] ?? '')).status).toBe(403);
   });
 
-  test('all recovery codes of a sheet at once keep nobody waiting', async () => {
+  test('using all recovery codes at once does not block any request', async () => {
     const { page } = await world.accept(await world.link());
     const answers = await Promise.all(page.codes.map((recovery) => world.send(`${world.issuer.address}/recovery`, { recovery })));
     expect(answers.map(({ status }) => status)).toEqual(page.codes.map(() => 303));
   });
 
-  test('replay: an answer of a passkey, a code and a refresh token serve once, also when sent together', async () => {
+  test('replay: a passkey response, a code and a refresh token each work once, even when sent concurrently', async () => {
     const browser = new Browser();
     const { page, verifier } = await world.beginSignIn(browser);
     const { options, ceremony } = page.question;
@@ -148,13 +148,13 @@ describe('signing in at our own issuer', () => {
     const refresh = (): Promise<Tokens> => world.token({ grant_type: 'refresh_token', refresh_token: tokens.refresh_token });
     const answers = await Promise.all([refresh(), refresh(), refresh()]);
     expect(answers.filter(({ status }) => status === 200).length).toBeLessThanOrEqual(1);
-    // Used twice it was stolen, by one of the two: both are signed out.
+    // A refresh token that is used twice must have been stolen, so both holders are signed out.
     expect((await refresh()).status).toBe(400);
     for (const { status, refresh_token: next } of answers)
       if (status === 200) expect((await world.token({ grant_type: 'refresh_token', refresh_token: next })).status).toBe(400);
   });
 
-  test('fixation: the session has another name after the sign-in, and one that was planted is not taken', async () => {
+  test('fixation: the session id changes at sign-in, and a planted one is not accepted', async () => {
     const browser = new Browser();
     browser.cookies(world.issuer.address).set(SESSION, 'planted');
     const { page, verifier } = await world.beginSignIn(browser);
@@ -166,13 +166,13 @@ describe('signing in at our own issuer', () => {
     expect(['planted', before]).not.toContain(after);
   });
 
-  test('CSRF: forms of other pages and of other browsers do nothing', async () => {
+  test('CSRF: forms from other sites or other browsers have no effect', async () => {
     const browser = new Browser();
     const { page } = await world.beginSignIn(browser);
     const { options, ceremony } = page.question;
     const fields = { ceremony, answer: device.signIn(options, world.issuer.address) };
     const cookie = [...browser.cookies(page.url)].map((pair) => pair.join('=')).join('; ');
-    // Not by fetch, which says that a script sends it, and is refused for that.
+    // This avoids fetch, which marks the request as sent by a script and would be refused for that reason.
     const submit = (headers: object) =>
       supertest(page.url)
         .post('')
@@ -191,7 +191,7 @@ describe('signing in at our own issuer', () => {
     expect(own.status).toBe(303);
   });
 
-  test('clickjacking: no page and no answer may be framed, or run what is written into it', async () => {
+  test('clickjacking: no response may be framed or run inline scripts', async () => {
     const browser = new Browser();
     const { page } = await world.beginSignIn(browser);
     const paths = [
@@ -214,7 +214,7 @@ describe('signing in at our own issuer', () => {
     }
   });
 
-  test('open redirect: browsers go back to the gateway and nowhere else', async () => {
+  test('open redirect: browsers are redirected only to the gateway', async () => {
     const evil = 'http://evil.example/auth/callback/outside';
     const { page } = await world.beginSignIn(new Browser(), { redirect_uri: evil });
     expect(page).toMatchObject({ status: 400, url: expect.stringContaining(world.issuer.address) });
@@ -224,7 +224,7 @@ describe('signing in at our own issuer', () => {
     expect(out.status).toBe(400);
   });
 
-  test('cookie flags: HttpOnly and Lax; over https Secure and, for the session, of this host alone', async () => {
+  test('cookie flags: HttpOnly and Lax, and over HTTPS Secure, with a host-only session cookie', async () => {
     const browser = new Browser();
     await world.beginSignIn(browser);
     expect(browser.received.length).toBeGreaterThan(0);
@@ -238,7 +238,7 @@ describe('signing in at our own issuer', () => {
     await world.issuer.restart(world.settings);
   });
 
-  test('a link to the sign-in, from any page, signs nobody out', async () => {
+  test('following a sign-in link from any page does not sign the user out', async () => {
     const browser = new Browser();
     const { refresh_token } = (await world.signInWith(device, browser)) as Tokens;
     await world.beginSignIn(browser);
@@ -246,7 +246,7 @@ describe('signing in at our own issuer', () => {
     expect((await world.token({ grant_type: 'refresh_token', refresh_token })).status).toBe(200);
   });
 
-  test('step-up: whoever is signed in is asked again when the gateway wants a fresh proof', async () => {
+  test('step-up: a signed-in user must authenticate again when the gateway asks for it', async () => {
     const browser = new Browser();
     expect((await world.signInWith(device, browser)).status).toBe(200);
     expect((await world.beginSignIn(browser)).page.status).toBe(302);
@@ -260,7 +260,7 @@ describe('signing in at our own issuer', () => {
     expect(tokens.status).toBe(200);
   });
 
-  test('a passkey that answers for another place, without its person, or as a copy, lets nobody in', async () => {
+  test('a passkey is refused for another origin, without user verification, or as a copy', async () => {
     const attempt = async (answer: (options: never) => string): Promise<number> => {
       const browser = new Browser();
       const { page, verifier } = await world.beginSignIn(browser);
@@ -277,7 +277,7 @@ describe('signing in at our own issuer', () => {
     expect(await attempt((options) => device.signIn(options, world.issuer.address))).toBe(200);
   });
 
-  test('keys, sessions and accounts outlive a restart; a new signing key follows in time and the old one still counts', async () => {
+  test('keys, sessions and accounts survive a restart, and the old signing key stays valid after a rotation', async () => {
     const keys = async (): Promise<string[]> => {
       const { keys: all } = (await (await fetch(`${world.issuer.address}/jwks`)).json()) as { keys: { kid: string; d?: string }[] };
       expect(all.every(({ d }) => d === undefined)).toBe(true);
@@ -307,13 +307,13 @@ describe('signing in at our own issuer', () => {
     ['of an unknown key', { kid: 'unknown' }],
     ['that ended', { expiresIn: -60 }],
     ['not valid yet', { notBeforeIn: 600 }],
-  ] as const)('token substitution: a token %s invites nobody and lists nobody', async (_, forgery) => {
+  ] as const)('token substitution: a token %s can neither invite nor list accounts', async (_, forgery) => {
     const headers = { authorization: `Bearer ${await world.directory.forgedToken('carla.coordinator', forgery)}` };
     expect((await fetch(`${world.issuer.address}/api/accounts`, { headers })).status).toBe(401);
     expect((await fetch(`${world.issuer.address}/api/invitations`, { method: 'POST', headers })).status).toBe(401);
   });
 
-  test('token substitution: what a browser’s client may see of its person is no access token', async () => {
+  test('token substitution: an ID token is not accepted as an access token', async () => {
     const { id_token: idToken, access_token: accessToken } = (await world.signInWith(device)) as Tokens;
     const statusOf = async (token: string): Promise<number> =>
       (await fetch(`${world.issuer.address}/api/accounts`, { headers: { authorization: `Bearer ${token}` } })).status;
@@ -321,9 +321,9 @@ describe('signing in at our own issuer', () => {
     expect(await statusOf(accessToken)).toBe(403);
   });
 
-  test('a sender who leaves in the middle writes nothing past the log', async () => {
+  test('a client that disconnects mid-request causes no output outside the log', async () => {
     const [error, printed] = [console.error.bind(console), [] as unknown[]];
-    console.error = (said: unknown) => printed.push(said);
+    console.error = (message: unknown) => printed.push(message);
     const { hostname, port } = new URL(world.issuer.address);
     const socket = connect(Number(port), hostname);
     const form = 'content-type: application/x-www-form-urlencoded\r\ncontent-length: 100';
@@ -336,7 +336,7 @@ describe('signing in at our own issuer', () => {
     expect(printed).toEqual([]);
   });
 
-  test('a page elsewhere uses up no tries of the address at which it is open', async () => {
+  test('requests from another site do not use up the visitor’s attempts', async () => {
     await world.issuer.restart({ ...world.settings, ISSUER_ATTEMPTS_PER_MINUTE: '2', ISSUER_RATE_PER_MINUTE: '3' });
     const [url, outside] = [`${world.issuer.address}/recovery`, { 'x-forwarded-for': '203.0.113.9' }];
     const picture = { ...outside, 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'no-cors', 'sec-fetch-dest': 'image' };
@@ -347,7 +347,7 @@ describe('signing in at our own issuer', () => {
     expect(own).toMatchObject({ status: 403, text: expect.stringContaining('<form') });
   });
 
-  test('tries of one address are limited', async () => {
+  test('attempts from one address are limited', async () => {
     await world.issuer.restart({ ...world.settings, ISSUER_ATTEMPTS_PER_MINUTE: '3' });
     const statuses: number[] = [];
     for (let tries = 0; tries < 5; tries += 1)
@@ -357,7 +357,7 @@ describe('signing in at our own issuer', () => {
     await world.issuer.restart(world.settings);
   });
 
-  test('the addresses of one IPv6 connection are one address', async () => {
+  test('the addresses of one IPv6 /64 share a limit', async () => {
     await world.issuer.restart({ ...world.settings, ISSUER_ATTEMPTS_PER_MINUTE: '2', ISSUER_TRUSTED_PROXIES: '127.0.0.1,::1' });
     const statuses: number[] = [];
     for (const address of ['2001:db8::1', '2001:db8::2', '2001:db8::3', '2001:db8:0:1::1'])
@@ -368,7 +368,7 @@ describe('signing in at our own issuer', () => {
     expect(statuses).toEqual([403, 403, 429, 403]);
   });
 
-  test('metrics, the raw API document and what the gateway calls are not for the public', async () => {
+  test('metrics, the raw API document and the gateway’s routes are not public', async () => {
     for (const [path, inside] of [
       ['/metrics', 200],
       ['/%6Detrics', 200],

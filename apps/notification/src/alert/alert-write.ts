@@ -1,5 +1,5 @@
 import type { AlertCode, Severity } from '@safeguard/contracts';
-import type { AudienceEntry } from './audience.js';
+import type { AudienceEntry } from '../routing/audience.js';
 
 /** An alert as it is about to be stored. */
 export interface AlertWrite {
@@ -12,16 +12,16 @@ export interface AlertWrite {
   readonly dueAt: string | null;
   readonly reasons: readonly string[];
   readonly audience: readonly AudienceEntry[];
-  /** Of the case; null where it is nobody's. */
+  /** The case's authority, or null if there is none. */
   readonly authority: string | null;
   readonly tags: readonly string[];
   readonly raisedAt: string;
-  /** Of several raises in a row the latest: after a clearing that is older it goes on as a new alert. */
+  /** The time of the latest of several consecutive raises. If a clearing is older than this, the alert continues as a new alert. */
   readonly stillAt: string;
   readonly acknowledgeBy: Date | null;
-  /** What makes alerts one kind, of which many become a storm. */
+  /** The key by which similar alerts are grouped when many arrive at once (a storm). */
   readonly stormKey: string;
-  /** Of one that is raised anew after it had gone up. */
+  /** Set for an alert that is raised again after it had been escalated. */
   readonly escalations?: number;
   readonly escalatedTo?: string;
 }

@@ -1,11 +1,20 @@
 import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
-import { AttentionCleared, AttentionRaised, BarsChanged, PartnerKeptAway, ReturnHandedOver, ReturnInvited } from '@safeguard/contracts';
+import {
+  AttentionCleared,
+  AttentionRaised,
+  BarsChanged,
+  PartnerKeptAway,
+  ReturnHandedOver,
+  ReturnHourChanged,
+  ReturnInvited,
+} from '@safeguard/contracts';
 import { Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { AlertService } from './alert.service.js';
 import { BarService } from './bar.service.js';
 import { ClearingService } from './clearing.service.js';
+import { DepartureService } from './departure.service.js';
 import { HandOverService } from './hand-over.service.js';
 import { NewcomerService } from './newcomer.service.js';
 
@@ -16,6 +25,7 @@ export class AlertConsumer {
     private readonly alerts: AlertService,
     private readonly bars: BarService,
     private readonly clearings: ClearingService,
+    private readonly departures: DepartureService,
     private readonly handOvers: HandOverService,
     private readonly newcomers: NewcomerService,
   ) {}
@@ -27,26 +37,31 @@ export class AlertConsumer {
 
   @EventPattern<string>(AttentionCleared.type)
   async onCleared(@Payload() batch: Received<AttentionCleared>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.clearings.hear(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.clearings.onCleared(tx, fresh));
   }
 
   @EventPattern<string>(ReturnHandedOver.type)
   async onHandedOver(@Payload() batch: Received<ReturnHandedOver>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.handOvers.hear(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.handOvers.onHandedOver(tx, fresh));
+  }
+
+  @EventPattern<string>(ReturnHourChanged.type)
+  async onBooked(@Payload() batch: Received<ReturnHourChanged>[]): Promise<void> {
+    await this.inbox.batch(batch, (tx, fresh) => this.departures.onBooked(tx, fresh));
   }
 
   @EventPattern<string>(BarsChanged.type)
   async onBarsChanged(@Payload() batch: Received<BarsChanged>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.bars.hear(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.bars.onBarsChanged(tx, fresh));
   }
 
   @EventPattern<string>(PartnerKeptAway.type)
   async onPartnerKeptAway(@Payload() batch: Received<PartnerKeptAway>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.bars.hearOfPartners(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.bars.onPartnersExcluded(tx, fresh));
   }
 
   @EventPattern<string>(ReturnInvited.type)
   async onInvited(@Payload() batch: Received<ReturnInvited>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.newcomers.hear(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.newcomers.onInvitationsChanged(tx, fresh));
   }
 }

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiBody, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiBody, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,11 @@ import { ApiProblems, PageQuery, UuidPipe } from '@safeguard/platform';
 import { AlertAcknowledgementDto, AlertPage, AlertPageDto, AlertView } from './alert.dto.js';
 import { AlertService } from './alert.service.js';
 
-@ApiTags('alerts')
 @Controller('api/alerts')
 export class AlertController {
   constructor(private readonly alerts: AlertService) {}
 
-  /** Alerts addressed to the caller's roles and organisation, newest first. */
+  /** Lists the alerts addressed to the caller's roles and organisation, newest first. */
   @Get()
   @Allows('alert.read')
   @ApiOkResponse({ type: AlertPage })
@@ -29,7 +28,7 @@ export class AlertController {
     return this.alerts.read(caller, id);
   }
 
-  /** What an alert that stands for many stands for, newest first. */
+  /** Lists the members of a grouped alert, newest first. */
   @Get(':id/members')
   @Allows('alert.read')
   @ApiOkResponse({ type: AlertPage })
@@ -38,7 +37,7 @@ export class AlertController {
     return this.alerts.members(caller, id, page);
   }
 
-  /** The caller takes it on, with all it stood for when it was read: it is escalated no further. */
+  /** Acknowledges the alert for the caller's organisation or invited account, including the members that it had when it was read. */
   @Post(':id/acknowledgement')
   @HttpCode(200)
   @Allows('alert.acknowledge')

@@ -8,7 +8,7 @@ const STATES = ['open', 'acknowledged', 'closed'] as const;
 type AlertState = (typeof STATES)[number];
 
 export class AlertPageDto extends PageQuery {
-  /** Comma-separated; open and acknowledged unless said otherwise. */
+  /** Comma-separated. Defaults to open and acknowledged. */
   @ApiPropertyOptional({ enum: STATES, isArray: true })
   @IsOptional()
   @CommaSeparated()
@@ -27,7 +27,7 @@ export class AlertPageDto extends PageQuery {
   code?: AlertCode[];
   @ApiPropertyOptional() @IsOptional() @IsCountryCode() country?: string;
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() caseRef?: string;
-  /** Only what the caller has subscribed to in the application. */
+  /** Only alerts to which the caller has subscribed in the application. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() subscribed?: boolean;
 }
 
@@ -44,24 +44,36 @@ export class AlertView {
   @ApiProperty() version!: number;
   @ApiProperty({ enum: ALERT_CODES }) code!: AlertCode;
   @ApiProperty({ enum: SEVERITIES }) severity!: Severity;
+  /** The state for the caller. Each organisation and each invited professional acknowledges for itself. */
   @ApiProperty({ enum: STATES }) state!: AlertState;
   @ApiProperty({ format: 'uuid', nullable: true, type: String }) caseRef!: string | null;
   @ApiProperty({ nullable: true, type: String }) country!: string | null;
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) dueAt!: Date | null;
-  /** Codes that explain it. */
+  /** The codes that explain the alert. */
   @ApiProperty({ isArray: true, type: String }) reasons!: readonly string[];
   @ApiProperty({ format: 'date-time' }) raisedAt!: Date;
+  /** The latest new report of the same cause while the alert was open. */
+  @ApiProperty({ format: 'date-time', nullable: true, type: String }) reportedAgainAt!: Date | null;
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) acknowledgeBy!: Date | null;
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) acknowledgedAt!: Date | null;
   @ApiProperty({ nullable: true, type: String }) acknowledgedOrganisation!: string | null;
-  /** It is open, and the caller can take it on; or can only note it, and the last note is not of their organisation. */
+  /**
+   * Whether the alert is open and the caller can acknowledge it. For a caller who can only mark it as noted, this is false if their
+   * organisation has done so.
+   */
   @ApiProperty() mayAcknowledge!: boolean;
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) closedAt!: Date | null;
-  /** Who was told when nobody acknowledged in time. */
+  /** The role to which the alert was escalated when it was not acknowledged in time. */
   @ApiProperty({ nullable: true, type: String }) escalatedTo!: string | null;
-  /** How many it stands for: many of one kind within minutes become one, and are listed below it. */
+  /** Whether the last escalation came before the deadline, because no recipient could be reached. */
+  @ApiProperty() escalatedAtOnce!: boolean;
+  /** Whether the alert escalates at `acknowledgeBy`. False once any recipient who can resolve it has acknowledged it. */
+  @ApiProperty() escalates!: boolean;
+  /**
+   * The number of alerts that this alert represents. Many similar alerts within minutes are grouped into one, and listed as its members.
+   */
   @ApiProperty() count!: number;
-  /** The alert that stands for this one. */
+  /** The grouped alert of which this one is a member. */
   @ApiProperty({ format: 'uuid', nullable: true, type: String }) groupId!: string | null;
 }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { AttentionRaised, INVITED_AS, SEVERITIES } from '@safeguard/contracts';
+import { accountPseudonym, AttentionRaised, INVITED_AS, SEVERITIES } from '@safeguard/contracts';
 import type { OrganisationCalendar, Severity } from '@safeguard/contracts';
 import { isPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -9,47 +9,56 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
 import { OnDuty } from '../organisation/on-duty.service.js';
-import { OwnSubscriptions } from '../subscription/own-subscriptions.service.js';
-import { Subscriptions } from '../subscription/subscriptions.service.js';
-import { alertRaised, alertSettled } from './alert-messages.js';
-import { AlertTelling } from './alert-telling.service.js';
+import { OwnSubscriptions } from '../routing/subscription/own-subscriptions.service.js';
+import { Subscriptions } from '../routing/subscription/subscriptions.service.js';
+import { alertRaised, alertSettled } from '../routing/alert-messages.js';
+import { AlertNotifier } from './alert-notifier.service.js';
 import type { AlertPage, AlertPageDto, AlertView } from './alert.dto.js';
 import { acknowledge, closeHandedOver, listAlerts, listDeadlines, listMembers, raiseAlerts, readAlert } from './alert.queries.js';
 import type { AlertOfAuthority, AlertRow } from './alert.queries.js';
 import type { AlertWrite } from './alert-write.js';
-import { isOnlyTold, tagOf, tagsOf } from './audience.js';
-import type { Addressee } from './audience.js';
-import { PARTNER_UNTOLD, withoutBarred } from './bar.queries.js';
-import { closeToCallAgain } from './call-again.queries.js';
+import { canOnlyNote, tagOf, tagsOf } from '../routing/audience.js';
+import type { Addressee } from '../routing/audience.js';
+import { PARTNER_NOT_NOTIFIED, withoutBarred } from './bar.queries.js';
+import { closeToCallAgain, markReportedAgain } from './call-again.queries.js';
+import { dueBeforeDeparture } from './departure-deadline.js';
+import { departuresOf } from './departure.queries.js';
 import { acknowledgeBy } from './escalation.js';
 import { forInvitedNow } from './invited.queries.js';
-import { goneUp, withThoseAbove } from './gone-up.js';
-import type { Course } from './gone-up.js';
+import { withEscalationState, withEscalationAudience } from './escalation-state.js';
+import type { EscalationState } from './escalation-state.js';
 import { outlastsErasure } from './outlasts-erasure.js';
+import { partyOf, stateFor } from './party.js';
 import { acknowledgeMembers, settleGroups } from './storm.queries.js';
 import { quietSince, StormService } from './storm.service.js';
 
 const PAGE = 50;
-/** Calendar programs fetch everything every time. */
-const MOST_DEADLINES = 500;
+/** Limits the number of deadlines, because calendar programs fetch the whole list every time. */
+const MAX_DEADLINES = 500;
 const notFound = (): Problem => new Problem('not-found', 404, 'There is no such alert for you.');
 
-/** Keeps alerts: one a cause, for those it is addressed to, until it is acknowledged or its cause is gone. Derives nothing. */
+/**
+ * Stores one alert per cause for its recipients, until the alert is acknowledged or its cause is resolved. This service does not detect
+ * alert conditions itself.
+ */
 @Injectable()
 export class AlertService {
   constructor(
     private readonly transactions: Transactions,
     private readonly subscriptions: Subscriptions,
     private readonly own: OwnSubscriptions,
-    private readonly telling: AlertTelling,
+    private readonly notifier: AlertNotifier,
     private readonly duty: OnDuty,
     private readonly storms: StormService,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
-  /** Whole batches at a time: at least one alert comes with every registered case. `courses`: by key, of those that are raised anew. */
-  async raise(tx: Tx, received: readonly AttentionRaised[], courses?: ReadonlyMap<string, Course>): Promise<void> {
+  /**
+   * Raises a whole batch at a time, because every registered case brings at least one alert. `courses` gives, by key, the escalation state
+   * of alerts that are raised again.
+   */
+  async raise(tx: Tx, received: readonly AttentionRaised[], courses?: ReadonlyMap<string, EscalationState>): Promise<void> {
     const erased = await erasedAmong(
       tx,
       received.flatMap(({ caseRef }) => caseRef ?? []),
@@ -61,7 +70,7 @@ export class AlertService {
     const raised = await withoutBarred(tx, await forInvitedNow(tx, kept));
     if (raised.length === 0) return;
     const at = this.clock.now();
-    // The newest counts: it may be of another authority, which took the case over.
+    // The newest raise counts, because it may come from another authority that took the case over.
     const byKey = new Map(raised.toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at)).map((each) => [each.dedupeKey, each]));
     const stillAt = latestTimes(raised);
     await this.duty.refresh(tx, await this.subscriptions.refresh(tx));
@@ -69,25 +78,29 @@ export class AlertService {
       ...writeOf(attention, at, this.duty.calendarsOf(attention.audience)),
       stillAt: stillAt.get(attention.dedupeKey) ?? attention.at,
     }));
-    const over = [...(await closeHandedOver(tx, fresh, at)), ...(await closeToCallAgain(tx, raised, at))];
-    // A raise for the new authority may overtake the word of the hand-over, which then finds nothing to take along.
-    const overtaken = new Map(over.map(({ dedupeKey, course }) => [dedupeKey, course]));
-    const rows = fresh.map((row) => goneUp(row, courses?.get(row.dedupeKey) ?? overtaken.get(row.dedupeKey)));
+    const closed = [...(await closeHandedOver(tx, fresh, at)), ...(await closeToCallAgain(tx, raised, at))];
+    // A raise for the new authority may arrive before the transfer message, which would then find no escalation state to carry over.
+    const overtaken = new Map(closed.map(({ dedupeKey, course }) => [dedupeKey, course]));
+    const departureOf = await departuresOf(tx, fresh, at);
+    const rows = fresh
+      .map((row) => dueBeforeDeparture(row, departureOf(row), at))
+      .map((row) => withEscalationState(row, courses?.get(row.dedupeKey) ?? overtaken.get(row.dedupeKey)));
     const raisedNow = await raiseAlerts(tx, rows, quietSince(at));
-    const news = rows.flatMap((row) => {
+    const newAlerts = rows.flatMap((row) => {
       const groupId = raisedNow.get(row.alertId);
       return groupId === undefined ? [] : [{ ...row, groupId, version: 1, count: 1 }];
     });
+    const repeated = await markReportedAgain(tx, raised);
+    await this.outbox.add(tx, [
+      ...closed.map((alert) => alertSettled(alert, at)),
+      ...repeated.map((alert) => alertRaised(withEscalationAudience(alert), at)),
+    ]);
+    if (newAlerts.length === 0) return;
+    const { single, formed, grown } = await this.storms.group(tx, newAlerts, at);
+    await this.notifier.notifyRaised(tx, [...single, ...formed].map(withEscalationAudience), at);
     await this.outbox.add(
       tx,
-      over.map((alert) => alertSettled(alert, at)),
-    );
-    if (news.length === 0) return;
-    const { single, formed, grown } = await this.storms.group(tx, news, at);
-    await this.telling.tellRaised(tx, [...single, ...formed].map(withThoseAbove), at);
-    await this.outbox.add(
-      tx,
-      [...single, ...formed, ...grown].map((alert) => alertRaised(withThoseAbove(alert), at)),
+      [...single, ...formed, ...grown].map((alert) => alertRaised(withEscalationAudience(alert), at)),
     );
   }
 
@@ -96,6 +109,8 @@ export class AlertService {
     const before = page.cursor === undefined ? null : decodePosition(page.cursor);
     const filter = {
       tags: tagsOf(caller),
+      account: accountPseudonym(caller),
+      organisation: caller.organisation,
       states: page.state ?? ['open', 'acknowledged'],
       severities: severitiesFrom(page.minSeverity),
       codes: page.code ?? null,
@@ -108,7 +123,7 @@ export class AlertService {
     return pageOf(caller, chosen, rows.length === limit ? rows.at(-1) : undefined);
   }
 
-  /** What an alert that stands for many stands for. */
+  /** Lists the members of a grouped alert. */
   async members(caller: Caller, alertId: string, page: PageQuery): Promise<AlertPage> {
     const limit = page.limit ?? PAGE;
     const before = page.cursor === undefined ? null : decodePosition(page.cursor);
@@ -119,9 +134,9 @@ export class AlertService {
     });
   }
 
-  /** What these people must have done by when: the next deadlines, the most urgent first. */
+  /** Returns these recipients' next deadlines, most urgent first. */
   async deadlines(who: Addressee): Promise<(AlertRow & { at: Date })[]> {
-    const rows = await this.transactions.run(SYSTEM, (tx) => listDeadlines(tx, tagsOf(who), this.clock.now(), MOST_DEADLINES));
+    const rows = await this.transactions.run(SYSTEM, (tx) => listDeadlines(tx, tagsOf(who), this.clock.now(), MAX_DEADLINES));
     return rows.flatMap((alert) => {
       const at = alert.dueAt ?? alert.acknowledgeBy;
       return at === null ? [] : [{ ...alert, at }];
@@ -134,39 +149,37 @@ export class AlertService {
     return viewOf(caller, alert);
   }
 
-  /** Somebody it is addressed to takes it on. Saying so again changes nothing; 404 when it is addressed to others. */
+  /** Acknowledges an alert for the caller's party. Repeating it changes nothing. Throws 404 if the alert is addressed to others. */
   acknowledge(caller: Caller, alertId: string, versionSeen?: number): Promise<AlertView> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const alert = await readAlert(tx, alertId, tagsOf(caller), true);
       if (alert === undefined) throw notFound();
       if (alert.state === 'closed') throw new Problem('alert-closed', 409, 'This alert’s cause is already resolved.');
-      if (alert.state === 'acknowledged') return viewOf(caller, alert);
-      // Whoever was to look after a person does not alone end the search for them, nor does somebody who may not even open the case.
-      const onlyNotes = isOnlyTold(caller, alert);
+      if (stateFor(caller, alert) === 'acknowledged') return viewOf(caller, alert);
+      // The party responsible for a person can only note the alert, so it cannot end the search for the person by itself. The same applies
+      // to a user who may not open the case.
+      const by = { ...caller, party: partyOf(caller, alert), onlyNotes: canOnlyNote(caller, alert) };
       const subject = alert.caseRef ?? alert.alertId;
       const read = { groupId: alert.alertId, version: Math.min(versionSeen ?? alert.version, alert.version) };
-      const isWhole = !alert.isGroup || onlyNotes || (await asSystem(tx, () => acknowledgeMembers(tx, read, caller, at)));
+      const isWhole = !alert.isGroup || (await asSystem(tx, () => acknowledgeMembers(tx, read, by, at)));
       const detail = { alertId: alert.alertId, code: alert.code, ...(isWhole ? {} : { versionSeen }) };
       await recordAudit(tx, { action: 'alert.acknowledge', caller, subject, detail }, at);
-      // Members have no deadline of their own: the group stays open, and goes up, for those that joined since it was read.
-      const staysOpen = onlyNotes || !isWhole;
-      await acknowledge(tx, alert.alertId, { ...caller, staysOpen }, at);
+      // Members have no deadline of their own. The group stays open, and escalates, for members that joined since it was read.
+      await acknowledge(tx, alert.alertId, isWhole ? by : { ...by, party: null, onlyNotes: true }, at);
       const { groupId } = alert;
       const groups = groupId === null ? [] : await asSystem(tx, () => settleGroups(tx, [groupId], at));
-      const hints = [{ ...alert, version: alert.version + 1 }, ...groups].map((each) => alertSettled(withThoseAbove(each), at));
+      const hints = [{ ...alert, version: alert.version + 1 }, ...groups].map((each) => alertSettled(withEscalationAudience(each), at));
       await this.outbox.add(tx, hints);
-      const acknowledgedOrganisation = caller.organisation;
-      const state = staysOpen ? alert.state : 'acknowledged';
-      return viewOf(caller, { ...alert, version: alert.version + 1, state, acknowledgedAt: at, acknowledgedOrganisation });
+      return viewOf(caller, (await readAlert(tx, alertId, tagsOf(caller), false)) ?? alert);
     });
   }
 }
 
-/** When each thing was last said. */
-function latestTimes(said: readonly { readonly dedupeKey: string; readonly at: string }[]): Map<string, string> {
+/** Returns the latest time of each key. */
+function latestTimes(raises: readonly { readonly dedupeKey: string; readonly at: string }[]): Map<string, string> {
   const latest = new Map<string, string>();
-  for (const { dedupeKey, at } of said) {
+  for (const { dedupeKey, at } of raises) {
     const known = latest.get(dedupeKey);
     if (known === undefined || new Date(known) < new Date(at)) latest.set(dedupeKey, at);
   }
@@ -194,7 +207,7 @@ function writeOf(attention: AttentionRaised, at: Date, calendars: readonly Organ
     authority,
     tags,
     raisedAt: attention.at,
-    // From now, not from when it was raised: nobody could acknowledge it before it was here.
+    // The deadline runs from now rather than from the raise, because the alert could not be acknowledged before it arrived.
     acknowledgeBy: acknowledgeBy(code, severity, at, calendars),
     stormKey: [code, severity, country ?? '', authority ?? '', ...tags.toSorted()].join('|'),
   };
@@ -205,21 +218,36 @@ function severitiesFrom(least: Severity | undefined): readonly Severity[] {
 }
 
 /**
- * A partner is in the country of origin: why an approval fell, and which safeguard or factor stands, is about the person
+ * A partner is based in the country of origin. It must not learn why an approval ended, or which safeguard or risk factor applies
  * (docs/concepts/support.md).
  */
 function reasonsFor({ roles, organisation }: Caller, { code, reasons }: AlertRow): AlertRow['reasons'] {
-  // AL-28 goes up to the senior officers of all authorities: who has nobody on duty is for operators, and for that organisation.
+  // AL-28 escalates to the senior officers of all authorities. Only operators and the organisation itself may see which organisation has
+  // nobody on duty.
   if (code === 'AL-28' && !roles.includes('operator') && reasons.slice(1).join('') !== organisation) return reasons.slice(0, 1);
   if (!isPartner({ roles })) return reasons;
-  return code === 'AL-07' ? [] : reasons.filter((reason) => reason !== PARTNER_UNTOLD && !/^(SG|RF)-/.test(reason));
+  return code === 'AL-07' ? [] : reasons.filter((reason) => reason !== PARTNER_NOT_NOTIFIED && !/^(SG|RF)-/.test(reason));
 }
 
 function viewOf(caller: Caller, alert: AlertOfAuthority): AlertView {
-  const { alertId, version, code, severity, state, caseRef, country, dueAt, raisedAt, acknowledgeBy: by } = alert;
-  const reasons = reasonsFor(caller, alert);
-  const { acknowledgedAt, acknowledgedOrganisation, closedAt, escalatedTo, count, groupId } = alert;
-  const head = { alertId, version, code, severity, state, caseRef, country, dueAt, reasons, raisedAt };
-  const mayAcknowledge = state === 'open' && !(isOnlyTold(caller, alert) && acknowledgedOrganisation === caller.organisation);
-  return { ...head, mayAcknowledge, acknowledgeBy: by, acknowledgedAt, acknowledgedOrganisation, closedAt, escalatedTo, count, groupId };
+  const { alertId, version, code, severity, caseRef, country, dueAt, raisedAt, acknowledgeBy: by, parties } = alert;
+  const { acknowledgedAt, acknowledgedOrganisation, closedAt, escalatedTo, escalatedAtOnce, count, groupId, reportedAgainAt } = alert;
+  const state = stateFor(caller, alert);
+  const head = {
+    alertId,
+    version,
+    code,
+    severity,
+    state,
+    caseRef,
+    country,
+    dueAt,
+    reasons: reasonsFor(caller, alert),
+    raisedAt,
+    reportedAgainAt,
+  };
+  const hasNoted = parties?.includes(partyOf(caller, alert)) === true;
+  const mayAcknowledge = state === 'open' && !(canOnlyNote(caller, alert) && hasNoted);
+  const escalation = { escalates: alert.state === 'open' && by !== null, escalatedTo, escalatedAtOnce };
+  return { ...head, ...escalation, mayAcknowledge, acknowledgeBy: by, acknowledgedAt, acknowledgedOrganisation, closedAt, count, groupId };
 }

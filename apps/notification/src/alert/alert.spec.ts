@@ -5,6 +5,7 @@ import {
   BarsChanged,
   messageOf,
   ReturnHandedOver,
+  ReturnHourChanged,
   ReturnInvited,
 } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
@@ -30,7 +31,7 @@ test('an alert condition becomes one alert, visible only to its audience', async
   expect(await alerts('mona.monitor')).toHaveLength(1);
   for (const other of ['oskar.officer', 'sara.senior', 'carla.coordinator', 'ana.analyst'] as const)
     expect(await alerts(other)).toEqual([]);
-  expect(service.left(AlertRaised).find((each) => each.caseRef === raised.caseRef)).toMatchObject({
+  expect(service.published(AlertRaised).find((each) => each.caseRef === raised.caseRef)).toMatchObject({
     version: 1,
     audience: raised.audience,
   });
@@ -42,7 +43,7 @@ test('deduplicates open alerts by key, also across concurrent senders', async ()
   await Promise.all(Array.from({ length: 50 }, () => service.probe.sendEvent(raised)));
   await service.settled();
   expect(await alerts('mona.monitor')).toHaveLength(1);
-  expect(service.left(AlertRaised).filter((each) => each.caseRef === raised.caseRef)).toHaveLength(1);
+  expect(service.published(AlertRaised).filter((each) => each.caseRef === raised.caseRef)).toHaveLength(1);
 });
 
 test('clearing closes an alert, and raising again opens a new one', async () => {
@@ -50,7 +51,7 @@ test('clearing closes an alert, and raising again opens a new one', async () => 
   await service.sendInOrder(raised, cleared(raised.dedupeKey));
   expect(await alerts('mona.monitor')).toEqual([]);
   expect(await alerts('mona.monitor', '?state=closed')).toHaveLength(1);
-  expect(service.left(AlertAcknowledged).find((each) => each.caseRef === raised.caseRef)).toMatchObject({ version: 2 });
+  expect(service.published(AlertAcknowledged).find((each) => each.caseRef === raised.caseRef)).toMatchObject({ version: 2 });
   await service.send(attention({ ...raised, at: '2027-03-01T11:00:00.000Z' }));
   expect(await alerts('mona.monitor')).toHaveLength(1);
 });
@@ -114,7 +115,7 @@ test('stores hundreds of concurrent alerts once each', async () => {
   expect(await service.rows('SELECT FROM dead_letter')).toEqual([]);
 });
 
-test('acknowledging notifies the others and stops escalation, once', async () => {
+test('the first acknowledgement notifies the other recipients and stops escalation, and a repeat changes nothing', async () => {
   const raised = attention();
   await service.send(raised);
   const [alert] = await alerts('olga.officer');
@@ -122,9 +123,9 @@ test('acknowledging notifies the others and stops escalation, once', async () =>
   expect((await service.call('oskar.officer', 'post', path)).status).toBe(404);
   const first = await service.call('olga.officer', 'post', path);
   expect([first.status, first.body.state, first.body.acknowledgedOrganisation]).toEqual([200, 'acknowledged', 'authority-north']);
-  expect((await service.call('mona.monitor', 'post', path)).body.version).toBe(2);
+  expect((await service.call('olga.officer', 'post', path)).body.version).toBe(2);
   await service.settled();
-  expect(service.left(AlertAcknowledged).filter((each) => each.caseRef === raised.caseRef)).toHaveLength(1);
+  expect(service.published(AlertAcknowledged).filter((each) => each.caseRef === raised.caseRef)).toHaveLength(1);
   service.clock.advance({ days: 30 });
   await service.due();
   expect(await service.rows('SELECT escalations, state FROM alert')).toEqual([{ escalations: 0, state: 'acknowledged' }]);
@@ -133,7 +134,7 @@ test('acknowledging notifies the others and stops escalation, once', async () =>
   ]);
 });
 
-test('two concurrent acknowledgements both succeed and count once', async () => {
+test('concurrent acknowledgements all succeed and count once for each organisation', async () => {
   await service.send(attention());
   const [alert] = await alerts('mona.monitor');
   const path = `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`;
@@ -141,7 +142,7 @@ test('two concurrent acknowledgements both succeed and count once', async () => 
     (['mona.monitor', 'milan.monitor', 'olga.officer'] as const).map((user) => service.call(user, 'post', path)),
   );
   expect(answers.map((answer) => answer.status)).toEqual([200, 200, 200]);
-  expect(await service.rows('SELECT version FROM alert')).toEqual([{ version: 2 }]);
+  expect(await service.rows('SELECT version FROM alert')).toEqual([{ version: 3 }]);
 });
 
 test('escalates until somebody acknowledges', async () => {
@@ -153,7 +154,10 @@ test('escalates until somebody acknowledges', async () => {
   expect(await alerts('sara.senior')).toMatchObject([{ escalatedTo: 'senior-officer', state: 'open' }]);
   expect(await alerts('salma.senior')).toEqual([]);
   await service.settled();
-  expect(service.left(AlertEscalated).find((each) => each.caseRef === raised.caseRef)).toMatchObject({ to: 'senior-officer', version: 2 });
+  expect(service.published(AlertEscalated).find((each) => each.caseRef === raised.caseRef)).toMatchObject({
+    to: 'senior-officer',
+    version: 2,
+  });
   await service.due();
   expect(await service.rows(`SELECT escalations FROM alert WHERE code <> 'AL-28'`)).toEqual([{ escalations: 1 }]);
   for (let day = 3; day < 20; day += 1) {
@@ -168,7 +172,7 @@ test('escalates until somebody acknowledges', async () => {
   expect(await alerts('mona.monitor', '?code=AL-02')).toMatchObject([{ escalatedTo: 'oversight-body' }]);
 });
 
-test('tells escalation recipients of the acknowledgement and the clearing', async () => {
+test('notifies escalation recipients of the acknowledgement and the clearing', async () => {
   const raised = attention({ audience: [{ role: 'monitor' }], authority: 'authority-north' });
   await service.send(raised);
   service.clock.advance({ hours: 25 });
@@ -176,7 +180,7 @@ test('tells escalation recipients of the acknowledgement and the clearing', asyn
   const [alert] = await alerts('sara.senior', '?code=AL-02');
   await service.call('mona.monitor', 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`);
   await service.send(cleared(raised.dedupeKey));
-  const hints = service.left(AlertAcknowledged).filter((each) => each.caseRef === raised.caseRef);
+  const hints = service.published(AlertAcknowledged).filter((each) => each.caseRef === raised.caseRef);
   const audience = [{ role: 'monitor' }, { role: 'senior-officer', organisation: 'authority-north' }];
   expect(hints).toMatchObject([{ audience }, { audience }]);
 });
@@ -193,7 +197,7 @@ test('filters and pages newest first, without gaps or duplicates', async () => {
   await service.send(
     ...Array.from(
       { length: 30 },
-      (_, index) => attention({ at: at(index), country: index % 2 === 0 ? 'MD' : 'AL', severity: index % 3 === 0 ? 'info' : 'high' }), // too few for a storm
+      (_, index) => attention({ at: at(index), country: index % 2 === 0 ? 'MD' : 'AL', severity: index % 3 === 0 ? 'info' : 'high' }), // These are too few to be grouped as a storm.
     ),
   );
   const seen: { alertId: string; raisedAt: string }[] = [];
@@ -220,7 +224,7 @@ describe('raised, cleared and raised again, with the clearing delivered last', (
   const kept = () => service.rows(`SELECT state, severity, reasons FROM alert WHERE code = 'AL-02' ORDER BY raised_at`);
   const ended = { state: 'closed', severity: 'high', reasons: ['SG-01'] };
   const asInOrder = [ended, { state: 'open', severity: 'critical', reasons: ['SG-02'] }];
-  async function takenOn(): Promise<void> {
+  async function acknowledgeFirst(): Promise<void> {
     await service.call('olga.officer', 'post', '/api/subscriptions', { channel: 'email', address: 'olga@north.example' });
     await service.send(first);
     await service.due();
@@ -239,10 +243,10 @@ describe('raised, cleared and raised again, with the clearing delivered last', (
     expect(await alerts('mona.monitor')).toEqual([]);
   });
 
-  test('notifies whoever acknowledged the first alert once more', async () => {
-    await takenOn();
+  test('notifies the user who acknowledged the first alert again', async () => {
+    await acknowledgeFirst();
     await service.send(again);
-    expect(await mails()).toBe(1); // without a clearing it is the same alarm
+    expect(await mails()).toBe(1); // Without a clearing, it is still the same alert.
     await service.sendInOrder(over, over, again, first);
     expect([await kept(), await mails()]).toEqual([asInOrder, 2]);
   });
@@ -250,14 +254,14 @@ describe('raised, cleared and raised again, with the clearing delivered last', (
   test.each([
     ['a bar', BarsChanged, { organisations: ['ngo-named'] }, 'authority-north'],
     ['a hand-over', ReturnHandedOver, { former: 'authority-north', authority: 'authority-south' }, 'authority-south'],
-  ])('%s in between keeps the second alert’s severity and audience', async (_, type, said, authority) => {
+  ])('%s in between keeps the second alert’s severity and audience', async (_, type, fields, authority) => {
     const caseRef = newId();
     const of = { caseRef, dedupeKey: `AL-02:${caseRef}`, authority: 'authority-north' };
     const partner = (organisation: string) => ({ role: 'partner-coordinator', organisation });
     await service.sendInOrder(
       attention({ ...first, ...of, audience: [...first.audience, partner('ngo-named')] }),
       attention({ ...again, ...of, audience: [...first.audience, partner('ngo-harbour')] }),
-      Object.assign(new type(), { caseRef, ...said, at: '2027-03-01T09:20:00.000Z' }),
+      Object.assign(new type(), { caseRef, ...fields, at: '2027-03-01T09:20:00.000Z' }),
       cleared(of.dedupeKey, over.at),
     );
     const second = [{ caseRef, state: 'open', severity: 'critical' }];
@@ -265,15 +269,25 @@ describe('raised, cleared and raised again, with the clearing delivered last', (
     expect(await alerts('carla.coordinator')).toMatchObject(second);
   });
 
-  test('also when the clearing did not see the alert', async () => {
-    await takenOn();
+  test('notifies again even if the clearing was stored without closing the alert', async () => {
+    await acknowledgeFirst();
     await service.db.query('INSERT INTO attention_cleared VALUES ($1, $2, $2)', [over.dedupeKey, over.at]);
     await service.send(again);
     expect([await mails(), await kept()]).toEqual([2, asInOrder]);
   });
 });
 
-test.each(['AL-17', 'AL-08', 'AL-07', 'AL-15'] as const)('%s: a partner’s acknowledgement does not stop escalation', async (code) => {
+test('AL-17: only a monitor’s acknowledgement stops the escalation', async () => {
+  const audience = [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }, { role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]; // prettier-ignore
+  await service.send(attention({ code: 'AL-17', audience }));
+  const [alert] = await alerts('mona.monitor');
+  const states = [];
+  for (const user of ['carla.coordinator', 'olga.officer', 'mona.monitor'] as const)
+    states.push((await service.call(user, 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`)).body.state);
+  expect(states).toEqual(['open', 'open', 'acknowledged']);
+});
+
+test.each(['AL-08', 'AL-07', 'AL-15'] as const)('%s: a partner’s acknowledgement does not stop escalation', async (code) => {
   const audience = [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }, { role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]; // prettier-ignore
   await service.send(attention({ code, audience }));
   const [alert] = await alerts('carla.coordinator');
@@ -304,7 +318,7 @@ test.each([
 ])('danger acknowledged by %s escalates unless they can act on it', async (_, who, state) => {
   const audience = [{ role: 'partner-liaison' }, { role: 'identifier' }, { role: 'monitor' }];
   const caseRef = newId();
-  const invited = [{ role: 'identifier', account: service.markOf('somebody') }];
+  const invited = [{ role: 'identifier', account: service.pseudonymOf('somebody') }];
   await service.sendInOrder(
     messageOf(ReturnInvited, { caseRef, invited, at: '2027-03-01T08:00:00.000Z' }),
     attention({ caseRef, code: 'AL-19', severity: 'critical', authority: 'authority-north', audience }),
@@ -319,39 +333,55 @@ test('a new report reopens an acknowledged alert, but not within minutes', async
   const first = attention({ code: 'AL-17', at: '2027-03-01T08:00:00.000Z' });
   const after = async (time: string, callsAgain = true) => {
     await service.send(attention({ ...first, callsAgain, at: `2027-03-01T${time}:00.000Z` }));
-    return alerts('olga.officer');
+    return alerts('mona.monitor');
   };
   const [alert] = await after('08:00');
-  await service.call('olga.officer', 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`);
+  await service.call('mona.monitor', 'post', `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`);
   expect(await after('08:14')).toMatchObject([{ state: 'acknowledged' }]);
   expect(await after('08:20', false)).toMatchObject([{ state: 'acknowledged' }]);
   const again = await after('08:21');
   expect(again).toMatchObject([{ state: 'open' }]);
-  expect(await after('08:50')).toEqual(again);
 });
 
-test('a report within those minutes reopens it once they are over', async () => {
+test('a new report shows on an open alert, keeps its deadline, and must be noted again', async () => {
+  const audience = [{ role: 'monitor' }, { role: 'officer', organisation: 'authority-north' }];
+  const first = attention({ code: 'AL-17', audience, at: '2027-03-01T08:00:00.000Z' });
+  const after = async (time: string, callsAgain = true) => {
+    await service.send(attention({ ...first, callsAgain, at: `2027-03-01T${time}:00.000Z` }));
+    return alerts('olga.officer');
+  };
+  const [{ alertId, acknowledgeBy }] = await after('08:00');
+  await service.call('olga.officer', 'post', `/api/alerts/${alertId}/acknowledgement`);
+  expect(await after('08:02', false)).toMatchObject([{ reportedAgainAt: null, mayAcknowledge: false }]);
+  const shown = await after('08:05');
+  expect(shown).toMatchObject([{ alertId, acknowledgeBy, reportedAgainAt: '2027-03-01T08:05:00.000Z', mayAcknowledge: true }]);
+  expect([await after('08:05'), await after('08:03')]).toEqual([shown, shown]);
+});
+
+test('a report within minutes of the last one reopens the alert once the pause is over', async () => {
   const began = service.clock.now().getTime();
   const at = (minutes: number) => new Date(began + minutes * 60_000).toISOString();
   const [worse, repeated] = [1, 2].map(() => attention({ code: 'AL-17', callsAgain: true, at: at(0) }));
-  const takenOnAfter = async (minutes: number) => {
+  const acknowledgedAfter = async (minutes: number) => {
     service.clock.set(at(minutes));
     await service.due();
-    const open = (await alerts('olga.officer')).filter(({ state }) => state === 'open');
-    for (const { alertId } of open) await service.call('olga.officer', 'post', `/api/alerts/${alertId}/acknowledgement`);
+    const open = await alerts('mona.monitor', '?state=open');
+    for (const { alertId } of open) await service.call('mona.monitor', 'post', `/api/alerts/${alertId}/acknowledgement`);
     return open;
   };
   await service.send(worse!, repeated!);
-  expect(await takenOnAfter(3)).toHaveLength(2);
+  expect(await acknowledgedAfter(3)).toHaveLength(2);
   await service.send(attention({ ...worse, reasons: ['not-met'], at: at(10) }), attention({ ...repeated }));
-  expect(await takenOnAfter(14)).toEqual([]);
-  expect(await takenOnAfter(15)).toMatchObject([{ caseRef: worse!.caseRef, reasons: ['not-met'] }]);
-  expect(await takenOnAfter(40)).toEqual([]);
+  expect(await acknowledgedAfter(14)).toEqual([]);
+  expect(await acknowledgedAfter(15)).toMatchObject([{ caseRef: worse!.caseRef, reasons: ['not-met'] }]);
+  expect(await acknowledgedAfter(40)).toEqual([]);
 });
 
 test.each(['AL-13', 'AL-37'] as const)('%s stays with the monitor when a lawyer acknowledges it', async (code) => {
   const lawyer = { sub: 'lawyer', organisation: 'legal-aid', roles: ['representative'] };
-  await service.send(attention({ code, audience: [{ role: 'monitor' }, { role: 'representative', account: service.markOf('lawyer') }] }));
+  await service.send(
+    attention({ code, audience: [{ role: 'monitor' }, { role: 'representative', account: service.pseudonymOf('lawyer') }] }),
+  );
   const [alert] = await alerts(lawyer);
   const path = `/api/alerts/${alert?.alertId ?? ''}/acknowledgement`;
   expect((await service.call(lawyer, 'post', path)).body.state).toBe('open');
@@ -386,4 +416,50 @@ test.each([
   [`/${newId()}`, 404],
 ])('answers bad input %s with %i', async (path, status) => {
   expect((await service.call('mona.monitor', 'get', `/api/alerts${path}`)).status).toBe(status);
+});
+
+const acknowledgeAs = (user, alertId) => service.call(user, 'post', `/api/alerts/${alertId}/acknowledgement`, {});
+const statesFor = async (...users) => {
+  const open = await Promise.all(users.map((user) => alerts(user, '?state=open')));
+  const taken = await Promise.all(users.map((user) => alerts(user, '?state=acknowledged')));
+  return users.map((_, index) => [...open[index], ...taken[index]].map(({ state }) => state).join());
+};
+
+test('each organisation and each invited professional acknowledges for itself', async () => {
+  const lea = { sub: 'lea', organisation: 'legal-aid', roles: ['representative'] };
+  const lawyer = { role: 'representative', account: service.pseudonymOf('lea') };
+  const authority = ['officer', 'senior-officer'].map((role) => ({ role, organisation: 'authority-north' }));
+  await service.send(attention({ code: 'AL-87', audience: [{ role: 'monitor' }, lawyer, ...authority] }));
+  const everybody = ['mona.monitor', lea, 'olga.officer', 'sara.senior'];
+  const [{ alertId }] = await alerts('mona.monitor');
+  await acknowledgeAs('mona.monitor', alertId);
+  expect(await statesFor(...everybody)).toEqual(['acknowledged', 'open', 'open', 'open']);
+  expect(await alerts(lea)).toMatchObject([{ mayAcknowledge: true, escalates: false }]);
+  await acknowledgeAs('olga.officer', alertId);
+  expect(await statesFor(...everybody)).toEqual(['acknowledged', 'open', 'acknowledged', 'acknowledged']);
+  await acknowledgeAs(lea, alertId);
+  expect(await statesFor(lea)).toEqual(['acknowledged']);
+});
+
+test('an alert that an earlier release acknowledged stays acknowledged for everybody', async () => {
+  await service.send(attention());
+  await service.db.query(`UPDATE alert SET state = 'acknowledged', acknowledged_by = 'somebody'`);
+  expect(await statesFor('mona.monitor', 'olga.officer')).toEqual(['acknowledged', 'acknowledged']);
+});
+
+test('an officer cannot take a stop off the senior officers’ list', async () => {
+  const audience = ['officer', 'senior-officer'].map((role) => ({ role, organisation: 'authority-north' }));
+  await service.send(attention({ code: 'AL-68', audience, authority: 'authority-north' }));
+  await acknowledgeAs('olga.officer', (await alerts('olga.officer'))[0].alertId);
+  expect(await alerts('sara.senior')).toMatchObject([{ state: 'open', mayAcknowledge: true, escalates: true }]);
+});
+
+test('no deadline falls after the booked departure, whether the alert or the booking comes first', async () => {
+  const earlier = attention({ dueAt: '2027-03-05T00:00:00.000Z' });
+  const { caseRef, at } = earlier;
+  const departsAt = '2027-03-01T11:00:00.000Z';
+  const booking = messageOf(ReturnHourChanged, { caseRef, authority: 'authority-north', departsAt, arrivesAt: departsAt, at });
+  await service.sendInOrder(earlier, booking, attention({ ...earlier, code: 'AL-07', dedupeKey: `AL-07:${caseRef}` }));
+  const due = { acknowledgeBy: '2027-03-01T10:00:00.000Z', dueAt: departsAt };
+  expect(await alerts('olga.officer')).toMatchObject([due, due]);
 });

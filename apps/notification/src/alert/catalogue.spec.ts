@@ -8,8 +8,7 @@ const MONDAY = new Date('2027-03-01T09:00:00Z');
 const HOUR = 3_600_000;
 
 /**
- * See docs/reference/generated/alerts.md, row by row: severity, audience, time to acknowledge in hours or working days (w), whom it goes up
- * to.
+ * Mirrors docs/reference/generated/alerts.md: severity, audience, time to acknowledge in hours or working days (w), and escalation target.
  */
 const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: string, within: string, to: string | null])[] = [
   ['AL-01', 'info', 'monitor', '–', null],
@@ -33,7 +32,7 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-17', 'high', 'partner-coordinator officer monitor', '1', 'authority-head'],
   ['AL-17', 'critical', 'partner-coordinator officer monitor', '1', 'authority-head'],
   ['AL-18', 'warning', 'partner-coordinator', '3w', 'monitor'],
-  ['AL-19', 'critical', 'partner-coordinator monitor identifier', '4', 'oversight-body'],
+  ['AL-19', 'critical', 'partner-coordinator monitor identifier officer senior-officer', '4', 'oversight-body'],
   ['AL-20', 'critical', 'counsellor identifier monitor', '1', 'authority-head'],
   ['AL-21', 'critical', 'monitor senior-officer', '4', 'oversight-body'],
   ['AL-22', 'warning', 'analyst', '3w', 'operator'],
@@ -43,36 +42,36 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-26', 'warning', 'operator', '4', 'senior-officer'],
   ['AL-27', 'warning', 'officer partner-coordinator leg-contact', '4', 'senior-officer'],
   ['AL-27', 'critical', 'officer partner-coordinator leg-contact', '1', 'senior-officer'],
-  ['AL-28', 'high', 'operator', '4', 'senior-officer'], // ours
-  ['AL-29', 'high', 'senior-officer monitor', '1w', 'authority-head'], // ours
-  ['AL-30', 'critical', 'dpo senior-officer monitor', '4', 'oversight-body'], // ours
-  ['AL-31', 'high', 'monitor', '1w', 'oversight-body'], // ours
-  ['AL-32', 'warning', 'partner-liaison', '1w', 'operator'], // ours
-  ['AL-33', 'high', 'operator officer', '4', 'senior-officer'], // ours
-  ['AL-33', 'critical', 'operator officer', '1', 'senior-officer'], // ours
-  ['AL-34', 'warning', 'operator senior-officer partner-coordinator monitor', '1w', 'senior-officer'], // ours
-  ['AL-35', 'high', 'monitor', '1w', 'oversight-body'], // ours
-  ['AL-36', 'critical', 'officer senior-officer monitor', '1', 'authority-head'], // ours
-  ['AL-37', 'high', 'monitor representative', '1w', 'oversight-body'], // ours
-  ['AL-38', 'warning', 'dpo', '3w', 'senior-officer'], // ours
-  ['AL-39', 'high', 'senior-officer', '1w', 'authority-head'], // ours
-  ['AL-40', 'high', 'monitor', '4', 'oversight-body'], // ours
-  ['AL-41', 'high', 'senior-officer', '1w', 'authority-head'], // ours
-  ['AL-42', 'high', 'analyst', '1w', 'monitor'], // ours
-  ['AL-43', 'high', 'operator', '4', 'monitor'], // ours
-  ['AL-44', 'high', 'monitor', '1w', 'oversight-body'], // ours
-  ['AL-45', 'warning', 'officer', '2w', 'monitor'], // ours
-  ['AL-46', 'high', 'operator', '1w', 'monitor'], // ours
-  ['AL-47', 'high', 'monitor', '1w', 'monitor-lead'], // ours
-  ['AL-48', 'warning', 'monitor', '3w', 'monitor-lead'], // ours
-  ['AL-50', 'high', 'monitor', '1w', 'oversight-body'], // ours
-  ['AL-51', 'warning', 'senior-officer', '3w', 'monitor'], // ours
-  ['AL-52', 'high', 'identifier', '1w', 'monitor'], // ours
-  ['AL-53', 'high', 'identifier representative monitor', '1w', 'monitor-lead'], // ours
-  ['AL-54', 'warning', 'counsellor representative', '1w', 'identifier'], // ours
-  ['AL-55', 'warning', 'representative', '1w', 'counsellor'], // ours
-  ['AL-56', 'high', 'counsellor', '4', 'identifier'], // ours
-  ['AL-57', 'warning', 'identifier', '1w', 'monitor'], // ours
+  ['AL-28', 'high', 'operator', '4', 'senior-officer'],
+  ['AL-29', 'high', 'senior-officer monitor', '1w', 'authority-head'],
+  ['AL-30', 'critical', 'dpo senior-officer monitor', '4', 'oversight-body'],
+  ['AL-31', 'high', 'monitor', '1w', 'oversight-body'],
+  ['AL-32', 'warning', 'partner-liaison', '1w', 'operator'],
+  ['AL-33', 'high', 'operator officer', '4', 'senior-officer'],
+  ['AL-33', 'critical', 'operator officer', '1', 'senior-officer'],
+  ['AL-34', 'warning', 'operator senior-officer partner-coordinator monitor', '1w', 'senior-officer'],
+  ['AL-35', 'high', 'monitor', '1w', 'oversight-body'],
+  ['AL-36', 'critical', 'officer senior-officer monitor', '1', 'authority-head'],
+  ['AL-37', 'high', 'monitor representative', '1w', 'oversight-body'],
+  ['AL-38', 'warning', 'dpo', '3w', 'senior-officer'],
+  ['AL-39', 'high', 'senior-officer', '1w', 'authority-head'],
+  ['AL-40', 'high', 'monitor', '4', 'oversight-body'],
+  ['AL-41', 'high', 'senior-officer', '1w', 'authority-head'],
+  ['AL-42', 'high', 'analyst', '1w', 'monitor'],
+  ['AL-43', 'high', 'operator', '4', 'monitor'],
+  ['AL-44', 'high', 'monitor', '1w', 'oversight-body'],
+  ['AL-45', 'warning', 'officer', '2w', 'monitor'],
+  ['AL-46', 'high', 'operator', '1w', 'monitor'],
+  ['AL-47', 'high', 'monitor', '1w', 'monitor-lead'],
+  ['AL-48', 'warning', 'monitor', '3w', 'monitor-lead'],
+  ['AL-50', 'high', 'monitor', '1w', 'oversight-body'],
+  ['AL-51', 'warning', 'senior-officer', '3w', 'monitor'],
+  ['AL-52', 'high', 'identifier', '1w', 'monitor'],
+  ['AL-53', 'high', 'identifier representative monitor', '1w', 'monitor-lead'],
+  ['AL-54', 'warning', 'counsellor representative', '1w', 'identifier'],
+  ['AL-55', 'warning', 'representative', '1w', 'counsellor'],
+  ['AL-56', 'high', 'counsellor', '4', 'identifier'],
+  ['AL-57', 'warning', 'identifier', '1w', 'monitor'],
   ['AL-58', 'critical', 'officer monitor', '1', 'authority-head'],
   ['AL-59', 'critical', 'monitor representative', '1', 'monitor-lead'],
   ['AL-60', 'high', 'monitor', '1w', 'monitor-lead'],
@@ -80,42 +79,54 @@ const TABLE: readonly (readonly [code: AlertCode, severity: Severity, audience: 
   ['AL-62', 'critical', 'senior-officer monitor-lead', '1', 'oversight-body'],
   ['AL-63', 'high', 'senior-officer authority-head monitor', '3w', 'oversight-body'],
   ['AL-64', 'warning', 'monitor officer partner-coordinator partner-caseworker', '–', null],
-  ['AL-65', 'high', 'senior-officer representative guardian', '1w', 'monitor'], // ours
+  ['AL-65', 'high', 'senior-officer representative guardian', '1w', 'monitor'],
   ['AL-66', 'info', 'partner-coordinator', '–', null],
-  ['AL-67', 'warning', 'officer partner-coordinator', '1w', 'senior-officer'], // ours
-  ['AL-68', 'high', 'officer senior-officer', '1w', 'authority-head'], // ours
-  ['AL-69', 'high', 'monitor representative guardian', '1w', 'monitor-lead'], // ours
+  ['AL-67', 'warning', 'officer partner-coordinator', '1w', 'senior-officer'],
+  ['AL-68', 'high', 'officer senior-officer', '1w', 'authority-head'],
+  ['AL-68', 'critical', 'officer senior-officer', '1', 'authority-head'],
+  ['AL-69', 'high', 'monitor representative guardian', '1w', 'monitor-lead'],
   ['AL-70', 'critical', 'identifier counsellor', '1', 'monitor'],
   ['AL-71', 'high', 'identifier representative guardian', '–', null],
   ['AL-72', 'critical', 'identifier representative guardian', '4', 'monitor'],
   ['AL-73', 'high', 'representative guardian counsellor', '1w', 'identifier'],
   ['AL-74', 'high', 'representative guardian', '–', null],
   ['AL-75', 'high', 'identifier representative guardian', '4', 'monitor'],
-  ['AL-76', 'info', 'representative guardian counsellor', '–', null], // ours
-  ['AL-77', 'info', 'representative guardian counsellor', '–', null], // ours
-  ['AL-78', 'high', 'identifier monitor representative guardian', '1w', 'monitor-lead'], // ours
-  ['AL-79', 'high', 'senior-officer', '1w', 'authority-head'], // ours
-  ['AL-80', 'high', 'officer senior-officer', '1w', 'authority-head'], // ours
-  ['AL-81', 'high', 'identifier', '1w', 'monitor'], // ours
-  ['AL-82', 'high', 'representative guardian counsellor', '–', null], // ours
+  ['AL-76', 'info', 'representative guardian counsellor', '–', null],
+  ['AL-77', 'info', 'representative guardian counsellor', '–', null],
+  ['AL-78', 'high', 'identifier monitor representative guardian', '1w', 'monitor-lead'],
+  ['AL-79', 'high', 'senior-officer', '1w', 'authority-head'],
+  ['AL-80', 'high', 'officer senior-officer', '1w', 'authority-head'],
+  ['AL-81', 'high', 'identifier', '1w', 'monitor'],
+  ['AL-82', 'high', 'representative guardian counsellor', '–', null],
   ['AL-83', 'warning', 'senior-officer', '–', null],
   ['AL-84', 'info', 'partner-coordinator partner-liaison', '–', null],
   ['AL-85', 'info', 'senior-officer', '–', null],
   ['AL-86', 'info', 'operator', '–', null],
   ['AL-87', 'high', 'monitor representative guardian', '4', 'monitor-lead'],
   ['AL-88', 'high', 'monitor representative guardian', '4', 'monitor-lead'],
-  ['AL-89', 'warning', 'officer', '1w', 'senior-officer'], // ours
-  ['AL-90', 'high', 'senior-officer', '1w', 'authority-head'], // ours
-  ['AL-93', 'info', 'officer partner-coordinator', '–', null],
+  ['AL-89', 'warning', 'officer', '1w', 'senior-officer'],
+  ['AL-90', 'high', 'senior-officer', '1w', 'authority-head'],
+  ['AL-93', 'info', 'officer senior-officer partner-coordinator', '–', null],
   ['AL-94', 'warning', 'partner-coordinator partner-caseworker', '–', null],
   ['AL-95', 'critical', 'partner-coordinator partner-liaison', '1', 'operator'],
   ['AL-96', 'critical', 'identifier counsellor', '1', 'monitor'],
   ['AL-97', 'high', 'officer senior-officer monitor', '1w', 'oversight-body'],
   ['AL-97', 'critical', 'officer senior-officer monitor', '4', 'oversight-body'],
   ['AL-98', 'info', 'partner-coordinator', '–', null],
+  ['AL-100', 'info', 'officer senior-officer', '–', null],
+  ['AL-104', 'high', 'operator', '4', 'monitor'],
+  ['AL-110', 'high', 'officer identifier', '1w', 'monitor'],
+  ['AL-112', 'high', 'officer senior-officer', '1w', 'authority-head'],
+  ['AL-114', 'info', 'analyst', '–', null],
+  ['AL-118', 'warning', 'assessor officer', '3w', 'senior-officer'],
+  ['AL-120', 'high', 'officer monitor', '1w', 'monitor-lead'],
+  ['AL-122', 'info', 'senior-officer', '–', null],
+  ['AL-133', 'warning', 'officer senior-officer', '3w', 'authority-head'],
+  ['AL-134', 'info', 'representative guardian', '–', null],
+  ['AL-135', 'warning', 'monitor representative guardian', '3w', 'monitor-lead'],
 ];
 
-test.each(TABLE)('%s (%s) is for %s, to be acknowledged within %s, and goes up to %s', (code, severity, audience, within, to) => {
+test.each(TABLE)('%s (%s) is for %s, must be acknowledged within %s, and escalates to %s', (code, severity, audience, within, to) => {
   expect(ALERTS[code].audience).toEqual(audience.split(' '));
   const by = acknowledgeBy(code, severity, MONDAY);
   const hours = within === '–' ? null : within.endsWith('w') ? 24 * Number.parseInt(within, 10) : Number(within);
@@ -130,7 +141,7 @@ test('an alert about a host request never escalates to officers or monitors', ()
     expect(escalationOf({ code: 'AL-95', audience: [], authority: '(host)' }, before)?.audience).toEqual([{ role: 'operator' }]);
 });
 
-test('the table is whole', () => {
+test('the table covers every alert code', () => {
   expect([...new Set(TABLE.map(([code]) => code))]).toEqual(ALERT_CODES);
 });
 
@@ -164,7 +175,7 @@ ${ALERT_CODES.map(rowOf).join('\n')}
   expect(readFileSync(file, 'utf8') === code ? 'up to date' : 'out of date: npm run alerts').toBe('up to date');
 });
 
-test.each(ALERT_CODES)('%s goes up until it reaches the top, and is told there again', (code) => {
+test.each(ALERT_CODES)('%s escalates until it reaches the top, which is then notified again', (code) => {
   const steps = [0, 1, 2, 3, 4, 5].map(
     (before) => escalationOf({ code, audience: [{ role: 'officer', organisation: 'north' }], authority: null }, before)?.to ?? null,
   );

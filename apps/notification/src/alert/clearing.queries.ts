@@ -1,14 +1,14 @@
 import type { Tx } from '@safeguard/persistence';
 import { COLUMNS } from './alert.queries.js';
-import type { LeftAlert } from './hand-over.queries.js';
+import type { ReplacedAlert } from './hand-over.queries.js';
 
-export type ClearedAlert = LeftAlert & {
-  /** Its cause came back after the clearing, and that was heard first. */
+export type ClearedAlert = ReplacedAlert & {
+  /** Whether the alert was raised again after the clearing, and that raise arrived before the clearing. */
   readonly isBack: boolean;
   readonly escalations: number;
 };
 
-/** SQL: closes those of the keys that were raised before their clearing. */
+/** Builds the statement that closes the alerts of these keys that were raised before their clearing. */
 const closing = (keys: string): string => `
   WITH locked AS (SELECT a.alert_id, c.cleared_at FROM alert a JOIN attention_cleared c USING (dedupe_key)
     WHERE a.dedupe_key = ANY (${keys}) AND a.state <> 'closed' AND a.raised_at <= c.cleared_at ORDER BY a.dedupe_key FOR UPDATE OF a)
@@ -16,7 +16,7 @@ const closing = (keys: string): string => `
   RETURNING ${COLUMNS}, a.dedupe_key AS "dedupeKey", a.authority, a.escalations, coalesce(a.still_at, a.raised_at) AS "stillAt",
     coalesce(a.still_at > l.cleared_at, false) AS "isBack", a.said_again AS "saidAgain"`;
 
-/** Closes what these clearings end, and remembers them for raises that come later. */
+/** Closes the alerts that these clearings end, and stores the clearings for raises that arrive later. */
 export async function clearAlerts(
   tx: Tx,
   rows: readonly { readonly dedupeKey: string; readonly at: string }[],
@@ -33,8 +33,8 @@ export async function clearAlerts(
 }
 
 /**
- * A raise and its clearing that were handled at the same moment did not see each other; afterwards they do. What was raised again is looked
- * at however old its clearing is: an older version left it standing.
+ * Closes alerts whose raise and clearing were handled concurrently and so missed each other. Repeated alerts are checked however old their
+ * clearing is, because an older version left them open.
  */
 export async function closeMissed(tx: Tx, since: Date, now: Date): Promise<ClearedAlert[]> {
   const [closed] = await tx.query<[ClearedAlert[], number]>(

@@ -3,18 +3,18 @@ import type { AttentionCleared } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { alertSettled } from './alert-messages.js';
+import { alertSettled } from '../routing/alert-messages.js';
 import { closeEmptyGroups } from './alert.queries.js';
 import { AlertService } from './alert.service.js';
 import { clearAlerts, closeMissed } from './clearing.queries.js';
 import type { ClearedAlert } from './clearing.queries.js';
-import { withThoseAbove } from './gone-up.js';
-import { lastSaid } from './hand-over.service.js';
+import { withEscalationAudience } from './escalation-state.js';
+import { latestRaiseOf } from './hand-over.service.js';
 import { settleGroups } from './storm.queries.js';
 
 /**
- * An alert ends with its cause. A raise that overtook the clearing looked like a repetition and was told to nobody: it becomes the new alert
- * that it would have been in the right order, since whoever took on the first knows nothing of the second.
+ * Closes an alert when its cause is resolved. If a later raise arrived before the clearing message, it was treated as a duplicate and
+ * notified nobody. It is now raised as a new alert, because the user who acknowledged the first alert has not seen it.
  */
 @Injectable()
 export class ClearingService {
@@ -24,7 +24,7 @@ export class ClearingService {
     private readonly clock: Clock,
   ) {}
 
-  async hear(tx: Tx, cleared: readonly AttentionCleared[]): Promise<void> {
+  async onCleared(tx: Tx, cleared: readonly AttentionCleared[]): Promise<void> {
     const at = this.clock.now();
     await this.settle(tx, await clearAlerts(tx, cleared, at), at);
   }
@@ -37,9 +37,9 @@ export class ClearingService {
     const groups = [...(await closeEmptyGroups(tx, at)), ...(await settleGroups(tx, null, at))];
     await this.outbox.add(
       tx,
-      [...closed, ...groups].map((alert) => alertSettled(withThoseAbove(alert), at)),
+      [...closed, ...groups].map((alert) => alertSettled(withEscalationAudience(alert), at)),
     );
-    const back = closed.filter(({ isBack }) => isBack).map(lastSaid);
+    const back = closed.filter(({ isBack }) => isBack).map(latestRaiseOf);
     await this.alerts.raise(tx, back);
   }
 }

@@ -5,7 +5,7 @@ import { attention, cleared } from '../../test/harness.js';
 import { answers, Receiver } from '../../test/receiver.js';
 import { DigestService } from '../delivery/digest.service.js';
 import { NewcomerService } from './newcomer.service.js';
-import { notePartnersOut } from './bar.queries.js';
+import { recordExcludedPartners } from './bar.queries.js';
 import { alerts, service, useAlertFixture } from '../../test/alert-fixture.js';
 
 useAlertFixture();
@@ -21,7 +21,7 @@ describe('a partner excluded from a case', () => {
   const out = (isOut: boolean, hour: number, organisation = partner.organisation) =>
     messageOf(PartnerKeptAway, { organisation, isOut, at: `2027-03-01T${hour}:00:00.000Z` });
 
-  test('reopens five weeks of alerts if suspended, and all if barred', async () => {
+  test('raises the last five weeks of alerts again if the partner is suspended, and all alerts if it is barred', async () => {
     const caseRef = newId();
     for (const code of ['AL-17', 'AL-19'] as const) {
       await service.send(about(caseRef, { code }));
@@ -34,7 +34,7 @@ describe('a partner excluded from a case', () => {
     }
     await service.send(out(true, 11));
     expect(await alerts('olga.officer', '?state=open')).toMatchObject([{ code: 'AL-19' }]);
-    expect(await service.app.get(Transactions).run(SYSTEM, (tx) => notePartnersOut(tx, [out(true, 12)]))).toEqual([]);
+    expect(await service.app.get(Transactions).run(SYSTEM, (tx) => recordExcludedPartners(tx, [out(true, 12)]))).toEqual([]);
     await service.send(bars(caseRef, [partner.organisation]));
     expect(await alerts('olga.officer', '?state=open')).toHaveLength(2);
   });
@@ -48,7 +48,20 @@ describe('a partner excluded from a case', () => {
     expect(await alerts('carla.coordinator')).toMatchObject([{ reasons }]);
   });
 
-  test('has its alerts closed and gets no more, while others do', async () => {
+  test.each([
+    ['barred', (caseRef: string) => bars(caseRef, [partner.organisation])],
+    ['suspended', () => out(true, 11)],
+  ])('is told only to delete its copy when consent ends while it is %s', async (_, exclusion) => {
+    const caseRef = newId();
+    await service.send(exclusion(caseRef));
+    await service.send(about(caseRef, { code: 'AL-15', reasons: ['CN-05'] }));
+    expect(await alerts(partner)).toEqual([]);
+    await service.send(about(caseRef, { code: 'AL-15', country: 'NG', reasons: ['CN-02'] }));
+    await service.send(bars(caseRef, [partner.organisation], 12));
+    expect(await alerts(partner)).toMatchObject([{ code: 'AL-15', caseRef, state: 'open', country: null, reasons: ['handover-over'] }]);
+  });
+
+  test('has its alerts closed and receives no new alerts, while other recipients still receive them', async () => {
     const caseRef = newId();
     await service.call(partner, 'post', '/api/subscriptions', { channel: 'email', address: 'pia@named.example', digest: 'daily' });
     const [open, itsOwn, seenTo] = [
@@ -106,9 +119,9 @@ describe('a partner excluded from a case', () => {
     const replaced = () => onDuty(partner, toPartner.role, 'day@named.example');
     const barred = () => service.send(bars(caseRef, [partner.organisation]));
 
-    test('for any case while it is suspended', async () => {
+    test('a suspended partner gets no pending delivery for any case', async () => {
       await called();
-      // Whoever enters an authority as a partner, and suspends that, silences no officer.
+      // Entering an authority as a partner and suspending it must not silence its officers.
       await service.sendInOrder(out(true, 11), out(false, 10), out(true, 11, 'authority-north'), about(newId(), { audience: [toPartner] }));
       expect([await waiting('night@named.example'), await alerts(partner)]).toEqual([[], []]);
       expect(await alerts('olga.officer', '?state=open')).toHaveLength(3);
@@ -117,7 +130,7 @@ describe('a partner excluded from a case', () => {
       expect([await waiting('night@named.example'), await alerts(partner)]).toMatchObject([[{ ref: caseRef }], [{ caseRef }]]);
     });
 
-    test('for a closed alert once it is suspended', async () => {
+    test('a suspended partner gets no pending delivery for a closed alert', async () => {
       service.mail.refusing = 451;
       await onDuty(partner, toPartner.role, 'night@named.example');
       await service.call(partner, 'post', '/api/subscriptions', {
@@ -137,7 +150,7 @@ describe('a partner excluded from a case', () => {
       expect(await pending()).toEqual([]);
     });
 
-    test('and cannot cancel others’ deliveries by naming their address', async () => {
+    test('an excluded partner cannot cancel other recipients’ deliveries by naming their address', async () => {
       service.mail.refusing = 451;
       await onDuty(partner, toPartner.role, 'night@north.example');
       await onDuty('sara.senior', 'officer', 'night@north.example');
@@ -176,20 +189,20 @@ describe('a partner excluded from a case', () => {
     });
   });
 
-  test('does not keep a shared alert visible to a user who lost access', async () => {
+  test('a bar does not keep a shared alert visible to a user who lost access', async () => {
     const caseRef = newId();
-    const counsellor = { role: 'counsellor', account: service.markOf('cora') };
+    const counsellor = { role: 'counsellor', account: service.pseudonymOf('cora') };
     await service.send(about(caseRef, { code: 'AL-15', audience: [...audience, counsellor] }));
     await service.send(bars(caseRef, [partner.organisation]));
     const invited = messageOf(ReturnInvited, { caseRef, invited: [], at: '2027-03-01T11:00:00.000Z' });
-    await service.app.get(Transactions).run(SYSTEM, (tx) => service.app.get(NewcomerService).hear(tx, [invited]));
+    await service.app.get(Transactions).run(SYSTEM, (tx) => service.app.get(NewcomerService).onInvitationsChanged(tx, [invited]));
     expect(await service.rows(`SELECT FROM alert_audience WHERE tag LIKE 'counsellor@%'`)).toEqual([]);
   });
 
-  test('does not restore a repeated alert to a user who lost access', async () => {
+  test('a bar does not restore a repeated alert to a user who lost access', async () => {
     const caseRef = newId();
     const cora = { sub: 'cora', organisation: 'counsellors', roles: ['counsellor'] };
-    const first = about(caseRef, { code: 'AL-15', audience: [...audience, { role: 'counsellor', account: service.markOf('cora') }] });
+    const first = about(caseRef, { code: 'AL-15', audience: [...audience, { role: 'counsellor', account: service.pseudonymOf('cora') }] });
     await service.send(first);
     expect(await alerts(cora)).toHaveLength(1);
     await service.sendInOrder(
@@ -200,7 +213,7 @@ describe('a partner excluded from a case', () => {
     expect([await alerts(cora), await alerts('olga.officer')]).toMatchObject([[], [{ caseRef }]]);
   });
 
-  test('passes its own alerts to the officers and the monitor', async () => {
+  test('a bar redirects alerts addressed only to the partner to the officers and the monitor', async () => {
     const caseRef = newId();
     await service.send(about(caseRef, { code: 'AL-18', severity: 'warning', audience: [toPartner] }));
     await service.send(bars(caseRef, [partner.organisation]));
@@ -212,19 +225,19 @@ describe('a partner excluded from a case', () => {
   test.each([
     ['is open', false],
     ['a liaison took on', true],
-  ])('without accounts, also passes on what %s', async (_, isTakenOn) => {
+  ])('without accounts, also passes on an alert that %s', async (_, isAcknowledged) => {
     const caseRef = newId();
     const liaison = { sub: 'lia', organisation: 'liaisons', roles: ['partner-liaison'] };
     await service.send(about(caseRef, { code: 'AL-18', severity: 'warning', audience: [toPartner, { role: 'partner-liaison' }] }));
     const { alertId } = (await alerts(liaison))[0]!;
-    if (isTakenOn) expect((await service.call(liaison, 'post', `/api/alerts/${alertId}/acknowledgement`)).status).toBe(200);
+    if (isAcknowledged) expect((await service.call(liaison, 'post', `/api/alerts/${alertId}/acknowledgement`)).status).toBe(200);
     await service.send(bars(caseRef, [partner.organisation]));
     for (const who of ['olga.officer', 'mona.monitor'] as const)
       expect(await alerts(who)).toMatchObject([{ code: 'AL-18', state: 'open' }]);
     expect(await alerts(liaison)).toEqual([]);
   });
 
-  test('does not close a second alert that overtook the first one’s clearing', async () => {
+  test('a bar does not close a second alert that arrived before the first alert’s clearing message', async () => {
     const first = about(newId(), { code: 'AL-27' });
     await service.send(first);
     const { alertId } = (await alerts('olga.officer'))[0]!;
@@ -237,7 +250,7 @@ describe('a partner excluded from a case', () => {
     expect([await alerts('olga.officer'), await alerts(partner)]).toMatchObject([[{ code: 'AL-27', state: 'open' }], []]);
   });
 
-  test('does not end another partner’s deletion deadline', async () => {
+  test('a bar does not end another partner’s deletion deadline', async () => {
     const caseRef = newId();
     const dueAt = '2027-03-20T09:00:00.000Z';
     await service.send(about(caseRef, { code: 'AL-15', dueAt, audience: [...audience, { ...toPartner, organisation: 'ngo-harbour' }] }));
@@ -247,7 +260,7 @@ describe('a partner excluded from a case', () => {
     expect([await alerts('carla.coordinator'), await alerts(partner)]).toMatchObject([[{ code: 'AL-15', dueAt }], []]);
   });
 
-  test.each([1, 21])('neither removes escalation recipients nor gains time: one of %i', async (count) => {
+  test.each([1, 21])('neither removes escalation recipients nor extends the deadline, with %i alerts', async (count) => {
     const caseRef = newId();
     await service.send(about(caseRef), ...Array.from({ length: count - 1 }, () => about(newId())));
     await service.call('sara.senior', 'post', '/api/subscriptions', { channel: 'email', address: 'sara@north.example' });
@@ -256,21 +269,21 @@ describe('a partner excluded from a case', () => {
     expect(await alerts('sara.senior')).toMatchObject([{ count }]);
     service.clock.set('2027-03-01T16:00:00.000Z');
     await service.send(bars(caseRef, [partner.organisation], 16));
-    const anew = await alerts('sara.senior', `?caseRef=${caseRef}`);
-    expect(anew).toMatchObject([{ state: 'open', escalatedTo: 'senior-officer', acknowledgeBy: '2027-03-01T17:00:00.000Z' }]);
-    const told = await service.rows('SELECT address FROM delivery WHERE occasion = $1', [`raised:${anew[0]!.alertId}`]);
-    expect(told).toEqual([{ address: 'sara@north.example' }]);
+    const raisedAgain = await alerts('sara.senior', `?caseRef=${caseRef}`);
+    expect(raisedAgain).toMatchObject([{ state: 'open', escalatedTo: 'senior-officer', acknowledgeBy: '2027-03-01T17:00:00.000Z' }]);
+    const deliveries = await service.rows('SELECT address FROM delivery WHERE occasion = $1', [`raised:${raisedAgain[0]!.alertId}`]);
+    expect(deliveries).toEqual([{ address: 'sara@north.example' }]);
     service.clock.set('2027-03-01T17:00:00.000Z');
     await service.due();
     expect(await alerts('sara.senior', `?caseRef=${caseRef}`)).toMatchObject([{ escalatedTo: 'authority-head' }]);
   });
 
-  test('does not cancel mail to a guardian of the same organisation', async () => {
+  test('a bar does not cancel mail to a guardian in the barred organisation', async () => {
     const caseRef = newId();
     const greta = { sub: 'greta', organisation: partner.organisation, roles: ['guardian'] };
     await service.call(greta, 'post', '/api/subscriptions', { channel: 'email', address: 'greta@named.example', digest: 'daily' });
     await service.send(
-      about(caseRef, { code: 'AL-04', severity: 'warning', audience: [{ role: 'guardian', account: service.markOf('greta') }] }),
+      about(caseRef, { code: 'AL-04', severity: 'warning', audience: [{ role: 'guardian', account: service.pseudonymOf('greta') }] }),
     );
     const waiting = () => service.rows(`SELECT address FROM delivery WHERE state = 'collected'`);
     expect(await waiting()).toHaveLength(1);
@@ -295,7 +308,7 @@ describe('a partner excluded from a case', () => {
     expect(await digests('olga@north.example')).toMatchObject([{ content: { total: others + 1 } }]);
   });
 
-  test('is alerted for other cases, and for this one after the bar ends', async () => {
+  test('a barred partner is alerted for other cases, and for the barred case after the bar ends', async () => {
     const [barred, admitted, other] = [newId(), newId(), newId()];
     const named = [partner.organisation];
     await service.sendInOrder(bars(barred, named, 11), bars(barred, []), bars(admitted, named), bars(admitted, [], 11));

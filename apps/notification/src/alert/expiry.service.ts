@@ -14,7 +14,7 @@ export class ExpiryService {
     private readonly clock: Clock,
   ) {}
 
-  /** Returns 0: one round closes all. */
+  /** Closes the alerts of expired invitations. Returns 0, because one run closes all of them. */
   closeExpired(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();

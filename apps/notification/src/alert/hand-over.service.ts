@@ -4,19 +4,22 @@ import { Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { stillHereOn } from '../presence/presence.service.js';
+import { activeCutoff } from '../routing/presence/presence.service.js';
 import { closeAbandoned } from './abandoned.queries.js';
-import { alertSettled } from './alert-messages.js';
+import { alertSettled } from '../routing/alert-messages.js';
 import { AlertService } from './alert.service.js';
-import { closePutOff } from './call-again.queries.js';
-import { closeLeftBehind, forgetHandOvers, noteHandOvers, OF_THE_CASE } from './hand-over.queries.js';
-import type { LeftAlert } from './hand-over.queries.js';
+import { closePostponed } from './call-again.queries.js';
+import { closeForFormerAuthority, deleteOldHandOvers, recordHandOvers, CASE_HANDLING_ROLES } from './hand-over.queries.js';
+import type { ReplacedAlert } from './hand-over.queries.js';
 
-/** So late an alarm for the former authority may still come. */
-const KNOWN_MS = 30 * 24 * 60 * 60_000;
-const AT_A_TIME = 100;
+/** How long a transfer is remembered, because an alert for the former authority may still arrive that late. */
+const TRANSFER_RETENTION_MS = 30 * 24 * 60 * 60_000;
+const BATCH_SIZE = 100;
 
-/** That somebody is in danger abroad is for whoever has her case now: the former authority could end the alarm and do nothing else. */
+/**
+ * Moves a transferred case's alerts to its new authority. The former authority could acknowledge a danger alert but could no longer act on
+ * it.
+ */
 @Injectable()
 export class HandOverService {
   constructor(
@@ -26,69 +29,69 @@ export class HandOverService {
     private readonly clock: Clock,
   ) {}
 
-  async hear(tx: Tx, messages: readonly ReturnHandedOver[]): Promise<void> {
-    await noteHandOvers(tx, messages, this.clock.now());
+  async onHandedOver(tx: Tx, messages: readonly ReturnHandedOver[]): Promise<void> {
+    await recordHandOvers(tx, messages, this.clock.now());
     await this.move(tx);
   }
 
   /**
-   * Moves alarms that arrived after the hand-over, from a service that had not heard of it. Then come the calls that were put off, for
-   * whoever has the case by now: returns how many.
+   * Moves alerts that arrived after a case transfer, from a service that did not yet know of the transfer. Then raises the postponed alerts
+   * for the current authority, and returns how many it raised.
    */
   async reconcile(): Promise<number> {
     await this.transactions.run(SYSTEM, async (tx) => {
       await this.move(tx);
-      await forgetHandOvers(tx, new Date(this.clock.now().getTime() - KNOWN_MS));
+      await deleteOldHandOvers(tx, new Date(this.clock.now().getTime() - TRANSFER_RETENTION_MS));
     });
-    // By itself: a call that fails keeps no alarm from moving.
+    // This uses its own transaction, so that a failure cannot stop alerts from being moved.
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const due = await closePutOff(tx, at, AT_A_TIME);
+      const due = await closePostponed(tx, at, BATCH_SIZE);
       await this.replace(tx, due, at);
       return due.length;
     });
   }
 
-  /** An alarm does not leave with whoever took it on. Returns how many came back. */
-  takeBack(): Promise<number> {
+  /** Raises again the alerts whose acknowledging user has left, and returns their number. */
+  reraiseAbandoned(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const left = await closeAbandoned(tx, stillHereOn(at), at, AT_A_TIME);
-      await this.replace(tx, left, at);
-      return left.length;
+      const replaced = await closeAbandoned(tx, activeCutoff(at), at, BATCH_SIZE);
+      await this.replace(tx, replaced, at);
+      return replaced.length;
     });
   }
 
   private async move(tx: Tx): Promise<void> {
     const at = this.clock.now();
-    await this.replace(tx, await closeLeftBehind(tx, at), at);
+    await this.replace(tx, await closeForFormerAuthority(tx, at), at);
   }
 
-  private async replace(tx: Tx, left: readonly LeftAlert[], at: Date): Promise<void> {
-    if (left.length === 0) return;
+  private async replace(tx: Tx, replaced: readonly ReplacedAlert[], at: Date): Promise<void> {
+    if (replaced.length === 0) return;
     await this.outbox.add(
       tx,
-      left.map((alert) => alertSettled(alert, at)),
+      replaced.map((alert) => alertSettled(alert, at)),
     );
-    await raiseAnew(this.alerts, tx, left);
+    await raiseAgain(this.alerts, tx, replaced);
   }
 }
 
 /**
- * As it was raised and then as it was said again, each under its own time: a clearing or a guardian's end that is still on its way may lie
- * between the two, and the second be a graver alarm for others.
+ * Replays each alert's first and latest raise, each with its own time. A clearing or the revocation of a guardian's access may still be in
+ * transit and fall between the two. The latest raise may then be a more severe alert for other recipients.
  */
-export async function raiseAnew(alerts: AlertService, tx: Tx, left: readonly LeftAlert[]): Promise<void> {
-  const courses = new Map(left.map(({ dedupeKey, course }) => [dedupeKey, course]));
-  const first = left.filter(({ isCallPutOff }) => isCallPutOff !== true).map((alert) => forAuthority(firstSaid(alert), alert));
-  const again = left
+export async function raiseAgain(alerts: AlertService, tx: Tx, replaced: readonly ReplacedAlert[]): Promise<void> {
+  const courses = new Map(replaced.map(({ dedupeKey, course }) => [dedupeKey, course]));
+  const first = replaced.filter(({ isCallPutOff }) => isCallPutOff !== true).map((alert) => forAuthority(firstRaiseOf(alert), alert));
+  const again = replaced
     .filter(({ stillAt, raisedAt, isCallPutOff }) => isCallPutOff === true || stillAt > raisedAt)
-    .map((alert) => forAuthority(lastSaid(alert), alert));
+    .map((alert) => forAuthority(latestRaiseOf(alert), alert));
   await alerts.raise(tx, first, courses);
   await alerts.raise(tx, again, courses);
 }
 
-function firstSaid({
+function firstRaiseOf({
   code,
   severity,
   dedupeKey,
@@ -99,7 +102,7 @@ function firstSaid({
   audience,
   authority,
   raisedAt,
-}: LeftAlert): AttentionRaised {
+}: ReplacedAlert): AttentionRaised {
   return {
     ...{ code, severity, dedupeKey, caseRef, country, authority, audience },
     at: raisedAt.toISOString(),
@@ -108,13 +111,13 @@ function firstSaid({
   } as AttentionRaised;
 }
 
-export const lastSaid = (alert: LeftAlert): AttentionRaised =>
-  Object.assign(firstSaid(alert), alert.saidAgain, { at: alert.stillAt.toISOString() });
+export const latestRaiseOf = (alert: ReplacedAlert): AttentionRaised =>
+  Object.assign(firstRaiseOf(alert), alert.saidAgain, { at: alert.stillAt.toISOString() });
 
-function forAuthority(said: AttentionRaised, { authority }: LeftAlert): AttentionRaised {
-  if (authority === null) return said;
-  const audience = said.audience.map((entry) =>
-    OF_THE_CASE.includes(entry.role) && entry.account === undefined ? { role: entry.role, organisation: authority } : entry,
+function forAuthority(raise: AttentionRaised, { authority }: ReplacedAlert): AttentionRaised {
+  if (authority === null) return raise;
+  const audience = raise.audience.map((entry) =>
+    CASE_HANDLING_ROLES.includes(entry.role) && entry.account === undefined ? { role: entry.role, organisation: authority } : entry,
   );
-  return Object.assign(said, { authority, audience });
+  return Object.assign(raise, { authority, audience });
 }

@@ -1,11 +1,14 @@
 import type { AlertCode, ReturnInvited } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import type { Addressee, AudienceEntry } from './audience.js';
+import type { Addressee, AudienceEntry } from '../routing/audience.js';
 import { COLUMNS } from './alert.queries.js';
 import type { AlertRow } from './alert.queries.js';
 
-/** What was said earlier and comes later changes nothing. Kept until the person is erased: an alert may come however late. */
-export async function noteInvited(tx: Tx, messages: readonly ReturnInvited[], now: Date): Promise<void> {
+/**
+ * Stores who is invited to each case, ignoring a message that is older than the stored one. The row is kept until erasure, because an alert
+ * can arrive arbitrarily late.
+ */
+export async function storeInvited(tx: Tx, messages: readonly ReturnInvited[], now: Date): Promise<void> {
   await tx.query(
     `INSERT INTO invited_now AS n (case_ref, invited, said_at, recorded_at)
      SELECT DISTINCT ON ("caseRef") "caseRef", invited, at, $2 FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, invited jsonb, at timestamptz)
@@ -17,16 +20,22 @@ export async function noteInvited(tx: Tx, messages: readonly ReturnInvited[], no
 }
 
 /**
- * Roles that are told by invitation, with the alerts that are for them because of it. `named`: whoever raises the alert says who is
- * invited, so only a later word changes that. `reason`: of that code, only alerts that have it.
+ * The roles that receive alerts by invitation, with the alert codes that they receive.
+ * `named`: the service that raises the alert names the invited users, so only a later invitation message changes them.
+ * `reason`: limits the entry to alerts that have this reason.
  */
-export type ForInvited = readonly { readonly role: string; readonly code: AlertCode; readonly named: boolean; readonly reason?: string }[];
+export type InvitationAlertRules = readonly {
+  readonly role: string;
+  readonly code: AlertCode;
+  readonly named: boolean;
+  readonly reason?: string;
+}[];
 
 /**
- * Takes what was raised while somebody was invited from them when they are no more, for cases of which that was said since then. A group
- * that stands for such an alert is theirs no longer either: of the others in it they see each by itself. Answers which alerts these were.
+ * Removes users who are no longer invited from the alerts of cases whose invitations changed after `since`. They also lose any group that
+ * contains such an alert, and see its other members individually. Returns the ids of the changed alerts.
  */
-export async function narrowAlerts(tx: Tx, forInvited: ForInvited, since: Date): Promise<string[]> {
+export async function narrowAlerts(tx: Tx, rules: InvitationAlertRules, since: Date): Promise<string[]> {
   const [narrowed] = await tx.query<[{ id: string }[], number]>(
     `WITH former AS MATERIALIZED (
        SELECT a.alert_id, a.group_id, x.tag FROM invited_now n JOIN alert a ON a.case_ref = n.case_ref
@@ -38,18 +47,20 @@ export async function narrowAlerts(tx: Tx, forInvited: ForInvited, since: Date):
      locked AS MATERIALIZED (SELECT alert_id FROM alert WHERE alert_id IN (SELECT alert_id FROM theirs) ORDER BY dedupe_key FOR UPDATE),
      taken AS (SELECT alert_id, array_agg(tag) AS tags FROM theirs JOIN locked USING (alert_id) GROUP BY 1),
      unseen AS (DELETE FROM alert_audience x USING taken t WHERE x.alert_id = t.alert_id AND x.tag = ANY (t.tags))
-     -- Of another kind from now on than those that are still for them: no group of theirs takes it in.
+     -- The storm key is cleared, so that the alert cannot join a group that still has the former audience.
      UPDATE alert a SET storm_key = CASE WHEN a.is_group THEN a.storm_key END, audience = (
          SELECT coalesce(jsonb_agg(e.entry ORDER BY e.place), '[]') FROM jsonb_array_elements(a.audience) WITH ORDINALITY AS e (entry, place)
          WHERE concat_ws('@', e.entry ->> 'role', e.entry ->> 'organisation', e.entry ->> 'account') <> ALL (t.tags))
      FROM taken t WHERE a.alert_id = t.alert_id RETURNING a.alert_id AS id`,
-    [JSON.stringify(forInvited), since],
+    [JSON.stringify(rules), since],
   );
   return narrowed.map(({ id }) => id);
 }
 
-/** What was written to subscribers when these alerts were raised or went up and has not left yet, each with whom its alert is for now. */
-export function unsentOf(tx: Tx, alertIds: readonly string[]): Promise<(Addressee & { deliveryId: string; tags: string[] })[]> {
+/**
+ * Returns the unsent subscriber deliveries created when these alerts were raised or escalated, each with its alert's current audience tags.
+ */
+export function unsentDeliveriesOf(tx: Tx, alertIds: readonly string[]): Promise<(Addressee & { deliveryId: string; tags: string[] })[]> {
   return tx.query(
     `SELECT d.delivery_id AS "deliveryId", s.user_id AS "userId", s.organisation, s.roles,
             ARRAY(SELECT x.tag FROM alert_audience x WHERE x.alert_id = a.alert_id) AS tags
@@ -61,19 +72,19 @@ export function unsentOf(tx: Tx, alertIds: readonly string[]): Promise<(Addresse
   );
 }
 
-/** Deleted and not cancelled: whoever is let in again is told again. */
-export async function dropUnsent(tx: Tx, deliveryIds: readonly string[]): Promise<void> {
+/** Deletes rather than cancels the deliveries, so that a user who is invited again is notified again. */
+export async function deleteUnsentDeliveries(tx: Tx, deliveryIds: readonly string[]): Promise<void> {
   await tx.query(`DELETE FROM delivery WHERE delivery_id = ANY ($1) AND state IN ('pending', 'collected')`, [deliveryIds]);
 }
 
-/** An alert with those for whom it is too from now on. */
+/** An alert with the entries that were just added to its audience. */
 export type WidenedAlert = AlertRow & { readonly authority: string | null; readonly newcomers: readonly AudienceEntry[] };
 
 /**
- * Makes those who are invited an audience of what was raised before they came, is for their role and is not closed, for cases of which that
- * was said since then. `most`: entries that the messages about an alert carry; whoever is beyond them sees it in lists only.
+ * Adds invited users to the earlier, unclosed alerts for their role, in cases whose invitations changed after `since`. `most` limits the
+ * audience entries that messages about an alert carry. Users beyond that limit see the alert only in lists.
  */
-export async function widenAlerts(tx: Tx, forInvited: ForInvited, since: Date, most: number): Promise<WidenedAlert[]> {
+export async function widenAlerts(tx: Tx, rules: InvitationAlertRules, since: Date, most: number): Promise<WidenedAlert[]> {
   const added = await tx.query<{ alertId: string; newcomers: AudienceEntry[] }[]>(
     `WITH missing AS MATERIALIZED (
        SELECT a.alert_id, a.raised_at, a.severity, i.role, i.account, i.role || '@' || i.account AS tag
@@ -83,7 +94,7 @@ export async function widenAlerts(tx: Tx, forInvited: ForInvited, since: Date, m
          AND (f.reason IS NULL OR f.reason = ANY (a.reasons))
        WHERE n.recorded_at >= $2
          AND NOT EXISTS (SELECT FROM alert_audience x WHERE x.alert_id = a.alert_id AND x.tag = i.role || '@' || i.account)),
-     -- In the order of everybody who closes alerts, and before a new row of their audience locks them in another.
+     -- Locks the alerts in the order used for closing them, before inserting audience rows can lock them in another order.
      locked AS MATERIALIZED (
        SELECT alert_id FROM alert WHERE alert_id IN (SELECT alert_id FROM missing) AND state <> 'closed' ORDER BY dedupe_key FOR UPDATE),
      added AS (
@@ -92,7 +103,7 @@ export async function widenAlerts(tx: Tx, forInvited: ForInvited, since: Date, m
        ON CONFLICT DO NOTHING RETURNING alert_id, tag)
      SELECT alert_id AS "alertId", jsonb_agg(jsonb_build_object('role', role, 'account', account)) AS newcomers
      FROM added JOIN missing USING (alert_id, tag) GROUP BY 1`,
-    [JSON.stringify(forInvited), since],
+    [JSON.stringify(rules), since],
   );
   if (added.length === 0) return [];
   const [widened] = await tx.query<[WidenedAlert[], number]>(

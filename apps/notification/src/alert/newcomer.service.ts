@@ -1,21 +1,21 @@
 import { Injectable } from '@nestjs/common';
-import { DAY_MS, MOST_AUDIENCE } from '@safeguard/contracts';
+import { DAY_MS, MAX_AUDIENCE } from '@safeguard/contracts';
 import type { ReturnInvited } from '@safeguard/contracts';
 import { erasedAmong, Outbox } from '@safeguard/messaging';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { OnDuty } from '../organisation/on-duty.service.js';
-import { Subscriptions } from '../subscription/subscriptions.service.js';
-import { alertRaised } from './alert-messages.js';
-import { AlertTelling } from './alert-telling.service.js';
-import { tagsOf } from './audience.js';
+import { Subscriptions } from '../routing/subscription/subscriptions.service.js';
+import { alertRaised } from '../routing/alert-messages.js';
+import { AlertNotifier } from './alert-notifier.service.js';
+import { tagsOf } from '../routing/audience.js';
 import { FOR_INVITED } from './invited.queries.js';
-import { dropUnsent, narrowAlerts, noteInvited, unsentOf, widenAlerts } from './newcomer.queries.js';
+import { deleteUnsentDeliveries, narrowAlerts, storeInvited, unsentDeliveriesOf, widenAlerts } from './newcomer.queries.js';
 
 /**
- * A lawyer, guardian or counsellor comes to a case after it began: what is still open of it and for their role is theirs too. Whoever is
- * invited no more has none of its alerts left.
+ * Keeps alert audiences in step with invitations. A lawyer, guardian or counsellor who joins a case later receives its unclosed alerts for
+ * their role. A user whose invitation ends loses all its alerts.
  */
 @Injectable()
 export class NewcomerService {
@@ -23,61 +23,66 @@ export class NewcomerService {
     private readonly transactions: Transactions,
     private readonly subscriptions: Subscriptions,
     private readonly duty: OnDuty,
-    private readonly telling: AlertTelling,
+    private readonly notifier: AlertNotifier,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
-  async hear(tx: Tx, messages: readonly ReturnInvited[]): Promise<void> {
+  async onInvitationsChanged(tx: Tx, messages: readonly ReturnInvited[]): Promise<void> {
     const at = this.clock.now();
     const erased = await erasedAmong(
       tx,
       messages.map(({ caseRef }) => caseRef),
     );
-    await noteInvited(
+    await storeInvited(
       tx,
       messages.filter(({ caseRef }) => !erased.has(caseRef.toLowerCase())),
       at,
     );
-    await this.address(tx, at);
+    await this.updateAudiences(tx, at);
   }
 
-  /** Alerts that were handled at the same moment as word of who came or went, and did not see it. Returns 0: one round does it all. */
+  /**
+   * Repairs alerts that were handled concurrently with an invitation change and missed it. Returns 0, because one round does all the work.
+   */
   reconcile(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
-      await this.address(tx, new Date(this.clock.now().getTime() - DAY_MS));
+      await this.updateAudiences(tx, new Date(this.clock.now().getTime() - DAY_MS));
       return 0;
     });
   }
 
-  /** What is collected for a digest waits for a day: by then its reader may have been shown out. A digest that is written goes as it is. */
-  private async narrow(tx: Tx, since: Date): Promise<void> {
+  /**
+   * Also deletes unsent deliveries, because a digest collects for up to a day and its reader may lose access meanwhile. A digest that is
+   * already assembled is sent unchanged.
+   */
+  private async removeFormerInvitees(tx: Tx, since: Date): Promise<void> {
     const narrowed = await narrowAlerts(tx, FOR_INVITED, since);
     if (narrowed.length === 0) return;
-    const unsent = await unsentOf(tx, narrowed);
-    const ofFormer = unsent.filter((each) => !tagsOf(each).some((tag) => each.tags.includes(tag)));
-    await dropUnsent(
+    const unsent = await unsentDeliveriesOf(tx, narrowed);
+    const forFormerInvitees = unsent.filter((each) => !tagsOf(each).some((tag) => each.tags.includes(tag)));
+    await deleteUnsentDeliveries(
       tx,
-      ofFormer.map(({ deliveryId }) => deliveryId),
+      forFormerInvitees.map(({ deliveryId }) => deliveryId),
     );
   }
 
-  /** Of cases of which something was said since then. Whoever comes is told of what nobody has taken on. */
-  private async address(tx: Tx, since: Date): Promise<void> {
-    await this.narrow(tx, since);
-    const widened = await widenAlerts(tx, FOR_INVITED, since, MOST_AUDIENCE);
+  /** Updates the audiences of cases whose invitations changed after `since`. Newly invited users are notified of unacknowledged alerts. */
+  private async updateAudiences(tx: Tx, since: Date): Promise<void> {
+    await this.removeFormerInvitees(tx, since);
+    const widened = await widenAlerts(tx, FOR_INVITED, since, MAX_AUDIENCE);
     if (widened.length === 0) return;
     const at = this.clock.now();
     await this.duty.refresh(tx, await this.subscriptions.refresh(tx));
-    const news = widened.map(({ newcomers, ...alert }) => ({ ...alert, audience: newcomers }));
-    await this.telling.tell(
+    const forNewcomers = widened.map(({ newcomers, ...alert }) => ({ ...alert, audience: newcomers }));
+    await this.notifier.notify(
       tx,
-      news.filter(({ state }) => state === 'open'),
+      forNewcomers.filter(({ state, parties }) => state === 'open' || parties !== null),
       at,
     );
     await this.outbox.add(
       tx,
-      news.map((alert) => alertRaised(alert, at)),
+      forNewcomers.map((alert) => alertRaised(alert, at)),
     );
   }
 }

@@ -1,7 +1,7 @@
 import type { Severity } from '@safeguard/contracts';
 import type { Notice } from '../text/notice.js';
 
-/** What is told of an alert: code, references, due time. Its reasons stay inside. */
+/** Builds the notice for an alert: its code, references and due time. The alert's reasons are never sent out. */
 export function noticeOf(
   alert: {
     readonly alertId: string;

@@ -1,8 +1,9 @@
 /**
- * All that is kept of what comes after the erasure of its person: that word of it was lost somewhere, that a partner has to delete too, and
- * that a partner says she is not safe, which has been answered that the alarm is raised. Asked of dead letters too, which may hold anything.
+ * Whether an alert is kept although it arrives after its person's erasure. This holds for a lost message (AL-33) and for a partner's duty
+ * to delete data (AL-15). It also holds for a report that the person is not safe (AL-19), because the partner was promised an alarm. The
+ * input may be a dead letter with arbitrary content.
  */
 export function outlastsErasure({ code, reasons }: { readonly code?: unknown; readonly reasons?: unknown }): boolean {
-  const says = (reason: string): boolean => Array.isArray(reasons) && reasons.includes(reason);
-  return code === 'AL-33' || (code === 'AL-15' && says('handover-over')) || (code === 'AL-19' && says('not-safe'));
+  const hasReason = (reason: string): boolean => Array.isArray(reasons) && reasons.includes(reason);
+  return code === 'AL-33' || (code === 'AL-15' && hasReason('handover-over')) || (code === 'AL-19' && hasReason('not-safe'));
 }

@@ -1,6 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
-import { HEAD } from './alert.queries.js';
-import type { SettledGroup } from './alert.queries.js';
+import { ACKNOWLEDGEMENT, acknowledgementValues, HEAD } from './alert.queries.js';
+import type { Acknowledger, SettledGroup } from './alert.queries.js';
+import { stateForSql } from './party.js';
 
 export interface StormCount {
   readonly stormKey: string;
@@ -8,7 +9,10 @@ export interface StormCount {
   readonly groupId: string | null;
 }
 
-/** Counts what is raised by kind; a kind that was quiet since `quietSince` begins anew. One order of keys for all. */
+/**
+ * Counts raised alerts by storm key. The count restarts for a key without alerts since `quietSince`. All callers lock the keys in the same
+ * order.
+ */
 export function countRaised(
   tx: Tx,
   rows: readonly { readonly stormKey: string; readonly count: number }[],
@@ -25,8 +29,8 @@ export function countRaised(
   );
 }
 
-/** After its group was taken on, a kind counts from the beginning. */
-export async function beginAnew(tx: Tx, rows: readonly { readonly stormKey: string; readonly count: number }[]): Promise<void> {
+/** Restarts the count of storm keys whose group was acknowledged or closed. */
+export async function restartStormCounts(tx: Tx, rows: readonly { readonly stormKey: string; readonly count: number }[]): Promise<void> {
   if (rows.length === 0) return;
   await tx.query(
     `UPDATE storm s SET count = r.count, group_id = NULL FROM jsonb_to_recordset($1::jsonb) AS r ("stormKey" text, count int)
@@ -38,7 +42,7 @@ export async function beginAnew(tx: Tx, rows: readonly { readonly stormKey: stri
 export interface GroupWrite {
   readonly groupId: string;
   readonly stormKey: string;
-  /** One of the alerts it stands for: what it says, it says too. */
+  /** The id of a member alert from which the group copies its code, severity and audience. */
   readonly like: string;
 }
 
@@ -64,36 +68,37 @@ export async function insertGroups(tx: Tx, rows: readonly GroupWrite[], at: Date
   );
 }
 
-export interface Grown {
+export interface GroupVersion {
   readonly groupId: string;
   readonly version: number;
 }
 
 /**
- * Alerts were raised for these groups: answers with those that are still open, locked so that nobody acknowledges what they have not
- * seen. The deadline of a group is the earliest of those it stands for.
+ * Updates the groups that received new alerts and returns the groups that are still open. They remain locked, so that a user cannot
+ * acknowledge members that they have not seen. A group's deadline is the earliest of its members' deadlines.
  */
 export async function growGroups(
   tx: Tx,
   rows: readonly { readonly groupId: string; readonly acknowledgeBy: Date | null }[],
-  news: readonly string[],
-): Promise<Grown[]> {
+  newAlertIds: readonly string[],
+): Promise<GroupVersion[]> {
   if (rows.length === 0) return [];
-  return tx.query<Grown[]>(
+  return tx.query<GroupVersion[]>(
     `WITH r AS (SELECT * FROM jsonb_to_recordset($1::jsonb) AS r ("groupId" uuid, "acknowledgeBy" timestamptz)),
      locked AS (SELECT alert_id FROM alert WHERE alert_id IN (SELECT "groupId" FROM r) AND state = 'open' ORDER BY alert_id FOR UPDATE),
-     grown AS (UPDATE alert g SET version = g.version + 1, acknowledge_by = least(g.acknowledge_by, r."acknowledgeBy")
+     grown AS (UPDATE alert g SET version = g.version + 1, parties = NULL, acknowledge_by = least(g.acknowledge_by, r."acknowledgeBy")
        FROM r JOIN locked ON locked.alert_id = r."groupId" WHERE g.alert_id = r."groupId"
        RETURNING g.alert_id AS "groupId", g.version),
-     -- They were written before the lock was had: the version that they expected may have gone to others. Found by id, as groups are large.
+     -- The members were written before the lock was taken, so others may have used the version they expected. They are found by id because
+     -- groups are large.
      overtaken AS (UPDATE alert m SET joined_version = (SELECT version FROM grown WHERE "groupId" = m.group_id)
        WHERE m.alert_id = ANY ($2::uuid[]) AND m.joined_version <> (SELECT version FROM grown WHERE "groupId" = m.group_id))
      SELECT * FROM grown`,
-    [JSON.stringify(rows), news],
+    [JSON.stringify(rows), newAlertIds],
   );
 }
 
-/** Their group was taken on while they were raised: they are news, each by itself. */
+/** Makes alerts standalone again if their group was acknowledged while they were being raised. */
 export async function leaveGroups(
   tx: Tx,
   rows: readonly { readonly alertId: string; readonly acknowledgeBy: Date | null }[],
@@ -107,17 +112,17 @@ export async function leaveGroups(
 }
 
 /**
- * Open alerts of these kinds since then belong to their group from now on; its deadline is the earliest of theirs. So do `news`, however
- * old: only the group is told for them.
+ * Moves the open alerts of these storm keys raised after `since` into their group, which takes their earliest deadline. `newAlertIds` join
+ * regardless of age, because only the group is announced for them.
  */
 export async function joinGroups(
   tx: Tx,
   rows: readonly { readonly groupId: string; readonly stormKey: string }[],
   since: Date,
-  news: readonly string[],
-): Promise<(Grown & { readonly count: number })[]> {
+  newAlertIds: readonly string[],
+): Promise<(GroupVersion & { readonly count: number })[]> {
   if (rows.length === 0) return [];
-  const [joined] = await tx.query<[(Grown & { readonly count: number })[], number]>(
+  const [joined] = await tx.query<[(GroupVersion & { readonly count: number })[], number]>(
     `WITH r AS (SELECT * FROM jsonb_to_recordset($1::jsonb) AS r ("groupId" uuid, "stormKey" text)),
      members AS (SELECT a.alert_id, r."groupId", a.acknowledge_by FROM r JOIN alert a ON a.storm_key = r."stormKey"
        WHERE a.group_id IS NULL AND NOT a.is_group AND a.state = 'open' AND (a.raised_at >= $2 OR a.alert_id = ANY ($3::uuid[]))
@@ -128,53 +133,56 @@ export async function joinGroups(
      UPDATE alert g SET version = g.version + 1, acknowledge_by = least(g.acknowledge_by, sums.earliest)
      FROM sums WHERE g.alert_id = sums."groupId"
      RETURNING g.alert_id AS "groupId", g.version, sums.joined AS count`,
-    [JSON.stringify(rows), since, news],
+    [JSON.stringify(rows), since, newAlertIds],
   );
   return joined;
 }
 
-/** Takes on what a locked group stood for in that version. @returns whether none of its members is left open. */
-export async function acknowledgeMembers(
-  tx: Tx,
-  group: Grown,
-  by: { readonly userId: string; readonly organisation: string },
-  at: Date,
-): Promise<boolean> {
+/**
+ * Acknowledges the members that a locked group had at the given version.
+ * @returns whether no member is left open.
+ */
+export async function acknowledgeMembers(tx: Tx, group: GroupVersion, by: Acknowledger, at: Date): Promise<boolean> {
+  const open = `group_id = $1 AND ${stateForSql('$5::text')} = 'open'`;
   const later = await tx.query<unknown[]>(
-    `WITH taken AS (UPDATE alert SET state = 'acknowledged', acknowledged_at = $3, acknowledged_by = $4, acknowledged_organisation = $5,
-       version = version + 1 WHERE group_id = $1 AND state = 'open' AND joined_version <= $2)
-     SELECT FROM alert WHERE group_id = $1 AND state = 'open' AND joined_version > $2 LIMIT 1`,
-    [group.groupId, group.version, at, by.userId, by.organisation],
+    `WITH taken AS (UPDATE alert a SET ${ACKNOWLEDGEMENT} WHERE ${open} AND joined_version <= $7)
+     SELECT FROM alert a WHERE ${open} AND joined_version > $7 LIMIT 1`,
+    [group.groupId, ...acknowledgementValues(by, at), group.version],
   );
   return later.length === 0;
 }
 
-const WAITS_FOR_NOTHING = `g.is_group AND g.state = 'open' AND NOT EXISTS (SELECT FROM alert m WHERE m.group_id = g.alert_id AND m.state = 'open')`;
+const HAS_NO_OPEN_MEMBER = `g.is_group AND g.state = 'open' AND NOT EXISTS (SELECT FROM alert m WHERE m.group_id = g.alert_id AND m.state = 'open')`;
 
 /**
- * A group without an open member is taken on as the last of them was, or closed where all are. `among` null: any. It waits for no lock,
- * as whoever holds that may wait for a member; what is missed so is asked again before it goes up.
+ * Settles groups without an open member: they copy the last member's acknowledgement, or close if all members are closed. A null `among`
+ * means all groups. Locked groups are skipped, because the lock holder may be waiting for a member. Skipped groups are checked again before
+ * escalation.
  */
 export async function settleGroups(tx: Tx, among: readonly string[] | null, at: Date): Promise<SettledGroup[]> {
   if (among?.length === 0) return [];
   const locked = await tx.query<{ id: string }[]>(
-    `SELECT alert_id AS id FROM alert g WHERE ($1::uuid[] IS NULL OR alert_id = ANY ($1)) AND ${WAITS_FOR_NOTHING} FOR UPDATE SKIP LOCKED`,
+    `SELECT alert_id AS id FROM alert g WHERE ($1::uuid[] IS NULL OR alert_id = ANY ($1)) AND ${HAS_NO_OPEN_MEMBER} FOR UPDATE SKIP LOCKED`,
     [among],
   );
   if (locked.length === 0) return [];
-  // Only a statement of its own sees who joined before the lock was had. Who comes later finds it over, and keeps their own deadline.
+  // Settles the groups in a separate statement, because only a new statement sees members that joined before the lock was acquired. A later
+  // alert finds the group settled and keeps its own deadline.
   const [settled] = await tx.query<[SettledGroup[], number]>(
     `UPDATE alert g SET state = coalesce(l.state, 'closed'), closed_at = CASE WHEN l.state IS NULL THEN $2::timestamptz END, version = version + 1,
-       acknowledged_at = l.acknowledged_at, acknowledged_by = l.acknowledged_by, acknowledged_organisation = l.acknowledged_organisation
-     FROM unnest($1::uuid[]) AS r (id) LEFT JOIN LATERAL (SELECT state, acknowledged_at, acknowledged_by, acknowledged_organisation FROM alert
+       acknowledged_at = l.acknowledged_at, acknowledged_by = l.acknowledged_by, acknowledged_organisation = l.acknowledged_organisation,
+       -- The group is acknowledged for the parties that have acknowledged all its members.
+       parties = CASE WHEN l.parties IS NOT NULL THEN ARRAY(SELECT p FROM unnest(l.parties) p
+         WHERE NOT EXISTS (SELECT FROM alert m WHERE m.group_id = r.id AND m.state = 'acknowledged' AND p <> ALL (m.parties))) END
+     FROM unnest($1::uuid[]) AS r (id) LEFT JOIN LATERAL (SELECT state, acknowledged_at, acknowledged_by, acknowledged_organisation, parties FROM alert
        WHERE group_id = r.id AND state = 'acknowledged' ORDER BY acknowledged_at DESC LIMIT 1) l ON true
-     WHERE g.alert_id = r.id AND ${WAITS_FOR_NOTHING} RETURNING ${HEAD}, authority, escalations`,
+     WHERE g.alert_id = r.id AND ${HAS_NO_OPEN_MEMBER} RETURNING ${HEAD}, authority, escalations`,
     [locked.map(({ id }) => id), at],
   );
   return settled;
 }
 
-/** Kinds that nothing is raised of any more. */
-export async function forgetStorms(tx: Tx, before: Date): Promise<void> {
+/** Deletes the storm keys that have had no alert since `before`. */
+export async function deleteOldStorms(tx: Tx, before: Date): Promise<void> {
   await tx.query('DELETE FROM storm WHERE last_at < $1', [before]);
 }

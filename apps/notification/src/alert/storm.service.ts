@@ -3,39 +3,42 @@ import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { NotificationConfig } from '../notification.config.js';
 import type { AlertWrite } from './alert-write.js';
-import { beginAnew, countRaised, growGroups, insertGroups, joinGroups, leaveGroups } from './storm.queries.js';
+import { restartStormCounts, countRaised, growGroups, insertGroups, joinGroups, leaveGroups } from './storm.queries.js';
 import type { StormCount } from './storm.queries.js';
 
-/** A kind that nothing was raised of for so long has blown over. */
+/** A storm ends when no alert of its kind is raised for this long. */
 const QUIET_MS = 10 * 60_000;
-/** Alerts of the same kind that are older than this are another story. */
-const OF_ONE_STORM_MS = 60 * 60_000;
+/** Older alerts of the same kind do not belong to the current storm. */
+const STORM_WINDOW_MS = 60 * 60_000;
 
 export const quietSince = (at: Date): Date => new Date(at.getTime() - QUIET_MS);
 
-/** `groupId`: the group it was raised into. */
+/** `groupId` is the group that the alert was raised into. */
 export type NewAlert = AlertWrite & { readonly groupId: string | null; readonly version: number; readonly count: number };
 
-interface Kind extends StormCount {
+interface StormKind extends StormCount {
   readonly alerts: readonly NewAlert[];
-  /** Of its group, after these alerts. */
+  /** The group's version after these alerts were added. */
   readonly version: number;
 }
 
-export interface Told {
-  /** Alerts that are told of each by itself. */
+export interface GroupedAlerts {
+  /** Alerts that are announced individually. */
   readonly single: readonly NewAlert[];
-  /** Groups that were formed just now, and those that grew. */
+  /** `formed` holds the new groups, and `grown` the existing groups that gained members. */
   readonly formed: readonly NewAlert[];
   readonly grown: readonly NewAlert[];
 }
 
-/** Many alerts of one kind within minutes – a country closes and two hundred returns stop – become one that stands for all. */
+/**
+ * Groups many alerts of one kind that are raised within minutes (a storm) into one alert. For example, a country closes and two hundred
+ * returns stop.
+ */
 @Injectable()
 export class StormService {
   constructor(private readonly config: NotificationConfig) {}
 
-  async group(tx: Tx, raised: readonly NewAlert[], at: Date): Promise<Told> {
+  async group(tx: Tx, raised: readonly NewAlert[], at: Date): Promise<GroupedAlerts> {
     const kinds = await this.count(tx, raised, at);
     const storms = kinds.filter((kind) => kind.groupId !== null || kind.count >= this.config.NOTIFICATION_STORM_SIZE);
     const groups = storms.flatMap((kind) => {
@@ -44,12 +47,12 @@ export class StormService {
     });
     const added = groups.filter((group) => group.isNew).map(({ groupId, stormKey, like }) => ({ groupId, stormKey, like: like.alertId }));
     await insertGroups(tx, added, at);
-    // Whoever was raised beside the forming of a group, or before it, joins it now.
+    // Alerts raised before the group was formed, or concurrently, join it now.
     const joining = groups.filter(({ groupId, alerts }) => alerts.some((alert) => alert.groupId !== groupId));
     const joined = await joinGroups(
       tx,
       joining.map(({ groupId, stormKey }) => ({ groupId, stormKey })),
-      new Date(at.getTime() - OF_ONE_STORM_MS),
+      new Date(at.getTime() - STORM_WINDOW_MS),
       joining.flatMap(({ alerts }) => alerts.map(({ alertId }) => alertId)),
     );
     const heads = groups.map(({ groupId, like, isNew, version }) => {
@@ -65,8 +68,8 @@ export class StormService {
     };
   }
 
-  /** A group that was acknowledged or closed takes no more: what comes after it is news. */
-  private async count(tx: Tx, raised: readonly NewAlert[], at: Date): Promise<Kind[]> {
+  /** An acknowledged or closed group takes no more members, so later alerts start a new count. */
+  private async count(tx: Tx, raised: readonly NewAlert[], at: Date): Promise<StormKind[]> {
     const byKey = new Map<string, NewAlert[]>();
     for (const alert of raised) byKey.set(alert.stormKey, [...(byKey.get(alert.stormKey) ?? []), alert]);
     const counts = await countRaised(
@@ -78,8 +81,8 @@ export class StormService {
     const known = counts.flatMap(({ stormKey, groupId }) =>
       groupId === null ? [] : [{ groupId, acknowledgeBy: earliest(byKey.get(stormKey) ?? []) }],
     );
-    const news = raised.map(({ alertId }) => alertId);
-    const open = new Map((await growGroups(tx, known, news)).map(({ groupId, version }) => [groupId, version]));
+    const newAlertIds = raised.map(({ alertId }) => alertId);
+    const open = new Map((await growGroups(tx, known, newAlertIds)).map(({ groupId, version }) => [groupId, version]));
     const kinds = counts.map(({ stormKey, count, groupId }) => {
       const alerts = byKey.get(stormKey) ?? [];
       const version = open.get(groupId ?? '');
@@ -90,7 +93,7 @@ export class StormService {
       tx,
       kinds.flatMap(({ alerts, groupId }) => alerts.filter((alert) => alert.groupId !== null && alert.groupId !== groupId)),
     );
-    await beginAnew(
+    await restartStormCounts(
       tx,
       kinds.filter((kind) => kind.isOver).map(({ stormKey, count }) => ({ stormKey, count })),
     );

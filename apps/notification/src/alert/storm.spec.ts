@@ -34,7 +34,7 @@ const send = async (all: readonly object[]) => {
   await service.settled();
 };
 
-test('two hundred of one kind are one alert with the list behind it; others stay by themselves', async () => {
+test('groups two hundred alerts of one kind into one with a member list, and leaves other alerts standalone', async () => {
   const other = attention({ code: 'AL-07', country: 'AL' });
   const many = storm(214);
   await send([...many, other]);
@@ -62,10 +62,10 @@ test('two hundred of one kind are one alert with the list behind it; others stay
   expect(await alerts('olga.officer', `?caseRef=${one?.caseRef ?? ''}`)).toMatchObject([{ groupId: group?.alertId, count: 1 }]);
 });
 
-test('a list does not read what its groups stand for', async () => {
+test('listing alerts does not read the members of groups', async () => {
   await send(storm(30));
   await send(storm(300));
-  // Else the plan is made for whatever an earlier test had left when the tables were last counted.
+  // Refreshes the statistics, because the query plan would otherwise use those left by an earlier test.
   await service.db.query('ANALYZE alert, alert_audience');
   const monitor = { userId: 'mona', organisation: 'rapporteur', roles: ['monitor'] };
   const everything = { states: ['open'], severities: SEVERITIES, codes: null, country: null, caseRef: null, byInvitation: false };
@@ -78,7 +78,7 @@ test('a list does not read what its groups stand for', async () => {
   });
 });
 
-test('a list of what is open does not read what is settled', async () => {
+test('listing open alerts does not read settled ones', async () => {
   await service.db.query(
     `WITH old AS (INSERT INTO alert (alert_id, dedupe_key, code, severity, reasons, audience, raised_at)
        SELECT gen_random_uuid(), n, 'AL-08', 'high', '{}', '[]', '2026-01-01' FROM generate_series(1, 2000) n RETURNING *)
@@ -107,20 +107,20 @@ test('a list of what is open does not read what is settled', async () => {
   expect(await alerts('mona.monitor')).toHaveLength(50);
 });
 
-test('an alert whose group was taken on while it was raised is listed by itself', async () => {
+test('lists an alert individually if its group was acknowledged while it was being raised', async () => {
   await send(storm(30));
-  const taking = await service.db.connect();
-  await taking.query(`BEGIN; UPDATE alert SET state = 'acknowledged', acknowledged_by = 'mona'`);
-  const [news] = storm(1);
-  await service.probe.sendEvent(news!);
+  const acknowledging = await service.db.connect();
+  await acknowledging.query(`BEGIN; UPDATE alert SET state = 'acknowledged', acknowledged_by = 'mona'`);
+  const [newAlert] = storm(1);
+  await service.probe.sendEvent(newAlert!);
   await untilWaitingForLock(service.db);
-  await taking.query('COMMIT');
-  taking.release();
+  await acknowledging.query('COMMIT');
+  acknowledging.release();
   await service.settled();
-  expect(await alerts('mona.monitor', '?state=open')).toMatchObject([{ caseRef: news!.caseRef, groupId: null }]);
+  expect(await alerts('mona.monitor', '?state=open')).toMatchObject([{ caseRef: newAlert!.caseRef, groupId: null }]);
 });
 
-test('nobody counts what a group stands for who may not see it', async () => {
+test('a group’s member count is zero for a user who may not see the group', async () => {
   await send(storm(30));
   const [group] = await alerts('mona.monitor');
   const stranger = { userId: 'carla', organisation: 'ngo-harbour', roles: ['partner-coordinator'] };
@@ -131,17 +131,17 @@ test('nobody counts what a group stands for who may not see it', async () => {
 test.each([
   ['guardian', 'AL-04'],
   ['identifier', 'AL-20'],
-] as const)('the %s who is let into one of the cases sees that one, and nothing of the others', async (role, code) => {
+] as const)("a %s who is invited to one of the cases sees only that case's alert", async (role, code) => {
   const many = Array.from({ length: 30 }, () => attention({ code, audience: [{ role: 'monitor' }] }));
   await send(many);
   const [greta, caseRef] = [{ sub: 'greta', organisation: 'guardians-east', roles: [role] }, many[7]!.caseRef!];
-  await send([messageOf(ReturnInvited, { caseRef, invited: [{ role, account: service.markOf('greta') }], at: many[7]!.at })]);
+  await send([messageOf(ReturnInvited, { caseRef, invited: [{ role, account: service.pseudonymOf('greta') }], at: many[7]!.at })]);
   expect(await alerts(greta)).toMatchObject([{ caseRef, count: 1 }]);
   expect(await alerts('mona.monitor')).toMatchObject([{ caseRef: null, count: 30 }]);
 });
 
-test('whoever is shown out of one of the cases sees the others, and not that one with them', async () => {
-  const guardian = { role: 'guardian', account: service.markOf('greta') };
+test('a user who loses access to one case still sees the other alerts, but not that case’s alert or the group', async () => {
+  const guardian = { role: 'guardian', account: service.pseudonymOf('greta') };
   const many = Array.from({ length: 30 }, () => attention({ code: 'AL-04', audience: [{ role: 'monitor' }, guardian] }));
   await send(many);
   const [greta, caseRef] = [{ sub: 'greta', organisation: 'guardians-east', roles: [guardian.role] }, many[7]!.caseRef!];
@@ -152,7 +152,7 @@ test('whoever is shown out of one of the cases sees the others, and not that one
   expect(await alerts('mona.monitor')).toMatchObject([{ caseRef: null, count: 30 }]);
 });
 
-test('one mail stands for a storm', async () => {
+test('sends one mail for a storm', async () => {
   await service.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'email', address: 'm@example.org' });
   await send(storm(100));
   await service.due();
@@ -160,7 +160,7 @@ test('one mail stands for a storm', async () => {
   expect(service.mail.mails.filter((mail) => /\d+ alerts of this kind together/.test(mail.text ?? ''))).toHaveLength(1);
 });
 
-test('of alerts that come late, or anew with their cases, that mail leads to them and not to an empty group', async () => {
+test('late or re-raised alerts join the announced group, so its mail does not lead to an empty group', async () => {
   const late = storm(25);
   service.clock.advance({ hours: 2 });
   await service.app.get(Transactions).run(SYSTEM, (tx) => service.app.get(AlertService).raise(tx, late));
@@ -169,7 +169,7 @@ test('of alerts that come late, or anew with their cases, that mail leads to the
   expect(await alerts('olga.officer')).toMatchObject([{ count: 25 }]);
 });
 
-test('acknowledged, it is so for every member, and what comes after is news', async () => {
+test('acknowledging a group acknowledges every member, and later alerts are listed separately', async () => {
   await send(storm(40));
   const [group] = await alerts('mona.monitor');
   expect((await service.call('mona.monitor', 'post', `/api/alerts/${group?.alertId ?? ''}/acknowledgement`)).body.state).toBe(
@@ -180,50 +180,50 @@ test('acknowledged, it is so for every member, and what comes after is news', as
   expect(await alerts('mona.monitor', '?state=open')).toHaveLength(3);
 });
 
-const takeOn = async ({ alertId, version }: Item): Promise<Item> =>
+const acknowledge = async ({ alertId, version }: Item): Promise<Item> =>
   (await service.call('mona.monitor', 'post', `/api/alerts/${alertId}/acknowledgement`, { versionSeen: version })).body as Item;
 const openCases = () => service.rows(`SELECT case_ref AS "caseRef" FROM alert WHERE state = 'open' AND case_ref IS NOT NULL`);
 
-test('it is taken on for what was read, and goes up for what joined since, however early that was raised', async () => {
+test('acknowledges only the members that the user saw, and escalates for later members however early they were raised', async () => {
   const [late] = storm(1);
   await send(storm(25));
   const [read] = await alerts('mona.monitor');
   await send([late!]);
-  const grown = await takeOn(read!);
+  const grown = await acknowledge(read!);
   expect(grown).toMatchObject({ state: 'open', mayAcknowledge: true, acknowledgedOrganisation: expect.any(String) });
   expect(await alerts('olga.officer')).toEqual([grown]);
   expect(await openCases()).toEqual([{ caseRef: late!.caseRef }]);
   service.clock.advance({ hours: 4, minutes: 1 });
   await service.due();
   expect(await alerts('sara.senior')).toMatchObject([{ alertId: read!.alertId, state: 'open' }]);
-  // That it went up made a version, and no member.
-  expect([(await takeOn(grown)).state, await openCases()]).toEqual(['acknowledged', []]);
+  // The escalation raised the version but added no member.
+  expect([(await acknowledge(grown)).state, await openCases()]).toEqual(['acknowledged', []]);
   await service.settled();
 });
 
-describe('taken on but for one', () => {
+describe('a group with one unacknowledged member', () => {
   let late: ReturnType<typeof attention>;
   beforeEach(async () => {
     await send(storm(25));
     const [read] = await alerts('mona.monitor');
     late = storm(1)[0]!;
     await send([late]);
-    await takeOn(read!);
+    await acknowledge(read!);
   });
   afterEach(() => service.settled());
   const group = () => service.rows('SELECT state, escalations FROM alert WHERE is_group');
-  /** As by a transaction that found the group locked. */
+  /** Closes the member without settling its group, as happens when a transaction finds the group locked. */
   const closeUnnoticed = () => service.rows(`UPDATE alert SET state = 'closed', closed_at = now() WHERE state = 'open' AND NOT is_group`);
 
   test.each([
-    ['is taken on', async () => takeOn((await alerts('mona.monitor', `?caseRef=${late.caseRef}`))[0]!)],
+    ['is taken on', async () => acknowledge((await alerts('mona.monitor', `?caseRef=${late.caseRef}`))[0]!)],
     ['is cleared', () => send([cleared(late.dedupeKey, service.clock.now().toISOString())])],
-  ])('it waits no longer once that one %s', async (_, end) => {
+  ])('is settled once that member %s', async (_, end) => {
     await end();
     expect(await group()).toEqual([{ state: 'acknowledged', escalations: 0 }]);
   });
 
-  test('it does not go up where the end of that one was missed', async () => {
+  test('is not escalated if the closing of that member was missed', async () => {
     await closeUnnoticed();
     service.clock.advance({ hours: 4, minutes: 1 });
     await service.app.get(EscalationService).escalateDue();
@@ -231,7 +231,7 @@ describe('taken on but for one', () => {
     expect(await group()).toEqual([{ state: 'acknowledged', escalations: 0 }]);
   });
 
-  test('what comes while it ends has a deadline of its own', async () => {
+  test('does not take in an alert raised while the group is being settled, so the alert keeps its own deadline', async () => {
     const [next] = storm(1);
     await service.app.get(Transactions).run(SYSTEM, async (tx) => {
       await tx.query('SELECT FROM alert WHERE is_group FOR UPDATE');
@@ -245,7 +245,7 @@ describe('taken on but for one', () => {
   });
 });
 
-test('an alert that another overtook on the way into the group was not read with that one', async () => {
+test('acknowledging a group skips an alert that was added concurrently, after the version that the user saw', async () => {
   await send(storm(25));
   const other = await service.db.connect();
   const [late] = storm(1);
@@ -258,20 +258,20 @@ test('an alert that another overtook on the way into the group was not read with
   await other.query('COMMIT');
   other.release();
   await service.settled();
-  await takeOn(rows[0]!);
+  await acknowledge(rows[0]!);
   expect(await openCases()).toEqual([{ caseRef: late!.caseRef }]);
 });
 
-test('it is escalated as one, by the earliest deadline of those it stands for', async () => {
+test("escalates a group as one alert, at its members' earliest deadline", async () => {
   await send(storm(40));
   service.clock.advance({ hours: 4, minutes: 1 });
   await service.due();
   expect(await service.rows('SELECT is_group FROM alert WHERE escalations > 0')).toEqual([{ is_group: true }]);
   expect(await alerts('sara.senior')).toMatchObject([{ count: 40, state: 'open' }]);
-  await service.settled(); // that nobody was told is an alert of its own, and none of the next test
+  await service.settled(); // the alert that nobody was notified must not leak into the next test
 });
 
-test('it counts down as causes go, and closes with the last', async () => {
+test("lowers a group's count as causes are cleared, and closes it with the last", async () => {
   const many = storm(30);
   await send(many);
   await send(many.slice(10).map(({ dedupeKey }) => cleared(dedupeKey)));
@@ -282,7 +282,7 @@ test('it counts down as causes go, and closes with the last', async () => {
   await service.settled();
 });
 
-test('an alert that comes while the last of its storm is closed is not hidden with it', async () => {
+test('keeps an alert visible that arrives while the last member of its storm is being closed', async () => {
   const many = storm(30);
   await send(many);
   const [last, ...others] = many;
@@ -300,7 +300,7 @@ test('an alert that comes while the last of its storm is closed is not hidden wi
   expect(await alerts('mona.monitor')).toMatchObject([{ count: 1, state: 'open' }]);
 });
 
-test('a few an hour are no storm', async () => {
+test('alerts that arrive a few at a time, with pauses, are not grouped', async () => {
   for (let hour = 0; hour < 4; hour += 1) {
     await send(storm(8));
     service.clock.advance({ minutes: 20 });

@@ -5,11 +5,11 @@ import type { Dispatcher } from 'undici';
 import { request } from 'undici';
 import { SendFailure } from './send-failure.js';
 
-/** Connecting, answering and finishing, all together: whoever takes longer has not taken it. */
+/** The total time for connecting and receiving the complete response. A slower request counts as not delivered. */
 const DEADLINE_MS = 15_000;
-/** What we read of an answer: enough to see that it ended, too little to fill anything. */
-const MOST_ANSWER_BYTES = 16_384;
-/** No receiver is left alone for longer: a longer wait is taken for a wrong clock and cut short. */
+/** The most that is read of a response: enough to see it end, and too little to exhaust memory. */
+const MAX_RESPONSE_BYTES = 16_384;
+/** The longest `Retry-After` that is honoured. A longer wait would be mistaken for a clock error and cut short. */
 const LONGEST_RETRY_AFTER_MS = HOUR_MS;
 
 export interface Post {
@@ -17,11 +17,11 @@ export interface Post {
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
   readonly dispatcher: Dispatcher;
-  /** Given by a sender that honours `Retry-After`, which may be a date. */
+  /** Passed by a sender that honours `Retry-After`, which may be a date. */
   readonly clock?: Clock;
 }
 
-/** Posts and waits for a complete answer with 2xx. Redirects are not followed: they would lead past every check of the address. */
+/** Posts and waits for a complete 2xx response. Redirects are not followed, because they would bypass the address checks. */
 export async function boundedPost({ url, headers, body, dispatcher, clock }: Post): Promise<void> {
   let status: number | undefined;
   let wait: number | null = null;
@@ -33,7 +33,7 @@ export async function boundedPost({ url, headers, body, dispatcher, clock }: Pos
     let read = 0;
     for await (const chunk of answer.body as AsyncIterable<Buffer>) {
       read += chunk.length;
-      if (read > MOST_ANSWER_BYTES) break;
+      if (read > MAX_RESPONSE_BYTES) break;
     }
   } catch (error) {
     if (error instanceof SendFailure) throw error;

@@ -1,4 +1,4 @@
-/** Why something was not delivered. A closed set: the console says of each what happened and what to do. */
+/** The reasons why a delivery failed. The set is closed, because the console explains each reason and its remedy. */
 export const FAILURE_REASONS = [
   'not-public',
   'unknown-host',
@@ -15,10 +15,11 @@ export const FAILURE_REASONS = [
 export type FailureReason = (typeof FAILURE_REASONS)[number];
 
 /**
- * What other systems and the libraries that talk to them answer; the first that fits. Of SMTP a 5 is a refusal and a 4 an error.
- * Deliveries of older versions, which are kept for 90 days, say `answer` for `HTTP`, and the reasons of their own in words.
+ * Maps the errors of other systems and their client libraries to reasons; the first match wins. In SMTP, 5xx is a refusal and 4xx an error.
+ * The patterns also cover deliveries of older releases, which are kept for 90 days. Their failure texts have `answer` instead of `HTTP`,
+ * and spell out the reason.
  */
-const TECHNICAL: readonly (readonly [RegExp, FailureReason])[] = [
+const REASON_PATTERNS: readonly (readonly [RegExp, FailureReason])[] = [
   [/^address not allowed$/, 'not-public'],
   [/^no provider$/, 'no-provider'],
   [/^no text/, 'no-text'],
@@ -32,8 +33,8 @@ const TECHNICAL: readonly (readonly [RegExp, FailureReason])[] = [
   [/^(?:E[A-Z]+|UND_ERR_\w+)$/, 'no-connection'],
 ];
 
-/** Of a failure as it is on record: one of the reasons itself, or what came from outside. Null where nothing failed. */
+/** Returns the reason for a stored failure, which is either a reason already or an external error code. Returns null if nothing failed. */
 export function failureReason(failure: string | null): FailureReason | null {
   if (failure === null) return null;
-  return FAILURE_REASONS.find((reason) => reason === failure) ?? TECHNICAL.find(([text]) => text.test(failure))?.[1] ?? 'not-sent';
+  return FAILURE_REASONS.find((reason) => reason === failure) ?? REASON_PATTERNS.find(([text]) => text.test(failure))?.[1] ?? 'not-sent';
 }

@@ -2,10 +2,10 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { NotificationConfig } from '../notification.config.js';
-import type { SecretBox } from '../secret/secret-box.service.js';
+import type { SecretBox } from './secret-box.service.js';
 import { MailClient } from './mail.client.js';
 
-test('a host that trickles its answer without end is hung up on', async () => {
+test('disconnects from a host that trickles its response without end', async () => {
   const host = createServer((socket) => {
     socket.on('error', () => undefined).write('220 here\r\n');
     socket.once('data', () => {
@@ -22,7 +22,8 @@ test('a host that trickles its answer without end is hung up on', async () => {
   });
   const client = Object.assign(new MailClient(config, {} as SecretBox), { patienceMs: 300 });
   const mail = { id: '1', address: 'reader@example.org', language: 'en', subject: 'A', text: 'B', html: 'B' };
-  // Not "may have arrived", which is tried ever more seldom: so ends also what only waited for a connection.
-  await expect(client.carry(mail)).rejects.toHaveProperty('meaning', { of: 'host' });
-  await once(host.close(), 'close'); // which waits for its connections
+  // The failure is not marked as possibly delivered, which would back off further. A mail that only waited for a connection fails with the
+  // same error.
+  await expect(client.sendLetter(mail)).rejects.toHaveProperty('meaning', { of: 'host' });
+  await once(host.close(), 'close'); // waits until its connections have closed
 }, 20_000);

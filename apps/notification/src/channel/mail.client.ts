@@ -4,17 +4,20 @@ import { smtpHost } from '@safeguard/platform';
 import { createTransport } from 'nodemailer';
 import type { Transporter } from 'nodemailer';
 import { NotificationConfig } from '../notification.config.js';
-import { SecretBox } from '../secret/secret-box.service.js';
+import { SecretBox } from './secret-box.service.js';
 import { mailText } from '../text/mail-text.js';
 import type { Outgoing } from './outgoing.js';
 import { smtpFailure } from './smtp-failure.js';
 
 const TIMEOUT_MS = 15_000;
-/** A host that scans a mail before it answers has it already: hanging up makes a copy. The ten minutes of RFC 5321 no alert can wait. */
-const ANSWER_MS = 120_000;
+/**
+ * The timeout for the mail host's response. A host that scans a mail before responding already has it, so disconnecting early causes a
+ * duplicate. Alerts cannot wait the ten minutes of RFC 5321.
+ */
+const RESPONSE_TIMEOUT_MS = 120_000;
 
 interface Mail {
-  /** Stable over attempts. */
+  /** Stays the same across attempts. */
   readonly id: string;
   readonly address: string;
   readonly language: string;
@@ -23,10 +26,13 @@ interface Mail {
   readonly html: string;
 }
 
-/** The SMTP server, over a small pool of connections with deadlines. */
+/** Sends mail to the SMTP server over a small connection pool with timeouts. */
 @Injectable()
 export class MailClient implements OnApplicationShutdown {
-  /** For a mail as a whole, with its wait for a connection: every byte of an answer that trickles begins the other deadlines anew. */
+  /**
+   * The timeout for a whole mail, including its wait for a connection. It is needed because every byte of a trickling response restarts the
+   * other timeouts.
+   */
   readonly patienceMs: number = 15 * 60_000;
   private readonly transport: Transporter;
   private readonly application: string;
@@ -42,7 +48,7 @@ export class MailClient implements OnApplicationShutdown {
       maxConnections: 3,
       connectionTimeout: TIMEOUT_MS,
       greetingTimeout: TIMEOUT_MS,
-      socketTimeout: ANSWER_MS,
+      socketTimeout: RESPONSE_TIMEOUT_MS,
       idleTimeout: TIMEOUT_MS,
       disableFileAccess: true,
       disableUrlAccess: true,
@@ -52,17 +58,17 @@ export class MailClient implements OnApplicationShutdown {
   async send({ deliveryId, address, subscriptionId, reading, content }: Outgoing): Promise<void> {
     const unsubscribe =
       subscriptionId === null ? null : `${this.application}/api/unsubscribe/${this.secrets.token('unsubscribe', subscriptionId)}`;
-    const said = mailText(content, reading, { application: this.application, unsubscribe });
-    await this.pass({ id: deliveryId, address, language: reading.language, ...said }, oneClick(unsubscribe));
+    const mail = mailText(content, reading, { application: this.application, unsubscribe });
+    await this.sendMail({ id: deliveryId, address, language: reading.language, ...mail }, unsubscribeHeaders(unsubscribe));
   }
 
-  /** A mail that another service wrote; `{application}` in it becomes the public address. */
-  async carry(mail: Mail): Promise<void> {
-    const placed = (text: string): string => text.replaceAll('{application}', this.application);
-    await this.pass({ ...mail, text: placed(mail.text), html: placed(mail.html) }, {});
+  /** Sends a mail that another service wrote. Replaces `{application}` in it with the public URL. */
+  async sendLetter(mail: Mail): Promise<void> {
+    const withPublicUrl = (text: string): string => text.replaceAll('{application}', this.application);
+    await this.sendMail({ ...mail, text: withPublicUrl(mail.text), html: withPublicUrl(mail.html) }, {});
   }
 
-  private async pass({ id, address, language, subject, text, html }: Mail, headers: Record<string, string>): Promise<void> {
+  private async sendMail({ id, address, language, subject, text, html }: Mail, headers: Record<string, string>): Promise<void> {
     const from = this.config.NOTIFICATION_MAIL_FROM;
     try {
       await this.transport.sendMail({
@@ -80,8 +86,8 @@ export class MailClient implements OnApplicationShutdown {
     }
   }
 
-  /** What is on its way fails, and so does all that follows. */
-  hangUp(): void {
+  /** Closes the connections. Mails in progress fail, and so do all later ones. */
+  disconnect(): void {
     this.transport.close({ force: true });
   }
 
@@ -90,7 +96,7 @@ export class MailClient implements OnApplicationShutdown {
   }
 }
 
-/** RFC 2369 and, so that a mail program's own button works without a page, RFC 8058. */
-function oneClick(link: string | null): Record<string, string> {
+/** Returns the unsubscribe headers of RFC 2369 and RFC 8058. The latter lets a mail program's own button work without a web page. */
+function unsubscribeHeaders(link: string | null): Record<string, string> {
   return link === null ? {} : { 'List-Unsubscribe': `<${link}>`, 'List-Unsubscribe-Post': 'List-Unsubscribe=One-Click' };
 }

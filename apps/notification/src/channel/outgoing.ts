@@ -1,24 +1,24 @@
 import { EvidenceLetterDue } from '@safeguard/contracts';
-import type { Reading } from '../text/notice-lines.js';
+import type { ReaderLocale } from '../text/notice-lines.js';
 import type { Content } from '../text/notice.js';
 
-/** `letter`: a mail whose text and address another service keeps. */
+/** A `letter` is a mail whose text and address another service stores. */
 export const PUSH_CHANNELS = ['email', 'sms', 'webhook', 'letter'] as const;
 export type PushChannel = (typeof PUSH_CHANNELS)[number];
 
-/** One thing on its way to one receiver. */
+/** One message to be sent to one receiver. */
 export interface Outgoing {
-  /** Stable over attempts, so that what is received twice is one to whoever compares ids. */
+  /** Stays the same across attempts, so that a receiver can detect duplicates. */
   readonly deliveryId: string;
   readonly channel: PushChannel;
-  /** Empty of a webhook and of a letter. */
+  /** Empty for webhooks and letters. */
   readonly address: string;
   readonly subscriptionId: string | null;
   readonly webhookId: string | null;
-  readonly reading: Reading;
+  readonly reading: ReaderLocale;
   readonly content: Content;
   readonly createdAt: Date;
 }
 
-/** Of a letter: it asks for a record; the others go to partners. */
-export const isOfIntake = (content: Content): boolean => content.kind === 'event' && content.code === EvidenceLetterDue.type;
+/** Whether a letter is an evidence request from intake. Other letters go to partners. */
+export const isEvidenceLetter = (content: Content): boolean => content.kind === 'event' && content.code === EvidenceLetterDue.type;

@@ -1,51 +1,26 @@
 import { Resolver } from 'node:dns/promises';
-import { BlockList, isIP } from 'node:net';
+import { isIP } from 'node:net';
 import type { LookupFunction } from 'node:net';
 import { proxyingAgent, proxySettings } from '@safeguard/platform';
 import type { TunnelTarget } from '@safeguard/platform';
+import ipaddr from 'ipaddr.js';
 import { buildConnector, EnvHttpProxyAgent, Pool } from 'undici';
 import type { Dispatcher } from 'undici';
 import { SendFailure } from './send-failure.js';
 
-/** Everything that is not an ordinary address of the public Internet (IANA special-purpose registries, RFC 6890 and its updates). */
-const SPECIAL: readonly (readonly [network: string, prefix: number, family: 'ipv4' | 'ipv6'])[] = [
-  ['0.0.0.0', 8, 'ipv4'],
-  ['10.0.0.0', 8, 'ipv4'],
-  ['100.64.0.0', 10, 'ipv4'], // carrier-grade NAT
-  ['127.0.0.0', 8, 'ipv4'],
-  ['169.254.0.0', 16, 'ipv4'], // link-local, metadata of clouds
-  ['172.16.0.0', 12, 'ipv4'],
-  ['192.0.0.0', 24, 'ipv4'],
-  ['192.0.2.0', 24, 'ipv4'],
-  ['192.88.99.0', 24, 'ipv4'],
-  ['192.168.0.0', 16, 'ipv4'],
-  ['198.18.0.0', 15, 'ipv4'],
-  ['198.51.100.0', 24, 'ipv4'],
-  ['203.0.113.0', 24, 'ipv4'],
-  ['224.0.0.0', 3, 'ipv4'], // multicast, reserved, broadcast
-  // Of IPv6 only 2000::/3 is handed out; inside it, what embeds or hides another address.
-  ['::', 3, 'ipv6'],
-  ['4000::', 2, 'ipv6'],
-  ['8000::', 1, 'ipv6'],
-  ['2001::', 23, 'ipv6'], // Teredo, ORCHID, benchmarking
-  ['2001:db8::', 32, 'ipv6'],
-  ['2002::', 16, 'ipv6'], // 6to4
-  ['3fff::', 20, 'ipv6'],
-];
-// A list each: one with both would find every IPv4 address below ::/3, by its IPv4-mapped form.
-const special = { ipv4: new BlockList(), ipv6: new BlockList() };
-for (const [network, prefix, family] of SPECIAL) special[family].addSubnet(network, prefix, family);
+/** Only this part of IPv6 is allocated. IPv4-mapped addresses and NAT64 lie outside it, whatever they embed. */
+const GLOBAL_IPV6 = ipaddr.IPv6.parseCIDR('2000::/3');
 
-/** IPv4-mapped addresses and NAT64 lie outside 2000::/3, so they are special whatever they embed. */
+/** Whether it is an ordinary address of the public Internet, outside IANA's special-purpose ranges. */
 export function isPublicAddress(address: string): boolean {
-  const version = isIP(address);
-  const family = version === 4 ? 'ipv4' : 'ipv6';
-  return version !== 0 && !special[family].check(address, family);
+  if (isIP(address) === 0) return false;
+  const parsed = ipaddr.parse(address);
+  return parsed.range() === 'unicast' && ('octets' in parsed || parsed.match(GLOBAL_IPV6));
 }
 
 const refused = (): SendFailure => new SendFailure('not-public', { of: 'host' });
 
-/** Which addresses may be reached, and who resolves names. */
+/** The addresses that may be reached, and the resolver for names. */
 interface AddressPolicy {
   readonly resolver: Resolver;
   readonly allows: (address: string) => boolean;
@@ -54,8 +29,8 @@ interface AddressPolicy {
 const unbracketed = (host: string): string => host.replace(/^\[|\]$/g, '');
 
 /**
- * Looks a name up at the moment of connecting and hands on only what was checked: no second answer can slip in between.
- * Not by `dns.lookup`: the whole process has two threads for that, and anybody may name a host whose name server never answers.
+ * Resolves a name at connection time and returns only checked addresses, so that a second DNS response cannot replace them. It avoids
+ * `dns.lookup`, for which the process has only two threads: any user can name a host whose name server never responds.
  */
 async function checkedAddresses(host: string, { resolver, allows }: AddressPolicy): Promise<readonly [string, ...string[]]> {
   const answers = await Promise.allSettled(
@@ -82,7 +57,7 @@ export const publicLookup =
     );
   };
 
-/** A proxy is given the checked address, never the name: it might resolve that to an internal host. TLS still verifies the name. */
+/** Gives a proxy the checked address, because it might resolve the name to an internal host. TLS still verifies the name. */
 const checkedTunnel =
   (policy: AddressPolicy): TunnelTarget =>
   async (authority) => {
@@ -91,11 +66,13 @@ const checkedTunnel =
     return `${isIP(address) === 6 ? `[${address}]` : address}${authority.slice(portAt)}`;
   };
 
-/** No bound on the connections to a host: webhooks of several people share one, and the sender bounds what each has on its way. */
+/**
+ * Connections per host are not limited. Several users' webhooks can share a host, and the sender limits each webhook's concurrent requests.
+ */
 const TIMEOUTS = { headersTimeout: 15_000, bodyTimeout: 15_000, maxHeaderSize: 16_384, pipelining: 1 } as const;
 const CONNECT_MS = 5_000;
 
-/** Connects to public addresses only, directly or through the proxy. A host that is an address is not looked up, so it is checked here. */
+/** Connects to public addresses only, directly or through the proxy. An IP literal is never resolved, so it is checked here. */
 export function publicAgent(resolver = new Resolver(), proxy = proxySettings(), allows = isPublicAddress): Dispatcher {
   const direct = buildConnector({ timeout: CONNECT_MS, lookup: publicLookup(resolver, allows) });
   const connect: buildConnector.connector = (options, callback) => {
@@ -106,6 +83,6 @@ export function publicAgent(resolver = new Resolver(), proxy = proxySettings(), 
   return proxyingAgent({ EnvHttpProxyAgent, Pool }, proxy, { ...TIMEOUTS, connect }, checkedTunnel({ resolver, allows }));
 }
 
-/** For hosts that the operator named. */
-export const anyAgent = (): Dispatcher =>
+/** Connects to any address. It is meant for hosts that the operator configured. */
+export const unrestrictedAgent = (): Dispatcher =>
   proxyingAgent({ EnvHttpProxyAgent, Pool }, proxySettings(), { ...TIMEOUTS, connect: { timeout: CONNECT_MS } });

@@ -14,7 +14,7 @@ const ZONE: Readonly<Record<string, readonly string[]>> = {
   both: ['93.184.216.34', '10.0.0.1'],
 };
 const resolver = new Resolver();
-/** Knows IPv4 addresses by the first label of a name (RFC 1035, 4.1), and never answers for `silent`. */
+/** A name server that looks up IPv4 addresses by a name's first label (RFC 1035, 4.1). It never responds for `silent`. */
 const nameServer = createSocket('udp4', (query, { port, address }) => {
   const label = query.toString('latin1', 13, 13 + query.readUInt8(12));
   if (label === 'silent') return;
@@ -74,16 +74,16 @@ test.each([
   ['inner.example', 'not-public'],
   ['both.example', 'not-public'],
   ['none.example', 'unknown-host'],
-])('the name %s is refused when it is connected to, not only when it was registered: %s', async (name, failure) => {
+])('refuses the name %s at connection time, not only at registration: %s', async (name, failure) => {
   expect(await lookUp(name)).toMatchObject({ failure, meaning: { of: 'host' } });
 });
 
-test('names whose server never answers hold up no other', async () => {
+test('names whose name server never responds do not delay other lookups', async () => {
   const silent = Array.from({ length: 20 }, () => lookUp('silent.example'));
   expect(await Promise.race([...silent, lookUp('outer.example')])).toEqual([{ address: '93.184.216.34', family: 4 }]);
 });
 
-test('no connection is made to an inner address, by name or by number', async () => {
+test('never connects to an internal address, by name or by IP', async () => {
   let reached = 0;
   const server = createServer((_, response) => {
     reached += 1;
@@ -102,7 +102,7 @@ test('no connection is made to an inner address, by name or by number', async ()
   await new Promise((resolve) => server.close(resolve));
 });
 
-test('a proxy is asked only for an address that was checked, never for a name', async () => {
+test('gives a proxy only a checked address, never a name', async () => {
   const hosts: unknown[] = [];
   const server = createServer(({ headers }, response) => {
     hosts.push(headers.host);

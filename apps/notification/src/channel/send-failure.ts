@@ -1,28 +1,29 @@
 export interface FailureMeaning {
   /**
-   * `host`: it takes nothing now, so that everything for it waits. `address`: there is none such, and trying again is no use.
-   * `message`: this one was not taken. The next may be, so none waits; or none may be, so it is kept, and may count against the host.
+   * What the failure applies to. `host`: the host accepts nothing now, so all its deliveries wait. `address`: the address does not exist,
+   * so retrying is useless. `message`: only this message was rejected, so other deliveries do not wait. The host might be rejecting every
+   * message, so the message is kept and may count as a host failure.
    */
   readonly of: 'host' | 'address' | 'message';
-  /** Of a message: the answer was no, not "later". */
+  /** For a message: it was refused permanently, not deferred. */
   readonly isRefused?: boolean;
-  /** Of a host: it was reached and did not say how it ended, so the message may have arrived. */
+  /** For a host: it was reached but gave no result, so the message may have arrived. */
   readonly isUnanswered?: boolean;
-  /** Of a host: the same answer may be about this number alone, so the others are tried meanwhile. */
+  /** For a host: the response may concern only this phone number, so other numbers are still tried. */
   readonly mayTakeOthers?: boolean;
-  /** Of a host: it said that it is gone for good. */
+  /** For a host: it reported that it is permanently gone. */
   readonly isGone?: boolean;
-  /** Of a webhook: the wait that it asked for with `Retry-After`. */
+  /** For a webhook: the wait that it requested with `Retry-After`. */
   readonly retryAfterMs?: number;
 }
 
-/** Why something was not delivered: a `FailureReason`, or the code that came from outside; never what the other side sent. */
+/** A failed delivery. `failure` is a `FailureReason` or an external error code, never the content of the receiver's response. */
 export class SendFailure extends Error {
   override readonly name = 'SendFailure';
   constructor(
     readonly failure: string,
     readonly meaning: FailureMeaning,
-    /** Of a letter: the case that waits for its answer. */
+    /** For a letter: the case that awaits the reply. */
     readonly waiting?: { readonly caseRef: string; readonly authority: string },
   ) {
     super(failure);

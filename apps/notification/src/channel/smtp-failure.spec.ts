@@ -13,7 +13,7 @@ test.each([
   ['MAIL FROM', '550 5.1.1 not here', 'host'],
   ['DATA', '554 Message rejected', 'message'],
   ['DATA', '452 disk full', 'host'],
-])('%s answered with %j is of the %s', (command, response, of) => {
+])('%s answered with %j is a failure of the %s', (command, response, of) => {
   expect(smtpFailure({ command, response, responseCode: Number(response.slice(0, 3)) }).meaning.of).toBe(of);
 });
 
@@ -21,7 +21,7 @@ test.each([
   ['EENVELOPE', 'No recipients defined', 'address'],
   ['EENVELOPE', 'Invalid sender', 'host'],
   ['EAUTH', 'Missing credentials for "PLAIN"', 'host'],
-])('%s "%s", before the host was asked, is of the %s', (code, message, of) => {
+])('%s "%s" before the host is contacted is a failure of the %s', (code, message, of) => {
   expect(smtpFailure({ command: 'API', code, message }).meaning.of).toBe(of);
 });
 

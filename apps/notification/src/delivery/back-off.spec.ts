@@ -1,11 +1,11 @@
-import { OF_NO_CASE } from '../text/notice.js';
-import { isInDoubt, nextAttempt } from './back-off.js';
+import { NO_CASE_FIELDS } from '../text/notice.js';
+import { isPresumedUndelivered, nextAttempt } from './back-off.js';
 
 test.each([
   ['critical', 72],
   ['warning', 65],
-] as const)('a %s mail is tried for %i hours, and for a week while its host is away', (severity, hours) => {
-  const content = { ...OF_NO_CASE, kind: 'raised', code: 'AL-02', severity } as const;
+] as const)('a %s mail is retried for %i hours, and for a week while its host is unavailable', (severity, hours) => {
+  const content = { ...NO_CASE_FIELDS, kind: 'raised', code: 'AL-02', severity } as const;
   const mail = { channel: 'email', content, createdAt: new Date(0), unanswered: 0, failing: true } as const;
   let last = mail.createdAt;
   for (let attempts = 1; attempts < 1_000; attempts += 1) last = nextAttempt({ ...mail, attempts }, { of: 'message' }, last) ?? last;
@@ -19,8 +19,8 @@ test.each([
   ['AL-17', 'high', true],
   ['AL-09', 'warning', false],
   ['AL-28', 'high', false],
-] as const)('a host that is away for an hour sends %s (%s) up before its time: %s', (code, severity, expected) => {
-  const content = { ...OF_NO_CASE, kind: 'raised', code, severity } as const;
+] as const)('an hour of host outage escalates %s (%s) before its deadline: %s', (code, severity, expected) => {
+  const content = { ...NO_CASE_FIELDS, kind: 'raised', code, severity } as const;
   const mail = { channel: 'email', content, createdAt: new Date(0), attempts: 5, unanswered: 0, failing: true } as const;
-  expect(isInDoubt(mail, { of: 'host' }, new Date(3_600_000))).toBe(expected);
+  expect(isPresumedUndelivered(mail, { of: 'host' }, new Date(3_600_000))).toBe(expected);
 });

@@ -17,14 +17,14 @@ const PAGE = 50;
 
 const RECENT_MS = 7 * DAY_MS;
 
-type Reasoned<T> = T & { readonly lastFailureReason: FailureReason | null };
+type WithFailureReason<T> = T & { readonly lastFailureReason: FailureReason | null };
 
-const withReason = <T extends { readonly lastFailure: string | null }>(of: T): Reasoned<T> => ({
+const withReason = <T extends { readonly lastFailure: string | null }>(of: T): WithFailureReason<T> => ({
   ...of,
   lastFailureReason: failureReason(of.lastFailure),
 });
 
-/** What became of what was sent. */
+/** Reports the outcomes of deliveries. */
 @Injectable()
 export class DeliveryLog {
   constructor(
@@ -33,7 +33,7 @@ export class DeliveryLog {
     private readonly clock: Clock,
   ) {}
 
-  /** For whoever runs the system: counts over everybody's. */
+  /** Returns counts over all users' deliveries, for operators. */
   async overview(): Promise<DeliveryOverview> {
     const since = new Date(this.clock.now().getTime() - RECENT_MS);
     return this.transactions.run(SYSTEM, async (tx) => ({
@@ -42,14 +42,21 @@ export class DeliveryLog {
     }));
   }
 
-  async page(tx: Tx, webhookId: string, page: PageQuery): Promise<{ items: readonly Reasoned<LoggedDelivery>[]; nextCursor?: string }> {
+  async page(
+    tx: Tx,
+    webhookId: string,
+    page: PageQuery,
+  ): Promise<{ items: readonly WithFailureReason<LoggedDelivery>[]; nextCursor?: string }> {
     const limit = page.limit ?? PAGE;
     const items = (await deliveryLog(tx, webhookId, page.cursor === undefined ? null : decodePosition(page.cursor), limit)).map(withReason);
     const last = items.length === limit ? items.at(-1) : undefined;
     return last === undefined ? { items } : { items, nextCursor: encodeCursor([last.createdAt.toISOString(), last.deliveryId]) };
   }
 
-  /** Its owner says that it works again, or ends it. Its alerts end too: one that stayed would keep the next failure from being told. */
+  /**
+   * Ends a webhook's failure when its owner enables or deletes it. Its alerts are cleared too, because an open one would suppress the alert
+   * for the next failure.
+   */
   async endFailure(tx: Tx, webhookId: string): Promise<void> {
     await this.receivers.succeeded(tx, laneOf('webhook', webhookId));
   }

@@ -15,7 +15,7 @@ export const abandonedTotal = new Counter({
   labelNames: ['channel'] as const,
   registers: [metrics],
 });
-// Prometheus sees no increase in a series that begins at 1.
+// Initialises each counter to 0, because Prometheus detects no increase in a series that begins at 1.
 for (const channel of PUSH_CHANNELS) abandonedTotal.inc({ channel }, 0);
 
 @Injectable()

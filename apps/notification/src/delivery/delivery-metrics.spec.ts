@@ -18,7 +18,7 @@ async function raiseForSubscriber(): Promise<void> {
   await service.due();
 }
 
-test('mail counts as undelivered, with its age, until the host takes it', async () => {
+test('counts mail as undelivered, with its age, until the host accepts it', async () => {
   expect(await undelivered()).toEqual([0, 0]);
   service.mail.refusing = 451;
   await raiseForSubscriber();
@@ -57,7 +57,7 @@ test('an alert is overdue from its deadline, through its escalation, until someb
 });
 
 test('without the database these gauges have no value, and the version is still reported', async () => {
-  await service.database.whileAway(async () => {
+  await service.database.whileUnavailable(async () => {
     expect(await undelivered()).toEqual([undefined, undefined]);
     expect(await metrics.metrics()).toMatch(/^safeguard_build_info\{version="\d+\.\d+\.\d+.*"\} 1$/m);
   });

@@ -14,7 +14,7 @@ class FailingReceiverView {
   @ApiProperty({ example: 'email' }) receiver!: string;
   @ApiProperty({ description: 'Consecutive failed attempts' }) failures!: number;
   @ApiProperty({ type: Date, nullable: true }) failingSince!: Date | null;
-  /** The reason itself, or the code that came from outside, such as `EAUTH 535`. */
+  /** A failure reason, or an external error code such as `EAUTH 535`. */
   @ApiProperty({ nullable: true, type: String }) lastFailure!: string | null;
   @ApiProperty({ enum: FAILURE_REASONS, nullable: true, type: String }) lastFailureReason!: FailureReason | null;
 }

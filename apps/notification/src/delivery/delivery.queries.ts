@@ -1,24 +1,30 @@
 import type { Tx } from '@safeguard/persistence';
 import type { Outgoing, PushChannel } from '../channel/outgoing.js';
-import type { Language } from '../text/catalogue.js';
+import type { Language } from '@safeguard/pages';
 import type { Content, Notice } from '../text/notice.js';
-import type { Attempted } from './back-off.js';
+import type { AttemptedDelivery } from './back-off.js';
 import { URGENCY, urgencyOf } from './urgency.js';
 
-/** SQL. Each is named, so that the index is entered at each and never read through what is not due yet. */
+/**
+ * An SQL array of all urgencies. Listing them lets a query do one index lookup per urgency, without scanning deliveries that are not yet
+ * due.
+ */
 const URGENCIES = `ARRAY[${Object.values(URGENCY).join(', ')}]`;
 
 export interface DeliveryWrite {
   readonly deliveryId: string;
   readonly subscriptionId: string | null;
   readonly webhookId: string | null;
-  /** Who and what about, once for each pair. */
+  /** Each pair of recipient and occasion gets only one delivery. */
   readonly recipient: string;
   readonly occasion: string;
   readonly channel: PushChannel;
   readonly lane: string;
   readonly address: string;
-  /** Of a contact on duty, for whom of the audience the address was named then: it may be replaced before this has left. */
+  /**
+   * For a duty contact: the audience entries that the address represented when this was written. The contact may be replaced before it is
+   * sent.
+   */
   readonly calledAs?: readonly { readonly role: string; readonly organisation: string }[];
   readonly language: Language;
   readonly timeZone: string;
@@ -28,8 +34,8 @@ export interface DeliveryWrite {
 }
 
 /**
- * Of a subscription or webhook that ended meanwhile nothing is written. `lent`: deliveries that whoever writes them sends right after the
- * commit, and has taken for it until `until`; answers which of them it may send.
+ * Inserts deliveries, skipping any whose subscription or webhook was deleted meanwhile. `lent` names deliveries that the caller will send
+ * right after the commit, which are leased until `until`. Returns the leased deliveries that the caller may send.
  */
 export async function insertDeliveries(
   tx: Tx,
@@ -57,8 +63,8 @@ export async function insertDeliveries(
 }
 
 /**
- * SQL, of deliveries named by id; so that no partial index answers it. Statistics mostly say that nothing waits: the index of what does
- * then looks cheaper than the key, and a backlog is read whole for each of its deliveries.
+ * An SQL condition for deliveries selected by id, written so that no partial index can serve it. Statistics usually show nothing pending,
+ * which makes that index look cheaper than the primary key. A whole backlog would then be read for each delivery.
  */
 const STILL_PENDING = `state || '' = 'pending'`;
 
@@ -70,8 +76,8 @@ export async function pendingAmong(tx: Tx, deliveryIds: readonly string[]): Prom
   return new Set(rows.map(({ id }) => id));
 }
 
-/** What was taken and not attempted is due again. */
-export async function giveBack(tx: Tx, deliveryIds: readonly string[], at: Date): Promise<void> {
+/** Makes deliveries that were leased but not attempted due again. */
+export async function releaseDeliveries(tx: Tx, deliveryIds: readonly string[], at: Date): Promise<void> {
   await tx.query(`UPDATE delivery SET attempt_at = $2, attempts = attempts - 1 WHERE delivery_id = ANY ($1) AND ${STILL_PENDING}`, [
     deliveryIds,
     at,
@@ -79,8 +85,9 @@ export async function giveBack(tx: Tx, deliveryIds: readonly string[], at: Date)
 }
 
 /**
- * Receivers that something is due for and that are not left alone now. Of webhooks `limit` at most, and besides one of each organisation of
- * which none is being served (`except`): those of others may stay busy for ever. Jumps from lane to lane along the index.
+ * Returns the lanes that have due deliveries and are not paused, by skipping from lane to lane along the index. It returns at most `limit`
+ * webhook lanes, plus one for each organisation with no lane being served (`except`). Otherwise other organisations' webhooks could occupy
+ * every slot indefinitely.
  */
 export async function dueLanes(tx: Tx, at: Date, except: readonly string[], limit: number): Promise<string[]> {
   const rows = await tx.query<{ lane: string }[]>(
@@ -102,18 +109,18 @@ export async function dueLanes(tx: Tx, at: Date, except: readonly string[], limi
   return rows.map((row) => row.lane);
 }
 
-export interface TakenDelivery extends Outgoing, Attempted {
+export interface LeasedDelivery extends Outgoing, AttemptedDelivery {
   readonly lane: string;
-  /** Nobody counts on it any more, and that was acted on. */
+  /** Whether the delivery has already been handled as presumed undelivered. */
   readonly isUnheard: boolean;
 }
 
 /**
- * Takes what is due for one receiver, the most urgent first, and lends it out until `until`: a sender that dies gives it back by that.
- * While the receiver fails, one of each urgency: an urgent one that it chokes on would else be all that is ever tried.
+ * Leases one receiver's due deliveries until `until`, most urgent first. If the sender dies, they become due again then. While the receiver
+ * is failing, it takes one per urgency, so that one bad urgent delivery does not block all others.
  */
-export async function takeDeliveries(tx: Tx, lane: string, at: Date, until: Date, limit: number): Promise<TakenDelivery[]> {
-  const [rows] = await tx.query<[(Omit<TakenDelivery, 'reading'> & TakenDelivery['reading'])[], number]>(
+export async function leaseDeliveries(tx: Tx, lane: string, at: Date, until: Date, limit: number): Promise<LeasedDelivery[]> {
+  const [rows] = await tx.query<[(Omit<LeasedDelivery, 'reading'> & LeasedDelivery['reading'])[], number]>(
     `UPDATE delivery SET attempt_at = $3, attempts = attempts + 1
      WHERE delivery_id = ANY (ARRAY(SELECT delivery_id FROM unnest(${URGENCIES}) AS u (urgency),
        LATERAL (SELECT delivery_id, attempt_at FROM delivery d WHERE lane = $1 AND state = 'pending' AND d.urgency = u.urgency AND attempt_at <= $2
@@ -131,7 +138,10 @@ export async function takeDeliveries(tx: Tx, lane: string, at: Date, until: Date
     .sort((a, b) => urgencyOf(a.content) - urgencyOf(b.content));
 }
 
-/** Makes due what waits until after `beyond`, unless for quiet hours: that was never tried, and is not from the future. Returns how many. */
+/**
+ * Makes deliveries that are scheduled after `beyond` due now, and returns their number. It skips those held for quiet hours, which were
+ * never attempted and were not created in the future.
+ */
 export async function bringForward(tx: Tx, beyond: Date, at: Date, limit: number): Promise<number> {
   const [, brought] = await tx.query<[unknown, number]>(
     `UPDATE delivery SET attempt_at = $2 WHERE delivery_id = ANY (ARRAY(SELECT delivery_id FROM delivery
@@ -141,7 +151,7 @@ export async function bringForward(tx: Tx, beyond: Date, at: Date, limit: number
   return brought;
 }
 
-/** What is locked is being settled. */
+/** Renews the leases of these deliveries. Skips locked deliveries, because their result is being recorded. */
 export async function renewLeases(tx: Tx, deliveryIds: readonly string[], until: Date): Promise<void> {
   await tx.query(
     `UPDATE delivery SET attempt_at = $2 WHERE delivery_id = ANY (ARRAY(
@@ -158,7 +168,7 @@ export async function markSent(tx: Tx, deliveryIds: readonly string[], at: Date)
   );
 }
 
-/** `next` null: given up. */
+/** Records a failed attempt and the time of the next attempt. A null `next` abandons the delivery. */
 export async function markFailed(tx: Tx, deliveryId: string, failure: string, next: Date | null): Promise<void> {
   await tx.query(
     `UPDATE delivery SET last_failure = $2, attempt_at = $3, state = CASE WHEN $3::timestamptz IS NULL THEN 'failed' ELSE state END
@@ -179,7 +189,7 @@ export interface CollectedDigest {
   readonly total: number;
   /** The most urgent first. */
   readonly items: readonly Notice[];
-  /** One of them; a digest is known by it. */
+  /** The id of one collected delivery, which identifies the digest. */
   readonly firstId: string;
 }
 
@@ -191,7 +201,10 @@ export async function dueDigests(tx: Tx, at: Date, limit: number): Promise<strin
   return rows.map((row) => row.id);
 }
 
-/** Marks what was collected for a subscription as told, and says what to tell; undefined when another replica did. */
+/**
+ * Marks a subscription's collected deliveries as digested and returns the digest's content. Returns undefined if another replica did so
+ * first.
+ */
 export async function collectDigest(tx: Tx, subscriptionId: string, at: Date, most: number): Promise<CollectedDigest | undefined> {
   const [row] = await tx.query<CollectedDigest[]>(
     `WITH locked AS (SELECT delivery_id FROM delivery WHERE subscription_id = $1 AND state = 'collected' AND attempt_at <= $2
@@ -209,8 +222,8 @@ export async function collectDigest(tx: Tx, subscriptionId: string, at: Date, mo
   return row;
 }
 
-/** Forgets some of what was settled before. */
-export async function forgetDeliveries(tx: Tx, before: Date, limit: number): Promise<number> {
+/** Deletes up to `limit` settled deliveries that were created before `before`. */
+export async function deleteOldDeliveries(tx: Tx, before: Date, limit: number): Promise<number> {
   const [, count] = await tx.query<[unknown[], number]>(
     `DELETE FROM delivery WHERE delivery_id = ANY (ARRAY(SELECT delivery_id FROM delivery
        WHERE state NOT IN ('pending', 'collected') AND created_at < $1 ORDER BY created_at LIMIT $2 FOR UPDATE SKIP LOCKED))`,
@@ -254,7 +267,7 @@ export interface ChannelCount {
   readonly failed: number;
 }
 
-/** By channel: everything that waits, and what was settled since a time. */
+/** Counts, per channel, all waiting deliveries and the settled ones created after `since`. */
 export function channelCounts(tx: Tx, since: Date): Promise<ChannelCount[]> {
   return tx.query<ChannelCount[]>(
     `SELECT channel, count(*) FILTER (WHERE open)::int AS waiting, min(created_at) FILTER (WHERE open) AS "waitingSince",

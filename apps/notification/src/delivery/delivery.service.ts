@@ -2,16 +2,16 @@ import { Injectable } from '@nestjs/common';
 import { afterCommit } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
-import { isOfIntake } from '../channel/outgoing.js';
+import { isEvidenceLetter } from '../channel/outgoing.js';
 import type { PushChannel } from '../channel/outgoing.js';
-import type { Subscription } from '../subscription/match-subscriptions.js';
-import type { Reading } from '../text/notice-lines.js';
-import { OF_NO_CASE } from '../text/notice.js';
+import type { Subscription } from '../routing/subscription/match-subscriptions.js';
+import type { ReaderLocale } from '../text/notice-lines.js';
+import { NO_CASE_FIELDS } from '../text/notice.js';
 import type { Notice } from '../text/notice.js';
 import { LEASE_MS } from './back-off.js';
 import { insertDeliveries } from './delivery.queries.js';
-import type { DeliveryWrite, TakenDelivery } from './delivery.queries.js';
-import { timingOf } from './due-at.js';
+import type { DeliveryWrite, LeasedDelivery } from './delivery.queries.js';
+import { timingOf } from '../routing/due-at.js';
 import { Wake } from './wake.service.js';
 
 export interface Occasion {
@@ -20,29 +20,29 @@ export interface Occasion {
   readonly to: readonly (Subscription & { readonly isAway?: boolean })[];
 }
 
-/** Somebody who is told at once and by no wish of their own: a contact on duty. */
+/** A notice for a duty contact, who is notified immediately and without a subscription. */
 export interface DutyOccasion {
   readonly occasion: string;
   readonly notice: Notice;
-  readonly contact: Reading &
+  readonly contact: ReaderLocale &
     Required<Pick<DeliveryWrite, 'calledAs'>> & { readonly recipient: string; readonly channel: 'email' | 'sms'; readonly address: string };
 }
 
-/** Everybody's queue: a webhook has its own, mail and text messages have one each, since one provider takes them all. */
+/** Returns a delivery's queue. Each webhook has its own. Mail and text messages have one each, because one provider handles them all. */
 export const laneOf = (channel: PushChannel, webhookId: string | null): string => (webhookId === null ? channel : `webhook:${webhookId}`);
 
-const LETTER: Omit<Notice, 'code'> = { kind: 'event', ...OF_NO_CASE };
+const LETTER: Omit<Notice, 'code'> = { kind: 'event', ...NO_CASE_FIELDS };
 
-/** What is to be told, as rows: written with its cause, sent afterwards, tried again until it arrived or is given up for good. */
+/** Writes deliveries in the transaction of their cause. They are sent afterwards, and retried until they arrive or are abandoned. */
 @Injectable()
 export class DeliveryService {
   constructor(private readonly wake: Wake) {}
 
-  /** Inside the transaction of the cause: no alert without its deliveries, no delivery without its alert. */
+  /** Runs in the transaction of the cause, so that an alert and its deliveries are committed together. */
   async write(tx: Tx, occasions: readonly Occasion[], at: Date): Promise<void> {
     await this.insert(
       tx,
-      occasions.flatMap((occasion) => occasion.to.flatMap((subscription) => writeOf(occasion, subscription, at))),
+      occasions.flatMap((occasion) => occasion.to.flatMap((subscription) => toDeliveryWrites(occasion, subscription, at))),
       at,
     );
   }
@@ -70,11 +70,14 @@ export class DeliveryService {
     );
   }
 
-  /** Letters of other services. Nothing is known here but their ids, which are the deliveries' too, and the type that says whose they are. */
+  /**
+   * Queues letters of other services. This service knows only their ids, which are also the delivery ids, and the message type, which
+   * identifies the author.
+   */
   async writeLetters(tx: Tx, letterIds: readonly string[], code: string, at: Date): Promise<void> {
     const content = { ...LETTER, code };
-    // A service that is away, and gives no texts, holds up its own letters alone.
-    const lane = isOfIntake(content) ? 'letter:intake' : 'letter';
+    // Each authoring service has its own lane, so that its outage delays only its own letters.
+    const lane = isEvidenceLetter(content) ? 'letter:intake' : 'letter';
     await this.insert(
       tx,
       letterIds.map((letterId) => ({
@@ -96,7 +99,7 @@ export class DeliveryService {
     );
   }
 
-  /** Answers with the id of the delivery. */
+  /** Returns the delivery's id. */
   async writeTest(tx: Tx, webhookId: string, notice: Notice, at: Date): Promise<string> {
     const deliveryId = newId();
     const row = { deliveryId, subscriptionId: null, webhookId, recipient: `webhook:${webhookId}`, occasion: `test:${deliveryId}` };
@@ -110,29 +113,35 @@ export class DeliveryService {
     if (rows.length === 0) return;
     const isDue = ({ state, attemptAt }: DeliveryWrite): boolean => state === 'pending' && attemptAt <= at;
     const due = rows.filter(isDue);
-    const taken = await insertDeliveries(tx, rows, at, { lent: this.lend(due), until: new Date(at.getTime() + LEASE_MS) });
+    const leasedIds = await insertDeliveries(tx, rows, at, {
+      lent: this.selectForImmediateSend(due),
+      until: new Date(at.getTime() + LEASE_MS),
+    });
     afterCommit(tx, () => {
-      const lent = due.filter(({ deliveryId }) => taken.has(deliveryId)).map((row) => takenOf(row, at));
-      this.wake.ring(
+      const lent = due.filter(({ deliveryId }) => leasedIds.has(deliveryId)).map((row) => toLeasedDelivery(row, at));
+      this.wake.wakeSender(
         lent,
-        due.filter(({ deliveryId }) => !taken.has(deliveryId)).map(({ lane }) => lane),
+        due.filter(({ deliveryId }) => !leasedIds.has(deliveryId)).map(({ lane }) => lane),
       );
     });
   }
 
-  /** As many for each webhook as can be sent as soon as they are committed. The rest waits in the table, where what is urgent overtakes. */
-  private lend(due: readonly DeliveryWrite[]): string[] {
+  /**
+   * Chooses, for each webhook, as many deliveries as can be sent right after the commit. The rest wait in the table, where urgent ones go
+   * first.
+   */
+  private selectForImmediateSend(due: readonly DeliveryWrite[]): string[] {
     const room = new Map<string, number>();
     return due.flatMap(({ channel, lane, deliveryId }) => {
       if (channel !== 'webhook') return [];
-      const left = room.get(lane) ?? this.wake.room(lane);
+      const left = room.get(lane) ?? this.wake.freeCapacity(lane);
       room.set(lane, left - 1);
       return left > 0 ? [deliveryId] : [];
     });
   }
 }
 
-const takenOf = ({ language, timeZone, ...row }: DeliveryWrite, createdAt: Date): TakenDelivery => ({
+const toLeasedDelivery = ({ language, timeZone, ...row }: DeliveryWrite, createdAt: Date): LeasedDelivery => ({
   ...row,
   reading: { language, timeZone },
   createdAt,
@@ -142,10 +151,13 @@ const takenOf = ({ language, timeZone, ...row }: DeliveryWrite, createdAt: Date)
   isUnheard: false,
 });
 
-/** Whoever may have left learns that there is something, and nothing of the case before they sign in. */
+/**
+ * Removes the case details from a notice. A user who may have left learns only that there is an alert, and nothing about the case until
+ * they sign in.
+ */
 const withoutCase = (notice: Notice): Notice => ({ ...notice, caseRef: null, country: null, dueAt: null });
 
-function writeOf({ occasion, notice }: Occasion, subscription: Occasion['to'][number], at: Date): DeliveryWrite[] {
+function toDeliveryWrites({ occasion, notice }: Occasion, subscription: Occasion['to'][number], at: Date): DeliveryWrite[] {
   const { subscriptionId, channel, address, webhookId, language, timeZone, isAway = false } = subscription;
   if (channel === 'in-app') return [];
   const timing = timingOf(notice, at, subscription);

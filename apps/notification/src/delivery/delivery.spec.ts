@@ -6,7 +6,7 @@ import { until } from '@safeguard/testing';
 import { attention, NotificationHarness, subjectCode } from '../../test/harness.js';
 import { MailClient } from '../channel/mail.client.js';
 import { NotificationConfig } from '../notification.config.js';
-import { SecretBox } from '../secret/secret-box.service.js';
+import { SecretBox } from '../channel/secret-box.service.js';
 import type { Content } from '../text/notice.js';
 import { markFailed } from './delivery.queries.js';
 import { Receivers } from './receivers.service.js';
@@ -39,7 +39,7 @@ const changed = (to: ReturnState, authority = 'authority-north') =>
     reasons: ['SG-28'],
   });
 
-test('a subscriber gets a mail with code, case reference, country, due time and link, and nothing else about anybody', async () => {
+test('mails a subscriber the code, case reference, country, due time and link, and no personal data', async () => {
   await subscribe('olga.officer', { topics: ['AL-02'] });
   const raised = attention({ dueAt: '2027-03-05T12:00:00.000Z', reasons: ['SG-28', 'SV-09'] });
   await service.send(raised);
@@ -74,21 +74,21 @@ test.each([
   ['another country', { country: 'AL' }, 0],
   ['another organisation', { organisation: 'authority-south' }, 0],
   ['its organisation', { organisation: 'authority-north', minSeverity: 'high', country: 'MD' }, 1],
-])('a subscription to %s gets %s', async (_, body, count) => {
+])('a subscription to %s gets %s mails', async (_, body, count) => {
   await subscribe('mona.monitor', body);
   await service.send(attention());
   await service.due();
   expect(service.mail.mails).toHaveLength(count);
 });
 
-test('a subscription to one country gets what is critical and names none', async () => {
+test('a subscription to one country also gets critical alerts that name no country', async () => {
   await subscribe('mona.monitor', { country: 'AL', topics: ['AL-19'] });
   for (const severity of ['high', 'critical'] as const) await service.send(attention({ code: 'AL-19', severity, country: null }));
   await service.due();
   expect(service.mail.mails).toHaveLength(1);
 });
 
-test('a subscription to an authority gets what is about its case and for monitors alone, by mail and in the application', async () => {
+test('a subscription to an authority gets monitor-only alerts about its cases, by mail and in the application', async () => {
   await subscribe('mona.monitor', { organisation: 'authority-north' });
   await service.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'in-app', organisation: 'authority-north' });
   for (const authority of ['authority-north', 'authority-south'])
@@ -99,7 +99,7 @@ test('a subscription to an authority gets what is about its case and for monitor
   expect(items).toEqual([expect.not.objectContaining({ authority: expect.anything() })]);
 });
 
-test('an escalation is a mail of its own, to those it goes up to', async () => {
+test('sends a separate mail to the recipients of an escalation', async () => {
   await subscribe('sara.senior', {});
   await service.send(attention());
   await service.due();
@@ -110,7 +110,7 @@ test('an escalation is a mail of its own, to those it goes up to', async () => {
   expect(service.mail.mails.map(subjectCode)).toEqual(['[safeguard] Escalated: AL-02']);
 });
 
-test('a failure while the clock was a year ahead keeps no mail back once it is right again', async () => {
+test('a failure while the clock was a year ahead delays no mail once the clock is corrected', async () => {
   await subscribe('mona.monitor', { topics: ['AL-02'] });
   await service.send(attention());
   service.mail.refusing = 421;
@@ -125,7 +125,7 @@ test('a failure while the clock was a year ahead keeps no mail back once it is r
   expect(service.mail.mails).toHaveLength(2);
 });
 
-test('a mail host that is away or refuses for a while loses nothing and doubles nothing', async () => {
+test('neither loses nor duplicates mail while the host is down or temporarily refuses', async () => {
   await subscribe('mona.monitor', {});
   service.mail.refusing = 451;
   await service.send(attention(), attention());
@@ -151,7 +151,7 @@ test('a mail host that is away or refuses for a while loses nothing and doubles 
   expect(service.mail.mails.map((mail) => mail.messageId).sort()).toEqual(ids.map((row) => `<${row.delivery_id}@example.org>`).sort());
 });
 
-test('a mailbox that does not exist is given up at once, and said', async () => {
+test('abandons mail to an unknown mailbox at once and marks it as failed', async () => {
   await subscribe('mona.monitor', {});
   service.mail.refusing = 550;
   await service.send(attention());
@@ -159,7 +159,7 @@ test('a mailbox that does not exist is given up at once, and said', async () => 
   expect(await service.rows('SELECT state, attempt_at FROM delivery')).toEqual([{ state: 'failed', attempt_at: null }]);
 });
 
-test.each([535, 554])('a host that answers %i to every mail loses nothing, and operators are told', async (refusing) => {
+test.each([535, 554])('loses no mail and notifies operators when the host answers %i to every mail', async (refusing) => {
   await subscribe('mona.monitor', {});
   service.mail.refusing = refusing;
   await service.send(...Array.from({ length: 3 }, () => attention({ severity: 'critical' })));
@@ -178,7 +178,7 @@ test.each([535, 554])('a host that answers %i to every mail loses nothing, and o
   ]);
 });
 
-test('what reached nobody because the only mailbox is gone goes up at once, not when its time is over', async () => {
+test('escalates an alert at once, before its deadline, if the only mailbox does not exist', async () => {
   await subscribe('mona.monitor', {});
   service.mail.refusing = 550;
   await service.send(attention());
@@ -198,7 +198,7 @@ test.each([
   ['550 relay not permitted', 1],
   ['451 4.3.0 Temporary lookup failure', 0],
   ['421 4.7.0 Try later', 0],
-])('%s to every address: the alert goes up, operators hear, and nothing is lost', async (reply, atOnce) => {
+])('when every address gets %s, escalates the alert, notifies operators and loses no mail', async (reply, atOnce) => {
   await subscribe('mona.monitor', {});
   service.mail.toEveryAddress = reply;
   await service.send(attention());
@@ -217,7 +217,7 @@ test.each([
 });
 
 test.each(['is refused', 'was never asked for'])(
-  'that only whom it is about was told helps nobody, when the other mail %s',
+  'escalates an alert that reached only the party that it concerns, when the other mail %s',
   async (how) => {
     await subscribe('olga.officer', {});
     if (how === 'is refused') await subscribe('mona.monitor', {});
@@ -233,7 +233,7 @@ test.each(['is refused', 'was never asked for'])(
   },
 );
 
-test('a mail that a filter refuses holds up no other', async () => {
+test('a mail that a filter refuses does not delay other mail', async () => {
   await subscribe('mona.monitor', {});
   for (const refusing of [554, null]) {
     service.mail.refusing = refusing;
@@ -243,7 +243,7 @@ test('a mail that a filter refuses holds up no other', async () => {
   expect(service.mail.mails).toHaveLength(1);
 });
 
-test('a digest that is given up told nobody of its alerts', async () => {
+test('treats the alerts of an abandoned digest as undelivered', async () => {
   await subscribe('mona.monitor', { digest: 'hourly' });
   service.mail.refusing = 550;
   await service.send(attention());
@@ -252,7 +252,7 @@ test('a digest that is given up told nobody of its alerts', async () => {
   expect(await escalations()).toEqual([{ escalations: 1 }]);
 });
 
-test('a digest that comes after the time to take an alert on is nobody who was told', async () => {
+test('does not count a digest that is due after the acknowledgement deadline as a notification', async () => {
   await subscribe('mona.monitor', { digest: 'daily' });
   await subscribe('olga.officer', {});
   service.mail.refusing = 550;
@@ -264,7 +264,7 @@ test('a digest that comes after the time to take an alert on is nobody who was t
 
 const LETTER = { address: 'ada@practice.example', language: 'en', subject: 'Request', text: 'link', html: 'link' };
 
-test('officers hear of a letter that is refused, until it has left; a service that gives no texts holds up its own alone', async () => {
+test('alerts officers to a rejected letter until it is sent, and a service that supplies no text delays only its letters', async () => {
   const caseRef = newId();
   await service.probe.answerFor('intake', { wanted: true, ...LETTER, caseRef, authority: 'authority-north' });
   await service.probe.answerFor('reintegration-partner', {});
@@ -285,21 +285,21 @@ test('officers hear of a letter that is refused, until it has left; a service th
   service.mail.refusing = 550;
   await service.send(messageOf(EvidenceLetterDue, { letterId: newId() }));
   expect(await listed()).toHaveLength(1);
-  const told = await service.rows('SELECT body FROM sent_message WHERE routing_key = $1 ORDER BY outbox_id', [
+  const sentMessages = await service.rows('SELECT body FROM sent_message WHERE routing_key = $1 ORDER BY outbox_id', [
     EvidenceLetterUndelivered.type,
   ]);
-  expect(told.map(({ body }) => JSON.parse(String(body)).undelivered)).toEqual([true, false, true]);
+  expect(sentMessages.map(({ body }) => JSON.parse(String(body)).undelivered)).toEqual([true, false, true]);
 });
 
-test('nothing goes in clear to a host that is not on loopback', async () => {
+test('sends nothing unencrypted to a host that is not on loopback', async () => {
   const far = { NOTIFICATION_SMTP_URL: service.mail.url.replace('127.0.0.1', '0.0.0.0'), NOTIFICATION_MAIL_FROM: 'a@example.org' };
   const client = new MailClient(Object.assign(new NotificationConfig(), far), service.app.get(SecretBox));
-  const failure = await client.carry({ id: newId(), ...LETTER }).catch((error: unknown) => error);
+  const failure = await client.sendLetter({ id: newId(), ...LETTER }).catch((error: unknown) => error);
   client.onApplicationShutdown();
   expect(failure).toMatchObject({ failure: expect.stringMatching(/^ETLS/), meaning: { of: 'host' } });
 });
 
-test('an address that the host refuses as it would refuse a sender holds up no other', async () => {
+test('an address that is refused with a sender-type error does not delay other addresses', async () => {
   await subscribe('mona.monitor', { address: 'm@barred.example', topics: ['AL-02'] });
   await subscribe('olga.officer', { topics: ['AL-17'] });
   await service.send(attention(), attention(), attention());
@@ -316,7 +316,7 @@ test('an address that the host refuses as it would refuse a sender holds up no o
 test.each([
   ['alone', 'AL-03', 1],
   ['beside one that is taken', 'AL-01', 0],
-])('a mail that is refused %s does not call operators every hour', async (_, topic, count) => {
+])('a mail that is refused %s does not alert operators every hour', async (_, topic, count) => {
   await subscribe('mona.monitor', { address: 'm@barred.example' });
   await subscribe('olga.officer', { topics: [topic] });
   await subscribe('otto.operator', {});
@@ -329,7 +329,7 @@ test.each([
   expect(await service.rows(`SELECT FROM alert WHERE dedupe_key = 'AL-28:email:not-delivering'`)).toHaveLength(count);
 });
 
-test('a host that refuses every address so is told of all the same', async () => {
+test('still alerts operators when the host refuses every address with a sender-type error', async () => {
   await subscribe('mona.monitor', { address: 'm@barred.example' });
   await service.send(attention());
   await service.due();
@@ -342,7 +342,7 @@ test('a host that refuses every address so is told of all the same', async () =>
 test.each([
   ['never arrived', 550, 1],
   ['arrived the first time', null, 0],
-])('a mailbox that is gone is nobody who was told: of an alert that %s', async (_, refusing, count) => {
+])('does not count an unknown mailbox as notified, for an alert that %s', async (_, refusing, count) => {
   await subscribe('olga.officer', {});
   service.mail.refusing = refusing;
   await service.send(attention({ code: 'AL-07' }));
@@ -355,9 +355,9 @@ test.each([
 });
 
 test.each([
-  ['is nobody who was told of what is about it', 'AL-19', 1],
-  ['is somebody who was told of what it can see to', 'AL-27', 0],
-] as const)('where every other address is given up, the partner %s', async (_, code, count) => {
+  ['does not count as notified of an alert about itself', 'AL-19', 1],
+  ['counts as notified of an alert that it can handle', 'AL-27', 0],
+] as const)('when every other address is abandoned, the partner %s', async (_, code, count) => {
   await subscribe('mona.monitor', {});
   await subscribe('carla.coordinator', { address: 'carla@harbour.example' });
   const contacts = [{ channel: 'email', address: 'night@harbour.example' }];
@@ -386,7 +386,7 @@ test.each([
     1,
   ],
   ['that may still take it', 'SELECT $1::text', 0],
-])('where every other address is given up, a webhook %s', async (_, change, count) => {
+])('when every other address is abandoned, checks whether to rely on a webhook %s', async (_, change, count) => {
   const owner = { sub: newId(), organisation: 'ombud', roles: ['monitor'] };
   const { webhookId } = (await service.call(owner, 'post', '/api/webhooks', { url: 'https://hooks.example.org/' })).body;
   await subscribe(owner, { channel: 'webhook', address: undefined, webhookId, topics: ['AL-19'] });
@@ -404,21 +404,21 @@ test.each([
   expect(await service.rows(`SELECT FROM alert WHERE dedupe_key LIKE 'AL-28:nobody-told:%'`)).toHaveLength(count);
 });
 
-test('of two last addresses that are given up in the same moment, neither counts on the other', async () => {
+test('escalates an alert whose last two addresses are abandoned concurrently', async () => {
   await subscribe('mona.monitor', { topics: ['AL-19'] });
   await subscribe('milan.monitor', { topics: ['AL-19'] });
   await service.send(attention({ code: 'AL-19', severity: 'critical', audience: [{ role: 'monitor' }] }));
   const both = await service.rows<{ id: string; content: Content }>('SELECT delivery_id AS id, content FROM delivery');
-  let looked = 0;
+  let checks = 0;
   const isHeldUp = async () =>
     (await service.rows(`SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock'`)).length > 0;
   await Promise.all(
     both.map(({ id, content }) =>
       service.app.get(Transactions).run(SYSTEM, async (tx) => {
         await markFailed(tx, id, 'EENVELOPE 550', null);
-        await service.app.get(Receivers).givenUp(tx, content, service.clock.now());
-        looked += 1;
-        await until(async () => looked === 2 || (await isHeldUp()));
+        await service.app.get(Receivers).onAbandoned(tx, content, service.clock.now());
+        checks += 1;
+        await until(async () => checks === 2 || (await isHeldUp()));
       }),
     ),
   );
@@ -426,7 +426,7 @@ test('of two last addresses that are given up in the same moment, neither counts
   expect(await service.rows(`SELECT escalations FROM alert WHERE code = 'AL-19'`)).toEqual([{ escalations: 1 }]);
 });
 
-test('whom an alert reached is found by the alert, not by reading every delivery', async () => {
+test("finds an alert's deliveries without reading every delivery", async () => {
   const client = await service.db.connect();
   try {
     await client.query('BEGIN; SET LOCAL enable_seqscan = off');
@@ -440,22 +440,22 @@ test('whom an alert reached is found by the alert, not by reading every delivery
   }
 });
 
-test('an urgent alert in time for nobody, with nobody’s address, is told to operators once a day', async () => {
+test('alerts operators once a day to overdue urgent alerts that had no recipient address', async () => {
   await service.send(attention(), attention(), attention({ severity: 'warning' }));
   for (let round = 0; round < 3; round += 1) {
     service.clock.advance({ hours: 26 });
     await service.due();
     await service.settled();
   }
-  const untold = await service.rows<{ key: string }>(`SELECT dedupe_key AS key FROM alert WHERE code = 'AL-28' ORDER BY 1`);
-  expect(untold.map(({ key }) => key)).toEqual(
+  const unnotified = await service.rows<{ key: string }>(`SELECT dedupe_key AS key FROM alert WHERE code = 'AL-28' ORDER BY 1`);
+  expect(unnotified.map(({ key }) => key)).toEqual(
     ['authority-north', 'everywhere'].flatMap((whose) =>
       ['2027-03-02', '2027-03-03', '2027-03-04'].map((day) => `AL-28:nobody-told:${whose}:${day}`),
     ),
   );
 });
 
-test('operators read which organisation was not told, whatever its id; of other organisations nobody does', async () => {
+test('shows operators which organisation was not notified, whatever its id, and hides it from other organisations', async () => {
   const long = `ngo-${'x'.repeat(59)}`;
   const audience = ['authority-north', long, 'no_reason.holds/this'].map((organisation) => ({ role: 'officer', organisation }));
   await service.send(attention({ audience }));
@@ -488,11 +488,12 @@ test.each([
          SELECT gen_random_uuid(), user_id, organisation, roles, 'https://cases.example/hook', now() FROM subscription RETURNING webhook_id AS id`,
       );
       await service.db.query(`UPDATE subscription SET channel = 'webhook', address = NULL, webhook_id = $1`, [rows[0]?.id]);
-      await service.send(attention({ severity: 'warning', audience: [{ role: 'monitor' }] })); // read while it was on
+      // loads the subscriptions while the webhook is enabled
+      await service.send(attention({ severity: 'warning', audience: [{ role: 'monitor' }] }));
       await service.db.query(`UPDATE webhook SET state = 'disabled', disabled_reason = 'answer 410', disabled_at = now()`);
     },
   ],
-])('%s is nobody who was told', async (_, given) => {
+])('%s does not count as notified', async (_, given) => {
   await given();
   const audience = [
     { role: 'officer', organisation: 'authority-north' },
@@ -505,7 +506,7 @@ test.each([
   expect(await service.rows(`SELECT FROM alert WHERE dedupe_key LIKE 'AL-28:nobody-told:authority-north:%'`)).toHaveLength(1);
 });
 
-test('a sender that died with a mail in hand gives it back; two senders never take the same', async () => {
+test('retries mail that a dead sender had leased, and two senders never lease the same mail', async () => {
   await subscribe('mona.monitor', {});
   await service.send(...Array.from({ length: 30 }, (_, index) => attention({ severity: index % 2 === 0 ? 'high' : 'warning' })));
   await service.db.query(`UPDATE delivery SET attempt_at = '2027-03-01T09:02:00Z', attempts = 1`);
@@ -516,7 +517,7 @@ test('a sender that died with a mail in hand gives it back; two senders never ta
   expect(service.mail.mails).toHaveLength(30);
 });
 
-test('events: only into the states asked for, only of the own authority, all for a monitor', async () => {
+test("sends events only for the subscribed states and the user's own authority, or all authorities for a monitor", async () => {
   await subscribe('olga.officer', { topics: ['return.status-changed'], states: ['suspended'] });
   await subscribe('mona.monitor', { topics: ['return.status-changed'], states: ['suspended'], address: 'monitor@example.org' });
   await service.send(changed('approved'), changed('suspended'), changed('suspended', 'authority-south'));
@@ -527,14 +528,14 @@ test('events: only into the states asked for, only of the own authority, all for
   expect(service.mail.mails[0]?.text).not.toContain('SG-28');
 });
 
-test('events nobody subscribed to leave no trace', async () => {
+test('stores nothing for events without subscribers', async () => {
   await service.db.query('TRUNCATE inbox');
   await service.send(...Array.from({ length: 40 }, () => changed('under-review')));
   expect(await service.rows('SELECT FROM inbox')).toEqual([]);
   expect(await service.rows('SELECT FROM delivery')).toEqual([]);
 });
 
-test('subscriptions are of one person: listed, ended, and what waits is not sent any more', async () => {
+test('a user lists and ends their own subscriptions, and ending one stops its waiting deliveries', async () => {
   const id = await subscribe('mona.monitor', { topics: ['AL-02'] });
   expect((await service.call('mona.monitor', 'get', '/api/subscriptions')).body.items).toMatchObject([
     { subscriptionId: id, topics: ['AL-02'] },
@@ -546,12 +547,12 @@ test('subscriptions are of one person: listed, ended, and what waits is not sent
   await service.due();
   expect(service.mail.mails).toEqual([]);
   expect(await service.rows('SELECT state FROM delivery')).toEqual([{ state: 'cancelled' }]);
-  const said = { topics: ['AL-02'], channel: 'email', address: expect.stringMatching(/^[0-9a-f]{32}$/), digest: 'immediate' };
+  const expectedDetail = { topics: ['AL-02'], channel: 'email', address: expect.stringMatching(/^[0-9a-f]{32}$/), digest: 'immediate' };
   const logged = await service.rows<{ detail: object }>('SELECT detail FROM audit_entry WHERE subject = $1 ORDER BY audit_entry_id', [id]);
-  expect(logged).toEqual([{ detail: expect.objectContaining(said) }, { detail: logged[0]?.detail }]);
+  expect(logged).toEqual([{ detail: expect.objectContaining(expectedDetail) }, { detail: logged[0]?.detail }]);
 });
 
-test('in the application: only what was subscribed to', async () => {
+test('the in-app list of subscribed alerts shows only subscribed topics', async () => {
   await service.call('mona.monitor', 'post', '/api/subscriptions', { channel: 'in-app', topics: ['AL-03'] });
   await service.send(attention(), attention({ code: 'AL-03' }));
   const { body } = await service.call('mona.monitor', 'get', '/api/alerts?subscribed=true');

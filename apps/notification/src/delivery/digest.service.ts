@@ -2,15 +2,15 @@ import { Injectable } from '@nestjs/common';
 import { DAY_MS } from '@safeguard/contracts';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
-import { collectDigest, dueDigests, forgetDeliveries, insertDeliveries } from './delivery.queries.js';
+import { collectDigest, dueDigests, deleteOldDeliveries, insertDeliveries } from './delivery.queries.js';
 
-/** What one mail lists; of the rest it says how many there are. */
-const MOST_ITEMS = 50;
-const SUBSCRIPTIONS_AT_ONCE = 20;
-const KEPT_DAYS = 90;
-const FORGET_AT_ONCE = 1_000;
+/** The most items that one mail lists. The rest are only counted. */
+const MAX_ITEMS = 50;
+const SUBSCRIPTION_BATCH_SIZE = 20;
+const RETENTION_DAYS = 90;
+const DELETE_BATCH_SIZE = 1_000;
 
-/** Puts together what was collected for later, and forgets what is long settled. */
+/** Assembles collected deliveries into digests, and deletes old settled deliveries. */
 @Injectable()
 export class DigestService {
   constructor(
@@ -18,13 +18,13 @@ export class DigestService {
     private readonly clock: Clock,
   ) {}
 
-  /** Returns how many subscriptions got theirs. */
+  /** Returns the number of subscriptions whose digest was due. */
   async collectDue(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const due = await dueDigests(tx, at, SUBSCRIPTIONS_AT_ONCE);
+      const due = await dueDigests(tx, at, SUBSCRIPTION_BATCH_SIZE);
       for (const subscriptionId of due) {
-        const digest = await collectDigest(tx, subscriptionId, at, MOST_ITEMS);
+        const digest = await collectDigest(tx, subscriptionId, at, MAX_ITEMS);
         if (digest === undefined) continue;
         const { lane, address, language, timeZone, total, items, firstId } = digest;
         const who = { deliveryId: newId(), subscriptionId, webhookId: null, recipient: `subscription:${subscriptionId}` };
@@ -36,8 +36,8 @@ export class DigestService {
     });
   }
 
-  async forget(): Promise<number> {
-    const before = new Date(this.clock.now().getTime() - KEPT_DAYS * DAY_MS);
-    return this.transactions.run(SYSTEM, (tx) => forgetDeliveries(tx, before, FORGET_AT_ONCE));
+  async deleteExpired(): Promise<number> {
+    const before = new Date(this.clock.now().getTime() - RETENTION_DAYS * DAY_MS);
+    return this.transactions.run(SYSTEM, (tx) => deleteOldDeliveries(tx, before, DELETE_BATCH_SIZE));
   }
 }

@@ -2,13 +2,13 @@ import { Injectable } from '@nestjs/common';
 import { erasedAmong, Inbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { Clock } from '@safeguard/platform';
-import type { EventOccasion } from '../subscription/match-subscriptions.js';
-import { Subscriptions } from '../subscription/subscriptions.service.js';
+import type { EventOccasion } from '../routing/subscription/match-subscriptions.js';
+import { Subscriptions } from '../routing/subscription/subscriptions.service.js';
 import { DeliveryService } from './delivery.service.js';
 
-export type ToldEvent = EventOccasion & { readonly caseRef: string | null; readonly at: string };
+export type NotifiableEvent = EventOccasion & { readonly caseRef: string | null; readonly at: string };
 
-/** Deliveries of events that are no alerts. */
+/** Writes deliveries for events that are not alerts. */
 @Injectable()
 export class EventDeliveryService {
   constructor(
@@ -18,10 +18,10 @@ export class EventDeliveryService {
     private readonly clock: Clock,
   ) {}
 
-  /** Without a subscriber nothing is written, not even that it was seen: there is no effect that could be doubled. */
-  async tell<T>(batch: readonly Received<T>[], eventOf: (message: T) => ToldEvent): Promise<void> {
-    await this.subscriptions.follow();
-    const wanted = batch.filter((received) => this.subscriptions.toTellEvent(eventOf(received.data)).length > 0);
+  /** Writes nothing for an event without subscribers, not even an inbox row, because there is no effect to duplicate. */
+  async notify<T>(batch: readonly Received<T>[], eventOf: (message: T) => NotifiableEvent): Promise<void> {
+    await this.subscriptions.refreshIfChanged();
+    const wanted = batch.filter((received) => this.subscriptions.matchingEvent(eventOf(received.data)).length > 0);
     await this.inbox.batch(wanted, async (tx, _fresh, received) => {
       const events = received.map(({ id, data }) => ({ id, event: eventOf(data) }));
       const erased = await erasedAmong(
@@ -33,7 +33,7 @@ export class EventDeliveryService {
         const { topic, caseRef, country, state, at } = event;
         const about = { code: topic, caseRef, country, state, occurredAt: new Date(at).toISOString() };
         const notice = { kind: 'event', severity: null, alertId: null, version: null, dueAt: null, count: 1, ...about } as const;
-        return { occasion: `event:${id}`, notice, to: this.subscriptions.toTellEvent(event) };
+        return { occasion: `event:${id}`, notice, to: this.subscriptions.matchingEvent(event) };
       });
       await this.deliveries.write(tx, occasions, this.clock.now());
     });

@@ -3,7 +3,7 @@ import { EventPattern, Payload } from '@nestjs/microservices';
 import { CountryRiskChanged, ReturnObjectionLodged, ReturnObjectionResolved, ReturnStatusChanged } from '@safeguard/contracts';
 import type { Received } from '@safeguard/messaging';
 import { EventDeliveryService } from './event-delivery.service.js';
-import type { ToldEvent } from './event-delivery.service.js';
+import type { NotifiableEvent } from './event-delivery.service.js';
 
 interface AboutReturn {
   readonly caseRef: string;
@@ -12,7 +12,7 @@ interface AboutReturn {
   readonly at: string;
 }
 
-const aboutReturn = (topic: ToldEvent['topic'], event: AboutReturn, state: string | null): ToldEvent => ({
+const aboutReturn = (topic: NotifiableEvent['topic'], event: AboutReturn, state: string | null): NotifiableEvent => ({
   topic,
   country: event.destinationCountry ?? null,
   authority: event.authority,
@@ -21,31 +21,31 @@ const aboutReturn = (topic: ToldEvent['topic'], event: AboutReturn, state: strin
   at: event.at,
 });
 
-/** Events somebody may have subscribed to. Most concern nobody; those leave no trace here. */
+/** Consumes the events that users can subscribe to. Most have no subscriber and are not stored. */
 @Controller()
 export class EventConsumer {
   constructor(private readonly events: EventDeliveryService) {}
 
   @EventPattern<string>(ReturnStatusChanged.type)
   onStatusChanged(@Payload() batch: Received<ReturnStatusChanged>[]): Promise<void> {
-    return this.events.tell(batch, (event) => aboutReturn('return.status-changed', event, event.to));
+    return this.events.notify(batch, (event) => aboutReturn('return.status-changed', event, event.to));
   }
 
   @EventPattern<string>(ReturnObjectionLodged.type)
   onObjectionLodged(@Payload() batch: Received<ReturnObjectionLodged>[]): Promise<void> {
-    return this.events.tell(batch, (event) => aboutReturn('return.objection-lodged', event, null));
+    return this.events.notify(batch, (event) => aboutReturn('return.objection-lodged', event, null));
   }
 
   @EventPattern<string>(ReturnObjectionResolved.type)
   onObjectionResolved(@Payload() batch: Received<ReturnObjectionResolved>[]): Promise<void> {
-    return this.events.tell(batch, (event) => aboutReturn('return.objection-resolved', event, event.outcome));
+    return this.events.notify(batch, (event) => aboutReturn('return.objection-resolved', event, event.outcome));
   }
 
   @EventPattern<string>(CountryRiskChanged.type)
   onCountryRiskChanged(@Payload() batch: Received<CountryRiskChanged>[]): Promise<void> {
-    // A profile that was only looked at again is no news to anybody.
+    // A profile that was refreshed without a change of level is not announced.
     const changed = batch.filter(({ data: { from, to } }) => from !== to);
-    return this.events.tell(changed, ({ country, to, at }) => ({
+    return this.events.notify(changed, ({ country, to, at }) => ({
       topic: 'country-risk.changed',
       country,
       authority: null,

@@ -3,14 +3,14 @@ import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { LEASE_MS } from './back-off.js';
 import { renewLeases } from './delivery.queries.js';
-import type { TakenDelivery } from './delivery.queries.js';
+import type { LeasedDelivery } from './delivery.queries.js';
 
 const RENEW_AFTER_MS = LEASE_MS / 4;
 
-/** What this process has in hand stays its own however slow the receiver is: another replica would send it too. */
+/** Renews this process's leases however slow the receiver is, so that another replica does not send the same deliveries. */
 @Injectable()
 export class Leases {
-  /** When each was taken or last renewed, by its id. */
+  /** The time at which each delivery was leased or last renewed, by delivery id. */
   private readonly held = new Map<string, number>();
 
   constructor(
@@ -18,11 +18,11 @@ export class Leases {
     private readonly clock: Clock,
   ) {}
 
-  hold(deliveries: readonly TakenDelivery[]): void {
+  hold(deliveries: readonly LeasedDelivery[]): void {
     for (const { deliveryId } of deliveries) if (!this.held.has(deliveryId)) this.held.set(deliveryId, this.clock.now().getTime());
   }
 
-  release(deliveries: readonly TakenDelivery[]): void {
+  release(deliveries: readonly LeasedDelivery[]): void {
     for (const { deliveryId } of deliveries) this.held.delete(deliveryId);
   }
 

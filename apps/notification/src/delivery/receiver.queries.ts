@@ -5,7 +5,7 @@ export interface FailingReceiver {
   readonly failingSince: Date;
 }
 
-/** Counts one more failure; of attempts that ran side by side the first, and undefined for the others. */
+/** Counts a failure. Of concurrent attempts only the first counts, and the others return undefined. */
 export async function countFailure(tx: Tx, lane: string, begunAt: Date, at: Date): Promise<FailingReceiver | undefined> {
   const [row] = await tx.query<FailingReceiver[]>(
     `INSERT INTO receiver AS r (lane, failures, failing_since, blocked_until) VALUES ($1, 1, $3, $3::timestamptz + interval '1 second')
@@ -18,12 +18,12 @@ export async function countFailure(tx: Tx, lane: string, begunAt: Date, at: Date
   return row;
 }
 
-/** `until` null: for ever, until somebody switches it on again. */
+/** Blocks a receiver until `until`. If that is null, the block lasts until the receiver is enabled again. */
 export async function blockReceiver(tx: Tx, lane: string, until: Date | null): Promise<void> {
   await tx.query(`UPDATE receiver SET blocked_until = coalesce($2::timestamptz, 'infinity') WHERE lane = $1`, [lane, until]);
 }
 
-/** Those that are left alone for a time, and until after `beyond`. */
+/** Unblocks receivers whose temporary block ends after `beyond`. */
 export async function unblockReceivers(tx: Tx, beyond: Date, at: Date): Promise<void> {
   await tx.query(
     `UPDATE receiver SET blocked_until = $2, failing_since = least(failing_since, $2) WHERE lane = ANY (ARRAY(
@@ -32,7 +32,7 @@ export async function unblockReceivers(tx: Tx, beyond: Date, at: Date): Promise<
   );
 }
 
-/** Since when it had been failing; undefined when it had not. */
+/** Ends a receiver's failure state. Returns when it started failing, or undefined if it was not failing. */
 export async function endFailure(tx: Tx, lane: string): Promise<Date | undefined> {
   const [rows] = await tx.query<[{ since: Date }[], number]>(
     `WITH failing AS (SELECT lane, failing_since FROM receiver WHERE lane = $1 AND failures > 0 FOR UPDATE)
@@ -50,7 +50,7 @@ interface ListedReceiver {
   readonly lastFailure: string | null;
 }
 
-/** Each with the failure of what is due last. Reads all that waits for it, as the counts beside it do. */
+/** Lists failing receivers, each with the failure of its last due delivery. The query reads all their pending deliveries. */
 export function failingReceivers(tx: Tx): Promise<ListedReceiver[]> {
   return tx.query(
     `SELECT lane AS receiver, failures, failing_since AS "failingSince",

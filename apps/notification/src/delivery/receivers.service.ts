@@ -4,22 +4,22 @@ import { Outbox } from '@safeguard/messaging';
 import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { nobodyTold } from '../alert/alert-messages.js';
+import { unreachableAudienceAlerts } from '../routing/alert-messages.js';
 import type { SendFailure } from '../channel/send-failure.js';
-import { stillHereOn } from '../presence/presence.service.js';
+import { activeCutoff } from '../routing/presence/presence.service.js';
 import type { Content } from '../text/notice.js';
-import { WebhookState } from '../webhook/webhook-state.service.js';
+import { WebhookState } from '../channel/webhook/webhook-state.service.js';
 import { blockMs, DEAD_AFTER_MS, DISABLED_AFTER_MS } from './back-off.js';
-import type { TakenDelivery } from './delivery.queries.js';
+import type { LeasedDelivery } from './delivery.queries.js';
 import { blockReceiver, countFailure, endFailure } from './receiver.queries.js';
 import { evidenceLetterOutcome, letterSent, letterUnsent } from './unsent-letter.js';
-import { markUnheard, passOnUntold, readUntold } from './untold.queries.js';
+import { markPresumedUndelivered, escalateIfUnnotified, readUnnotifiedAlert } from './unnotified.queries.js';
 
 const CODE = 'AL-28' as const;
 
 /**
- * Whether receivers take what is sent to them. One that fails is left alone for growing times; one that is dead becomes an
- * alert, which reaches people by every other way they have.
+ * Tracks whether receivers accept deliveries. A failing receiver is paused for growing intervals. A dead one raises an alert, which reaches
+ * people through their other channels.
  */
 @Injectable()
 export class Receivers {
@@ -50,37 +50,40 @@ export class Receivers {
     if (failingMs >= DEAD_AFTER_MS) await this.raise(tx, lane, webhookId, 'not-delivering', at);
   }
 
-  /** It is given up, or nobody should wait for it: whoever can do something else is told. */
-  async unheard(tx: Tx, delivery: TakenDelivery, failure: SendFailure, at: Date): Promise<void> {
-    await markUnheard(
+  /** Handles a delivery that is abandoned or presumed undelivered, by notifying someone who can act instead. */
+  async onUndelivered(tx: Tx, delivery: LeasedDelivery, failure: SendFailure, at: Date): Promise<void> {
+    await markPresumedUndelivered(
       tx,
       delivery.deliveryId,
       alertsIn(delivery.content).map(({ alertId }) => alertId),
     );
     if (delivery.channel === 'letter')
       await this.outbox.add(tx, [letterUnsent(delivery, failure, at), ...evidenceLetterOutcome(delivery, true)]);
-    else await this.givenUp(tx, delivery.content, at);
+    else await this.onAbandoned(tx, delivery.content, at);
   }
 
-  /** Ends the alerts of letters that left after all, or are not needed any more. */
-  async arrived(tx: Tx, sent: readonly TakenDelivery[], at: Date): Promise<void> {
+  /** Clears the alerts of letters that were sent after all, or are no longer needed. */
+  async onDelivered(tx: Tx, sent: readonly LeasedDelivery[], at: Date): Promise<void> {
     const late = sent
       .filter(({ channel, isUnheard }) => channel === 'letter' && isUnheard)
       .flatMap((letter) => [letterSent(letter, at), ...evidenceLetterOutcome(letter, false)]);
     if (late.length > 0) await this.outbox.add(tx, late);
   }
 
-  /** An address counted as somebody who is told, and was none. Where there was no other the alert goes up; where it has, operators hear. */
-  givenUp(tx: Tx, content: Content, at: Date): Promise<void> {
-    return this.passOn(tx, alertsIn(content), at);
+  /**
+   * Handles an address that was counted as notified but was not reached. If no other recipient remains, the alert is escalated. If it was
+   * already escalated, operators are alerted.
+   */
+  onAbandoned(tx: Tx, content: Content, at: Date): Promise<void> {
+    return this.escalateUnsent(tx, alertsIn(content), at);
   }
 
-  async passOn(tx: Tx, unsent: readonly { readonly kind: string; readonly alertId: string }[], at: Date): Promise<void> {
+  async escalateUnsent(tx: Tx, unsent: readonly { readonly kind: string; readonly alertId: string }[], at: Date): Promise<void> {
     for (const { kind, alertId } of unsent) {
-      // Two that are given up side by side would each count on the other.
+      // Without the lock, two deliveries that are abandoned concurrently would each assume that the other still notifies somebody.
       await lockName(tx, `given-up:${alertId}`);
-      if (kind === 'raised') await passOnUntold(tx, alertId, stillHereOn(at), at);
-      else await this.outbox.add(tx, nobodyTold(await readUntold(tx, alertId, stillHereOn(at)), at));
+      if (kind === 'raised') await escalateIfUnnotified(tx, alertId, activeCutoff(at), at);
+      else await this.outbox.add(tx, unreachableAudienceAlerts(await readUnnotifiedAlert(tx, alertId, activeCutoff(at)), at));
     }
   }
 
@@ -94,20 +97,20 @@ export class Receivers {
     );
   }
 
-  /** To operators and, of a webhook, to whoever keeps it. */
+  /** Alerts operators and, for a webhook, its owner. */
   private async raise(tx: Tx, lane: string, webhookId: string | null, reason: string, at: Date): Promise<void> {
     const owner = webhookId === null ? [] : await this.webhooks.audienceOf(tx, webhookId);
     const audience = [...ALERTS[CODE].audience.map((role) => ({ role })), ...owner];
     const { severity } = ALERTS[CODE];
     const cause = { code: CODE, severity, dedupeKey: keyOf(lane, reason), reasons: [reason] };
-    const nowhere = { caseRef: null, country: null, dueAt: null };
-    await this.outbox.add(tx, [messageOf<AttentionRaised>(AttentionRaised, { ...cause, ...nowhere, audience, at: at.toISOString() })]);
+    const noCase = { caseRef: null, country: null, dueAt: null };
+    await this.outbox.add(tx, [messageOf<AttentionRaised>(AttentionRaised, { ...cause, ...noCase, audience, at: at.toISOString() })]);
   }
 }
 
 const keyOf = (lane: string, reason: string): string => `${CODE}:${lane}:${reason}`;
 
-/** In the order in which they are locked. */
+/** Returns the alerts in lock order. */
 const alertsIn = (content: Content) =>
   (content.kind === 'digest' ? content.items : [content])
     .flatMap(({ kind, alertId }) => (alertId === null ? [] : [{ kind, alertId }]))

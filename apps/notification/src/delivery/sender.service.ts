@@ -7,37 +7,43 @@ import { MailClient } from '../channel/mail.client.js';
 import { SendFailure } from '../channel/send-failure.js';
 import { SmsClient } from '../channel/sms.client.js';
 import { WebhookClient } from '../channel/webhook.client.js';
-import { countsAgainstHost, isInDoubt, LEASE_MS, nextAttempt } from './back-off.js';
+import { countsAgainstHost, isPresumedUndelivered, LEASE_MS, nextAttempt } from './back-off.js';
 import { abandonedTotal } from './delivery-metrics.service.js';
-import { countUnanswered, dueLanes, giveBack, markFailed, markSent, pendingAmong, takeDeliveries } from './delivery.queries.js';
-import type { TakenDelivery } from './delivery.queries.js';
+import { countUnanswered, dueLanes, releaseDeliveries, markFailed, markSent, pendingAmong, leaseDeliveries } from './delivery.queries.js';
+import type { LeasedDelivery } from './delivery.queries.js';
 import { Leases } from './leases.service.js';
 import { Receivers } from './receivers.service.js';
 import { Wake } from './wake.service.js';
-import type { Sending } from './wake.service.js';
+import type { WakeListener } from './wake.service.js';
 import { NotificationConfig } from '../notification.config.js';
 
-/** At once to one receiver. */
-const AT_ONCE = 20;
-/** Handed over for one receiver and not sent yet; what comes on top waits in the database. */
-const MOST_LENT = 64;
-/** Receivers served at the same time; each holds a few connections at most. Mail, messages, letters and one webhook of each organisation come on top: anybody may keep webhooks busy. */
-const MOST_LANES = 200;
-/** A mail host may take longer than a stop. A process that is ended meanwhile has not noted what arrived, which would be sent again. */
-const HANG_UP_AFTER_MS = 8_000;
+/** The most deliveries that are sent concurrently to one receiver. */
+const SEND_BATCH_SIZE = 20;
+/** The maximum number of unsent deliveries held in memory for one receiver. The rest wait in the database. */
+const MAX_IN_MEMORY = 64;
+/**
+ * The most receivers served concurrently, each with a few connections at most. Mail, text messages, letters and one webhook per
+ * organisation are exempt, because any user can keep webhooks busy.
+ */
+const MAX_LANES = 200;
+/**
+ * How long shutdown waits before disconnecting from a slow mail host. A process that is killed while waiting has not recorded which mails
+ * arrived, so they would be sent again.
+ */
+const DISCONNECT_AFTER_MS = 8_000;
 
 /**
- * Sends what is due, each receiver by itself: one that hangs holds up its own queue and nobody else's. What a process had in
- * hand when it died is due again when its lease ends, under the same id.
+ * Sends due deliveries separately for each receiver, so that a hanging receiver delays only its own queue. If a process dies, its
+ * deliveries become due again under the same ids when their leases end.
  */
 @Injectable()
-export class Sender implements BeforeApplicationShutdown, Sending {
+export class Sender implements BeforeApplicationShutdown, WakeListener {
   private readonly logger = new Logger(Sender.name);
   private readonly serving = new Map<string, Promise<void>>();
-  /** Handed over right after the commit, by receiver. */
-  private readonly lent = new Map<string, TakenDelivery[]>();
-  /** Receivers for which something lies in the database: nothing may overtake it. */
-  private readonly behind = new Set<string>();
+  /** The deliveries handed over right after their commit, by receiver. */
+  private readonly lent = new Map<string, LeasedDelivery[]>();
+  /** Receivers with deliveries waiting in the database, which new deliveries must not overtake. */
+  private readonly backlogged = new Set<string>();
   private isStopping = false;
   private wakes = 0;
   private round: Promise<void> | undefined;
@@ -57,37 +63,37 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     if (NOTIFICATION_DUE_POLL_MS > 0) wake.listen(this);
   }
 
-  /** Begins with every receiver that something is due for; waits for none. Returns 0: one round begins all. */
+  /** Starts serving every receiver that has due deliveries, without waiting for any. Returns 0, because one round starts them all. */
   async begin(): Promise<number> {
     if (this.isStopping) return 0;
     await this.leases.renew();
-    const free = Math.max(0, MOST_LANES - this.serving.size);
+    const free = Math.max(0, MAX_LANES - this.serving.size);
     const serving = [...this.serving.keys()];
     const lanes = await this.transactions.run(SYSTEM, (tx) => dueLanes(tx, this.clock.now(), serving, free));
-    for (const lane of lanes) this.beginWith(lane);
+    for (const lane of lanes) this.startLane(lane);
     return 0;
   }
 
-  private beginWith(lane: string): void {
+  private startLane(lane: string): void {
     if (!this.serving.has(lane)) this.serving.set(lane, this.serve(lane));
   }
 
-  room(lane: string): number {
-    const isFull = this.serving.size >= MOST_LANES && !this.serving.has(lane);
-    return this.isStopping || isFull || this.behind.has(lane) ? 0 : MOST_LENT - (this.lent.get(lane)?.length ?? 0);
+  freeCapacity(lane: string): number {
+    const isFull = this.serving.size >= MAX_LANES && !this.serving.has(lane);
+    return this.isStopping || isFull || this.backlogged.has(lane) ? 0 : MAX_IN_MEMORY - (this.lent.get(lane)?.length ?? 0);
   }
 
-  /** Right after the commit, so that nobody waits for the next look; rounds follow each other and never run side by side. */
-  woken(lent: readonly TakenDelivery[], lanes: readonly string[]): void {
+  /** Runs right after the commit, so that deliveries do not wait for the next poll. Rounds never run concurrently. */
+  onCommitted(lent: readonly LeasedDelivery[], lanes: readonly string[]): void {
     this.leases.hold(lent);
     for (const delivery of lent) {
       const waiting = this.lent.get(delivery.lane);
       if (waiting === undefined) this.lent.set(delivery.lane, [delivery]);
       else waiting.push(delivery);
     }
-    for (const { lane } of lent) this.beginWith(lane);
-    for (const lane of lanes) this.behind.add(lane);
-    // Who serves a receiver looks again before it ends.
+    for (const { lane } of lent) this.startLane(lane);
+    for (const lane of lanes) this.backlogged.add(lane);
+    // A lane that is being served checks for more work before it ends.
     if (lanes.every((lane) => this.serving.has(lane))) return;
     this.wakes += 1;
     this.round ??= this.rounds().finally(() => (this.round = undefined));
@@ -104,107 +110,117 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     }
   }
 
-  /** Until nothing is on its way any more. */
+  /** Waits until no delivery is in progress. */
   async idle(): Promise<void> {
     await this.round;
     while (this.serving.size > 0) await Promise.all(this.serving.values());
   }
 
   beforeApplicationShutdown(): Promise<void> {
-    return this.stop(HANG_UP_AFTER_MS);
+    return this.stop(DISCONNECT_AFTER_MS);
   }
 
-  async stop(patienceMs: number): Promise<void> {
+  async stop(timeoutMs: number): Promise<void> {
     this.isStopping = true;
-    const patience = setTimeout(() => {
-      this.mail.hangUp();
-    }, patienceMs);
+    const timer = setTimeout(() => {
+      this.mail.disconnect();
+    }, timeoutMs);
     await this.idle();
-    clearTimeout(patience);
+    clearTimeout(timer);
   }
 
   private async serve(lane: string): Promise<void> {
     try {
-      let sent: readonly TakenDelivery[] = [];
+      let sent: readonly LeasedDelivery[] = [];
       for (let isOver = false; !isOver;) {
         const at = this.clock.now();
-        const lent = this.lent.get(lane)?.splice(0, AT_ONCE) ?? [];
-        // What was handed over leaves while what arrived before is noted; the database is asked for more when nothing is in hand.
-        const most = lent.length > 0 || this.isStopping ? 0 : AT_ONCE;
-        const [arrived, due] = await Promise.all([this.send(lent, at), this.goOn(lane, sent, at, most)]);
-        if (arrived.length < lent.length || this.isStopping) await this.giveBack(lane, at);
+        const lent = this.lent.get(lane)?.splice(0, SEND_BATCH_SIZE) ?? [];
+        // Handed-over deliveries are sent while the previous results are recorded. The database is asked for more only when none are in
+        // memory.
+        const limit = lent.length > 0 || this.isStopping ? 0 : SEND_BATCH_SIZE;
+        const [arrived, due] = await Promise.all([this.send(lent, at), this.recordAndLeaseNext(lane, sent, at, limit)]);
+        if (arrived.length < lent.length || this.isStopping) await this.returnToDatabase(lane, at);
         sent = [...arrived, ...(await this.send(due, at))];
-        if (this.hasLent(lane)) await this.dropWithdrawn(lane);
-        const hasMore = this.behind.has(lane) || this.hasLent(lane);
+        if (this.hasInMemory(lane)) await this.dropWithdrawn(lane);
+        const hasMore = this.backlogged.has(lane) || this.hasInMemory(lane);
         isOver = lent.length + due.length === 0 && (this.isStopping || !hasMore);
       }
     } catch (error) {
       if (isUnavailable(error)) this.logger.warn({ lane }, 'deliveries wait for the database');
       else this.logger.error({ lane, err: error }, 'deliveries failed');
     }
-    // In the same step as the last look: whoever is woken from now on begins anew. What is still in hand is due again with its lease.
-    this.letGo(lane);
+    // This runs in the same tick as the last check, so a later wake-up starts a new loop. Deliveries still in memory become due when their
+    // leases end.
+    this.dropInMemory(lane);
     this.serving.delete(lane);
   }
 
-  private hasLent(lane: string): boolean {
+  private hasInMemory(lane: string): boolean {
     return (this.lent.get(lane)?.length ?? 0) > 0;
   }
 
-  /** While it waited its turn a partner may have been barred, or the webhook removed, at any replica: only the rows say so. */
+  /**
+   * Drops in-memory deliveries that are no longer pending in the database. While they waited, any replica may have barred the partner or
+   * removed the webhook.
+   */
   private async dropWithdrawn(lane: string): Promise<void> {
     const lent = this.lent.get(lane) ?? [];
     const ids = lent.map(({ deliveryId }) => deliveryId);
     const pending = await this.transactions.run(SYSTEM, (tx) => pendingAmong(tx, ids));
-    // More may have been handed over meanwhile.
+    // Filters only the deliveries that were checked, because more may have been handed over during the query.
     const asked = lent.splice(0, ids.length);
     lent.unshift(...asked.filter(({ deliveryId }) => pending.has(deliveryId)));
     this.leases.release(asked.filter(({ deliveryId }) => !pending.has(deliveryId)));
   }
 
-  /** Of what was handed over and not attempted; answers the ids. */
-  private letGo(lane: string): string[] {
+  /** Drops the deliveries that were handed over but not attempted, and returns their ids. */
+  private dropInMemory(lane: string): string[] {
     const lent = this.lent.get(lane) ?? [];
     this.lent.delete(lane);
     this.leases.release(lent);
     return lent.map(({ deliveryId }) => deliveryId);
   }
 
-  /** Notes what arrived and takes what is next, in one commit: two would make everybody wait twice. */
-  private async goOn(lane: string, sent: readonly TakenDelivery[], at: Date, most: number): Promise<readonly TakenDelivery[]> {
-    if (sent.length + most === 0) return [];
-    if (most > 0) this.behind.delete(lane);
+  /** Records the sent deliveries and leases the next ones in one commit, because two commits would double the wait. */
+  private async recordAndLeaseNext(
+    lane: string,
+    sent: readonly LeasedDelivery[],
+    at: Date,
+    limit: number,
+  ): Promise<readonly LeasedDelivery[]> {
+    if (sent.length + limit === 0) return [];
+    if (limit > 0) this.backlogged.delete(lane);
     const due = await this.transactions.run(SYSTEM, async (tx) => {
       const ids = sent.map(({ deliveryId }) => deliveryId);
       if (ids.length > 0) await markSent(tx, ids, at);
       if (sent.some(({ failing }) => failing)) await this.receivers.succeeded(tx, lane);
-      await this.receivers.arrived(tx, sent, at);
-      return most === 0 ? [] : takeDeliveries(tx, lane, at, new Date(at.getTime() + LEASE_MS), most);
+      await this.receivers.onDelivered(tx, sent, at);
+      return limit === 0 ? [] : leaseDeliveries(tx, lane, at, new Date(at.getTime() + LEASE_MS), limit);
     });
-    if (due.length === most && most > 0) this.behind.add(lane);
+    if (due.length === limit && limit > 0) this.backlogged.add(lane);
     return due;
   }
 
-  /** A receiver that takes nothing is left alone, and so is the rest of what was handed over for it. */
-  private async giveBack(lane: string, at: Date): Promise<void> {
-    const ids = this.letGo(lane);
-    if (ids.length > 0) await this.transactions.run(SYSTEM, (tx) => giveBack(tx, ids, at));
+  /** A failing receiver is paused, so its remaining deliveries go back to the database. */
+  private async returnToDatabase(lane: string, at: Date): Promise<void> {
+    const ids = this.dropInMemory(lane);
+    if (ids.length > 0) await this.transactions.run(SYSTEM, (tx) => releaseDeliveries(tx, ids, at));
   }
 
-  /** Answers those that arrived; each failure is noted by itself. */
-  private async send(due: readonly TakenDelivery[], begunAt: Date): Promise<readonly TakenDelivery[]> {
+  /** Returns the deliveries that arrived. Each failure is recorded separately. */
+  private async send(due: readonly LeasedDelivery[], begunAt: Date): Promise<readonly LeasedDelivery[]> {
     this.leases.hold(due);
     const attempts = await Promise.all(due.map(async (delivery) => ({ delivery, failure: await this.attempt(delivery) })));
     this.leases.release(due);
-    const tookOthers = attempts.some(({ failure }) => failure === null);
-    for (const { delivery, failure } of attempts) if (failure !== null) await this.failed(delivery, failure, begunAt, tookOthers);
+    const acceptedOthers = attempts.some(({ failure }) => failure === null);
+    for (const { delivery, failure } of attempts) if (failure !== null) await this.failed(delivery, failure, begunAt, acceptedOthers);
     return attempts.flatMap(({ delivery, failure }) => (failure === null ? [delivery] : []));
   }
 
-  /** Null when it arrived. */
-  private async attempt(delivery: TakenDelivery): Promise<SendFailure | null> {
+  /** Returns null if the delivery arrived. */
+  private async attempt(delivery: LeasedDelivery): Promise<SendFailure | null> {
     try {
-      await this.pass(delivery);
+      await this.sendByChannel(delivery);
       return null;
     } catch (error) {
       if (error instanceof SendFailure) return error;
@@ -213,7 +229,7 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     }
   }
 
-  private pass(delivery: TakenDelivery): Promise<void> {
+  private sendByChannel(delivery: LeasedDelivery): Promise<void> {
     switch (delivery.channel) {
       case 'email':
         return this.mail.send(delivery);
@@ -228,20 +244,21 @@ export class Sender implements BeforeApplicationShutdown, Sending {
     }
   }
 
-  private async failed(delivery: TakenDelivery, error: SendFailure, begunAt: Date, tookOthers: boolean): Promise<void> {
+  private async failed(delivery: LeasedDelivery, error: SendFailure, begunAt: Date, acceptedOthers: boolean): Promise<void> {
     const { deliveryId, attempts } = delivery;
     const { failure, meaning } = error;
     const at = this.clock.now();
     const next = nextAttempt(delivery, meaning, at);
-    const isUnheard = next === null || isInDoubt(delivery, meaning, at);
+    const isUnheard = next === null || isPresumedUndelivered(delivery, meaning, at);
     if (next === null) this.logger.error({ deliveryId, failure, attempts }, 'a delivery is given up');
     await this.transactions.run(SYSTEM, async (tx) => {
       await markFailed(tx, deliveryId, failure, next);
       if (meaning.isUnanswered === true) await countUnanswered(tx, deliveryId);
-      if (countsAgainstHost(delivery, meaning, tookOthers)) await this.receivers.failed(tx, delivery, meaning, begunAt);
-      if (isUnheard && !delivery.isUnheard) await this.receivers.unheard(tx, delivery, error, at);
-      // A webhook that is gone is switched off by now: what it keeps tells nobody.
-      if (meaning.isGone === true) await this.receivers.givenUp(tx, delivery.content, at);
+      if (countsAgainstHost(delivery, meaning, acceptedOthers)) await this.receivers.failed(tx, delivery, meaning, begunAt);
+      if (isUnheard && !delivery.isUnheard) await this.receivers.onUndelivered(tx, delivery, error, at);
+      // Treats the delivery as abandoned if the webhook is gone, because the webhook has just been disabled and its pending delivery
+      // notifies nobody.
+      if (meaning.isGone === true) await this.receivers.onAbandoned(tx, delivery.content, at);
     });
     if (next === null) abandonedTotal.inc({ channel: delivery.channel });
   }

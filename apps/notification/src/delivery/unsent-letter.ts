@@ -1,18 +1,18 @@
 import { ALERTS, AttentionCleared, AttentionRaised, EvidenceLetterUndelivered, messageOf } from '@safeguard/contracts';
-import { isOfIntake } from '../channel/outgoing.js';
+import { isEvidenceLetter } from '../channel/outgoing.js';
 import type { Outgoing } from '../channel/outgoing.js';
 import type { SendFailure } from '../channel/send-failure.js';
 
 const CODE = 'AL-28' as const;
 const keyOf = ({ deliveryId }: Outgoing): string => `${CODE}:letter:${deliveryId}`;
 
-/** To the officers who believe that somebody was asked; of a letter that is about no case, to operators. */
+/** Alerts the officers who believe that the letter was sent. If the letter concerns no case, it alerts operators. */
 export function letterUnsent(letter: Outgoing, { waiting }: SendFailure, at: Date): AttentionRaised {
   return messageOf<AttentionRaised>(AttentionRaised, {
     code: CODE,
     severity: ALERTS[CODE].severity,
     dedupeKey: keyOf(letter),
-    reasons: [isOfIntake(letter.content) ? 'evidence-letter' : 'partner-letter'],
+    reasons: [isEvidenceLetter(letter.content) ? 'evidence-letter' : 'partner-letter'],
     caseRef: waiting?.caseRef ?? null,
     authority: waiting?.authority ?? null,
     country: null,
@@ -25,6 +25,6 @@ export function letterUnsent(letter: Outgoing, { waiting }: SendFailure, at: Dat
 export const letterSent = (letter: Outgoing, at: Date): AttentionCleared =>
   messageOf(AttentionCleared, { dedupeKey: keyOf(letter), at: at.toISOString() });
 
-/** Intake shows on an evidence request whether its letter was delivered. */
+/** Builds the message that tells intake whether an evidence request's letter was delivered, so that intake can show it. */
 export const evidenceLetterOutcome = ({ deliveryId: letterId, content }: Outgoing, undelivered: boolean): EvidenceLetterUndelivered[] =>
-  isOfIntake(content) ? [messageOf(EvidenceLetterUndelivered, { letterId, undelivered })] : [];
+  isEvidenceLetter(content) ? [messageOf(EvidenceLetterUndelivered, { letterId, undelivered })] : [];

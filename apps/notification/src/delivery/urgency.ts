@@ -1,6 +1,6 @@
 import type { Content } from '../text/notice.js';
 
-/** The lowest leaves first. Stored with each delivery. */
+/** The lowest value is sent first. It is stored with each delivery. */
 export const URGENCY = { critical: 0, urgent: 1, usual: 2 } as const;
 
 export function urgencyOf(content: Content): number {

@@ -1,32 +1,32 @@
 import { Injectable } from '@nestjs/common';
-import type { TakenDelivery } from './delivery.queries.js';
+import type { LeasedDelivery } from './delivery.queries.js';
 
-export interface Sending {
-  /** How many more deliveries for this receiver can be sent at once as soon as they are committed. */
-  room(lane: string): number;
-  /** `lent` are to be sent now; for the other lanes something is due that lies in the database. */
-  woken(lent: readonly TakenDelivery[], lanes: readonly string[]): void;
+export interface WakeListener {
+  /** Returns how many more deliveries for this receiver can be sent right after their commit. */
+  freeCapacity(lane: string): number;
+  /** Called after a commit. `lent` holds the deliveries to send now, and `lanes` the other lanes with due deliveries in the database. */
+  onCommitted(lent: readonly LeasedDelivery[], lanes: readonly string[]): void;
 }
 
-const NOBODY: Sending = { room: () => 0, woken: () => undefined };
+const NO_LISTENER: WakeListener = { freeCapacity: () => 0, onCommitted: () => undefined };
 
 /**
- * Says within the process what is to be sent now, and hands it over: writing it down only to look for it again would make everybody
- * wait twice. Whoever was not woken looks by itself every second.
+ * Hands newly committed deliveries to the sender in the same process, which saves reading them back from the database. A sender that is not
+ * woken polls every second.
  */
 @Injectable()
 export class Wake {
-  private sending = NOBODY;
+  private listener = NO_LISTENER;
 
-  listen(sending: Sending): void {
-    this.sending = sending;
+  listen(listener: WakeListener): void {
+    this.listener = listener;
   }
 
-  room(lane: string): number {
-    return this.sending.room(lane);
+  freeCapacity(lane: string): number {
+    return this.listener.freeCapacity(lane);
   }
 
-  ring(lent: readonly TakenDelivery[], lanes: readonly string[]): void {
-    this.sending.woken(lent, lanes);
+  wakeSender(lent: readonly LeasedDelivery[], lanes: readonly string[]): void {
+    this.listener.onCommitted(lent, lanes);
   }
 }

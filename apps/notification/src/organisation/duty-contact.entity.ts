@@ -1,5 +1,5 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
-import type { Language } from '../text/catalogue.js';
+import type { Language } from '@safeguard/pages';
 
 /** Somebody whom an organisation wants called when an alert for a role escalates. */
 @Entity('duty_contact')

@@ -1,10 +1,16 @@
 import { nextDay, weekdayOf } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
 
-/** Ours: longer than any State's run of public holidays. Whoever closes for longer still has somebody who answers for people. */
+/**
+ * Project policy: longer than any State's run of public holidays. An organisation that closes for longer still has someone responsible for
+ * its cases.
+ */
 export const LONGEST_BREAK_DAYS = 21;
 
-/** Whether a holiday is followed by no working day for too long: an organisation could so put off every alert and answer that it owes. */
+/**
+ * Whether a holiday is followed by too long a period without a working day. Without this limit, an organisation could postpone all its
+ * deadlines for alerts and replies.
+ */
 export function hasLongBreak({ weekend, holidays }: OrganisationCalendar): boolean {
   const free = new Set(holidays);
   return holidays.some((first) => {

@@ -1,8 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { USUAL_CALENDAR } from '@safeguard/contracts';
+import { DEFAULT_CALENDAR } from '@safeguard/contracts';
 import type { OrganisationCalendar } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import type { AudienceEntry } from '../alert/audience.js';
+import type { AudienceEntry } from '../routing/audience.js';
 import type { DutyOccasion } from '../delivery/delivery.service.js';
 import { allContacts, calendarsOf } from './organisation.queries.js';
 import type { RosterContact } from './organisation.queries.js';
@@ -10,32 +10,35 @@ import type { DutyContact } from './duty-contact.entity.js';
 
 export type Contact = DutyOccasion['contact'];
 
-/** Organisations' own arrangements: when they work, and whom they named for whom. In memory, since every alert asks. */
+/** Holds the organisations' calendars and duty contacts. They are cached in memory, because every alert needs them. */
 @Injectable()
 export class OnDuty {
   private version = '';
   private readsBegun = 0;
-  private readKept = 0;
+  private latestAppliedRead = 0;
   private calendars: ReadonlyMap<string, OrganisationCalendar> = new Map();
   private contacts = new DutyRoster([]);
 
-  /** `version` is that of the subscriptions. */
+  /** `version` is the subscription version. */
   async refresh(tx: Tx, version: string): Promise<void> {
     if (version === this.version) return;
     const read = ++this.readsBegun;
     const rows = await calendarsOf(tx, null);
     const contacts = await allContacts(tx);
-    // As with the subscriptions, a slow read does not replace one that began after it.
-    if (read < this.readKept) return;
-    this.readKept = read;
+    // Discards this read if a later read has already been applied, so that a slow read cannot overwrite newer data.
+    if (read < this.latestAppliedRead) return;
+    this.latestAppliedRead = read;
     this.calendars = new Map(rows.map((row) => [row.organisation, row]));
     this.contacts = new DutyRoster(contacts);
     this.version = version;
   }
 
-  /** Whoever has arranged none, or is of no one organisation, has the usual: else another's days off would put off their deadline too. */
+  /**
+   * Returns the audience's calendars. An entry with no organisation or no calendar gets the default, so that another organisation's days
+   * off do not postpone its deadline.
+   */
   calendarsOf(audience: readonly AudienceEntry[]): OrganisationCalendar[] {
-    return [...new Set(audience.map((entry) => this.calendars.get(entry.organisation ?? '') ?? USUAL_CALENDAR))];
+    return [...new Set(audience.map((entry) => this.calendars.get(entry.organisation ?? '') ?? DEFAULT_CALENDAR))];
   }
 
   get roster(): DutyRoster {
@@ -46,12 +49,15 @@ export class OnDuty {
 export class DutyRoster {
   constructor(private readonly contacts: readonly RosterContact[]) {}
 
-  /** Those who count as reached. Where nobody of their organisation signs in any more they are called, but may be able to do nothing. */
-  hereSince(day: string): DutyRoster {
+  /**
+   * Returns the contacts that count as reached. Contacts of an organisation without a recent sign-in are still called, but may be unable to
+   * act.
+   */
+  activeSince(day: string): DutyRoster {
     return new DutyRoster(this.contacts.filter(({ lastHereOn }) => (lastHereOn ?? '') >= day));
   }
 
-  /** Those in this place of the order for any of the audience. */
+  /** Returns the contacts at this position in the calling order, for any entry of the audience. */
   at(audience: readonly AudienceEntry[], position: number): Contact[] {
     const named = this.among(audience);
     return named.filter((contact) => contact.position === position).map((contact) => contactOf(contact, named));
@@ -62,15 +68,20 @@ export class DutyRoster {
   }
 
   private among(audience: readonly AudienceEntry[]): DutyContact[] {
-    // What is for one account is for no organisation's contact.
-    const ofRoles = audience.filter(({ account }) => account === undefined);
+    // An alert for a single account never goes to an organisation's duty contact.
+    const roleEntries = audience.filter(({ account }) => account === undefined);
     return this.contacts.filter((contact) =>
-      ofRoles.some(({ role, organisation }) => role === contact.role && (organisation ?? contact.organisation) === contact.organisation),
+      roleEntries.some(
+        ({ role, organisation }) => role === contact.role && (organisation ?? contact.organisation) === contact.organisation,
+      ),
     );
   }
 }
 
-/** Known by the address, so that somebody who is named twice is told once. `all`: of the audience alone, since anybody can name any address. */
+/**
+ * Identifies a contact by address, so that someone listed twice is notified once. `all` holds only the audience's contacts, because any
+ * organisation can list any address.
+ */
 const contactOf = ({ channel, address, language, timeZone }: DutyContact, all: readonly DutyContact[]): Contact => ({
   recipient: `${channel}:${address}`,
   channel,

@@ -1,6 +1,6 @@
 import { DutyRoster } from './on-duty.service.js';
 
-test('what is for one identifier who was let in calls no organisation’s contact', () => {
+test('an alert for one invited identifier does not notify any organisation’s duty contact', () => {
   const contact = { role: 'identifier', position: 1, channel: 'email', language: 'en', timeZone: 'UTC' } as const;
   const roster = new DutyRoster(
     ['authority-north', 'nrm-office'].map((organisation) => ({ ...contact, organisation, address: `duty@${organisation}.example` })),

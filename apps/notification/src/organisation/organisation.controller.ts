@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Post } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,11 @@ import { ApiProblems } from '@safeguard/platform';
 import { ArrangeCalendarDto, CalendarDto, DutyDto, DutyList, NameDutyDto, ReachList } from './organisation.dto.js';
 import { OrganisationService } from './organisation.service.js';
 
-@ApiTags('alerts')
 @Controller('api/subscriptions')
 export class OrganisationController {
   constructor(private readonly organisations: OrganisationService) {}
 
-  /** Whom the caller's organisation named, role by role, in the order in which they are called. */
+  /** Lists the duty contacts of the caller's organisation by role, in calling order. */
   @Get('duty')
   @Allows('subscription.manage')
   @ApiOkResponse({ type: DutyList })
@@ -20,7 +19,10 @@ export class OrganisationController {
     return this.organisations.duty(caller);
   }
 
-  /** Replaces the order of one role. The first is told of what is urgent at once, the next each time nobody acknowledged. */
+  /**
+   * Replaces one role's duty contacts. The first is notified of urgent alerts at once, and the next each time an alert is not acknowledged
+   * in time.
+   */
   @Post('duty')
   @HttpCode(200)
   @Allows('duty.name')
@@ -39,7 +41,7 @@ export class OrganisationController {
     return this.organisations.reach();
   }
 
-  /** When the caller's organisation works; working days to acknowledge are counted by it. */
+  /** Returns the working days of the caller's organisation, in which acknowledgement deadlines are counted. */
   @Get('working-days')
   @Allows('subscription.manage')
   @ApiOkResponse({ type: CalendarDto })

@@ -16,23 +16,23 @@ import {
   ValidateBy,
   ValidateNested,
 } from 'class-validator';
-import { LANGUAGES } from '../text/catalogue.js';
-import type { Language } from '../text/catalogue.js';
+import { LANGUAGES } from '@safeguard/pages';
+import type { Language } from '@safeguard/pages';
 
 const CHANNELS = ['email', 'sms'] as const;
 
 export class DutyContactDto {
   @ApiProperty({ enum: CHANNELS }) @IsIn(CHANNELS) channel!: (typeof CHANNELS)[number];
-  /** Of an office or a telephone on duty. */
+  /** The address of an office, or the number of a duty phone. */
   @ApiProperty() @IsString() @Length(3, 254) address!: string;
   @ApiPropertyOptional({ enum: LANGUAGES, default: 'en' }) @IsOptional() @IsIn(LANGUAGES) language?: Language;
   @ApiPropertyOptional({ default: 'UTC' }) @IsOptional() @IsString() @Length(1, 64) timeZone?: string;
 }
 
 export class DutyDto {
-  /** A role, or a contact that is none: `authority-head`, `oversight-body` … */
+  /** A role, or an escalation contact such as `authority-head` or `oversight-body`. */
   @ApiProperty({ enum: DUTIES }) @IsIn(DUTIES) role!: string;
-  /** In the order in which they are called; replaces those named before. */
+  /** The contacts in calling order. They replace the previous list. */
   @ApiProperty({ isArray: true, type: DutyContactDto })
   @IsArray()
   @ArrayMaxSize(10)
@@ -42,7 +42,10 @@ export class DutyDto {
 }
 
 export class NameDutyDto extends DutyDto {
-  /** The addresses as they were read, in their order: 412 where they are others by now. Left out, whatever is there is replaced. */
+  /**
+   * The addresses as the client last read them, in order. The response is 412 if they have changed since. If omitted, the list is replaced
+   * unconditionally.
+   */
   @ApiPropertyOptional({ isArray: true, type: String })
   @IsOptional()
   @IsArray()
@@ -61,7 +64,7 @@ class OrganisationReachView {
   @ApiProperty() organisation!: string;
   /** People by role who have signed in within five weeks. */
   @ApiProperty({ type: 'object', additionalProperties: { type: 'integer' } }) people!: Readonly<Record<string, number>>;
-  /** Those of its accounts that are sent alerts by e-mail, text message or webhook. */
+  /** The number of the organisation's accounts that receive alerts by e-mail, text message or webhook. */
   @ApiProperty() subscribers!: number;
   @ApiProperty() dutyContacts!: number;
 }
@@ -92,20 +95,23 @@ export class CalendarDto {
 }
 
 export class ArrangeCalendarDto extends CalendarDto {
-  /** The holidays as they were read: 412 where they are others by now. Left out, whatever is there is replaced. */
+  /**
+   * The holidays as the client last read them. The response is 412 if they have changed since. If omitted, they are replaced
+   * unconditionally.
+   */
   @ApiPropertyOptional({ isArray: true, type: String, format: 'date' })
   @IsOptional()
   @IsArray()
   @ArrayMaxSize(500)
   @IsString({ each: true })
   replaces?: string[];
-  /** The weekend as it was read, checked in the same way. */
+  /** The weekend days as the client last read them. The response is 412 if they have changed since. */
   @ApiPropertyOptional({ isArray: true, type: Number })
   @IsOptional()
   @IsArray()
   @ArrayMaxSize(6)
   @IsInt({ each: true })
   replacesWeekend?: number[];
-  /** The time zone as it was read, checked in the same way. */
+  /** The time zone as the client last read it. The response is 412 if it has changed since. */
   @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, 64) replacesTimeZone?: string;
 }

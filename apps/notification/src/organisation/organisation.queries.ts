@@ -1,13 +1,13 @@
 import type { OrganisationCalendar, OrganisationCalendarArranged } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { lastHereOf } from '../presence/somebody-here.js';
+import { lastSignInSql } from '../routing/presence/presence-sql.js';
 import type { DutyContact } from './duty-contact.entity.js';
 
 export interface CalendarRow extends OrganisationCalendar {
   readonly organisation: string;
 }
 
-/** `organisations` null: of all. */
+/** A null `organisations` returns all calendars. */
 export function calendarsOf(tx: Tx, organisations: readonly string[] | null): Promise<OrganisationCalendarArranged[]> {
   return tx.query<OrganisationCalendarArranged[]>(
     `SELECT organisation, version AS "calendarVersion", time_zone AS "timeZone", weekend, holidays::text[] AS holidays FROM organisation_calendar
@@ -16,7 +16,7 @@ export function calendarsOf(tx: Tx, organisations: readonly string[] | null): Pr
   );
 }
 
-/** Answers its version. */
+/** Returns the calendar's new version. */
 export async function writeCalendar(tx: Tx, row: CalendarRow): Promise<number> {
   const [written] = await tx.query<{ version: number }[]>(
     `INSERT INTO organisation_calendar AS c (organisation, time_zone, weekend, holidays) VALUES ($1, $2, $3, $4)
@@ -28,13 +28,13 @@ export async function writeCalendar(tx: Tx, row: CalendarRow): Promise<number> {
   return written?.version ?? 1;
 }
 
-/** `lastHereOn`: of anybody of its organisation. */
+/** `lastHereOn` is the day of the last sign-in by any user of the contact's organisation. */
 export type RosterContact = DutyContact & { readonly lastHereOn?: string | null };
 
 export function allContacts(tx: Tx): Promise<RosterContact[]> {
   return tx.query(
     `SELECT organisation, role, position, channel, address, language, time_zone AS "timeZone",
-       ${lastHereOf('c.organisation')}::text AS "lastHereOn"
+       ${lastSignInSql('c.organisation')}::text AS "lastHereOn"
      FROM duty_contact c ORDER BY organisation, role, position`,
   );
 }
@@ -55,6 +55,6 @@ export interface Reach {
   readonly dutyContacts: number;
 }
 
-export function reachOfAll(tx: Tx, hereSince: string): Promise<Reach[]> {
-  return tx.query('SELECT organisation, roles, subscribers, duty_contacts AS "dutyContacts" FROM organisation_reach($1)', [hereSince]);
+export function reachOfAll(tx: Tx, activeSince: string): Promise<Reach[]> {
+  return tx.query('SELECT organisation, roles, subscribers, duty_contacts AS "dutyContacts" FROM organisation_reach($1)', [activeSince]);
 }

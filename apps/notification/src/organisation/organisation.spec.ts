@@ -4,8 +4,8 @@ import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { attention, NotificationHarness, subjectCode } from '../../test/harness.js';
-import { mayName } from '@safeguard/identity';
-import { Subscriptions } from '../subscription/subscriptions.service.js';
+import { mayNameDutyContact } from '@safeguard/identity';
+import { Subscriptions } from '../routing/subscription/subscriptions.service.js';
 import { OnDuty } from './on-duty.service.js';
 import { OrganisationService } from './organisation.service.js';
 
@@ -18,11 +18,11 @@ afterAll(() => service.stop());
 beforeEach(() => service.reset());
 
 const contact = (address: string) => ({ channel: 'email', address });
-const named = async (user: Parameters<NotificationHarness['call']>[0], role: string, ...addresses: string[]) => {
+const setContacts = async (user: Parameters<NotificationHarness['call']>[0], role: string, ...addresses: string[]) => {
   const answer = await service.call(user, 'post', '/api/subscriptions/duty', { role, contacts: addresses.map(contact) });
   expect(answer.status).toBe(200);
 };
-const told = () =>
+const sentMails = () =>
   service.mail.mails.map((mail) => [
     Array.isArray(mail.to) ? '' : (mail.to?.text ?? ''),
     subjectCode(mail)?.replace('[safeguard] ', '') ?? '',
@@ -31,14 +31,14 @@ const round = async (hours: number) => {
   service.mail.mails.length = 0;
   service.clock.advance({ hours });
   await service.due();
-  return told().sort();
+  return sentMails().sort();
 };
 
-test('the first on duty is told at once, then the next, and all whom it goes up to, until somebody acknowledges', async () => {
-  await named('sara.senior', 'officer', 'first@example.org', 'second@example.org');
-  await named('sara.senior', 'senior-officer', 'lead@example.org');
-  await named('sara.senior', 'authority-head', 'head@example.org');
-  await named('salma.senior', 'officer', 'elsewhere@example.org');
+test('notifies the first duty contact at once, then the next and the escalation roles, until someone acknowledges', async () => {
+  await setContacts('sara.senior', 'officer', 'first@example.org', 'second@example.org');
+  await setContacts('sara.senior', 'senior-officer', 'lead@example.org');
+  await setContacts('sara.senior', 'authority-head', 'head@example.org');
+  await setContacts('salma.senior', 'officer', 'elsewhere@example.org');
   await service.send(attention({ code: 'AL-07' }));
   expect(await round(0)).toEqual([['first@example.org', 'AL-07']]);
   expect(await round(5)).toEqual([
@@ -54,13 +54,13 @@ test('the first on duty is told at once, then the next, and all whom it goes up 
   expect(await round(48)).toEqual([]);
 });
 
-test.each(['subscription', 'duty_contact'])('a slow read of %s takes away nobody whom a later one found', async (table) => {
+test.each(['subscription', 'duty_contact'])('a slow read of %s does not drop recipients that a later read found', async (table) => {
   const [subscriptions, duty] = [service.app.get(Subscriptions), service.app.get(OnDuty)];
   const refresh = async (tx: Tx) => duty.refresh(tx, await subscriptions.refresh(tx));
   const query = async (sql: string, values: unknown[]) => {
     const rows = await service.rows(sql, values);
     if (sql.includes(`FROM ${table} `)) {
-      await named('sara.senior', 'officer', 'first@example.org');
+      await setContacts('sara.senior', 'officer', 'first@example.org');
       await service.call('olga.officer', 'post', '/api/subscriptions', contact('olga@example.org'));
       await service.app.get(Transactions).run(SYSTEM, refresh);
     }
@@ -68,23 +68,23 @@ test.each(['subscription', 'duty_contact'])('a slow read of %s takes away nobody
   };
   await refresh({ query } as unknown as Tx);
   const [olga] = await service.rows<{ id: string }>('SELECT user_id AS id FROM subscription');
-  expect([...subscriptions.ofReader(olga!.id, 'authority-north'), ...duty.roster.all([{ role: 'officer' }])]).toMatchObject([
+  expect([...subscriptions.mailboxesOf(olga!.id, 'authority-north'), ...duty.roster.all([{ role: 'officer' }])]).toMatchObject([
     contact('olga@example.org'),
     contact('first@example.org'),
   ]);
 });
 
-test('of a warning the first on duty is told once nobody has taken it on, and the next after that', async () => {
-  await named('sara.senior', 'officer', 'first@example.org', 'second@example.org');
+test('notifies the first duty contact of a warning only at the first escalation, and the next contact at the second', async () => {
+  await setContacts('sara.senior', 'officer', 'first@example.org', 'second@example.org');
   await service.send(attention({ code: 'AL-18', severity: 'warning' }));
   expect(await round(0)).toEqual([]);
   expect(await round(240)).toEqual([['first@example.org', 'Escalated: AL-18']]);
   expect(await round(240)).toEqual([['second@example.org', 'Escalated: AL-18']]);
 });
 
-test('an alarm that has gone up and is handed over calls everybody on duty there: their turns are over and would not come', async () => {
-  await named('salma.senior', 'officer', 'first@example.org', 'second@example.org');
-  await named('salma.senior', 'senior-officer', 'lead@example.org', 'deputy@example.org');
+test('transferring an escalated alert calls all duty contacts of the new authority, because their turns have passed', async () => {
+  await setContacts('salma.senior', 'officer', 'first@example.org', 'second@example.org');
+  await setContacts('salma.senior', 'senior-officer', 'lead@example.org', 'deputy@example.org');
   const caseRef = newId();
   await service.send(attention({ code: 'AL-07', caseRef }));
   service.clock.advance({ hours: 5 });
@@ -92,20 +92,24 @@ test('an alarm that has gone up and is handed over calls everybody on duty there
   const at = service.clock.now().toISOString();
   await service.send(messageOf(ReturnHandedOver, { caseRef, former: 'authority-north', authority: 'authority-south', at }));
   await service.due();
-  expect(told().sort()).toEqual(['deputy', 'first', 'lead', 'second'].map((name) => [`${name}@example.org`, 'AL-07']));
+  expect(sentMails().sort()).toEqual(['deputy', 'first', 'lead', 'second'].map((name) => [`${name}@example.org`, 'AL-07']));
 });
 
-test('a disclosure goes up to the supervisory authority of the case’s authority, not to whomever another has named', async () => {
+test('escalates a disclosure only to the supervisory authority named by the case’s authority', async () => {
   for (const name of ['north', 'south'])
-    await named({ sub: `dpo-${name}`, organisation: `authority-${name}`, roles: ['dpo'] }, 'supervisory-authority', `${name}@example.org`);
+    await setContacts(
+      { sub: `dpo-${name}`, organisation: `authority-${name}`, roles: ['dpo'] },
+      'supervisory-authority',
+      `${name}@example.org`,
+    );
   const audience = [{ role: 'dpo', organisation: 'authority-north' }, { role: 'monitor' }];
   await service.send(attention({ code: 'AL-14', severity: 'critical', authority: 'authority-north', audience }));
   service.clock.advance({ hours: 5 });
   await service.due();
-  expect(told()).toEqual([['north@example.org', 'Escalated: AL-14']]);
+  expect(sentMails()).toEqual([['north@example.org', 'Escalated: AL-14']]);
 });
 
-test('working days are those of the organisation: its weekend, its holidays, its clock', async () => {
+test("counts working days by the organisation's weekend, holidays and time zone", async () => {
   const calendar = { timeZone: 'Europe/Berlin', weekend: [6, 7], holidays: ['2027-03-02', '2027-03-03'] };
   expect((await service.call('sara.senior', 'post', '/api/subscriptions/working-days', calendar)).status).toBe(200);
   expect((await service.call('olga.officer', 'get', '/api/subscriptions/working-days')).body).toEqual(calendar);
@@ -114,13 +118,13 @@ test('working days are those of the organisation: its weekend, its holidays, its
   await service.send(attention({ code: 'AL-07', audience: [{ role: 'officer', organisation: 'authority-north' }] }));
   const due = await service.rows<{ by: Date }>('SELECT acknowledge_by AS by FROM alert ORDER BY acknowledge_by');
   expect(due.map(({ by }) => by.toISOString())).toEqual([
-    '2027-03-01T13:00:00.000Z', // hours are by the clock
+    '2027-03-01T13:00:00.000Z', // deadlines in hours ignore the calendar
     '2027-03-02T09:00:00.000Z',
     '2027-03-04T09:00:00.000Z',
   ]);
 });
 
-test('three weeks of holidays are taken, and no more: nobody puts off for months what they owe', async () => {
+test('accepts at most three consecutive weeks of holidays', async () => {
   const arrange = (days: number) => {
     const holidays = Array.from({ length: days }, (_, day) => `2027-03-${String(day + 1).padStart(2, '0')}`);
     return service.call('sara.senior', 'post', '/api/subscriptions/working-days', { timeZone: 'UTC', weekend: [6, 7], holidays });
@@ -129,7 +133,7 @@ test('three weeks of holidays are taken, and no more: nobody puts off for months
   expect((await arrange(21)).status).toBe(200);
 });
 
-test('the days off of one organisation do not put off what is for others too', async () => {
+test("one organisation's days off do not postpone an alert that is also for others", async () => {
   const calendar = { timeZone: 'UTC', weekend: [6, 7], holidays: ['2027-03-02', '2027-03-03'] };
   for (const user of ['sara.senior', 'carla.coordinator'] as const)
     await service.call(user, 'post', '/api/subscriptions/working-days', calendar);
@@ -142,29 +146,29 @@ test('the days off of one organisation do not put off what is for others too', a
   expect(await service.rows('SELECT acknowledge_by AS by FROM alert')).toEqual([{ by }, { by }]);
 });
 
-test('other services are told when an organisation works, at once and again for those who missed it', async () => {
+test("publishes an organisation's calendar at once, and again later for services that missed it", async () => {
   const seen = await service.probe.tap('safeguard.events', OrganisationCalendarArranged.type);
-  const said = () => seen.map((message) => JSON.parse(message.content.toString()) as OrganisationCalendarArranged);
+  const published = () => seen.map((message) => JSON.parse(message.content.toString()) as OrganisationCalendarArranged);
   const calendar = { timeZone: 'Europe/Chisinau', weekend: [7], holidays: ['2027-08-27'] };
   const arrange = (holidays: string[]) =>
     service.call('carla.coordinator', 'post', '/api/subscriptions/working-days', { ...calendar, holidays, replaces: [] });
   for (const holidays of [[], calendar.holidays]) await arrange(holidays);
-  expect((await arrange(['2027-08-31'])).status).toBe(412); // it would take away a colleague's holiday
+  expect((await arrange(['2027-08-31'])).status).toBe(412); // it would remove a holiday that a colleague added
   for (const stale of [{ replacesWeekend: [6, 7] }, { replacesTimeZone: 'UTC' }])
     expect((await service.call('carla.coordinator', 'post', '/api/subscriptions/working-days', { ...calendar, ...stale })).status).toBe(
       412,
     );
   const latest = { ...calendar, organisation: 'ngo-harbour', calendarVersion: 2 };
-  await until(() => said()[1], undefined, 'both calendars');
-  expect(said()).toContainEqual(latest);
-  expect(await service.app.get(OrganisationService).sayCalendars()).toBe(0);
-  await until(() => said()[2], undefined, 'the calendar once more');
-  expect(said()[2]).toEqual(latest);
+  await until(() => published()[1], undefined, 'both calendars');
+  expect(published()).toContainEqual(latest);
+  expect(await service.app.get(OrganisationService).publishCalendars()).toBe(0);
+  await until(() => published()[2], undefined, 'the calendar once more');
+  expect(published()[2]).toEqual(latest);
 });
 
-test('the audit log says who was on duty before and after, by commitments to their addresses', async () => {
-  await named('sara.senior', 'officer', 'one@example.org');
-  await named('sara.senior', 'officer', 'one@example.org', 'two@example.org');
+test('audits the duty contacts before and after a change, as commitments to their addresses', async () => {
+  await setContacts('sara.senior', 'officer', 'one@example.org');
+  await setContacts('sara.senior', 'officer', 'one@example.org', 'two@example.org');
   const [entry] = await service.rows<{ detail: { changes: { contacts: [{ address: string }[], { address: string }[]] } } }>(
     `SELECT detail FROM audit_entry WHERE action = 'duty.name' ORDER BY audit_entry_id DESC LIMIT 1`,
   );
@@ -173,7 +177,7 @@ test('the audit log says who was on duty before and after, by commitments to the
   expect(JSON.stringify(entry)).not.toContain('example.org');
 });
 
-test('who answers for people names their contacts; nobody else does', async () => {
+test('only a user who manages a role may name its duty contacts', async () => {
   for (const [user, role] of [
     ['olga.officer', 'officer'],
     ['sara.senior', 'oversight-body'],
@@ -185,11 +189,11 @@ test('who answers for people names their contacts; nobody else does', async () =
   expect(
     (await service.call('olga.officer', 'post', '/api/subscriptions/working-days', { timeZone: 'UTC', weekend: [], holidays: [] })).status,
   ).toBe(403);
-  expect(mayName(['senior-officer'], 'authority-head')).toBe(true);
-  expect(mayName(['monitor'], 'authority-head')).toBe(false);
+  expect(mayNameDutyContact(['senior-officer'], 'authority-head')).toBe(true);
+  expect(mayNameDutyContact(['monitor'], 'authority-head')).toBe(false);
 });
 
-test('of two who change the list that both have read, the second is refused and takes nobody off it', async () => {
+test('refuses the second of two concurrent changes to a contact list, so that no contact is lost', async () => {
   const add = (address: string) =>
     service.call('sara.senior', 'post', '/api/subscriptions/duty', { role: 'officer', contacts: [contact(address)], replaces: [] });
   const answers = await Promise.all(['night@example.org', 'day@example.org'].map(add));
@@ -198,8 +202,8 @@ test('of two who change the list that both have read, the second is refused and 
   expect(items).toMatchObject([answers.find(({ status }) => status === 200)?.body]);
 });
 
-test('who looks after one person is a guest: they neither see whom the organisation calls nor say it', async () => {
-  await named('carla.coordinator', 'partner-caseworker', 'night@harbour.example');
+test("a user invited to single cases can neither see nor set the organisation's duty contacts", async () => {
+  await setContacts('carla.coordinator', 'partner-caseworker', 'night@harbour.example');
   for (const role of ['representative', 'guardian', 'counsellor']) {
     const guest = { sub: 'accomplice', organisation: 'ngo-harbour', roles: [role] };
     expect((await service.call(guest, 'get', '/api/subscriptions/duty')).body).toEqual({ items: [] });

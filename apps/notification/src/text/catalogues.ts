@@ -1,16 +1,5 @@
-import type { Catalogue, Language } from './catalogue.js';
-import { ar } from './catalogues/ar.js';
-import { en } from './catalogues/en.js';
-import { es } from './catalogues/es.js';
-import { fr } from './catalogues/fr.js';
-import { ro } from './catalogues/ro.js';
-import { ru } from './catalogues/ru.js';
-import { sq } from './catalogues/sq.js';
-import { tr } from './catalogues/tr.js';
-import { uk } from './catalogues/uk.js';
+import { cataloguesBeside } from '@safeguard/pages';
+import type english from './strings/en.json';
 
-export const CATALOGUES: Readonly<Record<Language, Catalogue>> = { en, fr, es, ro, sq, uk, ru, tr, ar };
-
-export const directionOf = (language: Language): 'ltr' | 'rtl' => (language === 'ar' ? 'rtl' : 'ltr');
-
-export const counted = (sentence: string, count: number): string => sentence.replace('{count}', String(count));
+/** The texts of mail, text messages and pages. Alerts take their titles from the vocabulary, which the console uses too. */
+export const CATALOGUES = cataloguesBeside<typeof english>(import.meta.url);

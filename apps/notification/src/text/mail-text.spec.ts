@@ -1,8 +1,8 @@
-import { ALERT_CODES, wordsIn } from '@safeguard/contracts';
-import { LANGUAGES } from './catalogue.js';
+import { ALERT_CODES, vocabularyLabelsIn } from '@safeguard/contracts';
+import { LANGUAGES } from '@safeguard/pages';
 import { CATALOGUES } from './catalogues.js';
 import { mailText } from './mail-text.js';
-import { moment } from './notice-lines.js';
+import { formatLocalTime } from './notice-lines.js';
 import { CONFIDENTIAL_ALERTS } from './notice.js';
 import type { Notice } from './notice.js';
 import { smsText } from './sms-text.js';
@@ -20,10 +20,10 @@ const notice: Notice = {
 };
 const links = { application: 'https://safeguard.example.org', unsubscribe: 'https://safeguard.example.org/api/unsubscribe/x' };
 
-test.each(LANGUAGES)('%s: plain text and HTML both say everything, in the direction of the language', (language) => {
+test.each(LANGUAGES)("%s: plain text and HTML both contain every detail, in the language's writing direction", (language) => {
   const { subject, text, html } = mailText(notice, { language, timeZone: 'Europe/Chisinau' }, links);
   const { escalated, caseReference, states, severity, unsubscribe } = CATALOGUES[language];
-  expect(subject).toBe(`[safeguard] ${escalated}: AL-08 – ${wordsIn(language).get('alert.AL-08')}`);
+  expect(subject).toBe(`[safeguard] ${escalated}: AL-08 – ${vocabularyLabelsIn(language).get('alert.AL-08')}`);
   for (const part of [caseReference, states.suspended, severity.critical, unsubscribe, 'c-1', 'MD', '2027-03-05 14:00 Europe/Chisinau']) {
     expect(text).toContain(part);
     expect(html).toContain(part);
@@ -74,7 +74,7 @@ test('a digest is bounded and says how much more there is', () => {
   expect(text).toContain('194 more are in the application.');
 });
 
-test('what looks like markup is shown, not obeyed', () => {
+test('escapes text that looks like markup', () => {
   const { html } = mailText({ ...notice, state: '<script>' }, { language: 'en', timeZone: 'UTC' }, links);
   expect(html).toContain('&lt;script&gt;');
 });
@@ -92,13 +92,13 @@ test.each([
   ['away-soon', /within a week.* https:/],
   ['away', /five weeks.* https:/],
   ['removed', /Another user has ended.* https:/],
-] as const)('a text message of the kind %s says so in words, and nothing of a case', (kind, words) => {
+] as const)('a text message of the kind %s explains itself and names no case', (kind, words) => {
   const text = smsText({ ...notice, kind }, { language: 'en', timeZone: 'UTC' }, links.application);
   expect(text).toMatch(words);
   expect(text).not.toMatch(/c-1|a-1|MD|AL-08/);
 });
 
-test('a moment is told on the clock of its reader, also around midnight', () => {
-  expect(moment('2027-07-01T22:30:00Z', 'Europe/Berlin')).toBe('2027-07-02 00:30 Europe/Berlin');
-  expect(moment('2027-01-01T00:00:00Z', 'UTC')).toBe('2027-01-01 00:00 UTC');
+test("formats a time in the reader's time zone, also around midnight", () => {
+  expect(formatLocalTime('2027-07-01T22:30:00Z', 'Europe/Berlin')).toBe('2027-07-02 00:30 Europe/Berlin');
+  expect(formatLocalTime('2027-01-01T00:00:00Z', 'UTC')).toBe('2027-01-01 00:00 UTC');
 });

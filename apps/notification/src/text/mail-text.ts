@@ -1,6 +1,7 @@
-import { CATALOGUES, counted, directionOf } from './catalogues.js';
+import { directionOf, fillPlaceholders } from '@safeguard/pages';
+import { CATALOGUES } from './catalogues.js';
 import { headline, labelOf, noticeLines, pathOf, remark, whatHappened } from './notice-lines.js';
-import type { Reading } from './notice-lines.js';
+import type { ReaderLocale } from './notice-lines.js';
 import type { Content, Notice } from './notice.js';
 
 export interface MailText {
@@ -10,20 +11,20 @@ export interface MailText {
 }
 
 export interface Links {
-  /** Address of the application, without a slash at its end. */
+  /** The application's URL, without a trailing slash. */
   readonly application: string;
-  /** Ends the subscription; null for those whom their organisation named. */
+  /** The link that ends the subscription. It is null for duty contacts. */
   readonly unsubscribe: string | null;
 }
 
-/** First strong isolate … pop: a code stays in one piece whatever direction the sentence around it has. */
+/** Wraps text in Unicode isolate marks, so that a code stays intact whatever the direction of the surrounding sentence. */
 const isolated = (text: string): string => `\u2068${text}\u2069`;
 
 const ESCAPES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;', "'": '&#39;' };
 const escapeHtml = (text: string): string => text.replace(/[&<>"']/g, (character) => ESCAPES[character] ?? character);
 
-/** A mail, readable without styles, in the direction of its language. */
-function htmlPage(reading: Pick<Reading, 'language'>, title: string, body: string): string {
+/** Builds a mail's HTML in its language's writing direction. It is readable without styles. */
+function htmlPage(reading: Pick<ReaderLocale, 'language'>, title: string, body: string): string {
   return `<!doctype html>
 <html lang="${reading.language}" dir="${directionOf(reading.language)}">
 <head><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${escapeHtml(title)}</title></head>
@@ -35,37 +36,40 @@ ${body}
 }
 
 /** Subject, plain text and HTML of one mail; the subject says what happened, but names no case or country. */
-export function mailText(content: Content, reading: Reading, links: Links): MailText {
-  const said = CATALOGUES[reading.language];
+export function mailText(content: Content, reading: ReaderLocale, links: Links): MailText {
+  const texts = CATALOGUES[reading.language];
   const notices = content.kind === 'digest' ? content.items : [content];
   const more = content.kind === 'digest' && content.total > content.items.length ? content.total - content.items.length : 0;
-  const title = content.kind === 'digest' ? counted(said.digest, content.total) : subjectOf(content, reading);
-  const why = content.kind === 'removed' ? [] : [links.unsubscribe === null ? said.onDuty : said.because];
+  const title = content.kind === 'digest' ? fillPlaceholders(texts.digest, { count: content.total }) : subjectOf(content, reading);
+  const why = content.kind === 'removed' ? [] : [links.unsubscribe === null ? texts.onDuty : texts.because];
   const text = [
     ...notices.flatMap((notice) => [...textOf(notice, reading, links.application), '']),
-    ...(more === 0 ? [] : [counted(said.digestMore, more), `${links.application}/alerts`, '']),
+    ...(more === 0 ? [] : [fillPlaceholders(texts.digestMore, { count: more }), `${links.application}/alerts`, '']),
     ...why,
-    ...(links.unsubscribe === null ? [] : [`${said.unsubscribe}: ${links.unsubscribe}`]),
+    ...(links.unsubscribe === null ? [] : [`${texts.unsubscribe}: ${links.unsubscribe}`]),
   ];
   const html = [
     ...notices.map((notice) => htmlOf(notice, reading, links.application)),
-    ...(more === 0 ? [] : [`<p><a href="${links.application}/alerts">${escapeHtml(counted(said.digestMore, more))}</a></p>`]),
+    ...(more === 0
+      ? []
+      : [`<p><a href="${links.application}/alerts">${escapeHtml(fillPlaceholders(texts.digestMore, { count: more }))}</a></p>`]),
     ...why.map((line) => `<p style="color:#555">${escapeHtml(line)}</p>`),
-    ...(links.unsubscribe === null ? [] : [`<p><a href="${links.unsubscribe}">${escapeHtml(said.unsubscribe)}</a></p>`]),
+    ...(links.unsubscribe === null ? [] : [`<p><a href="${links.unsubscribe}">${escapeHtml(texts.unsubscribe)}</a></p>`]),
   ];
   return { subject: `[safeguard] ${title}`, text: `${text.join('\n')}\n`, html: htmlPage(reading, title, html.join('\n')) };
 }
 
-function subjectOf(notice: Notice, reading: Reading): string {
+function subjectOf(notice: Notice, reading: ReaderLocale): string {
   const escalated = notice.kind === 'escalated' ? `${CATALOGUES[reading.language].escalated}: ` : '';
   const words = whatHappened(notice, reading);
   return `${escalated}${labelOf(notice, reading)}${words === undefined ? '' : ` – ${words}`}`;
 }
 
-/** What happened, then the code and severity. */
-const headings = (notice: Notice, reading: Reading): string[] => [whatHappened(notice, reading) ?? [], headline(notice, reading)].flat();
+/** Returns a notice's headings: what happened, then the code and severity. */
+const headings = (notice: Notice, reading: ReaderLocale): string[] =>
+  [whatHappened(notice, reading) ?? [], headline(notice, reading)].flat();
 
-function textOf(notice: Notice, reading: Reading, application: string): string[] {
+function textOf(notice: Notice, reading: ReaderLocale, application: string): string[] {
   const plain = directionOf(reading.language) === 'rtl' ? isolated : (text: string): string => text;
   const note = remark(notice, reading);
   return [
@@ -77,7 +81,7 @@ function textOf(notice: Notice, reading: Reading, application: string): string[]
   ];
 }
 
-function htmlOf(notice: Notice, reading: Reading, application: string): string {
+function htmlOf(notice: Notice, reading: ReaderLocale, application: string): string {
   const note = remark(notice, reading);
   const rows = noticeLines(notice, reading).map(
     ([label, value]) => `<tr><th style="text-align:start">${escapeHtml(label)}</th><td><bdi>${escapeHtml(value)}</bdi></td></tr>`,

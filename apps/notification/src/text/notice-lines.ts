@@ -1,56 +1,57 @@
-import { wordsIn } from '@safeguard/contracts';
-import { CATALOGUES, counted } from './catalogues.js';
-import type { Language } from './catalogue.js';
+import { fillPlaceholders } from '@safeguard/pages';
+import { vocabularyLabelsIn, wallClock } from '@safeguard/contracts';
+import { CATALOGUES } from './catalogues.js';
+import type { Language } from '@safeguard/pages';
 import { CONFIDENTIAL_ALERTS, isReturnState } from './notice.js';
 import type { Notice } from './notice.js';
 
-/** How somebody reads: language and time zone. */
-export interface Reading {
+/** A reader's language and time zone. */
+export interface ReaderLocale {
   readonly language: Language;
   readonly timeZone: string;
 }
 
-/** The reader's own wall clock, with the zone beside it: digits in one order in every language, so nobody mistakes 03-04. */
-export function moment(instant: string, timeZone: string): string {
-  const parts = new Intl.DateTimeFormat('en-GB', { timeZone, dateStyle: 'short', timeStyle: 'short' }).formatToParts(new Date(instant));
-  const part = (type: string): string => parts.find((each) => each.type === type)?.value ?? '';
-  return `${part('year')}-${part('month')}-${part('day')} ${part('hour')}:${part('minute')} ${timeZone}`;
-}
+/** Formats a time in the reader's zone and names the zone. Every language uses year-month-day, so that 03-04 is not misread. */
+export const formatLocalTime = (instant: string, timeZone: string): string =>
+  `${wallClock(new Date(instant), timeZone).replace('T', ' ')} ${timeZone}`;
 
 function countryName(code: string, language: Language): string {
   const name = new Intl.DisplayNames([language], { type: 'region', fallback: 'none' }).of(code);
   return name === undefined ? code : `${name} (${code})`;
 }
 
-/** Mailboxes and calendars may be run by the authority, so they learn only that something waits, and how urgent it is. */
+/**
+ * Whether the alert is confidential. Mail and calendars then show only that a message is waiting and its urgency, because the authority may
+ * run those systems.
+ */
 const isConfidential = ({ code }: Notice): boolean => CONFIDENTIAL_ALERTS.includes(code);
 
-/** The code, or what stands in its place. */
-export const labelOf = (notice: Notice, { language }: Reading): string =>
+/** Returns the code, or a neutral text for a confidential alert. */
+export const labelOf = (notice: Notice, { language }: ReaderLocale): string =>
   isConfidential(notice) ? CATALOGUES[language].waiting : notice.code;
 
 const vocabularies = new Map<Language, ReadonlyMap<string, string>>();
 
-/** What happened, in words. They depend on the code alone, so they say nothing about a person that the code does not. */
-export function whatHappened(notice: Notice, { language }: Reading): string | undefined {
+/** Describes what happened. The text depends only on the code, so it reveals nothing more about a person. */
+export function whatHappened(notice: Notice, { language }: ReaderLocale): string | undefined {
   const { kind, code } = notice;
   if (isConfidential(notice)) return undefined;
-  if (kind === 'event') return CATALOGUES[language].events[code];
-  // Notices about the reader's own subscription explain themselves in their remark.
+  if (kind === 'event') return (CATALOGUES[language].events as Readonly<Record<string, string>>)[code];
+  // Only alerts need this text. A notice about the reader's own subscription is explained by its remark.
   if (kind !== 'raised' && kind !== 'escalated') return undefined;
-  const vocabulary = vocabularies.get(language) ?? wordsIn(language);
+  const vocabulary = vocabularies.get(language) ?? vocabularyLabelsIn(language);
   vocabularies.set(language, vocabulary);
   return vocabulary.get(`alert.${code}`);
 }
 
-export function headline(notice: Notice, reading: Reading): string {
+export function headline(notice: Notice, reading: ReaderLocale): string {
   const { kind, severity } = notice;
   const { escalated, severity: names } = CATALOGUES[reading.language];
   return `${kind === 'escalated' ? `${escalated}: ` : ''}${labelOf(notice, reading)}${severity === null ? '' : ` (${names[severity]})`}`;
 }
 
-/** Label and value of everything the notice says, in order. */
-export function noticeLines(notice: Notice, { language, timeZone }: Reading): [string, string][] {
+/** Returns the label and value of each detail of the notice, in order. */
+export function noticeLines(notice: Notice, { language, timeZone }: ReaderLocale): [string, string][] {
   if (isConfidential(notice)) return [];
   const { caseReference, country, state, due, states } = CATALOGUES[language];
   const stateName = notice.state === null ? null : isReturnState(notice.state, states) ? states[notice.state] : notice.state;
@@ -58,21 +59,21 @@ export function noticeLines(notice: Notice, { language, timeZone }: Reading): [s
     ...(notice.caseRef === null ? [] : [[caseReference, notice.caseRef] as [string, string]]),
     ...(notice.country === null ? [] : [[country, countryName(notice.country, language)] as [string, string]]),
     ...(stateName === null ? [] : [[state, stateName] as [string, string]]),
-    ...(notice.dueAt === null ? [] : [[due, moment(notice.dueAt, timeZone)] as [string, string]]),
+    ...(notice.dueAt === null ? [] : [[due, formatLocalTime(notice.dueAt, timeZone)] as [string, string]]),
   ];
 }
 
-/** What a notice says besides its facts. */
-export function remark({ kind, count }: Notice, { language }: Reading): string | null {
-  const said = CATALOGUES[language];
-  if (kind === 'test') return said.test;
-  if (kind === 'away-soon') return said.awaySoon;
-  if (kind === 'away') return said.away;
-  if (kind === 'removed') return said.removed;
-  return count > 1 ? counted(said.storm, count) : null;
+/** Returns the explanatory sentence of a notice, if it has one. */
+export function remark({ kind, count }: Notice, { language }: ReaderLocale): string | null {
+  const texts = CATALOGUES[language];
+  if (kind === 'test') return texts.test;
+  if (kind === 'away-soon') return texts.awaySoon;
+  if (kind === 'away') return texts.away;
+  if (kind === 'removed') return texts.removed;
+  return count > 1 ? fillPlaceholders(texts.storm, { count }) : null;
 }
 
-/** Where the application shows it. */
+/** Returns the path of the page that shows the notice's subject. */
 export function pathOf({ kind, alertId, caseRef, country }: Notice): string {
   if (alertId !== null) return `alerts/${alertId}`;
   if (caseRef !== null) return `returns/${caseRef}`;

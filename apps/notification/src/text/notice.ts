@@ -12,22 +12,25 @@ export interface Notice {
   readonly alertId: string | null;
   readonly caseRef: string | null;
   readonly country: string | null;
-  /** New state of a return, new level of a country: a code. */
+  /** The code of a return's new state or a country's new risk level. */
   readonly state: string | null;
   readonly dueAt: string | null;
-  /** Alerts that this one stands for; 1 = itself. */
+  /** The number of alerts in the group, or 1 for a single alert. */
   readonly count: number;
-  /** When it happened, not when it was heard of here. Missing, as `version` is, in what an older version wrote and what no webhook gets. */
+  /**
+   * When the event happened, not when this service received it. This field and `version` are missing from notices written by older releases
+   * and from notices that go to no webhook.
+   */
   readonly occurredAt?: string;
-  /** Of the alert, after what is told. */
+  /** The alert's version after this event. */
   readonly version?: number | null;
 }
 
-/** They escalate only within the complaints body. Mail, text messages and calendars show neither their code, title nor case. */
+/** These alerts escalate only within the complaints body. Mail, text messages and calendars do not show their code, title or case. */
 export const CONFIDENTIAL_ALERTS: readonly string[] = ['AL-59', 'AL-60'];
 
-/** What is about no case. */
-export const OF_NO_CASE: Omit<Notice, 'kind' | 'code'> = {
+/** The fields of a notice that concerns no case. */
+export const NO_CASE_FIELDS: Omit<Notice, 'kind' | 'code'> = {
   severity: null,
   alertId: null,
   caseRef: null,
@@ -37,7 +40,7 @@ export const OF_NO_CASE: Omit<Notice, 'kind' | 'code'> = {
   count: 1,
 };
 
-/** Several notices in one; `items` is the most urgent part of `total`. */
+/** Several notices in one message. `items` holds the most urgent of the `total` notices. */
 export interface Digest {
   readonly kind: 'digest';
   readonly total: number;

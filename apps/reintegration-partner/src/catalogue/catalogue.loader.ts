@@ -4,7 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { parseCatalogue } from './service-catalogue.js';
 import type { ServiceCatalogue } from './service-catalogue.js';
 
-/** A data file of this service, from the source tree or from `dist/`: the folder of the app lies above the code in both. */
+/**
+ * Returns the path of one of this service's data files. It works from the source tree and from `dist/`, because the app's folder is above
+ * the code in both.
+ */
 export function dataFile(path: string): string {
   for (let folder = dirname(fileURLToPath(import.meta.url)); ; folder = dirname(folder)) {
     const candidate = join(folder, 'apps', 'reintegration-partner', path);

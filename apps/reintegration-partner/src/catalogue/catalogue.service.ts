@@ -4,11 +4,11 @@ import type { FactsOnRecord, ServiceCode } from '@safeguard/contracts';
 import type { Heads, NeededService, SupportNeed } from './need/support-need.js';
 import type { ServiceTerms } from './service-catalogue.js';
 import { loadCatalogue } from './catalogue.loader.js';
-import { evidenceOf, requiredServices } from './required-services.js';
+import { evidenceOf, servicesOfParty } from './required-services.js';
 import { unitsOf } from './service-catalogue.js';
 import type { CatalogueService as Entry, ServiceCatalogue } from './service-catalogue.js';
 
-/** The service catalogue of this process: read and checked at start, a catalogue that does not check stops it. */
+/** Holds the service catalogue, which is read and validated at start-up. An invalid catalogue stops the process. */
 @Injectable()
 export class CatalogueService {
   readonly catalogue: ServiceCatalogue = loadCatalogue();
@@ -30,17 +30,20 @@ export class CatalogueService {
     return host === undefined ? terms : { ...terms, keptDays: 1 };
   }
 
-  /** What a revision requires, as of the day it was recorded. */
+  /** Returns the services that a revision requires, as of the day the revision was recorded. */
   required(record: FactsOnRecord, read = evidenceOf): NeededService[] {
     const evidence = read(record, dayOf(new Date(record.recordedAt)));
-    return requiredServices(this.catalogue, record.facts, evidence, record.addedServices);
+    return servicesOfParty(this.catalogue, record, evidence);
   }
 
-  /** What a revision requires. A service is `unassessed` if it rests only on an unknown fact or on missing evidence. */
+  /**
+   * Returns the services that a revision requires. A service is `unassessed` if it is required only because of an unknown fact or missing
+   * evidence.
+   */
   assessed(record: FactsOnRecord): NeededService[] {
     const evidence = evidenceOf(record, dayOf(new Date(record.recordedAt)));
-    const established = requiredServices(this.catalogue, record.facts, evidence, record.addedServices, 'optimistic');
-    return requiredServices(this.catalogue, record.facts, evidence, record.addedServices).map((service) =>
+    const established = servicesOfParty(this.catalogue, record, evidence, 'optimistic');
+    return servicesOfParty(this.catalogue, record, evidence).map((service) =>
       established.some(({ code }) => code === service.code) ? service : { ...service, unassessed: true },
     );
   }

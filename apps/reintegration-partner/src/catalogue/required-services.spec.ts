@@ -1,16 +1,16 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { FACTS, SERVICE_CODES, SPARES_SERVICES } from '@safeguard/contracts';
+import { FACTS, SERVICE_CODES, KINDS_SPARING_SERVICES } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, FactName, Facts, ServiceCode } from '@safeguard/contracts';
 import { declaredGates } from '@safeguard/rules';
 import fc from 'fast-check';
 import { baselineEvidence, baselineFacts } from '@safeguard/testing';
 import { loadCatalogue } from './catalogue.loader.js';
-import { evidenceOf, requiredServices } from './required-services.js';
+import { evidenceOf, requiredServices, servicesOfParty } from './required-services.js';
 import { parseCatalogue, unitsOf } from './service-catalogue.js';
 
 const catalogue = loadCatalogue();
-const THE_EIGHT = ['SV-01', 'SV-02', 'SV-05', 'SV-08', 'SV-16', 'SV-23', 'SV-24', 'SV-26'];
+const ALWAYS_REQUIRED = ['SV-01', 'SV-02', 'SV-05', 'SV-08', 'SV-16', 'SV-23', 'SV-24', 'SV-26'];
 const onFile = (kinds: readonly string[]) => ({
   state: (kind: string) => (kinds.includes(kind) ? ('holds' as const) : ('missing' as const)),
   isAgainst: () => false,
@@ -27,7 +27,10 @@ interface Vector {
 const SHARED = join(process.cwd(), '../shared/vectors/worked-examples.json');
 const VECTORS = existsSync(SHARED) ? (JSON.parse(readFileSync(SHARED, 'utf8')) as Vector[]) : [];
 
-/** Worked by hand from apps/country-risk/rulebook/cases/worked.yaml, for clones that lie beside no shared folder. */
+/**
+ * Expected results derived by hand from apps/country-risk/rulebook/cases/worked.yaml, for checkouts that have no shared folder next to
+ * them.
+ */
 const WORKED: readonly (readonly [string, Facts, readonly string[]])[] = [
   ['V-0', {}, []],
   [
@@ -55,9 +58,9 @@ const WORKED: readonly (readonly [string, Facts, readonly string[]])[] = [
   ],
 ];
 
-test.each(WORKED)('worked example %s requires the eight and what its facts add', (_, differences, more) => {
+test.each(WORKED)('worked example %s requires the eight basic services and those that its facts add', (_, differences, more) => {
   const facts = baselineFacts({ isChild: 'no', dependentChildren: 'no', exposedGroup: 'not-disclosed', ...differences });
-  expect(codes(facts).sort()).toEqual([...THE_EIGHT, ...more].sort());
+  expect(codes(facts).sort()).toEqual([...ALWAYS_REQUIRED, ...more].sort());
 });
 
 for (const { id, input, expect: expected } of VECTORS) {
@@ -66,24 +69,24 @@ for (const { id, input, expect: expected } of VECTORS) {
   });
 }
 
-test('nothing known: everything is required except what only a disclosure or a choice asks for', () => {
+test('with no known facts, requires every service except those that need a disclosure or a choice', () => {
   expect(codes({}, onFile([]))).toEqual(SERVICE_CODES.filter((code) => code !== 'SV-22' && code !== 'SV-25'));
 });
 
-test('reasons are the facts that required a service; always stands for none', () => {
+test('lists the facts that require a service as its reasons, or "always" if none does', () => {
   const needed = requiredServices(catalogue, baselineFacts({ isChild: 'no', dependentChildren: 'no', otherDebts: 'yes' }), EVERYTHING);
   expect(needed).toContainEqual({ code: 'SV-19', reasons: ['otherDebts'] });
   expect(needed).toContainEqual({ code: 'SV-01', reasons: ['always'] });
 });
 
-test('the officer may add a service and can remove none', () => {
+test('the officer can add a service but cannot remove any', () => {
   const needed = requiredServices(catalogue, baselineFacts({ isChild: 'no', dependentChildren: 'no' }), EVERYTHING, ['SV-22', 'SV-01']);
   expect(needed).toContainEqual({ code: 'SV-22', reasons: ['added'] });
   expect(needed).toContainEqual({ code: 'SV-01', reasons: ['always', 'added'] });
-  expect(needed.map((service) => service.code)).toEqual(expect.arrayContaining(THE_EIGHT));
+  expect(needed.map((service) => service.code)).toEqual(expect.arrayContaining(ALWAYS_REQUIRED));
 });
 
-test('safe housing without valid evidence does not spare the shelter', () => {
+test('still requires shelter if safe housing lacks valid evidence', () => {
   const window = { earliest: '2027-03-01', latest: '2027-03-03' };
   const record = (evidence: ReturnType<typeof baselineEvidence>) => ({ evidence, persons: [], travelWindow: window });
   const facts = baselineFacts({ isChild: 'no', dependentChildren: 'no' });
@@ -95,17 +98,17 @@ test('safe housing without valid evidence does not spare the shelter', () => {
   expect(codes(facts, evidenceOf(record(hearsay), '2027-02-10'))).toEqual(expect.arrayContaining(['SV-03', 'SV-04']));
 });
 
-test('overlays may shorten no kind that the catalogue reads, since it is read here by the days of the core', () => {
+test('overlays cannot shorten the validity of evidence that the catalogue reads, since it uses the core periods', () => {
   const gates = declaredGates(FACTS);
   const conditions = [...[...catalogue.services.values()].map((one) => one.requiredWhen), ...catalogue.groups.map((one) => one.neededWhen)];
   const read = conditions
     .flatMap(({ atoms }) => atoms)
     .flatMap(({ kind, subject }) => (kind === 'evidence' ? [subject] : (gates[subject]?.evidence ?? [])));
-  // A region note spares nothing, and overlays cannot shorten it either.
-  expect(new Set(read.filter((kind) => kind !== 'EV-06'))).toEqual(new Set(SPARES_SERVICES));
+  // Regional assessments (EV-06) are excluded: they make no service unnecessary, and overlays cannot shorten their validity.
+  expect(new Set(read.filter((kind) => kind !== 'EV-06'))).toEqual(new Set(KINDS_SPARING_SERVICES));
 });
 
-test('a region note on the file spares nobody the shelter who fears her family: an analyst may have said otherwise since', () => {
+test('still requires shelter for a person at risk from family despite a regional assessment, which may be outdated', () => {
   const note: EvidenceRecord = {
     kind: 'EV-06',
     outcome: 'favourable',
@@ -120,23 +123,34 @@ test('a region note on the file spares nobody the shelter who fears her family: 
   expect(codes({ ...facts, honourViolenceRisk: 'yes' }, file)).toContain('SV-03');
 });
 
-test('a home is safe for mother and child only by a paper about the mother, and none against the child', () => {
+test.each([
+  ['30-59', 'no', ['SV-03', 'SV-04']],
+  ['30-59', 'yes', []],
+  ['12-15', 'no', []],
+])('a separated child with a companion aged %s and safe housing "%s" also needs %j', (ageBand, safeHousing, shelter) => {
+  const facts = baselineFacts({ isChild: 'yes', childSituation: 'separated', safeHousing });
+  const persons = [{ role: 'accompanying', ageBand }] as CodedPerson[];
+  const needed = servicesOfParty(catalogue, { facts, persons, addedServices: [] }, EVERYTHING).map(({ code }) => code);
+  expect(needed).toEqual([...codes(facts), ...shelter].sort());
+});
+
+test('housing is safe for mother and child only with evidence about the mother and no adverse finding about the child', () => {
   const persons = [
     { personRef: 'mother', role: 'principal' },
     { personRef: 'child', role: 'accompanying' },
   ] as CodedPerson[];
-  const paper = (about: string, outcome: EvidenceRecord['outcome'], validFrom: string): EvidenceRecord => ({
+  const evidenceRecord = (about: string, outcome: EvidenceRecord['outcome'], validFrom: string): EvidenceRecord => ({
     ...{ kind: 'EV-04', basis: 'shown', issuerRole: 'partner', validUntil: null },
     ...{ outcome, validFrom, persons: [about] },
   });
   const read = (...evidence: EvidenceRecord[]) => evidenceOf({ evidence, persons, travelWindow: null }, '2027-02-10').state('EV-04', null);
-  const mother = paper('mother', 'favourable', '2027-02-05');
+  const mother = evidenceRecord('mother', 'favourable', '2027-02-05');
   expect(read(mother)).toBe('holds');
-  expect(read(paper('child', 'favourable', '2027-02-05'))).toBe('missing');
-  expect(read(paper('child', 'adverse', '2027-02-01'), mother)).toBe('adverse');
+  expect(read(evidenceRecord('child', 'favourable', '2027-02-05'))).toBe('missing');
+  expect(read(evidenceRecord('child', 'adverse', '2027-02-01'), mother)).toBe('adverse');
 });
 
-test('the five groups are never empty for an adult, unless own housing or income is shown', () => {
+test('an adult always needs a service from each of the five groups, unless own housing or income is shown', () => {
   const some = fc.record({
     childSituation: fc.constantFrom('not-a-child', 'with-parent', 'separated', 'unaccompanied', 'unknown'),
     safeHousing: fc.constantFrom('yes', 'no', 'unknown'),
@@ -155,7 +169,7 @@ test('the five groups are never empty for an adult, unless own housing or income
   );
 });
 
-test('law: knowing less, or having less evidence, never requires less', () => {
+test('fewer known facts or less evidence never require fewer services', () => {
   const names = Object.keys(FACTS) as FactName[];
   const facts = fc.dictionary(
     fc.constantFrom(...names.filter((name) => FACTS[name].kind === 'tri')),
@@ -180,7 +194,7 @@ test('law: knowing less, or having less evidence, never requires less', () => {
   );
 });
 
-test('units: heads for beds and places, once for the party otherwise, never none', () => {
+test('counts units per head for beds and places, otherwise once per family group, and at least one', () => {
   const heads = { persons: 4, children: 3, adults: 1 };
   expect(unitsOf({ counts: 'persons' }, heads)).toBe(4);
   expect(unitsOf({ counts: 'children' }, heads)).toBe(3);
@@ -199,7 +213,7 @@ test.each([
   expect(() => parseCatalogue(spoil(text), 'services.yaml')).toThrow(where);
 });
 
-test('however many facts require a service, a message has room for that it was added too', () => {
+test('leaves room for the reason "added", however many facts require a service', () => {
   const text = readFileSync(join(process.cwd(), 'apps/reintegration-partner/catalogue/services.yaml'), 'utf8');
   const anyDanger = [...new Set(text.match(/(maybe|notshown)\(f\.\w+\)/g))].join(' || ');
   const wide = parseCatalogue(text.replace("requiredWhen: 'true'", `requiredWhen: '${anyDanger}'`), 'services.yaml');

@@ -1,4 +1,4 @@
-import { foundAgainst } from '@safeguard/contracts';
+import { personsWithAdverseFindings, UNDER_18 } from '@safeguard/contracts';
 import type { EvidenceRecord, FactsOnRecord, ServiceCode } from '@safeguard/contracts';
 import { DatedEvidence, decide } from '@safeguard/rules';
 import type { Condition, EvidenceOnFile, Mode, Reading } from '@safeguard/rules';
@@ -6,20 +6,24 @@ import type { NeededService } from './need/support-need.js';
 import { EVIDENCE_PER_PERSON, EVIDENCE_RULES } from './service-catalogue.js';
 import type { ServiceCatalogue } from './service-catalogue.js';
 
-/** A message holds twenty, and one may be `ADDED`. */
+/** A message holds at most twenty reasons, and one slot is reserved for `ADDED`. */
 const MAX_REASONS = 19;
-/** Reason of a service that is required whatever the facts. */
+/** The reason for a service that is required whatever the facts are. */
 const ALWAYS = 'always';
-/** Reason of a service that the officer added to those of the rules (docs/concepts/support.md: may add, never remove). */
+/** The reason for a service that the officer added. An officer may add services but never remove one (docs/concepts/support.md). */
 export const ADDED = 'added';
 
 /**
- * Whether a favourable record can spare a service. Hearsay cannot: what is required is behind an absolute bar (SG-34, ADR 0011). Nor can a
- * region note: an analyst may have spoken against the region since, which only country-risk knows.
+ * Whether a favourable record can make a service unnecessary. Hearsay cannot, because required services are protected by a legal bar
+ * (SG-34, ADR 0011). A regional assessment cannot either, because only country-risk knows whether an analyst has since assessed the region
+ * adversely.
  */
-const maySpare = ({ kind, basis }: EvidenceRecord): boolean => basis !== 'stated' && kind !== 'EV-06';
+const canRemoveNeed = ({ kind, basis }: EvidenceRecord): boolean => basis !== 'stated' && kind !== 'EV-06';
 
-/** The file as it stands on the day it was recorded (docs/concepts/evidence.md: valid through the later of that day and the window). */
+/**
+ * Returns the evidence as of the day it was recorded. It must be valid through that day or the travel window, whichever is later
+ * (docs/concepts/evidence.md).
+ */
 export function evidenceOf(
   record: Pick<FactsOnRecord, 'evidence' | 'persons' | 'travelWindow'>,
   today: string,
@@ -28,27 +32,28 @@ export function evidenceOf(
   const persons = record.persons.map((person) => person.personRef);
   const principal = record.persons.flatMap(({ role, personRef }) => (role === 'principal' ? [personRef] : []));
   const question = {
-    records: record.evidence.filter((each) => each.outcome === 'adverse' || maySpare(each)),
+    records: record.evidence.filter((each) => each.outcome === 'adverse' || canRemoveNeed(each)),
     today,
     lastDay: record.travelWindow?.latest ?? null,
-    // A companion's paper spares the principal no service, and a finding against anybody stands until one speaks for that person (ADR 0011).
+    // Returns the persons whose evidence counts. A companion's evidence does not remove a service for the principal. An adverse finding
+    // about anyone counts until favourable evidence about that person rebuts it (ADR 0011).
     personsFor: (kind: string, records: readonly EvidenceRecord[]): readonly string[] =>
-      EVIDENCE_PER_PERSON.includes(kind) ? persons : [...principal, ...foundAgainst(record.persons, records)],
+      EVIDENCE_PER_PERSON.includes(kind) ? persons : [...principal, ...personsWithAdverseFindings(record.persons, records)],
   };
   return new DatedEvidence(question, rules);
 }
 
-/** The file as it would stand if no paper ever expired. */
-export const lastingEvidenceOf: typeof evidenceOf = ({ evidence, persons, travelWindow }, today) =>
+/** Returns the evidence as if no record ever expired. */
+export const evidenceIgnoringExpiry: typeof evidenceOf = ({ evidence, persons, travelWindow }, today) =>
   evidenceOf({ persons, travelWindow, evidence: evidence.map((each) => ({ ...each, validUntil: null })) }, today, {
     ...EVIDENCE_RULES,
     validDays: {},
   });
 
 /**
- * The services a revision requires (docs/reference/generated/codes.md#services), each with the facts that required it, and those the
- * officer added.
- * An unknown fact requires; a reassuring one counts only while its evidence is valid.
+ * Returns the services that a revision requires, each with the facts that require it, and those that the officer added
+ * (docs/reference/generated/codes.md#services). An unknown fact requires the service. A reassuring fact counts only while its evidence is
+ * valid.
  */
 export function requiredServices(
   catalogue: ServiceCatalogue,
@@ -67,7 +72,24 @@ export function requiredServices(
   return [...reasons].filter(([, why]) => why.length > 0).map(([code, why]) => ({ code, reasons: why }));
 }
 
-/** The facts for which a condition holds; none: it does not. */
+/**
+ * Returns the services of everybody on a return. The catalogue's rules describe the principal. A separated child gets a placement (SV-12)
+ * instead of shelter, so the shelter rules are applied again for an adult who accompanies that child.
+ */
+export function servicesOfParty(
+  catalogue: ServiceCatalogue,
+  { facts, persons, addedServices }: Pick<FactsOnRecord, 'facts' | 'persons' | 'addedServices'>,
+  evidence: EvidenceOnFile,
+  mode: Mode = 'record',
+): NeededService[] {
+  const own = requiredServices(catalogue, facts, evidence, addedServices, mode);
+  if (!persons.some(({ role, ageBand }) => role === 'accompanying' && !UNDER_18.includes(ageBand))) return own;
+  const ofAdult = requiredServices(catalogue, { ...facts, childSituation: 'not-a-child' }, evidence, addedServices, mode);
+  const find = (among: NeededService[], wanted: ServiceCode) => among.find(({ code }) => code === wanted);
+  return [...catalogue.services.keys()].flatMap((code) => find(own, code) ?? find(ofAdult, code) ?? []);
+}
+
+/** Returns the facts that make a condition true, or an empty list if it is false. */
 function reasonsFor(condition: Condition, reading: Reading): string[] {
   const { holds, because } = decide(condition, reading);
   if (!holds) return [];

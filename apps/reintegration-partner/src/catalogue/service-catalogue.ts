@@ -5,7 +5,7 @@ import type { Condition, EvidenceRules, RuleEnvironment } from '@safeguard/rules
 import { isMap, LineCounter, parseDocument } from 'yaml';
 import type { Heads } from './need/support-need.js';
 
-/** The five of docs/reference/generated/codes.md#services. */
+/** The five service groups (docs/reference/generated/codes.md#services). */
 const GROUPS = ['shelter', 'medical', 'psycho-social', 'legal', 'economic'] as const;
 export const COUNTS = ['persons', 'children', 'adults', 'party'] as const;
 
@@ -18,7 +18,7 @@ export interface CatalogueService {
   readonly treatment: boolean;
 }
 
-/** Services of which an adult always needs one (docs/reference/generated/codes.md#services). */
+/** A group of services. An adult always needs one service from the group (docs/reference/generated/codes.md#services). */
 export interface ServiceGroup {
   readonly name: string;
   readonly services: readonly ServiceCode[];
@@ -26,24 +26,24 @@ export interface ServiceGroup {
 }
 
 export interface Timers {
-  /** T-04. */
+  /** A partner's deadline for replying to a request (T-04). */
   readonly answer: { readonly answerWorkingDays: number; readonly remindWorkingDays: number };
-  /** T-10. */
+  /** The time to confirm an arrival (T-10). */
   readonly arrival: { readonly warnHours: number; readonly criticalHours: number };
-  /** T-11. */
+  /** The schedule of follow-up visits (T-11). */
   readonly followUps: {
     readonly months: readonly number[];
     readonly extraDays: readonly number[];
     readonly extraMonths: readonly number[];
   };
-  /** T-12. */
+  /** The grace period of a visit (T-12). */
   readonly overdue: { readonly graceDays: number };
 }
 
 export interface ConfirmationRules {
   readonly validDaysAfterWindow: number;
   readonly reaffirmAfterDays: number;
-  /** Days before that end on which the partner is reminded. */
+  /** How many days before the reaffirmation is due the partner is reminded. */
   readonly remindDaysBefore: number;
   readonly offersAtOnce: number;
 }
@@ -62,7 +62,7 @@ export interface ServiceCatalogue {
   readonly confirmation: ConfirmationRules;
 }
 
-/** What conditions of the catalogue may name: coded facts, and nothing of profile, review or confirmations. */
+/** The catalogue's conditions may refer to coded facts, but not to country profiles, reviews or confirmations. */
 const ENVIRONMENT: RuleEnvironment = {
   facts: FACTS,
   evidenceKinds: new Set(Object.keys(EVIDENCE_KINDS)),
@@ -75,7 +75,7 @@ const ENVIRONMENT: RuleEnvironment = {
   definitions: {},
 };
 
-/** How long evidence is good (docs/concepts/evidence.md). */
+/** The validity periods of evidence (docs/concepts/evidence.md). */
 export const EVIDENCE_RULES: EvidenceRules = {
   validDays: Object.fromEntries(Object.entries(EVIDENCE_KINDS).map(([kind, { validDays }]) => [kind, validDays])),
   boundToWindow: new Set<EvidenceKind>(['EV-22']),
@@ -87,12 +87,12 @@ export const EVIDENCE_RULES: EvidenceRules = {
 /** Evidence that must exist for each person of the return (docs/concepts/families.md). */
 export const EVIDENCE_PER_PERSON: readonly string[] = ['EV-17', 'EV-18', 'EV-28'] satisfies EvidenceKind[];
 
-/** The catalogue does not check: the service does not start. */
+/** Thrown for an invalid catalogue, which prevents the service from starting. */
 export class CatalogueError extends Error {
   override readonly name = 'CatalogueError';
 }
 
-/** Reads and checks `services.yaml`: every service of the vocabulary once, every condition lawful, every number sensible. */
+/** Parses `services.yaml`. It checks that every known service appears once, every condition is allowed and every number is in range. */
 export function parseCatalogue(text: string, file: string): ServiceCatalogue {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines });
@@ -118,7 +118,7 @@ export function parseCatalogue(text: string, file: string): ServiceCatalogue {
           code,
           requiredWhen: condition(entry, ['services', code, 'requiredWhen']),
           counts: entry.oneOf('counts', COUNTS),
-          keptDays: entry.whole('keptDays', 1, 730),
+          keptDays: entry.integer('keptDays', 1, 730),
           genderMatters: entry.flag('genderMatters'),
           treatment: entry.flag('treatment'),
         },
@@ -142,7 +142,7 @@ export function parseCatalogue(text: string, file: string): ServiceCatalogue {
 }
 
 function notificationOf(rules: Section): NotificationRules {
-  return { provisionalHours: rules.whole('provisionalHours', 0, 240), amendmentHours: rules.whole('amendmentHours', 0, 24) };
+  return { provisionalHours: rules.integer('provisionalHours', 0, 240), amendmentHours: rules.integer('amendmentHours', 0, 24) };
 }
 
 function timersOf(timers: Section): Timers {
@@ -153,32 +153,35 @@ function timersOf(timers: Section): Timers {
     timers.section('T-12'),
   ];
   return {
-    answer: { answerWorkingDays: answer.whole('answerWorkingDays', 1, 60), remindWorkingDays: answer.whole('remindWorkingDays', 1, 60) },
-    arrival: { warnHours: arrival.whole('warnHours', 1, 240), criticalHours: arrival.whole('criticalHours', 1, 240) },
-    followUps: {
-      months: followUps.wholes('months'),
-      extraDays: followUps.wholes('extraDays'),
-      extraMonths: followUps.wholes('extraMonths'),
+    answer: {
+      answerWorkingDays: answer.integer('answerWorkingDays', 1, 60),
+      remindWorkingDays: answer.integer('remindWorkingDays', 1, 60),
     },
-    overdue: { graceDays: overdue.whole('graceDays', 0, 90) },
+    arrival: { warnHours: arrival.integer('warnHours', 1, 240), criticalHours: arrival.integer('criticalHours', 1, 240) },
+    followUps: {
+      months: followUps.integers('months'),
+      extraDays: followUps.integers('extraDays'),
+      extraMonths: followUps.integers('extraMonths'),
+    },
+    overdue: { graceDays: overdue.integer('graceDays', 0, 90) },
   };
 }
 
 function confirmationOf(rules: Section): ConfirmationRules {
   return {
-    validDaysAfterWindow: rules.whole('validDaysAfterWindow', 0, 30),
-    reaffirmAfterDays: rules.whole('reaffirmAfterDays', 1, 365),
-    remindDaysBefore: rules.whole('remindDaysBefore', 0, 30),
-    offersAtOnce: rules.whole('offersAtOnce', 1, 20),
+    validDaysAfterWindow: rules.integer('validDaysAfterWindow', 0, 30),
+    reaffirmAfterDays: rules.integer('reaffirmAfterDays', 1, 365),
+    remindDaysBefore: rules.integer('remindDaysBefore', 0, 30),
+    offersAtOnce: rules.integer('offersAtOnce', 1, 20),
   };
 }
 
-/** Units one reservation takes (docs/concepts/support.md): per head, or once for the party; never less than one. */
+/** Returns the units that one reservation takes: one per head, or one for the family group, and at least one (docs/concepts/support.md). */
 export function unitsOf(service: Pick<CatalogueService, 'counts'>, heads: Heads): number {
   return service.counts === 'party' ? 1 : Math.max(1, heads[service.counts]);
 }
 
-/** A map of the file whose entries are checked as they are read. */
+/** A YAML map whose entries are validated as they are read. */
 class Section {
   private readonly entries: Readonly<Record<string, unknown>>;
 
@@ -195,8 +198,8 @@ class Section {
   }
 
   allow(names: readonly string[]): void {
-    const stranger = Object.keys(this.entries).find((name) => !names.includes(name));
-    if (stranger !== undefined) throw new CatalogueError(`${this.where} knows no ${stranger}`);
+    const unknownKey = Object.keys(this.entries).find((name) => !names.includes(name));
+    if (unknownKey !== undefined) throw new CatalogueError(`${this.where} knows no ${unknownKey}`);
   }
 
   text(name: string): string {
@@ -209,14 +212,14 @@ class Section {
     return allowed.includes(value) ? value : this.fail(name, `one of ${allowed.join(', ')}`);
   }
 
-  whole(name: string, least: number, most: number): number {
+  integer(name: string, min: number, max: number): number {
     const value = this.entries[name];
-    return Number.isInteger(value) && (value as number) >= least && (value as number) <= most
+    return Number.isInteger(value) && (value as number) >= min && (value as number) <= max
       ? (value as number)
-      : this.fail(name, `a whole number from ${least} to ${most}`);
+      : this.fail(name, `a whole number from ${min} to ${max}`);
   }
 
-  wholes(name: string): number[] {
+  integers(name: string): number[] {
     const value = this.entries[name];
     return Array.isArray(value) && value.every((item) => Number.isInteger(item) && (item as number) > 0)
       ? (value as number[])
@@ -240,7 +243,7 @@ class Section {
   }
 }
 
-/** What matching must know of a service of the catalogue. */
+/** The properties of a catalogue service that matching needs. */
 export interface ServiceTerms {
   /** Days from arrival for which the place is kept. */
   readonly keptDays: number;

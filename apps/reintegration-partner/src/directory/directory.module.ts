@@ -12,12 +12,21 @@ import { OfferedServicesService } from './partner/offered-services.service.js';
 import { PartnerNameConsumer } from './partner/partner-name.consumer.js';
 import { PartnerController } from './partner/partner.controller.js';
 import { PartnerService } from './partner/partner.service.js';
+import { ServingPartnersService } from './partner/serving-partners.service.js';
 
 /** Partners, their capacity and the authorities' funding terms. */
 @Module({
   imports: [MatchingModule, SupportModule],
   controllers: [PartnerImportController, PartnerController, CapacityController, FundingController, PartnerNameConsumer],
-  providers: [PartnerService, OfferedServicesService, PartnerImportService, DemonstrationService, CapacityService, FundingService],
+  providers: [
+    PartnerService,
+    ServingPartnersService,
+    OfferedServicesService,
+    PartnerImportService,
+    DemonstrationService,
+    CapacityService,
+    FundingService,
+  ],
   exports: [PartnerService, CapacityService],
 })
 export class DirectoryModule {}

@@ -1,22 +1,22 @@
 import { DECLINE_REASONS, isDay, SERVICE_CODES } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
-import { ALARMING } from '../support/arrival/arrival-condition.js';
-import type { Alarming } from '../support/arrival/arrival-condition.js';
-import { QUESTIONS } from '../support/thread/note.js';
-import type { Question } from '../support/thread/note.js';
+import { ALARM_CONDITIONS } from '../support/arrival/arrival-condition.js';
+import type { AlarmCondition } from '../support/arrival/arrival-condition.js';
+import { QUESTIONS } from '../support/notes/note.js';
+import type { Question } from '../support/notes/note.js';
 
 export type LinkAnswer =
-  /** null: everything that was asked for. */
+  /** A null `services` confirms everything that was requested. */
   | { readonly act: 'confirm'; readonly services: readonly ServiceCode[] | null }
   | { readonly act: 'decline' | 'withdraw'; readonly reason: DeclineReason }
   | { readonly act: 'reaffirm' }
-  | { readonly act: 'arrived'; readonly condition: Alarming }
+  | { readonly act: 'arrived'; readonly condition: AlarmCondition }
   | { readonly act: 'counter-offer'; readonly coversFrom: string; readonly coversTo: string; readonly persons: number }
   | { readonly act: 'question'; readonly question: Question };
 
 const oneOf = <T extends string>(values: readonly T[], value: string | null): T | null => values.find((each) => each === value) ?? null;
 
-/** What the form on the page says; null when something is missing, is said twice, or makes no sense. */
+/** Parses the page's form. Returns null if a value is missing, repeated or invalid. */
 export function readAnswer(form: URLSearchParams): LinkAnswer | null {
   if ([...form.keys()].some((name) => name !== 'service' && form.getAll(name).length > 1)) return null;
   switch (form.get('act')) {
@@ -29,7 +29,7 @@ export function readAnswer(form: URLSearchParams): LinkAnswer | null {
     case 'reaffirm':
       return { act: 'reaffirm' };
     case 'arrived': {
-      const condition = oneOf(ALARMING, form.get('condition'));
+      const condition = oneOf(ALARM_CONDITIONS, form.get('condition'));
       return condition === null ? null : { act: 'arrived', condition };
     }
     case 'decline':

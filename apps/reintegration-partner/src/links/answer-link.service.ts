@@ -2,8 +2,8 @@ import { Injectable } from '@nestjs/common';
 import { NIL_UUID } from '@safeguard/contracts';
 import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { chooseLanguage, languageOfKnown } from '@safeguard/pages';
-import type { Asking, Language } from '@safeguard/pages';
+import { chooseLanguage, chooseLanguageForPerson } from '@safeguard/pages';
+import type { LanguageRequest, Language, Page } from '@safeguard/pages';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import { ArrivalReportService } from '../support/arrival/arrival-report.service.js';
@@ -13,8 +13,8 @@ import { ConcernService } from '../support/follow-up/concern.service.js';
 import type { PartnerView } from '../support/support-request/offer-view.js';
 import { SupportCaseService } from '../support/support-request/support-case.service.js';
 import { SupportRequestService } from '../support/support-request/support-request.service.js';
-import { NoteService } from '../support/thread/note.service.js';
-import { TEXTS } from './all-texts.js';
+import { NoteService } from '../support/notes/note.service.js';
+import { TEXTS } from './texts.js';
 import { readAnswer } from './answer-form.js';
 import type { LinkAnswer } from './answer-form.js';
 import { AnswerLinks } from './answer-links.service.js';
@@ -22,23 +22,25 @@ import {
   answerPage,
   expiredPage,
   pausedPage,
-  promisePage,
-  saidPage,
-  shownOfPromise,
-  shownOfRequest,
+  confirmationPage,
+  messagePage,
+  confirmationFingerprint,
+  requestFingerprint,
   supersededPage,
 } from './answer-page.js';
-import type { Page } from './answer-page.js';
 import { CapacityLinkService } from './capacity-link.service.js';
 import type { Journey } from './journey.js';
-import { hasRaised, noteOpened, readLetter, useLetter } from './stored-letter.queries.js';
-import type { LetterOnRecord } from './stored-letter.queries.js';
+import { hasRaised, markOpened, readLetter, useLetter } from './stored-letter.queries.js';
+import type { StoredLetter } from './stored-letter.queries.js';
 
 const CHANNEL = 'link';
-/** Later it is another worry, and whoever has it must not believe that it was heard. */
-const PRESSED_TWICE_MS = 10 * 60_000;
+/**
+ * Within this time a repeated alarm counts as a double click. A later alarm is a new concern, so its sender must not be told that it was
+ * already received.
+ */
+const DOUBLE_SUBMIT_MS = 10 * 60_000;
 
-const holderOf = (letterId: string, organisation: string): Caller => ({
+const linkCaller = (letterId: string, organisation: string): Caller => ({
   issuer: '',
   userId: `link:${letterId}`,
   name: '',
@@ -46,38 +48,42 @@ const holderOf = (letterId: string, organisation: string): Caller => ({
   roles: ['partner-coordinator'],
 });
 
-const unheard = (status: number, language: Language): Page => ({
+const alarmNotReceivedPage = (status: number, language: Language): Page => ({
   status,
-  html: saidPage(language, `${TEXTS[language].unheard} ${TEXTS[language].telephone}`),
+  html: messagePage(language, `${TEXTS[language].unheard} ${TEXTS[language].telephone}`),
 });
 
-function spent(letter: LetterOnRecord | undefined, language: Language): Page {
-  const said = TEXTS[language];
+function usedLinkPage(letter: StoredLetter | undefined, language: Language): Page {
+  const texts = TEXTS[language];
   if (letter?.isRenewable === true) return { status: 410, html: expiredPage(language, letter.kind === 'kept') };
-  const why = letter?.answered === true ? said.answered : said.over;
-  return { status: 410, html: saidPage(language, letter?.kind === 'kept' ? `${why} ${said.telephone}` : why) };
+  const why = letter?.answered === true ? texts.answered : texts.over;
+  return { status: 410, html: messagePage(language, letter?.kind === 'kept' ? `${why} ${texts.telephone}` : why) };
 }
 
-interface Opened extends Pick<LetterOnRecord, 'isSuperseded' | 'hasOtherWay' | 'isUnamended'> {
+interface OpenedLink extends Pick<StoredLetter, 'isSuperseded' | 'hasOtherWay' | 'isUnamended'> {
   readonly letterId: string;
   readonly offerId: string;
   readonly journey: Journey;
-  /** About what the partner has confirmed, not about what it is asked. */
-  readonly isPromise: boolean;
+  /** Whether the link is about the partner's confirmation rather than an open request. */
+  readonly isAboutConfirmation: boolean;
   readonly organisation: string;
   readonly language: Language;
   readonly view: PartnerView;
 }
 
-/** Whether an answer is to the request as it is now. Without `seen` it is to the request as it was mailed. A conflict of interest always counts. */
-function hasSeen({ view, isUnamended }: Opened, answer: LinkAnswer, seen: string | null): boolean {
+/**
+ * Whether the partner's reply refers to the current version of the request. Without `seen`, it refers to the request as it was mailed. A
+ * decline for a conflict of interest always counts.
+ */
+function hasSeen({ view, isUnamended }: OpenedLink, answer: LinkAnswer, seen: string | null): boolean {
   if (answer.act === 'question' || (answer.act === 'decline' && answer.reason === 'conflict-of-interest')) return true;
-  return seen === null ? isUnamended : seen === shownOfRequest(view);
+  return seen === null ? isUnamended : seen === requestFingerprint(view);
 }
 
 /**
- * Answers from a letter, without an account. Looking answers nothing, since mail scanners follow links; a link that was used or belongs
- * to an offer that is over does nothing and says so. A link follows the amendments of its request.
+ * Lets a partner without an account reply to an offer through an e-mailed link. Opening the link records no reply, because mail scanners
+ * open links. A used link, or a link to an ended offer, only shows that it is no longer valid. A link remains valid when its request is
+ * amended.
  */
 @Injectable()
 export class AnswerLinkService {
@@ -91,23 +97,23 @@ export class AnswerLinkService {
     private readonly concerns: ConcernService,
     private readonly cases: SupportCaseService,
     private readonly notes: NoteService,
-    private readonly counts: CapacityLinkService,
+    private readonly capacityLinks: CapacityLinkService,
     private readonly clock: Clock,
   ) {}
 
-  async show(token: string, reader: Asking): Promise<Page> {
-    const count = await this.counts.show(this.links.letterOf(token) ?? NIL_UUID, reader);
+  async show(token: string, reader: LanguageRequest): Promise<Page> {
+    const count = await this.capacityLinks.show(this.links.letterOf(token) ?? NIL_UUID, reader);
     if (count !== undefined) return count;
     const opened = await this.open(token, reader);
     if ('html' in opened) return opened;
     if (opened.isSuperseded) return { status: 200, html: supersededPage(opened.view, opened.language, !opened.hasOtherWay) };
-    const { isPromise, view, language, journey } = opened;
-    if (view.paused) return { status: 200, html: pausedPage(view, language, isPromise, journey) };
-    return { status: 200, html: isPromise ? promisePage(view, language, journey) : answerPage(view, language) };
+    const { isAboutConfirmation, view, language, journey } = opened;
+    if (view.paused) return { status: 200, html: pausedPage(view, language, isAboutConfirmation, journey) };
+    return { status: 200, html: isAboutConfirmation ? confirmationPage(view, language, journey) : answerPage(view, language) };
   }
 
-  async answer(token: string, reader: Asking, form: URLSearchParams): Promise<Page> {
-    const count = await this.counts.answer(this.links.letterOf(token) ?? NIL_UUID, reader, form);
+  async answer(token: string, reader: LanguageRequest, form: URLSearchParams): Promise<Page> {
+    const count = await this.capacityLinks.answer(this.links.letterOf(token) ?? NIL_UUID, reader, form);
     if (count !== undefined) return count;
     const renewed = form.get('act') === 'renew' ? await this.renew(token, reader) : undefined;
     if (renewed !== undefined) return renewed;
@@ -115,35 +121,39 @@ export class AnswerLinkService {
     const opened = await this.open(token, reader, isAlarm, answer);
     if ('html' in opened) return opened;
     const { language } = opened;
-    const said = TEXTS[language];
-    const isOfPromise = answer !== null && ['reaffirm', 'withdraw', 'arrived'].includes(answer.act);
-    if (answer === null || isOfPromise !== opened.isPromise) return { status: 422, html: saidPage(language, said.unclear) };
+    const texts = TEXTS[language];
+    const concernsConfirmation = answer !== null && ['reaffirm', 'withdraw', 'arrived'].includes(answer.act);
+    if (answer === null || concernsConfirmation !== opened.isAboutConfirmation)
+      return { status: 422, html: messagePage(language, texts.unclear) };
     if ((answer.act === 'reaffirm' && opened.isSuperseded) || (answer.act === 'withdraw' && opened.hasOtherWay))
-      return { status: 410, html: saidPage(language, `${said.unheard} ${said.superseded}`) };
+      return { status: 410, html: messagePage(language, `${texts.unheard} ${texts.superseded}`) };
     if (opened.view.paused && !['decline', 'withdraw', 'arrived'].includes(answer.act))
-      return { status: 409, html: pausedPage(opened.view, language, opened.isPromise, opened.journey) };
-    // The days may have moved since the page was shown: nobody stands by days that they have not seen.
-    if (answer.act === 'reaffirm' && form.get('seen') !== shownOfPromise(opened.view))
-      return { status: 409, html: promisePage(opened.view, language, opened.journey) };
-    if (!opened.isPromise && !hasSeen(opened, answer, form.get('seen')))
+      return { status: 409, html: pausedPage(opened.view, language, opened.isAboutConfirmation, opened.journey) };
+    // Refuses a reaffirmation from an outdated page. The dates may have changed since it was shown, and a partner must not reaffirm dates
+    // that it has not seen.
+    if (answer.act === 'reaffirm' && form.get('seen') !== confirmationFingerprint(opened.view))
+      return { status: 409, html: confirmationPage(opened.view, language, opened.journey) };
+    if (!opened.isAboutConfirmation && !hasSeen(opened, answer, form.get('seen')))
       return { status: 409, html: answerPage(opened.view, language, true) };
     try {
       await this.carryOut(opened, answer);
-      return { status: 200, html: saidPage(language, said.done[answer.act]) };
+      return { status: 200, html: messagePage(language, texts.done[answer.act]) };
     } catch (error) {
       if (!(error instanceof Problem) || error.status >= 500) throw error;
-      if (isAlarm && error.slug !== 'already-answered') return unheard(409, language);
-      // Pressed twice: the browser shows the answer to the second, which must not read as if the first had failed.
+      if (isAlarm && error.slug !== 'already-answered') return alarmNotReceivedPage(409, language);
+      // After a double click the browser shows the second response, which must not suggest that the first failed.
       const now = await this.open(token, reader, isAlarm, answer);
       if ('html' in now) return now;
-      if (error.slug === 'request-superseded' && !now.isPromise) return { status: 409, html: answerPage(now.view, language, true) };
-      if (error.slug === 'doubt-not-seen' && !now.isSuperseded) return { status: 409, html: promisePage(now.view, language, now.journey) };
-      return { status: 409, html: saidPage(language, error.slug === 'capacity-exhausted' ? said.full : said.late) };
+      if (error.slug === 'request-superseded' && !now.isAboutConfirmation)
+        return { status: 409, html: answerPage(now.view, language, true) };
+      if (error.slug === 'doubt-not-seen' && !now.isSuperseded)
+        return { status: 409, html: confirmationPage(now.view, language, now.journey) };
+      return { status: 409, html: messagePage(language, error.slug === 'capacity-exhausted' ? texts.full : texts.late) };
     }
   }
 
-  /** Mails a new link to the partner's vetted address, once for each expired link. undefined: this link cannot be renewed. */
-  private renew(token: string, reader: Asking): Promise<Page | undefined> {
+  /** Mails a new link to the partner's vetted address, once for each expired link. Returns undefined if this link cannot be renewed. */
+  private renew(token: string, reader: LanguageRequest): Promise<Page | undefined> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const [letterId, at] = [this.links.letterOf(token) ?? NIL_UUID, this.clock.now()];
       const letter = await readLetter(tx, letterId, at);
@@ -151,50 +161,58 @@ export class AnswerLinkService {
       const { caseRef, offerId, kind, organisation, languages } = letter;
       await this.cases.lock(tx, [caseRef]);
       if (!(await useLetter(tx, letterId, at))) return undefined;
-      await this.cases.write(tx, [offerId], kind === 'kept' ? 'kept' : 'offer', at, { despitePause: true });
-      const caller = holderOf(letterId, organisation);
+      await this.cases.sendLetters(tx, [offerId], kind === 'kept' ? 'kept' : 'offer', at, { despitePause: true });
+      const caller = linkCaller(letterId, organisation);
       const detail = { purpose: purposeOf(caller.roles), act: 'renew-link' };
       await recordAudit(tx, { action: 'support-request.read', caller, subject: caseRef, detail }, at);
-      const language = languageOfKnown(reader, languages);
-      return { status: 200, html: saidPage(language, TEXTS[language].link.renewed) };
+      const language = chooseLanguageForPerson(reader, languages);
+      return { status: 200, html: messagePage(language, TEXTS[language].link.renewed) };
     });
   }
 
-  private async open(token: string, reader: Asking, isAlarm = false, answer: LinkAnswer | null = null): Promise<Opened | Page> {
+  private async open(
+    token: string,
+    reader: LanguageRequest,
+    isAlarm = false,
+    answer: LinkAnswer | null = null,
+  ): Promise<OpenedLink | Page> {
     const letterId = this.links.letterOf(token);
     if (letterId === null) {
       const language = chooseLanguage(reader);
-      return isAlarm ? unheard(404, language) : { status: 404, html: saidPage(language, TEXTS[language].invalid) };
+      return isAlarm ? alarmNotReceivedPage(404, language) : { status: 404, html: messagePage(language, TEXTS[language].invalid) };
     }
     return this.transactions.run(SYSTEM, async (tx) => {
       const letter = await readLetter(tx, letterId, this.clock.now());
-      // Signed by us and gone: a question that was answered.
-      const language = languageOfKnown(reader, letter?.languages ?? []);
+      // A validly signed link without a letter belonged to a capacity reminder that the partner has already responded to.
+      const language = chooseLanguageForPerson(reader, letter?.languages ?? []);
       const view = letter?.open === true ? await this.requests.ofOffer(tx, letter.offerId) : undefined;
       if (letter === undefined || view === undefined) {
-        const since = new Date(this.clock.now().getTime() - PRESSED_TWICE_MS);
-        const wasHeard =
+        const since = new Date(this.clock.now().getTime() - DOUBLE_SUBMIT_MS);
+        const wasReceived =
           answer?.act === 'arrived' && (await hasRaised(tx, letterId, letter?.isSuperseded === true ? 'concern' : answer.condition, since));
-        return isAlarm && !wasHeard ? unheard(410, language) : spent(letter, language);
+        return isAlarm && !wasReceived ? alarmNotReceivedPage(410, language) : usedLinkPage(letter, language);
       }
       const { organisation, offerId, journey, kind, promised, isSuperseded, hasOtherWay, isUnamended } = letter;
-      if (kind === 'kept') await noteOpened(tx, letterId, this.clock.now());
-      const caller = holderOf(letterId, organisation);
+      if (kind === 'kept') await markOpened(tx, letterId, this.clock.now());
+      const caller = linkCaller(letterId, organisation);
       const detail = { purpose: purposeOf(caller.roles), act: 'open-link', supportRequestId: view.supportRequestId, isSuperseded };
       await recordAudit(tx, { action: 'support-request.read', caller, subject: letter.caseRef, detail }, this.clock.now());
       const opened = { letterId, offerId, journey, organisation, language, isSuperseded, hasOtherWay, isUnamended };
-      if (kind !== 'kept') return { ...opened, isPromise: false, view };
-      // The page names services in its own language.
+      if (kind !== 'kept') return { ...opened, isAboutConfirmation: false, view };
+      // The code stands in for the title, because the page translates service names into its own language.
       const services = promised.map((code) => ({ code, title: code }));
-      // Added services have a link of their own: this page cannot confirm them.
+      // Omits added services, because they have a separate link and this page cannot confirm them.
       const changes = view.changes === null ? null : { ...view.changes, addedServices: [] };
       const held: PartnerView = { ...view, state: 'confirmed', services, changes };
-      return { ...opened, isPromise: true, view: held };
+      return { ...opened, isAboutConfirmation: true, view: held };
     });
   }
 
-  /** Nobody came; the link stays good. false: the arrival is confirmed, and a word against that is a worry. */
-  private async miss(caller: Caller, caseRef: string): Promise<boolean> {
+  /**
+   * Reports that the person did not arrive; the link stays valid. Returns false if the arrival is already confirmed, in which case the
+   * report becomes a concern.
+   */
+  private async reportNotMet(caller: Caller, caseRef: string): Promise<boolean> {
     try {
       const { state } = await this.arrivals.record(caller, caseRef, { condition: 'not-met', at: this.clock.now().toISOString() });
       return state !== 'confirmed';
@@ -205,11 +223,11 @@ export class AnswerLinkService {
   }
 
   /**
-   * The offer itself is answered once, under its case's lock, whatever links lead to it; a question leaves it open, and a promise
-   * can be affirmed again, so there the link is spent in the same commit.
+   * Carries out the partner's reply. An offer takes only one reply, under its case's lock, whichever link is used. A question leaves the
+   * offer open and a confirmation can be reaffirmed, so those two replies use up the link in the same commit.
    */
-  private async carryOut({ letterId, offerId, organisation, view, isSuperseded }: Opened, answer: LinkAnswer): Promise<void> {
-    const caller = holderOf(letterId, organisation);
+  private async carryOut({ letterId, offerId, organisation, view, isSuperseded }: OpenedLink, answer: LinkAnswer): Promise<void> {
+    const caller = linkCaller(letterId, organisation);
     const { supportRequestId, plannedWeeks, caseRef = NIL_UUID } = view;
     const by = {
       channel: CHANNEL,
@@ -230,13 +248,15 @@ export class AnswerLinkService {
         await this.answers.reaffirm(caller, supportRequestId, view.confirmation?.doubt?.seen, by.with);
         return;
       case 'arrived':
-        // By an old link it is a worry: tried again and again, the first success would tell the minute of her departure.
-        if (answer.condition === 'not-met' && !isSuperseded && (await this.miss(caller, caseRef))) return;
-        // A worry confirms no arrival. Each is a critical alert, so the link is spent, and the next one goes to the partner's own mailbox.
+        // A `not-met` report through a superseded link is recorded as a concern. Otherwise repeated attempts would reveal the minute of
+        // departure.
+        if (answer.condition === 'not-met' && !isSuperseded && (await this.reportNotMet(caller, caseRef))) return;
+        // A concern does not confirm the arrival. Each concern raises a critical alert, so the link is used up and a new link is mailed to
+        // the partner.
         await this.transactions.run(caller, async (tx) => {
           await by.with(tx);
           await this.concerns.raiseWithin(tx, caller, caseRef, { safety: 'unknown' });
-          await this.cases.write(tx, [offerId], 'kept', this.clock.now());
+          await this.cases.sendLetters(tx, [offerId], 'kept', this.clock.now());
         });
         return;
       case 'withdraw':

@@ -3,7 +3,7 @@ import {
   AttentionRaised,
   LetterDue,
   messageOf,
-  MOST_ON_RECORD,
+  MAX_EXPORT_ENTRIES,
   ReturnDeparted,
   ReturnHourChanged,
   ReturnRevised,
@@ -14,8 +14,8 @@ import {
 import { LANGUAGES } from '@safeguard/pages';
 import { until } from '@safeguard/testing';
 import request from 'supertest';
-import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, person, TODAY } from '../../test/harness.js';
-import { TEXTS } from './all-texts.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OPERATOR, OTHER, PartnerHarness, person, TODAY } from '../../test/harness.js';
+import { TEXTS } from './texts.js';
 import { SupportRequestService } from '../support/support-request/support-request.service.js';
 import { CapacityService } from '../directory/capacity/capacity.service.js';
 import { AnswerService } from '../support/confirmation/answer.service.js';
@@ -34,9 +34,11 @@ beforeEach(async () => {
 });
 
 const OTHER_DATES = { coversFrom: '2027-04-05', coversTo: '2027-04-11', persons: 1 };
-const written = (language = 'ro') => ({ partner: { contactEmail: 'desk@harbour.example', languages: [language], interpreterPaid: true } });
+const withEmailAddress = (language = 'ro') => ({
+  partner: { contactEmail: 'desk@harbour.example', languages: [language], interpreterPaid: true },
+});
 
-/** The letters of a case as they would be sent now; newest last. */
+/** Returns the letters of a case as they would be sent now, newest last. */
 async function letters(caseRef: string) {
   const rows = await service.rows<{ id: string }>(
     'SELECT letter_id AS id FROM letter JOIN offer USING (offer_id) WHERE case_ref = $1 ORDER BY expires_at, letter_id',
@@ -48,18 +50,21 @@ async function linkOf(caseRef: string): Promise<string> {
   const letter = (await letters(caseRef)).findLast(({ wanted }) => wanted);
   return /\{application\}(\S+)/.exec(letter?.text ?? '')![1]!;
 }
-const look = (link: string) => request(service.app.getHttpServer()).get(link);
+const openLink = (link: string) => request(service.app.getHttpServer()).get(link);
 const answer = (link: string, form: Record<string, string | string[]>) =>
   request(service.app.getHttpServer()).post(link).type('form').send(form);
 
-/** What the button "it still stands" sends from the page as it is now. */
-const stands = async (link: string) => ({ act: 'reaffirm', seen: /name="seen" value="([^"]+)"/.exec((await look(link)).text)?.[1] ?? '' });
+/** Returns the form that the current page's reaffirm button sends. */
+const reaffirmForm = async (link: string) => ({
+  act: 'reaffirm',
+  seen: /name="seen" value="([^"]+)"/.exec((await openLink(link)).text)?.[1] ?? '',
+});
 
-test('an offer is written to the partner, in its language and without anything of the person but the country', async () => {
-  await service.partner('ngo-harbour', written());
+test("mails an offer in the partner's language, with nothing about the person but the country", async () => {
+  await service.partner('ngo-harbour', withEmailAddress());
   const message = facts();
   await service.requested(message);
-  await service.expectLeft(LetterDue, () => true);
+  await service.expectPublished(LetterDue, () => true);
   const [letter] = await letters(message.caseRef);
   expect(letter).toMatchObject({
     wanted: true,
@@ -72,18 +77,18 @@ test('an offer is written to the partner, in its language and without anything o
   expect(letter!.text).toContain('Moldova');
   expect(letter!.text).not.toMatch(/femeie|adult|2027-03-2[2-4]|SV-/);
   for (const text of [letter!.text, letter!.html]) expect(text).not.toContain(message.caseRef);
-  // What left for the broker names the letter and nothing of it.
+  // The broker message holds only the letter's id, not its content.
   const [row] = await service.rows<{ id: string }>('SELECT letter_id AS id FROM letter');
-  expect(service.left(LetterDue, ({ letterId }) => letterId === row!.id)).toEqual([{ letterId: row!.id }]);
+  expect(service.published(LetterDue, ({ letterId }) => letterId === row!.id)).toEqual([{ letterId: row!.id }]);
 });
 
-test.each(LANGUAGES)('%s: letter and page are whole, light, and in their direction', async (language) => {
-  await service.partner('ngo-harbour', { ...written(language), services: [...EIGHT, 'SV-03', 'SV-04'] });
+test.each(LANGUAGES)('%s: letter and page are complete, small, and in the right writing direction', async (language) => {
+  await service.partner('ngo-harbour', { ...withEmailAddress(language), services: [...BASELINE_SERVICES, 'SV-03', 'SV-04'] });
   const message = facts({ facts: { ...facts().facts, safeHousing: 'no' } });
   await service.requested(message);
   const [letter] = await letters(message.caseRef);
   expect(letter!.language).toBe(language);
-  const { text: page, status, headers } = await look(await linkOf(message.caseRef));
+  const { text: page, status, headers } = await openLink(await linkOf(message.caseRef));
   expect({ status, type: headers['content-type'], cache: headers['cache-control'] }).toEqual({
     status: 200,
     type: 'text/html; charset=utf-8',
@@ -96,11 +101,11 @@ test.each(LANGUAGES)('%s: letter and page are whole, light, and in their directi
   expect(page.match(/name="service"/g)).toHaveLength(10);
 });
 
-test('a link that does nothing any more says so in the language of its partner, or else of whoever follows it', async () => {
-  // In Georgian nobody has written it: letters are in English, and a page can ask the browser.
+test("an invalid link says so in the partner's language, or else in the browser's", async () => {
+  // There is no Georgian translation, so letters are in English and pages use the browser's language.
   for (const [spoken, isKnown] of [['uk', true] as const, ['ka', false] as const]) {
     await service.emptyDirectory();
-    await service.partner('ngo-harbour', written(spoken));
+    await service.partner('ngo-harbour', withEmailAddress(spoken));
     const message = facts();
     await service.requested(message);
     expect((await letters(message.caseRef))[0]!.language).toBe(isKnown ? 'uk' : 'en');
@@ -108,35 +113,35 @@ test('a link that does nothing any more says so in the language of its partner, 
     const expired = service.clock.now();
     service.clock.advance({ days: 14 });
     for (const language of LANGUAGES) {
-      const [over, invalid] = await Promise.all([link, `${link}x`].map((each) => look(each).set('accept-language', language)));
+      const [over, invalid] = await Promise.all([link, `${link}x`].map((each) => openLink(each).set('accept-language', language)));
       expect(over!.text).toContain(TEXTS[isKnown ? 'uk' : language].link.expired);
       expect(invalid!.text).toContain(TEXTS[language].invalid);
-      expect((await look(`${link}?lang=${language}`)).text).toContain(`<html lang="${language}"`);
+      expect((await openLink(`${link}?lang=${language}`)).text).toContain(`<html lang="${language}"`);
     }
     service.clock.set(expired.toISOString());
   }
 });
 
-test('the page tells what an offer may, and looking at it changes nothing', async () => {
-  await service.partner('ngo-harbour', written('en'));
+test('the page shows only what an offer may reveal, and opening it changes nothing', async () => {
+  await service.partner('ngo-harbour', withEmailAddress('en'));
   const message = facts({ persons: facts().persons });
   await service.requested(message);
   const link = await linkOf(message.caseRef);
-  for (let scanner = 0; scanner < 3; scanner += 1) expect((await look(link)).status).toBe(200);
-  const { text: page } = await look(link);
-  expect(page).toContain('March 22, 2027 – March 28, 2027');
-  for (const untold of [message.caseRef, 'March 24', 'woman', 'trafficked', 'SG-']) expect(page).not.toContain(untold);
+  for (let scanner = 0; scanner < 3; scanner += 1) expect((await openLink(link)).status).toBe(200);
+  const { text: page } = await openLink(link);
+  expect(page).toContain('22 March 2027 – 28 March 2027');
+  for (const hidden of [message.caseRef, '24 March', 'woman', 'trafficked', 'SG-']) expect(page).not.toContain(hidden);
   expect(await service.rows(`SELECT state FROM offer`)).toEqual([{ state: 'open' }]);
 });
 
-test('a plain yes is one press; used, forged and changed links do nothing and say so', async () => {
-  await service.partner('ngo-harbour', written('en'));
+test('a link confirms with one click, while used, forged and altered links change nothing and say so', async () => {
+  await service.partner('ngo-harbour', withEmailAddress('en'));
   const message = facts();
   await service.requested(message);
   const link = await linkOf(message.caseRef);
   const forged = [link.replace(/.$/, (last) => (last === 'A' ? 'B' : 'A')), link.split('.')[0]!, `${link}.x`, '/api/answers/x'];
   for (const other of forged) {
-    expect((await look(other)).status).toBe(404);
+    expect((await openLink(other)).status).toBe(404);
     const refused = await answer(other, { act: 'confirm' });
     expect({ status: refused.status, said: refused.text.includes('Nothing was changed') }).toEqual({ status: 404, said: true });
     expect((await answer(other, { act: 'arrived', condition: 'concern' })).text).toMatch(/not passed on.*telephone/);
@@ -145,24 +150,24 @@ test('a plain yes is one press; used, forged and changed links do nothing and sa
   const [first, second] = await Promise.all([answer(link, { act: 'confirm' }), answer(link, { act: 'confirm' })]);
   expect([first.status, second.status].sort()).toEqual([200, expect.any(Number)]);
   expect([first.status, second.status].filter((status) => status === 200)).toHaveLength(1);
-  // Whoever pressed twice sees the second answer only, and must not think that the first press failed.
+  // After a double click the user sees only the second response, which must not suggest that the first failed.
   expect((first.status === 200 ? second : first).text).toContain('What you sent has reached us.');
-  const confirmed = await service.expectLeft(SupportConfirmed, ({ caseRef }) => caseRef === message.caseRef);
-  expect(confirmed).toMatchObject({ services: EIGHT, lead: true, organisation: 'ngo-harbour' });
+  const confirmed = await service.expectPublished(SupportConfirmed, ({ caseRef }) => caseRef === message.caseRef);
+  expect(confirmed).toMatchObject({ services: BASELINE_SERVICES, lead: true, organisation: 'ngo-harbour' });
   expect(await service.rows('SELECT channel, state FROM confirmation')).toEqual([{ channel: 'link', state: 'standing' }]);
-  // Forwarded afterwards, it opens nothing.
-  for (const late of [await look(link), await answer(link, { act: 'decline', reason: 'capacity' })]) {
+  // A link that is forwarded afterwards shows nothing.
+  for (const late of [await openLink(link), await answer(link, { act: 'decline', reason: 'capacity' })]) {
     expect({ status: late.status, said: late.text.includes('What you sent has reached us. Nothing was changed') }).toEqual({
       status: 410,
       said: true,
     });
   }
-  // The letter is not sent any more; the one about the promise is.
+  // The offer letter is no longer sent, but the confirmation letter is.
   expect((await letters(message.caseRef)).map(({ wanted }) => wanted)).toEqual([false, true]);
 });
 
-test('a part, a no, and an answer that says nothing', async () => {
-  await service.partner('ngo-harbour', written('en'));
+test('handles a partial confirmation, a decline and an empty reply', async () => {
+  await service.partner('ngo-harbour', withEmailAddress('en'));
   const [some, none] = [facts(), facts()];
   await service.requested(some);
   await service.requested(none);
@@ -178,20 +183,20 @@ test('a part, a no, and an answer that says nothing', async () => {
   ]);
 });
 
-test('a plain yes takes what is left where another partner has said yes to a part', async () => {
+test('“confirm all” covers only the remaining services after another partner has confirmed some', async () => {
   await service.partner('ngo-harbour');
-  await service.partner('ngo-lighthouse', written('en'));
+  await service.partner('ngo-lighthouse', withEmailAddress('en'));
   const message = facts();
   await service.confirm(COORDINATOR, (await service.requested(message)).requestId, { services: ['SV-01'] });
   expect((await answer(await linkOf(message.caseRef), { act: 'confirm' })).status).toBe(200);
   expect(await service.rows('SELECT organisation, services FROM confirmation ORDER BY 1')).toEqual([
     { organisation: 'ngo-harbour', services: ['SV-01'] },
-    { organisation: 'ngo-lighthouse', services: EIGHT.slice(1) },
+    { organisation: 'ngo-lighthouse', services: BASELINE_SERVICES.slice(1) },
   ]);
 });
 
-test('no places left: nothing is reserved, and the link still answers', async () => {
-  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...written('en'), places: 1 });
+test('reserves nothing when no places are left, and keeps the link usable', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...withEmailAddress('en'), places: 1 });
   const message = facts();
   await service.requested(message);
   const link = await linkOf(message.caseRef);
@@ -203,8 +208,8 @@ test('no places left: nothing is reserved, and the link still answers', async ()
   expect((await answer(link, { act: 'confirm' })).status).toBe(200);
 });
 
-test('a link is good for two weeks', async () => {
-  await service.partner('ngo-harbour', written('en'));
+test('a link is valid for two weeks', async () => {
+  await service.partner('ngo-harbour', withEmailAddress('en'));
   const message = facts();
   await service.requested(message);
   const link = await linkOf(message.caseRef);
@@ -213,14 +218,14 @@ test('a link is good for two weeks', async () => {
   expect({ status: late.status, said: late.text.includes(TEXTS.en.link.expired) }).toEqual({ status: 410, said: true });
 });
 
-test('a question is answered in the same thread, by a letter with a link of its own', async () => {
-  await service.partner('ngo-harbour', written('en'));
+test('the reply to a partner’s question is sent in the same thread, in a letter with a new link', async () => {
+  await service.partner('ngo-harbour', withEmailAddress('en'));
   const message = facts();
   const { requestId } = await service.requested(message);
   const link = await linkOf(message.caseRef);
   expect((await answer(link, { act: 'question', question: 'interpreter' })).status).toBe(200);
   expect((await answer(link, { act: 'question', question: 'interpreter' })).status).toBe(410);
-  await service.expectLeft(AttentionRaised, ({ caseRef, reasons }) => caseRef === message.caseRef && reasons.includes('question'));
+  await service.expectPublished(AttentionRaised, ({ caseRef, reasons }) => caseRef === message.caseRef && reasons.includes('question'));
 
   const notes = `/api/support-requests/${requestId}/notes`;
   const { body } = await service.call('olga.officer', 'get', notes);
@@ -232,32 +237,32 @@ test('a question is answered in the same thread, by a letter with a link of its 
   service.clock.advance({ days: 1 });
   expect((await reply('olga.officer', 'yes')).status).toBe(200);
   expect((await reply('olga.officer', 'no')).body.type).toBe('/problems/already-answered');
-  // The person may have all of it (GDPR 15).
+  // The person has a right of access to all of these records (GDPR Article 15).
   expect(await service.app.get(SupportRequestService).onRecord(message.caseRef)).toMatchObject([
     { what: 'need', revision: 1 },
     { what: 'asked', partner: 'Partner ngo-harbour', state: 'open' },
     { what: 'question', partner: 'Partner ngo-harbour', question: 'interpreter', answer: 'yes' },
   ]);
-  // Where it is too much for one answer, what happened last is told first.
+  // If the entries do not fit in one response, the latest take priority.
   await service.rows(
     `INSERT INTO offer_note SELECT older.* FROM offer_note o, generate_series(1, 1100) n, jsonb_populate_record(o, jsonb_build_object(
        'offer_note_id', gen_random_uuid(), 'question', 'older', 'asked_at', o.asked_at - n * interval '1 minute')) older WHERE o.case_ref = $1`,
     [message.caseRef],
   );
   const newest = await service.app.get(SupportRequestService).onRecord(message.caseRef);
-  expect([newest.length, newest.at(-1)?.['question']]).toEqual([MOST_ON_RECORD, 'interpreter']);
-  const older = await service.app.get(SupportRequestService).onRecord(message.caseRef, MOST_ON_RECORD);
+  expect([newest.length, newest.at(-1)?.['question']]).toEqual([MAX_EXPORT_ENTRIES, 'interpreter']);
+  const older = await service.app.get(SupportRequestService).onRecord(message.caseRef, MAX_EXPORT_ENTRIES);
   expect([older.length, older[0]?.['what']]).toEqual([103, 'question']);
   await service.rows(`DELETE FROM offer_note WHERE question = 'older'`);
 
   const next = await linkOf(message.caseRef);
   expect(next).not.toBe(link);
-  expect((await look(next)).text).toContain('Is an interpreter paid for? <strong>yes</strong>');
+  expect((await openLink(next)).text).toContain('Is an interpreter paid for? <strong>yes</strong>');
   expect((await answer(next, { act: 'confirm' })).status).toBe(200);
 });
 
-test('other dates: accepted by the authority, they are confirmed as soon as the case is revised to them', async () => {
-  await service.partner('ngo-harbour', written('en'));
+test('confirms accepted counter-offer dates as soon as the case is revised to them', async () => {
+  await service.partner('ngo-harbour', withEmailAddress('en'));
   const message = facts();
   const { requestId } = await service.requested(message);
   const form = { act: 'counter-offer', from: '2027-04-05', to: '2027-04-11', persons: '1' };
@@ -275,13 +280,13 @@ test('other dates: accepted by the authority, they are confirmed as soon as the 
   const revised = messageOf(ReturnRevised, { ...message, revision: 2, travelWindow: { earliest: '2027-04-06', latest: '2027-04-08' } });
   await service.requested(revised);
   await service.due();
-  const confirmed = await service.expectLeft(SupportConfirmed, ({ caseRef }) => caseRef === message.caseRef);
+  const confirmed = await service.expectPublished(SupportConfirmed, ({ caseRef }) => caseRef === message.caseRef);
   expect(confirmed).toMatchObject({ revision: 2, coversFrom: '2027-04-05', coversTo: '2027-04-11' });
   expect(await service.rows('SELECT state FROM offer_note')).toEqual([{ state: 'honoured' }]);
 });
 
-test('other dates that were accepted promise no service that the partner was asked for only afterwards', async () => {
-  await service.partner('ngo-harbour', { ...written('en'), services: [...EIGHT, 'SV-09'] });
+test('an accepted counter-offer confirms no service that was requested afterwards', async () => {
+  await service.partner('ngo-harbour', { ...withEmailAddress('en'), services: [...BASELINE_SERVICES, 'SV-09'] });
   const message = facts();
   const notes = `/api/support-requests/${(await service.requested(message)).requestId}/notes`;
   await answer(await linkOf(message.caseRef), { act: 'counter-offer', from: '2027-04-05', to: '2027-04-11', persons: '1' });
@@ -295,8 +300,8 @@ test('other dates that were accepted promise no service that the partner was ask
   ]);
 });
 
-test('other dates are not proposed for a request that was superseded: they would promise what the partner has not seen', async () => {
-  await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-09'] });
+test('refuses a counter-offer for a superseded request, which would confirm what the partner has not seen', async () => {
+  await service.partner('ngo-harbour', { services: [...BASELINE_SERVICES, 'SV-09'] });
   const message = facts();
   const propose = ({ requestId }: { requestId: string }) =>
     service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/counter-offers`, OTHER_DATES);
@@ -311,7 +316,7 @@ test('other dates are not proposed for a request that was superseded: they would
 test.each([
   ['a part', { services: ['SV-16'] }],
   ['everything', {}],
-])('other dates that were accepted promise nothing once the partner has declined %s: it is asked anew', async (_, which) => {
+])('an accepted counter-offer confirms nothing once the partner has declined %s, and the partner is asked again', async (_, which) => {
   await service.partner('ngo-harbour');
   const message = facts();
   const path = `/api/support-requests/${(await service.requested(message)).requestId}`;
@@ -327,33 +332,35 @@ test.each([
   ]);
 });
 
-test('nobody stands by days that they have not seen, on an old page or by an old request', async () => {
-  await service.partner('ngo-harbour', written('en'));
+test('refuses to reaffirm dates that the partner has not seen, from an old page or an old request', async () => {
+  await service.partner('ngo-harbour', withEmailAddress('en'));
   const message = facts();
   await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
   const moved = (revision: number, day: string) =>
     service.requested(messageOf(ReturnRevised, { ...message, revision, travelWindow: { earliest: day, latest: day } }));
   const { requestId } = await moved(2, '2027-04-06');
   const link = await linkOf(message.caseRef);
-  const seen = await stands(link);
+  const seen = await reaffirmForm(link);
   await moved(3, '2027-04-20');
   expect((await answer(link, seen)).status).toBe(409);
   expect((await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/reaffirmation`)).status).toBe(412);
   expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'moved' }]);
-  expect((await answer(link, await stands(link))).status).toBe(200);
+  expect((await answer(link, await reaffirmForm(link))).status).toBe(200);
 });
 
 test.each(['decline', 'withdrawal'])(
-  'a conflict of interest, said in a %s, ends all that the partner holds and is asked in the case',
+  "a conflict of interest declared in a %s ends all the partner's confirmations and offers in the case",
   async (act) => {
-    await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-09'] });
+    await service.partner('ngo-harbour', { services: [...BASELINE_SERVICES, 'SV-09'] });
     const message = facts();
     await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
     const revised = { ...message, revision: 2, addedServices: ['SV-09' as const] };
     const { requestId } = await service.requested(messageOf(ReturnRevised, revised));
-    const said = await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/${act}`, { reason: 'conflict-of-interest' });
-    expect(said.status).toBe(200);
-    await service.expectLeft(SupportWithdrawn, ({ caseRef }) => caseRef === message.caseRef);
+    const response = await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/${act}`, {
+      reason: 'conflict-of-interest',
+    });
+    expect(response.status).toBe(200);
+    await service.expectPublished(SupportWithdrawn, ({ caseRef }) => caseRef === message.caseRef);
     await service.requested(
       messageOf(ReturnRevised, { ...revised, revision: 3, travelWindow: { earliest: '2027-04-06', latest: '2027-04-08' } }),
     );
@@ -361,8 +368,8 @@ test.each(['decline', 'withdrawal'])(
   },
 );
 
-test('who withdraws for a conflict of interest is not asked again, also where its last offer was for something that is needed no more', async () => {
-  await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-09'] });
+test('does not ask a partner again after it withdraws for a conflict of interest, even if its last offer is obsolete', async () => {
+  await service.partner('ngo-harbour', { services: [...BASELINE_SERVICES, 'SV-09'] });
   const message = facts();
   await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
   const more = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: ['SV-09'] }));
@@ -373,8 +380,8 @@ test('who withdraws for a conflict of interest is not asked again, also where it
   expect(await service.rows('SELECT decline_reason FROM offer')).toEqual([{ decline_reason: 'conflict-of-interest' }]);
 });
 
-test('links end with the address they were sent to, and the new one is written to; a partner without accounts gets its liaison', async () => {
-  const { partnerId } = await service.partner('ngo-harbour', written('en'));
+test('a new address revokes old links and gets a new letter, and a partner without accounts gets a liaison', async () => {
+  const { partnerId } = await service.partner('ngo-harbour', withEmailAddress('en'));
   const message = facts();
   await service.requested(message);
   const old = await linkOf(message.caseRef);
@@ -388,18 +395,18 @@ test('links end with the address they were sent to, and the new one is written t
   expect((await service.call('leo.liaison', 'get', '/api/support-requests')).body.items).toHaveLength(1);
 });
 
-test('the offer says who pays, up to what and when, as it was when it was made', async () => {
+test('an offer states the funding terms that applied when it was made', async () => {
   const terms = { payer: 'Fund North', currency: 'EUR', most: 4000, months: 6, paidWithinDays: 30 };
   expect((await service.call('olga.officer', 'post', '/api/funding-terms', terms)).status).toBe(403);
   expect((await service.call('sara.senior', 'post', '/api/funding-terms', terms)).status).toBe(200);
   expect((await service.call('sara.senior', 'post', '/api/funding-terms', { ...terms, country: 'MD', most: 5000 })).status).toBe(200);
-  await service.partner('ngo-harbour', written('en'));
+  await service.partner('ngo-harbour', withEmailAddress('en'));
   const message = facts();
   const { requestId } = await service.requested(message);
   expect((await service.call('sara.senior', 'post', '/api/funding-terms', { ...terms, country: 'MD', most: 1 })).status).toBe(200);
   const { body } = await service.call(COORDINATOR, 'get', `/api/support-requests/${requestId}`);
   expect(body.funding).toEqual({ ...terms, most: 5000 });
-  const { text: page } = await look(await linkOf(message.caseRef));
+  const { text: page } = await openLink(await linkOf(message.caseRef));
   expect(page).toContain('Fund North pays up to €5,000 in all, for 6 months after arrival, within 30 days of your invoice.');
 });
 
@@ -409,7 +416,7 @@ test.each([
   [{ most: 500 }, 'lapsed', 'open'],
   [{ paidWithinDays: 90 }, 'lapsed', 'open'],
   [{ most: 10_000 }, 'honoured', 'confirmed'],
-])('other dates that were proposed before the terms became %j are %s', async (change, note, offer) => {
+])('a counter-offer made before the terms became %j is %s', async (change, note, offer) => {
   await service.call('sara.senior', 'post', '/api/funding-terms', TERMS);
   await service.partner('ngo-harbour');
   const message = facts();
@@ -423,9 +430,9 @@ test.each([
   expect(await service.rows('SELECT n.state AS note, o.state AS offer FROM offer_note n, offer o')).toEqual([{ note, offer }]);
 });
 
-test('after a hand-over nobody says yes on the terms of the authority before; a promise stands on those it was given on', async () => {
+test("after a transfer, no partner confirms on the former authority's terms, but existing confirmations keep theirs", async () => {
   await service.call('sara.senior', 'post', '/api/funding-terms', TERMS);
-  await service.partner('ngo-harbour', written('en'));
+  await service.partner('ngo-harbour', withEmailAddress('en'));
   const [asked, promised] = [facts(), facts()];
   const { requestId } = await service.requested(asked);
   await service.confirm(COORDINATOR, (await service.requested(promised)).requestId);
@@ -444,18 +451,18 @@ test('after a hand-over nobody says yes on the terms of the authority before; a 
   expect((await answer(await linkOf(asked.caseRef), { act: 'confirm' })).status).toBe(200);
 });
 
-test('who said yes by letter gets one to keep: it still stands, or it does not, and others are asked', async () => {
-  await service.partner('ngo-harbour', written('en'));
+test('a partner that confirmed by link gets a new link to reaffirm or withdraw, after which others are asked', async () => {
+  await service.partner('ngo-harbour', withEmailAddress('en'));
   const message = facts({ travelWindow: { earliest: '2027-05-03', latest: '2027-05-05' } });
-  // Its evidence expires before these dates, so the request is provisional.
+  // The case's evidence expires before these dates, so the request is provisional.
   await service.call('olga.officer', 'post', `/api/support-requests/${(await service.requested(message)).requestId}/send`);
   expect((await answer(await linkOf(message.caseRef), { act: 'confirm' })).status).toBe(200);
   service.clock.advance({ days: 28 });
   await service.due();
   const link = await linkOf(message.caseRef);
-  expect((await look(link)).text).toContain(TEXTS.en.still);
+  expect((await openLink(link)).text).toContain(TEXTS.en.still);
   expect((await answer(link, { act: 'confirm' })).status).toBe(422);
-  const [form, before] = [await stands(link), await letters(message.caseRef)];
+  const [form, before] = [await reaffirmForm(link), await letters(message.caseRef)];
   const pressedTwice = await Promise.all([answer(link, form), answer(link, form)]);
   expect(pressedTwice.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([200, 410]);
   expect(await letters(message.caseRef)).toHaveLength(before.length + 1);
@@ -466,56 +473,58 @@ test('who said yes by letter gets one to keep: it still stands, or it does not, 
 
   await service.partner('ngo-lighthouse');
   expect((await answer(await linkOf(message.caseRef), { act: 'withdraw', reason: 'safety' })).status).toBe(200);
-  await service.expectLeft(SupportWithdrawn, ({ caseRef }) => caseRef === message.caseRef);
+  await service.expectPublished(SupportWithdrawn, ({ caseRef }) => caseRef === message.caseRef);
   expect(await service.rows('SELECT organisation, state FROM offer ORDER BY 1')).toEqual([
     { organisation: 'ngo-harbour', state: 'withdrawn' },
     { organisation: 'ngo-lighthouse', state: 'open' },
   ]);
 });
 
-test('who holds a promise can take it back while it is asked for more, and after another has said yes to that', async () => {
-  await service.partner('ngo-harbour', { ...written('en'), services: [...EIGHT, 'SV-09'] });
-  await service.partner('ngo-lighthouse', { services: [...EIGHT, 'SV-09'] });
+test('a partner can withdraw while it is asked for more services, and after another has confirmed those', async () => {
+  await service.partner('ngo-harbour', { ...withEmailAddress('en'), services: [...BASELINE_SERVICES, 'SV-09'] });
+  await service.partner('ngo-lighthouse', { services: [...BASELINE_SERVICES, 'SV-09'] });
   const message = facts();
   await service.requested(message);
   expect((await answer(await linkOf(message.caseRef), { act: 'confirm' })).status).toBe(200);
-  const promise = await linkOf(message.caseRef);
+  const confirmationLink = await linkOf(message.caseRef);
   const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: ['SV-09'] }));
   const offers = () => service.rows('SELECT organisation, state, services FROM offer ORDER BY 1');
   expect(await offers()).toEqual(['ngo-harbour', 'ngo-lighthouse'].map((organisation) => ({ organisation, state: 'open', services: ['SV-09'] }))); // prettier-ignore
-  const { text } = await look(promise);
-  for (const said of [TEXTS.en.still, serviceName('SV-01', 'en')]) expect(text).toContain(said);
-  for (const said of [serviceName('SV-09', 'en'), 'Please answer by']) expect(text).not.toContain(said);
+  const { text } = await openLink(confirmationLink);
+  for (const response of [TEXTS.en.still, serviceName('SV-01', 'en')]) expect(text).toContain(response);
+  for (const response of [serviceName('SV-09', 'en'), 'Please answer by']) expect(text).not.toContain(response);
   expect((await service.confirm(OTHER, requestId, { services: ['SV-09'] })).status).toBe(201);
   const settled = [
-    { organisation: 'ngo-harbour', state: 'confirmed', services: EIGHT },
+    { organisation: 'ngo-harbour', state: 'confirmed', services: BASELINE_SERVICES },
     { organisation: 'ngo-lighthouse', state: 'confirmed', services: ['SV-09'] },
   ];
   expect(await offers()).toEqual(settled);
   expect((await service.call(COORDINATOR, 'get', `/api/support-requests/${requestId}`)).body.state).toBe('confirmed');
-  expect((await answer(promise, { act: 'withdraw', reason: 'capacity' })).status).toBe(200);
-  expect(await service.expectLeft(SupportWithdrawn, ({ caseRef }) => caseRef === message.caseRef)).toMatchObject({ services: EIGHT });
-  expect((await look(promise)).text).toContain('What you sent has reached us.');
+  expect((await answer(confirmationLink, { act: 'withdraw', reason: 'capacity' })).status).toBe(200);
+  expect(await service.expectPublished(SupportWithdrawn, ({ caseRef }) => caseRef === message.caseRef)).toMatchObject({
+    services: BASELINE_SERVICES,
+  });
+  expect((await openLink(confirmationLink)).text).toContain('What you sent has reached us.');
 });
 
-test('a no to what is asked besides leaves the promise as it was', async () => {
-  await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-09'] });
+test('declining additional services leaves the existing confirmation unchanged', async () => {
+  await service.partner('ngo-harbour', { services: [...BASELINE_SERVICES, 'SV-09'] });
   const message = facts();
   const first = await service.requested(message);
   expect((await service.confirm(COORDINATOR, first.requestId)).status).toBe(201);
   const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: ['SV-09'] }));
   const path = `/api/support-requests/${requestId}/decline`;
   expect((await service.call(COORDINATOR, 'post', path, { reason: 'capacity' })).status).toBe(200);
-  expect(await service.rows('SELECT state, services FROM offer')).toEqual([{ state: 'confirmed', services: EIGHT }]);
+  expect(await service.rows('SELECT state, services FROM offer')).toEqual([{ state: 'confirmed', services: BASELINE_SERVICES }]);
 });
 
-test('whoever promised by letter reads that the person is on the way, and can raise the alarm from it but not end it', async () => {
-  const { partnerId } = await service.partner('ngo-harbour', written('en'));
+test('a confirmation link shows that the person is on the way, and can raise an alarm but cannot close it', async () => {
+  const { partnerId } = await service.partner('ngo-harbour', withEmailAddress('en'));
   const message = facts();
   await service.requested(message);
   expect((await answer(await linkOf(message.caseRef), { act: 'confirm' })).status).toBe(200);
-  const promise = await linkOf(message.caseRef);
-  expect((await answer(promise, { act: 'arrived', condition: 'concern' })).status).toBe(409);
+  const confirmationLink = await linkOf(message.caseRef);
+  expect((await answer(confirmationLink, { act: 'arrived', condition: 'concern' })).status).toBe(409);
   service.clock.set('2027-03-23T08:00:00.000Z');
   const at = service.clock.now().toISOString();
   const { caseRef, authority } = message;
@@ -524,28 +533,28 @@ test('whoever promised by letter reads that the person is on the way, and can ra
   await until(async () => (await service.rows('SELECT FROM arrival')).length === 1);
   expect((await letters(caseRef)).at(-1)!.text).toContain('on the way to Moldova');
   const link = await linkOf(caseRef);
-  expect(link).not.toBe(promise);
-  // Its promise is over, and it stays until another partner takes over.
+  expect(link).not.toBe(confirmationLink);
+  // The partner's confirmation has ended, but the partner stays responsible until another takes over.
   const lapsed = { registrationExpiresOn: '2027-03-22' };
   expect((await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, lapsed, { 'if-match': '1' })).status).toBe(200);
   await service.due();
-  await service.expectLeft(AttentionRaised, (alert) => alert.code === 'AL-10' && alert.caseRef === caseRef);
-  const { text: page } = await look(link);
+  await service.expectPublished(AttentionRaised, (alert) => alert.code === 'AL-10' && alert.caseRef === caseRef);
+  const { text: page } = await openLink(link);
   expect(page).toContain(TEXTS.en.arrivals['not-met']);
   expect(page).toContain(TEXTS.en.staying);
   expect(page).not.toContain('Planned arrival');
   expect(page.match(/name="reason" value="[^"]+"/g)).toEqual(['name="reason" value="conflict-of-interest"']);
   expect((await answer(link, { act: 'arrived', condition: 'safe' })).status).toBe(422);
   expect((await answer(link, { act: 'arrived', condition: 'not-met' })).status).toBe(200);
-  await service.expectLeft(AttentionRaised, (alert) => alert.code === 'AL-17' && alert.caseRef === caseRef);
+  await service.expectPublished(AttentionRaised, (alert) => alert.code === 'AL-17' && alert.caseRef === caseRef);
   expect((await answer(link, { act: 'arrived', condition: 'concern' })).status).toBe(200);
-  await service.expectLeft(AttentionRaised, (alert) => alert.code === 'AL-19' && alert.caseRef === caseRef);
+  await service.expectPublished(AttentionRaised, (alert) => alert.code === 'AL-19' && alert.caseRef === caseRef);
   expect(await service.rows('SELECT state FROM arrival')).toEqual([{ state: 'not-met' }]);
 });
 
-/** A promise by link to somebody who has left since; with the link of its last letter. */
-async function promisedAbroad(scheduledArrivalAt: string | null = null, persons = [person()]) {
-  const { partnerId } = await service.partner('ngo-harbour', { ...written('en'), services: [...EIGHT, 'SV-09'] });
+/** Sets up a confirmation by link for a person who has since departed, and returns the link of the last letter. */
+async function confirmedAndDeparted(scheduledArrivalAt: string | null = null, persons = [person()]) {
+  const { partnerId } = await service.partner('ngo-harbour', { ...withEmailAddress('en'), services: [...BASELINE_SERVICES, 'SV-09'] });
   const message = facts({ persons });
   await service.requested(message);
   await answer(await linkOf(message.caseRef), { act: 'confirm' });
@@ -560,68 +569,71 @@ async function promisedAbroad(scheduledArrivalAt: string | null = null, persons 
 }
 
 test.each(['concern', 'not-met'])(
-  'danger by link (%s) is heard after the arrival; pressed twice it says so, and later that the link passes on no more',
+  'accepts an alarm by link (%s) after the arrival, acknowledges a double click, and says that a later one was not passed on',
   async (condition) => {
-    const { message, link } = await promisedAbroad();
+    const { message, link } = await confirmedAndDeparted();
     const { caseRef } = message;
-    expect((await look(link)).text).not.toContain('Expected arrival');
+    expect((await openLink(link)).text).not.toContain('Expected arrival');
     await service.call(COORDINATOR, 'post', `/api/returns/${caseRef}/arrival`, {
       condition: 'safe',
       at: service.clock.now().toISOString(),
     });
     service.clock.advance({ days: 1 });
     expect((await answer(link, { act: 'arrived', condition })).status).toBe(200);
-    await service.expectLeft(AttentionRaised, (alert) => alert.code === 'AL-19' && alert.caseRef === caseRef);
+    await service.expectPublished(AttentionRaised, (alert) => alert.code === 'AL-19' && alert.caseRef === caseRef);
     expect((await answer(link, { act: 'arrived', condition })).text).toMatch(/has reached us.*telephone/);
     service.clock.advance({ hours: 1 });
     expect((await answer(link, { act: 'arrived', condition })).text).toMatch(/not passed on.*telephone/);
     expect((await letters(caseRef)).at(-1)!.text).toContain('has left for Moldova');
-    const { text: page } = await look(await linkOf(caseRef));
+    const { text: page } = await openLink(await linkOf(caseRef));
     expect(page).toContain('value="concern"');
     expect(page).not.toContain(TEXTS.en.still);
   },
 );
 
-test('whoever meets them reads hour and company behind the link, and is written to when they turn back', async () => {
-  const { message, link } = await promisedAbroad('2027-03-23T14:00:00.000Z', [person(), person({ role: 'accompanying' })]);
+test('the receiving partner’s link shows arrival time and companions, and the partner is mailed about a cancellation', async () => {
+  const { message, link } = await confirmedAndDeparted('2027-03-23T14:00:00.000Z', [person(), person({ role: 'accompanying' })]);
   const { caseRef, authority } = message;
-  expect((await look(link)).text).toMatch(/Expected arrival.*14:00 \(UTC\).*Accompanying persons<\/dt>\s*<dd><bdi>1</s);
+  expect((await openLink(link)).text).toMatch(/Expected arrival.*14:00 \(UTC\).*Accompanying persons<\/dt>\s*<dd><bdi>1</s);
   expect((await letters(caseRef)).at(-1)!.text).not.toContain('14:00');
   const hour = { arrivesAt: '2027-03-23T14:00:00.000Z', timeZone: 'Europe/Chisinau', first: true, at: message.recordedAt };
   await service.send(messageOf(ReturnHourChanged, { caseRef, authority, ...hour }));
   await service.settled();
-  expect((await look(link)).text).toContain('16:00 (Europe/Chisinau)');
+  expect((await openLink(link)).text).toContain('16:00 (Europe/Chisinau)');
   const before = (await letters(caseRef)).length;
   const event = { caseRef, revision: 1, version: 8, authority, destinationCountry: 'MD', at: service.clock.now().toISOString() };
   await service.send(messageOf(ReturnReopened, event));
   await service.settled();
   expect((await letters(caseRef)).slice(before)).toMatchObject([{ text: expect.stringContaining(TEXTS.en.calledOff) }]);
-  expect((await look(link)).text).not.toContain('14:00');
+  expect((await openLink(link)).text).not.toContain('14:00');
   expect((await answer(link, { act: 'arrived', condition: 'not-met' })).text).toContain('not passed on');
   expect((await answer(link, { act: 'arrived', condition: 'concern' })).status).toBe(200);
   expect((await answer(link, { act: 'arrived', condition: 'not-met' })).text).toContain('not passed on');
 });
 
-test.each(['nothing', 'anew'])('whoever only stays, and is asked %s, declares a conflict of interest by its link', async (asked) => {
-  const { message, link } = await promisedAbroad();
-  expect((await answer(link, { act: 'withdraw', reason: 'funding' })).status).toBe(200);
-  if (asked === 'anew') await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: ['SV-09'] }));
-  expect((await answer(link, { act: 'withdraw', reason: 'conflict-of-interest' })).status).toBe(200);
-  expect(await service.rows('SELECT partner_id FROM arrival')).toEqual([{ partner_id: null }]);
-  expect((await look(link)).status).toBe(410);
-});
+test.each(['nothing', 'anew'])(
+  'a partner that stays after withdrawing can declare a conflict of interest by link (asked: %s)',
+  async (asked) => {
+    const { message, link } = await confirmedAndDeparted();
+    expect((await answer(link, { act: 'withdraw', reason: 'funding' })).status).toBe(200);
+    if (asked === 'anew') await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: ['SV-09'] }));
+    expect((await answer(link, { act: 'withdraw', reason: 'conflict-of-interest' })).status).toBe(200);
+    expect(await service.rows('SELECT partner_id FROM arrival')).toEqual([{ partner_id: null }]);
+    expect((await openLink(link)).status).toBe(410);
+  },
+);
 
-test('whoever has met her and withdraws reads that it still looks after her, and can raise the alarm', async () => {
-  const { message, link } = await promisedAbroad();
+test('a partner that withdraws after meeting the person is told to continue support, and can raise an alarm', async () => {
+  const { message, link } = await confirmedAndDeparted();
   await service.call(COORDINATOR, 'post', `/api/returns/${message.caseRef}/arrival`, { condition: 'safe', at: service.clock.now() });
   await answer(link, { act: 'withdraw', reason: 'funding' });
-  const { text: page } = await look(link);
+  const { text: page } = await openLink(link);
   for (const shown of [TEXTS.en.staying, 'value="concern"']) expect(page).toContain(shown);
   expect(page).not.toMatch(/value="reaffirm"|value="not-met"/);
 });
 
-test('the link of a promise that was taken back does nothing to a later promise', async () => {
-  await service.partner('ngo-harbour', { ...written('en'), services: [...EIGHT, 'SV-09'] });
+test('the link of a withdrawn confirmation does not affect a later confirmation', async () => {
+  await service.partner('ngo-harbour', { ...withEmailAddress('en'), services: [...BASELINE_SERVICES, 'SV-09'] });
   const message = facts();
   await service.requested(message);
   await answer(await linkOf(message.caseRef), { act: 'confirm' });
@@ -633,8 +645,8 @@ test('the link of a promise that was taken back does nothing to a later promise'
   expect((await answer(await linkOf(message.caseRef), { act: 'withdraw', reason: 'funding' })).status).toBe(200);
 });
 
-test('whoever withdraws and stays keeps the alarm of its link, and with a later promise gets a new link in its place', async () => {
-  const { message, link } = await promisedAbroad();
+test('an interim lead that has withdrawn can raise alarms through its link, until a later confirmation replaces the link', async () => {
+  const { message, link } = await confirmedAndDeparted();
   expect((await answer(link, { act: 'withdraw', reason: 'funding' })).status).toBe(200);
   expect((await answer(link, { act: 'arrived', condition: 'not-met' })).status).toBe(200);
   const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: ['SV-09'] }));
@@ -643,8 +655,8 @@ test('whoever withdraws and stays keeps the alarm of its link, and with a later 
   expect((await answer(await linkOf(message.caseRef), { act: 'arrived', condition: 'concern' })).status).toBe(200);
 });
 
-test.each(['has met her', 'only stays'])('a partner that %s can raise the alarm from its new address, and again', async (how) => {
-  const { message, partnerId, link } = await promisedAbroad();
+test.each(['has met her', 'only stays'])('a partner that %s can raise repeated alarms from its new address', async (how) => {
+  const { message, partnerId, link } = await confirmedAndDeparted();
   const { caseRef } = message;
   const safe = { condition: 'safe', at: service.clock.now().toISOString() };
   if (how === 'only stays') await answer(link, { act: 'withdraw', reason: 'funding' });
@@ -653,49 +665,49 @@ test.each(['has met her', 'only stays'])('a partner that %s can raise the alarm 
   const second = { sub: 'odile.operator', organisation: 'operations', roles: ['operator'] } as const;
   await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { contactEmail: 'new@harbour.example' }, { 'if-match': '1' });
   await service.call(second, 'patch', `/api/partners/${partnerId}`, { status: 'vetted' }, { 'if-match': '2' });
-  expect((await look(link)).status).toBe(410);
+  expect((await openLink(link)).status).toBe(410);
   expect((await letters(caseRef)).filter(({ wanted }) => wanted)).toMatchObject([{ address: 'new@harbour.example' }]);
-  const worry = async () => (await answer(await linkOf(caseRef), { act: 'arrived', condition: 'concern' })).status;
-  expect([await worry(), await worry()]).toEqual([200, 200]);
+  const reportConcern = async () => (await answer(await linkOf(caseRef), { act: 'arrived', condition: 'concern' })).status;
+  expect([await reportConcern(), await reportConcern()]).toEqual([200, 200]);
 });
 
-test('reading behind a link is on record', async () => {
-  const { message, link } = await promisedAbroad();
+test('audits the opening of a link', async () => {
+  const { message, link } = await confirmedAndDeparted();
   const sql = `SELECT action FROM audit_entry WHERE subject = $1 AND detail ->> 'act' = 'open-link'`;
   const before = await service.db.query(sql, [message.caseRef]);
-  await look(link);
+  await openLink(link);
   expect((await service.db.query(sql, [message.caseRef])).rows).toEqual([...before.rows, { action: 'support-request.read' }]);
 });
 
-test('an old link of a promise serves until a later one is opened; then it shows nothing and takes alarms only', async () => {
-  const { first, link } = await promisedAbroad('2027-03-23T14:00:00.000Z');
-  for (const each of [first, link]) expect((await look(each)).text).toContain('14:00');
-  const { text } = await look(first);
+test('an old confirmation link works until a newer link is opened, and then only accepts alarms', async () => {
+  const { first, link } = await confirmedAndDeparted('2027-03-23T14:00:00.000Z');
+  for (const each of [first, link]) expect((await openLink(each)).text).toContain('14:00');
+  const { text } = await openLink(first);
   expect(text).toMatch(/latest e-mail.*value="concern".*value="not-met"/s);
   expect(text).not.toMatch(/14:00|<dl>|on the way|value="withdraw"/);
   for (const form of [{ act: 'reaffirm' }, { act: 'withdraw', reason: 'conflict-of-interest' }])
     expect(await answer(first, form)).toMatchObject({ status: 410, text: expect.stringMatching(/not passed on.*telephone/) });
-  // It is heard as a worry, which spends it: nobody can ask by it whether she has left or arrived.
+  // The report counts as a concern and uses up the link, so the link cannot reveal whether the person has left or arrived.
   expect((await answer(first, { act: 'arrived', condition: 'not-met' })).status).toBe(200);
   expect([await service.rows('SELECT safety FROM concern'), await service.rows('SELECT state FROM arrival')]).toEqual([
     [{ safety: 'unknown' }],
     [{ state: 'expected' }],
   ]);
   expect((await answer(first, { act: 'arrived', condition: 'not-met' })).text).toContain('Nothing was changed this time');
-  // The letter that this brought about locks nobody out.
-  expect((await look(link)).text).toContain('14:00');
+  // The new letter that the report triggered does not invalidate the current link.
+  expect((await openLink(link)).text).toContain('14:00');
 });
 
-test('where the later link is spent and the next letter does not come, the old one still takes a withdrawal', async () => {
-  const { first, link } = await promisedAbroad('2027-03-23T14:00:00.000Z');
+test('an old link still accepts a withdrawal if the later link is used up and the next letter does not arrive', async () => {
+  const { first, link } = await confirmedAndDeparted('2027-03-23T14:00:00.000Z');
   await answer(link, { act: 'arrived', condition: 'concern' });
-  const { text } = await look(first);
+  const { text } = await openLink(first);
   expect([text.includes('14:00'), text.includes('value="withdraw"')]).toEqual([false, true]);
   expect((await answer(first, { act: 'withdraw', reason: 'safety' })).status).toBe(200);
 });
 
-test('a silent partner is reminded by letter as well', async () => {
-  await service.partner('ngo-harbour', written('en'));
+test('a partner that has not replied is also reminded by letter', async () => {
+  await service.partner('ngo-harbour', withEmailAddress('en'));
   const message = facts();
   await service.requested(message);
   service.clock.advance({ days: 3 });
@@ -704,12 +716,16 @@ test('a silent partner is reminded by letter as well', async () => {
   expect(reminder!.text).toContain('We have no answer from you yet.');
 });
 
-test('free places that nobody has touched are asked for by letter too, each time with a link of its own, and counted from there', async () => {
-  const { partnerId, serviceIds } = await service.partner('ngo-village', { ...written('sq'), services: ['SV-01', 'SV-03'], places: 4 });
+test('asks by letter for an update of stale capacity, with a new link each time, and accepts figures through the link', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-village', {
+    ...withEmailAddress('sq'),
+    services: ['SV-01', 'SV-03'],
+    places: 4,
+  });
   const newest = async () => {
     const [row] = await service.rows<{ id: string }>('SELECT letter_id AS id FROM capacity_question');
     const letter = await service.app.get(LetterService).text(row!.id);
-    await service.expectLeft(LetterDue, ({ letterId }) => letterId === row!.id);
+    await service.expectPublished(LetterDue, ({ letterId }) => letterId === row!.id);
     return { letter, link: /\{application\}(\S+)/.exec(letter.text ?? '')![1]! };
   };
   service.clock.advance({ days: 14 });
@@ -719,19 +735,19 @@ test('free places that nobody has touched are asked for by letter too, each time
   service.clock.advance({ days: 14 });
   await service.due();
   const { link } = await newest();
-  expect((await look(first.link)).status).toBe(410);
-  expect((await look(`${link}?lang=en`)).text).toContain('Are your free places still as shown?');
+  expect((await openLink(first.link)).status).toBe(410);
+  expect((await openLink(`${link}?lang=en`)).text).toContain('Are your free places still as shown?');
   expect((await answer(link, { [serviceIds['SV-01']!]: '4' })).status).toBe(422);
   expect((await answer(link, { [serviceIds['SV-01']!]: '4', [serviceIds['SV-03']!]: '1' })).status).toBe(200);
   expect(await service.rows('SELECT code, places FROM partner_service WHERE partner_id = $1 ORDER BY 1', [partnerId])).toEqual([
     { code: 'SV-01', places: 4 },
     { code: 'SV-03', places: 1 },
   ]);
-  expect((await look(link)).status).toBe(410);
+  expect((await openLink(link)).status).toBe(410);
 });
 
-test('one place fewer today opens no night that is promised already', async () => {
-  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...written('en'), places: 2 });
+test('reporting one place fewer today reopens no reserved night', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...withEmailAddress('en'), places: 2 });
   for (const message of [facts(), facts()]) await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
   service.clock.advance({ days: 15 });
   await service.due();
@@ -741,14 +757,14 @@ test('one place fewer today opens no night that is promised already', async () =
   const sql = `SELECT free[20] AS before, free[24] AS promised FROM capacity_month WHERE partner_service_id = $1 AND month = '2027-03-01'`;
   expect(await service.rows(sql, [serviceIds['SV-05']])).toEqual([{ before: 1, promised: 0 }]);
 
-  // Nor does that place when it is free again.
+  // Reporting that place as free again also reopens no reserved night.
   const caller = { issuer: '', userId: 'link', name: '', organisation: 'ngo-harbour', roles: ['partner-coordinator' as const] };
   await service.app.get(CapacityService).setFree(caller, partnerId, serviceIds['SV-05']!, { free: 2 }, { isOfToday: true });
   expect(await service.rows(sql, [serviceIds['SV-05']])).toEqual([{ before: 2, promised: 0 }]);
 });
 
-test('a count that leaves a promised night without its place asks about the promise, whose end frees nothing', async () => {
-  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...written('en'), places: 2 });
+test('a count that leaves a reserved night without a place triggers a reaffirmation; a withdrawal then frees nothing', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...withEmailAddress('en'), places: 2 });
   const message = facts();
   await service.requested(message);
   await answer(await linkOf(message.caseRef), { act: 'confirm' });
@@ -758,22 +774,22 @@ test('a count that leaves a promised night without its place asks about the prom
   await count(1);
   expect(await service.rows('SELECT FROM confirmation WHERE in_doubt')).toEqual([]);
   const link = await linkOf(message.caseRef);
-  const early = await stands(link);
+  const early = await reaffirmForm(link);
   await count(0);
   expect((await answer(link, early)).status).toBe(409);
-  const ofFirstDoubt = await stands(link);
+  const ofFirstDoubt = await reaffirmForm(link);
   await service.app.get(CapacityService).setFree(caller, partnerId, serviceIds['SV-08']!, { free: 0 }, { isOfToday: true });
   expect((await answer(link, ofFirstDoubt)).status).toBe(409);
-  // Nor is a doubt ended that comes while the answer is on its way in.
+  // A reaffirmation does not resolve a doubt that arises while the reaffirmation is being processed.
   const answers = service.app.get(AnswerService);
   const reaffirm = answers.reaffirm.bind(answers);
-  const afterLoss: typeof reaffirm = async (...word) => {
+  const afterLoss: typeof reaffirm = async (...args) => {
     await service.app.get(CapacityService).setFree(caller, partnerId, serviceIds['SV-23']!, { free: 0 }, { isOfToday: true });
-    return reaffirm(...word);
+    return reaffirm(...args);
   };
   mock.method(answers, 'reaffirm', afterLoss, { times: 1 });
-  const overtaken = await answer(link, await stands(link));
-  expect([overtaken.status, overtaken.text]).toEqual([409, (await look(link)).text]);
+  const overtaken = await answer(link, await reaffirmForm(link));
+  expect([overtaken.status, overtaken.text]).toEqual([409, (await openLink(link)).text]);
   expect(overtaken.text).toContain(TEXTS.en.inDoubt);
   expect((await letters(message.caseRef)).at(-1)?.text).toContain(TEXTS.en.inDoubt);
   expect((await answer(await linkOf(message.caseRef), { act: 'withdraw', reason: 'other' })).status).toBe(200);
@@ -784,36 +800,39 @@ test('a count that leaves a promised night without its place asks about the prom
 test.each([
   [true, ['ngo-lighthouse']],
   [false, ['ngo-harbour', 'ngo-lighthouse']],
-])('removed before the promised days, the lead’s services active: %s; asked whether they are ready: %j', async (active, asked) => {
-  const { partnerId } = await service.partner('ngo-harbour', active ? {} : written('en'));
-  const services = ['SV-03', 'SV-04'];
-  await service.partner('ngo-lighthouse', { ...written('en'), services });
-  const message = facts({ facts: { ...facts().facts, safeHousing: 'no' } });
-  const { caseRef, authority } = message;
-  const { requestId } = await service.requested(message);
-  await service.confirm(COORDINATOR, requestId);
-  await service.confirm(OTHER, requestId, { services });
-  await service.db.query('UPDATE partner_service SET active = $2 WHERE partner_id = $1', [partnerId, active]);
-  const before = (await letters(caseRef)).length;
-  const at = service.clock.now().toISOString();
-  const removal = { at, departedAt: at, scheduledArrivalAt: null, outside: true, child: false, level: 'standard' } as const;
-  await service.send(messageOf(ReturnDeparted, { caseRef, authority, revision: 1, version: 7, destinationCountry: 'MD', ...removal }));
-  const alert = await service.expectLeft(
-    AttentionRaised,
-    (each) => each.caseRef === caseRef && each.audience[0]?.organisation === 'ngo-lighthouse',
-  );
-  expect(alert).toMatchObject({ severity: 'high', reasons: ['promise-in-doubt'] });
-  const sql = `SELECT organisation FROM confirmation WHERE in_doubt AND state = 'standing' ORDER BY 1`;
-  expect(await service.rows(sql)).toEqual(asked.map((organisation) => ({ organisation })));
-  expect(await letters(caseRef)).toHaveLength(before + asked.length);
-  const link = await linkOf(caseRef);
-  expect((await look(link)).text).toContain('needed from now on');
-  expect((await answer(link, await stands(link))).status).toBe(200);
-  expect(await service.rows(sql)).toHaveLength(asked.length - 1);
-});
+])(
+  'after a removal before the confirmed dates, with the lead’s services active: %s, asks these partners to reaffirm: %j',
+  async (active, asked) => {
+    const { partnerId } = await service.partner('ngo-harbour', active ? {} : withEmailAddress('en'));
+    const services = ['SV-03', 'SV-04'];
+    await service.partner('ngo-lighthouse', { ...withEmailAddress('en'), services });
+    const message = facts({ facts: { ...facts().facts, safeHousing: 'no' } });
+    const { caseRef, authority } = message;
+    const { requestId } = await service.requested(message);
+    await service.confirm(COORDINATOR, requestId);
+    await service.confirm(OTHER, requestId, { services });
+    await service.db.query('UPDATE partner_service SET active = $2 WHERE partner_id = $1', [partnerId, active]);
+    const before = (await letters(caseRef)).length;
+    const at = service.clock.now().toISOString();
+    const removal = { at, departedAt: at, scheduledArrivalAt: null, outside: true, child: false, level: 'standard' } as const;
+    await service.send(messageOf(ReturnDeparted, { caseRef, authority, revision: 1, version: 7, destinationCountry: 'MD', ...removal }));
+    const alert = await service.expectPublished(
+      AttentionRaised,
+      (each) => each.caseRef === caseRef && each.audience[0]?.organisation === 'ngo-lighthouse',
+    );
+    expect(alert).toMatchObject({ severity: 'high', reasons: ['promise-in-doubt'] });
+    const sql = `SELECT organisation FROM confirmation WHERE in_doubt AND state = 'standing' ORDER BY 1`;
+    expect(await service.rows(sql)).toEqual(asked.map((organisation) => ({ organisation })));
+    expect(await letters(caseRef)).toHaveLength(before + asked.length);
+    const link = await linkOf(caseRef);
+    expect((await openLink(link)).text).toContain('needed from now on');
+    expect((await answer(link, await reaffirmForm(link))).status).toBe(200);
+    expect(await service.rows(sql)).toHaveLength(asked.length - 1);
+  },
+);
 
-test('a number that was left alone on an old page sells no place again that has been taken since', async () => {
-  await service.partner('ngo-harbour', { ...written('en'), places: 1 });
+test('an unchanged number on an old page does not free a place that was reserved since', async () => {
+  await service.partner('ngo-harbour', { ...withEmailAddress('en'), places: 1 });
   await service.confirm(COORDINATOR, (await service.requested(facts())).requestId);
   service.clock.set('2027-03-21T18:00:00.000Z');
   await service.due();
@@ -821,19 +840,19 @@ test('a number that was left alone on an old page sells no place again that has 
   const link = /\{application\}(\S+)/.exec((await service.app.get(LetterService).text(row!.id)).text ?? '')![1]!;
   const untouched = (page: string) =>
     Object.fromEntries([...page.matchAll(/<input[^>]* name="([^"]+)"[^>]* value="([^"]*)"/g)].map(([, name, value]) => [name!, value!]));
-  const evening = untouched((await look(link)).text);
+  const evening = untouched((await openLink(link)).text);
   service.clock.set('2027-03-22T08:00:00.000Z');
-  const anew = await answer(link, evening);
+  const refreshed = await answer(link, evening);
   expect(await service.rows('SELECT DISTINCT places FROM partner_service')).toEqual([{ places: 1 }]);
-  expect(anew.status).toBe(409);
-  expect(anew.text).toContain('Yours were not saved');
-  expect((await look(link)).text).not.toContain('Yours were not saved');
-  expect((await answer(link, untouched(anew.text))).status).toBe(200);
+  expect(refreshed.status).toBe(409);
+  expect(refreshed.text).toContain('Yours were not saved');
+  expect((await openLink(link)).text).not.toContain('Yours were not saved');
+  expect((await answer(link, untouched(refreshed.text))).status).toBe(200);
   expect(await service.rows('SELECT DISTINCT places FROM partner_service')).toEqual([{ places: 1 }]);
 });
 
-test('a house that was closed by hand and has its places again has no more than before', async () => {
-  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...written('en'), services: ['SV-03'], places: 5 });
+test('reopening a shelter that was closed by hand gives it no more places than before', async () => {
+  const { partnerId, serviceIds } = await service.partner('ngo-harbour', { ...withEmailAddress('en'), services: ['SV-03'], places: 5 });
   const closed = { free: 0, from: '2027-03-02', to: '2027-03-31' };
   await service.call(COORDINATOR, 'post', `/api/partners/${partnerId}/services/${serviceIds['SV-03']!}/free-places`, closed);
   service.clock.advance({ days: 15 });

@@ -1,41 +1,32 @@
 import { Injectable } from '@nestjs/common';
-import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto';
+import { createHmac, hkdfSync } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { readToken, signToken } from '@safeguard/pages';
+import type { Signer } from '@safeguard/pages';
 import { ReintegrationPartnerConfig } from '../reintegration-partner.config.js';
 
 const KEY = /-----BEGIN PRIVATE KEY-----[^-]+-----END PRIVATE KEY-----/g;
 
 /**
- * Signs the links of letters. Their keys are derived from the service's own secrets, which lie apart from the database and its
- * dumps: the first signs, all of them are believed, as for the audit log. A link is not stored: the same letter has the same link
- * whenever it is written, so a mail that is sent twice is one.
+ * Signs the links in letters. The keys are derived from the service's own secrets, which are kept apart from the database and its dumps.
+ * The first key signs and all keys verify. Links are not stored: a letter always gets the same link, so a duplicate mail is identical.
  */
 @Injectable()
 export class AnswerLinks {
-  private readonly keys: readonly Buffer[];
+  private readonly signer: Signer;
 
   constructor({ AUDIT_KEY_FILE }: ReintegrationPartnerConfig) {
     const secrets = readFileSync(AUDIT_KEY_FILE, 'utf8').match(KEY) ?? [];
-    this.keys = secrets.map((secret) => Buffer.from(hkdfSync('sha256', secret, 'return-safeguard', 'answer-link', 32)));
+    const keys = secrets.map((secret) => Buffer.from(hkdfSync('sha256', secret, 'return-safeguard', 'answer-link', 32)));
+    this.signer = (text) => keys.map((key) => createHmac('sha256', key).update(text).digest('base64url'));
   }
 
   tokenOf(letterId: string): string {
-    const [key] = this.keys;
-    if (key === undefined) throw new Error('AUDIT_KEY_FILE holds no key');
-    return `${letterId}.${signature(key, letterId)}`;
+    return signToken([letterId], this.signer);
   }
 
-  /** The letter of a link that this installation signed; null for every other text. */
+  /** Returns the letter id of a link that this installation signed, or null for any other text. */
   letterOf(token: string): string | null {
-    const [letterId = '', given = '', ...rest] = token.split('.');
-    if (rest.length > 0 || !/^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/.test(letterId)) return null;
-    // As text: base64url can write the same bytes in several ways, and only ours is ours.
-    const isOurs = this.keys.some((key) => {
-      const expected = signature(key, letterId);
-      return expected.length === given.length && timingSafeEqual(Buffer.from(expected), Buffer.from(given));
-    });
-    return isOurs ? letterId : null;
+    return readToken(token, this.signer)?.[0] ?? null;
   }
 }
-
-const signature = (key: Buffer, letterId: string): string => createHmac('sha256', key).update(letterId).digest('base64url');

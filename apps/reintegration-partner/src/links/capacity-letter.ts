@@ -1,20 +1,20 @@
 import type { ServiceCode } from '@safeguard/contracts';
-import { framed, html, mailed, STYLE_WITHIN } from '@safeguard/pages';
+import { renderPage, html, renderMail, INLINE_STYLE } from '@safeguard/pages';
 import type { Language } from '@safeguard/pages';
-import { TEXTS } from './all-texts.js';
+import { TEXTS } from './texts.js';
 import { serviceName } from './wording.js';
 
-/** A service as its partner is asked to count it. */
-export interface Counted {
+/** A service whose free places the partner is asked to confirm. */
+export interface ServiceCapacity {
   readonly serviceId: string;
   readonly code: ServiceCode;
-  /** Tells places of one partner apart. */
+  /** The label of the place, which distinguishes one partner's places. */
   readonly label: string;
-  /** As it stands for today. */
+  /** The free places today. */
   readonly free: number;
 }
 
-/** Asks whether the free places are still as they were said. Of people it holds nothing. */
+/** Builds the letter that asks whether the free places are still correct. It contains nothing about people. */
 export function capacityLetter(
   language: Language,
   token: string,
@@ -25,25 +25,25 @@ export function capacityLetter(
     <p><a href="${link}">${count.open}</a></p>
     <p>${secret}</p>`;
   const text = [count.asked, '', `${count.open}:`, link, '', secret, ''].join('\n');
-  return { subject: `[safeguard] ${count.title}`, text, html: mailed({ language, title: count.title }, content) };
+  return { subject: `[safeguard] ${count.title}`, text, html: renderMail({ language, title: count.title }, content) };
 }
 
-/** The numbers that a page shows, as its form sends them back. */
-export const shownOf = (services: readonly Counted[]): string => services.map(({ free }) => free).join();
+/** Returns the numbers that a page shows, in the form in which the page sends them back. */
+export const capacityFingerprint = (services: readonly ServiceCapacity[]): string => services.map(({ free }) => free).join();
 
-/** One press says that everything is right; the numbers can be changed first. Needs no script. */
-export function countPage(services: readonly Counted[], language: Language, hasChanged = false): string {
+/** Renders the capacity form. One click confirms all numbers, which can be changed first. It needs no script. */
+export function capacityPage(services: readonly ServiceCapacity[], language: Language, hasChanged = false): string {
   const { count } = TEXTS[language];
   const several = new Set(services.map(({ label }) => label)).size > 1;
   const inputs = services.map(({ serviceId, code, label, free }) => {
     const name = several ? `${serviceName(code, language)} (${label})` : serviceName(code, language);
     return html`<label>${name}<input type="number" name="${serviceId}" min="0" max="1000000" value="${String(free)}" required /></label>`;
   });
-  return framed(
-    { language, title: count.title, heading: count.asked, head: STYLE_WITHIN, again: {} },
+  return renderPage(
+    { language, title: count.title, heading: count.asked, head: INLINE_STYLE, again: {} },
     html`${hasChanged ? html`<p role="alert" class="alert">${count.changed}</p>` : undefined}
       <form method="post">
-        <input type="hidden" name="seen" value="${shownOf(services)}" />${inputs}<button class="wide">${count.still}</button>
+        <input type="hidden" name="seen" value="${capacityFingerprint(services)}" />${inputs}<button class="wide">${count.still}</button>
       </form>`,
   );
 }

@@ -1,17 +1,20 @@
 import type { Tx } from '@safeguard/persistence';
-import type { Counted } from './capacity-letter.js';
+import type { ServiceCapacity } from './capacity-letter.js';
 
-export interface CountQuestion {
+export interface CapacityQuestion {
   readonly partnerId: string;
   readonly organisation: string;
   readonly address: string | null;
   readonly languages: readonly string[];
-  readonly services: readonly Counted[];
+  readonly services: readonly ServiceCapacity[];
 }
 
-/** The question a letter asks, as long as it is open: answered it is gone, and asked again it has another letter. */
-export async function readCountQuestion(tx: Tx, letterId: string, today: string): Promise<CountQuestion | undefined> {
-  const rows = await tx.query<CountQuestion[]>(
+/**
+ * Returns a letter's capacity question while it is open. A question is deleted once the partner responds, and a repeated question gets a
+ * new letter.
+ */
+export async function readCapacityQuestion(tx: Tx, letterId: string, today: string): Promise<CapacityQuestion | undefined> {
+  const rows = await tx.query<CapacityQuestion[]>(
     `SELECT p.partner_id AS "partnerId", p.organisation, p.contact_email AS address, p.languages,
        (SELECT coalesce(jsonb_agg(jsonb_build_object('serviceId', s.partner_service_id, 'code', s.code, 'label', pl.label,
            'free', coalesce(c.free[extract(day FROM $2::date)::integer], s.places)) ORDER BY pl.label, s.code, s.partner_service_id), '[]')

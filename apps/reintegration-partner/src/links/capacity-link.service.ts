@@ -1,21 +1,20 @@
 import { Injectable } from '@nestjs/common';
 import { dayOf, LetterText } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { firstOfOurs, languageOfKnown } from '@safeguard/pages';
-import type { Asking } from '@safeguard/pages';
+import { firstSupportedLanguage, chooseLanguageForPerson } from '@safeguard/pages';
+import type { LanguageRequest, Page } from '@safeguard/pages';
 import { Clock } from '@safeguard/platform';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { CapacityService } from '../directory/capacity/capacity.service.js';
-import { TEXTS } from './all-texts.js';
+import { TEXTS } from './texts.js';
 import { AnswerLinks } from './answer-links.service.js';
-import { saidPage } from './answer-page.js';
-import type { Page } from './answer-page.js';
-import { capacityLetter, countPage, shownOf } from './capacity-letter.js';
-import { readCountQuestion } from './capacity-link.queries.js';
-import type { CountQuestion } from './capacity-link.queries.js';
+import { messagePage } from './answer-page.js';
+import { capacityLetter, capacityPage, capacityFingerprint } from './capacity-letter.js';
+import { readCapacityQuestion } from './capacity-link.queries.js';
+import type { CapacityQuestion } from './capacity-link.queries.js';
 
-/** "Are your places still free?", asked by letter and answered without an account. The link answers one question, once. */
+/** Lets a partner confirm its free places through an e-mailed link, without an account. A link answers one question, once. */
 @Injectable()
 export class CapacityLinkService {
   constructor(
@@ -25,42 +24,43 @@ export class CapacityLinkService {
     private readonly clock: Clock,
   ) {}
 
-  /** undefined: this is a letter of another kind. */
+  /** Returns the text of a capacity letter, or undefined for any other kind of letter. */
   async text(tx: Tx, letterId: string): Promise<LetterText | undefined> {
     const question = await this.questionOf(tx, letterId);
     if (question === undefined || question.address === null) return undefined;
-    const language = firstOfOurs(question.languages) ?? 'en';
-    const said = capacityLetter(language, this.links.tokenOf(letterId));
-    return Object.assign(new LetterText(), { wanted: true, address: question.address, language, ...said });
+    const language = firstSupportedLanguage(question.languages) ?? 'en';
+    const texts = capacityLetter(language, this.links.tokenOf(letterId));
+    return Object.assign(new LetterText(), { wanted: true, address: question.address, language, ...texts });
   }
 
-  async show(letterId: string, reader: Asking): Promise<Page | undefined> {
+  async show(letterId: string, reader: LanguageRequest): Promise<Page | undefined> {
     const question = await this.transactions.run(SYSTEM, (tx) => this.questionOf(tx, letterId));
     if (question === undefined) return undefined;
-    return { status: 200, html: countPage(question.services, languageOfKnown(reader, question.languages)) };
+    return { status: 200, html: capacityPage(question.services, chooseLanguageForPerson(reader, question.languages)) };
   }
 
-  /** Numbers that were left alone are right as they stand; of the others the difference counts from now on. */
-  async answer(letterId: string, reader: Asking, form: URLSearchParams): Promise<Page | undefined> {
+  /** Applies the capacity form. Unchanged numbers are confirmed. For a changed number, the difference applies from now on. */
+  async answer(letterId: string, reader: LanguageRequest, form: URLSearchParams): Promise<Page | undefined> {
     const question = await this.transactions.run(SYSTEM, (tx) => this.questionOf(tx, letterId));
     if (question === undefined) return undefined;
-    const language = languageOfKnown(reader, question.languages);
-    const said = TEXTS[language];
+    const language = chooseLanguageForPerson(reader, question.languages);
+    const texts = TEXTS[language];
     const counts = question.services.map((service) => ({ ...service, now: form.get(service.serviceId) ?? '' }));
-    if (counts.some(({ now }) => !/^\d{1,6}$/.test(now))) return { status: 422, html: saidPage(language, said.unclear) };
-    // A place that was taken since the page was shown would be read as one more.
-    if (form.has('seen') && form.get('seen') !== shownOf(question.services))
-      return { status: 409, html: countPage(question.services, language, true) };
+    if (counts.some(({ now }) => !/^\d{1,6}$/.test(now))) return { status: 422, html: messagePage(language, texts.unclear) };
+    // Refuses the form if the numbers have changed since the page was shown. Otherwise a place reserved since then would count as an
+    // additional free place.
+    if (form.has('seen') && form.get('seen') !== capacityFingerprint(question.services))
+      return { status: 409, html: capacityPage(question.services, language, true) };
     const { organisation, partnerId } = question;
     const caller: Caller = { issuer: '', userId: `link:${letterId}`, name: '', organisation, roles: ['partner-coordinator'] };
     for (const { serviceId, free, now } of counts) {
       if (Number(now) !== free) await this.capacity.setFree(caller, partnerId, serviceId, { free: Number(now) }, { isOfToday: true });
     }
     await this.capacity.counted(caller, partnerId);
-    return { status: 200, html: saidPage(language, said.count.done) };
+    return { status: 200, html: messagePage(language, texts.count.done) };
   }
 
-  private questionOf(tx: Tx, letterId: string): Promise<CountQuestion | undefined> {
-    return readCountQuestion(tx, letterId, dayOf(this.clock.now()));
+  private questionOf(tx: Tx, letterId: string): Promise<CapacityQuestion | undefined> {
+    return readCapacityQuestion(tx, letterId, dayOf(this.clock.now()));
   }
 }

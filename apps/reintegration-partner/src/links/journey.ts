@@ -1,7 +1,7 @@
 export interface Journey {
-  /** `called-off`: only for the partner that was to meet them. */
+  /** `called-off` is set only for the partner that was to meet the person. */
   readonly state: 'left' | 'called-off' | null;
-  /** Shown only to who meets them; null where nobody said when they arrive. */
+  /** Shown only to the partner that meets the person. It is null if no arrival time is known. */
   readonly arrivesAt: string | null;
   readonly timeZone: string | null;
 }

@@ -8,7 +8,7 @@ import { CapacityLinkService } from './capacity-link.service.js';
 import { LetterConsumer } from './letter.consumer.js';
 import { LetterService } from './letter.service.js';
 
-/** Letters with signed links, for partners that answer without signing in. */
+/** Letters with signed links, for partners that reply without signing in. */
 @Module({
   imports: [SupportModule, DirectoryModule],
   controllers: [AnswerLinkController, LetterConsumer],

@@ -1,26 +1,23 @@
-import { isTimeZone, languageNamesIn, wordsIn } from '@safeguard/contracts';
+import { fillPlaceholders } from '@safeguard/pages';
+import { phoneText, dateLocaleOf, isTimeZone, onClockOf, languageNamesIn, vocabularyLabelsIn } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Language } from '@safeguard/pages';
 import { iso31662 } from 'iso-3166';
 import type { Changes, Funding } from '../support/support-request/amendment.js';
-import { meets } from '../support/support-request/offer-view.js';
+import { expectsArrival } from '../support/support-request/offer-view.js';
 import type { PartnerView } from '../support/support-request/offer-view.js';
-import { TEXTS } from './all-texts.js';
+import { TEXTS } from './texts.js';
 import type { Journey } from './journey.js';
 import type { Texts } from './texts.js';
 
-/** `{name}` replaced by what it stands for. */
-export const filled = (text: string, values: Readonly<Record<string, string>>): string =>
-  text.replace(/\{(\w+)\}/g, (whole, name: string) => values[name] ?? whole);
-
-/** The texts for one request: those about a host request mention no return. */
+/** Returns the texts for one request. The texts for a host-country request do not mention a return. */
 export function textsFor({ host, state }: PartnerView, language: Language): Texts {
-  const said = TEXTS[language];
-  if (host === undefined) return said;
-  const asked = [host.emergency === true && said.host.emergency, said.host.asked, host.urgent && state === 'open' && said.host.urgent]
+  const texts = TEXTS[language];
+  if (host === undefined) return texts;
+  const asked = [host.emergency === true && texts.host.emergency, texts.host.asked, host.urgent && state === 'open' && texts.host.urgent]
     .filter(Boolean)
     .join(' ');
-  return { ...said, asked, promised: said.host.promised, weeks: said.host.days };
+  return { ...texts, asked, promised: texts.host.promised, weeks: texts.host.days };
 }
 
 export const countryName = (code: string | null, language: Language): string =>
@@ -30,38 +27,46 @@ const regionName = (code: string): string => iso31662.find((region) => region.co
 
 const vocabularies = new Map<Language, ReadonlyMap<string, string>>();
 
-/** As the console names it. */
+/** Returns the name that the console uses for the service. */
 export function serviceName(code: ServiceCode, language: Language): string {
-  const words = vocabularies.get(language) ?? wordsIn(language);
+  const words = vocabularies.get(language) ?? vocabularyLabelsIn(language);
   vocabularies.set(language, words);
   return words.get(code) ?? code;
 }
 
 export const dayText = (day: string, language: Language): string =>
-  new Intl.DateTimeFormat(language, { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(day));
+  new Intl.DateTimeFormat(dateLocaleOf(language), { dateStyle: 'long', timeZone: 'UTC' }).format(new Date(day));
 
-/** Who does not meet the person is shown no day once she has left, and would answer for those that were planned. */
-export const doubtText = (said: Texts, { state }: Journey): string =>
-  state === 'left' ? `${said.neededNow} ${said.inDoubt}` : said.inDoubt;
+/**
+ * Returns the text for a confirmation in doubt, adding after departure that support is needed now. A partner that does not meet the person
+ * sees no date, and would otherwise reply for the planned dates.
+ */
+export const doubtText = (texts: Texts, { state }: Journey): string =>
+  state === 'left' ? `${texts.neededNow} ${texts.inDoubt}` : texts.inDoubt;
 
 export function timeText({ arrivesAt, timeZone }: Pick<Journey, 'arrivesAt' | 'timeZone'>, language: Language): string | null {
   if (arrivesAt === null) return null;
   const zone = timeZone !== null && isTimeZone(timeZone) ? timeZone : 'UTC';
-  const format = new Intl.DateTimeFormat(language, { dateStyle: 'long', timeStyle: 'short', hourCycle: 'h23', timeZone: zone });
-  return `${format.format(new Date(arrivesAt))} (${zone})`;
+  const format = new Intl.DateTimeFormat(dateLocaleOf(language), {
+    dateStyle: 'long',
+    timeStyle: 'short',
+    hourCycle: 'h23',
+    timeZone: 'UTC',
+  });
+  return `${format.format(onClockOf(new Date(arrivesAt), zone))} (${zone})`;
 }
 
-const counted = (count: number, unit: 'month' | 'day', language: Language): string =>
+const durationText = (count: number, unit: 'month' | 'day', language: Language): string =>
   new Intl.NumberFormat(language, { style: 'unit', unit, unitDisplay: 'long' }).format(count);
 
-function fundingText(funding: Funding | null, said: Texts, language: Language): string {
-  if (funding === null) return said.fundingOpen;
+function fundingText(funding: Funding | null, texts: Texts, language: Language): string {
+  if (funding === null) return texts.fundingOpen;
   const { payer, currency, most, months, paidWithinDays } = funding;
-  return filled(said.fundingTerms, {
+  return fillPlaceholders(texts.fundingTerms, {
     payer,
     amount: new Intl.NumberFormat(language, { style: 'currency', currency, maximumFractionDigits: 0 }).format(most),
-    months: counted(months, 'month', language),
-    days: counted(paidWithinDays, 'day', language),
+    months: durationText(months, 'month', language),
+    days: durationText(paidWithinDays, 'day', language),
   });
 }
 
@@ -72,90 +77,91 @@ const commaOf = (language: Language): string => (language === 'ar' ? '، ' : ', 
 const servicesText = (codes: readonly ServiceCode[], language: Language): string | null =>
   codes.length === 0 ? null : codes.map((code) => serviceName(code, language)).join(language === 'ar' ? '؛ ' : '; ');
 
-/** The fields that an amendment can change, each with its label; null where there is nothing to say. */
+/** Returns the fields that an amendment can change, each with its label. An empty field has the value null. */
 function fieldsOf(view: PartnerView, language: Language): Record<Field, [label: string, value: string | null]> {
-  const said = textsFor(view, language);
+  const texts = textsFor(view, language);
   const { country, region, plannedWeeks, gender, languages, excludedPlaces } = view;
   const comma = commaOf(language);
-  const age = said.ages[view.ageBand as keyof Texts['ages']];
+  const age = texts.ages[view.ageBand as keyof Texts['ages']];
   const spoken = new Intl.ListFormat(language, { type: 'conjunction' }).format(languages.map(languageNamesIn(language)));
   return {
-    place: [said.place, [countryName(country, language), ...(region === null ? [] : [regionName(region)])].join(comma)],
-    weeks: [said.weeks, plannedWeeks === null ? null : `${dayText(plannedWeeks.from, language)} – ${dayText(plannedWeeks.to, language)}`],
-    person: [said.person, [age, ...(gender === undefined ? [] : [said.genders[gender as keyof Texts['genders']]])].join(comma)],
-    languages: [said.languages, languages.length === 0 ? null : spoken],
-    accessible: [said.accessible, view.accessibility.length === 0 ? null : said.answers.yes],
-    excluded: [said.excluded, excludedPlaces.length === 0 ? null : excludedPlaces.map(regionName).join(comma)],
-    funding: [said.funding, view.host === undefined ? fundingText(view.funding, said, language) : null],
+    place: [texts.place, [countryName(country, language), ...(region === null ? [] : [regionName(region)])].join(comma)],
+    weeks: [texts.weeks, plannedWeeks === null ? null : `${dayText(plannedWeeks.from, language)} – ${dayText(plannedWeeks.to, language)}`],
+    person: [texts.person, [age, ...(gender === undefined ? [] : [texts.genders[gender as keyof Texts['genders']]])].join(comma)],
+    languages: [texts.languages, languages.length === 0 ? null : spoken],
+    accessible: [texts.accessible, view.accessibility.length === 0 ? null : texts.answers.yes],
+    excluded: [texts.excluded, excludedPlaces.length === 0 ? null : excludedPlaces.map(regionName).join(comma)],
+    funding: [texts.funding, view.host === undefined ? fundingText(view.funding, texts, language) : null],
   };
 }
 type Field = 'place' | 'weeks' | 'person' | 'languages' | 'accessible' | 'excluded' | 'funding';
 
 const withValues = (lines: readonly [string, string | null][]): Line[] => lines.filter((line): line is Line => line[1] !== null);
 
-/** Who asks, and the number to call. */
+/** Returns the requesting authority and the number to call. */
 export function senderLines({ authorityName = null, contactPhone = null }: PartnerView, language: Language): Line[] {
-  const said = TEXTS[language];
+  const texts = TEXTS[language];
   return withValues([
-    [said.authority, authorityName],
-    [said.phone, contactPhone],
+    [texts.authority, authorityName],
+    [texts.phone, contactPhone && phoneText(contactPhone, texts.phone)],
   ]);
 }
 
-/** A request as lines of label and value: exactly what `partnerView` tells at this moment (docs/concepts/support.md). */
+/** Returns a request as label and value pairs, with exactly what `partnerView` currently reveals (docs/concepts/support.md). */
 export function requestLines(view: PartnerView, language: Language, journey?: Journey): Line[] {
-  const said = TEXTS[language];
+  const texts = TEXTS[language];
   const { place, weeks, person, languages, accessible, excluded, funding } = fieldsOf(view, language);
-  const { dependants = 0 } = view;
-  const arrival = journey === undefined ? null : meets(view) ? journey : (view.bookedArrival ?? null);
+  const { dependants = 0, shelterNeeds = [] } = view;
+  const arrival = journey === undefined ? null : expectsArrival(view) ? journey : (view.bookedArrival ?? null);
   const servicesThatAre = (unassessed: boolean): ServiceCode[] =>
     view.services.filter((service) => (service.unassessed === true) === unassessed).map(({ code }) => code);
   return withValues([
-    [said.number, view.number],
+    [texts.number, view.number],
     ...senderLines(view, language),
     place,
-    ...(arrival !== null || meets(view) || journey?.state === 'left' ? [] : [weeks]),
-    [said.arrivesAt, arrival === null ? null : timeText(arrival, language)],
+    ...(arrival !== null || expectsArrival(view) || journey?.state === 'left' ? [] : [weeks]),
+    [texts.arrivesAt, arrival === null ? null : timeText(arrival, language)],
     person,
-    [said.dependants, dependants === 0 ? null : String(dependants)],
-    [said.children, view.accompanyingChildren === 0 ? null : String(view.accompanyingChildren)],
+    [texts.dependants, dependants === 0 ? null : String(dependants)],
+    [texts.children, view.accompanyingChildren === 0 ? null : String(view.accompanyingChildren)],
     languages,
-    [said.services, servicesText(servicesThatAre(false), language)],
-    [said.unassessed, servicesText(servicesThatAre(true), language)],
+    [texts.services, servicesText(servicesThatAre(false), language)],
+    [texts.unassessed, servicesText(servicesThatAre(true), language)],
+    [texts.shelter.label, shelterNeeds.length === 0 ? null : shelterNeeds.map((need) => texts.shelter[need]).join(' · ')],
     accessible,
     excluded,
     funding,
-    [said.answerBy, view.state === 'confirmed' ? null : dayText(view.answerBy, language)],
+    [texts.answerBy, view.state === 'confirmed' ? null : dayText(view.answerBy, language)],
   ]);
 }
 
-/** What an amendment changed, each field with its new and its former value. */
+/** Returns the fields that an amendment changed, each with its new and its former value. */
 export function changeLines(view: PartnerView, language: Language): Line[] {
   if (view.changes === null) return [];
   const { previous, addedServices, removedServices } = view.changes;
-  const said = TEXTS[language].changes;
+  const texts = TEXTS[language].changes;
   const before = fieldsOf({ ...view, ...previous }, language);
   const changed = Object.entries(fieldsOf(view, language)).map(([field, [label, now]]): [string, string | null] => {
     const [, was] = before[field as Field];
-    return [label, was === now ? null : filled(said.was, { now: now ?? said.none, was: was ?? said.none })];
+    return [label, was === now ? null : fillPlaceholders(texts.was, { now: now ?? texts.none, was: was ?? texts.none })];
   });
   return withValues([
     ...changed,
-    [said.added, servicesText(addedServices, language)],
-    [said.removed, servicesText(removedServices, language)],
+    [texts.added, servicesText(addedServices, language)],
+    [texts.removed, servicesText(removedServices, language)],
   ]);
 }
 
-/** For an e-mail: which parts changed, without values. Whatever describes the person or a place of risk has one name. */
+/** Lists for an e-mail which parts changed, without values. All details about the person or a place of risk share one label. */
 export function changedParts({ previous, addedServices, removedServices }: Changes, language: Language): string {
-  const said = TEXTS[language];
+  const texts = TEXTS[language];
   const { region, plannedWeeks, funding, ...personal } = previous;
   const parts: [string, boolean][] = [
-    [said.place, region !== undefined],
-    [said.weeks, plannedWeeks !== undefined],
-    [said.services, addedServices.length + removedServices.length > 0],
-    [said.funding, funding !== undefined],
-    [said.changes.details, Object.keys(personal).length > 0],
+    [texts.place, region !== undefined],
+    [texts.weeks, plannedWeeks !== undefined],
+    [texts.services, addedServices.length + removedServices.length > 0],
+    [texts.funding, funding !== undefined],
+    [texts.changes.details, Object.keys(personal).length > 0],
   ];
   return parts.flatMap(([label, hasChanged]) => (hasChanged ? [label] : [])).join(commaOf(language));
 }

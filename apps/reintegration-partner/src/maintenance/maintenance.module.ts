@@ -8,7 +8,7 @@ import { StatisticsController } from './statistics/statistics.controller.js';
 import { StatisticsService } from './statistics/statistics.service.js';
 import { DueWorker } from './timer/due.worker.js';
 
-/** Erasure, statistics and the worker that runs everything that is due. */
+/** Erasure, statistics and the worker that runs all scheduled tasks. */
 @Module({
   imports: [SupportModule, DirectoryModule],
   controllers: [StatisticsController, ErasedCasesConsumer],

@@ -1,12 +1,12 @@
-/** A choice for the set: what it covers, as bits, its place in the ranking (0 is best) and when it last took a case. */
+/** A candidate for the set: what it covers as a bit mask, its rank (0 is best) and when it last took a case. */
 export interface Choice {
   readonly covers: number;
   readonly rank: number;
-  /** '' = never, the longest idle of all. */
+  /** An empty string means that the partner never took a case, which counts as the longest idle time. */
   readonly lastTakenAt: string;
 }
 
-/** A choice whose cover lies within that of a better ranked one is in no best set. */
+/** Drops each choice that covers only a subset of what a better ranked choice covers, because it cannot be in a best set. */
 function withoutDominated(choices: readonly Choice[]): Choice[] {
   const kept: Choice[] = [];
   for (const choice of [...choices].sort((a, b) => a.rank - b.rank)) {
@@ -34,14 +34,18 @@ function compareLists<T extends string | number>(a: readonly T[], b: readonly T[
 }
 
 /**
- * Order among sets of one size: lower sum of ranks; then longer idle, the member that took a case last deciding first; then the
- * better best member, so that no two sets are equal. What two sets share never decides: parts of a best set are best themselves.
+ * Compares sets of the same size. The lower sum of ranks wins, then the longer idle time, comparing the most recently used members first.
+ * Remaining ties go to the set whose top member ranks better. Members of both sets never affect the result, so every subset of a best set
+ * is itself optimal.
  */
 export function compareSets(a: readonly Choice[], b: readonly Choice[]): number {
   return sumOfRanks(a) - sumOfRanks(b) || compareLists(latestFirst(a), latestFirst(b)) || compareLists(bestFirst(a), bestFirst(b));
 }
 
-/** Fewest choices that together cover `wanted`, the first among them by `compareSets`. Exact. Empty when nothing is wanted or it cannot be covered. */
+/**
+ * Returns the smallest set of choices that covers `wanted`, with ties decided by `compareSets`. The result is exact. It is empty if nothing
+ * is wanted or no set covers it.
+ */
 export function bestSet(choices: readonly Choice[], wanted: number): readonly Choice[] {
   const able = withoutDominated(choices.map((choice) => ({ ...choice, covers: choice.covers & wanted })));
   const coverable = able.reduce((bits, choice) => bits | choice.covers, 0);
@@ -53,7 +57,7 @@ export function bestSet(choices: readonly Choice[], wanted: number): readonly Ch
   }
 }
 
-/** A set with its sum of ranks, which decides first and mostly alone. */
+/** A set with its sum of ranks, which is compared first and usually decides. */
 interface Completion {
   readonly sum: number;
   readonly set: readonly Choice[];
@@ -61,7 +65,7 @@ interface Completion {
 
 const NOTHING: Completion = { sum: 0, set: [] };
 
-/** A bit of what is wanted, with those who cover it: as a list, best ranked first, and as bits by their place among all. */
+/** One wanted bit and the choices that cover it, both as a list (best ranked first) and as a bit set over all choices. */
 interface Part {
   readonly bit: number;
   readonly able: readonly Choice[];
@@ -76,11 +80,11 @@ function partOf(bit: number, all: readonly Choice[]): Part {
   return { bit, able: all.filter(({ covers }) => (covers & bit) !== 0), marks };
 }
 
-/** Best ways to cover what is still open with so many choices more, each worked out once. */
+/** Finds the best way to cover the open bits with a given number of further choices, and memoises each result. */
 class Completions {
   private readonly known: Map<number, Completion | null>[] = [];
   private readonly widest: number;
-  /** Bits with the choices that cover them, those that fewest cover first: branching there keeps the search small. */
+  /** The wanted bits, scarcest first. Branching on the scarcest keeps the search small. */
   private readonly parts: readonly Part[];
 
   constructor(
@@ -106,7 +110,9 @@ class Completions {
     return found;
   }
 
-  /** The best ranked who covers it all: 32 are looked at in one step, and most steps end at the second or third part. */
+  /**
+   * Returns the best ranked choice that covers all open bits. Each step tests 32 choices, and most steps end at the second or third bit.
+   */
   private single(open: number): Completion | null {
     const steps = Math.ceil(this.all.length / 32);
     for (let step = 0; step < steps; step += 1) {
@@ -127,7 +133,7 @@ class Completions {
     for (const choice of scarcest?.able ?? []) {
       if (best !== null && choice.rank > best.sum) break;
       const rest = open & ~choice.covers;
-      if (best !== null && choice.rank + this.leastFor(rest) > best.sum) continue;
+      if (best !== null && choice.rank + this.lowerBound(rest) > best.sum) continue;
       const completion = this.best(rest, left - 1);
       if (completion === null) continue;
       const sum = choice.rank + completion.sum;
@@ -138,8 +144,8 @@ class Completions {
     return best;
   }
 
-  /** No way to cover this has a lower sum of ranks: each part of it needs somebody who can. */
-  private leastFor(open: number): number {
+  /** Returns a lower bound for the sum of ranks, since each open bit needs a choice that covers it. */
+  private lowerBound(open: number): number {
     let least = 0;
     for (const { bit, able } of this.parts) if ((open & bit) !== 0) least = Math.max(least, able[0]?.rank ?? Infinity);
     return least;

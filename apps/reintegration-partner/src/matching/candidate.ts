@@ -1,29 +1,29 @@
 import type { OrganisationCalendar, ServiceCode } from '@safeguard/contracts';
 import type { FreeDays } from './free-days.js';
 
-/** Groups a service may say it cannot take. */
+/** The groups that a service can declare that it does not accept. */
 export const EXCLUDABLE_GROUPS = ['families', 'disability'] as const;
 
-/** Whom a service takes. */
+/** The people whom a service accepts. */
 export interface Admission {
-  /** Genders it is open to; empty = all. */
+  /** The genders that the service accepts. Empty means all. */
   readonly genders: readonly string[];
-  /** Shelter shared by women and men: only with agreement, which nobody has given yet at matching. */
+  /** A shelter shared by women and men. It needs the person's agreement, which does not exist yet during matching. */
   readonly mixed: boolean;
-  /** Groups it cannot take; empty = it takes them. */
+  /** The groups that the service cannot accept. Empty means that no group is excluded. */
   readonly excludes: readonly string[];
 }
 
-/** One service a partner offers at one of its places. */
+/** A service that a partner offers at one of its locations. */
 export interface OfferedService extends Admission {
   readonly serviceId: string;
-  /** Usual number of a day. */
+  /** The usual number of places per day. */
   readonly places: number;
   readonly free: FreeDays;
 }
 
-/** How a partner stands: what decides whether it may be offered anything at all (docs/concepts/support.md#matching). */
-export interface PartnerStanding {
+/** The vetting status, which decides whether a partner may receive any offer (docs/concepts/support.md#matching). */
+export interface PartnerVetting {
   readonly status: 'invited' | 'vetted' | 'suspended';
   readonly vettingExpiresOn: string | null;
   readonly registrationExpiresOn: string | null;
@@ -33,17 +33,17 @@ export interface PartnerStanding {
   readonly conflictDeclaredOn: string | null;
 }
 
-/** A partner at one of its places. */
-export interface Candidate extends PartnerStanding {
+/** A matching candidate: a partner at one of its locations. */
+export interface Candidate extends PartnerVetting {
   readonly partnerId: string;
   readonly organisation: string;
   readonly placeId: string;
   readonly country: string;
-  /** ISO 3166-2 regions it serves from there; empty = the whole country. */
+  /** The ISO 3166-2 regions that the partner serves from this place. Empty means the whole country. */
   readonly regions: readonly string[];
-  /** Gazetteer ids of the towns and districts where it receives people. */
+  /** Gazetteer ids of the towns and districts where the partner receives people. */
   readonly premises: readonly string[];
-  /** Another one whenever it may house people where it did not before. */
+  /** Changes whenever the place may house people at a new location. */
   readonly siteId: string;
   readonly languages: readonly string[];
   readonly interpreterPaid: boolean;
@@ -51,15 +51,15 @@ export interface Candidate extends PartnerStanding {
   /** Declared competences: `lgbti`, `minority`. */
   readonly competences: readonly string[];
   readonly specialisations: readonly string[];
-  /** 0 to 1, from past outcomes; null = no record yet. */
+  /** A score from 0 to 1, based on past outcomes. Null means no track record yet. */
   readonly outcomeScore: number | null;
-  /** Usual hours to an answer; null = not known. */
+  /** The partner's usual reply time in hours, or null if it is not known. */
   readonly answerHours: number | null;
-  /** When it works; null = it has said nothing. */
+  /** The partner's working days, or null if it has set none. */
   readonly calendar: OrganisationCalendar | null;
-  /** When it last took a case; '' = never, the longest idle of all. */
+  /** When the partner last took a case. An empty string means never, which counts as the longest idle time. */
   readonly lastTakenAt: string;
   readonly services: ReadonlyMap<ServiceCode, OfferedService>;
-  /** Services that take nobody new, and keep what they promised. */
+  /** Services that accept no new people but honour their confirmations. */
   readonly closed: readonly (Admission & { readonly code: ServiceCode })[];
 }

@@ -1,15 +1,15 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import type { SupportNeed } from '../catalogue/need/support-need.js';
 import type { Candidate } from './candidate.js';
-import { partnerObstacles } from './partner-eligibility.js';
-import { admissionObstacle, isCompetent, isNearExcludedPlace, servesPlace, speaks } from './suitability.js';
+import { vettingBlockers } from './partner-eligibility.js';
+import { admissionBlocker, isCompetent, isNearExcludedPlace, servesPlace, speaks } from './suitability.js';
 
 /**
- * Why a partner cannot keep what it promised for these people at this place; empty = it can. The hard criteria of
- * docs/concepts/support.md#matching hold as long as a promise counts, not only when it is asked for. What is kept for them is not asked for
- * again.
+ * Returns why a partner cannot honour its confirmation for these people at this place; empty if it can. The hard criteria
+ * (docs/concepts/support.md#matching) apply for as long as a confirmation counts. Capacity is not checked again, because the places are
+ * already reserved.
  */
-export function lastingObstacles(place: Candidate, need: SupportNeed, services: readonly ServiceCode[]): string[] {
+export function continuedSuitabilityBlockers(place: Candidate, need: SupportNeed, services: readonly ServiceCode[]): string[] {
   const obstacles = new Set<string>();
   if (!servesPlace(place, need)) obstacles.add('place');
   if (isNearExcludedPlace(place, need)) obstacles.add('place-excluded');
@@ -18,24 +18,25 @@ export function lastingObstacles(place: Candidate, need: SupportNeed, services: 
   if (!isCompetent(place, need)) obstacles.add('competence');
   for (const code of services) {
     const service = place.services.get(code) ?? place.closed.find((each) => each.code === code);
-    // One that is not needed any more matters to nobody.
+    // A service that is no longer needed is ignored.
     if (service === undefined || !need.services.some((needed) => needed.code === code)) continue;
-    const obstacle = admissionObstacle(service, code, need);
+    const obstacle = admissionBlocker(service, code, need);
     if (obstacle !== null) obstacles.add(obstacle);
   }
   return [...obstacles];
 }
 
 /**
- * Why a promise does not count any more. Before the journey the partner's papers must reach its last day. Whoever is on the way is met by
- * those who promised it, whatever has changed, for nobody else is there in time; but no child is left with who may receive none.
+ * Returns why a confirmation no longer counts. Before the journey, the partner's vetting must be valid through its last day. After the
+ * departure the confirmation counts whatever has changed, because no other partner could take over in time. The exception is a child, who
+ * never stays with a partner that may not receive children.
  */
-export function promiseObstacles(
+export function confirmationBlockers(
   place: Candidate,
   { need, hasLeft }: { readonly need: SupportNeed; readonly hasLeft: boolean },
   services: readonly ServiceCode[],
   today: string,
 ): string[] {
   if (hasLeft) return need.childCapable && !place.childCapable ? ['child-capable'] : [];
-  return [...partnerObstacles(place, today, need.window?.latest), ...lastingObstacles(place, need, services)];
+  return [...vettingBlockers(place, today, need.window?.latest), ...continuedSuitabilityBlockers(place, need, services)];
 }

@@ -2,7 +2,7 @@ import type { ServiceCode } from '@safeguard/contracts';
 import type { ExcludedPartner, Ranking } from './match-partners.js';
 import type { RankReasons } from './ranking.js';
 
-/** A partner that was asked in the case, and what became of it. */
+/** A partner that was already asked for support in this case, and the state of its offer. */
 export interface AskedBefore {
   readonly partnerId: string;
   readonly organisation: string;
@@ -15,24 +15,24 @@ export interface ExplainedPartner {
   readonly partnerId: string;
   readonly organisation: string;
   readonly placeId: string;
-  /** Position in the ranking of today, 1 is first; null: today it would not be asked. */
+  /** The position in today's ranking, where 1 is first. It is null if the partner would not be asked today. */
   readonly rank: number | null;
   readonly reasons: RankReasons | null;
-  /** What it could give of what is required. */
+  /** The required services that the partner could provide. */
   readonly gives: readonly ServiceCode[];
-  /** What it was asked for, and what became of it; null: it was not asked. */
+  /** The services that the partner was asked for and the offer's state, or null if the partner was not asked. */
   readonly asked: { readonly services: readonly ServiceCode[]; readonly state: string } | null;
 }
 
 export interface Explanation {
-  /** Those who were asked, then the others by rank. */
+  /** The partners that were asked, then the others by rank. */
   readonly partners: readonly ExplainedPartner[];
   readonly excluded: readonly ExcludedPartner[];
-  /** Partners in the country that serve another region. */
+  /** The number of partners in the country that serve another region. */
   readonly elsewhere: number;
 }
 
-/** Why these partners and not others: the ranking of today beside what was asked. */
+/** Explains the choice of partners by comparing today's ranking with the offers that were made. */
 export function explainMatching({ suitable, excluded }: Ranking, offers: readonly AskedBefore[]): Explanation {
   const rankOf = new Map(suitable.map((partner, index) => [partner.partnerId, index]));
   const wasAsked = new Set(offers.map((offer) => offer.partnerId));

@@ -1,32 +1,32 @@
 import { addMonths, dayOf, daysBetween, startOf } from '@safeguard/contracts';
 
-/** Free units of a service, day by day, under the first day of their month; a month that is not there has the usual places free. */
+/** A service's free units for each day, keyed by the first day of the month. A missing month has the usual places free. */
 export type FreeDays = ReadonlyMap<string, readonly number[]>;
 
-/** The days of a span that lie in one month, as places in its list. */
+/** The days of a span that lie in one month, as indexes into that month's list. */
 export interface MonthPart {
   readonly month: string;
   readonly first: number;
   readonly last: number;
 }
 
-/** Cases of a day ask for the same few spans, eight services each. */
-const known = new Map<string, readonly MonthPart[]>();
-const MOST_KNOWN = 2_000;
+/** Caches spans split into months, because one day's cases need the same few spans, for eight services each. */
+const spanCache = new Map<string, readonly MonthPart[]>();
+const MAX_CACHED_SPANS = 2_000;
 
-/** From the first day to the last, both included. */
+/** Splits a span into months. Both end days are included. */
 export function monthsOf(from: string, until: string): readonly MonthPart[] {
   const span = `${from} ${until}`;
-  let parts = known.get(span);
+  let parts = spanCache.get(span);
   if (parts === undefined) {
-    parts = divided(from, until);
-    if (known.size >= MOST_KNOWN) known.clear();
-    known.set(span, parts);
+    parts = splitByMonth(from, until);
+    if (spanCache.size >= MAX_CACHED_SPANS) spanCache.clear();
+    spanCache.set(span, parts);
   }
   return parts;
 }
 
-function divided(from: string, until: string): MonthPart[] {
+function splitByMonth(from: string, until: string): MonthPart[] {
   const parts: MonthPart[] = [];
   for (let month = `${from.slice(0, 7)}-01`; month <= until;) {
     const next = dayOf(addMonths(startOf(month), 1));
@@ -37,7 +37,7 @@ function divided(from: string, until: string): MonthPart[] {
   return parts;
 }
 
-/** Units that are free on every one of these days. */
+/** Returns the units that are free on every one of these days. */
 export function leastFree(free: FreeDays, usual: number, days: readonly MonthPart[]): number {
   let least = Infinity;
   for (const { month, first, last } of days) {
@@ -48,7 +48,7 @@ export function leastFree(free: FreeDays, usual: number, days: readonly MonthPar
   return least;
 }
 
-/** The same after so many units more are held on these days. */
+/** Returns the free units per day after reserving `units` more on these days. */
 export function withHeld(free: FreeDays, usual: number, days: readonly MonthPart[], units: number): FreeDays {
   const after = new Map(free);
   for (const { month, first, last } of days) {

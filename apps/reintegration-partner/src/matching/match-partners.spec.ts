@@ -7,9 +7,9 @@ import type { SupportNeed } from '../catalogue/need/support-need.js';
 import { bestSet, compareSets } from './best-set.js';
 import type { Choice } from './best-set.js';
 import type { Candidate, OfferedService } from './candidate.js';
-import { promiseObstacles } from './continued-eligibility.js';
+import { confirmationBlockers } from './continued-eligibility.js';
 import { matchPartners } from './match-partners.js';
-import { partnerObstacles } from './partner-eligibility.js';
+import { vettingBlockers } from './partner-eligibility.js';
 
 const TODAY = '2027-03-01';
 const service = (overrides: Partial<OfferedService> = {}): OfferedService => ({
@@ -92,12 +92,12 @@ const match = (partners: Candidate[], overrides: Partial<SupportNeed> = {}) => {
 const asked = (partners: Candidate[], overrides: Partial<SupportNeed> = {}) =>
   match(partners, overrides).asked.map((each) => each.partnerId);
 
-test('partners that could each do everything are asked side by side, up to three, best ranked first', () => {
+test('asks up to three partners in parallel if each could provide everything, best ranked first', () => {
   const partners = ['d', 'c', 'b', 'a'].map((id) => candidate(id));
   expect(asked(partners)).toEqual(['a', 'b', 'c']);
 });
 
-test('the published order: specialisation, then outcomes, then waiting time, then longest idle', () => {
+test('ranks by specialisation, then outcomes, then waiting time, then longest idle', () => {
   const partners = [
     candidate('a', { specialisations: [] }),
     candidate('b', { lastTakenAt: '2027-02-01' }),
@@ -143,7 +143,7 @@ test.each([
   expect(match([candidate('a', { languages: [spoken] })], { languages: [language] }).asked).toHaveLength(1);
 });
 
-test('gender, mixed shelter and free units decide service by service', () => {
+test('checks gender, mixed shelter and free units separately for each service', () => {
   const closed = new Map<ServiceCode, OfferedService>([
     ['SV-01', service({ genders: ['masculine'] })],
     ['SV-23', service({ places: 0 })],
@@ -153,7 +153,7 @@ test('gender, mixed shelter and free units decide service by service', () => {
   expect(match([candidate('a', { services: closed })], { services: wanted }).nobodyFor).toEqual(['SV-01', 'SV-03', 'SV-23']);
 });
 
-test('a shelter for women is not asked for her husband, nor for a grown companion of whom nobody knows; counselling for women is', () => {
+test("a women's shelter is not asked for a husband or an adult companion of unknown gender, but women's counselling is", () => {
   const codes = ['SV-03', 'SV-08'] as const;
   const forWomen = candidate('a', { services: new Map(codes.map((code) => [code, service({ genders: ['feminine'] })])) });
   const nobodyFor = (companion: Parameters<typeof person>[0]) => {
@@ -164,7 +164,7 @@ test('a shelter for women is not asked for her husband, nor for a grown companio
   expect([nobodyFor({ gender: 'feminine' }), nobodyFor({ gender: 'masculine', ageBand: '0-11' })]).toEqual([[], []]);
 });
 
-test('a service that takes no families, or nobody with a disability, is asked for none, also where it is only not ruled out', () => {
+test('skips a service that excludes families or people with a disability, even if the exclusion only might apply', () => {
   const shelter = (...excludes: string[]) => new Map([['SV-01', service({ excludes })]]) as Candidate['services'];
   const services = [{ code: 'SV-01' as const, reasons: [] }];
   const two = { services, heads: { persons: 2, children: 0, adults: 2 } };
@@ -174,14 +174,14 @@ test('a service that takes no families, or nobody with a disability, is asked fo
   expect(asked([candidate('a', { services: shelter('disability') })], disabled)).toEqual([]);
 });
 
-test('an unknown gender is offered only to those who are open to all', () => {
+test('offers a person of unknown gender only to services that are open to all', () => {
   const women = new Map([['SV-01', service({ genders: ['feminine'] })]]) as Candidate['services'];
   const services = [{ code: 'SV-01' as const, reasons: [] }];
   expect(asked([candidate('a', { services: women })], { services })).toEqual(['a']);
   expect(asked([candidate('a', { services: women })], { services, gender: 'unknown' })).toEqual([]);
 });
 
-test('a place is free only when it is free on every day of the window and of the time it is kept', () => {
+test('counts a place as free only if it is free on every day of the travel window and the reservation period', () => {
   const asks = (code: ServiceCode, fullOn: string) => {
     const free = withHeld(new Map(), 5, monthsOf(fullOn, fullOn), 5);
     return asked([candidate('a', { services: new Map([[code, service({ free })]]) })], { services: [{ code, reasons: [] }] });
@@ -194,7 +194,7 @@ test('a place is free only when it is free on every day of the window and of the
   expect(asks('SV-26', '2028-03-21')).toEqual(['a']);
 });
 
-test('several cover one case together: the fewest, each service asked of one, exactly one leads', () => {
+test('splits a case among the fewest partners, with one partner per service and exactly one lead', () => {
   const wanted = (['SV-01', 'SV-05', 'SV-16', 'SV-23'] as const).map((code) => ({ code, reasons: [] }));
   const partners = [
     candidate('a', { services: giving('SV-01') }),
@@ -209,7 +209,7 @@ test('several cover one case together: the fewest, each service asked of one, ex
   expect(result.asked.filter((each) => each.leads)).toHaveLength(1);
 });
 
-test('what nobody can give is said, and the rest is asked all the same', () => {
+test('reports the services that no partner can provide, and still asks for the rest', () => {
   const wanted = (['SV-01', 'SV-12'] as const).map((code) => ({ code, reasons: [] }));
   const result = match([candidate('a')], { services: wanted });
   expect(result.nobodyFor).toEqual(['SV-12']);
@@ -241,7 +241,7 @@ test('matching is deterministic: the order of the partners given does not matter
   );
 });
 
-test('the best set is the fewest, then the lowest sum of ranks, then the longest idle: as brute force finds it in a thousand cases', () => {
+test('the best set matches brute force in 1,000 cases: fewest partners, then lowest rank sum, then longest idle', () => {
   const bruteForce = (choices: readonly Choice[], wanted: number): readonly Choice[] => {
     let best: readonly Choice[] = [];
     for (let chosen = 1; chosen < 2 ** choices.length; chosen += 1) {
@@ -262,7 +262,7 @@ test('the best set is the fewest, then the lowest sum of ranks, then the longest
   );
 });
 
-test('of two sets with one sum of ranks the one that has been idle longer is asked', () => {
+test('if two sets of partners have the same rank sum, asks the set that has been idle longer', () => {
   const choices = [
     { covers: 1, rank: 0, lastTakenAt: '2027-02-01' },
     { covers: 2, rank: 1, lastTakenAt: '2026-01-01' },
@@ -276,15 +276,15 @@ test('of two sets with one sum of ranks the one that has been idle longer is ask
   ).toEqual([1, 2]);
 });
 
-test('a declaration of interests holds for a year', () => {
-  expect(partnerObstacles(candidate('a', { conflictDeclaredOn: '2026-03-01' }), TODAY)).toEqual([]);
-  expect(partnerObstacles(candidate('a', { conflictDeclaredOn: '2026-02-27' }), TODAY)).toEqual(['conflict-not-declared']);
-  expect(partnerObstacles(candidate('a', { conflictDeclaredOn: '2027-03-02' }), TODAY)).toEqual(['conflict-not-declared']);
+test('a declaration of conflicts of interest is valid for a year', () => {
+  expect(vettingBlockers(candidate('a', { conflictDeclaredOn: '2026-03-01' }), TODAY)).toEqual([]);
+  expect(vettingBlockers(candidate('a', { conflictDeclaredOn: '2026-02-27' }), TODAY)).toEqual(['conflict-not-declared']);
+  expect(vettingBlockers(candidate('a', { conflictDeclaredOn: '2027-03-02' }), TODAY)).toEqual(['conflict-not-declared']);
 });
 
-test('a promise to somebody of an exposed group counts only with both competences, until she has left', () => {
+test('a confirmation for a member of an at-risk group needs both competences until the departure', () => {
   const exposed = need({ services: [{ code: 'SV-25', reasons: ['exposedGroup'] }] });
   const against = (competences: string[], hasLeft = false) =>
-    promiseObstacles(candidate('a', { competences }), { need: exposed, hasLeft }, ['SV-01'], TODAY);
+    confirmationBlockers(candidate('a', { competences }), { need: exposed, hasLeft }, ['SV-01'], TODAY);
   expect([against(['lgbti', 'minority']), against(['lgbti']), against([], true)]).toEqual([[], ['competence'], []]);
 });

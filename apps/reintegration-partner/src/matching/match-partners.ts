@@ -4,17 +4,17 @@ import { bestSet } from './best-set.js';
 import type { Candidate } from './candidate.js';
 import { compareRanks, rankReasons } from './ranking.js';
 import type { RankReasons } from './ranking.js';
-import { candidateObstacles, serviceObstacle, wantedService } from './suitability.js';
+import { candidateBlockers, serviceBlocker, wantedService } from './suitability.js';
 import type { ServiceTerms } from '../catalogue/service-catalogue.js';
 
-/** The service whose holder leads the case (docs/concepts/support.md). */
+/** The service whose provider is the lead partner (docs/concepts/support.md). */
 export const LEAD_SERVICE: ServiceCode = 'SV-23';
 
 export interface MatchSettings {
   readonly today: string;
-  /** How many partners that could each cover everything are asked side by side. */
+  /** How many partners are asked in parallel, if each could cover everything. */
   readonly atOnce: number;
-  /** Partners that have answered already, or were asked and stayed silent. */
+  /** Partners that have already replied, or were asked and did not reply. */
   readonly notAgain: ReadonlySet<string>;
   readonly termsOf: (code: ServiceCode) => ServiceTerms;
 }
@@ -30,7 +30,7 @@ export interface AskedPartner {
   readonly leads: boolean;
 }
 
-/** A partner that may be asked, with what it could give of what is wanted. */
+/** A partner that may be asked, with the wanted services that it could provide. */
 export interface SuitablePartner {
   readonly candidate: Candidate;
   readonly partnerId: string;
@@ -60,8 +60,9 @@ export interface Match {
 }
 
 /**
- * Whom to ask for `wanted` (docs/concepts/support.md#matching): hard criteria first, which no rank outweighs; then, if partners could each
- * cover everything, the best ranked of them side by side; else the best set, each service asked of one of its members.
+ * Chooses the partners to ask for `wanted` (docs/concepts/support.md#matching). Hard criteria come first, and no rank outweighs them. If
+ * some partners can each cover everything, the best ranked are asked in parallel. Otherwise the best set is asked, with each service
+ * assigned to one member.
  */
 export function matchPartners(
   need: SupportNeed,
@@ -75,7 +76,7 @@ export function matchPartners(
   return { asked: ask(suitable, coverable, settings.atOnce), nobodyFor: wanted.filter((code) => !covered.has(code)), excluded };
 }
 
-/** Everybody at the destination: who may be asked for some of `wanted`, in the published order, and who not, with every reason. */
+/** Ranks the destination's partners that can provide some of `wanted`, in the published order. Lists the others with all their reasons. */
 export function rankPartners(
   need: SupportNeed,
   wanted: readonly ServiceCode[],
@@ -89,13 +90,13 @@ export function rankPartners(
   const suitable: SuitablePartner[] = [];
   for (const candidate of candidates) {
     const { partnerId, organisation, placeId } = candidate;
-    const obstacles = candidateObstacles(candidate, need, window, today);
+    const obstacles = candidateBlockers(candidate, need, window, today);
     if (notAgain.has(partnerId)) obstacles.push('asked-before');
     const gives: ServiceCode[] = [];
     if (obstacles.length === 0) {
       const missing = new Set<string>();
       for (const service of services) {
-        const obstacle = serviceObstacle(candidate, need, service);
+        const obstacle = serviceBlocker(candidate, need, service);
         if (obstacle === null) gives.push(service.code);
         else missing.add(obstacle);
       }
@@ -107,7 +108,7 @@ export function rankPartners(
   return { suitable: onePlaceEach(suitable).sort(compareRanks), excluded };
 }
 
-/** A partner with several places is asked for the one that gives most; then for the lowest id, so that it is deterministic. */
+/** Picks each partner's location that provides the most services. The lowest id breaks ties, so that the result is deterministic. */
 function onePlaceEach(suitable: readonly SuitablePartner[]): SuitablePartner[] {
   const best = new Map<string, SuitablePartner>();
   for (const each of suitable) {

@@ -1,7 +1,7 @@
 import { Module } from '@nestjs/common';
 import { PartnerDirectory } from './partner-directory.service.js';
 
-/** The cached partner directory. The matching rules beside it are pure functions. */
+/** The cached partner directory. The matching rules in this folder are pure functions. */
 @Module({
   providers: [PartnerDirectory],
   exports: [PartnerDirectory],

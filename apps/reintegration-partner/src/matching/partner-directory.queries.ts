@@ -18,7 +18,7 @@ export interface ServiceRow {
   readonly places: number;
 }
 
-/** Partners that changed after a version; `whole`: more than can be told by name. */
+/** Returns the partners that changed after a version. `whole` means that the entire directory must be reloaded. */
 export async function changedSince(tx: Tx, version: string): Promise<{ readonly whole: boolean; readonly partnerIds: readonly string[] }> {
   const [row] = await tx.query<{ whole: boolean; partnerIds: string[] }[]>(
     `SELECT whole_since > $1 AS whole, ARRAY(SELECT c.partner_id::text FROM directory_change c WHERE c.version > $1) AS "partnerIds"
@@ -36,7 +36,10 @@ type ServiceOfPlace = ServiceRow & {
   readonly lastTakenAt: string | null;
 };
 
-/** A row for each place of these partners; null: of all. Put together here: that costs a tenth of what the database takes for it. */
+/**
+ * Returns one row for each place of these partners, or of all if `partnerIds` is null. The rows are assembled here, which is much cheaper
+ * than in the database.
+ */
 export async function readDirectory(tx: Tx, partnerIds: readonly string[] | null): Promise<CandidateRow[]> {
   const places = await tx.query<PlaceRow[]>(
     `SELECT p.partner_id AS "partnerId", p.organisation, p.status,
@@ -64,9 +67,9 @@ export async function readDirectory(tx: Tx, partnerIds: readonly string[] | null
   const takenAt = new Map<string, string>();
   for (const { placeId, partnerId, active, lastTakenAt, ...service } of services) {
     if ((lastTakenAt ?? '') > (takenAt.get(partnerId) ?? '')) takenAt.set(partnerId, lastTakenAt ?? '');
-    const ofItsKind = active ? ofPlace : closedAt;
-    const there = ofItsKind.get(placeId);
-    if (there === undefined) ofItsKind.set(placeId, [service]);
+    const servicesByPlace = active ? ofPlace : closedAt;
+    const there = servicesByPlace.get(placeId);
+    if (there === undefined) servicesByPlace.set(placeId, [service]);
     else there.push(service);
   }
   return places.map((place) => ({
@@ -77,7 +80,7 @@ export async function readDirectory(tx: Tx, partnerIds: readonly string[] | null
   }));
 }
 
-/** A month in which something of a service is held or was counted. */
+/** A month in which a service has reservations or a capacity count. */
 export interface CountedMonth {
   readonly serviceId: string;
   readonly partnerId: string;
@@ -87,17 +90,17 @@ export interface CountedMonth {
 }
 
 export interface Counters {
-  /** From where the next reading goes on: every transaction that this one did not see is later, or the same. */
+  /** The transaction id from which the next read continues. Every transaction that this read missed has this id or a higher one. */
   readonly readTo: string;
   readonly months: readonly CountedMonth[];
 }
 
-/** What is free at these partners from a day on. */
+/** Reads the free places of these partners from a given day on. */
 export function countersOf(tx: Tx, partnerIds: readonly string[], from: string): Promise<Counters> {
   return readCounters(tx, 's.partner_id = ANY ($2)', from, partnerIds);
 }
 
-/** What has changed since an earlier reading. Both bounds are named so that the planner looks for few rows. */
+/** Reads the counters that changed since an earlier read. Both bounds are given so that the planner expects few rows. */
 export function countersSince(tx: Tx, readTo: string, from: string): Promise<Counters> {
   return readCounters(tx, 'c.changed_in >= $2::xid8 AND c.changed_in < pg_snapshot_xmax(pg_current_snapshot())', from, readTo);
 }

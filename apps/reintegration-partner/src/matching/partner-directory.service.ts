@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { dayOf, USUAL_CALENDAR } from '@safeguard/contracts';
+import { dayOf, DEFAULT_CALENDAR } from '@safeguard/contracts';
 import type { OrganisationCalendar, ServiceCode } from '@safeguard/contracts';
 import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -7,28 +7,28 @@ import { Clock } from '@safeguard/platform';
 import type { FreeDays } from './free-days.js';
 import type { Candidate, OfferedService } from './candidate.js';
 import { servesPlace } from './suitability.js';
-import { mustKeepAway } from './partner-eligibility.js';
+import { isExcludedPartner } from './partner-eligibility.js';
 import { changedSince, countersOf, countersSince, directoryVersion, readDirectory } from './partner-directory.queries.js';
 import type { CandidateRow, CountedMonth } from './partner-directory.queries.js';
 
-/** What is free may be known this late when a partner is chosen; at the confirmation the database decides. */
+/** The maximum age of the capacity figures that matching uses. On confirmation, the database makes the final check. */
 const COUNTERS_FRESH_MS = 1_000;
 const FREED_PAUSE_MS = 60_000;
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
-type KeptService = Mutable<OfferedService> & { readonly country: string };
-interface Kept extends Candidate {
+type CachedService = Mutable<OfferedService> & { readonly country: string };
+interface CachedCandidate extends Candidate {
   lastTakenAt: string;
-  readonly services: Map<ServiceCode, KeptService>;
+  readonly services: Map<ServiceCode, CachedService>;
 }
 
-/** Units held more than before, or less. */
+/** A change in reserved units, which is negative for a release. */
 export interface CounterChange {
   readonly serviceId: string;
   readonly units: number;
 }
 
-/** What is left of a service after somebody took of it. */
+/** A service's remaining free places after a reservation. */
 export interface TakenPlaces {
   readonly serviceId: string;
   readonly partnerId: string;
@@ -41,22 +41,21 @@ interface Destination {
 }
 
 /**
- * The directory in memory, for matching hundreds of cases a second. A cheap look at `directory_version` in the caller's
- * transaction says when partners have changed, and which. What is free is read once for a destination, and then what has changed of it,
- * at most once a second.
+ * Caches the directory in memory, to match hundreds of cases a second. A cheap read of `directory_version` in the caller's transaction
+ * shows whether partners have changed. Free places are read once per destination, and their changes at most once a second.
  */
 @Injectable()
 export class PartnerDirectory {
   private version = '';
-  private readonly byPartner = new Map<string, Kept[]>();
-  private readonly byCountry = new Map<string, Map<string, Kept>>();
-  private readonly byPlace = new Map<string, Kept>();
-  private readonly byService = new Map<string, KeptService>();
+  private readonly byPartner = new Map<string, CachedCandidate[]>();
+  private readonly byCountry = new Map<string, Map<string, CachedCandidate>>();
+  private readonly byPlace = new Map<string, CachedCandidate>();
+  private readonly byService = new Map<string, CachedService>();
   private readonly changedAt = new Set<string>();
   private readonly changedPartners = new Set<string>();
   private readonly freedAt = new Set<string>();
-  private freedSaidAt = -Infinity;
-  /** Destinations and partners of which it is known what is free. */
+  private freedReportedAt = -Infinity;
+  /** The destinations and partners whose free places are loaded. */
   private readonly destinations = new Set<string>();
   private readonly counted = new Set<string>();
   private countersReadTo = '';
@@ -65,26 +64,26 @@ export class PartnerDirectory {
   constructor(private readonly clock: Clock) {}
 
   /**
-   * Makes sure that what `at` and `place` tell of these destinations is as the transaction sees it. `known`: the version, if the
-   * caller has just read it. What is read serves everybody after, so it is never what one caller may see.
+   * Updates the cache so that `at` and `place` match what the transaction sees for these destinations. `known` is the directory version, if
+   * the caller has just read it. Reads as the system, because the cache serves all callers.
    */
   refresh(tx: Tx, needs: Iterable<Destination>, known: string | null = null): Promise<void> {
-    return asSystem(tx, () => this.readOn(tx, needs, known));
+    return asSystem(tx, () => this.reload(tx, needs, known));
   }
 
-  private async readOn(tx: Tx, needs: Iterable<Destination>, known: string | null): Promise<void> {
+  private async reload(tx: Tx, needs: Iterable<Destination>, known: string | null): Promise<void> {
     const version = known ?? (await directoryVersion(tx));
-    if (version !== this.version) await this.follow(tx, version);
+    if (version !== this.version) await this.loadChanges(tx, version);
     const today = dayOf(this.clock.now());
-    await this.countNew(tx, needs, today);
-    if (this.countersReadTo !== '' && performance.now() - this.countersReadAt > COUNTERS_FRESH_MS) await this.countOn(tx, today);
+    await this.loadMissingCounters(tx, needs, today);
+    if (this.countersReadTo !== '' && performance.now() - this.countersReadAt > COUNTERS_FRESH_MS) await this.loadCounterChanges(tx, today);
   }
 
   at(country: string | null): Iterable<Candidate> {
     return country === null ? [] : (this.byCountry.get(country)?.values() ?? []);
   }
 
-  /** What `refresh` has read last. */
+  /** The version that `refresh` read last. */
   get currentVersion(): string {
     return this.version;
   }
@@ -94,23 +93,23 @@ export class PartnerDirectory {
   }
 
   /**
-   * Countries where something changed since the last call, or where places were given back (said once a minute at most: each costs
-   * a look at every request there that lacks somebody). Somebody may serve there now.
+   * Returns the countries where a partner may have become available since the last call, through a change or released places. Releases are
+   * reported at most once a minute, because each triggers a scan of the country's unserved requests.
    */
   takeChanged(): string[] {
     const countries = new Set(this.changedAt);
     this.changedAt.clear();
     const now = this.clock.now().getTime();
-    const elapsed = now - this.freedSaidAt;
+    const elapsed = now - this.freedReportedAt;
     if (elapsed < 0 || elapsed >= FREED_PAUSE_MS) {
       for (const country of this.freedAt) countries.add(country);
-      if (this.freedAt.size > 0) this.freedSaidAt = now;
+      if (this.freedAt.size > 0) this.freedReportedAt = now;
       this.freedAt.clear();
     }
     return [...countries];
   }
 
-  /** Partners whose terms changed since the last call: they may not be able to keep what they promised. */
+  /** Returns the partners whose terms changed since the last call. They may no longer be able to honour their confirmations. */
   takeChangedPartners(): string[] {
     const partnerIds = [...this.changedPartners];
     this.changedPartners.clear();
@@ -121,27 +120,27 @@ export class PartnerDirectory {
     return this.byPlace.get(placeId);
   }
 
-  /** It must keep away from everybody, unlike one that has only run out of a paper. */
-  isOut(partnerId: string): boolean {
-    return (this.byPartner.get(partnerId) ?? []).some(mustKeepAway);
+  /** Whether the partner is excluded from all cases. Expired documents do not count as an exclusion. */
+  isExcluded(partnerId: string): boolean {
+    return (this.byPartner.get(partnerId) ?? []).some(isExcludedPartner);
   }
 
-  /** When the partner of this place works. */
+  /** Returns the working days of this place's partner. */
   calendarAt(placeId: string): OrganisationCalendar {
-    return this.place(placeId)?.calendar ?? USUAL_CALENDAR;
+    return this.place(placeId)?.calendar ?? DEFAULT_CALENDAR;
   }
 
-  /** This process has just taken places: what is left on which days, as counted under the lock of the services. */
-  took(left: readonly TakenPlaces[], at: Date): void {
+  /** Records places that this process has just reserved, using the remaining counts read under the services' lock. */
+  recordReserved(left: readonly TakenPlaces[], at: Date): void {
     const lastTakenAt = at.toISOString().replace('Z', '000');
     for (const { serviceId, partnerId, free } of left) {
       const service = this.byService.get(serviceId);
       if (service !== undefined) service.free = new Map([...service.free, ...free]);
-      for (const kept of this.byPartner.get(partnerId) ?? []) kept.lastTakenAt = lastTakenAt;
+      for (const cached of this.byPartner.get(partnerId) ?? []) cached.lastTakenAt = lastTakenAt;
     }
   }
 
-  /** This process has just moved what it holds, or let it go: the next to ask reads it. */
+  /** Records that this process has moved or released reservations, so that the next refresh reads the counters again. */
   moved(changes: readonly CounterChange[]): void {
     if (changes.length > 0) this.countersReadAt = -Infinity;
     for (const { serviceId, units } of changes) {
@@ -150,22 +149,22 @@ export class PartnerDirectory {
     }
   }
 
-  private async follow(tx: Tx, version: string): Promise<void> {
+  private async loadChanges(tx: Tx, version: string): Promise<void> {
     const { whole, partnerIds } = this.version === '' ? { whole: true, partnerIds: [] } : await changedSince(tx, this.version);
     const rows = whole || partnerIds.length > 0 ? await readDirectory(tx, whole ? null : partnerIds) : [];
-    // Another request has read a later one meanwhile.
+    // Skips the update if another request has loaded a later version meanwhile.
     if (this.version !== '' && BigInt(version) <= BigInt(this.version)) return;
-    this.keep(rows, whole ? [...this.byPartner.keys()] : partnerIds);
+    this.replacePartners(rows, whole ? [...this.byPartner.keys()] : partnerIds);
     this.version = version;
   }
 
-  /** Puts `rows` in the place of everything that was known of these partners. */
-  private keep(rows: readonly CandidateRow[], partnerIds: readonly string[]): void {
-    const fresh = new Map<string, Kept[]>();
+  /** Replaces all cached data of these partners with `rows`. */
+  private replacePartners(rows: readonly CandidateRow[], partnerIds: readonly string[]): void {
+    const fresh = new Map<string, CachedCandidate[]>();
     for (const row of rows) {
       const services = row.services.map((service) => [service.code, { ...service, country: row.country, free: new Map<string, readonly number[]>() }] as const); // prettier-ignore
-      const kept: Kept = { ...row, services: new Map(services) };
-      fresh.set(kept.partnerId, [...(fresh.get(kept.partnerId) ?? []), kept]);
+      const cached: CachedCandidate = { ...row, services: new Map(services) };
+      fresh.set(cached.partnerId, [...(fresh.get(cached.partnerId) ?? []), cached]);
     }
     for (const partnerId of new Set([...partnerIds, ...fresh.keys()])) {
       const [before, after] = [this.byPartner.get(partnerId) ?? [], fresh.get(partnerId) ?? []];
@@ -173,7 +172,7 @@ export class PartnerDirectory {
         this.changedPartners.add(partnerId);
         for (const { country } of [...before, ...after]) this.changedAt.add(country);
       }
-      for (const each of before) this.forget(each);
+      for (const each of before) this.evict(each);
       for (const each of after) this.add(each);
       if (after.length === 0) this.byPartner.delete(partnerId);
       else this.byPartner.set(partnerId, after);
@@ -182,21 +181,21 @@ export class PartnerDirectory {
     this.destinations.clear();
   }
 
-  private forget({ placeId, country, services }: Kept): void {
+  private evict({ placeId, country, services }: CachedCandidate): void {
     this.byPlace.delete(placeId);
     this.byCountry.get(country)?.delete(placeId);
     for (const { serviceId } of services.values()) this.byService.delete(serviceId);
   }
 
-  private add(kept: Kept): void {
-    this.byPlace.set(kept.placeId, kept);
-    const there = this.byCountry.get(kept.country) ?? new Map<string, Kept>();
-    this.byCountry.set(kept.country, there.set(kept.placeId, kept));
-    for (const service of kept.services.values()) this.byService.set(service.serviceId, service);
+  private add(cached: CachedCandidate): void {
+    this.byPlace.set(cached.placeId, cached);
+    const there = this.byCountry.get(cached.country) ?? new Map<string, CachedCandidate>();
+    this.byCountry.set(cached.country, there.set(cached.placeId, cached));
+    for (const service of cached.services.values()) this.byService.set(service.serviceId, service);
   }
 
-  /** Reads what is free at partners that serve these destinations, where nobody has asked for it yet. */
-  private async countNew(tx: Tx, needs: Iterable<Destination>, today: string): Promise<void> {
+  /** Loads the free places of the partners that serve these destinations, unless they are cached already. */
+  private async loadMissingCounters(tx: Tx, needs: Iterable<Destination>, today: string): Promise<void> {
     const destinations = new Map([...needs].map((need) => [`${need.country ?? ''} ${need.region ?? ''}`, need]));
     const uncounted = new Set<string>();
     for (const [key, need] of destinations) {
@@ -208,38 +207,38 @@ export class PartnerDirectory {
     if (uncounted.size > 0) {
       const { version } = this;
       const { readTo, months } = await countersOf(tx, [...uncounted], today);
-      // Another request has followed a change meanwhile, which empties the counters of its partners.
-      if (version !== this.version) return this.countNew(tx, destinations.values(), today);
-      this.keepCounters(months);
-      // Where this reading is older than what others have read, the next one begins there.
+      // Starts again if another request has loaded a change meanwhile, because that clears the counters of the changed partners.
+      if (version !== this.version) return this.loadMissingCounters(tx, destinations.values(), today);
+      this.cacheCounters(months);
+      // If this read is older than others, the next read must start from here.
       if (this.countersReadTo === '' || BigInt(readTo) < BigInt(this.countersReadTo)) this.countersReadTo = readTo;
     }
     for (const partnerId of uncounted) this.counted.add(partnerId);
     for (const key of destinations.keys()) this.destinations.add(key);
   }
 
-  private async countOn(tx: Tx, today: string): Promise<void> {
+  private async loadCounterChanges(tx: Tx, today: string): Promise<void> {
     const { readTo, months } = await countersSince(tx, this.countersReadTo, today);
-    // Another request has read further meanwhile.
+    // Discards the result if another request has read newer counters meanwhile.
     if (BigInt(readTo) < BigInt(this.countersReadTo)) return;
     this.countersReadAt = performance.now();
     this.countersReadTo = readTo;
-    this.keepCounters(months);
+    this.cacheCounters(months);
   }
 
-  private keepCounters(months: readonly CountedMonth[]): void {
+  private cacheCounters(months: readonly CountedMonth[]): void {
     for (const { serviceId, partnerId, month, free, lastTakenAt } of months) {
       const service = this.byService.get(serviceId);
       if (service !== undefined) service.free = new Map(service.free).set(month, free);
-      for (const kept of this.byPartner.get(partnerId) ?? []) {
-        if (lastTakenAt !== null && lastTakenAt > kept.lastTakenAt) kept.lastTakenAt = lastTakenAt;
+      for (const cached of this.byPartner.get(partnerId) ?? []) {
+        if (lastTakenAt !== null && lastTakenAt > cached.lastTakenAt) cached.lastTakenAt = lastTakenAt;
       }
     }
   }
 }
 
-/** Everything of a partner that decides whom it serves, without what moves with every confirmation. */
-function termsOf(places: readonly Kept[]): string {
+/** Returns a fingerprint of everything that decides whom a partner serves, without the fields that change with each confirmation. */
+function termsOf(places: readonly CachedCandidate[]): string {
   return JSON.stringify(
     places.map(({ services, lastTakenAt: _, ...partner }) => [
       partner,

@@ -20,7 +20,7 @@ const known = (directory: PartnerDirectory): unknown[] =>
     .sort((a, b) => (a.placeId < b.placeId ? -1 : 1))
     .map(({ services, ...partner }) => ({ ...partner, services: [...services].sort(([a], [b]) => (a < b ? -1 : 1)) }));
 
-test('who follows the changes knows the same as who reads everything', async () => {
+test('a cache that loads only changes ends up equal to a cache that reloads everything', async () => {
   const following = newDirectory();
   await follow(following);
   const harbour = await service.partner('ngo-harbour');
@@ -45,7 +45,7 @@ test('who follows the changes knows the same as who reads everything', async () 
   expect(known(following)).toEqual([]);
 });
 
-test('countries are named once where somebody has changed, and not for what confirmations move', async () => {
+test('reports a country once when a partner there changes, but not for confirmations', async () => {
   const directory = newDirectory();
   const { partnerId } = await service.partner('ngo-harbour');
   await service.partner('ngo-lighthouse', { country: 'AL' });
@@ -60,7 +60,7 @@ test('countries are named once where somebody has changed, and not for what conf
   expect(directory.takeChanged()).toEqual(['MD']);
 });
 
-test('a partner that changes while another is counted is counted again', async () => {
+test("reloads the counters of a partner that changes while another's are being loaded", async () => {
   const directory = newDirectory();
   const { partnerId } = await service.partner('ngo-harbour');
   await service.db.query(

@@ -1,7 +1,7 @@
 import type { SupportNeed } from '../catalogue/need/support-need.js';
 import type { Candidate } from './candidate.js';
 
-/** Without a record a partner ranks in the middle: neither favoured nor shut out. */
+/** A partner without a track record ranks in the middle, so it is neither favoured nor shut out. */
 const NEUTRAL_OUTCOME = 0.5;
 const NEUTRAL_ANSWER_HOURS = 72;
 
@@ -17,7 +17,7 @@ export function specialisationsFor(need: SupportNeed): string[] {
   ];
 }
 
-/** What a rank was made of, in the published order of docs/concepts/support.md#matching. */
+/** The criteria behind a rank, in the published order (docs/concepts/support.md#matching). */
 export interface RankReasons {
   readonly specialisations: readonly string[];
   readonly outcomeScore: number;
@@ -34,7 +34,9 @@ export function rankReasons(candidate: Candidate, need: SupportNeed): RankReason
   };
 }
 
-/** Published order: specialisation, past outcomes, waiting time; ties by longest idle; the id last, so that it is deterministic. */
+/**
+ * Compares by specialisation, past outcomes and waiting time, then by longest idle. The id comes last, so that the order is deterministic.
+ */
 export function compareRanks(a: { partnerId: string; reasons: RankReasons }, b: { partnerId: string; reasons: RankReasons }): number {
   return (
     b.reasons.specialisations.length - a.reasons.specialisations.length ||

@@ -5,38 +5,46 @@ import type { MonthPart } from './free-days.js';
 import type { SupportNeed, Window } from '../catalogue/need/support-need.js';
 import type { Admission, Candidate } from './candidate.js';
 import type { ServiceTerms } from '../catalogue/service-catalogue.js';
-import { partnerObstacles } from './partner-eligibility.js';
+import { vettingBlockers } from './partner-eligibility.js';
 
-/** A service that is wanted for people who arrive on one of some days. */
+/** A wanted service, with its units and the days for which they must be free. */
 export interface WantedService {
   readonly code: ServiceCode;
   readonly units: number;
   readonly days: readonly MonthPart[];
 }
 
-/** Kept from the first day of arrival to the end of the time after the last. */
+/**
+ * Returns a service's units and days. The place is reserved from the earliest arrival until the end of the reservation period after the
+ * latest arrival.
+ */
 export function wantedService(code: ServiceCode, { units, keptDays }: ServiceTerms, window: Window): WantedService {
   return { code, units, days: monthsOf(window.earliest, addDays(window.latest, keptDays - 1)) };
 }
 
-/** Hard criteria of docs/concepts/support.md#matching on the partner as a whole; empty = it may be offered what it can give. */
-export function candidateObstacles(candidate: Candidate, need: SupportNeed, window: Window, today: string): string[] {
-  // Who works elsewhere is no candidate: nothing else about it matters.
+/**
+ * Checks the hard criteria for the partner as a whole (docs/concepts/support.md#matching). If none fails, it may be offered the services
+ * that it provides.
+ */
+export function candidateBlockers(candidate: Candidate, need: SupportNeed, window: Window, today: string): string[] {
+  // A partner that works elsewhere is no candidate, so nothing else is checked.
   if (!servesPlace(candidate, need)) return ['place'];
-  const obstacles = partnerObstacles(candidate, today, window.latest);
-  const refuse = (holds: boolean, reason: string): void => {
+  const obstacles = vettingBlockers(candidate, today, window.latest);
+  const check = (holds: boolean, reason: string): void => {
     if (!holds) obstacles.push(reason);
   };
-  refuse(!isNearExcludedPlace(candidate, need), 'place-excluded');
-  refuse(speaks(candidate, need), 'language');
-  refuse(!need.childCapable || candidate.childCapable, 'child-capable');
-  refuse(isCompetent(candidate, need), 'competence');
+  check(!isNearExcludedPlace(candidate, need), 'place-excluded');
+  check(speaks(candidate, need), 'language');
+  check(!need.childCapable || candidate.childCapable, 'child-capable');
+  check(isCompetent(candidate, need), 'competence');
   return obstacles;
 }
 
 const asksFor = (need: SupportNeed, code: ServiceCode): boolean => need.services.some((service) => service.code === code);
 
-/** Who serves a region serves all that lies in it. An unknown region is served only by a partner that serves the whole country. */
+/**
+ * A partner that serves a region also serves its subregions. An unknown region is served only by a partner that serves the whole country.
+ */
 export function servesPlace(candidate: Pick<Candidate, 'country' | 'regions'>, need: Pick<SupportNeed, 'country' | 'region'>): boolean {
   if (candidate.country !== need.country) return false;
   const { region } = need;
@@ -45,38 +53,44 @@ export function servesPlace(candidate: Pick<Candidate, 'country' | 'regions'>, n
   );
 }
 
-/** A partner that does not say where it receives people, or only names what contains the place of risk, may be anywhere, so also there. */
+/** A partner counts as near a place of risk if it names no premises, or only a region that contains that place. */
 export function isNearExcludedPlace(candidate: Pick<Candidate, 'premises'>, need: Pick<SupportNeed, 'excludedPlaces'>): boolean {
   if (need.excludedPlaces.length === 0) return false;
   const isNear = (place: string): boolean => need.excludedPlaces.some((excluded) => regionContains(excluded, place) !== 'no');
   return candidate.premises.length === 0 || candidate.premises.some(isNear);
 }
 
-/** For protection of an exposed group it takes both: which of them the person is of, no partner is told. */
+/**
+ * Whether the partner can protect a member of an at-risk group. It needs both competences (`lgbti` and `minority`), because no partner is
+ * told which group it is.
+ */
 export const isCompetent = (candidate: Candidate, need: SupportNeed): boolean =>
   !asksFor(need, 'SV-25') || ['lgbti', 'minority'].every((name) => candidate.competences.includes(name));
 
-/** A language of the person, or an interpreter who is paid for. */
+/** Whether the partner speaks one of the person's languages, or has a paid interpreter. */
 export function speaks(candidate: Candidate, need: SupportNeed): boolean {
   if (candidate.interpreterPaid) return true;
   const spoken = candidate.languages.map(primaryLanguageOf);
   return need.languages.some((language) => language !== OTHER_LANGUAGE && spoken.includes(primaryLanguageOf(language)));
 }
 
-const HOUSES_ALL: readonly ServiceCode[] = ['SV-03', 'SV-04'];
+const SHARED_HOUSING_SERVICES: readonly ServiceCode[] = ['SV-03', 'SV-04'];
 
-/** Why a service does not take these people; null = it does. A disability that is not ruled out (SV-11 is required) counts as one. */
-export function admissionObstacle({ mixed, genders, excludes }: Admission, code: ServiceCode, need: SupportNeed): string | null {
+/**
+ * Returns why a service does not accept these people, or null if it does. A disability that is not ruled out (SV-11 is required) counts as
+ * a disability.
+ */
+export function admissionBlocker({ mixed, genders, excludes }: Admission, code: ServiceCode, need: SupportNeed): string | null {
   if (mixed) return 'mixed-shelter';
-  const isTaken = (gender: string): boolean => genders.length === 0 || genders.includes(gender);
-  if (!isTaken(need.gender) || (HOUSES_ALL.includes(code) && !need.companionGenders.every(isTaken))) return 'gender';
+  const isAccepted = (gender: string): boolean => genders.length === 0 || genders.includes(gender);
+  if (!isAccepted(need.gender) || (SHARED_HOUSING_SERVICES.includes(code) && !need.companionGenders.every(isAccepted))) return 'gender';
   if (excludes.includes('families') && need.heads.persons > 1) return 'families';
   return excludes.includes('disability') && asksFor(need, 'SV-11') ? 'disability' : null;
 }
 
-/** Why this candidate cannot give a service to these people on these days; null = it can. */
-export function serviceObstacle(candidate: Candidate, need: SupportNeed, { code, units, days }: WantedService): string | null {
+/** Returns why this candidate cannot provide a service to these people on these days, or null if it can. */
+export function serviceBlocker(candidate: Candidate, need: SupportNeed, { code, units, days }: WantedService): string | null {
   const service = candidate.services.get(code);
   if (service === undefined) return 'service';
-  return admissionObstacle(service, code, need) ?? (leastFree(service.free, service.places, days) >= units ? null : 'capacity');
+  return admissionBlocker(service, code, need) ?? (leastFree(service.free, service.places, days) >= units ? null : 'capacity');
 }

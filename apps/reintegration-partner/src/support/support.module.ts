@@ -5,11 +5,11 @@ import { ArrivalTimeConsumer } from './arrival-time/arrival-time.consumer.js';
 import { ArrivalHourController } from './arrival-time/arrival-time.controller.js';
 import { ArrivalTimeService } from './arrival-time/arrival-time.service.js';
 import { ArrivalReportService } from './arrival/arrival-report.service.js';
+import { ArrivalRetractionService } from './arrival/arrival-retraction.service.js';
 import { ArrivalController } from './arrival/arrival.controller.js';
 import { ArrivalService } from './arrival/arrival.service.js';
 import { RestoreService } from './arrival/restore.service.js';
 import { AnswerService } from './confirmation/answer.service.js';
-import { EarlierFundingService } from './support-request/earlier-funding.service.js';
 import { AuthorityConditionsService } from './confirmation/authority-conditions.service.js';
 import { ConfirmationController } from './confirmation/confirmation.controller.js';
 import { ConfirmationService } from './confirmation/confirmation.service.js';
@@ -21,7 +21,9 @@ import { FindingsConsumer } from './follow-up/findings.consumer.js';
 import { FollowUpPlanService } from './follow-up/follow-up-plan.service.js';
 import { FollowUpController } from './follow-up/follow-up.controller.js';
 import { FollowUpService } from './follow-up/follow-up.service.js';
+import { FormerLeadService } from './partner-search/former-lead.service.js';
 import { BarredPartnerConsumer } from './partner-search/barred-partner.consumer.js';
+import { KeptApartService } from './partner-search/kept-apart.service.js';
 import { BarredPartnerService } from './partner-search/barred-partner.service.js';
 import { MatchingController } from './partner-search/matching.controller.js';
 import { MatchingService } from './partner-search/matching.service.js';
@@ -45,8 +47,8 @@ import { SupportRequestConsumer } from './support-request/support-request.consum
 import { SupportRequestController } from './support-request/support-request.controller.js';
 import { SupportRequestService } from './support-request/support-request.service.js';
 import { TracingEndService } from './support-request/tracing-end.service.js';
-import { NoteController } from './thread/note.controller.js';
-import { NoteService } from './thread/note.service.js';
+import { NoteController } from './notes/note.controller.js';
+import { NoteService } from './notes/note.service.js';
 
 /** The support of one case: requests, confirmations, arrival and follow-up. */
 @Module({
@@ -75,6 +77,8 @@ import { NoteService } from './thread/note.service.js';
     SupportCaseService,
     MatchingService,
     BarredPartnerService,
+    KeptApartService,
+    FormerLeadService,
     IntakeFactsService,
     SendingService,
     PauseService,
@@ -90,11 +94,11 @@ import { NoteService } from './thread/note.service.js';
     AnswerService,
     FreshnessCheckService,
     AuthorityConditionsService,
-    EarlierFundingService,
     ArrivalTimeService,
     NoteService,
     ArrivalService,
     ArrivalReportService,
+    ArrivalRetractionService,
     RestoreService,
     FollowUpPlanService,
     FollowUpService,
@@ -102,6 +106,7 @@ import { NoteService } from './thread/note.service.js';
     ReturnEventService,
   ],
   exports: [
+    SupportOutbox,
     HostRequestService,
     NewAddressService,
     SupportCaseService,
@@ -113,7 +118,6 @@ import { NoteService } from './thread/note.service.js';
     ConfirmationService,
     AnswerService,
     AuthorityConditionsService,
-    EarlierFundingService,
     NoteService,
     ArrivalService,
     ArrivalReportService,

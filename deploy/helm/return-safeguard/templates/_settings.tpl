@@ -1,7 +1,7 @@
 {{/* OIDC_ISSUERS: the operator's issuers, and the built-in one, which may grant only the roles of invited users. */}}
 {{- define "safeguard.issuers" -}}
 {{- $roles := dict }}
-{{- range list "partner-coordinator" "partner-caseworker" "representative" "guardian" "counsellor" }}{{ $_ := set $roles . . }}{{ end }}
+{{- range list "partner-coordinator" "partner-caseworker" "representative" "guardian" "counsellor" "assessor" }}{{ $_ := set $roles . . }}{{ end }}
 {{- $signIn := dict "id" "invited" "label" "By invitation" "clientId" "safeguard-gateway" "clientSecretFile" "/keys/gateway-client.secret" }}
 {{- $invited := dict "issuer" (printf "https://%s" .Values.issuerHost) "audience" "safeguard" "claims" (dict "roleNames" $roles) "signIn" $signIn }}
 {{- $_ := set $invited "jwksUri" (printf "http://%s-issuer:8080/jwks" .Release.Name) }}
@@ -49,6 +49,9 @@ INTAKE_FILES_S3_KEY_FILE: /keys/s3.key
 {{- end }}
 {{- else if eq $name "country-risk" }}
 COUNTRY_RISK_DEMONSTRATION: "false"
+{{- with .Values.authorityStates }}
+COUNTRY_RISK_AUTHORITY_STATES: {{ toJson . | quote }}
+{{- end }}
 {{- else if eq $name "reintegration-partner" }}
 REINTEGRATION_PARTNER_DEMONSTRATION: "false"
 {{- else if eq $name "notification" }}
@@ -74,6 +77,7 @@ ISSUER_DEMONSTRATION: "false"
 {{- $values := (first .).Values }}
 {{- $fixed := include "safeguard.fixedSettings" . | fromYaml }}
 {{- $all := deepCopy $fixed }}
+{{- if eq (last .) "country-risk" }}{{ $_ := set $all "COUNTRY_RISK_FEEDS" "auto" }}{{ end }}
 {{- range list $values.settings (get $values.services (last .)).settings }}
   {{- range $key, $value := . }}
     {{- if hasKey $fixed $key }}

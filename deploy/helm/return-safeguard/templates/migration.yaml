@@ -66,5 +66,6 @@ spec:
     matchLabels: {{- $labels | nindent 6 }}
   policyTypes: [Ingress, Egress]
   egress: {{- include "safeguard.egress" . | nindent 4 }}
+    - ports: [{ port: 15671 }, { port: 15672 }] # RabbitMQ's management API, for the services' accounts
 {{- end }}
 {{- end }}

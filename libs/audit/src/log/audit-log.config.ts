@@ -2,11 +2,11 @@ import { IsPositiveOutsideTests } from '@safeguard/platform';
 import { Type } from 'class-transformer';
 import { IsInt, IsOptional, IsString, Length, Matches, Max } from 'class-validator';
 
-/** Every service that keeps an audit log is configured with these. */
+/** Settings of every service that keeps an audit log. */
 export class AuditLogConfig {
   /** PEM file of Ed25519 keys. The first signs checkpoints; the others verify earlier ones. Keep it apart from the database. */
   @IsString() @Length(1, 1024) readonly AUDIT_KEY_FILE!: string;
-  /** Ids of permanently lost keys, separated by spaces. The service then runs but signs nothing. */
+  /** Ids of permanently lost keys, separated by spaces. If the key that signed the log is listed, the service runs but signs nothing. */
   @IsOptional() @Matches(/^[0-9a-f]{8}( +[0-9a-f]{8})*$/) readonly AUDIT_LOST_KEYS?: string;
   /** Prefix of the log names: the public address without its scheme. It cannot change after the first start. */
   @Matches(/^[a-z0-9][a-z0-9.:/_-]{0,199}$/) readonly AUDIT_ORIGIN: string = 'localhost/api/audit';

@@ -8,7 +8,7 @@ import { createService } from '@safeguard/platform';
 import { testAuditKeyFile, testIssuer } from '@safeguard/testing';
 import type { TestIssuer, TestUser } from '@safeguard/testing';
 import request from 'supertest';
-import { LogGround, ORIGIN } from '../../test/log-ground.js';
+import { TestAuditLog, ORIGIN } from '../../test/test-audit-log.js';
 import { AuditLogModule, AuditLogWorker } from '../audit-log.module.js';
 import { fromHttp } from '../verify/open-source.js';
 import { TiledSource } from '../verify/tiled-source.js';
@@ -18,7 +18,7 @@ import { AuditLogConfig } from './audit-log.config.js';
 const PREFIX = '/api/audit/notification';
 
 describe('the audit log over HTTP', () => {
-  let ground: LogGround;
+  let ground: TestAuditLog;
   let issuer: TestIssuer;
   let app: NestFastifyApplication;
 
@@ -41,7 +41,7 @@ describe('the audit log over HTTP', () => {
   }
 
   beforeAll(async () => {
-    [ground, issuer] = await Promise.all([LogGround.start(), testIssuer()]);
+    [ground, issuer] = await Promise.all([TestAuditLog.start(), testIssuer()]);
     app = await serviceWith();
     await app.listen(0, '127.0.0.1');
     await ground.record(600);
@@ -60,7 +60,7 @@ describe('the audit log over HTTP', () => {
       .get(`${PREFIX}/${path}`)
       .set('authorization', `Bearer ${await token(role)}`);
 
-  test('no service starts with a key that did not sign its log, unless that one stands behind it or is said to be lost', async () => {
+  test('refuses to start unless the key that signed the log is in the key file or is declared lost', async () => {
     const [wrong, rotated] = [`${testAuditKeyFile()}.wrong`, `${testAuditKeyFile()}.rotated`];
     const pem = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
     writeFileSync(wrong, pem);
@@ -73,7 +73,7 @@ describe('the audit log over HTTP', () => {
       await (await serviceWith(settings)).close();
   });
 
-  test('a checkpoint is text, a tile bytes, each where and as the specification says', async () => {
+  test('serves checkpoints as text and tiles as bytes, at the specified paths', async () => {
     const checkpoint = await get('checkpoint');
     expect(checkpoint.headers['content-type']).toBe('text/plain; charset=utf-8');
     expect(checkpoint.text.split('\n').slice(0, 2)).toEqual([ORIGIN, '600']);
@@ -86,7 +86,7 @@ describe('the audit log over HTTP', () => {
       expect((await get(path)).status).toBe(404);
   });
 
-  test('proofs and lists', async () => {
+  test('serves proofs and lists, and rejects invalid queries', async () => {
     expect((await get('proofs/17')).text.split('\n').slice(0, 2)).toEqual(['c2sp.org/tlog-proof@v1', 'index 16']);
     expect((await get('consistency?from=300')).body).toMatchObject({ from: 300, to: 600 });
     expect((await get('entries?limit=3&subject=a-case')).body).toMatchObject({ items: [{}, {}, {}] });
@@ -101,7 +101,7 @@ describe('the audit log over HTTP', () => {
       expect((await get(path)).status).toBe(422);
   });
 
-  test('officers are not let in, operators see sizes and digests alone; a line that no witness wrote is refused', async () => {
+  test('denies officers, shows operators only checkpoints, and rejects a cosignature that no witness wrote', async () => {
     for (const path of ['checkpoint', 'checkpoints']) {
       expect((await get(path, 'officer')).status).toBe(403);
       expect((await get(path, 'operator')).status).toBe(200);
@@ -115,14 +115,14 @@ describe('the audit log over HTTP', () => {
     expect([posted.status, posted.body]).toEqual([422, expect.objectContaining({ type: '/problems/cosignature-refused' })]);
   });
 
-  test('a cursor that no page of checkpoints gave is refused, not taken for the first page', async () => {
+  test('rejects an invalid checkpoint cursor instead of returning the first page', async () => {
     expect((await get(`checkpoints?cursor=${encodeCursor(['x'])}`)).body).toMatchObject({ type: '/problems/bad-cursor' });
   });
 
-  test('a monitor verifies the whole of it from outside', async () => {
+  test('lets a monitor verify the whole log over HTTP', async () => {
     const source = new TiledSource(fromHttp(`${await app.getUrl()}${PREFIX}`, await token('monitor')));
     const findings: unknown[] = [];
     const verified = await verifyLog(source, { log: ground.keys.verifiers, witnesses: [] }, [], (finding) => findings.push(finding));
-    expect([verified, findings]).toEqual([{ size: 600, checkpoints: 1, findings: 0, cosigned: new Map() }, []]);
+    expect([verified, findings]).toEqual([{ size: 600, checkpoints: 1, findings: 0, withheld: 0, cosigned: new Map() }, []]);
   });
 });

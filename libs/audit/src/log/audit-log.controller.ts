@@ -1,6 +1,6 @@
 import { Body, Controller, Get, Header, HttpCode, Param, Post, Query } from '@nestjs/common';
 import type { Type } from '@nestjs/common';
-import { ApiNoContentResponse, ApiOkResponse, ApiParam, ApiProduces, ApiTags } from '@nestjs/swagger';
+import { ApiNoContentResponse, ApiOkResponse, ApiParam, ApiProduces } from '@nestjs/swagger';
 import type { LoggingService } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -17,15 +17,17 @@ import {
 } from './audit-log.dto.js';
 import { AuditLogService } from './audit-log.service.js';
 
-/** Whole numbers the database can compare; anything else is no number of ours. */
+/** Parses a whole number that the database can compare. Anything else gives a 404. */
 function numberOf(text: string): number {
   if (!/^\d{1,15}$/.test(text)) throw new Problem('not-found', 404, 'There is no entry with this number.');
   return Number(text);
 }
 
-/** The audit log of one service, under /api/audit/<service>: the prefix of a tiled transparency log, and what else auditors ask. */
+/**
+ * Creates the controller for one service's audit log at /api/audit/<service>. It serves a tiled transparency log and the auditors' other
+ * queries.
+ */
 export function auditLogController(service: LoggingService): Type {
-  @ApiTags('audit')
   @Controller(`api/audit/${service}`)
   class AuditLogController {
     constructor(private readonly log: AuditLogService) {}
@@ -51,7 +53,7 @@ export function auditLogController(service: LoggingService): Type {
       return this.log.checkpoints(caller, query);
     }
 
-    /** A witness's statement that it saw the checkpoint of this size (C2SP tlog-cosignature). */
+    /** Adds a witness's statement that it saw the checkpoint of this size (C2SP tlog-cosignature). */
     @Post('checkpoints/:size/cosignatures')
     @HttpCode(204)
     @Allows('audit.cosign')
@@ -74,7 +76,7 @@ export function auditLogController(service: LoggingService): Type {
       return this.log.tile(caller, `tile/${path['*'] ?? ''}`);
     }
 
-    /** That an entry is in the log: to keep, and to check without us (C2SP tlog-proof). */
+    /** A proof that an entry is in the log (C2SP tlog-proof). It can be stored and verified offline. */
     @Get('proofs/:entry')
     @Allows('audit-tree.read')
     @Header('content-type', 'text/plain; charset=utf-8')
@@ -85,7 +87,7 @@ export function auditLogController(service: LoggingService): Type {
       return this.log.proof(caller, String(numberOf(entry)), query.size);
     }
 
-    /** That the log only grew between two sizes (RFC 6962, 2.1.2). */
+    /** A proof that the log only grew between two sizes (RFC 6962, 2.1.2). */
     @Get('consistency')
     @Allows('audit-tree.read')
     @ApiOkResponse({ type: ConsistencyView })
@@ -94,7 +96,7 @@ export function auditLogController(service: LoggingService): Type {
       return this.log.consistency(caller, query.from, query.to);
     }
 
-    /** Who did what, newest first; to a data protection officer, in the own organisation. */
+    /** Lists audit entries, newest first. A data protection officer sees only their own organisation's entries. */
     @Get('entries')
     @Allows('audit.read')
     @ApiOkResponse({ type: AuditEntryPage })

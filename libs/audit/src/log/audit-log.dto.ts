@@ -6,31 +6,31 @@ import { IsBoolean, IsInt, IsISO8601, IsOptional, IsString, isUUID, Length, Max,
 const LARGEST = Number.MAX_SAFE_INTEGER;
 
 export class CheckpointQuery {
-  /** The newest that a witness cosigned, instead of the newest. */
+  /** Returns the newest checkpoint that a witness has cosigned. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() cosigned?: boolean;
 }
 
 export class ProofQuery {
-  /** Size of the checkpoint to prove against; the newest unless given. */
+  /** Size of the checkpoint to prove against. Defaults to the newest. */
   @ApiPropertyOptional({ minimum: 1 }) @IsOptional() @Type(() => Number) @IsInt() @Min(1) @Max(LARGEST) size?: number;
 }
 
 export class ConsistencyQuery {
   /** Size of the older tree. */
   @ApiProperty({ minimum: 1 }) @Type(() => Number) @IsInt() @Min(1) @Max(LARGEST) from!: number;
-  /** Size of the newer one; that of the newest checkpoint unless given. */
+  /** Size of the newer tree. Defaults to the size of the newest checkpoint. */
   @ApiPropertyOptional({ minimum: 1 }) @IsOptional() @Type(() => Number) @IsInt() @Min(1) @Max(LARGEST) to?: number;
 }
 
 export class ConsistencyView {
   @ApiProperty() from!: number;
   @ApiProperty() to!: number;
-  /** RFC 6962, 2.1.2, in base64. */
+  /** The consistency proof (RFC 6962, 2.1.2), in base64. */
   @ApiProperty({ type: [String] }) hashes!: string[];
 }
 
 export class EntryQuery extends PageQuery {
-  /** A case reference, or what else the act was about. A case number also works, but is slower in a long log. */
+  /** A case reference, or another subject of the action. A case number also works, but is slower in a long log. */
   @ApiPropertyOptional()
   @IsOptional()
   @Transform(({ value }: { value: unknown }) => (typeof value === 'string' && isUUID(value, 'loose') ? value.toLowerCase() : value))
@@ -40,7 +40,7 @@ export class EntryQuery extends PageQuery {
   /** Issuer and subject of the account. */
   @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, 600) actor?: string;
   @ApiPropertyOptional({ format: 'date-time' }) @IsOptional() @IsISO8601({ strict: true, strictSeparator: true }) from?: string;
-  /** Exclusive. */
+  /** End of the period, exclusive. */
   @ApiPropertyOptional({ format: 'date-time' }) @IsOptional() @IsISO8601({ strict: true, strictSeparator: true }) until?: string;
 }
 
@@ -53,9 +53,9 @@ export class AuditEntryView {
   @ApiProperty({ type: [String] }) roles!: readonly string[];
   @ApiProperty() subject!: string;
   @ApiProperty({ type: Object }) detail!: Readonly<Record<string, unknown>>;
-  /** Its place in the log; null until it is numbered, a second or so. */
+  /** The entry's position in the log. It is null until the entry is numbered, which takes about a second. */
   @ApiProperty({ nullable: true, type: Number }) leafIndex!: number | null;
-  /** The line that was hashed, as it stands in the entry bundle. */
+  /** The line that was hashed, as it appears in the entry bundle. */
   @ApiProperty({ nullable: true, type: String }) logged!: string | null;
 }
 
@@ -72,7 +72,7 @@ export class CheckpointView {
 }
 
 export class CheckpointPage {
-  /** Verifier keys by which the log signs or signed. Compare them with those you were given another way. */
+  /** The log's current and former verifier keys. Compare them with keys that you received through another channel. */
   @ApiProperty({ type: [String] }) keys!: string[];
   /** Newest first. */
   @ApiProperty({ type: [CheckpointView] }) items!: CheckpointView[];

@@ -13,27 +13,30 @@ export interface CheckpointRow {
   readonly root: Buffer;
   readonly note: string;
 }
-/** With the lines of witnesses who have seen it. */
-export interface SeenCheckpoint extends CheckpointRow {
+/** A checkpoint with the cosignature lines of its witnesses. */
+export interface WitnessedCheckpoint extends CheckpointRow {
   readonly lines: readonly string[];
 }
 
 const CHECKPOINT = 'c.number::text AS number, c.size::text AS size, c.root, c.note';
-const SEEN = `${CHECKPOINT}, ARRAY(SELECT s.line FROM audit_cosignature s WHERE s.size = c.size ORDER BY s.witness) AS lines`;
+const WITNESSED_CHECKPOINT = `${CHECKPOINT}, ARRAY(SELECT s.line FROM audit_cosignature s WHERE s.size = c.size ORDER BY s.witness) AS lines`;
 const latest = (columns: string): string => `SELECT ${columns} FROM audit_checkpoint c ORDER BY c.size DESC LIMIT 1`;
 
-type RawCheckpoint = { readonly number: string; readonly size: string } & Pick<SeenCheckpoint, 'root' | 'note' | 'lines'>;
+type RawCheckpoint = { readonly number: string; readonly size: string } & Pick<WitnessedCheckpoint, 'root' | 'note' | 'lines'>;
 
-const checkpointsOf = (result: unknown): SeenCheckpoint[] =>
+const checkpointsOf = (result: unknown): WitnessedCheckpoint[] =>
   (result as RawCheckpoint[]).map((row) => ({ ...row, number: Number(row.number), size: Number(row.size) }));
 
-/** One sequencer at a time over all replicas; whoever does not get it has nothing to do. */
+/** Takes the lock that allows one sequencer at a time across all replicas. A caller that does not get it has nothing to do. */
 export async function tryLockLog(tx: Tx): Promise<boolean> {
   const result: unknown = await tx.query(`SELECT pg_try_advisory_xact_lock(hashtext('return-safeguard-audit-log')) AS locked`);
   return (result as { locked: boolean }[])[0]?.locked === true;
 }
 
-/** Committed entries that have no number yet, in the order they were begun. A scalar sub-select is looked up by index; an anti join may read the whole log. */
+/**
+ * Returns committed entries that have no number yet, in id order. A scalar sub-select is looked up by index; an anti join may read the
+ * whole log.
+ */
 export async function pendingEntries(tx: Tx, limit: number): Promise<EntryRow[]> {
   const result: unknown = await tx.query(
     `SELECT ${ENTRY_COLUMNS} FROM audit_pending p
@@ -44,34 +47,35 @@ export async function pendingEntries(tx: Tx, limit: number): Promise<EntryRow[]>
   return result as EntryRow[];
 }
 
-/** Without the lines of witnesses: whoever numbers entries does not read them. */
+/** Returns the latest checkpoint without its cosignatures, which the sequencer does not read. */
 export async function latestCheckpoint(tx: Tx): Promise<CheckpointRow | undefined> {
   return checkpointsOf(await tx.query(latest(CHECKPOINT)))[0];
 }
 
 /** The signed note with its cosignatures. */
-export const noteOf = ({ note, lines }: SeenCheckpoint): string => note + lines.map((line) => `${line}\n`).join('');
+export const noteOf = ({ note, lines }: WitnessedCheckpoint): string => note + lines.map((line) => `${line}\n`).join('');
 
-export async function latestSeen(tx: Tx): Promise<SeenCheckpoint | undefined> {
-  return checkpointsOf(await tx.query(latest(SEEN)))[0];
+export async function latestWitnessedCheckpoint(tx: Tx): Promise<WitnessedCheckpoint | undefined> {
+  return checkpointsOf(await tx.query(latest(WITNESSED_CHECKPOINT)))[0];
 }
 
-export async function latestCosigned(tx: Tx): Promise<SeenCheckpoint | undefined> {
+export async function latestCosigned(tx: Tx): Promise<WitnessedCheckpoint | undefined> {
   return checkpointsOf(
-    await tx.query(`SELECT ${SEEN} FROM audit_checkpoint c WHERE c.size = (SELECT max(size) FROM audit_cosignature)`),
+    await tx.query(`SELECT ${WITNESSED_CHECKPOINT} FROM audit_checkpoint c WHERE c.size = (SELECT max(size) FROM audit_cosignature)`),
   )[0];
 }
 
 /**
- * An entry's number, null while it waits for one, with the checkpoint of this size, or else the newest: one round trip for all that a
- * proof begins with. undefined where there is no such entry.
+ * Returns an entry's leaf index (null while pending) and the checkpoint of this size, or else the newest checkpoint. A proof needs both,
+ * and this reads them in one round trip. Returns undefined if the entry does not exist.
  */
-export async function entryUnder(
+export async function findEntryWithCheckpoint(
   tx: Tx,
   entry: string,
   size: number | undefined,
-): Promise<{ readonly index: number | null; readonly checkpoint: SeenCheckpoint | undefined } | undefined> {
-  const checkpoint = size === undefined ? latest(SEEN) : `SELECT ${SEEN} FROM audit_checkpoint c WHERE c.size = $2`;
+): Promise<{ readonly index: number | null; readonly checkpoint: WitnessedCheckpoint | undefined } | undefined> {
+  const checkpoint =
+    size === undefined ? latest(WITNESSED_CHECKPOINT) : `SELECT ${WITNESSED_CHECKPOINT} FROM audit_checkpoint c WHERE c.size = $2`;
   const result: unknown = await tx.query(
     `SELECT (SELECT l.leaf_index FROM audit_leaf l WHERE l.audit_entry_id = e.audit_entry_id)::text AS "leafIndex", k.*
      FROM audit_entry e LEFT JOIN LATERAL (${checkpoint}) k ON true WHERE e.audit_entry_id = $1`,
@@ -86,21 +90,21 @@ export async function entryUnder(
   };
 }
 
-export async function checkpointOfSize(tx: Tx, size: number): Promise<SeenCheckpoint | undefined> {
-  return checkpointsOf(await tx.query(`SELECT ${SEEN} FROM audit_checkpoint c WHERE c.size = $1`, [size]))[0];
+export async function checkpointOfSize(tx: Tx, size: number): Promise<WitnessedCheckpoint | undefined> {
+  return checkpointsOf(await tx.query(`SELECT ${WITNESSED_CHECKPOINT} FROM audit_checkpoint c WHERE c.size = $1`, [size]))[0];
 }
 
 /** Newest first. */
-export async function listCheckpoints(tx: Tx, before: string | null, limit: number): Promise<SeenCheckpoint[]> {
+export async function listCheckpoints(tx: Tx, before: string | null, limit: number): Promise<WitnessedCheckpoint[]> {
   return checkpointsOf(
     await tx.query(
-      `SELECT ${SEEN} FROM audit_checkpoint c WHERE c.size < coalesce($1, 9223372036854775807) ORDER BY c.size DESC LIMIT $2`,
+      `SELECT ${WITNESSED_CHECKPOINT} FROM audit_checkpoint c WHERE c.size < coalesce($1, 9223372036854775807) ORDER BY c.size DESC LIMIT $2`,
       [before, limit],
     ),
   );
 }
 
-/** A witness says once what it saw at a size; the same again changes nothing. */
+/** Stores one cosignature per witness and size. A repeat changes nothing. */
 export async function insertCosignature(tx: Tx, size: number, witness: string, line: string): Promise<void> {
   await tx.query('INSERT INTO audit_cosignature (size, witness, line) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING', [size, witness, line]);
 }
@@ -111,8 +115,8 @@ export async function countLeaves(tx: Tx): Promise<number> {
 }
 
 /**
- * Entries as their rows say now, not as they were kept beside the hash: whoever hashes a bundle sees what was changed. One that was
- * removed is empty.
+ * Builds entries from their current rows, not from the copy stored with the hash, so that hashing a bundle reveals changes. A deleted entry
+ * is empty.
  */
 export async function entriesBetween(tx: Tx, from: number, to: number): Promise<Buffer[]> {
   const result: unknown = await tx.query(
@@ -125,60 +129,63 @@ export async function entriesBetween(tx: Tx, from: number, to: number): Promise<
   );
 }
 
-/** `count` hashes of level `a.level` from `first` on, where no full tile holds them yet. */
-const edge = (first: string, count: string): string =>
+/** Builds SQL that reads `count` hashes of level `a.level` from `first` on, for hashes that are not yet in a full tile. */
+const rightEdgeSql = (first: string, count: string): string =>
   `CASE WHEN a.level = 0
      THEN (SELECT string_agg(l.leaf_hash, '' ORDER BY l.leaf_index) FROM audit_leaf l
             WHERE l.leaf_index >= ${first} AND l.leaf_index < ${first} + ${count} HAVING count(*) = ${count})
      ELSE (SELECT string_agg(t.root, '' ORDER BY t.tile_index) FROM audit_tile t
             WHERE t.level = a.level - 1 AND t.tile_index >= ${first} AND t.tile_index < ${first} + ${count} HAVING count(*) = ${count}) END`;
 
-const lacking = (): Error => new Error('the audit log lacks a tile');
+const missingTileError = (): Error => new Error('the audit log lacks a tile');
 
 /**
- * The bytes of tiles, in their order; one the database does not have in full width is an error. At the right edge a hash is a leaf's, or
- * above level 0 the root of the full tile below it.
+ * Returns the bytes of the tiles in order, and throws if one is incomplete. At the right edge, level 0 uses leaf hashes and higher levels
+ * use the roots of the full tiles below.
  */
 export async function readTiles(tx: Tx, tiles: readonly Tile[]): Promise<Buffer[]> {
   const result: unknown = await tx.query(
     `SELECT coalesce(
          (SELECT substring(t.hashes FROM 1 FOR a.width * ${String(HASH_BYTES)}) FROM audit_tile t WHERE t.level = a.level AND t.tile_index = a.tile_index),
-         ${edge('a.tile_index * 256', 'a.width')}) AS bytes
+         ${rightEdgeSql('a.tile_index * 256', 'a.width')}) AS bytes
      FROM unnest($1::smallint[], $2::bigint[], $3::int[]) WITH ORDINALITY AS a (level, tile_index, width, place) ORDER BY a.place`,
     [tiles.map(({ level }) => level), tiles.map(({ index }) => index), tiles.map(({ width }) => width)],
   );
   return (result as { bytes: Buffer | null }[]).map(({ bytes }, at) => {
-    if (bytes?.length !== (tiles[at] as Tile).width * HASH_BYTES) throw lacking();
+    if (bytes?.length !== (tiles[at] as Tile).width * HASH_BYTES) throw missingTileError();
     return bytes;
   });
 }
 
-/** Where the hash above `count` hashes from `from` on lies in a full tile: the hashes first, then those above, pairs first. */
-const placeOf = ({ from, count }: TilePart): number => 2 * TILE_WIDTH - (2 * TILE_WIDTH) / count + from / count;
+/** Returns the position of a part's root hash in a full tile. The tile's own hashes come first, then each level above them. */
+const positionInTile = ({ from, count }: TilePart): number => 2 * TILE_WIDTH - (2 * TILE_WIDTH) / count + from / count;
 
-/** As PostgreSQL writes an array: the driver looks at each value by itself, which costs a proof more than anything else it sends. */
-const numbers = (values: readonly number[]): string => `{${values.join(',')}}`;
+/**
+ * Formats a PostgreSQL array literal. The driver would inspect each value separately, which is the most expensive part of sending a proof's
+ * query.
+ */
+const toArrayLiteral = (values: readonly number[]): string => `{${values.join(',')}}`;
 
-/** For each part the one hash above it, where its tile is full by now; else the hashes of the part. Reads no more than these of a tile. */
+/** Returns each part's root hash if its tile is full, and otherwise the part's own hashes. Reads nothing else of a tile. */
 export async function readParts(tx: Tx, parts: readonly TilePart[]): Promise<Buffer[]> {
   const result: unknown = await tx.query(
     `SELECT coalesce(
          (SELECT CASE WHEN a.place < ${String(TILE_WIDTH)} THEN substring(t.hashes FROM a.place * ${String(HASH_BYTES)} + 1 FOR ${String(HASH_BYTES)})
                    ELSE substring(t.above FROM (a.place - ${String(TILE_WIDTH)}) * ${String(HASH_BYTES)} + 1 FOR ${String(HASH_BYTES)}) END
             FROM audit_tile t WHERE t.level = a.level AND t.tile_index = a.tile_index),
-         ${edge('a.tile_index * 256 + a.start', 'a.count')}) AS bytes
+         ${rightEdgeSql('a.tile_index * 256 + a.start', 'a.count')}) AS bytes
      FROM unnest($1::smallint[], $2::bigint[], $3::int[], $4::int[], $5::int[]) WITH ORDINALITY AS a (level, tile_index, start, count, place, nth)
      ORDER BY a.nth`,
     [
-      numbers(parts.map(({ tile }) => tile.level)),
-      numbers(parts.map(({ tile }) => tile.index)),
-      numbers(parts.map(({ from }) => from)),
-      numbers(parts.map(({ count }) => count)),
-      numbers(parts.map(placeOf)),
+      toArrayLiteral(parts.map(({ tile }) => tile.level)),
+      toArrayLiteral(parts.map(({ tile }) => tile.index)),
+      toArrayLiteral(parts.map(({ from }) => from)),
+      toArrayLiteral(parts.map(({ count }) => count)),
+      toArrayLiteral(parts.map(positionInTile)),
     ],
   );
   return (result as { bytes: Buffer | null }[]).map(({ bytes }, at) => {
-    if (bytes?.length !== HASH_BYTES && bytes?.length !== (parts[at] as TilePart).count * HASH_BYTES) throw lacking();
+    if (bytes?.length !== HASH_BYTES && bytes?.length !== (parts[at] as TilePart).count * HASH_BYTES) throw missingTileError();
     return bytes;
   });
 }
@@ -189,7 +196,7 @@ export interface NewLeaf {
   readonly bytes: Buffer;
 }
 
-/** Leaves from index `size` on, the tiles they filled, and the checkpoint over all of it. */
+/** Stores the leaves from index `size` on, the tiles that they filled, and the new checkpoint. */
 export async function appendToLog(
   tx: Tx,
   size: number,
@@ -226,8 +233,14 @@ export async function appendToLog(
   await tx.query('DELETE FROM audit_pending WHERE audit_entry_id = ANY($1::bigint[])', [entries]);
 }
 
-/** The entries of the first tile that is still there, if all of them were recorded before `keptSince` and others follow it; else none. */
-export async function oldestTile(tx: Tx, keptSince: Date): Promise<{ readonly first: number; readonly entries: readonly EntryRow[] }> {
+/**
+ * Returns the entries of the oldest remaining tile that were recorded before `keptSince`. Returns none unless further entries follow that
+ * tile.
+ */
+export async function oldestExpiredTile(
+  tx: Tx,
+  keptSince: Date,
+): Promise<{ readonly first: number; readonly entries: readonly EntryRow[] }> {
   const result: unknown = await tx.query(
     `SELECT o.first::text AS first, ${ENTRY_COLUMNS}
      FROM (SELECT min(leaf_index) AS first, max(leaf_index) AS last FROM audit_leaf) o
@@ -240,6 +253,6 @@ export async function oldestTile(tx: Tx, keptSince: Date): Promise<{ readonly fi
   return { first: Number(entries[0]?.first), entries };
 }
 
-export async function endEntries(tx: Tx, below: number): Promise<void> {
+export async function deleteExpiredEntries(tx: Tx, below: number): Promise<void> {
   await tx.query('SELECT end_audit_entries($1)', [below]);
 }

@@ -1,4 +1,4 @@
-import { badCursor, decodeCursor, decodeSerial, encodeCursor, isCursorInstant } from '@safeguard/persistence';
+import { asSystem, badCursor, decodeCursor, decodeSerial, encodeCursor, isCursorInstant } from '@safeguard/persistence';
 import type { AccessContext, Transactions, Tx } from '@safeguard/persistence';
 import { FieldProblems, Problem } from '@safeguard/platform';
 import type { Clock, PageQuery } from '@safeguard/platform';
@@ -14,11 +14,11 @@ import { listEntries } from './audit-entries.queries.js';
 import {
   checkpointOfSize,
   entriesBetween,
-  entryUnder,
+  findEntryWithCheckpoint,
   insertCosignature,
   latestCheckpoint,
   latestCosigned,
-  latestSeen,
+  latestWitnessedCheckpoint,
   listCheckpoints,
   noteOf,
   readTiles,
@@ -27,17 +27,18 @@ import type { AuditEntryPage, CheckpointPage, ConsistencyView, EntryQuery } from
 import { writeBundle } from './entry-bundle.js';
 import { KnownHashes } from './known-hashes.js';
 import type { LogKeys } from './log-keys.js';
+import { withheld } from './withheld-entry.js';
 
 /** Roles that see the entries of every organisation. The policies in database/tables/audit_leaf.sql name the same roles. */
 const OVERSEERS: readonly string[] = ['monitor', 'auditor'];
 
 const DEFAULT_PAGE = 50;
-/** A witness whose clock is further ahead than this is not believed. */
-const AHEAD_MS = 300_000;
+/** A cosignature dated further into the future than this is rejected. */
+const MAX_CLOCK_SKEW_MS = 300_000;
 
 const notFound = (what: string): Problem => new Problem('not-found', 404, what);
 
-/** What monitors and auditors see of a service's audit log, and how witnesses add to it. */
+/** Serves a service's audit log to monitors and auditors, and accepts cosignatures from witnesses. */
 export class AuditLogService {
   private readonly hashes = new KnownHashes();
 
@@ -51,7 +52,7 @@ export class AuditLogService {
   /** The newest checkpoint, with its cosignatures (C2SP tlog-checkpoint). */
   async checkpoint(caller: AccessContext, cosigned: boolean): Promise<string> {
     return this.transactions.run(caller, async (tx) => {
-      const row = await (cosigned ? latestCosigned(tx) : latestSeen(tx));
+      const row = await (cosigned ? latestCosigned(tx) : latestWitnessedCheckpoint(tx));
       if (row === undefined) throw notFound('There is no such checkpoint yet.');
       return noteOf(row);
     });
@@ -73,20 +74,20 @@ export class AuditLogService {
 
   /** A hash tile or an entry bundle by its path below the log's prefix (C2SP tlog-tiles). */
   async tile(caller: AccessContext, path: string): Promise<Buffer> {
-    const asked = parseTilePath(path);
-    if (asked === undefined) throw notFound('No tile has this path.');
+    const requested = parseTilePath(path);
+    if (requested === undefined) throw notFound('No tile has this path.');
     return this.transactions.run(caller, async (tx) => {
       const size = (await latestCheckpoint(tx))?.size ?? 0;
-      const level = asked.level === 'entries' ? 0 : asked.level;
-      if (asked.index * TILE_WIDTH + asked.width > hashesAt(level, size)) throw notFound('The log has not reached this size.');
-      return tileBytes(tx, asked);
+      const level = requested.level === 'entries' ? 0 : requested.level;
+      if (requested.index * TILE_WIDTH + requested.width > hashesAt(level, size)) throw notFound('The log has not reached this size.');
+      return tileBytes(tx, requested);
     });
   }
 
   /** C2SP tlog-proof of one entry. */
   async proof(caller: AccessContext, entry: string, size: number | undefined): Promise<string> {
     return this.transactions.run(caller, async (tx) => {
-      const found = await entryUnder(tx, entry, size);
+      const found = await findEntryWithCheckpoint(tx, entry, size);
       if (found === undefined) throw notFound('There is no such entry.');
       const { index, checkpoint: row } = found;
       if (index === null) throw new Problem('entry-not-logged', 409, 'The entry has not been added to the log yet. Try again in a moment.');
@@ -98,7 +99,7 @@ export class AuditLogService {
     });
   }
 
-  /** That the tree of size `from` is the beginning of the tree of size `to`. */
+  /** Proves that the tree of size `from` is a prefix of the tree of size `to`. */
   async consistency(caller: AccessContext, from: number, to: number | undefined): Promise<ConsistencyView> {
     return this.transactions.run(caller, async (tx) => {
       const size = (await latestCheckpoint(tx))?.size ?? 0;
@@ -115,7 +116,7 @@ export class AuditLogService {
     const limit = query.limit ?? DEFAULT_PAGE;
     const before = query.cursor === undefined ? undefined : positionOf(query.cursor);
     const { subject, actor, from, until } = query;
-    const filter = { subject, actor, from, until, organisation: onlyOrganisation(caller, query) };
+    const filter = { subject, actor, from, until, organisation: organisationFilter(caller, query) };
     const rows = await this.transactions.run(caller, (tx) => listEntries(tx, filter, before, limit + 1));
     const page = rows.slice(0, limit);
     const last = page.at(-1);
@@ -130,7 +131,7 @@ export class AuditLogService {
     };
   }
 
-  /** Takes a witness's line under a checkpoint it has seen; twice the same is once. */
+  /** Stores a witness's cosignature of a checkpoint. A repeat changes nothing. */
   async cosign(caller: AccessContext, size: number, text: string): Promise<void> {
     await this.transactions.run(caller, async (tx) => {
       const row = await checkpointOfSize(tx, size);
@@ -139,7 +140,7 @@ export class AuditLogService {
       if (line === undefined) throw refused('malformed');
       const cosigner = cosignerOf(parseNote(row.note)?.text ?? '', line, this.witnesses);
       if (cosigner === undefined) throw refused('not-by-a-witness');
-      if (cosigner.at.getTime() > this.clock.now().getTime() + AHEAD_MS) throw refused('from-the-future');
+      if (cosigner.at.getTime() > this.clock.now().getTime() + MAX_CLOCK_SKEW_MS) throw refused('from-the-future');
       await insertCosignature(tx, size, cosigner.key.name, line.line);
     });
   }
@@ -150,8 +151,11 @@ const fieldProblem = (pointer: string, rule: string, detail: string): Problem =>
 const refused = (reason: string): Problem =>
   new Problem('cosignature-refused', 422, 'This is not a configured witness’s cosignature for this checkpoint.', { reason });
 
-/** Entries of one case or account are few, and found by it: another condition could only lead the planner elsewhere. */
-const onlyOrganisation = ({ roles, organisation }: AccessContext, { subject, actor }: EntryQuery): string | undefined =>
+/**
+ * Omits the organisation when filtering by subject or actor. Those match few entries by index, and another condition could mislead the
+ * planner.
+ */
+const organisationFilter = ({ roles, organisation }: AccessContext, { subject, actor }: EntryQuery): string | undefined =>
   subject !== undefined || actor !== undefined || roles.some((role) => OVERSEERS.includes(role)) ? undefined : organisation;
 
 function positionOf(cursor: string): [string, string] {
@@ -162,9 +166,19 @@ function positionOf(cursor: string): [string, string] {
   return [at, String(entry)];
 }
 
+/**
+ * Returns the entries as the caller may see them. A hidden entry is withheld. A deleted entry stays empty, so that the verifier reports it.
+ */
+async function entriesForCaller(tx: Tx, from: number, to: number): Promise<Buffer[]> {
+  const visible = await entriesBetween(tx, from, to);
+  if (visible.every((entry) => entry.length > 0)) return visible;
+  const all = await asSystem(tx, () => entriesBetween(tx, from, to));
+  return all.map((entry, at) => (entry.length === 0 || visible[at]?.equals(entry) === true ? entry : withheld(entry)));
+}
+
 async function tileBytes(tx: Tx, { level, index, width }: TileRequest): Promise<Buffer> {
   if (level === 'entries') {
-    const entries = await entriesBetween(tx, index * TILE_WIDTH, index * TILE_WIDTH + width);
+    const entries = await entriesForCaller(tx, index * TILE_WIDTH, index * TILE_WIDTH + width);
     if (entries.length < width) throw notFound('These entries expired after the ten-year retention period.');
     return writeBundle(entries);
   }

@@ -2,7 +2,7 @@ import { generateKeyPairSync } from 'node:crypto';
 import type { Transactions, Tx } from '@safeguard/persistence';
 import { FieldProblems } from '@safeguard/platform';
 import { AdjustableClock } from '@safeguard/testing';
-import { AUDITOR, LogGround } from '../../test/log-ground.js';
+import { AUDITOR, TestAuditLog } from '../../test/test-audit-log.js';
 import { includes, isConsistent } from '../merkle/proof.js';
 import { bundlePath, hashesOf, tilePath, tilesOf } from '../merkle/tile.js';
 import { leafHash } from '../merkle/hash.js';
@@ -20,10 +20,10 @@ const witnessPair = generateKeyPairSync('ed25519');
 const witness = verifierKey('witness.example/w1', COSIGNATURE_V1, witnessPair.publicKey);
 
 describe('AuditLogService', () => {
-  let ground: LogGround;
+  let ground: TestAuditLog;
   let service: AuditLogService;
   beforeAll(async () => {
-    ground = await LogGround.start();
+    ground = await TestAuditLog.start();
     service = new AuditLogService(ground.transactions, ground.keys, [witness], new AdjustableClock(NOW.toISOString()));
     for (const [count, subject] of [[3, 'first'], [297, 'second'], [401, 'third']] as const) {
       await ground.record(count, subject);
@@ -40,13 +40,13 @@ describe('AuditLogService', () => {
   const refusal = (slug: string): object => expect.objectContaining({ slug }) as object;
 
   test('an empty log has no checkpoint yet', async () => {
-    const empty = await LogGround.start();
+    const empty = await TestAuditLog.start();
     const asked = new AuditLogService(empty.transactions, empty.keys, [], new AdjustableClock()).checkpoint(AUDITOR, false);
     await expect(asked).rejects.toEqual(refusal('not-found'));
     await empty.stop();
   });
 
-  test('every tile and bundle of the tree is served, with the bytes the specification gives it', async () => {
+  test('serves every tile and bundle of the tree with the specified bytes', async () => {
     const { size, root } = await checkpoint(service.checkpoint(AUDITOR, false));
     expect(size).toBe(701);
     const entries: Buffer[] = [];
@@ -73,7 +73,7 @@ describe('AuditLogService', () => {
       await expect(service.tile(AUDITOR, path)).rejects.toEqual(refusal('not-found'));
   });
 
-  test('a proof convinces somebody who has the entry, a checkpoint and the key', async () => {
+  test('returns a proof that verifies with only the entry, a checkpoint and the key', async () => {
     const page = await service.entries(AUDITOR, { limit: 200 });
     for (const item of page.items.filter((_, at) => at % 40 === 0)) {
       const proof = parseTlogProof(await service.proof(AUDITOR, String(item.entry), undefined));
@@ -90,7 +90,7 @@ describe('AuditLogService', () => {
     await expect(service.proof(AUDITOR, '999999', undefined)).rejects.toEqual(refusal('not-found'));
   });
 
-  test('a proof takes two statements, and one where those before it needed the same hashes', async () => {
+  test('uses two statements for a proof, or one if its hashes are cached', async () => {
     let statements = 0;
     const counted = (tx: Tx): Tx =>
       new Proxy(tx, {
@@ -120,7 +120,7 @@ describe('AuditLogService', () => {
     await expect(service.proof(AUDITOR, String(item?.entry), undefined)).rejects.toEqual(refusal('entry-not-logged'));
   });
 
-  test('any two checkpoints are consistent, and the proof says so to whoever kept the older', async () => {
+  test('proves the consistency of any two checkpoints', async () => {
     const { items, keys } = await service.checkpoints(AUDITOR, {});
     expect(keys).toEqual(ground.keys.verifiers.map(encodeVerifierKey));
     const heads = await Promise.all(items.map(({ note }) => checkpoint(note)));
@@ -134,7 +134,7 @@ describe('AuditLogService', () => {
     await expect(service.consistency(AUDITOR, 5, 4)).rejects.toBeInstanceOf(FieldProblems);
   });
 
-  test('lists are read to their end by their cursors, filtered by subject, account and time', async () => {
+  test('pages through lists by cursor and filters by subject, account and time', async () => {
     const all: number[] = [];
     for (let cursor: string | null | undefined; cursor !== null;) {
       const page = await service.entries(AUDITOR, { limit: 150, subject: 'third', ...(cursor === undefined ? {} : { cursor }) });
@@ -153,14 +153,14 @@ describe('AuditLogService', () => {
     await expect(service.entries(AUDITOR, { cursor: 'WyJ4IiwxXQ' })).rejects.toEqual(refusal('bad-cursor'));
   });
 
-  test('for who sees one organisation its entries are looked up: the log of all others is not read', async () => {
-    const own = await LogGround.start();
+  test('uses an index instead of scanning the log for a caller who sees one organisation', async () => {
+    const own = await TestAuditLog.start();
     await own.record(3);
     let plan = '';
     const explained = (tx: Tx): Tx =>
       ({
         query: async (sql: string, values: unknown[]) => {
-          await tx.query('SET LOCAL enable_seqscan = off'); // as services connect
+          await tx.query('SET LOCAL enable_seqscan = off'); // Services connect with this setting.
           plan = JSON.stringify(await tx.query(`EXPLAIN ${sql}`, values));
           return tx.query(sql, values);
         },
@@ -174,7 +174,7 @@ describe('AuditLogService', () => {
     await own.stop();
   });
 
-  test('a cosignature of a configured witness is shown with its checkpoint, any other line is refused', async () => {
+  test("shows a configured witness's cosignature with its checkpoint and rejects any other line", async () => {
     await expect(service.checkpoint(AUDITOR, true)).rejects.toEqual(refusal('not-found'));
     const [, { note } = { note: '' }] = (await service.checkpoints(AUDITOR, {})).items;
     const { text } = parseNote(note) ?? { text: '' };
@@ -196,8 +196,8 @@ describe('AuditLogService', () => {
     await expect(service.cosign(AUDITOR, 299, line)).rejects.toEqual(refusal('not-found'));
   });
 
-  test('three of four hashes gone are not one hash above them: no proof is made of what is left', async () => {
-    await ground.outside.query('SET session_replication_role = replica; DELETE FROM audit_leaf WHERE leaf_index BETWEEN 696 AND 698');
+  test('refuses a proof when three of four hashes are missing, instead of mistaking the remaining hash for their root', async () => {
+    await ground.superuser.query('SET session_replication_role = replica; DELETE FROM audit_leaf WHERE leaf_index BETWEEN 696 AND 698');
     const reader = new AuditLogService(ground.transactions, ground.keys, [], new AdjustableClock());
     await expect(reader.proof(AUDITOR, '701', undefined)).rejects.toThrow('lacks a tile');
   });

@@ -2,8 +2,8 @@ import { createHmac, hkdfSync } from 'node:crypto';
 import type { LogKeys } from './log-keys.js';
 
 /**
- * Stands for an address or a number of somebody in the log: whoever holds the service's audit key can show what it was, nobody else can
- * guess it. What is known of the persons of a case is in intake alone, under the keys of their cases.
+ * Replaces a person's address or number in the log with a keyed hash. Only a holder of the service's audit key can prove or guess the
+ * value. Data about the persons of a case stays in intake, under the case keys.
  */
 export class Commitments {
   private readonly key: Buffer;
@@ -12,8 +12,8 @@ export class Commitments {
     this.key = Buffer.from(hkdfSync('sha256', signing.export({ type: 'pkcs8', format: 'der' }), origin, 'commitments', 32));
   }
 
-  /** The same values, with commitments in place of those named; what is not there stays so. */
-  inPlaceOf<T extends object>(values: T, ...names: readonly (keyof T & string)[]): Readonly<Record<string, unknown>> {
+  /** Returns a copy of the values with the named fields replaced by commitments. Null and absent values are unchanged. */
+  replaceFields<T extends object>(values: T, ...names: readonly (keyof T & string)[]): Readonly<Record<string, unknown>> {
     const hidden = names.filter((name) => (values[name] ?? null) !== null).map((name) => [name, this.of(name, values[name])] as const);
     return { ...values, ...Object.fromEntries(hidden) };
   }

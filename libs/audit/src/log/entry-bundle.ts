@@ -1,6 +1,6 @@
 export const MAX_ENTRY_BYTES = 65_535;
 
-/** Entries one after the other, each behind its length in two bytes (C2SP tlog-tiles). */
+/** Concatenates entries, each prefixed with its length in two bytes (C2SP tlog-tiles). */
 export function writeBundle(entries: readonly Buffer[]): Buffer {
   return Buffer.concat(
     entries.flatMap((entry) => {
@@ -10,7 +10,7 @@ export function writeBundle(entries: readonly Buffer[]): Buffer {
   );
 }
 
-/** Undefined when the lengths do not add up. */
+/** Parses an entry bundle. Returns undefined if the lengths do not add up. */
 export function parseBundle(bytes: Buffer): Buffer[] | undefined {
   const entries: Buffer[] = [];
   for (let at = 0; at < bytes.length;) {

@@ -9,11 +9,11 @@ export interface EntryRow {
   readonly organisation: string;
   readonly roles: readonly string[];
   readonly subject: string;
-  /** The text the database keeps of it. */
+  /** The detail as the database's own JSON text. */
   readonly detail: string;
 }
 
-/** Every column of an entry, as text where JavaScript would lose something: microseconds, large numbers. */
+/** All columns of an entry. Microseconds and large numbers are read as text, because JavaScript would lose precision. */
 export const ENTRY_COLUMNS = `e.audit_entry_id::text AS entry,
   to_char(e.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.US"Z"') || CASE WHEN e.recorded_at < '0001-01-01Z' THEN ' BC' ELSE '' END AS "recordedAt",
   e.action, e.actor, e.organisation, to_json(e.roles) AS roles, e.subject, e.detail::text AS detail`;
@@ -21,8 +21,8 @@ export const ENTRY_COLUMNS = `e.audit_entry_id::text AS entry,
 const MAX_DETAIL_BYTES = 32_768;
 
 /**
- * What is hashed: one line of JSON, its members always in this order. `detail` stands in it as PostgreSQL writes it, so that
- * no number is rounded; one too long for an entry bundle stands there as its digest.
+ * Returns the bytes that are hashed: one line of JSON with a fixed member order. `detail` keeps PostgreSQL's text, so that no number is
+ * rounded. A detail that is too long for an entry bundle is replaced by its digest.
  */
 export function entryBytes(row: EntryRow): Buffer {
   const { entry, recordedAt, action, actor, organisation, roles, subject, detail } = row;
@@ -36,7 +36,7 @@ export function entryBytes(row: EntryRow): Buffer {
 
 type Member = Readonly<Record<string, unknown>>;
 
-/** Which members of an entry differ, with what the log holds and what is there now; for whoever reads the finding. */
+/** Describes, for a finding, which members of an entry differ between the log and the current row. */
 export function differences(logged: Buffer, now: Buffer): string[] {
   const [before, after] = [parsed(logged), parsed(now)];
   if (before === undefined || after === undefined) return ['its bytes in the log are no entry'];

@@ -5,9 +5,9 @@ import { leafHash, rootOfRow } from '../merkle/hash.js';
 import { includes } from '../merkle/proof.js';
 import { TILE_WIDTH } from '../merkle/tile.js';
 import { inclusionProof } from '../merkle/tree-reader.js';
-import { endedText } from '../note/ended-entries.js';
+import { expiryNoteText } from '../note/expiry-note.js';
 import { signText, writeNote } from '../note/note.js';
-import { endEntries, oldestTile, readParts, tryLockLog } from './audit-log.queries.js';
+import { deleteExpiredEntries, oldestExpiredTile, readParts, tryLockLog } from './audit-log.queries.js';
 import { entryBytes } from './entry-bytes.js';
 import { keptSince } from './entry-retention.js';
 import type { LogKeys } from './log-keys.js';
@@ -15,7 +15,10 @@ import { signedHead } from './sequencer.service.js';
 
 const TILE_HEIGHT = 8;
 
-/** Ends entries whose ten years are over, a full tile at a time. Their hashes stay, and so does every proof about the others (C2SP tlog-tiles, Pruning). */
+/**
+ * Deletes entries older than ten years, one full tile at a time. Their hashes stay, so proofs for the other entries still work (C2SP
+ * tlog-tiles, Pruning).
+ */
 export class EntryRetention {
   constructor(
     private readonly transactions: Transactions,
@@ -24,28 +27,28 @@ export class EntryRetention {
   ) {}
 
   /**
-   * Returns how many ended. The log itself says so, signed: else nobody could tell it from a removal. Entries that are not those the tree
-   * holds stay where they are, or an old date written into a young one would make it vanish.
+   * Deletes the oldest expired tile and returns the number of entries. A signed note in the log distinguishes this from tampering. Entries
+   * that do not match the tree are kept, so that backdating an entry cannot get it deleted.
    */
-  async endOldest(): Promise<number> {
+  async deleteOldestTile(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       if (!(await tryLockLog(tx))) return 0;
       const now = this.clock.now();
-      const { first, entries } = await oldestTile(tx, keptSince(now));
+      const { first, entries } = await oldestExpiredTile(tx, keptSince(now));
       if (entries.length < TILE_WIDTH) return 0;
-      await this.prove(tx, first, entries.map(entryBytes));
+      await this.requireInTree(tx, first, entries.map(entryBytes));
       const below = first + TILE_WIDTH;
       const newest = new Date(Math.max(...entries.map(({ recordedAt }) => Date.parse(recordedAt))));
-      await endEntries(tx, below);
-      const text = endedText({ origin: this.keys.origin, below, newest });
+      await deleteExpiredEntries(tx, below);
+      const text = expiryNoteText({ origin: this.keys.origin, below, newest });
       const note = writeNote(text, [signText(text, this.keys.verifiers[0], this.keys.signing)]);
       await recordAudit(tx, { action: 'audit.end', caller: SYSTEM, subject: 'audit-log', detail: { note } }, now);
       return entries.length;
     });
   }
 
-  /** With siblings made of the other entries, the proof of the first is one of all. */
-  private async prove(tx: Tx, first: number, entries: readonly Buffer[]): Promise<void> {
+  /** Verifies the first entry with siblings computed from the other entries, which proves the whole tile. */
+  private async requireInTree(tx: Tx, first: number, entries: readonly Buffer[]): Promise<void> {
     const head = await signedHead(tx, this.keys);
     const hashes = entries.map(leafHash);
     const siblings = Array.from({ length: TILE_HEIGHT }, (_, height) =>

@@ -3,10 +3,10 @@ import { generateKeyPairSync } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { AUDITOR, LogGround, ORIGIN } from '../../test/log-ground.js';
+import { AUDITOR, TestAuditLog, ORIGIN } from '../../test/test-audit-log.js';
 import { includes } from '../merkle/proof.js';
 import { parseCheckpoint } from '../note/checkpoint.js';
-import { endedText } from '../note/ended-entries.js';
+import { expiryNoteText } from '../note/expiry-note.js';
 import { parseNote, signText, writeNote } from '../note/note.js';
 import { parseTlogProof } from '../note/tlog-proof.js';
 import { ED25519, verifierKey } from '../note/verifier-key.js';
@@ -23,12 +23,12 @@ const clock = { now: () => new Date() };
 const { publicKey, privateKey } = generateKeyPairSync('ed25519');
 const OTHER_LOG = verifierKey('safeguard.example/api/audit/gateway', ED25519, publicKey);
 
-describe('entries whose ten years are over', () => {
-  let log: LogGround;
+describe('audit entries older than ten years', () => {
+  let log: TestAuditLog;
   let retention: EntryRetention;
   let service: AuditLogService;
   beforeAll(async () => {
-    log = await LogGround.start();
+    log = await TestAuditLog.start();
     retention = new EntryRetention(log.transactions, log.keys, clock);
     service = new AuditLogService(log.transactions, log.keys, [], clock);
     log.at = Date.now() - 11 * YEAR_MS;
@@ -49,25 +49,27 @@ describe('entries whose ten years are over', () => {
   const findings = async (): Promise<Finding[]> => findingsOf(await DatabaseSource.open(log.database.superUrl));
   const leavesFrom = async (): Promise<number> =>
     Number((await log.rows<{ first: string }>('SELECT min(leaf_index) AS first FROM audit_leaf'))[0]?.first);
-  /** As a superuser would, past every trigger. */
-  const quietly = async (...statements: readonly string[]): Promise<void> => {
-    await log.outside.query(['BEGIN', 'SET LOCAL session_replication_role = replica', ...statements, 'COMMIT'].join(';'));
+  /** Runs statements as a superuser, bypassing all triggers. */
+  const bypassingTriggers = async (...statements: readonly string[]): Promise<void> => {
+    await log.superuser.query(['BEGIN', 'SET LOCAL session_replication_role = replica', ...statements, 'COMMIT'].join(';'));
   };
 
-  test('a young entry that was given an old date keeps all of them: they are not what was signed', async () => {
-    await log.outside.query('CREATE TABLE kept_entry AS SELECT * FROM audit_entry');
-    await quietly("UPDATE audit_entry SET recorded_at = recorded_at - interval '1 year' WHERE audit_entry_id = 200");
-    await expect(retention.endOldest()).rejects.toThrow('not those it was signed over');
+  test('are all kept if one was backdated, because they no longer match the signed tree', async () => {
+    await log.superuser.query('CREATE TABLE kept_entry AS SELECT * FROM audit_entry');
+    await bypassingTriggers("UPDATE audit_entry SET recorded_at = recorded_at - interval '1 year' WHERE audit_entry_id = 200");
+    await expect(retention.deleteOldestTile()).rejects.toThrow('not those it was signed over');
     expect(await leavesFrom()).toBe(0);
-    await quietly('UPDATE audit_entry e SET recorded_at = k.recorded_at FROM kept_entry k WHERE k.audit_entry_id = e.audit_entry_id');
+    await bypassingTriggers(
+      'UPDATE audit_entry e SET recorded_at = k.recorded_at FROM kept_entry k WHERE k.audit_entry_id = e.audit_entry_id',
+    );
   });
 
-  test('end by full tiles; the log says so, and everything about the others is still proven', async () => {
-    const whileThere = await service.consistency(AUDITOR, 100, 300);
-    expect([await retention.endOldest(), await retention.endOldest()]).toEqual([256, 256]);
+  test('are deleted in full tiles with an expiry note in the log, and the remaining entries can still be proven', async () => {
+    const proofBeforeExpiry = await service.consistency(AUDITOR, 100, 300);
+    expect([await retention.deleteOldestTile(), await retention.deleteOldestTile()]).toEqual([256, 256]);
     expect(await leavesFrom()).toBe(512);
     expect(await log.rows('SELECT FROM audit_entry WHERE audit_entry_id <= 512')).toEqual([]);
-    expect(await retention.endOldest()).toBe(0);
+    expect(await retention.deleteOldestTile()).toBe(0);
     await log.sequence();
     expect(await findings()).toEqual([]);
     const proof = parseTlogProof(await service.proof(AUDITOR, '700', undefined));
@@ -76,14 +78,14 @@ describe('entries whose ten years are over', () => {
     if (!proof || !head || !leaf) throw new Error('no proof');
     expect(includes(head.root, head.size, proof.index, leaf.entry, proof.path)).toBe(true);
     expect((await service.consistency(AUDITOR, 600, undefined)).hashes).not.toEqual([]);
-    // Also between trees that ended amid what is gone, asked of a service that has never read it.
-    expect(await new AuditLogService(log.transactions, log.keys, [], clock).consistency(AUDITOR, 100, 300)).toEqual(whileThere);
+    // A service with an empty cache also proves consistency between tree sizes inside the deleted range.
+    expect(await new AuditLogService(log.transactions, log.keys, [], clock).consistency(AUDITOR, 100, 300)).toEqual(proofBeforeExpiry);
     await expect(service.proof(AUDITOR, '12', undefined)).rejects.toMatchObject({ status: 404 });
     await expect(service.tile(AUDITOR, 'tile/entries/000')).rejects.toMatchObject({ status: 404 });
     expect(await service.tile(AUDITOR, 'tile/0/000.p/7')).toHaveLength(7 * 32);
   });
 
-  test('a copy without them is verified like any other', async () => {
+  test('can be absent from an exported copy that still verifies', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'audit-ended-'));
     const database = await DatabaseSource.open(log.database.superUrl);
     expect(await exportLog(database, folder)).toBe(1_102);
@@ -92,35 +94,35 @@ describe('entries whose ten years are over', () => {
     await rm(folder, { recursive: true });
   });
 
-  test('nobody ends younger ones: not the service, not the owner', async () => {
+  test('are the only entries that the service or the database owner can delete', async () => {
     const asService = (sql: string): Promise<unknown> => log.dataSource.query(sql);
     await expect(asService('DELETE FROM audit_entry')).rejects.toThrow('permission denied');
     await expect(asService('SELECT end_audit_entries(1024)')).rejects.toThrow('append-only for ten years');
     await expect(asService('SELECT end_audit_entries(600)')).rejects.toThrow('full tiles');
-    await expect(log.outside.query('DELETE FROM audit_entry WHERE audit_entry_id = 1000')).rejects.toThrow('append-only for ten years');
-    await expect(log.outside.query('DELETE FROM audit_leaf WHERE leaf_index = 600')).rejects.toThrow('append-only while its entry');
+    await expect(log.superuser.query('DELETE FROM audit_entry WHERE audit_entry_id = 1000')).rejects.toThrow('append-only for ten years');
+    await expect(log.superuser.query('DELETE FROM audit_leaf WHERE leaf_index = 600')).rejects.toThrow('append-only while its entry');
   });
 
-  test('a superuser who removes the next tile is betrayed: the log does not say that it ended', async () => {
-    await quietly('DELETE FROM audit_entry WHERE audit_entry_id <= 768', 'DELETE FROM audit_leaf WHERE leaf_index < 768');
+  test('are reported as missing if a superuser deletes a tile without an expiry note', async () => {
+    await bypassingTriggers('DELETE FROM audit_entry WHERE audit_entry_id <= 768', 'DELETE FROM audit_leaf WHERE leaf_index < 768');
     const found = await findings();
     expect(found).toHaveLength(256);
     expect(found[0]).toEqual({ place: 'leaf 512', fault: 'is missing' });
   });
 
-  const ending = (origin: string, key = OTHER_LOG, signing = privateKey, newest = new Date(0)) => {
-    const text = endedText({ origin, below: 768, newest });
+  const expiryNote = (origin: string, key = OTHER_LOG, signing = privateKey, newest = new Date(0)) => {
+    const text = expiryNoteText({ origin, below: 768, newest });
     return { note: writeNote(text, [signText(text, key, signing)]) };
   };
   test.each([
-    ['with a forged signature', () => ending(ORIGIN, log.keys.verifiers[0]), 256],
-    ['of entries that are too young', () => ending(ORIGIN, log.keys.verifiers[0], log.keys.signing, new Date(log.at)), 256],
-    ['copied from another log that is believed', () => ending(OTHER_LOG.name), 256],
-    ['signed by that log', () => ending(ORIGIN), 256],
-    ['of another log that shares its key', () => ending(OTHER_LOG.name, log.keys.verifiers[0], log.keys.signing), 256],
+    ['with a forged signature', () => expiryNote(ORIGIN, log.keys.verifiers[0]), 256],
+    ['of entries that are too young', () => expiryNote(ORIGIN, log.keys.verifiers[0], log.keys.signing, new Date(log.at)), 256],
+    ['copied from another log that is believed', () => expiryNote(OTHER_LOG.name), 256],
+    ['signed by that log', () => expiryNote(ORIGIN), 256],
+    ['of another log that shares its key', () => expiryNote(OTHER_LOG.name, log.keys.verifiers[0], log.keys.signing), 256],
     ['without a note', () => ({}), 256],
-    ['signed by this log', () => ending(ORIGIN, log.keys.verifiers[0], log.keys.signing), 0],
-  ])('what is missed after an end is written in: %s', async (_, detail, missed) => {
+    ['signed by this log', () => expiryNote(ORIGIN, log.keys.verifiers[0], log.keys.signing), 0],
+  ])('are reported as missing unless the expiry note is valid: %s', async (_, detail, missed) => {
     const end = { action: 'audit.end', caller: SYSTEM, subject: 'audit-log', detail: detail() };
     await log.transactions.run(SYSTEM, (tx) => recordAudit(tx, end, clock.now()));
     await log.sequence();

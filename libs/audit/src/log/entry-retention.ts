@@ -1,7 +1,7 @@
-/** Reviews, traces, decisions and the audit log are kept that long (docs/operations/retention.md). */
+/** The retention period of reviews, traces, decisions and the audit log (docs/operations/retention.md). */
 const YEARS_KEPT = 10;
 
-/** What was recorded before this moment may end. */
+/** Returns the cut-off. Anything recorded before it may be deleted. */
 export function keptSince(now: Date): Date {
   const since = new Date(now);
   since.setUTCFullYear(since.getUTCFullYear() - YEARS_KEPT);

@@ -19,14 +19,14 @@ test('an entry is one line of JSON whose detail keeps every digit', () => {
   expect(entryBytes({ ...ROW, detail: ROW.detail.replace('01}', '02}') })).not.toEqual(entryBytes(ROW));
 });
 
-test('a detail longer than a bundle takes stands there as its digest', () => {
+test('a detail that is too long for a bundle is replaced by its digest', () => {
   const long = (letter: string): Buffer => entryBytes({ ...ROW, detail: JSON.stringify({ text: letter.repeat(40_000) }) });
   expect(long('a').length).toBeLessThan(500);
   expect(long('a').toString()).toContain('"detailSha256":"');
   expect(long('a')).not.toEqual(long('b'));
 });
 
-test('what differs is named', () => {
+test('differences() names the members that changed', () => {
   expect(differences(entryBytes(ROW), entryBytes({ ...ROW, actor: 'nobody', roles: [] }))).toEqual([
     'actor is "nobody", the log holds "https://issuer.example|olga"',
     'roles is [], the log holds ["officer"]',
@@ -36,7 +36,7 @@ test('what differs is named', () => {
   ]);
 });
 
-test('a bundle holds entries behind their lengths, and nothing less', () => {
+test('a bundle holds length-prefixed entries, and a truncated one is rejected', () => {
   const entries = [Buffer.from('a'), Buffer.alloc(0), Buffer.alloc(65_535, 7)];
   const bundle = writeBundle(entries);
   expect(bundle.subarray(0, 5).toString('hex')).toBe('0001610000');

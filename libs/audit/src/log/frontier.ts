@@ -8,11 +8,11 @@ export interface FullTile {
   readonly index: number;
   readonly root: Buffer;
   readonly hashes: Buffer;
-  /** The 255 hashes above them, pairs first, the root last. */
+  /** The 255 hashes above `hashes`, level by level, with the root last. */
   readonly above: Buffer;
 }
 
-/** The right edge of a tree: the hashes of its partial tile at each level, all that appending needs. */
+/** The right edge of a tree: the hashes of the partial tile at each level. Appending needs nothing else. */
 export class Frontier {
   private constructor(
     private leaves: number,
@@ -34,17 +34,17 @@ export class Frontier {
     return this.leaves;
   }
 
-  /** Takes leaf hashes in and returns the tiles they filled, lowest level first. */
+  /** Appends leaf hashes and returns the tiles that they filled, lowest level first. */
   append(hashes: readonly Buffer[]): FullTile[] {
     const full: FullTile[] = [];
     for (const hash of hashes) {
       this.leaves += 1;
-      this.rise(0, hash, full);
+      this.addAtLevel(0, hash, full);
     }
     return full;
   }
 
-  private rise(level: number, hash: Buffer, full: FullTile[]): void {
+  private addAtLevel(level: number, hash: Buffer, full: FullTile[]): void {
     const edge = (this.levels[level] ??= []);
     edge.push(hash);
     if (edge.length < TILE_WIDTH) return;
@@ -53,7 +53,7 @@ export class Frontier {
     const root = above.subarray(-HASH_BYTES);
     full.push({ level, index: Math.floor(this.leaves / TILE_WIDTH ** (level + 1)) - 1, root, hashes, above });
     this.levels[level] = [];
-    this.rise(level + 1, root, full);
+    this.addAtLevel(level + 1, root, full);
   }
 
   /** The partial tile of a level. */
@@ -61,7 +61,7 @@ export class Frontier {
     return Buffer.concat(this.levels[level] ?? []);
   }
 
-  /** The root consists of complete subtrees that all lie in the partial tiles. */
+  /** Returns the root hash. It is computed from complete subtrees that all lie in the partial tiles. */
   root(): Promise<Buffer> {
     return treeRoot(this.leaves, (parts) =>
       Promise.resolve(parts.map(({ tile, from, count }) => Buffer.concat(this.levels[tile.level]?.slice(from, from + count) ?? []))),

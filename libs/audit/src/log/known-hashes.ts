@@ -1,24 +1,24 @@
 import type { Tx } from '@safeguard/persistence';
-import { roomFor } from '@safeguard/platform';
+import { lruCapacity } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
 import { rootOfRow } from '../merkle/hash.js';
 import type { TilePart } from '../merkle/tree-reader.js';
 import { readParts } from './audit-log.queries.js';
 
-/** A log of ten million entries has 77,000 hashes above its lowest tiles, and every proof needs some twenty of them. */
-const MOST = 100_000;
+/** The cache size. A log of ten million entries has 77,000 hashes above its lowest tiles, and each proof needs about twenty. */
+const MAX_CACHED_HASHES = 100_000;
 
 const keyOf = ({ tile, from, count }: TilePart): string => `${String(tile.level)}/${String(tile.index)}/${String(from)}/${String(count)}`;
 
 /**
- * Hashes of complete subtrees never change, however the log grows: a proof asks the database only for those that none needed lately.
- * What a superuser changes meanwhile is found by who reads tiles and entries, which are never served from here.
+ * Caches the hashes of complete subtrees, which never change as the log grows. Tiles and entries are never served from this cache, so their
+ * readers still detect a superuser's changes.
  */
 export class KnownHashes {
-  /** As text of 32 characters: a small buffer would keep alive the large one that it was cut from. */
-  private readonly hashes = new LRUCache<string, string>(roomFor(MOST));
+  /** Holds hashes as 32-character strings, because a small buffer would keep alive the large buffer that it was sliced from. */
+  private readonly hashes = new LRUCache<string, string>(lruCapacity(MAX_CACHED_HASHES));
 
-  /** The hash above each part, in their order, by one statement or none. */
+  /** Returns the root hash of each part, in order, with at most one statement. */
   async read(tx: Tx, parts: readonly TilePart[]): Promise<Buffer[]> {
     const known = parts.map((part) => this.hashes.get(keyOf(part)));
     const missing = parts.filter((_, at) => known[at] === undefined);

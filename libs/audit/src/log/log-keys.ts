@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { ED25519, verifierKey } from '../note/verifier-key.js';
 import type { VerifierKey } from '../note/verifier-key.js';
 
-/** The keys of one log: the first signs, all of them are believed. */
+/** The keys of one log. The first signs, and all are trusted for verification. */
 export interface LogKeys {
   readonly origin: string;
   readonly signing: KeyObject;
@@ -13,7 +13,7 @@ export interface LogKeys {
 
 const PEM = /-----BEGIN PRIVATE KEY-----[^-]+-----END PRIVATE KEY-----/g;
 
-/** From a file of Ed25519 keys in PEM (PKCS #8), newest first. What is wrong is said without the file's content. */
+/** Reads a PEM file (PKCS #8) of Ed25519 keys, newest first. Errors never include the file's content. */
 export function readLogKeys(file: string, origin: string): LogKeys {
   let text: string;
   try {

@@ -13,7 +13,10 @@ import type { LogKeys } from './log-keys.js';
 
 const BATCH = 2_048;
 
-/** The last checkpoint; undefined in an empty log. Fails where it is not this service's own: nothing is built on somebody else's word. */
+/**
+ * Returns the last checkpoint, or undefined for an empty log. Throws if this service did not sign it, so that the log never extends a
+ * foreign checkpoint.
+ */
 export async function signedHead(tx: Tx, keys: LogKeys): Promise<CheckpointRow | undefined> {
   const head = await latestCheckpoint(tx);
   if (head === undefined) return undefined;
@@ -23,7 +26,7 @@ export async function signedHead(tx: Tx, keys: LogKeys): Promise<CheckpointRow |
   return head;
 }
 
-/** Numbers what was committed, hashes it into the tree and signs the tree (docs/operations/audit.md). */
+/** Numbers committed entries, hashes them into the tree and signs the tree (docs/operations/audit.md). */
 export class Sequencer {
   constructor(
     private readonly transactions: Transactions,
@@ -31,8 +34,8 @@ export class Sequencer {
   ) {}
 
   /**
-   * One batch, with its checkpoint, in one transaction; returns how many entries it took. Signs nothing that does not begin
-   * with what was signed before: it goes on from the last checkpoint only if that is its own and the tree still has its root.
+   * Sequences one batch and its checkpoint in one transaction, and returns the number of entries. It continues only if this service signed
+   * the last checkpoint and the tree still has that root.
    */
   async sequence(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
@@ -51,17 +54,18 @@ export class Sequencer {
     });
   }
 
-  /** As due work, of which more is left only after a full batch: under steady load there is always an entry, and each would be signed by itself. */
+  /** Reports remaining work only after a full batch. Otherwise, under steady load, each entry would be signed separately. */
   async sequenceDue(): Promise<number> {
     return (await this.sequence()) === BATCH ? BATCH : 0;
   }
 
   /**
-   * Throws where the log goes by another name than is configured, or was last signed by a key that is not here: acts would be taken, and
-   * none of them numbered or signed. `lost`: ids of keys that are gone for good, for which no stop or objection is kept waiting.
+   * Throws if the log's name differs from the configured name, or if the key that last signed the log is missing. The service would
+   * otherwise accept actions without numbering or signing them. `lost` lists the ids of permanently lost keys, whose absence must not delay
+   * stopping a return or lodging an objection.
    */
   async requireOwnLog(lost: readonly string[] = []): Promise<void> {
-    // A database that is away is waited for by whoever needs it.
+    // Skips the check if the database is unreachable. Code that needs the database waits for it.
     const head = await this.transactions.run(SYSTEM, latestCheckpoint).catch(() => undefined);
     const origin = head?.note.split('\n', 1)[0] ?? this.keys.origin;
     if (origin !== this.keys.origin)

@@ -1,6 +1,6 @@
 import { recordAudit, SYSTEM } from '@safeguard/persistence';
 import pg from 'pg';
-import { LogGround, OLGA } from '../../test/log-ground.js';
+import { TestAuditLog, OLGA } from '../../test/test-audit-log.js';
 import { leafHash, rootOfRow } from '../merkle/hash.js';
 import { parseCheckpoint } from '../note/checkpoint.js';
 import { isSigned, parseNote } from '../note/note.js';
@@ -9,9 +9,9 @@ import type { EntryRow } from './entry-bytes.js';
 import { Sequencer } from './sequencer.service.js';
 
 describe('Sequencer', () => {
-  let log: LogGround;
+  let log: TestAuditLog;
   beforeAll(async () => {
-    log = await LogGround.start();
+    log = await TestAuditLog.start();
   });
   afterAll(() => log.stop());
 
@@ -23,7 +23,7 @@ describe('Sequencer', () => {
     return checkpoint;
   };
 
-  /** From the entries alone, as somebody would who trusts nothing else in the database. */
+  /** Computes the root from only the entries, like a verifier that trusts nothing else in the database. */
   const rootFromEntries = async (): Promise<Buffer> => {
     const rows = await log.rows<EntryRow>(
       `SELECT ${ENTRY_COLUMNS} FROM audit_leaf l JOIN audit_entry e USING (audit_entry_id) ORDER BY leaf_index`,
@@ -31,7 +31,7 @@ describe('Sequencer', () => {
     return rootOfRow(Buffer.concat(rows.map((row) => leafHash(entryBytes(row)))));
   };
 
-  test('numbers what was committed, without gaps, and signs the tree over it', async () => {
+  test('numbers committed entries without gaps and signs their tree', async () => {
     await log.record(1);
     expect(await log.sequencer.sequence()).toBe(1);
     expect(await newest()).toMatchObject({ size: 1, root: await rootFromEntries() });
@@ -46,7 +46,7 @@ describe('Sequencer', () => {
     expect(await log.rows('SELECT FROM audit_pending')).toEqual([]);
   });
 
-  test('an entry that commits late is numbered when it does, once; one rolled back never', async () => {
+  test('numbers a late entry once when it commits, and never numbers a rolled-back entry', async () => {
     const before = (await newest()).size;
     const late = new pg.Client({ connectionString: log.database.url('notification_app') });
     await late.connect();
@@ -69,7 +69,7 @@ describe('Sequencer', () => {
     expect((await newest()).root).toEqual(await rootFromEntries());
   });
 
-  test('several at once, while others write, number each entry once', async () => {
+  test('numbers each entry once with concurrent sequencers and writers', async () => {
     const before = (await newest()).size;
     const writers = Array.from({ length: 4 }, (_, who) => log.record(300, `writer-${String(who)}`));
     const sequencers = Array.from({ length: 3 }, async () => {
@@ -85,7 +85,7 @@ describe('Sequencer', () => {
     expect((await newest()).root).toEqual(await rootFromEntries());
   });
 
-  test('a batch is bounded, only a full one is followed at once, and its checkpoint is one of many', async () => {
+  test('limits the batch size, continues at once only after a full batch, and numbers checkpoints consecutively', async () => {
     await log.record(2_500);
     expect(await log.sequencer.sequenceDue()).toBe(2_048);
     expect(await log.sequencer.sequenceDue()).toBe(0);
@@ -109,7 +109,7 @@ describe('Sequencer', () => {
     ['UPDATE audit_cosignature SET line = line', 'audit_cosignature'],
     ['DELETE FROM audit_cosignature', 'audit_cosignature'],
     ['INSERT INTO audit_pending (audit_entry_id) VALUES (1)', 'audit_pending'],
-  ])('%s: the service has no right to it, and its owner is refused by the table', async (sql, table) => {
+  ])('%s: the service lacks the privilege, and the table rejects its owner', async (sql, table) => {
     await expect(log.dataSource.query(sql)).rejects.toMatchObject({ code: '42501' });
     const owner = new pg.Client({ connectionString: log.database.ownerUrl });
     await owner.connect();
@@ -120,7 +120,7 @@ describe('Sequencer', () => {
     }
   });
 
-  test('no entry leaves the queue but by the log, and no leaf is appended past a gap', async () => {
+  test('rejects dequeuing an unlogged entry, and appending a leaf after a gap', async () => {
     await log.record(1, 'waiting');
     await expect(log.transactions.run(SYSTEM, (tx) => tx.query('DELETE FROM audit_pending'))).rejects.toMatchObject({ code: '23001' });
     await expect(
@@ -131,14 +131,14 @@ describe('Sequencer', () => {
     expect(await log.sequence()).toBe(1);
   });
 
-  test('whoever does not oversee sees nothing of the log', async () => {
+  test('hides the log from roles without oversight', async () => {
     const seen = (roles: string[]): Promise<{ leaves: number }[]> =>
       log.transactions.run({ ...OLGA, roles }, (tx) => tx.query('SELECT count(*)::int AS leaves FROM audit_leaf'));
     expect(await seen(['officer'])).toEqual([{ leaves: 0 }]);
     expect((await seen(['auditor']))[0]?.leaves).toBeGreaterThan(0);
   });
 
-  test('an act and its entry stay one: what is rolled back leaves nothing to number', async () => {
+  test('leaves nothing to number when an action is rolled back', async () => {
     await expect(
       log.transactions.run(OLGA, async (tx) => {
         await recordAudit(tx, { action: 'a', caller: OLGA, subject: 's', detail: {} }, new Date(0));
@@ -148,13 +148,13 @@ describe('Sequencer', () => {
     expect(await log.sequence()).toBe(0);
   });
 
-  test('nothing is signed on top of a tree, a checkpoint or a number that somebody changed', async () => {
+  test('refuses to sign after the tree, a checkpoint or the numbering was tampered with', async () => {
     const tampered = async (sql: string, expected: string): Promise<void> => {
       await log.record(1);
-      await log.outside.query('SET session_replication_role = replica');
-      await log.outside.query('BEGIN');
-      await log.outside.query(sql);
-      await log.outside.query('COMMIT');
+      await log.superuser.query('SET session_replication_role = replica');
+      await log.superuser.query('BEGIN');
+      await log.superuser.query(sql);
+      await log.superuser.query('COMMIT');
       await expect(log.sequencer.sequence()).rejects.toThrow(expected);
     };
     const copy = (await log.rows<{ leaf_hash: Buffer }>('SELECT leaf_hash FROM audit_leaf ORDER BY leaf_index DESC LIMIT 1'))[0]?.leaf_hash;
@@ -163,10 +163,10 @@ describe('Sequencer', () => {
       `UPDATE audit_leaf SET leaf_hash = sha256(leaf_hash) WHERE leaf_index = ${last}`,
       'not the one its last checkpoint signed',
     );
-    await log.outside.query(`UPDATE audit_leaf SET leaf_hash = $1 WHERE leaf_index = ${last}`, [copy]);
+    await log.superuser.query(`UPDATE audit_leaf SET leaf_hash = $1 WHERE leaf_index = ${last}`, [copy]);
     const [{ note } = { note: '' }] = await log.rows<{ note: string }>('SELECT note FROM audit_checkpoint ORDER BY size DESC LIMIT 1');
     await tampered(`UPDATE audit_checkpoint SET note = replace(note, 'notification', 'notificatiom')`, 'not signed by a key');
-    await log.outside.query('UPDATE audit_checkpoint SET note = $1 WHERE size = (SELECT max(size) FROM audit_checkpoint)', [note]);
+    await log.superuser.query('UPDATE audit_checkpoint SET note = $1 WHERE size = (SELECT max(size) FROM audit_checkpoint)', [note]);
     const another = new Sequencer(log.transactions, { ...log.keys, origin: 'another.example' });
     await expect(another.sequence()).rejects.toThrow('not signed by a key');
     await expect(another.requireOwnLog()).rejects.toThrow(`AUDIT_ORIGIN would rename the audit log ${log.keys.origin}`);

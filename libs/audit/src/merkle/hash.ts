@@ -8,7 +8,7 @@ const sha256 = (bytes: Uint8Array): Buffer => hash('sha256', bytes, 'buffer');
 /** RFC 6962, 2.1: the first byte keeps a leaf from being mistaken for a node. */
 export const leafHash = (entry: Uint8Array): Buffer => sha256(Buffer.concat([LEAF, entry]));
 
-/** A proof over ten million entries takes a thousand of these: one buffer serves them all. */
+/** One buffer is reused, because a proof over ten million entries needs about a thousand node hashes. */
 const node = Buffer.alloc(1 + 2 * HASH_BYTES, 1);
 
 export function nodeHash(left: Uint8Array, right: Uint8Array): Buffer {
@@ -21,8 +21,8 @@ export function nodeHash(left: Uint8Array, right: Uint8Array): Buffer {
 export const EMPTY_ROOT: Buffer = sha256(Buffer.alloc(0));
 
 /**
- * The root over hashes of equally high subtrees that follow each other, left to right; the last may lack a partner (RFC 6962, 2.1). `row`
- * is used up: a proof takes hundreds of them, and they are hashed where they are.
+ * Returns the root over a row of hashes of adjacent, equally high subtrees. The last may lack a sibling (RFC 6962, 2.1). Overwrites `row`,
+ * because a proof hashes hundreds of rows in place.
  */
 export function rootOfRow(row: Buffer): Buffer {
   let count = row.length / HASH_BYTES;
@@ -33,14 +33,14 @@ export function rootOfRow(row: Buffer): Buffer {
       row.copy(node, 1, 2 * pair * HASH_BYTES, 2 * (pair + 1) * HASH_BYTES);
       row.write(hash('sha256', node, 'binary'), pair * HASH_BYTES, 'latin1');
     }
-    // An odd one rises unhashed: split at the largest power of two, it is the right subtree of what comes above.
+    // An unpaired hash moves up unchanged. With the split at the largest power of two, it becomes a right subtree higher up.
     if (count % 2 === 1) row.copyWithin(pairs * HASH_BYTES, (count - 1) * HASH_BYTES, count * HASH_BYTES);
     count -= pairs;
   }
   return row.subarray(0, HASH_BYTES);
 }
 
-/** Every hash above a full row, pairs first and its root last: proofs read them instead of hashing the row again. */
+/** Returns every hash above a full row, level by level, with the root last. Proofs read these instead of hashing the row again. */
 export function hashesAbove(row: Buffer): Buffer {
   const tree = Buffer.concat([row, Buffer.alloc(row.length - HASH_BYTES)]);
   for (let pair = 0, above = row.length; above < tree.length; pair += 2 * HASH_BYTES, above += HASH_BYTES) {

@@ -6,7 +6,7 @@ import { bundlePath, hashesAt, parseTilePath, tilePath, tilesOf } from './tile.j
 import { consistencyProof, inclusionProof, rootsOf, treeRoot } from './tree-reader.js';
 import type { ReadParts } from './tree-reader.js';
 
-/** The eight leaves of Certificate Transparency's own test vectors, and the roots of the trees they grow into. */
+/** The eight leaves of Certificate Transparency's test vectors. `ROOTS` holds the root after each leaf. */
 const LEAVES = ['', '00', '10', '2021', '3031', '40414243', '5051525354555657', '606162636465666768696a6b6c6d6e6f'].map((hex) =>
   Buffer.from(hex, 'hex'),
 );
@@ -21,7 +21,7 @@ const ROOTS = [
   '5dc9da79a70659a9ad559cb701ded9a2ab9d823aad2f4960cfe370eff4604328',
 ];
 
-/** RFC 6962, 2.1 word for word, sharing nothing with the code under test. */
+/** A literal implementation of RFC 6962, 2.1, which shares no code with the code under test. */
 function mth(entries: readonly Buffer[]): Buffer {
   const sha = (...parts: Uint8Array[]): Buffer => createHash('sha256').update(Buffer.concat(parts)).digest();
   if (entries.length === 0) return sha();
@@ -33,7 +33,7 @@ function mth(entries: readonly Buffer[]): Buffer {
 
 const entriesOf = (count: number): Buffer[] => Array.from({ length: count }, (_, at) => Buffer.from(`entry ${String(at)}`));
 
-/** The hashes in tiles as the specification defines them: of each stretch of leaves. */
+/** Returns a reader that computes tile hashes directly from their leaves, as the specification defines them. */
 function readerOf(entries: readonly Buffer[]): ReadParts {
   const leaves = entries.map(leafHash);
   const known = new Map<string, Buffer>();
@@ -52,12 +52,12 @@ function readerOf(entries: readonly Buffer[]): ReadParts {
 }
 
 describe('RFC 6962', () => {
-  test('the roots are those of the published vectors', () => {
+  test('computes the roots of the published vectors', () => {
     expect(EMPTY_ROOT.toString('hex')).toBe('e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855');
     ROOTS.forEach((root, at) => expect(rootOfRow(Buffer.concat(LEAVES.slice(0, at + 1).map(leafHash))).toString('hex')).toBe(root));
   });
 
-  test('inclusion and consistency proofs are those of the published vectors', async () => {
+  test('computes the inclusion and consistency proofs of the published vectors', async () => {
     const hex = (hashes: readonly Buffer[]): string[] => hashes.map((hash) => hash.toString('hex'));
     expect(hex(await inclusionProof(5, 8, readerOf(LEAVES)))).toEqual([
       'bc1a0643b12e4d2d7c77918f44e0f4f79a838b6cf9ec5b5c283e1f4d88599e6b',
@@ -75,7 +75,7 @@ describe('RFC 6962', () => {
     ]);
   });
 
-  test('the paths of section 2.1.3: leaves 0, 3, 4 and 6 of 7, and the trees of 3, 4 and 6', () => {
+  test("computes the paths of section 2.1.3: leaves 0, 3, 4 and 6 of 7, and the trees of 3, 4 and 6", () => {
     const spans = (ranges: readonly { from: number; to: number }[]): number[][] => ranges.map(({ from, to }) => [from, to]);
     expect(spans(inclusionRanges(0, 7))).toEqual([[1, 2], [2, 4], [4, 7]]);
     expect(spans(inclusionRanges(3, 7))).toEqual([[2, 3], [0, 2], [4, 7]]);
@@ -86,7 +86,7 @@ describe('RFC 6962', () => {
     expect(spans(consistencyRanges(6, 7))).toEqual([[4, 6], [6, 7], [0, 4]]);
   }); // prettier-ignore
 
-  test('every leaf of every tree up to 40 leaves is proven, and every beginning', async () => {
+  test('proves every leaf and every prefix of each tree with up to 40 leaves', async () => {
     for (let size = 1; size <= 40; size += 1) {
       const entries = entriesOf(size);
       const read = readerOf(entries);
@@ -99,7 +99,7 @@ describe('RFC 6962', () => {
     }
   });
 
-  test('proofs across tiles hold, and no changed proof, root, index or entry does', async () => {
+  test('verifies proofs across tiles, and rejects a changed proof, root, index or entry', async () => {
     const entries = entriesOf(66_000);
     const read = readerOf(entries);
     const newer = { size: entries.length, root: await treeRoot(entries.length, read) };
@@ -122,7 +122,7 @@ describe('RFC 6962', () => {
     }
   });
 
-  test('nothing is proven of a leaf outside the tree, or of a tree that shrank', () => {
+  test('rejects a leaf outside the tree, and a tree that shrank', () => {
     const entry = Buffer.from('only');
     const root = leafHash(entry);
     for (const index of [-1, 1]) {
@@ -133,7 +133,7 @@ describe('RFC 6962', () => {
     for (const older of [0, 2]) expect(() => consistencyRanges(older, 1)).toThrow('empty or larger');
   });
 
-  test('a proof with one byte changed never holds', async () => {
+  test('rejects a proof with one changed byte', async () => {
     const entries = entriesOf(300);
     const read = readerOf(entries);
     const root = mth(entries);
@@ -150,7 +150,7 @@ describe('RFC 6962', () => {
 });
 
 describe('C2SP tlog-tiles', () => {
-  test('a tree of 70,000 leaves has the tiles that the specification counts', () => {
+  test('a tree of 70,000 leaves has the tiles that the specification lists', () => {
     const tiles = [...tilesOf(70_000)];
     expect(tiles.filter(({ level, width }) => level === 0 && width === 256)).toHaveLength(273);
     expect(tiles.filter(({ width }) => width < 256)).toEqual([
@@ -163,7 +163,7 @@ describe('C2SP tlog-tiles', () => {
     expect(hashesAt(1, 70_000)).toBe(273);
   });
 
-  test('paths are written as the specification writes them, and read in no other way', () => {
+  test('writes tile paths as specified and parses no other spelling', () => {
     expect(tilePath({ level: 0, index: 1_234_067, width: 256 })).toBe('tile/0/x001/x234/067');
     expect(tilePath({ level: 1, index: 0, width: 17 })).toBe('tile/1/000.p/17');
     expect(bundlePath({ index: 273, width: 112 })).toBe('tile/entries/273.p/112');

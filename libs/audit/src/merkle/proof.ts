@@ -2,7 +2,9 @@ import { leafHash, nodeHash } from './hash.js';
 import { splitOf } from './range.js';
 import type { LeafRange } from './range.js';
 
-/** PATH(m, D[n]) of RFC 6962, 2.1.1: the subtrees whose roots prove that leaf `index` is in a tree of `size`, from its sibling up. */
+/**
+ * PATH(m, D[n]) of RFC 6962, 2.1.1. Returns the subtrees whose roots prove that leaf `index` is in a tree of `size`, from its sibling up.
+ */
 export function inclusionRanges(index: number, size: number): LeafRange[] {
   if (index < 0 || index >= size) throw new RangeError('the leaf is not in the tree');
   const path: LeafRange[] = [];
@@ -20,7 +22,9 @@ export function inclusionRanges(index: number, size: number): LeafRange[] {
   return path;
 }
 
-/** PROOF(m, D[n]) of RFC 6962, 2.1.2: the subtrees whose roots prove that a tree of `older` leaves is the beginning of one of `newer`. */
+/**
+ * PROOF(m, D[n]) of RFC 6962, 2.1.2. Returns the subtrees whose roots prove that a tree of `older` leaves is a prefix of one of `newer`.
+ */
 export function consistencyRanges(older: number, newer: number): LeafRange[] {
   if (older < 1 || older > newer) throw new RangeError('the older tree is empty or larger than the newer');
   const path: LeafRange[] = [];
@@ -35,7 +39,7 @@ export function consistencyRanges(older: number, newer: number): LeafRange[] {
       from = middle;
     }
   }
-  // Whoever checks knows the older root already when that tree is one complete subtree.
+  // If the older tree is one complete subtree, the verifier already knows its root.
   return from === 0 ? path : [{ from, to }, ...path];
 }
 
@@ -61,7 +65,7 @@ export interface TreeHead {
   readonly root: Buffer;
 }
 
-/** Whether the older tree is the beginning of the newer (RFC 9162, 2.1.4.2). Every tree begins with the empty one. */
+/** Whether the older tree is a prefix of the newer one (RFC 9162, 2.1.4.2). The empty tree is a prefix of every tree. */
 export function isConsistent(older: TreeHead, newer: TreeHead, path: readonly Buffer[]): boolean {
   if (older.size === newer.size) return path.length === 0 && older.root.equals(newer.root);
   if (older.size === 0) return path.length === 0;
@@ -70,16 +74,16 @@ export function isConsistent(older: TreeHead, newer: TreeHead, path: readonly Bu
   if (first === undefined) return false;
   let [at, last] = [older.size - 1, newer.size - 1];
   while (at % 2 === 1) [at, last] = [Math.floor(at / 2), Math.floor(last / 2)];
-  let [was, is] = [first, first];
+  let [olderRoot, newerRoot] = [first, first];
   for (const hash of rest) {
     if (last === 0) return false;
     if (at % 2 === 1 || at === last) {
-      [was, is] = [nodeHash(hash, was), nodeHash(hash, is)];
+      [olderRoot, newerRoot] = [nodeHash(hash, olderRoot), nodeHash(hash, newerRoot)];
       while (at % 2 === 0 && at !== 0) [at, last] = [at / 2, Math.floor(last / 2)];
     } else {
-      is = nodeHash(is, hash);
+      newerRoot = nodeHash(newerRoot, hash);
     }
     [at, last] = [Math.floor(at / 2), Math.floor(last / 2)];
   }
-  return last === 0 && was.equals(older.root) && is.equals(newer.root);
+  return last === 0 && olderRoot.equals(older.root) && newerRoot.equals(newer.root);
 }

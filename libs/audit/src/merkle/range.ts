@@ -1,4 +1,4 @@
-/** Leaves `from` up to and without `to`. */
+/** The leaves from `from` (inclusive) to `to` (exclusive). */
 export interface LeafRange {
   readonly from: number;
   readonly to: number;
@@ -10,14 +10,14 @@ export interface Subtree {
   readonly index: number;
 }
 
-/** The largest power of two below `count` (RFC 6962, 2.1); arithmetic instead of bits, which end at 31. */
+/** Returns the largest power of two below `count` (RFC 6962, 2.1). Avoids bit operations, which are limited to 31 bits. */
 export function splitOf(count: number): number {
   let power = 1;
   while (power * 2 < count) power *= 2;
   return power;
 }
 
-/** The complete subtrees a range consists of, left to right. The range begins where RFC 6962 would begin a subtree. */
+/** Splits a range into complete subtrees, left to right. The range must start at a subtree boundary of RFC 6962. */
 export function subtreesOf({ from, to }: LeafRange): Subtree[] {
   const subtrees: Subtree[] = [];
   for (let at = from; at < to;) {

@@ -10,7 +10,10 @@ const SIGNATURE_BYTES = 64;
 
 const messageOf = (text: string, seconds: bigint): Buffer => Buffer.from(`cosignature/v1\ntime ${String(seconds)}\n${text}`);
 
-/** A witness's line under a checkpoint (C2SP tlog-cosignature, Ed25519): "at this time, this was the largest tree I saw". */
+/**
+ * Creates a witness's cosignature line (C2SP tlog-cosignature, Ed25519). It states that this was the largest tree that the witness had seen
+ * at that time.
+ */
 export function cosign(text: string, key: VerifierKey, privateKey: KeyObject, at: Date): string {
   const seconds = BigInt(Math.floor(at.getTime() / 1_000));
   const time = Buffer.alloc(TIME_BYTES);
@@ -18,7 +21,7 @@ export function cosign(text: string, key: VerifierKey, privateKey: KeyObject, at
   return signatureLine(key.name, key.keyId, Buffer.concat([time, sign(null, messageOf(text, seconds), privateKey)]));
 }
 
-/** The witness that signed, and when it says it did; undefined when none of `witnesses` did. */
+/** Returns the witness that signed and the time that it states, or undefined if none of `witnesses` signed. */
 export function cosignerOf(
   text: string,
   line: NoteSignature,

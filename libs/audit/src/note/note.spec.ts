@@ -6,7 +6,7 @@ import { isSigned, parseNote, parseSignatureLine, signText, writeNote } from './
 import { parseTlogProof, writeTlogProof } from './tlog-proof.js';
 import { COSIGNATURE_V1, ED25519, encodeVerifierKey, parseVerifierKey, verifierKey } from './verifier-key.js';
 
-/** The example of the format's first implementation, golang.org/x/mod/sumdb/note. */
+/** The example from the format's reference implementation, golang.org/x/mod/sumdb/note. */
 const GO = {
   verifier: 'PeterNeumann+c74f20a3+ARpc2QcUPDhMQegwxbzhKqiBfsVkmqq/LDE4izWy10TW',
   seed: 'AYEKFALVFGyNhPJEMzD1QIDr+Y7hfZx09iUvxdXHKDFz',
@@ -16,7 +16,7 @@ const GO = {
 const PKCS8 = Buffer.from('302e020100300506032b657004220420', 'hex');
 
 describe('signed notes', () => {
-  test('keys, key ids and signatures are those of the first implementation, byte for byte', () => {
+  test("match the reference implementation's keys, key ids and signatures byte for byte", () => {
     const key = parseVerifierKey(GO.verifier);
     expect(key).toMatchObject({ name: 'PeterNeumann', type: ED25519 });
     expect(key.keyId.toString('hex')).toBe('c74f20a3');
@@ -29,7 +29,7 @@ describe('signed notes', () => {
     expect(note && isSigned(note, [key])).toBe(true);
   });
 
-  test('no part of a key is a key, and no key with one character changed', () => {
+  test('reject a truncated key, and a key with one changed character', () => {
     for (let from = 0; from < GO.verifier.length; from += 1)
       for (let to = from + 1; to <= GO.verifier.length; to += 1)
         if (to - from < GO.verifier.length) expect(() => parseVerifierKey(GO.verifier.slice(from, to))).toThrow();
@@ -39,7 +39,7 @@ describe('signed notes', () => {
       ).toThrow();
   });
 
-  test('an unknown signature is ignored, a wrong one of a known key spoils the note, none at all is none', () => {
+  test('ignore unknown keys, and are invalid if a known key’s signature is wrong or no known key signed', () => {
     const [mine, other] = [generateKeyPairSync('ed25519'), generateKeyPairSync('ed25519')];
     const key = verifierKey('log.example', ED25519, mine.publicKey);
     const stranger = verifierKey('other.example', ED25519, other.publicKey);
@@ -64,19 +64,19 @@ describe('signed notes', () => {
     'text\n\n— na me AAAAAAAA\n',
     'text\n\n— name AAAA\n',
     'text\n\n— name AAAAAAB=\n',
-  ])('%j is no note', (text) => {
+  ])('%j is not a note', (text) => {
     expect(parseNote(text)).toBeUndefined();
   });
 });
 
 describe('checkpoints', () => {
   const root = leafHash(Buffer.from('x'));
-  test('are read as they are written', () => {
+  test('parse back to what was written', () => {
     const checkpoint = { origin: 'example.com/behind-the-sofa', size: 20_852_163, root };
     expect(parseCheckpoint(checkpointText(checkpoint))).toEqual(checkpoint);
     expect(parseCheckpoint('example.com/behind-the-sofa\n20852163\nCsUYapGGPo4dkMgIAUqom/Xajj7h2fB2MPA3j2jxq2I=\n')?.size).toBe(20_852_163);
   });
-  test.each(['', '\n1\n', 'o\n01\n', 'o\n-1\n', 'o\n1\n'])('%j is none', (start) => {
+  test.each(['', '\n1\n', 'o\n01\n', 'o\n-1\n', 'o\n1\n'])('%j is not a checkpoint', (start) => {
     expect(parseCheckpoint(`${start}${start === 'o\n1\n' ? 'AAAA' : root.toString('base64')}\n`)).toBeUndefined();
   });
 });
@@ -94,7 +94,7 @@ describe('cosignatures', () => {
     expect(parseVerifierKey(encodeVerifierKey(witness))).toMatchObject({ name: witness.name, type: COSIGNATURE_V1 });
   });
 
-  test('of another text, another witness, another kind or another time are none', () => {
+  test('are rejected for another text, witness, key type or time', () => {
     const parsed = parseSignatureLine(line);
     if (parsed === undefined) throw new Error('not parsed');
     expect(cosignerOf(text.replace('7', '8'), parsed, [witness])).toBeUndefined();
@@ -107,7 +107,7 @@ describe('cosignatures', () => {
   });
 });
 
-test('a proof is read as it is written, and one of another shape is not', () => {
+test('a proof parses back to what was written, and a malformed one is rejected', () => {
   const proof = { index: 73_894, path: [leafHash(Buffer.of(1)), leafHash(Buffer.of(2))], note: writeNote(GO.text, [GO.line]) };
   expect(parseTlogProof(writeTlogProof(proof))).toEqual(proof);
   expect(parseTlogProof(writeTlogProof({ ...proof, path: [] }))).toEqual({ ...proof, path: [] });

@@ -7,13 +7,13 @@ export interface NoteSignature {
   readonly name: string;
   readonly keyId: Buffer;
   readonly signature: Buffer;
-  /** As it stands in the note, without the line's end. */
+  /** The line as it appears in the note, without the line break. */
   readonly line: string;
 }
 
-/** A text somebody signed (C2SP signed-note). Worth nothing before a known key has verified it. */
+/** A signed text (C2SP signed-note). Do not trust it before a known key has verified it. */
 export interface Note {
-  /** With its last line's end, without the blank line. */
+  /** Includes the final line break, but not the blank line. */
   readonly text: string;
   readonly signatures: readonly NoteSignature[];
 }
@@ -31,7 +31,7 @@ export function parseSignatureLine(line: string): NoteSignature | undefined {
 export const signatureLine = (name: string, keyId: Buffer, signature: Buffer): string =>
   `— ${name} ${Buffer.concat([keyId, signature]).toString('base64')}`;
 
-/** Undefined when it is no well-formed note. */
+/** Returns undefined if the note is malformed. */
 export function parseNote(note: string): Note | undefined {
   const end = note.lastIndexOf('\n\n');
 
@@ -47,13 +47,12 @@ export const writeNote = (text: string, lines: readonly string[]): string => `${
 export const isBy = (signature: NoteSignature, key: VerifierKey): boolean =>
   signature.name === key.name && signature.keyId.equals(key.keyId);
 
-/** The line by which `key` signs a text. */
+/** Returns the signature line of `key` for a text. */
 export const signText = (text: string, key: VerifierKey, privateKey: KeyObject): string =>
   signatureLine(key.name, key.keyId, sign(null, Buffer.from(text), privateKey));
 
 /**
- * Whether a known key signed the text. Signatures of unknown keys are ignored; a wrong one of a known key spoils the note,
- * whatever else stands on it.
+ * Whether a known key signed the text. Signatures of unknown keys are ignored. A wrong signature of a known key invalidates the whole note.
  */
 export function isSigned({ text, signatures }: Note, keys: readonly VerifierKey[]): boolean {
   const known = keys.filter(({ type }) => type === ED25519);

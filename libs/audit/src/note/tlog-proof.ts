@@ -2,18 +2,18 @@ import { hashLines, parseHashLines } from './hash-lines.js';
 
 const HEADER = 'c2sp.org/tlog-proof@v1';
 
-/** Everything an outsider needs to see that an entry is in the log (C2SP tlog-proof), except the entry and the keys. */
+/** Everything needed to verify offline that an entry is in the log (C2SP tlog-proof), except the entry and the keys. */
 export interface TlogProof {
   readonly index: number;
   readonly path: readonly Buffer[];
-  /** A signed checkpoint, whole. */
+  /** A complete signed checkpoint. */
   readonly note: string;
 }
 
 export const writeTlogProof = ({ index, path, note }: TlogProof): string =>
   [HEADER, `index ${String(index)}`, ...hashLines(path), '', note].join('\n');
 
-/** Undefined when it is not written like one. */
+/** Returns undefined if the text is not a proof. */
 export function parseTlogProof(text: string): TlogProof | undefined {
   const end = text.indexOf('\n\n');
   const [header, ...lines] = text.slice(0, Math.max(end, 0)).split('\n');

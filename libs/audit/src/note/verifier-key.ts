@@ -1,11 +1,11 @@
 import { createPublicKey, hash } from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 
-/** Signature types of C2SP signed-note: Ed25519 over the text, and a witness's timestamped one. */
+/** Signature types of C2SP signed-note: Ed25519 over the text, and a witness's timestamped cosignature. */
 export const ED25519 = 0x01;
 export const COSIGNATURE_V1 = 0x04;
 
-/** Who signs, by which algorithm: name and key id together say which key. */
+/** A signer's public key and algorithm. The name and the key id together identify it. */
 export interface VerifierKey {
   readonly name: string;
   readonly type: typeof ED25519 | typeof COSIGNATURE_V1;
@@ -23,11 +23,14 @@ export function verifierKey(name: string, type: VerifierKey['type'], publicKey: 
   return { name, type, keyId, publicKey };
 }
 
-/** `<name>+<key id>+<base64 of type and key>`, the form in which keys are handed on. */
+/** Encodes a key in its exchange format, `<name>+<key id>+<base64 of type and key>`. */
 export const encodeVerifierKey = ({ name, type, keyId, publicKey }: VerifierKey): string =>
   `${name}+${keyId.toString('hex')}+${Buffer.concat([Buffer.of(type), rawOf(publicKey)]).toString('base64')}`;
 
-/** Throws when it is not exactly what `encodeVerifierKey` writes: a mistyped key must not become another one. */
+/**
+ * Parses a verifier key. Throws unless the text is exactly what `encodeVerifierKey` writes, so that a mistyped key cannot become a
+ * different key.
+ */
 export function parseVerifierKey(text: string): VerifierKey {
   const [, name, , encoded] = /^([^\s+]+)\+([0-9a-f]{8})\+([A-Za-z0-9+/=]+)$/u.exec(text) ?? [];
   const bytes = Buffer.from(encoded ?? '', 'base64');

@@ -4,7 +4,7 @@ import { parseNote } from '../note/note.js';
 import { parseTlogProof } from '../note/tlog-proof.js';
 import type { VerifierKey } from '../note/verifier-key.js';
 import { readSigned } from '../verify/check-checkpoint.js';
-import { entryFile, proofFile, RECORD_FILES, saltedDigest, sha256 } from '@safeguard/contracts';
+import { documentDigest, documentPartsIn, entryFile, proofFile, RECORD_FILES, saltedDigest, sha256 } from '@safeguard/contracts';
 import type { LogFindings, LoggedPart, RecordedDecision, RecordFault, RecordFiles, Salted, SignedAction } from '@safeguard/contracts';
 
 /** The members of an audit entry that a record's files are compared with. */
@@ -18,12 +18,22 @@ interface LoggedEntry {
     readonly revision?: number;
     readonly recorded?: string;
     readonly signed?: { readonly reviewId: string | null; readonly outcomeDigest: string | null };
-    readonly digests?: { readonly statement?: string; readonly support?: string; readonly rulebook?: string };
+    readonly digests?: Readonly<Partial<Record<LoggedPart, string>>>;
   };
 }
 
-/** The signature's row and its entry take their times from two clocks. */
+/** The tolerated time difference between a signature's row and its audit entry, which take their times from two clocks. */
 const CLOCK_TOLERANCE_MS = 300_000;
+
+const DIFFERENCES: Readonly<Record<LoggedPart, string>> = {
+  outcome: 'another outcome',
+  statement: 'other reasons',
+  support: 'other support',
+  evidence: 'another evidence list',
+  rulebook: 'another rulebook',
+  revision: 'another revision',
+  document: 'another document',
+};
 
 class LogCheck implements LogFindings {
   readonly faults: RecordFault[] = [];
@@ -48,11 +58,17 @@ class LogCheck implements LogFindings {
     if ((action.kind === 'refuse') !== (this.decision.outcome === 'refuse'))
       this.fault(RECORD_FILES.decision, 'names another outcome than was signed');
     this.compare('statement', digests?.statement, digestOf(action.statement), RECORD_FILES.decision);
-    // The review can be renewed between two signatures. The record holds that of the last one.
+    // Compares the review only for the last signature. The review can be renewed between signatures, and the record holds the last signed
+    // review.
     if (action !== this.decision.signatures.at(-1)) return;
     const rulebook = this.files.get(RECORD_FILES.rulebook);
     this.compare('outcome', signed?.outcomeDigest ?? undefined, this.decision.outcomeDigest ?? undefined, RECORD_FILES.decision);
     this.compare('support', digests?.support, digestOf(this.decision.support), RECORD_FILES.decision);
+    this.compare('evidence', digests?.evidence, digestOf(this.decision.evidence), RECORD_FILES.decision);
+    const parts = documentPartsIn(this.files);
+    if (parts !== undefined && digests?.document === undefined)
+      this.fault(RECORD_FILES.documentParts, 'holds a document that was not signed');
+    this.compare('document', digests?.document, parts && documentDigest(parts), RECORD_FILES.documentParts);
     this.compare('rulebook', digests?.rulebook, rulebook && sha256(rulebook), RECORD_FILES.rulebook);
   }
 
@@ -67,10 +83,10 @@ class LogCheck implements LogFindings {
   private compare(part: LoggedPart, logged: string | undefined, found: string | undefined, file: string): void {
     if (logged === undefined || found === undefined) return;
     if (logged === found) this.confirmed.add(part);
-    else this.fault(file, `holds another ${part} than the audit log recorded at the time`);
+    else this.fault(file, `holds ${DIFFERENCES[part]} than the audit log recorded at the time`);
   }
 
-  /** The entry, if a checkpoint signed by the log includes it. */
+  /** Returns the entry if a checkpoint signed by the log includes it. */
   private proven(entry: number | null): LoggedEntry | undefined {
     if (entry === null) return undefined;
     const bytes = this.files.get(entryFile(entry));
@@ -92,10 +108,13 @@ class LogCheck implements LogFindings {
   }
 }
 
-/** Without its salt, a part cannot be compared. */
+/** Returns a part's digest, or undefined if its salt is missing, because the part then cannot be compared. */
 const digestOf = (part: Salted<unknown> | undefined): string | undefined => (part?.salt === undefined ? undefined : saltedDigest(part));
 
-/** Compares a record with the audit entries in it, which were written at the time. `keys` may include witnesses' keys. */
+/**
+ * Compares a record with the audit entries that it contains, which were written when the actions happened. `keys` may include witnesses'
+ * keys.
+ */
 export function checkAgainstLog(files: RecordFiles, decision: RecordedDecision, keys: readonly VerifierKey[]): LogFindings {
   const check = new LogCheck(files, decision, keys);
   for (const action of [...decision.signatures, ...decision.waivers]) check.signature(action);

@@ -3,7 +3,10 @@ import type { VerifierKey } from '../note/verifier-key.js';
 import { RECORD_FILES, sha256 } from '@safeguard/contracts';
 import type { RecordFault, RecordFiles } from '@safeguard/contracts';
 
-/** A checkpoint begins with the log's name and a number, so neither text can pass for the other. */
+/**
+ * The manifest's first line. A checkpoint begins with the log's name and a number, so a manifest and a checkpoint cannot be mistaken for
+ * each other.
+ */
 const HEADER = 'return-safeguard/decision-record@v1';
 
 /** The text that the log's key signs: each file's SHA-256 and name, as `sha256sum` writes them. */

@@ -1,7 +1,7 @@
 import { asSystem } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
-import { latestCosigned, latestSeen, noteOf } from '../log/audit-log.queries.js';
+import { latestCosigned, latestWitnessedCheckpoint, noteOf } from '../log/audit-log.queries.js';
 import { entryBytes } from '../log/entry-bytes.js';
 import { KnownHashes } from '../log/known-hashes.js';
 import type { LogKeys } from '../log/log-keys.js';
@@ -22,7 +22,7 @@ export interface ProvenEntry {
   readonly proof: string;
 }
 
-/** Proves audit entries to somebody who may not read the log, and signs the files that go with them. */
+/** Proves audit entries to users who may not read the log, and signs the accompanying files. */
 export class RecordSigner {
   private readonly hashes = new KnownHashes();
 
@@ -33,14 +33,17 @@ export class RecordSigner {
   }
 
   /**
-   * The entries of these actions, by action, under one checkpoint: a cosigned one if it covers them. The caller has checked the reader's
-   * right to them. `entry-not-logged` 409 in the second before an entry joins the log.
+   * Returns the entries of these actions, by action id, proven under one checkpoint. A cosigned checkpoint is preferred if it covers them.
+   * The caller must have checked the reader's access. Throws `entry-not-logged` (409) if an entry is not yet in the log, which takes about
+   * a second.
    */
   prove(tx: Tx, subject: string, actIds: readonly string[]): Promise<ReadonlyMap<string, ProvenEntry>> {
     return asSystem(tx, async () => {
       const rows = await entriesOfActions(tx, subject, actIds);
       const size = Math.max(0, ...rows.map(({ leafIndex }) => (leafIndex === null ? Infinity : Number(leafIndex) + 1)));
-      const checkpoint = [await latestCosigned(tx), await latestSeen(tx)].find((each) => each !== undefined && each.size >= size);
+      const checkpoint = [await latestCosigned(tx), await latestWitnessedCheckpoint(tx)].find(
+        (each) => each !== undefined && each.size >= size,
+      );
       if (checkpoint === undefined)
         throw new Problem('entry-not-logged', 409, 'The decision has not been added to the audit log yet. Try again in a moment.');
       const proven = new Map<string, ProvenEntry>();

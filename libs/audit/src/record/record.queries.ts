@@ -2,7 +2,7 @@ import type { Tx } from '@safeguard/persistence';
 import { ENTRY_COLUMNS } from '../log/entry-bytes.js';
 import type { EntryRow } from '../log/entry-bytes.js';
 
-/** `leafIndex` is null until the entry has joined the log. */
+/** Returns the audit entries of these actions. `leafIndex` is null until the entry has been added to the log. */
 export function entriesOfActions(
   tx: Tx,
   subject: string,

@@ -46,7 +46,7 @@ const OPTIONS = {
   'witness-key': { type: 'string' },
 } as const;
 
-/** Left to Node, a mistyped option would end with 1, which says that the log was changed. */
+/** Exits with 2 on a mistyped option. Node's default of 1 would report that the log was changed. */
 function readArguments() {
   try {
     return parseArgs({ allowPositionals: true, options: OPTIONS });
@@ -63,7 +63,7 @@ const keysOf = (given: readonly string[] = []): VerifierKey[] =>
     .flatMap((each) => (existsSync(each) ? readFileSync(each, 'utf8').trim().split('\n') : [each]))
     .map((line) => parseVerifierKey(line.trim()));
 
-function keptOf(files: readonly string[] = [], keys: readonly VerifierKey[]): Checkpoint[] {
+function readSavedCheckpoints(files: readonly string[] = [], keys: readonly VerifierKey[]): Checkpoint[] {
   return files.map((file) => {
     const checkpoint = readSigned(readFileSync(file, 'utf8'), keys);
     if (checkpoint === undefined) throw new Error(`${file} is no checkpoint signed by this log`);
@@ -77,8 +77,8 @@ async function verify(source: LogSource): Promise<number> {
   const witnesses = keysOf(values.witness);
   const wrong = witnesses.find(({ type }) => type !== COSIGNATURE_V1);
   if (wrong !== undefined) throw new Error(`--witness: the key of ${wrong.name} is not that of a witness`);
-  const kept = keptOf(values.kept, log);
-  const { size, checkpoints, findings, cosigned } = await verifyLog(source, { log, witnesses }, kept, ({ place, fault }) => {
+  const kept = readSavedCheckpoints(values.kept, log);
+  const { size, checkpoints, findings, withheld, cosigned } = await verifyLog(source, { log, witnesses }, kept, ({ place, fault }) => {
     process.stdout.write(`${place}: ${fault}\n`);
   });
   const cosignatures = [...cosigned.values()].reduce((sum, { count }) => sum + count, 0);
@@ -86,12 +86,14 @@ async function verify(source: LogSource): Promise<number> {
   for (const [name, last] of cosigned) process.stdout.write(`${name} cosigned up to size ${String(last.size)}\n`);
   for (const { name } of silent)
     process.stderr.write(`${name} cosigned none of the checkpoints read: give its own as --kept, and leave out --witness\n`);
+  if (withheld > 0) process.stdout.write(`${String(withheld)} confidential entries were checked by their hash alone\n`);
   process.stdout.write(`${String(kept.length)} kept checkpoints and ${String(cosignatures)} cosignatures checked\n`);
   process.stdout.write(`${String(size)} entries and ${String(checkpoints)} checkpoints read, ${String(findings)} findings\n`);
   if (checkpoints === 0)
     process.stderr.write('The log has no checkpoint: either its service has recorded nothing yet, or it was emptied.\n');
   if (findings > 0 || checkpoints === 0) return 1;
-  // No finding: --url and --folder show only the newest checkpoint, which a witness may not have been sent yet.
+  // A missing cosignature exits with 2, because it is not a finding. --url and --folder show only the newest checkpoint, which a witness
+  // may not have received yet.
   return silent.length > 0 ? 2 : 0;
 }
 
@@ -103,7 +105,7 @@ async function checkpoint(source: LogSource): Promise<number> {
   return 0;
 }
 
-/** Until it is stopped. */
+/** Runs the witness server until it is stopped. */
 async function witness(): Promise<number> {
   const { folder, name, 'witness-key': file, port } = values;
   const logs = keysOf(values.key).filter(({ type }) => type === ED25519);
@@ -122,7 +124,7 @@ async function witness(): Promise<number> {
 
 async function run(): Promise<number> {
   const [command, ...surplus] = positionals;
-  // Not quoted: one may be the address of a database, with its password.
+  // The error does not quote the arguments, because one may be a database URL with its password.
   if (surplus.length > 0)
     throw new Error(`${String(surplus.length)} of the arguments belong to no option: each file needs a --kept of its own\n${USAGE}`);
   if (command === 'witness') return witness();

@@ -1,16 +1,16 @@
-import { isKnown, LOGGED, PLACE } from './logged-acts.js';
+import { mustBeLogged, LOGGED, PLACE } from './logged-actions.js';
 
 export interface Effect {
   readonly table: 'decision' | 'approval' | 'departure' | 'stop' | 'lift' | 'objection' | 'objection_resolution';
   readonly acts: readonly string[];
   readonly recordedAt: string;
-  /** Which of these acts must have left a row, and which may have. */
+  /** SQL conditions for the actions that must have a row (`must`) and those that may have one (`may`). */
   readonly must: string;
   readonly may: string;
-  /** Members of the row, and those of them that the log holds. */
+  /** SQL for the row's values (`row`), and for the subset of those values that the log holds (`said`). */
   readonly row: string;
   readonly said: string;
-  /** Rows that are compared otherwise. */
+  /** An SQL condition for rows that are skipped here, because another query compares them. */
   readonly apart?: string;
 }
 
@@ -18,7 +18,7 @@ const ACT = `l.detail ->> 'act'`;
 const SIGNED = `coalesce(l.detail -> 'signed', '{}')`;
 const APPROVES = `l.detail -> 'signed' ->> 'approves' = 'true'`;
 
-/** Who decided what on which review, which approvals came of it, and who left on which of them. */
+/** Decisions with their reviews, the resulting approvals, and the departures under those approvals. */
 const EFFECTS: readonly Effect[] = [
   {
     table: 'decision',
@@ -55,20 +55,20 @@ const EFFECTS: readonly Effect[] = [
   },
 ];
 
-export const changedEffect = ({ table, acts, recordedAt, must, may, row, said, apart = 'false' }: Effect): string => {
-  const isOne = `${ACT} IN (${acts.map((act) => `'${act}'`).join(', ')})`;
+export const changedEffectQuery = ({ table, acts, recordedAt, must, may, row, said, apart = 'false' }: Effect): string => {
+  const isListedAction = `${ACT} IN (${acts.map((act) => `'${act}'`).join(', ')})`;
   return `WITH ${LOGGED}
   SELECT ${PLACE}, CASE WHEN t.act_id IS NULL THEN 'its ${table} was removed'
       ELSE concat('its ${table} says ', ${row}, ' now, the log holds ', ${said}) END AS fault
     FROM logged l LEFT JOIN (${table} t JOIN planned_return its ON its.return_id = t.return_id) ON t.act_id = l.act_id AND its.case_ref::text = l.subject
-   WHERE ${isOne} AND NOT l.is_ended AND CASE WHEN t.act_id IS NULL THEN ${must} ELSE ${row} || (${said}) <> ${row} END
+   WHERE ${isListedAction} AND NOT l.is_ended AND CASE WHEN t.act_id IS NULL THEN ${must} ELSE ${row} || (${said}) <> ${row} END
   UNION ALL
   SELECT concat('${table} ', t.${table}_id), 'comes of no act that the log holds'
-    FROM ${table} t CROSS JOIN since LEFT JOIN logged l ON l.act_id = t.act_id AND ${isOne} AND ${may}
-   WHERE l.act_id IS NULL AND t.act_id IS NOT NULL AND ${isKnown('t', recordedAt)} AND NOT ${apart}`;
+    FROM ${table} t CROSS JOIN since LEFT JOIN logged l ON l.act_id = t.act_id AND ${isListedAction} AND ${may}
+   WHERE l.act_id IS NULL AND t.act_id IS NOT NULL AND ${mustBeLogged('t', recordedAt)} AND NOT ${apart}`;
 };
 
-/** One act may give a case to an officer and to a team; the registration too, which said so in its entry only later. */
+/** One action may assign a case to both an officer and a team. A registration also assigns, but its older entries do not record that. */
 const CHANGED_ASSIGNMENTS = `WITH ${LOGGED},
   given AS (
     SELECT l.*, g.kind, g.assignee, g.starts_on, g.ends_on FROM logged l CROSS JOIN LATERAL (SELECT l.detail -> 'payload' AS said) p
@@ -84,14 +84,15 @@ const CHANGED_ASSIGNMENTS = `WITH ${LOGGED},
   UNION ALL
   SELECT concat('assignment ', t.assignment_id), 'comes of no act that the log holds'
     FROM assignment t CROSS JOIN since LEFT JOIN given l ON l.act_id = t.act_id AND l.kind = t.kind
-   WHERE l.act_id IS NULL AND ${isKnown('t', 'assigned_at')}
+   WHERE l.act_id IS NULL AND ${mustBeLogged('t', 'assigned_at')}
      AND NOT EXISTS (SELECT FROM logged r WHERE r.act_id = t.act_id AND r.detail ->> 'act' = 'submit' AND NOT r.detail ? 'assigned')`;
 
 /**
- * An approval runs from its signature, and one that is carried on, by no act, from that of the one before: over revisions that only add, onto
- * a review that is on file. The database dates it and the service its entry, hence the hour.
+ * Finds approvals whose validity was extended. An approval runs from its signature. A carried-over approval has no action, and runs from
+ * its predecessor's signature. It may span only additive revisions and must match a stored review. One hour is tolerated, because the
+ * database dates the approval and the service dates the entry.
  */
-const STRETCHED_APPROVALS = `WITH ${LOGGED}
+const EXTENDED_APPROVALS = `WITH ${LOGGED}
   SELECT ${PLACE}, concat('its approval runs from ', t.granted_at, ' now, the log holds ', l.recorded_at) AS fault
     FROM logged l JOIN approval t USING (act_id) WHERE t.granted_at <> t.recorded_at OR t.granted_at > l.recorded_at + interval '1 hour'
   UNION ALL
@@ -104,4 +105,4 @@ const STRETCHED_APPROVALS = `WITH ${LOGGED}
      AND t.revision - b.revision = (SELECT count(*) FROM return_revision v
        WHERE v.return_id = t.return_id AND v.revision > b.revision AND v.revision <= t.revision AND v.additive)) IS NOT TRUE`;
 
-export const DECIDED: readonly string[] = [...EFFECTS.map(changedEffect), CHANGED_ASSIGNMENTS, STRETCHED_APPROVALS];
+export const DECISION_CHECKS: readonly string[] = [...EFFECTS.map(changedEffectQuery), CHANGED_ASSIGNMENTS, EXTENDED_APPROVALS];

@@ -3,33 +3,33 @@ import type { Checkpoint } from '../note/checkpoint.js';
 import { cosignerOf } from '../note/cosignature.js';
 import { isBy, isSigned, parseNote, parseSignatureLine } from '../note/note.js';
 import type { VerifierKey } from '../note/verifier-key.js';
-import type { HeldCheckpoint } from './log-source.js';
+import type { StoredCheckpoint } from './log-source.js';
 
-/** Whose signatures are believed. */
+/** The keys whose signatures are trusted. */
 export interface TrustedKeys {
   readonly log: readonly VerifierKey[];
   readonly witnesses: readonly VerifierKey[];
 }
 
 export interface CheckedCheckpoint {
-  /** What was signed; undefined when nobody believable signed it. */
+  /** The signed checkpoint, or undefined if no trusted key signed it. */
   readonly signed: Checkpoint | undefined;
   readonly faults: readonly string[];
-  /** Those of the trusted witnesses whose cosignature holds. */
+  /** The trusted witnesses whose cosignature is valid. */
   readonly cosigners: readonly VerifierKey[];
 }
 
-/** A note by itself: well formed, signed by the log. */
+/** Returns the checkpoint of a note that is well formed and signed by the log. */
 export function readSigned(note: string, keys: readonly VerifierKey[]): Checkpoint | undefined {
   const parsed = parseNote(note);
   const checkpoint = parsed && parseCheckpoint(parsed.text);
-  // Of several logs that are watched together none signs for another.
-  const itsKeys = keys.filter(({ name }) => name === checkpoint?.origin);
-  return parsed !== undefined && isSigned(parsed, itsKeys) ? checkpoint : undefined;
+  // Uses only this log's keys. When several logs are watched together, one log's key is not valid for another.
+  const originKeys = keys.filter(({ name }) => name === checkpoint?.origin);
+  return parsed !== undefined && isSigned(parsed, originKeys) ? checkpoint : undefined;
 }
 
-/** A checkpoint with what is kept beside its note. */
-export function checkCheckpoint(held: HeldCheckpoint, expectedNumber: number, keys: TrustedKeys): CheckedCheckpoint {
+/** Checks a checkpoint against the values stored with its note. */
+export function checkCheckpoint(held: StoredCheckpoint, expectedNumber: number, keys: TrustedKeys): CheckedCheckpoint {
   const signed = readSigned(held.note, keys.log);
   const faults: string[] = [];
   if (signed === undefined) faults.push('is not signed by the log');
@@ -44,8 +44,11 @@ export function checkCheckpoint(held: HeldCheckpoint, expectedNumber: number, ke
   return { signed, cosigners, faults: [...faults, ...forged.map((witness) => `the cosignature of ${witness} is not its own`)] };
 }
 
-/** A database keeps them beside the note; a log that is served or exported has them under it. */
-function checkCosignatures(held: HeldCheckpoint, { log, witnesses }: TrustedKeys): { cosigners: VerifierKey[]; forged: string[] } {
+/**
+ * Checks a checkpoint's cosignatures. A database stores them separately from the note, while a served or exported log appends them to the
+ * note.
+ */
+function checkCosignatures(held: StoredCheckpoint, { log, witnesses }: TrustedKeys): { cosigners: VerifierKey[]; forged: string[] } {
   const { text = '', signatures = [] } = parseNote(held.note) ?? {};
   const lines = [
     ...held.cosignatures.map(({ witness, line }) => ({ witness, parsed: parseSignatureLine(line) })),

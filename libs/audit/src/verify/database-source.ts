@@ -4,23 +4,24 @@ import type { EntryRow } from '../log/entry-bytes.js';
 import { TILE_WIDTH } from '../merkle/tile.js';
 import type { Tile } from '../merkle/tile.js';
 import { changedRecords } from './case-record.js';
-import type { Finding, HeldCheckpoint, HeldLeaf, HeldTile, LogSource } from './log-source.js';
+import type { Finding, StoredCheckpoint, StoredLeaf, StoredTile, LogSource } from './log-source.js';
 
 const PAGE = 1_000;
 const WAITED_TOO_LONG = "interval '10 minutes'";
 
 type LeafRow = { readonly index: string; readonly leafEntry: string; readonly hash: Buffer; readonly bytes: Buffer } & Partial<EntryRow>;
 
-/** Everything a service's database holds of its log, as of one moment, read by any role that may. */
+/** Reads a log from a service's database in one snapshot, with any role that has access. */
 export class DatabaseSource implements LogSource {
   private constructor(private readonly client: pg.Client) {}
 
   static async open(url: string): Promise<DatabaseSource> {
     const client = new pg.Client({ connectionString: url });
-    client.on('error', () => undefined); // the next query rejects; uncaught, it would end the command with the code of a finding
+    client.on('error', () => undefined); // The next query rejects instead. An uncaught error would exit with the code of a finding.
     await client.connect();
     await client.query("SET TimeZone = 'UTC'; SET DateStyle = 'ISO, MDY'");
     await client.query("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SELECT set_config('app.roles', 'auditor', true)");
+    await client.query("SELECT set_config('app.verifies_log', 'true', true)");
     return new DatabaseSource(client);
   }
 
@@ -32,14 +33,14 @@ export class DatabaseSource implements LogSource {
     return (await this.client.query<T & pg.QueryResultRow>(sql, [...values])).rows;
   }
 
-  async *checkpoints(): AsyncIterable<HeldCheckpoint> {
+  async *checkpoints(): AsyncIterable<StoredCheckpoint> {
     for (let after = '-9223372036854775808'; ;) {
       const page = await this.rows<{
         number: string;
         size: string;
         root: Buffer;
         note: string;
-        cosignatures: HeldCheckpoint['cosignatures'];
+        cosignatures: StoredCheckpoint['cosignatures'];
       }>(
         `SELECT c.number::text AS number, c.size::text AS size, c.root, c.note,
            coalesce((SELECT json_agg(json_build_object('witness', s.witness, 'line', s.line)) FROM audit_cosignature s WHERE s.size = c.size), '[]') AS cosignatures
@@ -53,7 +54,7 @@ export class DatabaseSource implements LogSource {
     }
   }
 
-  async leaves(from: number, to: number): Promise<HeldLeaf[]> {
+  async leaves(from: number, to: number): Promise<StoredLeaf[]> {
     const rows = await this.rows<LeafRow>(
       `SELECT l.leaf_index::text AS index, l.audit_entry_id::text AS "leafEntry", l.leaf_hash AS hash, l.entry AS bytes, ${ENTRY_COLUMNS}
        FROM audit_leaf l LEFT JOIN audit_entry e USING (audit_entry_id) WHERE l.leaf_index >= $1 AND l.leaf_index < $2 ORDER BY l.leaf_index`,
@@ -68,8 +69,8 @@ export class DatabaseSource implements LogSource {
     }));
   }
 
-  async tiles(tiles: readonly Tile[]): Promise<(HeldTile | undefined)[]> {
-    const rows = await this.rows<{ level: number; index: string } & Required<HeldTile>>(
+  async tiles(tiles: readonly Tile[]): Promise<(StoredTile | undefined)[]> {
+    const rows = await this.rows<{ level: number; index: string } & Required<StoredTile>>(
       `SELECT t.level, t.tile_index::text AS index, t.hashes, t.root, t.above
        FROM unnest($1::smallint[], $2::bigint[]) AS asked (level, tile_index) JOIN audit_tile t USING (level, tile_index)`,
       [tiles.map(({ level }) => level), tiles.map(({ index }) => index)],

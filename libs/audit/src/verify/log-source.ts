@@ -1,25 +1,27 @@
 import type { EntryRow } from '../log/entry-bytes.js';
 import type { Tile } from '../merkle/tile.js';
 
-/** What a source holds at one place of the log. */
-export interface HeldLeaf {
+/** A leaf as a source stores it. */
+export interface StoredLeaf {
   readonly index: number;
   readonly bytes: Buffer;
-  /** The hash kept beside the bytes, and the entry they are said to come from; only a database has them. */
+  /** The hash stored with the bytes, and the id of the entry that they claim to come from. Only a database has these. */
   readonly hash?: Buffer;
   readonly entry?: string;
-  /** The row as it is now; null when it is gone; absent where rows cannot be seen. */
+  /** The leaf hash of an entry that a bundle withholds from its reader. */
+  readonly withheldHash?: Buffer | undefined;
+  /** The current row. It is null if deleted, and absent if the source has no rows. */
   readonly row?: EntryRow | null;
 }
 
-export interface HeldTile {
+export interface StoredTile {
   readonly hashes: Buffer;
   readonly root?: Buffer;
   readonly above?: Buffer;
 }
 
-export interface HeldCheckpoint {
-  /** Without gaps in a database; elsewhere unknown. */
+export interface StoredCheckpoint {
+  /** The checkpoint's gapless sequence number. Only a database has it. */
   readonly number?: number;
   readonly size: number;
   readonly root?: Buffer;
@@ -28,20 +30,20 @@ export interface HeldCheckpoint {
 }
 
 export interface Finding {
-  /** `entry 42 (leaf 41)`, `tile 0/3`, `checkpoint 17`. */
+  /** Where the fault was found, for example `entry 42 (leaf 41)`, `tile 0/3` or `checkpoint 17`. */
   readonly place: string;
   readonly fault: string;
 }
 
-/** Where a log is read from. Nothing it says is believed. */
+/** A source from which a log is read. The verifier trusts nothing that it returns. */
 export interface LogSource {
   /** Ascending by size. */
-  checkpoints(): AsyncIterable<HeldCheckpoint>;
-  /** Leaves `from` up to and without `to`, ascending; those it lacks are left out. */
-  leaves(from: number, to: number): Promise<readonly HeldLeaf[]>;
-  /** Undefined when it lacks the tile. */
-  tiles(tiles: readonly Tile[]): Promise<readonly (HeldTile | undefined)[]>;
-  /** What lies outside of the log although it should not; given the size of the last checkpoint. */
+  checkpoints(): AsyncIterable<StoredCheckpoint>;
+  /** Returns the leaves from `from` (inclusive) to `to` (exclusive), in order. Missing leaves are left out. */
+  leaves(from: number, to: number): Promise<readonly StoredLeaf[]>;
+  /** Returns undefined for each missing tile. */
+  tiles(tiles: readonly Tile[]): Promise<readonly (StoredTile | undefined)[]>;
+  /** Reports stored data that should be part of the log but is not. `size` is the size of the last checkpoint. */
   strays(size: number): AsyncIterable<Finding>;
   close(): Promise<void>;
 }

@@ -14,7 +14,7 @@ export interface SourceAddress {
 
 const TIMEOUT_MS = 30_000;
 
-/** Below a folder: what `export` wrote, or any copy of a tiled log. */
+/** Reads from a folder that holds the output of `export`, or any copy of a tiled log. */
 const fromFolder =
   (folder: string): Fetch =>
   async (path) => {
@@ -39,7 +39,7 @@ export const fromHttp =
     return Buffer.from(await response.arrayBuffer());
   };
 
-/** Exactly one of the addresses. */
+/** Opens the source. Exactly one of the addresses must be given. */
 export async function openSource({ database, url, folder }: SourceAddress, token: string | undefined): Promise<LogSource> {
   if ([database, url, folder].filter((each) => each !== undefined).length !== 1) throw new Error('name one of --database, --url, --folder');
   if (database !== undefined) return DatabaseSource.open(database);

@@ -8,7 +8,7 @@ interface Order {
   readonly table: 'suspension_order' | 'suspension_order_end';
   readonly action: string;
   readonly at: string;
-  /** Members of the row, and the same of its entry. */
+  /** SQL for the row's values (`row`), and for the same values in its entry (`said`). */
   readonly row: string;
   readonly said: string;
 }
@@ -33,7 +33,7 @@ const ORDERS: readonly Order[] = [
 
 const digest = (column: string): string => `encode(sha256(convert_to(${column}, 'UTF8')), 'hex')`;
 
-const changed = ({ table, action, at, row, said }: Order): string => `WITH ${LOGGED}
+const changedOrderQuery = ({ table, action, at, row, said }: Order): string => `WITH ${LOGGED}
   SELECT concat('${table} ', l.id, ' (entry ', l.entry, ')') AS place, CASE WHEN t.suspension_order_id IS NULL THEN 'was removed'
       WHEN ${row} || (${said}) <> ${row} THEN concat('says ', ${row}, ' now, the log holds ', ${said})
       ELSE 'its words, its document or its date were changed' END AS fault
@@ -45,5 +45,5 @@ const changed = ({ table, action, at, row, said }: Order): string => `WITH ${LOG
     FROM ${table} t CROSS JOIN since LEFT JOIN logged l ON l.id = t.suspension_order_id AND l.action = '${action}'
    WHERE l.id IS NULL AND t.${at} > since.at`;
 
-/** Orders that hold up returns, and their ends, are about no case: whoever removes one lets people be sent away all the same. */
-export const ORDERED: readonly string[] = ORDERS.map(changed);
+/** Checks suspension orders and their ends. They belong to no case, but deleting an order would still let people be returned. */
+export const SUSPENSION_ORDER_CHECKS: readonly string[] = ORDERS.map(changedOrderQuery);

@@ -3,31 +3,33 @@ import { Frontier } from '../log/frontier.js';
 import type { FullTile } from '../log/frontier.js';
 import { hashesOf, TILE_WIDTH } from '../merkle/tile.js';
 import type { Checkpoint } from '../note/checkpoint.js';
-import { readEnded } from '../note/ended-entries.js';
+import { readExpiryNote } from '../note/expiry-note.js';
 import { checkCheckpoint } from './check-checkpoint.js';
 import type { TrustedKeys } from './check-checkpoint.js';
 import { checkLeaf } from './check-leaf.js';
-import type { Finding, HeldLeaf, HeldTile, LogSource } from './log-source.js';
+import type { Finding, StoredLeaf, StoredTile, LogSource } from './log-source.js';
 
 const STEP = 8 * TILE_WIDTH;
-/** Entries of one moment may be numbered in any order; one that claims to be this much older was written in afterwards. */
+/** Concurrent entries may be numbered in any order. An entry dated this much before its predecessors was inserted afterwards. */
 const BACKDATED_MS = 900_000;
 
-/** How many checkpoints a witness cosigned, and the size of the last: for what came later it does not vouch. */
+/** How many checkpoints a witness cosigned, and the size of the last of them. The witness does not vouch for later entries. */
 interface Cosigned {
   readonly count: number;
   readonly size: number;
 }
 
-export interface Verified {
+export interface VerificationResult {
   readonly size: number;
   readonly checkpoints: number;
   readonly findings: number;
-  /** By the name of the witness. */
+  /** The number of entries of which the source gave only the hash. */
+  readonly withheld: number;
+  /** The cosigned checkpoints, keyed by witness name. */
   readonly cosigned: ReadonlyMap<string, Cosigned>;
 }
 
-/** What says up to where entries ended; undefined where somebody garbled it. */
+/** Parses an `audit.end` entry, which states up to where entries expired. Returns undefined if it is corrupt. */
 function readAuditEnd(text: string): { readonly recordedAt: string; readonly detail?: { readonly note?: unknown } | null } | undefined {
   try {
     return JSON.parse(text) as ReturnType<typeof readAuditEnd>;
@@ -39,31 +41,36 @@ function readAuditEnd(text: string): { readonly recordedAt: string; readonly det
 type Report = (finding: Finding) => void;
 
 /**
- * Reads a log from its first entry to its last checkpoint, computes the tree anew and reports everything that does not fit:
- * rows, bytes, hashes, tiles, checkpoints, and `kept` checkpoints somebody took away earlier. Memory stays the same however
- * long the log is.
+ * Reads a log from its first entry to its last checkpoint and recomputes the tree. Reports every mismatch in rows, bytes, hashes, tiles,
+ * checkpoints and the `saved` checkpoints from earlier. Memory use does not grow with the log.
  */
-export async function verifyLog(source: LogSource, keys: TrustedKeys, kept: readonly Checkpoint[], report: Report): Promise<Verified> {
+export async function verifyLog(
+  source: LogSource,
+  keys: TrustedKeys,
+  saved: readonly Checkpoint[],
+  report: Report,
+): Promise<VerificationResult> {
   let findings = 0;
-  const walk = new Walk(source, keys, kept, (finding) => {
+  const walk = new LogVerifier(source, keys, saved, (finding) => {
     findings += 1;
     report(finding);
   });
   const { size, checkpoints } = await walk.run();
-  return { size, checkpoints, findings, cosigned: walk.cosigned };
+  return { size, checkpoints, findings, withheld: walk.withheld, cosigned: walk.cosigned };
 }
 
-class Walk {
+class LogVerifier {
   readonly cosigned = new Map<string, Cosigned>();
+  withheld = 0;
   private readonly frontier = Frontier.of(0, []);
   private readonly waiting: Checkpoint[];
-  private held = new Map<number, { leaf: HeldLeaf | undefined; inTile: Buffer | undefined }>();
-  private heldTiles = new Map<number, HeldTile | undefined>();
+  private held = new Map<number, { leaf: StoredLeaf | undefined; inTile: Buffer | undefined }>();
+  private heldTiles = new Map<number, StoredTile | undefined>();
   private last = 0;
   private latest = -Infinity;
-  /** Leaves that are not there from the first on, and those of which the log says that their ten years were over. */
+  /** The leaves below `missingBelow` are absent. The log states that those below `expiredBelow` have expired. */
   private missingBelow = 0;
-  private endedBelow = 0;
+  private expiredBelow = 0;
   private origin: string | undefined;
   private wrongSince: number | undefined;
   private before: { readonly entry: number; readonly index: number } | undefined;
@@ -71,15 +78,15 @@ class Walk {
   constructor(
     private readonly source: LogSource,
     private readonly keys: TrustedKeys,
-    kept: readonly Checkpoint[],
+    saved: readonly Checkpoint[],
     private readonly report: Report,
   ) {
-    this.waiting = [...kept].sort((a, b) => a.size - b.size);
+    this.waiting = [...saved].sort((a, b) => a.size - b.size);
   }
 
   async run(): Promise<{ size: number; checkpoints: number }> {
     let [number, agreed, previous] = [0, 0, 0];
-    await this.compareKept();
+    await this.compareSavedCheckpoints();
     for await (const held of this.source.checkpoints()) {
       number += 1;
       const { signed, faults, cosigners } = checkCheckpoint(held, number, this.keys);
@@ -87,7 +94,7 @@ class Walk {
       faults.forEach((fault) => {
         this.report({ place, fault });
       });
-      // Once out of step, each one after it would be reported too.
+      // Adopts the stored number. Otherwise every checkpoint after a gap would be reported too.
       number = held.number ?? number;
       const size = signed?.size ?? held.size;
       if (size < previous || !Number.isSafeInteger(size)) continue;
@@ -104,7 +111,7 @@ class Walk {
         this.report({ place, fault: `its root is not that of the entries: one of the leaves ${String(agreed)} to ${String(size - 1)}, or their order, was changed` }); // prettier-ignore
       }
     }
-    for (let index = this.endedBelow; index < this.missingBelow; index += 1)
+    for (let index = this.expiredBelow; index < this.missingBelow; index += 1)
       this.report({ place: `leaf ${String(index)}`, fault: 'is missing' });
     for (const { size } of this.waiting)
       this.report({ place: `kept checkpoint of size ${String(size)}`, fault: `the log ends at ${String(previous)}` });
@@ -112,8 +119,8 @@ class Walk {
     return { size: previous, checkpoints: number };
   }
 
-  /** All that are of the tree as it is now: a quiet log gives the same checkpoint day after day. */
-  private async compareKept(): Promise<void> {
+  /** Compares all saved checkpoints of the current size. There may be several, because an idle log gives the same checkpoint every day. */
+  private async compareSavedCheckpoints(): Promise<void> {
     while (this.waiting[0]?.size === this.frontier.size) {
       const { size, root } = this.waiting.shift() as Checkpoint;
       if (!(await this.frontier.root()).equals(root))
@@ -128,35 +135,40 @@ class Walk {
     while (this.frontier.size < size) {
       const index = this.frontier.size;
       if (index >= this.last) await this.load(index);
-      // A size that nobody signed may be any: walking up to it would keep the verifier from all that follows.
+      // Stops at the last leaf if the checkpoint is unsigned. Its size may be arbitrarily large, and iterating up to it would block the
+      // remaining checks.
       if (!isSigned && !this.held.has(index) && index > Math.max(...this.held.keys())) return;
       const { leaf, inTile } = this.held.get(index) ?? { leaf: undefined, inTile: undefined };
       const { hash, findings } = checkLeaf(index, leaf, inTile);
-      // What is missing at the beginning may have ended: only a later entry says so.
+      // Leaves missing at the start may have expired, which only a later entry can confirm.
       if (leaf === undefined && index === this.missingBelow) this.missingBelow += 1;
       else findings.forEach(this.report);
-      this.readEnd(leaf);
+      if (leaf?.withheldHash !== undefined) this.withheld += 1;
+      this.readExpiry(leaf);
       this.checkTime(index, leaf);
       if (isOneBatch) this.checkOrder(index, leaf);
       for (const tile of this.frontier.append([hash ?? Buffer.alloc(32)])) await this.compareTile(tile);
-      await this.compareKept();
+      await this.compareSavedCheckpoints();
     }
   }
 
-  private readEnd(leaf: HeldLeaf | undefined): void {
+  private readExpiry(leaf: StoredLeaf | undefined): void {
     const text = leaf?.bytes.toString('utf8') ?? '';
     if (!text.includes('"action":"audit.end"')) return;
     const end = readAuditEnd(text);
-    // Whatever somebody wrote in or garbled, what follows is still looked at.
+    // A forged or corrupt entry must not stop the rest from being checked.
     if (typeof end?.detail?.note !== 'string') return;
-    // Of several logs that are watched together none ends the entries of another.
-    const itsKeys = this.keys.log.filter(({ name }) => name === this.origin);
-    const ended = readEnded(end.detail.note, itsKeys);
+    // Uses only this log's keys. When several logs are watched together, one log cannot expire the entries of another.
+    const originKeys = this.keys.log.filter(({ name }) => name === this.origin);
+    const ended = readExpiryNote(end.detail.note, originKeys);
     if (ended === undefined || ended.origin !== this.origin) return;
-    if (ended.newest < keptSince(new Date(end.recordedAt))) this.endedBelow = Math.max(this.endedBelow, ended.below);
+    if (ended.newest < keptSince(new Date(end.recordedAt))) this.expiredBelow = Math.max(this.expiredBelow, ended.below);
   }
 
-  /** Further than the checkpoint at hand: with one a second there may be thousands of them in a step. */
+  /**
+   * Loads the next block of leaves, reading ahead of the current checkpoint. With one checkpoint a second, a block may span thousands of
+   * checkpoints.
+   */
   private async load(from: number): Promise<void> {
     const begin = from - (from % TILE_WIDTH);
     this.last = begin + STEP;
@@ -175,8 +187,8 @@ class Walk {
     });
   }
 
-  /** What one checkpoint added was numbered in the order of the entries. */
-  private checkOrder(index: number, leaf: HeldLeaf | undefined): void {
+  /** Checks that the entries added by one checkpoint were numbered in id order. */
+  private checkOrder(index: number, leaf: StoredLeaf | undefined): void {
     const entry = Number(/^\{"entry":(\d+),/.exec(leaf?.bytes.toString('utf8') ?? '')?.[1]);
     if (Number.isNaN(entry)) return;
     if (this.before !== undefined && entry < this.before.entry) {
@@ -186,7 +198,7 @@ class Walk {
     this.before = { entry, index };
   }
 
-  private checkTime(index: number, leaf: HeldLeaf | undefined): void {
+  private checkTime(index: number, leaf: StoredLeaf | undefined): void {
     const [, recorded] = /"recordedAt":"([^"]+)"/.exec(leaf?.bytes.toString('utf8') ?? '') ?? [];
     const at = Date.parse(recorded ?? '');
     if (Number.isNaN(at)) return;
@@ -210,8 +222,8 @@ class Walk {
     if (stored.root?.equals(tile.root) === false || stored.above?.equals(tile.above) === false)
       this.report({ place, fault: 'a hash kept beside it is not one of the tree above it' });
     if (!stored.hashes.equals(tile.hashes)) {
-      const ours = hashesOf(tile.hashes);
-      const wrong = hashesOf(stored.hashes).flatMap((hash, at) => (ours[at]?.equals(hash) === true ? [] : [at]));
+      const computed = hashesOf(tile.hashes);
+      const wrong = hashesOf(stored.hashes).flatMap((hash, at) => (computed[at]?.equals(hash) === true ? [] : [at]));
       this.report({ place, fault: `differs from the entries at ${wrong.length === 0 ? 'its length' : `hash ${wrong.join(', ')}`}` });
     }
   }

@@ -10,15 +10,15 @@ import type { VerifierKey } from '../note/verifier-key.js';
 import { writeSubmission } from './submission.js';
 
 const TIMEOUT_MS = 10_000;
-/** Answers of a witness that knows another past (C2SP tlog-witness). */
-const CONTRADICTS = [409, 422];
-/** Of one that does not know the log or its key: no waiting mends that. */
-const REFUSES = [400, 401, 403, 404];
+/** The statuses by which a witness reports that it has seen a different history (C2SP tlog-witness). */
+const CONFLICT_STATUSES = [409, 422];
+/** The statuses of a witness that does not know the log or its key. Retrying does not help. */
+const REJECTION_STATUSES = [400, 401, 403, 404];
 
-/** Sends the newest checkpoint to whoever keeps it elsewhere (C2SP tlog-witness), and keeps what they sign under it. */
+/** Sends the newest checkpoint to witnesses (C2SP tlog-witness) and stores their cosignatures. */
 export class CheckpointSender {
   private readonly logger = new Logger('AuditLog');
-  /** The size that each of them has, as far as this process knows. */
+  /** The size of each witness's latest checkpoint, as far as this process knows. */
   private readonly sizes = new Map<string, number>();
 
   constructor(
@@ -27,7 +27,10 @@ export class CheckpointSender {
     private readonly addresses: readonly string[],
   ) {}
 
-  /** Returns 0: whom it did not reach is offered the newest of the next round. Fails where one refuses, so that operators hear (AL-43). */
+  /**
+   * Sends the newest checkpoint to every witness. Always returns 0, because an unreachable witness gets the newest checkpoint in the next
+   * round. Throws if a witness refuses, so that operators are alerted (AL-43).
+   */
   async send(): Promise<number> {
     const head = await this.transactions.run(SYSTEM, latestCheckpoint);
     if (head === undefined) return 0;
@@ -48,21 +51,21 @@ export class CheckpointSender {
     return 0;
   }
 
-  /** The status with which it was refused, if it was. */
+  /** Sends the checkpoint to one witness. Returns the HTTP status if the witness refused it. */
   private async offer(address: string, head: CheckpointRow): Promise<number | undefined> {
-    // From a log that was cut back there is no proof: the witness says where it stands.
+    // A truncated log cannot give a proof, so it sends size 0 and the witness replies with its own size.
     const sent = this.sizes.get(address) ?? 0;
     let answer = await this.post(address, sent > head.size ? 0 : sent, head);
     const known = answer.headers.get('content-type') === 'text/x.tlog.size' ? Number(await answer.text()) : undefined;
     if (known !== undefined && known <= head.size) answer = await this.post(address, known, head);
     if (!answer.ok) {
       const { status } = answer;
-      if (REFUSES.includes(status)) return status;
-      if (!CONTRADICTS.includes(status)) throw new Error(`answered ${String(status)}`);
+      if (REJECTION_STATUSES.includes(status)) return status;
+      if (!CONFLICT_STATUSES.includes(status)) throw new Error(`answered ${String(status)}`);
       this.logger.error({ witness: new URL(address).host, status, known }, 'a witness does not take the audit log for what it was');
       return status;
     }
-    await this.keep(head, await answer.text());
+    await this.storeCosignatures(head, await answer.text());
     this.sizes.set(address, head.size);
     return undefined;
   }
@@ -78,8 +81,8 @@ export class CheckpointSender {
     });
   }
 
-  /** What others than the configured witnesses signed is of no use to anybody here. */
-  private async keep({ size, note }: CheckpointRow, answer: string): Promise<void> {
+  /** Stores only the cosignatures of configured witnesses. */
+  private async storeCosignatures({ size, note }: CheckpointRow, answer: string): Promise<void> {
     const text = parseNote(note)?.text ?? '';
     const cosigned = answer.split('\n').flatMap((line) => {
       const parsed = parseSignatureLine(line);

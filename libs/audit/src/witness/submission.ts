@@ -1,17 +1,17 @@
 import { hashLines, parseHashLines } from '../note/hash-lines.js';
 
-/** A checkpoint as a witness is given it (C2SP tlog-witness, `add-checkpoint`). */
+/** A checkpoint as it is submitted to a witness (C2SP tlog-witness, `add-checkpoint`). */
 export interface Submission {
-  /** The size of the last checkpoint that the witness has; 0: none, or it is not known which. */
+  /** The size of the witness's last checkpoint, or 0 if it has none or the size is unknown. */
   readonly old: number;
-  /** That the log only grew since. */
+  /** The consistency proof from that size. */
   readonly path: readonly Buffer[];
   readonly note: string;
 }
 
 export const writeSubmission = ({ old, path, note }: Submission): string => [`old ${String(old)}`, ...hashLines(path), '', note].join('\n');
 
-/** Undefined when it is not written like one. */
+/** Returns undefined if the text is not a submission. */
 export function parseSubmission(text: string): Submission | undefined {
   const end = text.indexOf('\n\n');
   const [first = '', ...lines] = text.slice(0, Math.max(end, 0)).split('\n');

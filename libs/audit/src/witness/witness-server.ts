@@ -3,8 +3,8 @@ import type { IncomingMessage, Server } from 'node:http';
 import type { Clock } from '@safeguard/platform';
 import type { Witness, WitnessAnswer } from './witness.js';
 
-/** A proof of 63 hashes and a note of a hundred signatures take less. */
-const MOST_BYTES = 64_000;
+/** Enough for a proof of 63 hashes and a note with a hundred signatures. */
+const MAX_BODY_BYTES = 64_000;
 const TIMEOUT_MS = 10_000;
 
 async function read(request: IncomingMessage): Promise<string | undefined> {
@@ -12,7 +12,7 @@ async function read(request: IncomingMessage): Promise<string | undefined> {
   let bytes = 0;
   for await (const part of request as AsyncIterable<Buffer>) {
     bytes += part.length;
-    if (bytes > MOST_BYTES) return undefined;
+    if (bytes > MAX_BODY_BYTES) return undefined;
     parts.push(part);
   }
   return Buffer.concat(parts).toString('utf8');
@@ -23,11 +23,11 @@ async function answerTo(witness: Witness, request: IncomingMessage, clock: Clock
   if (request.method !== 'POST') return { status: 405, text: 'A checkpoint is posted.\n' };
   const body = await read(request);
   return body === undefined
-    ? { status: 413, text: `A checkpoint has at most ${String(MOST_BYTES)} bytes.\n` }
+    ? { status: 413, text: `A checkpoint has at most ${String(MAX_BODY_BYTES)} bytes.\n` }
     : witness.add(body, clock.now());
 }
 
-/** Answers logs; put it behind https. */
+/** Creates the HTTP server that receives checkpoints from logs. Run it behind HTTPS. */
 export function witnessServer(witness: Witness, clock: Clock, report: (error: unknown) => void): Server {
   return createServer({ requestTimeout: TIMEOUT_MS, headersTimeout: TIMEOUT_MS }, (request, response) => {
     answerTo(witness, request, clock)

@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SYSTEM } from '@safeguard/persistence';
 import { SystemClock } from '@safeguard/platform';
-import { LogGround } from '../../test/log-ground.js';
+import { TestAuditLog } from '../../test/test-audit-log.js';
 import { latestCheckpoint } from '../log/audit-log.queries.js';
 import { checkpointText } from '../note/checkpoint.js';
 import { signText, writeNote } from '../note/note.js';
@@ -20,19 +20,19 @@ import { parseSubmission, writeSubmission } from './submission.js';
 import { Witness } from './witness.js';
 import { witnessServer } from './witness-server.js';
 
-let log: LogGround;
+let log: TestAuditLog;
 let folder: string;
 let server: Server;
 let witness: Witness;
 const { privateKey, publicKey } = generateKeyPairSync('ed25519');
 const key = verifierKey('monitor.example/w1', COSIGNATURE_V1, publicKey);
 const unexpected: unknown[] = [];
-const told: string[] = [];
+const reportedFiles: string[] = [];
 
 beforeAll(async () => {
-  log = await LogGround.start();
+  log = await TestAuditLog.start();
   folder = await mkdtemp(join(tmpdir(), 'witness-'));
-  witness = new Witness(folder, log.keys.verifiers, key, privateKey, (name) => told.push(name));
+  witness = new Witness(folder, log.keys.verifiers, key, privateKey, (name) => reportedFiles.push(name));
   server = witnessServer(witness, new SystemClock(), (error) => unexpected.push(error));
   server.listen(0, '127.0.0.1');
   await once(server, 'listening');
@@ -48,9 +48,9 @@ const senderOf = (to = server) =>
   new CheckpointSender(log.transactions, [key], [`http://127.0.0.1:${String((to.address() as AddressInfo).port)}/monitor`]);
 const cosigned = () =>
   log.rows<{ size: number; witness: string }>('SELECT size::int AS size, witness FROM audit_cosignature ORDER BY size');
-const keptNote = async (): Promise<string> => readFile(join(folder, (await readdir(folder))[0] ?? ''), 'utf8');
+const storedNote = async (): Promise<string> => readFile(join(folder, (await readdir(folder))[0] ?? ''), 'utf8');
 
-test('whoever oversees is sent checkpoints, keeps the newest and signs it, also for a service that does not know what was sent before', async () => {
+test('a witness stores and cosigns the newest checkpoint, even if the sender does not know what it sent before', async () => {
   await log.record(3);
   await log.sequence();
   const sender = senderOf();
@@ -63,11 +63,11 @@ test('whoever oversees is sent checkpoints, keeps the newest and signs it, also 
   await senderOf().send();
   expect(await cosigned()).toEqual([3, 703, 708].map((size) => ({ size, witness: key.name })));
   const [{ note } = { note: '' }] = await log.rows<{ note: string }>('SELECT note FROM audit_checkpoint WHERE size = 708');
-  expect(await keptNote()).toBe(note);
+  expect(await storedNote()).toBe(note);
 });
 
-test('what the disk does not confirm is not signed', async () => {
-  const submission = writeSubmission({ old: 708, path: [], note: await keptNote() });
+test('a witness does not sign a checkpoint that it could not sync to disk', async () => {
+  const submission = writeSubmission({ old: 708, path: [], note: await storedNote() });
   const handle = await open(folder);
   await handle.close();
   const ofNode = Object.getPrototypeOf(handle) as { sync: () => Promise<void> };
@@ -76,7 +76,7 @@ test('what the disk does not confirm is not signed', async () => {
   await expect(witness.add(submission, new Date()).finally(() => (ofNode.sync = sync))).rejects.toThrow('EIO');
 });
 
-test('the verifier says what each witness vouches for, and does not end well for one that it could not check', () => {
+test('the verifier reports what each witness vouches for, and fails for a witness that it could not check', () => {
   const verify = (...witnesses: VerifierKey[]) => {
     const command = ['dist/libs/audit/src/verify/audit.command.js', 'verify', '--database', log.database.superUrl];
     const keys = [
@@ -94,8 +94,8 @@ test('the verifier says what each witness vouches for, and does not end well for
   expect(verify(log.keys.verifiers[0])).toMatchObject({ status: 2, stderr: expect.stringContaining('is not that of a witness') });
 });
 
-test('a cosignature under a served or exported checkpoint is checked too', async () => {
-  const note = await keptNote();
+test('a cosignature appended to a served or exported checkpoint is checked too', async () => {
+  const note = await storedNote();
   const lines = await log.rows<{ line: string }>('SELECT line FROM audit_cosignature ORDER BY size DESC LIMIT 2');
   const keys = { log: log.keys.verifiers, witnesses: [key] };
   expect(lines.map(({ line }) => checkCheckpoint({ size: 708, note: `${note}${line}\n`, cosignatures: [] }, 1, keys))).toMatchObject([
@@ -104,8 +104,8 @@ test('a cosignature under a served or exported checkpoint is checked too', async
   ]);
 });
 
-test('a past that was rewritten with the log’s own key is not signed, and its checkpoint is kept as proof', async () => {
-  const before = await keptNote();
+test('a history rewritten with the log’s own key is not cosigned, and its checkpoint is stored as proof', async () => {
+  const before = await storedNote();
   const rewritten = (size: number): string => {
     const text = checkpointText({ origin: log.keys.origin, size, root: Buffer.alloc(32, 7) });
     return writeNote(text, [signText(text, log.keys.verifiers[0], log.keys.signing)]);
@@ -119,16 +119,16 @@ test('a past that was rewritten with the log’s own key is not signed, and its 
     text: '708\n',
     type: 'text/x.tlog.size',
   });
-  expect(await keptNote()).toBe(before);
-  expect(told.map((name) => name.split('.').at(-1))).toEqual(['unproven-800-0707070707070707', 'rewritten-708-0707070707070707']);
+  expect(await storedNote()).toBe(before);
+  expect(reportedFiles.map((name) => name.split('.').at(-1))).toEqual(['unproven-800-0707070707070707', 'rewritten-708-0707070707070707']);
 
-  // The true checkpoint with a false proof, which anybody can send, neither accuses the log nor takes the place of the proof.
+  // Anybody can send the real checkpoint with a false proof. That must neither accuse the log nor replace the stored proof.
   expect((await witness.add(writeSubmission({ old: 708, path: [Buffer.alloc(32)], note: before }), new Date())).status).toBe(422);
   expect(await readdir(folder)).toHaveLength(3);
-  expect(await readFile(join(folder, told[1] ?? ''), 'utf8')).toBe(rewritten(708));
+  expect(await readFile(join(folder, reportedFiles[1] ?? ''), 'utf8')).toBe(rewritten(708));
 });
 
-test('of two logs that one witness watches, neither signs for the other', async () => {
+test('a witness of two logs rejects one log’s checkpoint signed by the other', async () => {
   const other = generateKeyPairSync('ed25519');
   const ofOther = verifierKey('other.example/log', 1, other.publicKey);
   const ofBoth = new Witness(folder, [...log.keys.verifiers, ofOther], key, privateKey, () => undefined);
@@ -137,7 +137,7 @@ test('of two logs that one witness watches, neither signs for the other', async 
   expect((await ofBoth.add(writeSubmission({ old: 708, path: [], note }), new Date())).status).toBe(403);
 });
 
-test('a log that was cut back while its service ran is an error in the log, not a fault of the network', async () => {
+test('a log truncated while its service ran is logged as an error, not as a network fault', async () => {
   const sender = senderOf();
   await sender.send();
   const errors: unknown[] = [];
@@ -145,21 +145,25 @@ test('a log that was cut back while its service ran is an error in the log, not 
     run: (_: unknown, read: unknown) => (read === latestCheckpoint ? shorter : log.transactions.run(SYSTEM, read as never)),
   };
   const [shorter] = await log.rows('SELECT size::int AS size, note FROM audit_checkpoint WHERE size = 703');
-  Object.assign(sender, { transactions: cutBack, logger: { error: (said: unknown) => errors.push(said), warn: () => undefined } });
+  Object.assign(sender, { transactions: cutBack, logger: { error: (logged: unknown) => errors.push(logged), warn: () => undefined } });
   await expect(sender.send()).rejects.toThrow('answered 409');
   expect(errors).toMatchObject([{ status: 409, known: 708 }]);
 });
 
-test('a witness that was not told of a new key fails the task; one that is away does not', async () => {
+test('a witness that does not know a new key fails the task, but an unreachable witness does not', async () => {
   const former = verifierKey(log.keys.origin, 1, generateKeyPairSync('ed25519').publicKey);
-  const untold = witnessServer(new Witness(folder, [former], key, privateKey, () => undefined), new SystemClock(), () => undefined);
-  await once(untold.listen(0, '127.0.0.1'), 'listening');
-  const sender = senderOf(untold);
-  await expect(sender.send().finally(() => untold.close().closeAllConnections())).rejects.toThrow('answered 403');
+  const outdatedWitness = witnessServer(
+    new Witness(folder, [former], key, privateKey, () => undefined),
+    new SystemClock(),
+    () => undefined,
+  );
+  await once(outdatedWitness.listen(0, '127.0.0.1'), 'listening');
+  const sender = senderOf(outdatedWitness);
+  await expect(sender.send().finally(() => outdatedWitness.close().closeAllConnections())).rejects.toThrow('answered 403');
   expect(await sender.send()).toBe(0);
 });
 
-test('a shorter checkpoint is kept and named, unless it is only late; replays fill neither folder nor output', async () => {
+test('a shorter checkpoint is stored and reported unless it is merely late, and replays flood neither folder nor output', async () => {
   const [own, named] = [join(folder, 'shorter'), [] as string[]];
   const watching = new Witness(own, log.keys.verifiers, key, privateKey, (name) => named.push(name));
   const noteOf = async (size: number): Promise<string> =>
@@ -167,7 +171,7 @@ test('a shorter checkpoint is kept and named, unless it is only late; replays fi
   const offer = async (size: number, second: number, old = 0): Promise<number> =>
     (await watching.add(writeSubmission({ old, path: [], note: await noteOf(size) }), new Date(second * 1_000))).status;
   expect([await offer(708, 0), await offer(703, 5), named.length]).toEqual([200, 409, 0]);
-  // The newest, sent again, does not make it look late.
+  // Resending the newest checkpoint does not make the shorter checkpoint count as late.
   expect([await offer(708, 59, 708), await offer(703, 60), named.length]).toEqual([200, 409, 1]);
   await offer(3, 61);
   expect(await readFile(join(own, named[0] ?? ''), 'utf8')).toBe(await noteOf(703));
@@ -175,7 +179,7 @@ test('a shorter checkpoint is kept and named, unless it is only late; replays fi
   expect([named.length, (await readdir(own)).length]).toEqual([2, 2]);
 });
 
-test('what another log signed, or nobody, is refused', async () => {
+test('an unknown log, a wrong signature and a malformed submission are rejected', async () => {
   const other = generateKeyPairSync('ed25519');
   const offer = async (origin: string, signer = other.privateKey) => {
     const text = checkpointText({ origin, size: 1, root: Buffer.alloc(32) });
@@ -188,7 +192,7 @@ test('what another log signed, or nobody, is refused', async () => {
     expect((await witness.add(bad, new Date())).status).toBe(400);
 });
 
-test('the example of C2SP tlog-witness is read', () => {
+test('the example of C2SP tlog-witness is parsed', () => {
   const example = `old 20852014
 PlRNCrwHpqhGrupue0L7gxbjbMiKA9temvuZZDDpkaw=
 jrJZDmY8Y7SyJE0MWLpLozkIVMSMZcD5kvuKxPC3swk=

@@ -9,5 +9,5 @@ const ASKED_YES_OR_NO: readonly string[] = [
   'careArrangement',
 ];
 
-/** The value whose label answers the fact's question: "Has the person applied for asylum?" takes "No", not "None". */
+/** Returns the value whose label fits the fact's question. For example, "Has the person applied for asylum?" takes "No", not "None". */
 export const asAnswer = (fact: string, value: string): string => (value === 'none' && ASKED_YES_OR_NO.includes(fact) ? 'no' : value);

@@ -9,13 +9,17 @@ test.each([
   expect(caseRefEndings(caseNumberDigits(number)!)).toContain(caseRef.slice(-10));
 });
 
-test.each(['R-1234-5678-9012', 'r 1234 5678 9012', '123456789012', '\u2066R–1234–5678–9012\u2069 '])(
-  'reads %j as a case number',
-  (text) => {
-    expect(caseNumberDigits(text)).toBe('123456789012');
-  },
-);
+test.each([
+  'R-1234-5678-9012',
+  'r 1234 5678 9012',
+  '123456789012',
+  'No. R-1234-5678-9012.',
+  '(\u200fN-1234-5678-9012)',
+  '\u2066R–1234–5678–9012\u2069 ',
+])('reads %j as a case number', (text) => {
+  expect(caseNumberDigits(text)).toBe('123456789012');
+});
 
-test.each(['R-1234-5678', 'X-1234-5678-9012', '1234567890123', ''])('does not read %j as a case number', (text) => {
+test.each(['R-1234-5678', 'R-1234-5678-9012 of 2027', '1234567890123', ''])('does not read %j as a case number', (text) => {
   expect(caseNumberDigits(text)).toBeNull();
 });

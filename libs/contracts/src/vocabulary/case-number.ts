@@ -11,13 +11,19 @@ export function caseNumberOf(caseRef: string): string {
   return `R-${digits.slice(0, 4)}-${digits.slice(4, 8)}-${digits.slice(8)}`;
 }
 
-/** How a case reference with these digits can end: 40 bits hold slightly more than twelve digits. */
+/**
+ * Returns the possible endings of a case reference with these digits. There can be two, because 40 bits hold slightly more than twelve
+ * digits.
+ */
 export const caseRefEndings = (digits: string): string[] =>
   [Number(digits), Number(digits) + 10 ** DIGITS]
     .filter((value) => value < 16 ** RANDOM_HEX_DIGITS)
     .map((value) => value.toString(16).padStart(RANDOM_HEX_DIGITS, '0'));
 
-/** The digits of a case number as somebody typed or pasted it: the prefix and the separators are optional. Null for any other text. */
+/**
+ * Returns the digits of a case or referral number, whatever words or punctuation surround it. Returns null unless the text holds exactly
+ * one such number.
+ */
 export function caseNumberDigits(text: string): string | null {
-  return /^r?(\d{12})$/i.exec(text.replaceAll(/[\s\p{Pd}\p{Cf}]/gu, ''))?.[1] ?? null;
+  return /^\D*(\d{12})\D*$/.exec(text.replaceAll(/[\s.\p{Pd}\p{Cf}]/gu, ''))?.[1] ?? null;
 }

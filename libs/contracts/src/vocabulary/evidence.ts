@@ -2,9 +2,9 @@ import type { Role } from './process.js';
 
 export interface EvidenceDeclaration {
   readonly title: string;
-  /** Who may issue it, in words of the field. */
+  /** Who may issue this kind of evidence, in practitioners' own terms. */
   readonly issuer: string;
-  /** Days from the date on the document; null where validity is not a number of days (see `validity`). */
+  /** The validity in days from the date on the document. Null if the validity is not a number of days (see `validity`). */
   readonly validDays: number | null;
   readonly validity: string;
 }
@@ -191,7 +191,10 @@ export const EVIDENCE_KIND_CODES = Object.keys(EVIDENCE_KINDS) as EvidenceKind[]
 export const EVIDENCE_OUTCOMES = ['favourable', 'adverse'] as const;
 export type EvidenceOutcome = (typeof EVIDENCE_OUTCOMES)[number];
 
-/** `issued` by the issuer's own account or link, `shown` document on file, `stated` somebody says so (never satisfies an absolute bar). */
+/**
+ * `issued` means by the issuer's own account or link, and `shown` means that the document is on file. `stated` is a mere statement, which
+ * never satisfies a legal bar.
+ */
 export const EVIDENCE_BASES = ['issued', 'shown', 'stated'] as const;
 export type EvidenceBasis = (typeof EVIDENCE_BASES)[number];
 
@@ -221,8 +224,8 @@ export const ISSUER_ROLES = [
 export type IssuerRole = (typeof ISSUER_ROLES)[number];
 
 /**
- * What leaves intake about one piece of evidence (docs/reference/generated/codes.md#evidence: kind, issuer role, validity; never the
- * document).
+ * The part of an evidence record that leaves intake: kind, issuer role and validity, but never the document
+ * (docs/reference/generated/codes.md#evidence).
  */
 export interface EvidenceRecord {
   readonly kind: EvidenceKind;
@@ -231,19 +234,22 @@ export interface EvidenceRecord {
   readonly issuerRole: IssuerRole;
   /** Date on the document, `YYYY-MM-DD`. */
   readonly validFrom: string;
-  /** Last day of validity, `YYYY-MM-DD`; null = until changed. */
+  /** The last day of validity, `YYYY-MM-DD`. Null means valid until changed. */
   readonly validUntil: string | null;
-  /** EV-34 only: the safeguards the note answers. */
+  /** EV-34 only: the safeguards that the note addresses. */
   readonly safeguards?: readonly string[];
-  /** EV-34, and an EV-01 that was dated ahead: when intake recorded it, ISO 8601 in UTC. Older messages do not say. */
+  /**
+   * When intake recorded it, as ISO 8601 in UTC. Set for a senior note (EV-34) and a post-dated risk assessment (EV-01). Absent in older
+   * messages.
+   */
   readonly writtenAt?: string;
-  /** The persons it concerns, where not all of them. */
+  /** The persons that the record concerns. Absent if it concerns everybody. */
   readonly persons?: readonly string[];
 }
 
 /**
- * Who may issue each kind (docs/reference/generated/codes.md#evidence). An officer records what others issued; the paper of a physician
- * is not made by writing "officer" on it.
+ * Who may issue each kind (docs/reference/generated/codes.md#evidence). An officer records what others issued, but cannot be the issuer of
+ * a physician's certificate.
  */
 export const EVIDENCE_ISSUERS: Readonly<Record<EvidenceKind, readonly IssuerRole[]>> = {
   'EV-01': ['assessor'],
@@ -283,30 +289,31 @@ export const EVIDENCE_ISSUERS: Readonly<Record<EvidenceKind, readonly IssuerRole
   'EV-35': ['specialist'],
 };
 
-/** Which accounts are an issuer's own (basis `issued`); an officer shows what others issued. */
-export const OWN_ACCOUNT: Readonly<Partial<Record<Role, readonly IssuerRole[]>>> = {
+/** The issuer roles for which each account role issues evidence itself (basis `issued`). Evidence from other issuers is only `shown`. */
+export const ISSUER_ROLES_BY_ACCOUNT: Readonly<Partial<Record<Role, readonly IssuerRole[]>>> = {
   officer: ['officer'],
   'senior-officer': ['senior-officer', 'officer'],
   identifier: ['competent-authority', 'nrm-lead'],
   representative: ['lawyer'],
   guardian: ['guardian'],
   counsellor: ['counsellor', 'assessor'],
+  assessor: ['assessor'],
   analyst: ['analyst'],
   dpo: ['data-protection-officer'],
 };
 
-/** Kinds without days of their own whose records must say how long they hold: that date only (EV-22), validity of the document (EV-28). */
-export const SAYS_UNTIL_WHEN: readonly EvidenceKind[] = ['EV-22', 'EV-28'];
+/** Kinds without a fixed validity, whose records must state their last day: the travel plan (EV-22) and the document check (EV-28). */
+export const KINDS_REQUIRING_END_DATE: readonly EvidenceKind[] = ['EV-22', 'EV-28'];
 
 /**
- * Kinds by which a reassuring fact spares a service (docs/reference/generated/codes.md#services). reintegration-partner knows no State and
- * reads them by the days of the core, so no overlay may shorten them.
+ * Kinds whose reassuring facts make a service unnecessary (docs/reference/generated/codes.md#services). No overlay may shorten their
+ * validity, because reintegration-partner knows only the core rulebook's periods.
  */
-export const SPARES_SERVICES: readonly EvidenceKind[] = ['EV-01', 'EV-04', 'EV-16', 'EV-28', 'EV-30'];
+export const KINDS_SPARING_SERVICES: readonly EvidenceKind[] = ['EV-01', 'EV-04', 'EV-16', 'EV-28', 'EV-30'];
 
 /**
- * Who is asked by link: people and bodies outside the authority. An officer, a senior officer (EV-34), an analyst and a data protection
- * officer write in their own account, where separation of duties sees them; the person's own word (EV-12, EV-30) is never asked by link.
+ * The issuers outside the authority, who can be asked by link. Officers, senior officers (EV-34), analysts and data protection officers use
+ * their own accounts, where separation of duties applies. The person's own statements (EV-12, EV-30) are never requested by link.
  */
 export const LINKED_ROLES = [
   'assessor',

@@ -7,7 +7,7 @@ export const HOST_SERVICES: readonly ServiceCode[] = SERVICE_CODES.filter((code)
 /** Somewhere safe to sleep. An unaccompanied child gets a care placement instead of a shelter. */
 export const bedServiceFor = (isChildAlone: boolean): ServiceCode => (isChildAlone ? 'SV-12' : 'SV-03');
 
-/** Offered to everyone who is referred. */
+/** Returns the services that are offered to everyone who is referred. */
 export const defaultHostServices = (isChildAlone: boolean): ServiceCode[] => [
   bedServiceFor(isChildAlone),
   'SV-05',
@@ -16,5 +16,5 @@ export const defaultHostServices = (isChildAlone: boolean): ServiceCode[] => [
   'SV-23',
 ];
 
-/** The most days from the first to the last day of one request. */
+/** The maximum number of days from the first to the last day of one request. */
 export const LONGEST_HOST_DAYS = 180;

@@ -26,5 +26,5 @@ export const RECOMMENDATION_OUTCOMES = ['implemented', 'not-implemented', 'withd
 export const RECOMMENDATION_STATES = ['draft', 'open', ...RECOMMENDATION_ANSWERS, ...RECOMMENDATION_OUTCOMES] as const;
 export type RecommendationState = (typeof RECOMMENDATION_STATES)[number];
 
-/** Tells a monitor's overdue report from the other causes of AL-64. */
+/** Distinguishes a monitor's overdue report from the other causes of AL-64. */
 export const MISSION_REPORT_REASON = 'mission-report';

@@ -1,13 +1,17 @@
-/** What personal data is read for; any other use is refused (docs/concepts/data-protection.md). Figures need none of it. */
+/**
+ * The purposes for which personal data may be read (docs/concepts/data-protection.md). Any other use is refused. Statistics need no
+ * personal data.
+ */
 export const PURPOSES = ['safeguard-review', 'support', 'arrival-and-follow-up', 'oversight', 'legal-claim'] as const;
 export type Purpose = (typeof PURPOSES)[number];
 
-/** Acts by which somebody learned who a person is or read their papers, and the person's own word on it. */
+/** Actions by which a user learned a person's identity or read their documents or assessment, and the person's own consent records. */
 export const PERSONAL_ACTS = [
   'return.read-identity',
   'identity.emergency',
   'handover.read',
   'return.read-file',
+  'return.read-assessment',
   'document.read-copy',
   'person.export',
   'return.consent',

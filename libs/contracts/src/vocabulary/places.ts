@@ -13,9 +13,12 @@ export function isRegionCode(value: unknown): value is string {
   return typeof value === 'string' && REGIONS.has(value);
 }
 
-export { languageNamesIn, OTHER_LANGUAGE, primaryLanguageOf } from './spoken-languages.js';
+export { FURTHER_LANGUAGES, languageNamesIn, OTHER_LANGUAGE, primaryLanguageOf } from './spoken-languages.js';
 
-/** ISO 639-1, -2 or -3, lower case, optionally with a BCP 47 script or region subtag. Shape only: the registry has 8,000 entries. */
+/**
+ * Checks for an ISO 639-1, -2 or -3 code in lower case, optionally with a BCP 47 script or region subtag. Checks only the format, because
+ * the registry has 8,000 entries.
+ */
 export function isLanguageCode(value: unknown): value is string {
   return typeof value === 'string' && /^[a-z]{2,3}(-[A-Za-z0-9]{2,8}){0,2}$/.test(value);
 }

@@ -16,7 +16,10 @@ export const RETURN_STATES = [
 ] as const;
 /** States of a planned return (docs/concepts/lifecycle.md#states), derived by one pure function in intake. */
 export type ReturnState = (typeof RETURN_STATES)[number];
-/** Submitted, not ended, and nobody is on the way: what is decided, checked, chosen or lifted is so now or never. */
+/**
+ * The states of a return that is submitted, not ended and not yet departed. Decisions, checks, service choices and waivers are possible
+ * only in these.
+ */
 export const BEFORE_DEPARTURE = [
   'suspended',
   'approved',
@@ -42,13 +45,14 @@ export const ROLES = [
   'auditor',
   'dpo',
   'first-responder',
+  'assessor',
 ] as const;
 /** Roles: docs/concepts/data-protection.md. */
 export type Role = (typeof ROLES)[number];
 
-/** Who works on support at the destination: a partner's own people, and liaisons, who speak for partners without an account. */
+/** The roles that work on support at the destination: a partner's own staff, and liaisons, who speak for partners without an account. */
 export const PARTNER_ROLES = ['partner-coordinator', 'partner-caseworker', 'partner-liaison'] as const satisfies readonly Role[];
-/** Whom an alert calls inside one partner's organisation; a liaison is of none. */
+/** The alert audiences inside one partner's organisation. A liaison belongs to no partner. */
 export const PARTNER_DUTIES: readonly string[] = ['partner-coordinator', 'partner-caseworker', 'leg-contact'];
 
 export const INDIVIDUAL_LEVELS = ['low', 'moderate', 'high', 'extreme'] as const;
@@ -61,18 +65,23 @@ export const OVERALL_LEVELS = ['standard', 'elevated', 'high', 'critical'] as co
 export type OverallLevel = (typeof OVERALL_LEVELS)[number];
 
 export const CHANNELS = ['account', 'link', 'phone', 'paper', 'in-person', 'api'] as const;
-/** How an act reached the record. */
+/** How an action was recorded. */
 export type Channel = (typeof CHANNELS)[number];
 
-/** No journey takes longer; an arrival that is said to be later is a slip of the pen, and nobody would miss the person for years (T-10). */
+/**
+ * The maximum duration of a journey. A later arrival time is a typing error, which could delay the check for a missed arrival (T-10) by
+ * years.
+ */
 export const LONGEST_JOURNEY_HOURS = 72;
 
-/** A diversion begins a journey anew. However many are recorded, T-10 counts no later than this after the departure. */
+/**
+ * A diversion restarts the journey. However many are recorded, the time to confirm arrival (T-10) starts at most this long after departure.
+ */
 export const LATEST_ARRIVAL_HOURS = 2 * LONGEST_JOURNEY_HOURS;
 
-/** T-14: so long is somebody looked for before her case may be closed as untraceable. */
-export const SOUGHT_DAYS = 90;
+/** How long a person must be searched for before the case may be closed as untraceable (T-14). */
+export const SEARCH_PERIOD_DAYS = 90;
 
 export const DECLINE_REASONS = ['capacity', 'competence', 'conflict-of-interest', 'safety', 'funding', 'other'] as const;
-/** See docs/concepts/support.md: a list, no free text on the person. */
+/** A fixed list, so that no free text about the person is entered (docs/concepts/support.md). */
 export type DeclineReason = (typeof DECLINE_REASONS)[number];

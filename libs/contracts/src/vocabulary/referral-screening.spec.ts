@@ -15,7 +15,7 @@ test.each([
   expect(screeningResult(yes(...EXPLOITED, ...others), 'adult')).toBe(expected);
 });
 
-test('an adult needs exploitation, and a child any one indicator of it', () => {
+test('strong signs require exploitation for an adult, but only one indicator of exploitation for a child', () => {
   expect(screeningResult(yes('documents-taken', 'confinement', 'deceived-about-work', 'deceived-about-pay'), 'adult')).toBe('some-signs');
   expect((['adult', 'child', 'in-doubt'] as const).map((age) => screeningResult(yes('schooling-denied'), age))).toEqual([
     'some-signs',

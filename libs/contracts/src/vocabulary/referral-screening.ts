@@ -66,13 +66,13 @@ const presentIn = (dimension: Dimension, answers: ScreeningAnswers): Strength[] 
     .filter(([indicator]) => answers[indicator] === 'yes')
     .map(([, strength]) => strength);
 
-/** A strong indicator with any other, or three indicators of which two are medium. */
+/** A dimension is positive if it has a strong indicator plus any other, or three indicators of which two are medium. */
 function isPositive(present: readonly Strength[]): boolean {
   if (present.includes('strong')) return present.length >= 2;
   return present.length >= 3 && present.filter((strength) => strength === 'medium').length >= 2;
 }
 
-/** A hint for the identifier. No result refuses a referral. */
+/** Computes the screening result, which only advises the identifier. No result causes a referral to be refused. */
 export function screeningResult(answers: ScreeningAnswers, ageGroup: AgeGroup): ScreeningResult {
   const positive = (Object.keys(SCREENING_DIMENSIONS) as Dimension[]).filter((dimension) => isPositive(presentIn(dimension, answers)));
   const isExploitedChild = ageGroup !== 'adult' && presentIn('exploitation', answers).length > 0;

@@ -1,8 +1,8 @@
 import { isRegionCode } from './places.js';
 
 /**
- * ISO 3166-2 subdivisions that contain other subdivisions: the parts after the hyphen of what lies inside.
- * From the npm package iso-3166 4.4.0 (MIT); Belgium added. Codes of one country that are not listed lie beside each other.
+ * The ISO 3166-2 subdivisions that contain others, with the part after the hyphen of each contained code. From the npm package iso-3166
+ * 4.4.0 (MIT), with Belgium added. Unlisted codes of one country do not overlap.
  */
 const CONTAINED: Readonly<Record<string, string>> = {
   'AZ-NX': 'BAB CUL KAN NV ORD SAD SAH SAR',
@@ -188,14 +188,14 @@ const CONTAINED: Readonly<Record<string, string>> = {
     '401 402 403 404 405 406 407 408 409 410 411 412 413 414 415 416 417 418 419 420 421 422 423 424 425 426 427 428 429 430 431 432 433 434 435',
 };
 
-/** The United Kingdom publishes no parent for its local authorities: these may contain any of them. */
+/** The United Kingdom publishes no parent for its local authorities, so these regions may contain any of them. */
 export const MAY_CONTAIN_ANY: ReadonlySet<string> = new Set(['GB-ENG', 'GB-NIR', 'GB-SCT', 'GB-WLS', 'GB-GBN', 'GB-UKM', 'GB-EAW']);
 
 const PARENT = new Map(
   Object.entries(CONTAINED).flatMap(([parent, parts]) => parts.split(' ').map((part) => [`${parent.slice(0, 3)}${part}`, parent] as const)),
 );
 
-/** Regions with all that contain them, nearest first. */
+/** Maps each region to all regions that contain it, nearest first. */
 export const REGION_CONTAINERS: ReadonlyMap<string, readonly string[]> = new Map(
   [...PARENT.keys()].map((region) => {
     const containers: string[] = [];
@@ -208,8 +208,7 @@ const liesInside = (region: string, container: string): boolean =>
   region === container || REGION_CONTAINERS.get(region)?.includes(container) === true;
 
 /**
- * Whether a place in `region` is a place in `container`: `yes`, `no` (they lie beside each other), or `unknown` when only the
- * coarser code is known or the levels cannot be compared.
+ * Whether a place in `region` lies in `container`. Returns `unknown` if only the coarser code is known or the levels cannot be compared.
  */
 export function regionContains(container: string, region: string): 'yes' | 'no' | 'unknown' {
   if (liesInside(region, container)) return 'yes';
@@ -219,16 +218,20 @@ export function regionContains(container: string, region: string): 'yes' | 'no' 
 }
 
 /**
- * The country whose profile, events and notes are about a region. ISO 3166-2 has Kosovo and its districts under the code of Serbia alone,
- * while publishers report on it as XK. This follows the data and takes no position on status.
+ * Returns the country whose profile, events and notes cover a region. ISO 3166-2 lists Kosovo and its districts only under Serbia, while
+ * publishers report on it as XK. This follows the data and takes no position on status.
  */
 export const countryOfRegion = (region: string): string => (liesInside(region, 'RS-KM') ? 'XK' : region.slice(0, 2));
 
-/** Why no return to this country leads to that region, as the detail of a problem; null where one can. */
-export function whyNoRegionOf(country: string, region: string): string | null {
+/** Explains why a return to this country cannot have that region, as a problem's detail. Returns null if it can. */
+export function regionMismatchReason(country: string, region: string): string | null {
   if (countryOfRegion(region) === 'XK') return 'is in Kosovo, which is entered as the country XK, without a region';
   return region.startsWith(`${country}-`) ? null : 'is no region of that country';
 }
 
-/** The same in whatever country: Kosovo under the code of Serbia would be judged by Serbia's profile. null also of what is no region. */
-export const whyNotReviewed = (region: unknown): string | null => (isRegionCode(region) ? whyNoRegionOf(region.slice(0, 2), region) : null);
+/**
+ * Explains why a region cannot be reviewed in any country: Kosovo under Serbia's code would be judged by Serbia's profile. Returns null
+ * otherwise, also for a value that is not a region.
+ */
+export const unreviewableRegionReason = (region: unknown): string | null =>
+  isRegionCode(region) ? regionMismatchReason(region.slice(0, 2), region) : null;

@@ -5,7 +5,7 @@ export const PLAN_FUNDERS = ['authority', 'donor'] as const;
 export const PLAN_CLAIM_STATES = ['submitted', 'accepted', 'rejected', 'paid'] as const;
 export const PLAN_ENDINGS = ['completed', 'declined', 'moved', 'lost-contact', 'died'] as const;
 
-/** What a plan can wait for. The last two are the authority's. Alerts about a plan give one of these as their reason. */
+/** The tasks that a plan can wait for. The authority does the last three. Alerts about a plan give one of these tasks as their reason. */
 export const PLAN_TASKS = [
   'plan',
   'goal',
@@ -17,5 +17,6 @@ export const PLAN_TASKS = [
   'report-approval',
   'claim-decision',
   'claim-payment',
+  'funding-decision',
 ] as const;
 export type PlanTask = (typeof PLAN_TASKS)[number];

@@ -1,17 +1,18 @@
 export const SAFEGUARD_EFFECTS = ['absolute-bar', 'blocks', 'senior-review', 'advisory'] as const;
-/** What an open safeguard does to approval (docs/concepts/risk-review.md#safeguards). */
+/** The effect of an open safeguard on approval (docs/concepts/risk-review.md#safeguards). */
 export type SafeguardEffect = (typeof SAFEGUARD_EFFECTS)[number];
 
 export const SAFEGUARD_STATUSES = ['not-applicable', 'open', 'satisfied', 'residual'] as const;
-/** `residual`: satisfied once named services are confirmed; intake resolves it against the confirmations it holds. */
+/** A `residual` safeguard is satisfied once the named services are confirmed. Intake resolves it against its confirmations. */
 export type SafeguardStatus = (typeof SAFEGUARD_STATUSES)[number];
 
-export const STANDINGS = ['unanswered', 'pending', 'adverse'] as const;
-/** Why an open safeguard stands (docs/concepts/risk-review.md#safeguards). */
-export type Standing = (typeof STANDINGS)[number];
+export const OPEN_SAFEGUARD_STATUSES = ['unanswered', 'pending', 'adverse'] as const;
+/** Why a safeguard is open (docs/concepts/risk-review.md#safeguards). */
+export type OpenSafeguardStatus = (typeof OPEN_SAFEGUARD_STATUSES)[number];
 
 /**
- * The core catalogue (docs/reference/generated/rulebook.md): codes, short titles, effects, who may lift. Conditions live in the rulebook.
+ * The core catalogue (docs/reference/generated/rulebook.md): codes, short titles, effects and waiver rules. The conditions are in the
+ * rulebook.
  */
 export const SAFEGUARDS = {
   'SG-01': { title: 'Non-refoulement', effect: 'absolute-bar', lift: 'none' },
@@ -57,7 +58,7 @@ export const SAFEGUARDS = {
   'SG-41': { title: 'Unmarked papers', effect: 'blocks', lift: 'none' },
   'SG-42': { title: 'Silence towards authorities', effect: 'blocks', lift: 'none' },
   'SG-43': { title: 'Follow-up', effect: 'blocks', lift: 'none' },
-  'SG-44': { title: 'High or critical level, or a child', effect: 'senior-review', lift: 'senior-note' },
+  'SG-44': { title: 'High or critical level, or the returned person is a child', effect: 'senior-review', lift: 'senior-note' },
   'SG-45': { title: 'Two grave factors established or more', effect: 'absolute-bar', lift: 'none' },
   'SG-46': { title: 'Critical level and enforced', effect: 'senior-review', lift: 'senior-note' },
   'SG-47': { title: 'Lone child, enforced return to a third country', effect: 'absolute-bar', lift: 'none' },
@@ -65,17 +66,18 @@ export const SAFEGUARDS = {
   'SG-49': { title: 'Own wish, to the region of recruitment', effect: 'senior-review', lift: 'senior-note' },
   'SG-50': { title: 'Enforced return towards the traffickers', effect: 'senior-review', lift: 'senior-note' },
   'SG-51': { title: 'Private life after a long stay', effect: 'advisory', lift: 'none' },
+  'SG-52': { title: 'Destitution (forced return)', effect: 'blocks', lift: 'none' },
 } as const satisfies Record<`SG-${string}`, { title: string; effect: SafeguardEffect; lift: 'none' | 'L1' | 'senior-note' }>;
 
 export type SafeguardCode = keyof typeof SAFEGUARDS;
 export const SAFEGUARD_CODES = Object.keys(SAFEGUARDS) as SafeguardCode[];
 
-/** Safeguards that the rulebooks of releases 0.1.0 and 0.2.0 lack. A review under such a rulebook is complete without them. */
-export const LATER_SAFEGUARDS: readonly string[] = ['SG-47', 'SG-48', 'SG-49', 'SG-50', 'SG-51'] satisfies SafeguardCode[];
+/** Safeguards that the rulebook of an earlier release lacks. A review under such a rulebook is complete without them. */
+export const LATER_SAFEGUARDS: readonly string[] = ['SG-47', 'SG-48', 'SG-49', 'SG-50', 'SG-51', 'SG-52'] satisfies SafeguardCode[];
 
-/** Codes of safeguards that a State adds to the core; which there are, only the rulebook knows. */
-export const SAFEGUARD_OF_A_STATE = /^SG-[A-Z]{2}-[0-9]{2}$/;
+/** Matches the codes of safeguards that a State adds to the core. Only the rulebook lists them. */
+export const STATE_SAFEGUARD_CODE = /^SG-[A-Z]{2}-[0-9]{2}$/;
 
-/** Of the core, or of a State. */
+/** Whether the code identifies a core safeguard or a safeguard defined by a State. */
 export const isSafeguardCode = (code: unknown): code is string =>
-  typeof code === 'string' && (Object.hasOwn(SAFEGUARDS, code) || SAFEGUARD_OF_A_STATE.test(code));
+  typeof code === 'string' && (Object.hasOwn(SAFEGUARDS, code) || STATE_SAFEGUARD_CODE.test(code));

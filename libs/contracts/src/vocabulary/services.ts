@@ -1,12 +1,12 @@
 export interface ServiceDeclaration {
   readonly title: string;
-  /** What one reservation takes of the capacity (docs/reference/generated/codes.md#services). */
+  /** The unit of capacity that one reservation takes (docs/reference/generated/codes.md#services). */
   readonly unit: string;
-  /** Shortest notice. */
+  /** The shortest notice. */
   readonly lead: { readonly days: number; readonly kind: 'working' | 'calendar' };
 }
 
-/** Support services (docs/reference/generated/codes.md#services); when each is required is a rule of reintegration-partner. */
+/** Support services (docs/reference/generated/codes.md#services). Reintegration-partner holds the rules for when each is required. */
 export const SERVICES = {
   'SV-01': { title: 'Reception at arrival point', unit: 'person', lead: { days: 2, kind: 'working' } },
   'SV-02': { title: 'Safe onward transport', unit: 'journey', lead: { days: 2, kind: 'working' } },
@@ -43,14 +43,11 @@ export const SERVICES = {
 export type ServiceCode = keyof typeof SERVICES;
 export const SERVICE_CODES = Object.keys(SERVICES) as ServiceCode[];
 
-/**
- * Whether it is a place to live: with another partner, or at another site of the same, that takes a new decision
- * (docs/concepts/lifecycle.md).
- */
+/** Whether the service is accommodation. Changing its partner or its site needs a new decision (docs/concepts/lifecycle.md). */
 export const isHousing = (code: ServiceCode): boolean => ['SV-03', 'SV-04', 'SV-12'].includes(code);
 
 /**
- * Her family may be who sold her: beyond what the rules ask for a child, it is sought only at her wish
- * (docs/reference/generated/codes.md#services; IC 48).
+ * The family tracing service. The family may have sold the person, so it is traced only at the person's wish, unless the rules require it
+ * for a child (docs/reference/generated/codes.md#services).
  */
 export const FAMILY_TRACING = 'SV-15';

@@ -1,4 +1,4 @@
-/** An objection, a stop or moratorium, a linked case, a failed pre-departure check. */
+/** The guards for an objection, a stop or moratorium, a linked case and a failed pre-departure check. */
 const HOLDS: readonly string[] = ['G-07', 'G-08', 'G-09', 'G-11'];
 
 interface Summary {

@@ -5,10 +5,10 @@ export const SUPPORT_CONDITIONS = [
   'medicine-for-30-days',
   'escort-to-arrival-point',
 ] as const;
-/** What a confirmation may depend on, coded: no free text that could tell of the person. */
+/** The conditions that a confirmation may have. They are coded, because free text could reveal something about the person. */
 export type SupportCondition = (typeof SUPPORT_CONDITIONS)[number];
 
-/** Those that the authority has to meet: each is one of the last looks before departure (G-11). The others are about the hour. */
+/** The conditions that the authority must meet, each of which is a pre-departure check (G-11). The others concern the arrival time. */
 export const AUTHORITY_CONDITIONS = [
   'interpreter-paid',
   'medicine-for-30-days',

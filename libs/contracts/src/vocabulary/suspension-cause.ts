@@ -25,13 +25,17 @@ export interface SuspensionCause {
   readonly facts: readonly string[];
   /** The partner's organisation. */
   readonly partner: string | null;
-  /** Reason codes that say the rest, such as `stop` or `SG-35`. */
+  /** Further reason codes, such as `stop` or `SG-35`. */
   readonly codes: readonly string[];
+  /** The overall risk level, if it changed. */
+  readonly level?: { readonly before: string; readonly after: string };
+  /** The old and new values of `facts`. An unknown value is null. */
+  readonly values?: readonly { readonly fact: string; readonly before: unknown; readonly after: unknown }[];
 }
 
 const REASON = /^[A-Za-z0-9-]{1,40}$/;
 
-/** Encodes a cause as an alert's reasons. Facts are left out, because they stay in intake. */
+/** Encodes a cause as an alert's reasons. Omits facts, because they must not leave intake. */
 export function causeAsReasons({ kind, country, documents, partner, codes }: SuspensionCause): string[] {
   return [
     `cause-${kind}`,

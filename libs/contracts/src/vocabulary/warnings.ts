@@ -1,23 +1,23 @@
 import { PENDING_VALUES } from './facts.js';
 import type { FactName } from './facts.js';
 
-const saying = (value: string, names: readonly FactName[]) => Object.fromEntries(names.map((name) => [name, [value]]));
+const withValue = (value: string, names: readonly FactName[]) => Object.fromEntries(names.map((name) => [name, [value]]));
 
 /**
- * Values that speak against a return, of facts whose reassuring value rests on a paper (docs/reference/generated/codes.md#facts; the choice
- * is ours).
+ * The values that speak against a return, for facts whose reassuring value needs evidence (docs/reference/generated/codes.md#facts). The
+ * selection is this project's own.
  */
-const AGAINST: Readonly<Partial<Record<string, readonly string[]>>> = {
-  ...saying('yes', [
+const ADVERSE_VALUES: Readonly<Partial<Record<string, readonly string[]>>> = {
+  ...withValue('yes', [
     ...(['ageInDoubt', 'stateless', 'organisedNetwork', 'traffickersAtDestination', 'traffickersCanLocate', 'debtOutstanding'] as const),
     ...(['threatsReceived', 'gaveInformation', 'retrafficked', 'boundByOath', 'familyInvolved', 'honourViolenceRisk'] as const),
     ...(['partnerViolenceRisk', 'ostracismRisk', 'familyInHostCountry', 'soleCarerInHost', 'seriousIllness', 'treatmentOngoing'] as const),
     ...(['mentalHealthCondition', 'selfHarmRisk', 'substanceDependence', 'disability', 'presenceNeeded'] as const),
     ...(['criminalisationRisk', 'compelledOffences', 'coercionSigns', 'documentMarking', 'transitConcern', 'realRiskOfHarm'] as const),
   ]),
-  ...saying('no', ['treatmentAccessible', 'canDecide', 'stateProtection', 'relocationViable', 'safeHousing', 'networkAtDestination']),
-  ...saying('no', ['shareWithPartner', 'shareWithOriginAuthorities', 'responsibleStateTransfer']),
-  ...saying('no', ['ownCountry', 'decisionWeighedChild', 'receptionVerifiedFirst']),
+  ...withValue('no', ['treatmentAccessible', 'canDecide', 'stateProtection', 'relocationViable', 'safeHousing', 'networkAtDestination']),
+  ...withValue('no', ['shareWithPartner', 'shareWithOriginAuthorities', 'responsibleStateTransfer']),
+  ...withValue('no', ['ownCountry', 'decisionWeighedChild', 'receptionVerifiedFirst']),
   newParent: ['yes'],
   monitoringChoice: ['declined'],
   asylumStatus: ['protected'],
@@ -30,20 +30,23 @@ const AGAINST: Readonly<Partial<Record<string, readonly string[]>>> = {
   bestInterestsOutcome: ['against-return'],
 };
 
-/** That the person was not asked yet warns of nothing: her answer is recorded whenever it comes. */
-const { consentStatus: _hers, monitoringChoice: _hersToo, ...AWAITED } = PENDING_VALUES;
+/**
+ * Excludes the pending consent and monitoring choice: not having asked the person yet is not a risk indicator. Their answer is recorded
+ * whenever it comes. Also excludes the status of the departure period, which no user reports.
+ */
+const { consentStatus: _consent, monitoringChoice: _monitoring, departurePeriodStatus: _period, ...AWAITED } = PENDING_VALUES;
 
-/** What speaks against a return, and what it still has to wait for. */
+/** The reported risk indicators: values that speak against a return, or that it must still wait for. */
 export const WARNINGS: ReadonlyMap<string, readonly string[]> = new Map<string, readonly string[]>(
-  Object.keys({ ...AGAINST, ...AWAITED }).map((name) => [
+  Object.keys({ ...ADVERSE_VALUES, ...AWAITED }).map((name) => [
     name,
-    [...(AGAINST[name] ?? []), ...(AWAITED[name as keyof typeof AWAITED] ?? [])],
+    [...(ADVERSE_VALUES[name] ?? []), ...(AWAITED[name as keyof typeof AWAITED] ?? [])],
   ]),
 );
 
 /**
- * Warnings that bar less than the others of their fact: nobody with protection is kept from going home, nor in an early pregnancy from
- * flying, and a family that is not there does no harm.
+ * Indicators that block less than the other values of their fact. A protected person may still go home, an early pregnancy allows flying,
+ * and an absent family does no harm.
  */
 export const MILD_WARNINGS: Readonly<Partial<Record<string, string>>> = {
   asylumStatus: 'protected',
@@ -51,8 +54,8 @@ export const MILD_WARNINGS: Readonly<Partial<Record<string, string>>> = {
   familySupport: 'none',
 };
 
-/** What people state, and whose `yes` outdates papers: it does so anew when it happens again or gets worse. */
-export const MAY_HAPPEN_AGAIN: readonly FactName[] = [
+/** Facts for which a reported `yes` makes earlier evidence outdated. This happens again whenever the event recurs or gets worse. */
+export const RECURRING_FACTS: readonly FactName[] = [
   ...(['traffickersAtDestination', 'threatsReceived', 'familyInvolved', 'retrafficked', 'honourViolenceRisk'] as const),
   ...(['partnerViolenceRisk', 'criminalisationRisk', 'traffickersCanLocate', 'debtOutstanding', 'gaveInformation'] as const),
   ...(['organisedNetwork', 'ostracismRisk', 'selfHarmRisk', 'seriousIllness', 'mentalHealthCondition', 'substanceDependence'] as const),

@@ -1,4 +1,7 @@
+import moment from 'moment-timezone';
 import { addDays, dayOf, MINUTE_MS, startOf } from '../calendar.js';
+
+// The zone rules come from the package, because those in Node and in browsers can be years old. Services and console share this file.
 
 /** Wall clock of a time zone: `day` as YYYY-MM-DD, `minute` of the day. */
 export interface LocalTime {
@@ -6,43 +9,29 @@ export interface LocalTime {
   readonly minute: number;
 }
 
-const formats = new Map<string, Intl.DateTimeFormat>();
+const NAMES = new Set(moment.tz.names().map((name) => name.toLowerCase()));
 
-function formatOf(timeZone: string): Intl.DateTimeFormat {
-  let format = formats.get(timeZone);
-  if (format === undefined) {
-    format = new Intl.DateTimeFormat('en-CA', { timeZone, hourCycle: 'h23', dateStyle: 'short', timeStyle: 'short' });
-    formats.set(timeZone, format);
-  }
-  return format;
-}
+export const isTimeZone = (name: string): boolean => NAMES.has(name.toLowerCase());
 
-export function isTimeZone(name: string): boolean {
-  try {
-    formatOf(name);
-    return true;
-  } catch {
-    return false;
-  }
-}
+/** Returns a date whose UTC fields show the zone's clock. Format it with `timeZone: 'UTC'`. An unknown zone counts as UTC. */
+export const onClockOf = (instant: Date, timeZone: string): Date =>
+  new Date(instant.getTime() - (moment.tz.zone(timeZone)?.utcOffset(instant.getTime()) ?? 0) * MINUTE_MS);
+
+/** Returns the zone's clock as `YYYY-MM-DDTHH:MM`. */
+export const wallClock = (instant: Date, timeZone: string): string => onClockOf(instant, timeZone).toISOString().slice(0, 16);
 
 export function localTime(instant: Date, timeZone: string): LocalTime {
-  // Asking the formatter takes a hundred times as long, and most deadlines are of organisations that have said nothing.
-  if (timeZone === 'UTC') return { day: dayOf(instant), minute: instant.getUTCHours() * 60 + instant.getUTCMinutes() };
-  const parts = formatOf(timeZone).formatToParts(instant);
-  const part = (type: string): string => parts.find((each) => each.type === type)?.value ?? '0';
-  return { day: `${part('year')}-${part('month')}-${part('day')}`, minute: Number(part('hour')) * 60 + Number(part('minute')) };
+  const clock = onClockOf(instant, timeZone);
+  return { day: dayOf(clock), minute: clock.getUTCHours() * 60 + clock.getUTCMinutes() };
 }
 
-/** The instant at which the clock there shows this; in an hour that summer time leaves out, the moment after it. */
+/**
+ * Returns the instant at which the zone's clock shows this time. For a time that daylight saving skips, it returns the instant after the
+ * gap. For a repeated time, it returns the earlier instant.
+ */
 export function instantOf({ day, minute }: LocalTime, timeZone: string): Date {
   const asUtc = startOf(day).getTime() + minute * MINUTE_MS;
-  let guess = asUtc;
-  for (let round = 0; round < 2; round += 1) {
-    const shown = localTime(new Date(guess), timeZone);
-    guess += asUtc - (startOf(shown.day).getTime() + shown.minute * MINUTE_MS);
-  }
-  return new Date(guess);
+  return new Date(asUtc + (moment.tz.zone(timeZone)?.parse(asUtc) ?? 0) * MINUTE_MS);
 }
 
 export const nextDay = (day: string): string => addDays(day, 1);

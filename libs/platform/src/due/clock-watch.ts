@@ -2,40 +2,46 @@ import { Logger } from '@nestjs/common';
 import { SystemClock } from '../clock.js';
 import type { Clock } from '../clock.js';
 
-/** More than a wrong time zone makes, or a machine that slept overnight. */
+/** The threshold for a clock jump. It is larger than a wrong time zone or a machine that slept overnight could cause. */
 const LEAP_MS = 24 * 3_600_000;
-/** The leap may have put the clock right, and then alarms are waiting. */
+/**
+ * How long the clock is distrusted after a jump. The wait is limited, because the jump may have corrected the clock and alerts may then be
+ * due.
+ */
 const DOUBTED_FOR_MS = 15 * 60_000;
 
-/** Compares the host's clock with the time that has passed. One round by a clock that is a year ahead uses up every deadline of that year. */
+/**
+ * Detects jumps of the host's clock by comparing it with elapsed time. One round with a clock a year ahead would consume that whole year's
+ * deadlines.
+ */
 export class ClockWatch {
   private readonly logger = new Logger('Due');
-  private believedStart: number;
+  private trustedStart: number;
   private doubtedSince: number | undefined;
 
   constructor(
     private readonly clock: Clock = new SystemClock(),
     private readonly elapsedMs = () => performance.now(),
   ) {
-    this.believedStart = this.start();
+    this.trustedStart = this.start();
   }
 
-  /** From a leap until the clock is back, for a quarter of an hour at most. */
+  /** True from a clock jump until the clock is set back, for at most fifteen minutes. */
   isInDoubt(): boolean {
     const start = this.start();
-    const leapMs = Math.round(start - this.believedStart);
+    const leapMs = Math.round(start - this.trustedStart);
     if (Math.abs(leapMs) > LEAP_MS) {
       if (this.doubtedSince === undefined)
         this.logger.error({ leapMs }, 'the clock has leapt: due work waits 15 minutes, or until a restart');
       this.doubtedSince ??= this.elapsedMs();
       if (this.elapsedMs() - this.doubtedSince < DOUBTED_FOR_MS) return true;
     }
-    this.believedStart = start;
+    this.trustedStart = start;
     this.doubtedSince = undefined;
     return false;
   }
 
-  /** When this process began, by what the clock says now. */
+  /** Returns when this process started, according to the clock's current reading. */
   private start(): number {
     return this.clock.now().getTime() - this.elapsedMs();
   }

@@ -1,47 +1,79 @@
 import { ClockWatch } from './clock-watch.js';
-import { atMostEvery, DueTasks } from './due-tasks.js';
+import { DueTasks } from './due-tasks.js';
+import { Rest } from './interval.js';
+import { Schedule } from './schedule.js';
 
 class Tasks extends DueTasks {}
 
-test('a task goes on until nothing is left or its turn is over, and one that fails holds nobody up', async () => {
+test('a task runs until its work is done or it reaches its turn limit, and a failing task does not block other tasks', async () => {
   let left = 3;
   let endless = 0;
   let failures = 0;
   const tasks = new Tasks(0, [
-    { name: 'finite', run: () => Promise.resolve(left === 0 ? 0 : left--) },
+    { id: 'finite', description: '', run: () => Promise.resolve(left === 0 ? 0 : left--) },
     {
-      name: 'broken',
+      id: 'broken',
+      description: '',
       run: () => {
         failures += 1;
         return Promise.reject(new Error('refused'));
       },
     },
-    { name: 'endless', run: () => Promise.resolve(++endless) },
+    { id: 'endless', description: '', run: () => Promise.resolve(++endless) },
   ]);
   await tasks.runDue();
   expect({ left, failures, endless }).toEqual({ left: 0, failures: 1, endless: 50 });
 });
 
-test('what falls due while another task has much to do is done after one portion of that', async () => {
+test('work that falls due during another task’s backlog runs after one portion of that task', async () => {
   const did: string[] = [];
   let left = 3;
-  const doing = (name: string, isDue: () => boolean) => ({ name, run: () => Promise.resolve(isDue() ? did.push(name) : 0) });
+  const doing = (name: string, isDue: () => boolean) => ({
+    id: name,
+    description: '',
+    run: () => Promise.resolve(isDue() ? did.push(name) : 0),
+  });
   await new Tasks(0, [doing('one', () => did.length === 1), doing('many', () => left-- > 0)]).runDue();
   expect(did).toEqual(['many', 'one', 'many', 'many']);
 });
 
-test('a task that failed is tried again while a long round lasts', async () => {
+test('an idle service runs its tasks only at a known deadline, at the slow poll, and after activity', async () => {
+  const dueAt = 100;
+  let second = 0;
+  let round = () => Promise.resolve(0);
+  class SteppedSchedule extends Schedule {
+    repeat(_everyMs: number, work: () => Promise<number>) {
+      round = work;
+      return { stop: () => Promise.resolve() };
+    }
+  }
+  const schedule = new SteppedSchedule(() => second * 1_000);
+  const ranAt: number[] = [];
+  const run = () => {
+    ranAt.push(second);
+    return Promise.resolve(0);
+  };
+  const dueInMs = () => Promise.resolve(dueAt > second ? (dueAt - second) * 1_000 : null);
+  await Object.assign(new Tasks('1s', [{ id: 'state', description: '', run, dueInMs }]), { schedule }).onApplicationBootstrap();
+  for (; second <= 121; second += 1) {
+    if (second === 120) schedule.noteActivity();
+    await round();
+  }
+  expect(ranAt.slice(59)).toEqual([59, 60, 61, 91, 100, 120, 121]);
+});
+
+test('a failed task is retried during a long round', async () => {
   let attempts = 0;
   const failingOnce = () => (++attempts === 1 ? Promise.reject(new Error('refused')) : Promise.resolve(0));
   const slow = () => new Promise<number>((resolve) => setTimeout(resolve, 5, attempts === 1 ? 1 : 0));
   await new Tasks(1, [
-    { name: 'once', run: failingOnce },
-    { name: 'slow', run: slow },
+    { id: 'once', description: '', run: failingOnce },
+    { id: 'slow', description: '', run: slow },
   ]).runDue();
   expect(attempts).toBe(2);
 });
 
-test('rounds follow each other until the stop, which waits for the one under way', async () => {
+test('rounds repeat until shutdown, which waits for the current one', async () => {
   let rounds = 0;
   let underWay = false;
   let reach: () => void = () => undefined;
@@ -50,7 +82,8 @@ test('rounds follow each other until the stop, which waits for the one under way
   });
   const tasks = new Tasks(1, [
     {
-      name: 'slow',
+      id: 'slow',
+      description: '',
       run: async () => {
         underWay = true;
         rounds += 1;
@@ -67,15 +100,16 @@ test('rounds follow each other until the stop, which waits for the one under way
   expect({ underWay, rounds }).toEqual({ underWay: false, rounds: 2 });
 });
 
-describe('what is due once in a while', () => {
+describe('a task that is due at intervals', () => {
   const HOUR_MS = 3_600_000;
   let now = 0;
   const elapsed = (): number => now;
 
-  test('is done to its end at the start, however many turns that takes, and then rests', async () => {
+  test('runs to completion at start, however many turns that takes, and then pauses', async () => {
     let left = 70;
     const portion = () => Promise.resolve(left === 0 ? 0 : left--);
-    const tasks = new Tasks(0, [{ name: 'hourly', run: atMostEvery(HOUR_MS, portion, elapsed) }]);
+    const rest = new Rest('1h', elapsed);
+    const tasks = new Tasks(0, [{ id: 'hourly', description: '', run: () => rest.runIfOver(portion) }]);
     await tasks.runDue();
     await tasks.runDue();
     expect(left).toBe(0);
@@ -88,9 +122,22 @@ describe('what is due once in a while', () => {
     expect(left).toBe(0);
   });
 
-  test('is tried again a minute after it failed, not at once and not the next day', async () => {
+  test('skips rounds until its pause is ended', async () => {
+    let runs = 0;
+    const run = () => Promise.resolve(runs++).then(() => 0);
+    const tasks = new Tasks('1s', [{ id: 'hourly', description: '', every: '1h', run }]);
+    await tasks.runDue();
+    await tasks.runDue();
+    expect(runs).toBe(1);
+    tasks.endRests();
+    await tasks.runDue();
+    expect(runs).toBe(2);
+  });
+
+  test('is retried a minute after a failure, neither at once nor the next day', async () => {
     const failing = () => Promise.reject(new Error('away'));
-    const daily = atMostEvery(24 * HOUR_MS, failing, elapsed);
+    const rest = new Rest('24h', elapsed);
+    const daily = () => rest.runIfOver(failing);
     await expect(daily()).rejects.toThrow('away');
     expect(await daily()).toBe(0);
     now += 60_000;
@@ -110,11 +157,11 @@ describe('in the course of half an hour', () => {
   ])('a task %s', async (_title, failsIn, code, expected) => {
     let minute = 0;
     const run = () => (failsIn.includes(minute) ? Promise.reject(Object.assign(new Error('refused'), { code })) : Promise.resolve(0));
-    const tasks = new Tasks(0, [{ name: 'arrival', run }]);
+    const tasks = new Tasks(0, [{ id: 'arrival', description: '', run }]);
     const stalled: number[] = [];
     for (minute of MINUTES) {
       await tasks.runDue();
-      if (tasks.lookForStalled().includes('arrival')) stalled.push(minute);
+      if (tasks.findStalled().includes('arrival')) stalled.push(minute);
     }
     expect(stalled).toEqual(expected);
   });
@@ -125,7 +172,7 @@ describe('in the course of half an hour', () => {
     ['leaps twice', (minute) => (minute === 2 || minute === 20 ? 365 : 0), [2, 20]],
     ['leaps and stays', (minute) => (minute >= 2 ? 365 : 0), MINUTES.slice(2, 17)],
     ['is put forward by half a day, thrice', (minute) => Math.min(minute, 3) / 2, []],
-  ])('due work waits no longer than it must for a clock that %s', async (_title, daysAhead, expected) => {
+  ])('due work waits no longer than necessary for a clock that %s', async (_title, daysAhead, expected) => {
     let minute = 0;
     const elapsedMs = () => minute * 60_000;
     const clock = { now: () => new Date(elapsedMs() + daysAhead(minute) * 86_400_000) };
@@ -134,8 +181,8 @@ describe('in the course of half an hour', () => {
     const tasks = new Tasks(
       0,
       [
-        { name: 'arrival', run: noted(waited) },
-        { name: 'log', run: noted(unsigned), byAnyClock: true },
+        { id: 'arrival', description: '', run: noted(waited) },
+        { id: 'log', description: '', run: noted(unsigned), runsWhileClockInDoubt: true },
       ],
       new ClockWatch(clock, elapsedMs),
     );
@@ -143,9 +190,9 @@ describe('in the course of half an hour', () => {
     expect([[...waited], [...unsigned]]).toEqual([expected, []]);
   });
 
-  test('a task that hangs is stalled', () => {
-    const tasks = new Tasks(0, [{ name: 'arrival', run: () => new Promise(() => undefined) }]);
+  test('a task that hangs is reported as stalled', () => {
+    const tasks = new Tasks(0, [{ id: 'arrival', description: '', run: () => new Promise(() => undefined) }]);
     void tasks.runDue();
-    expect(MINUTES.findIndex(() => tasks.lookForStalled().length > 0)).toBe(11);
+    expect(MINUTES.findIndex(() => tasks.findStalled().length > 0)).toBe(11);
   });
 });

@@ -1,48 +1,70 @@
 import { Inject } from '@nestjs/common';
 import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common';
 import { ClockWatch } from './clock-watch.js';
+import { millisecondsOf, Rest } from './interval.js';
+import type { Interval } from './interval.js';
 import type { Portions } from './portions.js';
 import { Schedule, TimerSchedule } from './schedule.js';
 import type { Repetition } from './schedule.js';
 import { WatchedTask } from './watched-task.js';
 
-/** Does one portion of what is due and says how much; 0 means that nothing is left. It locks what it takes, so replicas share the work. */
+/** A background task. `npm run reference` lists every declaration, so write `id`, `every` and `description` as literals. */
 export interface DueTask {
-  readonly name: string;
+  /** Lower-case words, at most 40 characters. Logs, metrics and alerts publish it, so it never changes. */
+  readonly id: string;
+  /** How long the task pauses when it has no more work, if that is longer than its worker's interval. */
+  readonly every?: Interval;
+  /** One sentence for operators. */
+  readonly description: string;
+  /**
+   * Processes one portion of the due work and returns the amount done, or 0 if no work remains. It locks its rows, so replicas share the
+   * work.
+   */
   readonly run: (portions: Portions) => Promise<number>;
-  /** It protects, and uses up no deadline: it goes on while the clock is in doubt. */
-  readonly byAnyClock?: true;
+  /** Marks protective work that consumes no deadline. It keeps running while the clock is in doubt. */
+  readonly runsWhileClockInDoubt?: true;
+  /** Returns the milliseconds until its next work falls due, or null if none is planned. An idle service wakes up for that work. */
+  readonly dueInMs?: () => Promise<number | null>;
 }
 
-/** Turns of one round at most: then there is a pause, even for a task that never ends. */
+/** The maximum number of turns in one round. A pause follows, even for a task that never finishes. */
 const TURNS = 50;
+/** The longest pause of an idle service. This poll finds the work that no request, message or known deadline has announced. */
+const IDLE_POLL_MS = 30_000;
 const HOST_CLOCK = new ClockWatch();
 
 /**
- * Deadlines are rows with a due time: whoever runs picks them up, a service that was stopped catches up when
- * it starts, and what failed stays due. Ends before consumers and connections do.
+ * Runs deadline work, which is stored as rows with a due time. Any replica picks them up, a restarted service catches up, and failed work
+ * stays due. It stops before the consumers and connections do.
  */
 export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestroy {
-  /** Nest injects properties into class providers only: a worker that a factory makes would keep the timers. */
+  /** Nest injects properties only into class providers. A worker made by a factory would keep the real timers. */
   @Inject(Schedule) private readonly schedule: Schedule = new TimerSchedule();
   private readonly tasks: readonly WatchedTask[];
+  private readonly rests: Rest[] = [];
+  private readonly everyMs: number;
   private rounds: Repetition | undefined;
+  private readonly deadlines: readonly (() => Promise<number | null>)[];
+  private wakeAt = -Infinity;
+  /** False for a worker that watches for something that no request or message announces, and that cannot wait for the slow poll. */
+  protected readonly restsWhileIdle: boolean = true;
   protected stopped = false;
 
-  /** `everyMs` between two rounds; 0 leaves them to `runDue`. */
-  constructor(
-    private readonly everyMs: number,
-    tasks: readonly DueTask[],
-    clockWatch = HOST_CLOCK,
-  ) {
-    this.tasks = tasks.map(
-      ({ name, run, byAnyClock }) =>
-        new WatchedTask(name, async (portions) => (byAnyClock === true || !clockWatch.isInDoubt() ? run(portions) : 0)),
-    );
+  /** `every` is the pause between rounds. With 0, rounds run only through `runDue`. */
+  constructor(every: Interval, tasks: readonly DueTask[], clockWatch = HOST_CLOCK) {
+    this.everyMs = millisecondsOf(every);
+    this.deadlines = tasks.flatMap(({ dueInMs }) => dueInMs ?? []);
+    this.tasks = tasks.map((task) => {
+      const rest = new Rest(task.every ?? 0);
+      this.rests.push(rest);
+      return new WatchedTask(task.id, async (portions) =>
+        task.runsWhileClockInDoubt === true || !clockWatch.isInDoubt() ? rest.runIfOver(() => task.run(portions)) : 0,
+      );
+    });
   }
 
   onApplicationBootstrap(): Promise<void> | void {
-    this.rounds = this.schedule.repeat(this.everyMs, () => this.runDue());
+    this.rounds = this.schedule.repeat(this.everyMs, () => this.runUnlessResting());
   }
 
   async onModuleDestroy(): Promise<void> {
@@ -50,10 +72,13 @@ export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestro
     await this.rounds?.stop();
   }
 
-  /** Does what is due now and returns how much. Tasks take turns, so one deadline never waits for thousands of another kind. */
+  /**
+   * Runs the work that is due now and returns how much was done. Tasks take turns, so one deadline never waits for thousands of another
+   * kind.
+   */
   async runDue(): Promise<number> {
     let total = 0;
-    // A round may take minutes: what failed is left out for as long as the pause between two.
+    // A round may take minutes, so a failed task is skipped only for the length of the pause between rounds.
     const leftOutUntil = new Map<WatchedTask, number>();
     for (let turn = 0, done = 1; turn < TURNS && done > 0; turn += 1) {
       done = 0;
@@ -69,23 +94,26 @@ export abstract class DueTasks implements OnApplicationBootstrap, OnModuleDestro
     return total;
   }
 
-  /** Asked once a minute: the tasks that have been failing or hanging for ten. */
-  lookForStalled(): string[] {
-    return this.tasks.filter((task) => task.look()).map(({ name }) => name);
+  /** Makes every task run in the next round, whatever its interval. Tests call it after moving the clock. */
+  endRests(): void {
+    for (const rest of this.rests) rest.end();
   }
-}
 
-const AFTER_FAILURE_MS = 60_000;
+  /** Returns the tasks that have been failing or hanging for ten minutes. Call it once a minute. */
+  findStalled(): string[] {
+    return this.tasks.filter((task) => task.check()).map(({ id }) => id);
+  }
 
-/** A task that is due at the start, and rests for `everyMs` once nothing is left of it; after a failure for a minute at most. */
-export function atMostEvery(everyMs: number, run: () => Promise<number>, elapsedMs = () => performance.now()): () => Promise<number> {
-  let restsUntil = -Infinity;
-  return async () => {
-    const now = elapsedMs();
-    if (now < restsUntil) return 0;
-    restsUntil = now + Math.min(everyMs, AFTER_FAILURE_MS);
-    const done = await run();
-    restsUntil = done === 0 ? now + everyMs : now;
+  private async runUnlessResting(): Promise<number> {
+    const { schedule } = this;
+    if (schedule.isIdle && schedule.elapsedMs() < this.wakeAt) return 0;
+    const done = await this.runDue();
+    if (done > 0) schedule.noteActivity();
+    if (schedule.isIdle && this.restsWhileIdle) {
+      // The round has already reported an outage, so a failed question only means that the next deadline is unknown.
+      const waits = await Promise.all(this.deadlines.map((dueInMs) => dueInMs().catch(() => null)));
+      this.wakeAt = schedule.elapsedMs() + Math.min(IDLE_POLL_MS, ...waits.filter((wait) => wait !== null));
+    }
     return done;
-  };
+  }
 }

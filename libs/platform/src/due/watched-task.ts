@@ -1,19 +1,19 @@
 import { Logger } from '@nestjs/common';
 import { dueWorkFailures } from '../metrics.js';
 import { isOutage, Portions } from './portions.js';
-import { Trouble } from './trouble.js';
+import { FailureTracker } from './failure-tracker.js';
 
-/** A task, with what it has set aside and how it has fared. */
+/** A task with its set-aside cases and its failure history. */
 export class WatchedTask {
   private readonly logger = new Logger('Due');
-  private readonly trouble = new Trouble();
+  private readonly failures = new FailureTracker();
   private readonly portions = new Portions((subject, error) => {
     this.failed(error, subject);
   });
   private underWay: { wasSeen: boolean } | undefined;
 
   constructor(
-    readonly name: string,
+    readonly id: string,
     private readonly run: (portions: Portions) => Promise<number>,
   ) {}
 
@@ -29,17 +29,17 @@ export class WatchedTask {
     }
   }
 
-  /** Asked once a minute: whether it has been failing or hanging for too long. */
-  look(): boolean {
-    if (this.underWay?.wasSeen === true) this.trouble.happened();
+  /** Whether the task has been failing or hanging for too long. Call it once a minute. */
+  check(): boolean {
+    if (this.underWay?.wasSeen === true) this.failures.recordFailure();
     if (this.underWay !== undefined) this.underWay.wasSeen = true;
-    return this.trouble.look();
+    return this.failures.check();
   }
 
   private failed(error: unknown, subject?: string): void {
-    if (isOutage(error)) this.logger.warn({ task: this.name, err: error }, 'due work waits');
-    else this.logger.error({ task: this.name, subject, err: error }, 'due work failed');
-    dueWorkFailures.inc({ task: this.name });
-    this.trouble.happened();
+    if (isOutage(error)) this.logger.warn({ task: this.id, err: error }, 'due work waits');
+    else this.logger.error({ task: this.id, subject, err: error }, 'due work failed');
+    dueWorkFailures.inc({ task: this.id });
+    this.failures.recordFailure();
   }
 }

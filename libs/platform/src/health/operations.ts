@@ -4,8 +4,8 @@ import { openApiDocument } from '../http/open-api.js';
 import { ReadinessChecks } from './readiness-checks.js';
 
 /**
- * Addresses for operators, without sign-in: services listen on loopback or inside a private network, and nothing here
- * tells about a case. The gateway does not route them.
+ * Registers the operators' endpoints, which need no sign-in. Services listen on loopback or a private network, and these reveal nothing
+ * about a case. The gateway does not route them.
  */
 export function registerOperations(app: NestFastifyApplication, service: string): void {
   const fastify = app.getHttpAdapter().getInstance();
@@ -13,7 +13,9 @@ export function registerOperations(app: NestFastifyApplication, service: string)
   fastify.get('/health/live', () => ({ status: 'live' }));
   fastify.get('/health/ready', async (_request, reply) => {
     const { ready, checks } = await readiness.run();
-    await reply.code(ready ? 200 : 503).send({ status: ready ? 'ready' : 'not-ready', checks });
+    // A degraded service responds with 200, so that it still starts and gets requests: users must be able to stop a return.
+    const whenServing = Object.values(checks).includes('down') ? 'degraded' : 'ready';
+    await reply.code(ready ? 200 : 503).send({ status: ready ? whenServing : 'not-ready', checks });
   });
   fastify.get('/metrics', async (_request, reply) => {
     const { checks } = await readiness.run();

@@ -2,18 +2,21 @@ import { Injectable } from '@nestjs/common';
 
 const CHECK_TIMEOUT_MS = 2_000;
 
-/** What must answer before a process takes work. */
+/** The checks that must pass before a process takes work. */
 @Injectable()
 export class ReadinessChecks {
   private readonly checks = new Map<string, { readonly check: () => Promise<void>; readonly isNeeded: boolean }>();
   private isStopping = false;
 
-  /** `check` rejects while its part is away; one that is not needed is named then, and the process stays ready. A name is replaced. */
+  /**
+   * Registers or replaces a check, which rejects while its dependency is down. A failed check with `isNeeded: false` is reported, but the
+   * process stays ready.
+   */
   register(name: string, check: () => Promise<void>, { isNeeded = true } = {}): void {
     this.checks.set(name, { check, isNeeded });
   }
 
-  /** From now on not ready: balancers send no new work while what is in hand is finished. */
+  /** Reports not ready from now on, so that load balancers send no new work while current work finishes. */
   stop(): void {
     this.isStopping = true;
   }

@@ -1,10 +1,10 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiDefaultResponse, ApiExtension } from '@nestjs/swagger';
 
-/** Every refusal has this form. */
+/** The schema of every error response. */
 export const PROBLEM_RESPONSE = { content: { 'application/problem+json': { schema: { $ref: '#/components/schemas/Problem' } } } };
 
-/** Documents which problems (docs/reference/problems.md) a handler answers with, besides those every handler has. */
+/** Documents the problems (docs/reference/problems.md) that a handler can return, besides those common to all handlers. */
 export function ApiProblems(...slugs: readonly string[]): MethodDecorator & ClassDecorator {
   return applyDecorators(
     ApiDefaultResponse({

@@ -11,14 +11,14 @@ function notAccepted(request: FastifyRequest, streamed: readonly StreamedRoute[]
   return unsupported(`The media type is not accepted here.${accepted === undefined ? '' : ` Send one of: ${accepted.join(', ')}.`}`);
 }
 
-/** Nothing is unpacked here: a few kilobytes of gzip can hold gigabytes. */
+/** Rejects compressed bodies, because a few kilobytes of gzip can expand to gigabytes. */
 function refuseEncoded(request: FastifyRequest): void {
   const encoding = request.headers['content-encoding'];
   if (encoding !== undefined && encoding !== 'identity')
     throw unsupported('Compressed bodies are not accepted. Send the body uncompressed.');
 }
 
-/** JSON, read strictly, and the declared streams; every other media type is refused with 415. */
+/** Accepts strictly parsed JSON and the declared streams. Any other media type gets 415. */
 export function registerBodyParsers(fastify: FastifyInstance, streamed: readonly StreamedRoute[]): void {
   fastify.removeAllContentTypeParsers();
   fastify.addContentTypeParser('application/json', { parseAs: 'buffer' }, (request, body, done) => {

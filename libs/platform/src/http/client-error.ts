@@ -6,7 +6,7 @@ const STATUS: Readonly<Record<string, readonly [number, string]>> = {
   ERR_HTTP_REQUEST_TIMEOUT: [408, 'Request Timeout'],
 };
 
-/** Bytes that never became a request get a problem too, on a connection that ends with it. */
+/** Sends a problem response to bytes that are not a valid request, and closes the connection. */
 export function answerClientError(error: Error & { readonly code?: string }, socket: Socket): void {
   if (error.code === 'ECONNRESET' || socket.destroyed || !socket.writable) {
     socket.destroy();
@@ -18,6 +18,7 @@ export function answerClientError(error: Error & { readonly code?: string }, soc
     `HTTP/1.1 ${String(status)} ${phrase}\r\ncontent-type: application/problem+json; charset=utf-8\r\n` +
       `content-length: ${String(Buffer.byteLength(body))}\r\nconnection: close\r\n\r\n${body}`,
   );
-  // Closed only on our side it would stay, with whatever waits for its body, for as long as the sender likes.
+  // Closes the socket fully. A half-closed connection would stay open as long as the sender likes, along with anything waiting for the
+  // request body.
   socket.destroy();
 }

@@ -8,11 +8,11 @@ test.each([
   ['::1', '0:0:0::/48'],
   ['nowhere', undefined],
   [undefined, undefined],
-])('%s is of %s', (address, network) => {
+])('%s belongs to %s', (address, network) => {
   expect(networkOf(address)).toBe(network);
 });
 
-test('the gateway says where somebody comes from; what is no network is not written down', () => {
+test('the gateway’s client network header is used only if it is valid and comes from the internal network', () => {
   expect(clientNetwork({ 'x-client-network': '203.0.113.0/24' }, '10.0.0.1')).toBe('203.0.113.0/24');
   expect(clientNetwork({ 'x-client-network': '<script>' }, '10.0.0.1')).toBe('10.0.0.0/24');
   expect(clientNetwork({ 'x-client-network': '203.0.113.0/24' }, '198.51.100.7')).toBe('198.51.100.0/24');

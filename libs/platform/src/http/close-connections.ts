@@ -2,8 +2,8 @@ import type { Socket } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 
 /**
- * A stop waits for every connection, and Node closes only those that rest between two requests at that moment. One that is answered
- * later, or was opened ahead and never used, would outlast the grace.
+ * Closes connections at shutdown. Node closes only those that are idle between requests at that moment. A connection whose response is sent
+ * later, or that was opened but never used, would outlast the grace period.
  */
 export function closeConnectionsAtStop(fastify: FastifyInstance): void {
   const open = new Set<Socket>();
@@ -18,9 +18,9 @@ export function closeConnectionsAtStop(fastify: FastifyInstance): void {
     if (isStopping) reply.header('connection', 'close');
     done();
   });
-  // An answer that began before the stop could not say so.
+  // Closes the socket after a response that began before the shutdown, because that response could not set the `connection` header.
   fastify.addHook('onResponse', (request, _reply, done) => {
-    // A body that was passed on, or broken off, has let go of its connection.
+    // The socket is null if the body was piped on or aborted.
     if (isStopping) (request.socket as Socket | null)?.destroySoon();
     done();
   });

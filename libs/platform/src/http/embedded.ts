@@ -5,8 +5,8 @@ const LOADED: readonly unknown[] = ['no-cors', 'cors'];
 const FRAMES: readonly unknown[] = ['iframe', 'frame', 'embed', 'object', 'fencedframe'];
 
 /**
- * 403 for what a page elsewhere makes a browser load unseen: as a picture, by a script, in a frame. Before anything is counted, or one such
- * page would use up the limits of everybody who shares that browser's address. Links that people follow pass.
+ * Throws 403 for a request that another site makes a browser send invisibly: as an image, from a script or in a frame. It runs before rate
+ * limiting, or such a page could exhaust the limits of everybody at that address. Links that users follow are allowed.
  */
 export function refuseEmbedded(headers: Readonly<Record<string, unknown>>): void {
   if (

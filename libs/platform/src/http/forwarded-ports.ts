@@ -2,7 +2,10 @@ import type { FastifyInstance } from 'fastify';
 
 const WITH_PORT = /^(?:([\d.]+):\d+|\[([^\]]+)\](?::\d+)?)$/;
 
-/** Some proxies name a client with its port: each of its connections would count as another address, and as of no network. */
+/**
+ * Removes the ports that some proxies add to a client's address. Each connection would otherwise count as a separate address without a
+ * network.
+ */
 export function dropForwardedPorts(fastify: FastifyInstance): void {
   fastify.addHook('onRequest', ({ raw: { headers } }, _reply, done) => {
     const hops = headers['x-forwarded-for'];

@@ -1,15 +1,15 @@
 import { ApiProperty } from '@nestjs/swagger';
 
 export class JobsOfStatus {
-  /** What kind of work. */
+  /** The kind of job. */
   @ApiProperty({ example: 'return-import' }) kind!: string;
   @ApiProperty({ example: 'applying' }) status!: string;
   @ApiProperty() count!: number;
-  /** When the one that has not moved for longest last did. */
+  /** When the longest-idle of these jobs last made progress. */
   @ApiProperty({ format: 'date-time' }) since!: Date;
 }
 
-/** Long work of a service in figures, for whoever runs it: neither whose it is nor what is in it. */
+/** Counts of a service's long-running jobs, for operators. It shows neither their owners nor their content. */
 export class JobsOverview {
   @ApiProperty({ type: [JobsOfStatus] }) items!: readonly JobsOfStatus[];
 }

@@ -4,8 +4,8 @@ import type { HTTPMethod } from 'find-my-way';
 import { problemOfStatus } from '../problem/problem-of.js';
 
 /**
- * A known address with a method that it does not know: 405 and which it does (RFC 9110, 15.5.6). The router only says "not
- * found", so every route is noted in another one that can be asked. To be called before any route is registered.
+ * Responds to an unsupported method on a known path with 405 and the allowed methods (RFC 9110, 15.5.6). Fastify's router reports only "not
+ * found", so routes are copied into a second router. Call this before registering any route.
  */
 export function refuseUnknownMethods(fastify: FastifyInstance): void {
   const routes = findMyWay();
@@ -16,7 +16,7 @@ export function refuseUnknownMethods(fastify: FastifyInstance): void {
       known.add(each);
     }
   });
-  // After what every answer is given (`onRequest`: trace, security headers), before a body is read.
+  // Runs after the `onRequest` hooks, which add the trace and security headers, and before the body is read.
   fastify.addHook('preParsing', (request, _reply, payload, done) => {
     if (!request.is404) {
       done(null, payload);

@@ -13,14 +13,14 @@ declare module 'fastify' {
   }
 }
 
-/** Of a request without a body nothing is outstanding, though Node may not have marked it complete yet. */
+/** Whether the headers announce a body. A request without a body has nothing left to read, even if Node has not marked it complete yet. */
 function announcesBody({ headers }: IncomingMessage): boolean {
   return headers['transfer-encoding'] !== undefined || (headers['content-length'] ?? '0') !== '0';
 }
 
 const PROBES = /^\/(health\/|metrics$)/;
 
-/** Names the route's template, never the URL, which may hold a reference, a search term or a token. */
+/** Records the request's span under the route's template, never the URL, which may hold a reference, a search term or a token. */
 function recordRequest({ trace, method, routeOptions: { url: route } }: FastifyRequest, { statusCode, elapsedTime }: FastifyReply): void {
   if (recordSpan === undefined || PROBES.test(route ?? '')) return;
   recordSpan(trace, {
@@ -37,8 +37,8 @@ function recordRequest({ trace, method, routeOptions: { url: route } }: FastifyR
 }
 
 /**
- * Every request has a trace, says its id in the answer, and is timed by route (never by address). With `inContext` what it
- * causes finds the trace by `currentTrace()`; whoever only passes requests on does without and saves a fifth of its time.
+ * Gives every request a trace, returns its id in the response, and times it by route, never by URL. With `inContext`, code can find the
+ * trace by `currentTrace()`. A pure proxy turns that off, because it is costly.
  */
 export function observeRequests(fastify: FastifyInstance, inContext: boolean): void {
   fastify.decorateRequest('trace');
@@ -46,19 +46,19 @@ export function observeRequests(fastify: FastifyInstance, inContext: boolean): v
     const client = clientNetwork(request.headers, request.ip);
     request.trace = { ...traceFrom(request.headers['traceparent']), client };
     reply.header('x-request-id', request.trace.traceId);
-    // A connection that was reset has no address any more, by which it could be counted or recorded.
+    // Rejects a request whose connection was reset, because it no longer has an address by which to count or log it.
     if (request.socket.remoteAddress === undefined) done(problemOfStatus(400));
     else if (inContext) runInTrace(request.trace, done);
     else done();
   });
-  // Events of the body's stream come outside: the trace is entered again once it is read.
+  // Re-enters the trace once the body is read, because the body's stream events run outside it.
   if (inContext) {
     fastify.addHook('preValidation', (request, _reply, done) => {
       runInTrace(request.trace, done);
     });
   }
-  // Answered before the body was read (too large, no token): the rest of it must not be taken for the next request, nor
-  // keep a stop waiting.
+  // Closes the connection if the response is sent before the body is read (too large, no token). The rest of the body must not be read as
+  // the next request or delay a shutdown.
   fastify.addHook('onSend', (request, reply, _payload, done) => {
     if (!request.raw.complete && announcesBody(request.raw)) reply.header('connection', 'close');
     done();

@@ -34,7 +34,8 @@ export function openApiDocument(app: INestApplication, service: string): OpenAPI
   });
   document.components ??= {};
   document.components.schemas = { ...document.components.schemas, Problem: structuredClone(PROBLEM) as never };
-  // A body, a token or a right can fail everywhere, also where no problem is named.
+  // Documents a problem response for every operation, because any can fail on its body, token or permission, even if it declares no
+  // problem.
   for (const path of Object.values(document.paths)) {
     for (const operation of [path.get, path.put, path.post, path.patch, path.delete]) {
       if (operation) operation.responses['default'] ??= { description: 'Problem (RFC 9457)', ...PROBLEM_RESPONSE };

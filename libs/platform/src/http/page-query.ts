@@ -5,7 +5,7 @@ import { IsInt, IsOptional, IsString, Length, Max, Min } from 'class-validator';
 /** A cursor may hold a name: 160 characters of several bytes each, in base64. */
 const LONGEST_CURSOR = 2_000;
 
-/** How much of a list, and after what: every list is read so. */
+/** The paging parameters of every list. */
 export class PageQuery {
   @ApiPropertyOptional({ minimum: 1, maximum: 200, default: 50 })
   @IsOptional()
@@ -14,6 +14,6 @@ export class PageQuery {
   @Min(1)
   @Max(200)
   limit?: number;
-  /** As the page before gave it. */
+  /** The cursor from the previous page. */
   @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, LONGEST_CURSOR) cursor?: string;
 }

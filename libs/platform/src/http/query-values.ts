@@ -1,9 +1,9 @@
 import { Transform } from 'class-transformer';
 
-/** Values of a query are text; what is neither word is left to the rule of the field. */
+/** Converts the query values `true` and `false` to booleans. Other values reach the field's validation unchanged. */
 export const TrueOrFalse = (): PropertyDecorator =>
   Transform(({ value }: { value: unknown }) => (value === 'true' ? true : value === 'false' ? false : value));
 
-/** Several values of one name, separated by commas. */
+/** Splits a comma-separated query value into a list. */
 export const CommaSeparated = (): PropertyDecorator =>
   Transform(({ value }: { value: unknown }) => (typeof value === 'string' ? value.split(',') : value));

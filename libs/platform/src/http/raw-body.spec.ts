@@ -1,7 +1,7 @@
 import { PassThrough } from 'node:stream';
 import { limited } from './raw-body.js';
 
-test('a body that breaks off before anybody reads it ends no process, and says so to whoever reads it later', async () => {
+test('a body that is aborted before it is read does not crash the process, and fails a later reader', async () => {
   const body = new PassThrough();
   const file = limited(body, 10);
   body.emit('aborted');
@@ -9,6 +9,6 @@ test('a body that breaks off before anybody reads it ends no process, and says s
   await expect(file.toArray()).rejects.toMatchObject({ slug: 'unreadable-body' });
 });
 
-test('a body whose sender left while their token was checked is refused, and nobody waits for it', () => {
+test('a body whose sender disconnected during the token check is rejected without waiting', () => {
   expect(() => limited(new PassThrough().destroy(), 10)).toThrow('The body ended before it was complete.');
 });

@@ -5,7 +5,7 @@ import { bodyTooLarge } from '../problem/too-large.js';
 
 /** A route that reads its body as a stream: `@Body() file: Readable`. */
 export interface StreamedRoute {
-  /** As the framework knows it: `/api/returns/imports`. */
+  /** The route's template, such as `/api/returns/imports`. */
   readonly url: string;
   readonly contentTypes: readonly string[];
   readonly limitBytes: number;
@@ -16,7 +16,7 @@ const brokenOff = (): Problem => new Problem('unreadable-body', 400, 'The body e
 /** Passes a body on and fails with `too-large` as soon as it exceeds its limit, whatever its Content-Length said. */
 export function limited(body: Readable, limitBytes: number, declaredBytes?: number): Readable {
   if (declaredBytes !== undefined && declaredBytes > limitBytes) throw bodyTooLarge(limitBytes);
-  // Its sender left while their token was checked: it will say nothing more, not even that.
+  // The sender disconnected during the token check, so the stream will emit no more events.
   if (body.destroyed) throw brokenOff();
   let seen = 0;
   const counter = new Transform({
@@ -26,7 +26,7 @@ export function limited(body: Readable, limitBytes: number, declaredBytes?: numb
       else done(null, chunk);
     },
   });
-  // It may fail before anybody reads it, which would end the process. Who reads it later still hears why.
+  // Ignores errors here, because an error before the stream is read would crash the process. A later reader still receives the error.
   counter.on('error', () => undefined);
   body.on('error', (error) => counter.destroy(error));
   body.on('aborted', () => counter.destroy(brokenOff()));

@@ -1,9 +1,9 @@
 import { isUtf8 } from 'node:buffer';
 import { FieldProblems, Problem } from '../problem/problem.js';
 
-/** Deeper than any record of ours; deeper input only serves to exhaust the stack of whoever walks it. */
+/** The maximum nesting depth, which exceeds that of all our records. Deeper input could only exhaust the stack of code that walks it. */
 const MAX_DEPTH = 32;
-/** Names of what every object has: as data they only serve to confuse whoever walks, prints or copies the value. */
+/** Built-in object property names. As data, they could only confuse code that walks, prints or copies the value. */
 const FORBIDDEN: ReadonlySet<string> = new Set([
   '__proto__',
   'constructor',
@@ -16,9 +16,9 @@ const FORBIDDEN: ReadonlySet<string> = new Set([
 const UNSTORABLE = 'holds a character that no text may hold (U+0000 or half a surrogate pair)';
 
 /**
- * Reads a JSON body strictly: UTF-8 without errors, no names of prototypes, bounded depth, and only strings that PostgreSQL can
- * hold. Nobody's name may be stored as replacement characters. A field that is named twice says two things, and which of them
- * is meant nobody can tell: a danger that was stated must not disappear behind a later "no". Empty reads as absent.
+ * Parses a JSON body strictly: valid UTF-8, no prototype names, bounded depth, and only strings that PostgreSQL can store. No person's name
+ * may be stored with replacement characters. Duplicate fields are rejected, so that a stated danger cannot be overridden by a later "no".
+ * An empty body counts as absent.
  */
 export function readJson(body: Buffer): unknown {
   if (body.length === 0) return undefined;
@@ -37,7 +37,7 @@ const QUOTE = 0x22;
 const BACKSLASH = 0x5c;
 const COLON = 0x3a;
 
-/** Members of all objects as written: colons outside of strings. The text is valid JSON. */
+/** Counts the object members as written, by the colons outside strings. The text must be valid JSON. */
 function membersIn(json: Buffer): number {
   let members = 0;
   let inString = false;
@@ -53,7 +53,7 @@ function membersIn(json: Buffer): number {
 const unreadable = (detail: string): Problem => new Problem('unreadable-body', 400, detail);
 const isStorable = (text: string): boolean => !text.includes('\0') && !/\p{Surrogate}/u.test(text);
 
-/** Refuses what may not be there; returns how many members all objects have. */
+/** Rejects forbidden content, and returns the total number of object members. */
 function check(root: unknown): number {
   let members = 0;
   const waiting: { readonly value: unknown; readonly pointer: string; readonly depth: number }[] = [

@@ -16,7 +16,10 @@ function documented(header: Parameters<typeof ApiHeader>[0]): ParameterDecorator
   };
 }
 
-/** Revision in `If-Match`: `"3"` or `3`. 428 when absent: an update says what it read. 400 when it is no revision. */
+/**
+ * Returns the revision in `If-Match`, written `"3"` or `3`. Throws 428 if it is absent, because an update must name the revision that it
+ * read. Throws 400 if it is malformed.
+ */
 export function revisionOf(headers: Headers): number {
   const value = headers['if-match'];
   if (value === undefined) throw new Problem('revision-required', 428, 'Send the revision that you read in the If-Match header.');
@@ -25,7 +28,19 @@ export function revisionOf(headers: Headers): number {
   return Number(digits[1] ?? digits[2]);
 }
 
-/** Key that makes a repeated write harmless; up to 128 visible characters. */
+export const optionalRevisionOf = (headers: Headers): number | undefined =>
+  headers['if-match'] === undefined ? undefined : revisionOf(headers);
+
+/** The error for a write that names no version, although it would replace another account's entry. `revision` is the current one. */
+export const versionRequired = (parameter: string, revision?: number): Problem =>
+  new Problem(
+    'revision-required',
+    428,
+    `This would replace another account’s entry. Read it first, then resend with ${parameter}.`,
+    revision === undefined ? {} : { revision },
+  );
+
+/** Returns the key that makes a repeated write harmless. It has up to 128 visible characters. */
 export function idempotencyKeyOf(headers: Headers): string {
   const value = headers['idempotency-key'];
   if (value === undefined) throw new Problem('idempotency-key-required', 400, 'Send an Idempotency-Key with every write.');
@@ -41,6 +56,22 @@ export const IfMatch = createParamDecorator<undefined, number>(
       name: 'If-Match',
       required: true,
       description: 'The revision that you last read, in quotes: "3".',
+      schema: { type: 'string' },
+    }),
+  ],
+);
+
+/**
+ * An optional `If-Match` header, for a write that often only appends. If the write would replace data and the header is missing, the
+ * service throws `versionRequired`.
+ */
+export const OptionalIfMatch = createParamDecorator<undefined, number | undefined>(
+  (_: undefined, context) => optionalRevisionOf(headersOf(context)),
+  [
+    documented({
+      name: 'If-Match',
+      required: false,
+      description: 'The revision that you last read. An outdated one is refused. Required to replace another account’s entry.',
       schema: { type: 'string' },
     }),
   ],

@@ -8,7 +8,7 @@ import { FieldProblems } from '../problem/problem.js';
 
 const parameters = new WeakMap<object, number[]>();
 
-/** Whether the handler takes one of these parts of a request; what it declares there is checked field by field. */
+/** Whether the handler declares one of these request parts as a parameter. A declared part is validated field by field. */
 function reads(context: ExecutionContext, ...parts: RouteParamtypes[]): boolean {
   const handler = context.getHandler();
   let taken = parameters.get(handler);
@@ -27,8 +27,8 @@ function refuseFields(given: unknown, prefix: string, detail: string): void {
 }
 
 /**
- * Refuses parameters and fields that nobody reads: whoever writes `?draft=true` at an address that knows no such thing, or puts a
- * condition of the query into the body, must not find that something else was done.
+ * Rejects query parameters and body fields that the handler does not read. A caller who sends an unsupported `?draft=true`, or a filter in
+ * the body, must not have it silently ignored.
  */
 export class RefuseUndeclaredInput implements NestInterceptor {
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {

@@ -53,6 +53,6 @@ test('a proxy that hangs up fails the request, and is not called in a loop', asy
   expect(proxy.tunnels).toHaveLength(1);
 });
 
-test.each(['socks5://user:secret@127.0.0.1:1080', 'http://user:secret@'])('%s is refused by the name of its setting', (HTTPS_PROXY) => {
+test.each(['socks5://user:secret@127.0.0.1:1080', 'http://user:secret@'])('%s is rejected with the name of its setting', (HTTPS_PROXY) => {
   expect(() => proxySettings({ HTTPS_PROXY })).toThrow(/^(?!.*secret).*HTTPS_PROXY must be an HTTP proxy/);
 });

@@ -2,7 +2,7 @@ import type { Agent, Dispatcher, EnvHttpProxyAgent, Pool } from 'undici';
 import { ConfigError, loadConfig } from '../config.js';
 import { ProxyConfig } from './proxy.config.js';
 
-/** Passed in, so that a service that has no other use for the library loads it only behind a proxy. */
+/** The parts of undici that are used. They are passed in, so that a service with no other use for undici loads it only behind a proxy. */
 interface Undici {
   readonly EnvHttpProxyAgent: typeof EnvHttpProxyAgent;
   readonly Pool: typeof Pool;
@@ -14,11 +14,11 @@ export interface ProxySettings {
   readonly noProxy: string;
 }
 
-/** Turns the `host:port` of a request into the one that the proxy is asked to connect to, or refuses by throwing. */
+/** Maps a request's `host:port` to the address that the proxy is asked to connect to. Throws to refuse the request. */
 export type TunnelTarget = (authority: string) => Promise<string>;
 
 const LOOPBACK = ['localhost', '127.0.0.1', '[::1]'];
-/** A request's own deadline takes effect only once it is connected. */
+/** The timeout for opening a proxy tunnel. A request's own deadline takes effect only once it is connected. */
 const TUNNEL_MS = 10_000;
 
 /** As in curl, a proxy without a scheme speaks HTTP. */
@@ -29,7 +29,10 @@ function proxyUrl(name: string, value: string | undefined): string {
   throw new ConfigError([`${name} must be an HTTP proxy, such as http://proxy.example:3128`]);
 }
 
-/** Both spellings of `NO_PROXY` add up: Compose and the Helm chart list the other services in the lower-case one. */
+/**
+ * Reads the proxy settings. `NO_PROXY` and `no_proxy` are combined, because Compose and the Helm chart list the other services in
+ * `no_proxy`.
+ */
 export function proxySettings(env: NodeJS.ProcessEnv = process.env): ProxySettings {
   const config = loadConfig(ProxyConfig, env);
   const direct = [config.NO_PROXY, config.no_proxy].flatMap((hosts) => hosts?.split(/[,\s]+/) ?? []);
@@ -40,7 +43,10 @@ export function proxySettings(env: NodeJS.ProcessEnv = process.env): ProxySettin
   };
 }
 
-/** undici reconnects at once and without end if a proxy closes the connection instead of answering. Another code fails the request. */
+/**
+ * Rethrows a socket error with another code, so that the request fails. undici would otherwise reconnect at once and without end if a proxy
+ * closes the connection instead of responding.
+ */
 function failTunnel(error: unknown): never {
   if ((error as { readonly code?: unknown }).code !== 'UND_ERR_SOCKET') throw error;
   throw Object.assign(new Error('the proxy closed the connection', { cause: error }), { code: 'ECONNRESET' });

@@ -6,7 +6,7 @@ export class ProxyConfig {
   @IsOptional() @IsString() readonly HTTPS_PROXY?: string;
   /** Proxy for outgoing HTTP calls, and for HTTPS if `HTTPS_PROXY` is not set. */
   @IsOptional() @IsString() readonly HTTP_PROXY?: string;
-  /** Comma-separated host names that are reached directly, with their subdomains. Loopback always is. */
+  /** Comma-separated host names that are reached directly, with their subdomains. Loopback is always reached directly. */
   @IsOptional() @IsString() readonly NO_PROXY?: string;
   @IsOptional() @IsString() readonly https_proxy?: string;
   @IsOptional() @IsString() readonly http_proxy?: string;

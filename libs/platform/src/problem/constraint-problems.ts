@@ -8,7 +8,7 @@ export interface ConstraintProblem {
 
 const problems = new Map<string, ConstraintProblem>();
 
-/** Says what a named database constraint means to the caller. Each service registers its own at load. */
+/** Maps named database constraints to problems for the caller. Each service registers its constraints when it loads. */
 export function registerConstraintProblems(table: Readonly<Record<string, ConstraintProblem>>): void {
   for (const [constraint, problem] of Object.entries(table)) problems.set(constraint, problem);
 }

@@ -1,4 +1,4 @@
-/** What of an error says what went wrong, gathered from the error and its causes (TypeORM wraps, `pg` and Node carry codes). */
+/** The details of a database error, gathered from the error and its causes. TypeORM wraps errors, while `pg` and Node carry the codes. */
 export interface DatabaseError {
   readonly code: string;
   readonly constraint?: string;
@@ -31,7 +31,7 @@ function chainOf(error: unknown): Coded[] {
   return chain;
 }
 
-/** The SQLSTATE an error carries, if it comes from PostgreSQL. Node's own codes (EPIPE) are no SQLSTATE. */
+/** Returns the SQLSTATE of an error from PostgreSQL. Node's own codes, such as EPIPE, do not count. */
 export function databaseErrorOf(error: unknown): DatabaseError | undefined {
   for (const link of chainOf(error)) {
     if (typeof link.code === 'string' && SQLSTATE.test(link.code) && !/^E[A-Z]{4}$/.test(link.code)) {
@@ -42,23 +42,26 @@ export function databaseErrorOf(error: unknown): DatabaseError | undefined {
 }
 
 const UNREACHABLE = new Set(['ECONNREFUSED', 'ECONNRESET', 'EPIPE', 'ETIMEDOUT', 'ENOTFOUND', 'EAI_AGAIN', 'EHOSTUNREACH', 'ENETUNREACH']);
-/** Without a descriptor no connection is opened either. */
+/** Error codes for running out of file descriptors, which also prevents opening a connection. */
 const NO_DESCRIPTOR = new Set(['EMFILE', 'ENFILE']);
 const NO_ROOM = new Set(['ENOSPC', 'EDQUOT', 'EROFS']);
 const LOST_CONNECTION =
   /^(Connection terminated|Client has encountered a connection error|Client was closed|timeout exceeded when trying to connect|Cannot use a pool after calling end|Driver not Connected|Connection with .* not established)/i;
-/** Connection exceptions, insufficient resources, shutdown, and what is worth trying again later: serialization, deadlock, timeouts. */
-const PASSING_STATE = /^(08|53|57P0|57014|55P03|40001|40P01|25006)/;
+/**
+ * The transient SQLSTATE codes: connection errors, insufficient resources, shutdown, and errors worth retrying later (serialization,
+ * deadlock and timeouts).
+ */
+const TRANSIENT_STATE = /^(08|53|57P0|57014|55P03|40001|40P01|25006)/;
 
-/** This process cannot do the work now, and nothing is wrong with the work: it waits, as for a database that is away. */
+/** Thrown when this process temporarily cannot do valid work. The work waits, as it does for a database outage. */
 export class Unavailable extends Error {
   override readonly name = 'Unavailable';
 }
 
-/** True when a database, broker or peer is away: the same request may succeed later, and nothing is wrong with it. */
+/** Whether a database, broker or peer service is unavailable. The request itself is fine and may succeed later. */
 export function isUnavailable(error: unknown): boolean {
   const state = databaseErrorOf(error);
-  if (state !== undefined) return PASSING_STATE.test(state.code);
+  if (state !== undefined) return TRANSIENT_STATE.test(state.code);
   return chainOf(error).some(
     (link) =>
       link instanceof Unavailable ||
@@ -68,5 +71,9 @@ export function isUnavailable(error: unknown): boolean {
   );
 }
 
-/** A volume takes nothing more. Not part of `isUnavailable`, which pauses a whole lane: stops and alarms need no volume, and wait for none. */
-export const isOutOfRoom = (error: unknown): boolean => chainOf(error).some(({ code }) => typeof code === 'string' && NO_ROOM.has(code));
+/**
+ * Whether a volume is full or read-only. This is separate from `isUnavailable`, which pauses a whole lane, because stopping a return and
+ * raising an alert need no disk volume.
+ */
+export const isOutOfDiskSpace = (error: unknown): boolean =>
+  chainOf(error).some(({ code }) => typeof code === 'string' && NO_ROOM.has(code));

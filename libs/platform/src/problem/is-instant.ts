@@ -2,7 +2,7 @@ import { applyDecorators } from '@nestjs/common';
 import { DAY_TIME_AND_OFFSET } from '@safeguard/contracts';
 import { IsISO8601, Matches } from 'class-validator';
 
-/** One moment, the same for everybody: `2027-01-04T20:30:00+04:00`. */
+/** Requires an unambiguous instant, such as `2027-01-04T20:30:00+04:00`. */
 export const IsInstant = (): PropertyDecorator =>
   applyDecorators(
     IsISO8601({ strict: true, strictSeparator: true }),

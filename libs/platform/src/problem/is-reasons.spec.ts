@@ -10,6 +10,6 @@ test.each([
   ['.'.repeat(30), false],
   ['too short', false],
   [7, false],
-])('%j is reasons: %s', (text, expected) => {
+])('%j is accepted as reasons: %s', (text, expected) => {
   expect(isReasons(text, 20, 4000)).toBe(expected);
 });

@@ -1,16 +1,21 @@
 import { registerDecorator } from 'class-validator';
 import type { ValidationOptions } from 'class-validator';
 
-/** Letters and digits, whatever the script; blanks, invisible characters and marks say nothing. */
+/** Letters and digits of any script. Spaces, invisible characters and punctuation do not count. */
 const WORDS = /[\p{L}\p{N}]/gu;
 
-/** Plain words somebody can read: of this length, half of the least of it letters or digits. */
-export function isReasons(value: unknown, least: number, most: number): boolean {
-  return typeof value === 'string' && value.length >= least && value.length <= most && (value.match(WORDS)?.length ?? 0) >= least / 2;
+/** Whether the text is readable: within the length limits, with letters or digits for at least half the minimum length. */
+export function isReasons(value: unknown, minLength: number, maxLength: number): boolean {
+  return (
+    typeof value === 'string' &&
+    value.length >= minLength &&
+    value.length <= maxLength &&
+    (value.match(WORDS)?.length ?? 0) >= minLength / 2
+  );
 }
 
-/** Reasons, grounds, an explanation: text that will be read to the person concerned or by a court. */
-export function IsReasons(least: number, most: number, options?: ValidationOptions): PropertyDecorator {
+/** Validates reasons or an explanation that the person concerned or a court will read. */
+export function IsReasons(minLength: number, maxLength: number, options?: ValidationOptions): PropertyDecorator {
   return (target, property) => {
     registerDecorator({
       name: 'isReasons',
@@ -18,8 +23,9 @@ export function IsReasons(least: number, most: number, options?: ValidationOptio
       propertyName: String(property),
       ...(options === undefined ? {} : { options }),
       validator: {
-        validate: (value: unknown) => isReasons(value, least, most),
-        defaultMessage: (args) => `${args?.property ?? 'it'} must be ${String(least)} to ${String(most)} characters of readable words`,
+        validate: (value: unknown) => isReasons(value, minLength, maxLength),
+        defaultMessage: (args) =>
+          `${args?.property ?? 'it'} must be ${String(minLength)} to ${String(maxLength)} characters of readable words`,
       },
     });
   };

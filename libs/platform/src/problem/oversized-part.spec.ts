@@ -13,10 +13,10 @@ test.each([
   ['such an object in a list', { items: [0, fields(501)] }, '#/items/1'],
   ['a very long list', { items: list(2_001) }, '#/items'],
   ['many lists that are each short enough', { items: list(20, list(1_000)) }, '#'],
-])('%s is refused before anything in it is checked', async (_, body, pointer) => {
+])('%s is rejected before its content is validated', async (_, body, pointer) => {
   await expect(sent(body)).rejects.toMatchObject({ members: { errors: [{ pointer, rule: 'too-large' }] } });
 });
 
-test('the longest list that any body declares passes, with ten fields an item', async () => {
+test('accepts the longest list that any request body declares, with ten fields per item', async () => {
   await expect(sent({ items: list(1_000, fields(10)) })).resolves.toBeInstanceOf(Body);
 });

@@ -1,6 +1,6 @@
-import { isRecord } from '../declared/declared-fields.js';
+import { isRecord } from '../validation/declared-fields.js';
 
-/** Each well beyond what any declared body may hold. */
+/** Each limit is well above what any declared body may hold. */
 const MAX_MEMBERS = 500;
 const MAX_ITEMS = 2_000;
 const MAX_VALUES = 20_000;
@@ -11,8 +11,8 @@ export interface OversizedPart {
 }
 
 /**
- * The first part of a body that is too large to be looked at. The validator goes through every item of a list that it has found too long,
- * and compares each name of an object with every other: one megabyte takes a minute, or all memory.
+ * Finds the first part of a body that is too large to validate. The validator visits every item of an overlong list, and compares all names
+ * of an object pairwise. One megabyte could take a minute, or all memory.
  */
 export function oversizedPart(body: unknown): OversizedPart | undefined {
   let values = 0;

@@ -1,9 +1,9 @@
 import { HttpException } from '@nestjs/common';
 import { constraintProblem } from './constraint-problems.js';
-import { databaseErrorOf, isOutOfRoom, isUnavailable } from './failure.js';
+import { databaseErrorOf, isOutOfDiskSpace, isUnavailable } from './failure.js';
 import { Problem } from './problem.js';
 
-/** Answers for statuses that the framework raises; its own texts quote paths and queries, so they are not passed on. */
+/** The problems for statuses that the framework raises. Its own texts quote paths and queries, so they are not passed on. */
 const BY_STATUS: Readonly<Record<number, readonly [slug: string, detail: string]>> = {
   400: ['bad-request', 'The request cannot be read.'],
   401: ['invalid-token', 'A valid access token is needed.'],
@@ -37,7 +37,7 @@ function withRetry(problem: Problem): Problem {
   return problem.status === 503 ? problem.withHeaders({ 'retry-after': '1' }) : problem;
 }
 
-/** What a caller did that only the database noticed. Never 500: a value that PostgreSQL cannot read is bad input. */
+/** Maps a caller's mistake that only the database noticed. It is never a 500, because a value that PostgreSQL cannot read is bad input. */
 function ofDatabase(error: unknown): Problem | undefined {
   const state = databaseErrorOf(error);
   if (state === undefined) return undefined;
@@ -66,9 +66,9 @@ function statusOf(error: unknown): number | undefined {
   return typeof statusCode === 'number' ? statusCode : undefined;
 }
 
-/** Any failure as an answer: a problem as it is, the known ones by name, everything else 500 without detail. */
+/** Converts any error to a problem. Problems pass unchanged, known errors are mapped, and anything else becomes a 500 without detail. */
 export function problemOf(error: unknown): Problem {
   if (error instanceof Problem) return withRetry(error);
-  if (isUnavailable(error) || isOutOfRoom(error)) return problemOfStatus(503);
+  if (isUnavailable(error) || isOutOfDiskSpace(error)) return problemOfStatus(503);
   return ofDatabase(error) ?? problemOfStatus(statusOf(error) ?? 500);
 }

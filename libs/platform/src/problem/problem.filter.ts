@@ -9,7 +9,7 @@ import { problemOf } from './problem-of.js';
 import { Problem } from './problem.js';
 import { bodyTooLarge } from './too-large.js';
 
-/** The one place where failures become answers. Handlers of messages get their error back untouched: the transport decides there. */
+/** The one place where errors become HTTP responses. Errors of message handlers are rethrown unchanged for the transport. */
 @Catch()
 export class ProblemFilter implements ExceptionFilter {
   private readonly logger = new Logger('Problem');
@@ -25,13 +25,13 @@ export class ProblemFilter implements ExceptionFilter {
     return undefined;
   }
 
-  /** For those who show people a page instead. */
+  /** Subclasses override this to show a page instead. */
   protected answer(reply: FastifyReply, problem: Problem): void {
     sendProblem(reply, problem);
   }
 
   private log(problem: Problem, error: unknown): void {
-    if (error instanceof Problem) return; // an answer that was meant: whoever gave it logged what was worth it
+    if (error instanceof Problem) return; // A problem is deliberate, and the code that threw it has logged anything relevant.
     if (problem.status >= 500 && problem.slug === 'internal-error') {
       this.logger.error({ err: error, problem: problem.slug }, 'request failed');
     } else if (problem.status >= 500 || (problem.status !== 404 && databaseErrorOf(error) !== undefined)) {
@@ -40,18 +40,18 @@ export class ProblemFilter implements ExceptionFilter {
   }
 }
 
-/** The stream of an answer is ended when whoever asked has left, and reports that as its failure. */
+/** Whether the error only reports that the response stream ended because the client disconnected. */
 function isLeftUnread(reply: FastifyReply, error: unknown): boolean {
   const { code } = (error ?? {}) as { readonly code?: unknown };
   return (code === 'UND_ERR_ABORTED' || code === 'ERR_STREAM_PREMATURE_CLOSE') && reply.raw.destroyed;
 }
 
-/** Absent only when the address was so malformed that no hook ran. */
+/** Absent only if the URL was so malformed that no hook ran. */
 function traceIdOf(reply: FastifyReply): string | undefined {
   return (reply.request as { readonly trace?: Trace }).trace?.traceId;
 }
 
-/** A request that a problem answered. */
+/** A request whose response was a problem. */
 export interface AnsweredRequest {
   problem?: Problem;
 }

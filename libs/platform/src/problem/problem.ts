@@ -5,10 +5,10 @@ export interface FieldError {
   readonly detail: string;
 }
 
-/** An answer of RFC 9457 with type `/problems/<slug>`; docs/reference/problems.md explains every slug. */
+/** An RFC 9457 problem with type `/problems/<slug>`. docs/reference/problems.md explains every slug. */
 export class Problem extends Error {
   override readonly name: string = 'Problem';
-  /** Response headers that belong to the answer, as `WWW-Authenticate` to a 401. */
+  /** Response headers that belong to the problem, such as `WWW-Authenticate` for a 401. */
   headers: Readonly<Record<string, string>> = {};
 
   constructor(
@@ -39,19 +39,18 @@ export class Problem extends Error {
 }
 
 /**
- * 404 for what is not there, and for what is there and not for the caller: they learn no difference, and the audit log keeps that they
- * asked.
+ * A 404 for a record that is missing or not accessible to the caller. The caller cannot tell which, and the audit log records the attempt.
  */
-export class NotYours extends Problem {
+export class NotFoundOrDenied extends Problem {
   constructor(detail: string) {
     super('not-found', 404, detail);
   }
 }
 
-/** Whether it says that the caller has no right to what was asked. */
-export const isRefusal = (problem: Problem): boolean => problem.status === 403 || problem instanceof NotYours;
+/** Whether the problem denies the caller access. */
+export const isAccessDenial = (problem: Problem): boolean => problem.status === 403 || problem instanceof NotFoundOrDenied;
 
-/** All violations at once, so that nobody corrects a form one field a time. */
+/** Reports all violations at once, so that a user need not correct a form one field at a time. */
 export class FieldProblems extends Problem {
   override readonly name: string = 'FieldProblems';
   constructor(readonly errors: readonly FieldError[]) {
@@ -59,7 +58,7 @@ export class FieldProblems extends Problem {
   }
 }
 
-/** Published slugs cannot change, so those that do not read as a title have their own. */
+/** Titles for the slugs that do not read well as a title. Published slugs cannot change. */
 const TITLES: Readonly<Record<string, string>> = {
   'already-lifted': 'Already waived',
   'arrival-called-off': 'Journey cancelled',
@@ -75,6 +74,7 @@ const TITLES: Readonly<Record<string, string>> = {
   'no-lift-proposed': 'No waiver proposed',
   'not-handed-over': 'Transfer refused',
   'not-own-side': 'Recorded by another party',
+  'nothing-awaited': 'The person does not wait for this step',
   'nothing-to-tell': 'No decision to notify',
   'others-on-the-way': 'Other travellers in transit',
   'override-stands': 'Already in force',
@@ -83,6 +83,8 @@ const TITLES: Readonly<Record<string, string>> = {
   'standing-unknown': 'Verification unavailable',
   'too-many-let-in': 'Too many users with case access',
   'way-not-reviewed': 'Route not reviewed',
+  'draft-changed': 'Draft changed',
+  'assessment-incomplete': 'Assessment incomplete',
   'word-of-the-person': 'Consent refused by the person',
 };
 

@@ -13,8 +13,8 @@ function sourcesBelow(folder: string): string[] {
 }
 
 /**
- * `new Problem('slug', 409, …)`, `{ slug: 'slug', status: 409 }`, rows `409: ['slug', …]` of the table of statuses, and what the
- * table of rights refuses in a state: always 409.
+ * Matches `new Problem('slug', 409, …)`, `{ slug: 'slug', status: 409 }` and the status table's rows `409: ['slug', …]`. Also matches the
+ * policy's state refusals, which are always 409.
  */
 const USES = [
   /\bnew Problem\(\s*'([a-z0-9-]+)',\s*(\d{3})/g,
@@ -45,7 +45,7 @@ function documented(): Map<string, Set<string>> {
   return new Map([...rows].map((row) => [row[1] ?? '', new Set((row[2] ?? '').split(',').map((status) => status.trim()))]));
 }
 
-test('every problem that the code answers with is explained in docs/reference/problems.md, with its statuses', () => {
+test('every problem that the code returns is explained in docs/reference/problems.md, with its statuses', () => {
   const known = documented();
   const missing = [...used()].flatMap(([slug, statuses]) =>
     [...statuses].filter((status) => !known.get(slug)?.has(status)).map((status) => `${slug} (${status})`),
@@ -53,7 +53,7 @@ test('every problem that the code answers with is explained in docs/reference/pr
   expect(missing).toEqual([]);
 });
 
-test('docs/reference/problems.md explains nothing that does not exist', () => {
+test('docs/reference/problems.md lists no problem that does not exist', () => {
   const exists = used();
   expect([...documented().keys()].filter((slug) => !exists.has(slug))).toEqual([]);
 });

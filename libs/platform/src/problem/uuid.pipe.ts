@@ -2,7 +2,7 @@ import { Injectable, ParseUUIDPipe } from '@nestjs/common';
 import type { ArgumentMetadata, PipeTransform } from '@nestjs/common';
 import { Problem } from './problem.js';
 
-/** A UUID in a path. `bad-request` 400 that names the part, which Nest's own pipe does not, and never quotes it. */
+/** Validates a UUID in a path. Unlike Nest's own pipe, its `bad-request` (400) names the parameter. It never quotes the value. */
 @Injectable()
 export class UuidPipe implements PipeTransform {
   private readonly parser = new ParseUUIDPipe();

@@ -4,11 +4,10 @@ import { evidenceProblems, factProblems, pointerSegment } from '@safeguard/contr
 import { isUUID } from 'class-validator';
 import type { ValidationError } from 'class-validator';
 import { Readable } from 'node:stream';
-import { declaredFields, isRecord } from '../declared/declared-fields.js';
-import type { Constructor } from '../declared/declared-fields.js';
-import { instanceWhenValid } from '../declared/instance-when-valid.js';
-import { misplacedParts } from '../declared/misplaced-parts.js';
-import { whatIsGiven } from '../declared/what-is-given.js';
+import { declaredFields, isRecord } from '../validation/declared-fields.js';
+import type { Constructor } from '../validation/declared-fields.js';
+import { misplacedParts } from '../validation/misplaced-parts.js';
+import { normaliseBody } from '../validation/normalise-body.js';
 import { oversizedPart } from './oversized-part.js';
 import { FieldProblems } from './problem.js';
 import type { FieldError } from './problem.js';
@@ -16,7 +15,7 @@ import type { FieldError } from './problem.js';
 const MAX_ERRORS = 100;
 const MAX_DETAIL = 300;
 
-/** Rules over a whole vocabulary that can name the fact or record which breaks them. */
+/** Rules over a whole vocabulary, which can name the fact or record that violates them. */
 const EXPANDED: Readonly<Record<string, (value: unknown) => readonly FieldError[]>> = {
   areCodedFacts: factProblems,
   areCodedEvidence: evidenceProblems,
@@ -30,7 +29,7 @@ function ruleName(constraint: string): string {
     : constraint.replace(/[A-Z]+/g, (capitals) => `-${capitals.toLowerCase()}`).replace(/^-/, '');
 }
 
-/** The validator's own message quotes the regular expression. This one gives the field's documented example instead. */
+/** Describes a format error by the field's documented example. The validator's own message would quote the regular expression. */
 function formatDetail({ target, property }: ValidationError): string {
   const described = target === undefined ? undefined : (Reflect.getMetadata('swagger/apiModelProperties', target, property) as unknown);
   const [example] = isRecord(described) ? [described['example']].flat() : [];
@@ -82,18 +81,21 @@ function refuseOversized(body: unknown): void {
   if (part !== undefined) throw new FieldProblems([{ pointer: pointerOf(part.path), rule: 'too-large', detail: part.detail }]);
 }
 
-/** Of references in an address. The database finds a case by capitals too; the record of who read it would not be found by them. */
-function inSmallLetters(value: unknown, declaring?: Constructor): unknown {
-  if (Array.isArray(value)) return value.map((each) => inSmallLetters(each));
+/**
+ * Lower-cases the UUIDs in a URL. The database also finds a case by an upper-case reference, but its access would then be logged under a
+ * different subject.
+ */
+function lowerCaseUuids(value: unknown, declaring?: Constructor): unknown {
+  if (Array.isArray(value)) return value.map((each) => lowerCaseUuids(each));
   if (isRecord(value)) {
-    // What is declared as something else only looks like one: an authority's file number may be a GUID in capitals.
+    // Only fields declared as UUIDs are lower-cased. For example, an authority's file number may be an upper-case GUID.
     const isOther = (name: string): boolean => declaring !== undefined && declaredFields(declaring).get(name)?.isUuid === false;
-    return Object.fromEntries(Object.entries(value).map(([name, given]) => [name, isOther(name) ? given : inSmallLetters(given)]));
+    return Object.fromEntries(Object.entries(value).map(([name, given]) => [name, isOther(name) ? given : lowerCaseUuids(given)]));
   }
   return typeof value === 'string' && value.split(',').every((each) => isUUID(each.trim(), 'loose')) ? value.toLowerCase() : value;
 }
 
-/** Mistakes are collected per argument; the pipe is a singleton, so where they were found travels in the error. */
+/** Carries one argument's violations. The pipe is a singleton, so it cannot store them itself. */
 class Violations extends Error {
   constructor(readonly errors: ValidationError[]) {
     super('violations');
@@ -114,19 +116,22 @@ export class ProblemValidationPipe extends ValidationPipe {
   }
 
   override async transform(value: unknown, metadata: ArgumentMetadata): Promise<unknown> {
-    // A message was checked and built by the transport; a stream is read by its handler.
+    // Skips messages and streams. The transport has already validated a message, and a handler reads a stream itself.
     if (value instanceof Readable || isInstanceOf(value, metadata.metatype)) return value;
     const declaring = this.toValidate(metadata) ? (metadata.metatype as Constructor) : undefined;
-    if (metadata.type === 'param' || metadata.type === 'query') return this.validated(inSmallLetters(value, declaring), metadata, []);
+    if (metadata.type === 'param' || metadata.type === 'query') return this.validated(lowerCaseUuids(value, declaring), metadata, []);
     if (metadata.type !== 'body' || declaring === undefined) return this.validated(value, metadata, []);
-    const sent = value === undefined ? {} : value; // absent counts as empty, so that the required fields are named
+    const sent = value === undefined ? {} : value; // An absent body counts as empty, so that the required fields are reported.
     if (!isRecord(sent)) throw new FieldProblems([{ pointer: '#', rule: 'is-object', detail: 'must be an object' }]);
     refuseOversized(sent);
-    const body = whatIsGiven(declaring, sent);
-    return instanceWhenValid(declaring, body) ?? this.validated(body, metadata, misplacedErrors(declaring, body));
+    const body = normaliseBody(declaring, sent);
+    return this.validated(body, metadata, misplacedErrors(declaring, body));
   }
 
-  /** `misplaced` is what the validator would let pass, or say in other words; what it says of their members is left out. */
+  /**
+   * Validates a value. `misplaced` lists shape errors that the validator would miss or word differently. They replace the validator's
+   * errors for those parts.
+   */
   private async validated(value: unknown, metadata: ArgumentMetadata, misplaced: readonly FieldError[]): Promise<unknown> {
     let found: FieldError[] = [];
     try {

@@ -7,7 +7,7 @@ import { VERSION } from '../version.js';
 import { setSpanRecorder } from './spans.js';
 import { TracingConfig } from './tracing.config.js';
 
-/** An unreachable collector must not delay a shutdown for longer. */
+/** How long a shutdown waits for spans to be flushed, in case the collector is unreachable. */
 const FLUSH_MS = 2_000;
 
 /** The SDK drops spans silently. This logs the first failure of each outage. */

@@ -13,21 +13,24 @@ export interface CsvLimits {
   readonly rowBytes: number;
   readonly columns: number;
   readonly rows: number;
-  /** Beyond one for each other row, as doubled line ends make. The parser is slow for a row that is not as wide as the first. */
+  /**
+   * The number of blank lines allowed in addition to one per row, which doubled line ends produce. The parser is slow on rows whose width
+   * differs from the first row's.
+   */
   readonly blankLines: number;
 }
 
 export interface CsvOptions extends Decoding {
   readonly limits?: Partial<CsvLimits>;
   readonly headerScore?: HeaderScore;
-  /** A stray quotation mark refuses the file instead of marking its row. */
+  /** If true, a stray quotation mark rejects the whole file instead of only marking its row. */
   readonly strictQuotes?: boolean;
 }
 
-/** As large as a spreadsheet gets; some programs write it out to its last empty row. */
+/** The size of the largest spreadsheet. Some programs export it down to its last empty row. */
 const LIMITS: CsvLimits = { rowBytes: 256 * 1024, columns: 16_384, rows: 1_048_576, blankLines: 20_000 };
 const HEAD_CHARACTERS = 65_536;
-/** The parser works through all it is given before a row can be refused. */
+/** Input is fed in small chunks, because the parser processes all it is given before a row can be rejected. */
 const BYTES_AT_ONCE = 4_096;
 /** Bytes between two pauses in which other requests are served. */
 const PAUSE_EVERY = 16 * BYTES_AT_ONCE;
@@ -71,7 +74,7 @@ function isWellQuoted(record: string, options: Options): boolean {
 const tooWide = ({ columns }: CsvLimits, row: number): RefusedTable =>
   new RefusedTable('csv', `a row has more than ${String(columns)} columns`, row);
 
-/** Not the parser's message, which quotes the row. */
+/** Converts a parser error to a refusal. Avoids the parser's own message, which quotes the row. */
 function refusalOf(error: CsvError, limits: CsvLimits): RefusedTable {
   const { records = 0, index = 0 } = error as { records?: number; index?: number };
   if (index === limits.columns) return tooWide(limits, records + 1);
@@ -84,7 +87,7 @@ function refusalOf(error: CsvError, limits: CsvLimits): RefusedTable {
   return new RefusedTable('csv', details[error.code] ?? 'the file is not readable as CSV', records + 1);
 }
 
-/** Every row of a text table, whatever separates its columns. Rows are read as they are asked for, so memory does not grow with the file. */
+/** Yields every row of a text table, whatever its separator. Rows are read on demand, so memory does not grow with the file. */
 export async function* csvRows(bytes: AsyncIterable<Uint8Array>, given: CsvOptions = {}): AsyncGenerator<TableRow> {
   const limits = { ...LIMITS, ...given.limits };
   const text = decodeText(bytes, given);
@@ -97,7 +100,7 @@ export async function* csvRows(bytes: AsyncIterable<Uint8Array>, given: CsvOptio
     ltrim: separator.isSpaced,
     relax_column_count: true,
     max_record_size: limits.rowBytes,
-    // Delimiters do not count towards that size: those beyond the last column become text, which does.
+    // Delimiters do not count towards the row size limit. This option turns delimiters beyond the last column into text, which does count.
     ignore_last_delimiters: limits.columns + 1,
   };
   const isLenient = given.strictQuotes !== true;

@@ -10,7 +10,7 @@ const TOTALS = wordTable({
     'somme|suma|totali|gjithsej|toplam|итого|итог|всего|разом|всього|усього|المجموع|الإجمالي',
 });
 
-/** "Total", "Total: 2 persons" and "Grand total", but not a name such as "Sum Mei" or a file number such as "SUM-12". */
+/** Matches "Total", "Total: 2 persons" and "Grand total", but not a name such as "Sum Mei" or a file number such as "SUM-12". */
 function isTotalLabel(cell: string): boolean {
   const [first = '', ...rest] = fold(cell.slice(0, 80)).split(/[\s:]+/);
   if (!TOTALS.has(textKey(first))) return false;
@@ -22,7 +22,7 @@ function isTotal(filled: readonly string[]): boolean {
   return others.length === 1 && isTotalLabel(others[0] ?? '');
 }
 
-/** A footnote, a page number, a month as a heading, or the fence of copied text. Not a row that was split by another separator. */
+/** Matches a footnote, a page number, a month as a heading, or a code fence. A row with a different separator does not match. */
 function isNote(cell: string): boolean {
   if (/[;\t]|,\S/.test(cell)) return false;
   const words = cell.split(/\s+/);
@@ -38,13 +38,13 @@ function isNote(cell: string): boolean {
   );
 }
 
-/** Tells the records of a table from its other rows. `filled` are a row's trimmed cells that hold something. */
+/** Returns a function that distinguishes a table's records from its other rows. `filled` holds a row's non-empty cells, trimmed. */
 export function otherRowsUnder(header: TableRow, score: HeaderScore): (row: TableRow, filled: readonly string[]) => OtherRow | undefined {
   const keys = header.cells.map(textKey);
   const titles = new Set(header.cells.map((title) => title.trim()));
   const isWide = keys.filter((key) => key !== '').length > 1;
   return ({ number, cells, spans = [] }, filled) => {
-    // Most records hold a digit, which spares them the costlier checks.
+    // Skips the costlier checks for a row that holds a digit, as most records do.
     if (!filled.some((cell) => /\d/.test(cell) && !titles.has(cell))) {
       const repeats = cells.every((cell, index) => cell.trim() === '' || textKey(cell) === keys[index]);
       if (repeats && (filled.length > 1 || !isWide)) return 'repeated-header';

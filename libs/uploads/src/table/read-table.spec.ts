@@ -3,6 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import { deflateRawSync } from 'node:zlib';
 import writeXlsx from 'write-excel-file/node';
 import { RefusedTable } from '../refused-table.js';
+import { cellValue } from '../workbook/cell-value.js';
 import * as csv from './csv-rows.js';
 import { encodingNamed } from './encodings.js';
 import { readTable } from './read-table.js';
@@ -35,23 +36,27 @@ async function* xlsxRows(file: Readable): AsyncGenerator<readonly string[]> {
 }
 
 describe('CSV', () => {
-  test('empty rows without end are refused, although none of them is a row to read', async () => {
+  test('an excess of empty rows is rejected, although none of them is a record', async () => {
     expect(await refusal(csvRows(bytes(Buffer.from(`a,b${'\n'.repeat(20_010)}`)), 'utf-8'))).toEqual({ rule: 'rows', row: 20_003 });
     expect(await refusal(csvRows(bytes(Buffer.from('a,b\n\n'.repeat(20_010))), 'utf-8'))).toBe('accepted');
   });
 
-  test('a byte order mark, CRLF, quotes and line breaks inside them', async () => {
+  test('a byte order mark, CRLF, quotes and line breaks inside quotes are parsed correctly', async () => {
     expect(await all(csvRows(bytes('\uFEFFa,b\r\n"x, ""y""","two\nlines"\r\n'), 'utf-8'))).toEqual([
       ['a', 'b'],
       ['x, "y"', 'two\nlines'],
     ]);
   });
 
-  test.each([';', '\t', ','])('the delimiter %j is found by the first line', async (delimiter) => {
+  test.each([';', '\t', ','])('the delimiter %j is detected from the first line', async (delimiter) => {
     expect(await all(csvRows(bytes(`a${delimiter}b${delimiter}"c,;d"\n1${delimiter}2${delimiter}3`), 'utf-8'))).toEqual([
       ['a', 'b', 'c,;d'],
       ['1', '2', '3'],
     ]);
+  });
+
+  test('a title and decimal commas do not hide the delimiter', async () => {
+    expect((await all(csvRows(bytes('Index, 2026\n\nCountry;Score\nGE;1,5\nCI;2,5\n')))).at(-1)).toEqual(['CI', '2,5']);
   });
 
   test('a stray quotation mark marks its row, and no other', async () => {
@@ -71,7 +76,7 @@ describe('CSV', () => {
     ]);
   });
 
-  test.each(['utf-16le', 'utf-16be'])('a byte order mark says that it is %s', async (charset) => {
+  test.each(['utf-16le', 'utf-16be'])('a byte order mark selects %s', async (charset) => {
     const text = Buffer.from('\uFEFFa\tb\nZoë\t1', 'utf-16le');
     const file = charset === 'utf-16le' ? text : text.swap16();
     expect(await all(csvRows(bytes(file), 'utf-8'))).toEqual([
@@ -80,17 +85,17 @@ describe('CSV', () => {
     ]);
   });
 
-  test('a letter cut in two between chunks is one letter', async () => {
+  test('a character split between chunks is decoded correctly', async () => {
     const text = Buffer.from('a\nZoë');
     expect(await all(csvRows(bytes(text.subarray(0, 5), text.subarray(5)), 'utf-8'))).toEqual([['a'], ['Zoë']]);
   });
 
-  test('Windows-1252 is refused as UTF-8, and decoded when it is named or detected', async () => {
+  test('Windows-1252 is refused as UTF-8, and decoded when it is named', async () => {
     const file = Buffer.from('a\nZo\xeb', 'latin1');
     expect(await refusal(csvRows(bytes(file), 'utf-8'))).toEqual({ rule: 'encoding', row: 2 });
     expect(await all(csvRows(bytes(file), encodingNamed('Latin1')))).toEqual([['a'], ['Zoë']]);
-    expect(await all(csvRows(bytes(file)))).toEqual([['a'], ['Zoë']]);
-    expect(await refusal(csvRows(bytes(Buffer.from('a\nAy\xfee', 'latin1'))))).toMatchObject({ rule: 'encoding' });
+    await expect(all(csvRows(bytes(file)))).rejects.toThrow('the file is not UTF-8: choose its encoding');
+    expect(await refusal(csvRows(bytes(Buffer.from('a,b', 'utf16le'))))).toEqual({ rule: 'encoding', row: 1 });
     expect(encodingNamed('ebcdic')).toBeUndefined();
   });
 
@@ -102,12 +107,12 @@ describe('CSV', () => {
     expect(await refusal(csvRows(bytes(text), 'utf-8'))).toMatchObject({ rule });
   });
 
-  test.each([20_000, 300_000])('a record of %i delimiters is refused, not gathered', async (count) => {
+  test.each([20_000, 300_000])('a record of %i delimiters is rejected without being buffered', async (count) => {
     expect(await refusal(csvRows(bytes('a,b\n', ','.repeat(count)), 'utf-8'))).toMatchObject({ rule: 'csv' });
   });
 });
 
-test('a text file is read only a little ahead of the rows that were taken', async () => {
+test('a text file is read only slightly ahead of the consumed rows', async () => {
   let [pulled, taken, ahead] = [0, 0, 0];
   function* oneRowEach(): Generator<Buffer> {
     for (; pulled < 1_000; pulled += 1) yield Buffer.from(`"${'x'.repeat(2_000)}"\n`);
@@ -115,14 +120,14 @@ test('a text file is read only a little ahead of the rows that were taken', asyn
   const rows = csvRows(Readable.from(oneRowEach()), 'utf-8');
   while ((await rows.next()).done !== true) {
     taken += 1;
-    await setImmediate(); // as one who stores them: a reader without back-pressure would run on meanwhile
+    await setImmediate(); // Simulates a consumer that stores rows. A reader without back-pressure would run ahead meanwhile.
     ahead = Math.max(ahead, pulled - taken);
   }
   expect(taken).toBe(1_000);
   expect(ahead).toBeLessThan(200);
 });
 
-/** A minimal archive; `declared` lies about the unpacked size of the first file. */
+/** Builds a minimal archive. `declared` falsifies the unpacked size of a file. */
 function archive(files: readonly { name: string; content: Buffer; declared?: number }[]): Buffer {
   const parts: Buffer[] = [];
   const directory: Buffer[] = [];
@@ -178,7 +183,7 @@ const workbook = (sheet: Buffer, declared?: number, properties = '', ...more: Pa
   archive([...partsOf(sheet, declared, properties), ...more]);
 const CELL = (ref: string, text: string): string => `<c r="${ref}" t="inlineStr"><is><t>${text}</t></is></c>`;
 
-/** Every cell is the same text, as long as a cell may be; the workbook holds it once. */
+/** Every cell refers to one shared text of the maximum cell length. */
 function repeating(rows: number, cells: number): Buffer {
   const row = (at: number): string =>
     Array.from({ length: cells }, (_, index) => {
@@ -195,19 +200,19 @@ function repeating(rows: number, cells: number): Buffer {
   return workbook(SHEET(sheet), undefined, '', { name: 'xl/sharedStrings.xml', content });
 }
 
-async function* unkept(rows: AsyncIterable<readonly string[]>): AsyncGenerator<number> {
+async function* rowLengths(rows: AsyncIterable<readonly string[]>): AsyncGenerator<number> {
   for await (const row of rows) yield row.length;
 }
 
 describe('XLSX', () => {
-  test('a part whose size was not checked is not unpacked, also where two counts of the parts differ', async () => {
+  test('a part whose size was not checked is not unpacked, even if the archive’s two entry counts differ', async () => {
     const hidden = { name: 'xl/worksheets/sheet1.xml', content: SHEET(`<row r="1">${CELL('A1', 'hidden')}</row>`) };
     const content = workbook(SHEET(`<row r="1">${CELL('A1', 'checked')}</row>`), undefined, '', hidden);
     content.writeUInt16LE(3, content.length - 12);
     expect(await all(xlsxRows(bytes(content)))).toEqual([['checked']]);
   });
 
-  test('cells of every type come as text, dates as days', async () => {
+  test('cells of every type are read as text, and dates as days', async () => {
     const content = await writeXlsx([
       [{ value: 'prs_Birthdate' }, { value: 'prs_NumberOfChildren' }, { value: 'con_Consent' }],
       [
@@ -222,12 +227,19 @@ describe('XLSX', () => {
     ]);
   });
 
-  test('a formula that failed comes as its error, not as an empty cell', async () => {
+  test('every minute of a day is read without a rounding error', () => {
+    const shared = { texts: [], formats: [{ isDate: true, code: '' }], countsFrom1904: false };
+    const minutes = Array.from({ length: 1_440 }, (_, minute) => minute);
+    const read = (minute: number) => cellValue({ type: 'n', style: 0, hasFormula: false, value: String(46_388 + minute / 1_440) }, shared);
+    expect(minutes.map(read)).toEqual(minutes.map((minute) => new Date(Date.UTC(2027, 0, 1, 0, minute))));
+  });
+
+  test('a failed formula is read as its error, not as an empty cell', async () => {
     const cells = `<c r="A1" t="e"><f>X1</f><v>#REF!</v></c><c t='e' r="B1"><v>#N/A</v></c>${CELL('C1', 'Zoë t="e"')}`;
     expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${cells}</row>`)))))).toEqual([['#REF!', '#N/A', 'Zoë t="e"']]);
   });
 
-  test('nor is one empty that was never worked out, as scripts save them; one that gave no text is', async () => {
+  test('an uncalculated formula is read as an error, but one with an empty text result as empty', async () => {
     const cells = [
       '<c r="A1"><f>IF(X1,"yes","")</f><v></v></c>',
       '<c r="B1" t="n"><f t="shared" si="0"/><v /></c>',
@@ -238,7 +250,7 @@ describe('XLSX', () => {
     expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${cells}</row>`)))))).toEqual([['#N/A', '#N/A', '#N/A', '', '', '2']]);
   });
 
-  test('a hidden first sheet is not taken for the register', async () => {
+  test('a hidden first sheet is not read as the register', async () => {
     const hidden = '<sheets><sheet name="Old" state="hidden" r:id="rId1"/></sheets>';
     const content = archive([
       ...partsOf(SHEET('')).filter(({ name }) => name !== 'xl/workbook.xml'),
@@ -251,12 +263,12 @@ describe('XLSX', () => {
     expect(await all(xlsxRows(bytes(workbook(SHEET(`<row r="1">${CELL('A1', 'x')}${CELL('B1', 'y')}</row>`)))))).toEqual([['x', 'y']]);
   });
 
-  test('a sheet that unpacks to more than memory could spare is read row by row', async () => {
+  test('a sheet that is too large for memory is read row by row', async () => {
     const rows = Array.from(
       { length: 2_000 },
       (_, index) => `<row>${CELL(`A${String(index + 1)}`, 'x'.repeat(25_000) + String(index))}</row>`,
     );
-    expect(await all(unkept(xlsxRows(bytes(workbook(SHEET(rows.join('')))))))).toHaveLength(2_000);
+    expect(await all(rowLengths(xlsxRows(bytes(workbook(SHEET(rows.join('')))))))).toHaveLength(2_000);
   });
 
   test.each([
@@ -284,18 +296,18 @@ describe('XLSX', () => {
       'xlsx',
     ],
     ['broken XML', workbook(Buffer.from('<worksheet><sheetData><row')), 'xlsx'],
-  ])('%s is refused before it takes the memory of the service', async (_what, content, rule) => {
+  ])('%s is rejected without exhausting the service’s memory', async (_what, content, rule) => {
     const before = process.memoryUsage().rss;
-    expect(await refusal(unkept(xlsxRows(bytes(content))))).toEqual({ rule, row: undefined });
+    expect(await refusal(rowLengths(xlsxRows(bytes(content))))).toEqual({ rule, row: undefined });
     expect((process.memoryUsage().rss - before) / 1024 / 1024).toBeLessThan(100);
   });
 
-  test('one workbook is read at a time, a few wait, and further ones are asked to come again', async () => {
+  test('one workbook is read at a time, a few wait, and further ones get 503', async () => {
     const content = repeating(20, 7);
     const first = xlsxRows(bytes(content));
     expect((await first.next()).value).toHaveLength(7);
     const others = Array.from({ length: 4 }, () =>
-      all(unkept(xlsxRows(bytes(content)))).then(
+      all(rowLengths(xlsxRows(bytes(content)))).then(
         (rows) => rows.length,
         (error: unknown) => error,
       ),

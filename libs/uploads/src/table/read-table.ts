@@ -11,16 +11,16 @@ import type { HeaderScore, TableRow } from './table-row.js';
 import { withoutFormulaGuard } from './write-table.js';
 
 export interface TableOptions extends Omit<CsvOptions, 'onEncoding'> {
-  /** A workbook is also recognised by its first bytes, whatever this says. */
+  /** The expected format. A workbook is recognised by its first bytes even if this says `csv`. */
   readonly format: 'csv' | 'xlsx';
   readonly headerScore: HeaderScore;
-  /** The sheet's name or index. Without these two, the first sheet with a header is read, from the row that scores best. */
+  /** The sheet's name or index. Without this and `headerRow`, the first sheet with a header is read from its best-scoring row. */
   readonly sheet?: string | number | undefined;
   readonly headerRow?: number | undefined;
 }
 
 export interface TableHead {
-  /** The best candidate, even if it scores nothing: the caller decides whether to use it. */
+  /** The best candidate, even with a score of zero. The caller decides whether to use it. */
   readonly header: TableRow;
   /** The filled rows above it. */
   readonly above: readonly TableRow[];
@@ -29,16 +29,19 @@ export interface TableHead {
   readonly sheets?: readonly string[];
 }
 
-/** First the head, then the records, then the warnings. The encoding comes as soon as it is known. */
+/** The head comes first, then the records, then the warnings. The encoding comes as soon as it is known. */
 export type TablePart =
   | { readonly head: TableHead }
   | { readonly row: TableRow }
   | { readonly warning: string }
   | { readonly encoding: string };
 
-/** An archive lists its contents at its end, so it arrives whole. It stays in memory, because on a disk it would not be encrypted. */
+/**
+ * The maximum size of a workbook. An archive lists its contents at its end, so it must be read whole. It is held in memory, because on disk
+ * it would be unencrypted.
+ */
 const WORKBOOK_BYTES = 20 * 1024 * 1024;
-const MOST_ENTRIES = 500;
+const MAX_ENTRIES = 500;
 const HEADER_WITHIN = 30;
 const EMPTY_ROWS_ABOVE = 100;
 const SHEETS_SEARCHED = 20;
@@ -53,7 +56,7 @@ const ROW_WARNINGS = {
 
 const filledIn = ({ cells }: TableRow): string[] => cells.map((cell) => cell.trim()).filter((cell) => cell !== '');
 
-/** The first filled rows, and at least those up to the chosen header. */
+/** Returns the first filled rows, at least up to the chosen header. */
 async function firstRows(rows: AsyncIterator<TableRow>, headerRow = 0): Promise<TableRow[]> {
   const first: TableRow[] = [];
   while (first.length < HEADER_WITHIN || (first.at(-1)?.number ?? 0) < headerRow) {
@@ -66,7 +69,10 @@ async function firstRows(rows: AsyncIterator<TableRow>, headerRow = 0): Promise<
   return first;
 }
 
-/** The row that scores best; where none scores, the first of the fullest. A later header of the same table never beats the first. */
+/**
+ * Returns the index of the best-scoring row, or of the first of the fullest rows if none scores. A later header of the same table never
+ * beats the first.
+ */
 function headerIndex(first: readonly TableRow[], { headerScore, headerRow }: TableOptions): number {
   if (headerRow !== undefined) return first.findIndex(({ number }) => number === headerRow);
   const scores = first.map((row) => headerScore(row.cells));
@@ -101,7 +107,7 @@ async function* partsOf(
       const filled = filledIn(row);
       if (filled.length === 0) continue;
       const kind = kindOf(row, filled);
-      // Directly under the header it is a row of labels, which the caller knows best.
+      // Rejects a second header, unless it is directly under the first. There it holds labels, which the caller handles.
       if (kind === 'other-header' && !isFirst)
         throw new RefusedTable('second-table', 'a second table with other columns begins here: import each table on its own', row.number);
       isFirst = false;
@@ -149,15 +155,14 @@ async function* workbookParts(bytes: AsyncIterable<Uint8Array>, options: TableOp
     if ((size += chunk.length) > WORKBOOK_BYTES) throw tooLarge(`a workbook may have ${String(WORKBOOK_BYTES / 1024 / 1024)} MB`);
     chunks.push(chunk);
   }
-  const zip = Buffer.concat(chunks.splice(0));
-  const entries = [...zipEntries(zip, (detail) => new RefusedTable('xlsx', detail), MOST_ENTRIES)];
+  const entries = await zipEntries(Buffer.concat(chunks.splice(0)), (detail) => new RefusedTable('xlsx', detail), MAX_ENTRIES);
   if (!entries.some(({ name }) => name === 'xl/workbook.xml'))
     throw new RefusedTable('xlsx', 'the file is no XLSX workbook: save it as XLSX or CSV');
-  yield* withWorkbook(zip, entries, async function* (sheets) {
+  yield* withWorkbook(entries, async function* (sheets) {
     const sheet = await chooseSheet(sheets, options);
     yield* partsOf(sheet.displayed(true), options, { sheet: sheet.name, sheets: sheets.map(({ name }) => name) });
     const [position, count] = [String(sheets.indexOf(sheet) + 1), String(sheets.length)];
-    // By position: a sheet may be named after a person.
+    // Names the sheet by position, because it may be named after a person.
     if (sheets.length > 1)
       yield { warning: position === '1' ? `only the first of ${count} sheets is read` : `only sheet ${position} of ${count} is read` };
   });
@@ -165,8 +170,7 @@ async function* workbookParts(bytes: AsyncIterable<Uint8Array>, options: TableOp
 
 async function* textParts(bytes: AsyncIterable<Uint8Array>, options: TableOptions): AsyncGenerator<TablePart> {
   const found: TablePart[] = [];
-  const onEncoding = (encoding: string, warning?: string): void =>
-    void found.push({ encoding }, ...(warning === undefined ? [] : [{ warning }]));
+  const onEncoding = (encoding: string): void => void found.push({ encoding });
   async function* unguarded(): AsyncGenerator<TableRow> {
     for await (const row of csvRows(bytes, { ...options, onEncoding }))
       yield row.cells.some((cell) => cell.startsWith("'")) ? { ...row, stored: row.cells, cells: row.cells.map(withoutFormulaGuard) } : row;
@@ -178,8 +182,8 @@ async function* textParts(bytes: AsyncIterable<Uint8Array>, options: TableOption
 }
 
 /**
- * Reads a table as offices keep it: CSV with any common separator and encoding, or a workbook. Finds the sheet and the header, and leaves
- * out empty rows, totals, notes and repeated headers. Every row that is left out is named in a warning. Throws `RefusedTable`.
+ * Reads a table as offices keep it: CSV with any common separator, or a workbook. Finds the sheet and the header, and skips
+ * empty rows, totals, notes and repeated headers. Every skipped row with content is named in a warning. Throws `RefusedTable`.
  */
 export async function* readTable(file: AsyncIterable<Uint8Array>, options: TableOptions): AsyncGenerator<TablePart> {
   const source = file[Symbol.asyncIterator]();

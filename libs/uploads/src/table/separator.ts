@@ -1,7 +1,10 @@
+import Papa from 'papaparse';
 import type { HeaderScore } from './table-row.js';
 
-const SEPARATORS = [',', ';', '\t', '|'];
+/** The comma comes last and so loses a tie, since it may be a decimal mark. */
+const SEPARATORS = [';', '\t', '|', ','];
 const LINES = 30;
+const SCORED_CELLS = 1_000;
 
 export interface Separator {
   readonly character: string;
@@ -11,35 +14,32 @@ export interface Separator {
   readonly isDeclared: boolean;
 }
 
-const firstBest = <T>(items: readonly T[], value: (item: T) => number): T | undefined => {
-  const values = items.map(value);
-  return items[values.indexOf(Math.max(...values))];
-};
-
-/** How many lines share the most frequent number of cells, above one. The width settles a tie. */
-function regularity(lines: readonly (readonly string[])[]): number {
-  const widths = lines.map((cells) => cells.length).filter((width) => width > 1);
-  return Math.max(0, ...widths.map((width) => widths.filter((other) => other === width).length + width / (width + 1)));
+/**
+ * Returns the separator that Papa Parse guesses for the table below any title lines. The table begins where two rows have the same width.
+ */
+function firstTable(lines: readonly string[]): { character: string; header: string[] } {
+  for (const start of lines.keys()) {
+    const { data, meta } = Papa.parse<string[]>(lines.slice(start).join('\n'), { delimitersToGuess: SEPARATORS, preview: 2 });
+    const [header = [], next = header] = data;
+    if (header.length > 1 && header.length === next.length) return { character: meta.delimiter, header };
+  }
+  return { character: ',', header: [] };
 }
 
-/** The separator that gives the best header, or else the most regular lines. Titles above the table do not mislead it. */
+/** Prefers the separator under which the caller recognises most column titles. */
 export function findSeparator(head: string, score: HeaderScore = () => 0): Separator {
   const declared = /^"?sep=([,;\t|])"?[\r\n]/i.exec(head)?.[1];
-  const lines = head.replace(/"[^"]*"/g, (quoted) => quoted.replace(/[,;\t|\r\n"]/g, ' ').trim()).split(/\r\n?|\n/, LINES);
-  const candidates = (declared === undefined ? SEPARATORS : [declared]).map((character) => {
-    const split = lines.map((line) => line.split(character, 1_000));
-    const header = firstBest(split, score) ?? [];
-    return { character, header, score: score(header), regularity: regularity(split) };
-  });
-  const byHeader = firstBest(candidates, (each) => (each.score === 0 ? 0 : each.score + each.header.length / 1e6));
-  // The comma loses a tie of regularity, since it may be a decimal mark.
-  const byLines = firstBest(candidates.toReversed(), (each) => each.regularity);
-  const best = byHeader?.score === 0 && byLines?.regularity !== 0 ? byLines : byHeader;
-  const [, ...rest] = best?.header ?? [];
-  const character = best?.character ?? ',';
+  const lines = head.split(/[\r\n]+/, LINES).filter((line) => line !== '');
+  const [best] = SEPARATORS.flatMap((character) =>
+    Papa.parse<string[]>(lines.join('\n'), { delimiter: character }).data.map((header) => ({
+      ...{ character, header },
+      score: score(header.slice(0, SCORED_CELLS)),
+    })),
+  ).sort((a, b) => b.score - a.score || b.header.length - a.header.length);
+  const { character, header } = best !== undefined && best.score > 0 && best.header.length > 1 ? best : firstTable(lines);
   return {
-    character,
-    isSpaced: character !== '\t' && rest.length > 0 && rest.every((cell) => cell.startsWith(' ')),
+    character: declared ?? character,
+    isSpaced: character !== '\t' && header.length > 1 && header.slice(1).every((cell) => cell.startsWith(' ')),
     isDeclared: declared !== undefined,
   };
 }

@@ -15,7 +15,7 @@ async function rowsOf(file: Buffer): Promise<unknown[]> {
 
 test('CSV has a byte order mark and no formula, and reads back unchanged', async () => {
   const text = writeCsv([HEADER, ROW]);
-  expect(text).toBe(`\ufeffa,b,c,d,e,f\r\n'=1+1,'+355 4,''-x,'@home,"Zoë;=2",007\r\n`);
+  expect(text).toBe(`\ufeffa,b,c,d,e,f\r\n"'=1+1","'+355 4","''-x","'@home","Zoë;=2",007\r\n`);
   expect(await rowsOf(Buffer.from(text))).toEqual([ROW]);
 });
 

@@ -1,21 +1,22 @@
+import Papa from 'papaparse';
 import writeXlsx from 'write-excel-file/node';
 
 export const XLSX_TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
 
-/** What a spreadsheet takes for a formula, also behind apostrophes that the text has of its own. */
+/** Matches text that a spreadsheet would treat as a formula, even if the text already starts with apostrophes. */
 const FORMULA = /^'*\s*[=+\-@\t\r＝＋－＠]/;
 
 export const withoutFormulaGuard = (cell: string): string => (cell.startsWith("'") && FORMULA.test(cell) ? cell.slice(1) : cell);
 
-function csvCell(text: string): string {
-  const guarded = FORMULA.test(text) ? `'${text}` : text;
-  // Where the list separator is the semicolon, Excel would begin a new cell, and so a formula, after one.
-  return /[",;\t\r\n]/.test(guarded) ? `"${guarded.replaceAll('"', '""')}"` : guarded;
-}
+/**
+ * Quotes cells that contain a semicolon or tab. Where semicolons are the list separator, Excel would start a new cell, and so a formula,
+ * after an unquoted semicolon.
+ */
+const quotes = (cell: string): boolean => /[;\t]/.test(cell);
 
 /** CSV with the byte order mark by which Excel recognises UTF-8. An apostrophe keeps a cell from being a formula; `readTable` removes it. */
 export const writeCsv = (rows: readonly (readonly string[])[]): string =>
-  `\ufeff${rows.map((row) => `${row.map(csvCell).join(',')}\r\n`).join('')}`;
+  `\ufeff${Papa.unparse([...rows], { escapeFormulae: FORMULA, quotes })}\r\n`;
 
 export type WrittenCell = string | number | Date | null;
 
@@ -28,4 +29,27 @@ export function writeWorkbook(header: readonly string[], rows: readonly (readonl
   const data = [header.map((value) => ({ value, type: String, fontWeight: 'bold' as const })), ...rows.map((row) => row.map(cellOf))];
   const columns = header.map((title) => ({ width: Math.max(20, title.length + 2) }));
   return writeXlsx(data, { columns, stickyRowsCount: 1 }).toBuffer();
+}
+
+export interface TextSheet {
+  readonly name: string;
+  /** The width of each column in characters, by its title. */
+  readonly columns: Readonly<Record<string, number>>;
+  readonly rows: readonly (readonly string[])[];
+}
+
+/** A workbook of long texts, which wrap within their cells. */
+export function writeTextSheets(sheets: readonly TextSheet[]): Promise<Buffer> {
+  const cellOf = (value: string) => ({ value, type: String, format: '@', wrap: true, alignVertical: 'top' as const });
+  return writeXlsx(
+    sheets.map(({ name, columns, rows }) => ({
+      sheet: name,
+      data: [
+        Object.keys(columns).map((title) => ({ ...cellOf(title), fontWeight: 'bold' as const })),
+        ...rows.map((row) => row.map(cellOf)),
+      ],
+      columns: Object.values(columns).map((width) => ({ width })),
+      stickyRowsCount: 1,
+    })),
+  ).toBuffer();
 }

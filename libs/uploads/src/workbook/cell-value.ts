@@ -1,7 +1,10 @@
 import { isDay } from '@safeguard/contracts';
 import { unreadable } from './refused-workbook.js';
 
-/** `null`: empty. `error`: a formula that failed (`#REF!`) or was saved without its result (`#N/A`), or a date that is none. Texts are trimmed. */
+/**
+ * `null` is an empty cell. `error` is a formula that failed (`#REF!`) or was saved without its result (`#N/A`), or an invalid date. Texts
+ * are trimmed.
+ */
 export type SheetCell = string | number | boolean | Date | { readonly error: string } | null;
 
 export interface NumberFormat {
@@ -10,15 +13,15 @@ export interface NumberFormat {
   readonly code: string;
 }
 
-/** What the cells of all sheets refer to. */
+/** The data that the cells of all sheets refer to. */
 export interface Shared {
   readonly texts: readonly string[];
-  /** By the number of a style. */
+  /** Indexed by style number. */
   readonly formats: readonly NumberFormat[];
   readonly countsFrom1904: boolean;
 }
 
-/** A cell as the sheet has it (ECMA-376 part 1, 18.3.1.4). */
+/** A cell as the sheet stores it (ECMA-376 part 1, 18.3.1.4). */
 export interface WrittenCell {
   readonly type: string;
   readonly style: number;
@@ -26,10 +29,10 @@ export interface WrittenCell {
   value?: string;
 }
 
-const DAY_MS = 86_400_000;
-/** The number of 1 January 1970. */
+const DAY_SECONDS = 86_400;
+/** The serial number of 1 January 1970. */
 const UNIX_DAY = { from1900: 25_569, from1904: 24_107 };
-/** Formats that need no definition and show a date or a time, with those of East Asia and Thailand (18.8.30). */
+/** The built-in formats that show a date or a time, including those of East Asia and Thailand (18.8.30). */
 const BUILT_IN_DATES = [
   [14, 22],
   [27, 36],
@@ -38,22 +41,22 @@ const BUILT_IN_DATES = [
   [71, 81],
 ] as const;
 
-/** By its number, and by its code where the workbook defines one. */
+/** Whether a number format shows a date. Decides by the format's id, and by its code if the workbook defines one. */
 export function isDateFormat(id: number, code = ''): boolean {
   const signs = code.toLowerCase().replace(/"[^"]*"|[\\_*].|\[(?![hms]+\])[^[\]]*\]|am\/pm|a\/p|(?<=s\]?)[.,]0+/g, ' ');
   if (BUILT_IN_DATES.some(([first, last]) => id >= first && id <= last)) return !/[0#]/.test(signs);
   return signs.split(';').some((section) => /[dmyhs]/.test(section) && !/[0#?%]|[^\P{sc=Latin}dmyhsea]/u.test(section));
 }
 
-/** What XML cannot hold is written as `_x000D_` (22.9.2.19). */
+/** Decodes escapes such as `_x000D_`, which stand for characters that XML cannot hold (22.9.2.19). */
 export const plainText = (text: string): string =>
   text.replace(/_x([\da-fA-F]{4})_/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16))).trim();
 
-/** As a telephone number in a cell for dates: wrong in its row alone. */
+/** An invalid date, such as a telephone number in a date cell. It fails only its own row. */
 const NO_DATE = { error: '#VALUE!' };
 const valid = (date: Date): SheetCell => (Number.isNaN(date.getTime()) ? NO_DATE : date);
 
-/** A time without a zone is that of the sheet, wherever it is read. */
+/** A time without a zone is read as the sheet shows it, whatever the server's zone. */
 const writtenDate = (value: string): SheetCell =>
   isDay(value.slice(0, 10)) ? valid(new Date(/T[\d:.]+$/.test(value) ? `${value}Z` : value)) : NO_DATE;
 
@@ -61,12 +64,14 @@ function numberOrDate(value: string, style: number, { formats, countsFrom1904 }:
   const number = Number(value);
   const isDate = formats[style]?.isDate ?? (style === 0 ? false : undefined);
   if (!Number.isFinite(number) || isDate === undefined) throw unreadable('a cell holds no number, or one of an unknown format');
-  return isDate ? valid(new Date(Math.floor((number - UNIX_DAY[countsFrom1904 ? 'from1904' : 'from1900']) * DAY_MS))) : number;
+  // Rounds to whole seconds. A time is stored as an inexact fraction of a day, so 09:10 may be stored as slightly less.
+  const seconds = Math.round((number - UNIX_DAY[countsFrom1904 ? 'from1904' : 'from1900']) * DAY_SECONDS);
+  return isDate ? valid(new Date(seconds * 1_000)) : number;
 }
 
-/** Throws `RefusedTable` rather than take for empty what it does not understand. */
+/** Throws `RefusedTable` for a cell that it does not understand, instead of treating it as empty. */
 export function cellValue({ type, style, hasFormula, value }: WrittenCell, shared: Shared): SheetCell {
-  // No text is a result in a cell for text alone.
+  // An empty value is a formula's result only in a text cell.
   if (hasFormula && (value === undefined || (value === '' && type !== 'str'))) return { error: '#N/A' };
   if (value === undefined || value.trim() === '') return type === 'e' ? { error: '#N/A' } : null;
   switch (type) {

@@ -11,9 +11,9 @@ export function storedText(cell: SheetCell): string {
 }
 
 function dateText(date: Date, code: string): string {
-  // Time on a sheet has no zone.
+  // Times in a sheet have no zone.
   const written = date.toISOString().replace(/(T00:00:00)?\.\d+Z$/, '');
-  // Formats in other alphabets are taken to show the whole day.
+  // Formats in other alphabets are assumed to show the full date.
   if (!/y/i.test(code) || /[^ -~]/.test(code.replace(/"[^"]*"/g, ''))) return written;
   const { month, day } = getFormatDateInfo(code);
   return day ? written : written.slice(0, month ? 7 : 4);
@@ -27,18 +27,18 @@ function numberText(value: number, code: string): string {
       .replace(/(\.\d{14})\d+/, '$1');
   const signs = code.replace(/"[^"]*"|\[[^\]]*\]|\\./g, '');
   if (signs.includes('%')) return `${String(Number((value * 100).toPrecision(15)))}%`;
-  // Rounding and grouping are left out: they would lose digits, or make the decimal mark a matter of guessing.
+  // Rounding and grouping are not applied, because they would lose digits or make the decimal mark ambiguous.
   const isPlain = code === '' || /general|standard|@|0[.,][0#]|#,#|e[+-]0/i.test(signs) || !Number.isInteger(value);
   return isPlain ? String(value) : format(code, value).trim();
 }
 
-/** What a cell shows, as far as that changes its meaning: leading zeros, a prefix, a percentage, or a date that shows only its year. */
+/** Returns what a cell shows where the format changes its meaning: leading zeros, a prefix, a percentage, or a partial date. */
 export function displayedText(cell: SheetCell, code: string): string {
   try {
     if (cell instanceof Date) return dateText(cell, code);
     return typeof cell === 'number' ? numberText(cell, code) : storedText(cell);
   } catch {
-    // A spreadsheet also shows the plain value where it cannot read a format.
+    // Falls back to the plain value, as a spreadsheet does when it cannot read a format.
     return storedText(cell);
   }
 }

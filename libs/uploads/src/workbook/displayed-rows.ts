@@ -7,7 +7,7 @@ import { tooLarge } from './refused-workbook.js';
 import { columnOf, filledRows } from './sheet-rows.js';
 import { textOf } from './xml-part.js';
 
-/** Rows from 1, columns from 0. */
+/** Rows count from 1 and columns from 0. */
 interface Merge {
   readonly top: number;
   readonly bottom: number;
@@ -15,22 +15,27 @@ interface Merge {
   readonly right: number;
 }
 
-const MOST_MERGES = 250_000;
+const MAX_MERGES = 250_000;
 const ROW_CHARACTERS = 256 * 1024;
-/** Any number of cells may refer to one long text, so a few kilobytes can say gigabytes. */
+/**
+ * The maximum number of characters in a sheet. Any number of cells may refer to one long text, so a few kilobytes can expand to gigabytes.
+ */
 const SHEET_CHARACTERS = 160 * 1024 * 1024;
 const MERGE = /<(?:\w{1,20}:)?mergeCell\s{1,20}ref=["']([A-Z]{1,3})(\d{1,7}):([A-Z]{1,3})(\d{1,7})["']/g;
 const LONGEST_MERGE_TAG = 100;
 
-/** By their first row. A sheet lists them after its rows, so they are searched for first; parsing it twice would double the time. */
-async function readMerges(zip: Buffer, part: ZipEntry): Promise<Map<number, Merge[]>> {
+/**
+ * Returns the merges by their first row. A sheet lists them after its rows, so they are found first by a text search. Parsing it twice
+ * would double the time.
+ */
+async function readMerges(part: ZipEntry): Promise<Map<number, Merge[]>> {
   const merges = new Map<number, Merge[]>();
   let [rest, count] = ['', 0];
-  for await (const piece of textOf(zip, part)) {
+  for await (const piece of textOf(part)) {
     const text = rest + piece;
     let end = text.length - LONGEST_MERGE_TAG;
     for (const { 0: tag, 1: left = '', 2: top, 3: right = '', 4: bottom, index } of text.matchAll(MERGE)) {
-      if ((count += 1) > MOST_MERGES) throw tooLarge('the sheet has too many merged cells');
+      if ((count += 1) > MAX_MERGES) throw tooLarge('the sheet has too many merged cells');
       const starting = merges.get(Number(top)) ?? [];
       starting.push({ top: Number(top), bottom: Number(bottom), left: columnOf(left) - 1, right: columnOf(right) - 1 });
       merges.set(Number(top), starting);
@@ -43,12 +48,12 @@ async function readMerges(zip: Buffer, part: ZipEntry): Promise<Map<number, Merg
 }
 
 /** The filled rows of a sheet as a user sees them. A cell that is merged over several rows counts for each of them. */
-export async function* displayedRows(zip: Buffer, part: ZipEntry, shared: Shared, withMergedCells: boolean): AsyncGenerator<TableRow> {
-  const merges = withMergedCells ? await readMerges(zip, part) : new Map<number, Merge[]>();
-  /** By their first column. */
+export async function* displayedRows(part: ZipEntry, shared: Shared, withMergedCells: boolean): AsyncGenerator<TableRow> {
+  const merges = withMergedCells ? await readMerges(part) : new Map<number, Merge[]>();
+  /** The current merges, by their first column. */
   const open = new Map<number, Merge & { readonly text: string }>();
   let characters = 0;
-  for await (const { number, isHidden, cells: filled } of filledRows(zip, part, shared)) {
+  for await (const { number, isHidden, cells: filled } of filledRows(part, shared)) {
     const stored = new Array<string>(filled.at(-1)?.[0] ?? 0).fill('');
     const cells = [...stored];
     for (const [column, value, style] of filled) {

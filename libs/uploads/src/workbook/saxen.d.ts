@@ -1,4 +1,4 @@
-/** As much of the package as we use; it brings no types. */
+/** Types for the parts of the package that we use. It ships none. */
 declare module 'saxen' {
   export class Parser {
     on(event: 'openTag', listener: (name: string, attributes: () => Record<string, string>) => void): this;

@@ -6,16 +6,16 @@ import { tooLarge, unreadable } from './refused-workbook.js';
 import { parseInPieces } from './xml-part.js';
 import type { Attributes, XmlListener } from './xml-part.js';
 
-/** As large as a spreadsheet gets. */
-const MOST_ROWS = 1_048_576;
-const MOST_COLUMNS = 16_384;
-/** In characters that a row holds itself, beside those that it refers to. */
+/** The size of the largest spreadsheet. */
+const MAX_ROWS = 1_048_576;
+const MAX_COLUMNS = 16_384;
+/** The maximum characters in a row itself, not counting the shared texts that it refers to. */
 const LONGEST_ROW = 1024 * 1024;
-/** Before the service may do something else; a few bytes can make a row of thousands, or a million empty rows. */
+/** How much is read before yielding to other work. A few bytes can produce a row of thousands of cells, or a million empty rows. */
 const CELLS_AT_A_TIME = 50_000;
 const EMPTY_ROWS_AT_A_TIME = 5_000;
 
-/** Filled cells alone, by their column from 1: a piece of the sheet may hold thousands of rows with a cell in the last column. */
+/** Holds only filled cells, by column from 1, because one chunk may contain thousands of rows with a cell in the last column. */
 export interface FilledRow {
   readonly number: number;
   readonly isHidden?: boolean;
@@ -31,7 +31,7 @@ export function columnOf(letters: string): number {
   return column;
 }
 
-/** A row or cell that does not say where it stands follows the one before it. */
+/** Collects rows. A row or cell without a stated position follows the previous one. */
 class RowCollector implements XmlListener {
   readonly finished: FilledRow[] = [];
   private row: FilledRow | undefined;
@@ -40,8 +40,8 @@ class RowCollector implements XmlListener {
   private column = 0;
   private characters = 0;
   private isInValue = false;
-  /** The tag of a cell whose content is not its value. */
-  private aside: string | undefined;
+  /** The open tag inside a cell that is being skipped, because its content is not the cell's value. */
+  private skippedTag: string | undefined;
   private isInData = false;
 
   constructor(private readonly shared: Shared) {}
@@ -55,7 +55,7 @@ class RowCollector implements XmlListener {
   }
 
   text(read: () => string): void {
-    if (this.cell === undefined || this.aside !== undefined) return;
+    if (this.cell === undefined || this.skippedTag !== undefined) return;
     const text = read();
     if ((this.characters += text.length) > LONGEST_ROW) throw tooLarge('a row of the workbook holds too much text');
     if (this.isInValue) this.cell.value = (this.cell.value ?? '') + text;
@@ -65,7 +65,7 @@ class RowCollector implements XmlListener {
   close(name: string): void {
     this.isInValue = false;
     if (name === 'sheetData') this.isInData = false;
-    else if (name === this.aside) this.aside = undefined;
+    else if (name === this.skippedTag) this.skippedTag = undefined;
     else if (name === 'c' && this.cell !== undefined) {
       const value = cellValue(this.cell, this.shared);
       if (value !== null) this.row?.cells.push([this.column, value, this.cell.style]);
@@ -77,9 +77,9 @@ class RowCollector implements XmlListener {
   }
 
   private openInCell(name: string, cell: WrittenCell): void {
-    if (this.aside !== undefined) return;
+    if (this.skippedTag !== undefined) return;
     if (name === 'f') cell.hasFormula = true;
-    if (['f', 'rPh', 'extLst'].includes(name)) this.aside = name;
+    if (['f', 'rPh', 'extLst'].includes(name)) this.skippedTag = name;
     if (name !== (cell.type === 'inlineStr' ? 't' : 'v')) return;
     if (name === 'v' && cell.value !== undefined) throw misplaced();
     this.isInValue = true;
@@ -89,7 +89,7 @@ class RowCollector implements XmlListener {
   private beginRow(stated: string | undefined, isHidden: boolean): void {
     const number = stated === undefined ? this.rowNumber + 1 : Number(stated);
     if (this.row !== undefined || !Number.isInteger(number) || number <= this.rowNumber) throw outOfOrder();
-    if (number > MOST_ROWS) throw tooLarge('the workbook has more rows than a sheet may');
+    if (number > MAX_ROWS) throw tooLarge('the workbook has more rows than a sheet may');
     this.row = { number, isHidden, cells: [] };
     this.rowNumber = number;
     this.column = 0;
@@ -102,7 +102,7 @@ class RowCollector implements XmlListener {
     const column = stated === undefined ? this.column + 1 : columnOf(letters);
     const isInItsRow = this.row !== undefined && (stated === undefined || Number(row) === this.rowNumber);
     if (!isInItsRow || this.cell !== undefined || column <= this.column) throw outOfOrder();
-    if (column > MOST_COLUMNS) throw tooLarge('the workbook has more columns than a sheet may');
+    if (column > MAX_COLUMNS) throw tooLarge('the workbook has more columns than a sheet may');
     this.column = column;
     this.cell = { type: attribute('t') ?? 'n', style: Number(attribute('s') ?? 0), hasFormula: false };
   }
@@ -114,11 +114,11 @@ function withGaps({ cells }: FilledRow): SheetCell[] {
   return row;
 }
 
-/** The rows that hold something, read as they are asked for. */
-export async function* filledRows(zip: Buffer, part: ZipEntry, shared: Shared): AsyncGenerator<FilledRow> {
+/** Yields the non-empty rows on demand. */
+export async function* filledRows(part: ZipEntry, shared: Shared): AsyncGenerator<FilledRow> {
   const collector = new RowCollector(shared);
   let sincePause = 0;
-  for await (const _ of parseInPieces(zip, part, collector)) {
+  for await (const _ of parseInPieces(part, collector)) {
     for (const filled of collector.finished.splice(0)) {
       if ((sincePause += filled.cells.at(-1)?.[0] ?? 0) > CELLS_AT_A_TIME) sincePause = await setImmediate(0);
       yield filled;
@@ -126,7 +126,7 @@ export async function* filledRows(zip: Buffer, part: ZipEntry, shared: Shared): 
   }
 }
 
-/** From the first row to the last that holds something, each as far as its last filled cell. */
+/** Yields every row from the first to the last non-empty one, each up to its last filled cell. */
 export async function* sheetRows(rows: AsyncIterable<FilledRow>): AsyncGenerator<SheetCell[]> {
   let given = 0;
   for await (const filled of rows) {

@@ -1,6 +1,6 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** Who keeps the system running and lets partners and people in; sees no case. */
+/** The area for operators, who run the system and admit partners and users. Operators cannot see cases. */
 export const OPERATOR: Area = {
   folder: 'operator',
   roles: ['operator'],

@@ -1,4 +1,4 @@
-/** Services that take messages: each has queues and dead letters of its own. */
+/** The services that consume messages. Each has its own queues and dead letters. */
 export const SERVICES = ['intake', 'country-risk', 'reintegration-partner', 'notification'] as const;
 export type Service = (typeof SERVICES)[number];
 

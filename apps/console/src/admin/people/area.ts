@@ -1,6 +1,9 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** People without a directory of their own: whoever let them in, or answers for them, sees them here. */
+/**
+ * The area for managing users who have no external directory. These users are visible to the roles that invite them or are responsible for
+ * them.
+ */
 export const PEOPLE: Area = {
   folder: 'people',
   roles: ['operator', 'partner-coordinator', 'officer', 'senior-officer'],

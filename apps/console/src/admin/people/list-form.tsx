@@ -3,13 +3,13 @@ import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CheckedForm } from '../../shared/form/checked-form.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { readPeople } from './people-list.js';
 import type { ListedPerson, Position } from './people-list.js';
 
 export type LabelledPosition = Position & { readonly label: string };
 
-/** What became of one person on the list. Those who are done are not sent again. */
+/** The result for one person on the list. People who were processed successfully are not submitted again. */
 export interface Outcome {
   readonly isDone: boolean;
   readonly message: ReactNode;
@@ -24,22 +24,22 @@ interface Props {
 
 const EMPTY: { text: string; chosen: Readonly<Record<string, string>> } = { text: '', chosen: {} };
 
-function Who({ name, email }: Pick<ListedPerson, 'name' | 'email'>) {
+function PersonLabel({ name, email }: Pick<ListedPerson, 'name' | 'email'>) {
   return <bdi style={{ overflowWrap: 'anywhere' }}>{name === '' ? email : `${name} · ${email}`}</bdi>;
 }
 
-/** A pasted list of people. It shows what it has read, and each role can be corrected before anything is sent. */
+/** Takes a pasted list of people and shows what was parsed. Each role can be corrected before anything is sent. */
 export function ListForm({ purpose, positions, send }: Props) {
   const { t } = useTranslation('people');
-  const [{ text, chosen }, keep] = useKept(`list to ${purpose}`, EMPTY);
+  const [{ text, chosen }, saveDraft] = useDraft(`list to ${purpose}`, EMPTY);
   const [outcomes, setOutcomes] = useState<Readonly<Record<string, Outcome>>>({});
   const [{ isSending, error }, setProgress] = useState<{ isSending: boolean; error?: unknown }>({ isSending: false });
-  const read = readPeople(text, positions);
-  const people = read.people.map((person) => ({ ...person, position: chosen[person.email] ?? person.position }));
-  const open = people.filter(({ email }) => outcomes[email]?.isDone !== true);
+  const parsed = readPeople(text, positions);
+  const people = parsed.people.map((person) => ({ ...person, position: chosen[person.email] ?? person.position }));
+  const remaining = people.filter(({ email }) => outcomes[email]?.isDone !== true);
   const submit = async (): Promise<void> => {
     setProgress({ isSending: true });
-    await send(open, (email, outcome) => setOutcomes((known) => ({ ...known, [email]: outcome }))).then(
+    await send(remaining, (email, outcome) => setOutcomes((known) => ({ ...known, [email]: outcome }))).then(
       () => setProgress({ isSending: false }),
       (failure: unknown) => setProgress({ isSending: false, error: failure }),
     );
@@ -53,21 +53,21 @@ export function ListForm({ purpose, positions, send }: Props) {
           rows={6}
           maxLength={20_000}
           value={text}
-          onChange={({ currentTarget }) => keep({ chosen, text: currentTarget.value })}
+          onChange={({ currentTarget }) => saveDraft({ chosen, text: currentTarget.value })}
         />
         {people.map(({ email, name, position }) => (
           <div key={email}>
             {outcomes[email]?.isDone === true ? (
               <Text size="sm">
-                <Who name={name} email={email} /> · {positions.find(({ value }) => value === position)?.label}
+                <PersonLabel name={name} email={email} /> · {positions.find(({ value }) => value === position)?.label}
               </Text>
             ) : (
               <NativeSelect
-                label={<Who name={name} email={email} />}
+                label={<PersonLabel name={name} email={email} />}
                 required
                 value={position}
                 data={['', ...positions.map(({ value, label }) => ({ value, label }))]}
-                onChange={({ currentTarget }) => keep({ text, chosen: { ...chosen, [email]: currentTarget.value } })}
+                onChange={({ currentTarget }) => saveDraft({ text, chosen: { ...chosen, [email]: currentTarget.value } })}
               />
             )}
             <Text size="sm" role="status" fw={outcomes[email]?.isDone === false ? 600 : 400}>
@@ -75,13 +75,13 @@ export function ListForm({ purpose, positions, send }: Props) {
             </Text>
           </div>
         ))}
-        {read.skipped.length > 0 && (
+        {parsed.skipped.length > 0 && (
           <Text size="sm" style={{ overflowWrap: 'anywhere' }}>
-            {t('list.skipped')} <bdi>{read.skipped.join(' · ')}</bdi>
+            {t('list.skipped')} <bdi>{parsed.skipped.join(' · ')}</bdi>
           </Text>
         )}
-        <Button type="submit" w="fit-content" disabled={open.length === 0} loading={isSending}>
-          {t(`list.${purpose}-send`, { count: open.length })}
+        <Button type="submit" w="fit-content" disabled={remaining.length === 0} loading={isSending}>
+          {t(`list.${purpose}-send`, { count: remaining.length })}
         </Button>
       </Stack>
     </CheckedForm>

@@ -7,14 +7,14 @@ import type { components } from '../../shared/api/schema.js';
 import type { Role } from '../../shared/app/area.js';
 import type { Language } from '../../shared/app/language.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { ListForm } from './list-form.js';
 import type { LabelledPosition } from './list-form.js';
 
 type Staff = readonly components['schemas']['StaffOrganisationDto'][];
 type Send = ComponentProps<typeof ListForm>['send'];
 
-const ALSO_CALLED: Partial<Record<Role, string>> = {
+const ROLE_ALIASES: Partial<Record<Role, string>> = {
   dpo: 'data protection officer',
   'partner-coordinator': 'coordinator',
   'partner-liaison': 'liaison',
@@ -28,21 +28,21 @@ function partsOf(position: string): { role: Role; organisation: string } {
 /** The staff roles, and the coordinator of each partner on the directory's first page. */
 function usePositions(staff: Staff): LabelledPosition[] {
   const { t } = useTranslation('terms');
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const partners = api.useQuery('get', '/api/partners').data?.items ?? [];
   const position = (role: Role, organisation: string, name: string): LabelledPosition => ({
     value: `${role} ${organisation}`,
     label: `${t(`who.${role}`)} · ${name}`,
-    roleNames: [role, t(`who.${role}`), ALSO_CALLED[role] ?? role],
+    roleNames: [role, t(`who.${role}`), ROLE_ALIASES[role] ?? role],
     organisationNames: [organisation, name],
   });
   return [
-    ...staff.flatMap(({ organisation, roles }) => roles.map((role) => position(role, organisation, called(organisation)))),
+    ...staff.flatMap(({ organisation, roles }) => roles.map((role) => position(role, organisation, organisationName(organisation)))),
     ...partners.map(({ organisation, name }) => position('partner-coordinator', organisation, name)),
   ];
 }
 
-/** One operator invites from a list, and the other approves from a list of their own. */
+/** Bulk invitation: one operator invites from a list, and a second approves from a separate list. */
 export function Lists({ staff }: { readonly staff: Staff }) {
   const { t, i18n } = useTranslation('people');
   const positions = usePositions(staff);
@@ -56,7 +56,7 @@ export function Lists({ staff }: { readonly staff: Staff }) {
         await invitation.mutateAsync({ body });
         report(email, { isDone: true, message: t('invite.done') });
       } catch (error) {
-        // A bad address concerns one person. Anything else would fail for the rest too.
+        // Continue after an invalid address, which affects only one person. Rethrow any other error, which would recur for everyone else.
         if (problemOf(error)?.errors?.some(({ pointer }) => pointer === '#/email') !== true) throw error;
         report(email, { isDone: false, message: fieldError(error, '#/email') });
       }

@@ -27,7 +27,7 @@ test.each([
   expect(read(text)).toEqual(['Ada Lee|ada@x.example|officer ministry', "Bo O’Neil|bo.o'neil@x.example|senior-officer ministry"]);
 });
 
-test('a role before the recipients of an e-mail applies to all of them', () => {
+test('a role written before a list of e-mail recipients applies to every recipient', () => {
   expect(read('Analysts: "Lee, Ada" <ada@x.example>, bo@x.example')).toEqual([
     'Lee Ada|ada@x.example|analyst operations',
     '|bo@x.example|analyst operations',
@@ -44,3 +44,24 @@ test('lines without an address and repeated addresses are reported', () => {
   const { people, skipped } = readPeople('Ada Lee, officer\nbo@x.example\nBO@x.example, analyst', POSITIONS);
   expect([people.length, skipped]).toEqual([1, ['Ada Lee, officer', 'BO@x.example, analyst']]);
 });
+
+test('reads one person from each table row, with their full name, and ignores the manager’s address', () => {
+  const rows = [
+    'Line manager\tSurname\tFirst name\tE-mail',
+    'boss@x.example\tde la Vega\tInes\tines@x.example',
+    'boss@x.example\tRoe\tJo\t',
+  ];
+  for (const separator of ['\t', ';']) {
+    const { people, skipped } = readPeople(rows.join('\n').replaceAll('\t', separator), POSITIONS);
+    expect([people, skipped.length]).toEqual([[{ email: 'ines@x.example', name: 'Ines de la Vega', position: '' }], 1]);
+  }
+  expect(read('de la Vega\tInes\tines@x.example\tboss@x.example')).toEqual(['de la Vega Ines|ines@x.example|']);
+});
+
+test.each(['ada. lee@x.example', 'ada.lee@x,example', 'ada.lee @x.example', 'ada.lee@ x.example', 'ada.lee@mail.x. example', 'ada.lee@x'])(
+  'the broken address %j is reported, never shortened',
+  (address) => {
+    for (const line of [`Lee\tAda\t${address}`, `Ada Lee, ${address}`])
+      expect(readPeople(line, POSITIONS)).toEqual({ people: [], skipped: [line] });
+  },
+);

@@ -4,11 +4,11 @@ import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
-import { useAccountName } from '../../cases/history/account.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { ProveIdentity } from '../../shared/ui/prove-identity.js';
@@ -25,14 +25,14 @@ type Account = components['schemas']['AccountDto'];
 interface InvitationProps {
   readonly invitation: Invitation;
   readonly invitedBy: string;
-  /** Only a second operator releases one. */
+  /** Only a second operator can release an invitation. */
   readonly mayRelease: boolean;
 }
 
 function InvitationCard({ invitation, invitedBy, mayRelease }: InvitationProps) {
   const { t } = useTranslation(['people', 'terms']);
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const { invitationId, organisation, roles, state, expiresAt, name, email } = invitation;
   const params = { path: { invitationId } };
   const revoke = api.useMutation('post', '/api/invitations/{invitationId}/revocation');
@@ -42,7 +42,7 @@ function InvitationCard({ invitation, invitedBy, mayRelease }: InvitationProps) 
       <Group justify="space-between" align="flex-start">
         <Stack gap={2}>
           <Text fw={600}>
-            {called(organisation)} · {roles.map((role) => t(`terms:who.${role}`)).join(comma())}
+            {organisationName(organisation)} · {roles.map((role) => t(`terms:who.${role}`)).join(comma())}
           </Text>
           {(name ?? email) !== undefined && (
             <Text size="sm" style={{ overflowWrap: 'anywhere' }}>
@@ -52,7 +52,7 @@ function InvitationCard({ invitation, invitedBy, mayRelease }: InvitationProps) 
             </Text>
           )}
           <Text size="sm" c="dimmed">
-            {t('invited-by', { who: invitedBy, when: format.time(expiresAt) })}
+            {t(invitation.invitedBy === 'system' ? 'invited-by-command' : 'invited-by', { who: invitedBy, when: format.time(expiresAt) })}
           </Text>
         </Stack>
         <Badge variant="dot" tt="none">
@@ -75,19 +75,23 @@ function InvitationCard({ invitation, invitedBy, mayRelease }: InvitationProps) 
 function AccountCard({ account, invitedBy }: { readonly account: Account; readonly invitedBy: string | null }) {
   const { t } = useTranslation(['people', 'terms']);
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const end = api.useMutation('post', '/api/accounts/{accountId}/end');
   const { accountId, name, organisation, roles, signedInAt, endedAt, lastOf } = account;
-  const warning = lastOf === null ? '' : ` ${t(`account.last-of-${lastOf}`, { organisation: called(organisation) })}`;
+  const warning = lastOf === null ? '' : ` ${t(`account.last-of-${lastOf}`, { organisation: organisationName(organisation) })}`;
   return (
     <Paper withBorder p="sm" mb="xs">
       <Group justify="space-between" align="flex-start">
         <Stack gap={2}>
           <Text fw={600}>{name}</Text>
           <Text size="sm" c="dimmed">
-            {called(organisation)} · {roles.map((role) => t(`terms:who.${role as 'officer'}`)).join(comma())}
+            {organisationName(organisation)} · {roles.map((role) => t(`terms:who.${role as 'officer'}`)).join(comma())}
           </Text>
-          {invitedBy !== null && <Text size="sm">{t('account.invited-by', { who: invitedBy })}</Text>}
+          {invitedBy !== null && (
+            <Text size="sm">
+              {t(account.invitedBy === 'system' ? 'account.invited-by-command' : 'account.invited-by', { who: invitedBy })}
+            </Text>
+          )}
           <Text size="sm">{signedInAt === null ? t('account.never') : t('account.signed-in', { when: format.time(signedInAt) })}</Text>
         </Stack>
         {endedAt === null ? (
@@ -107,26 +111,26 @@ function AccountCard({ account, invitedBy }: { readonly account: Account; readon
   );
 }
 
-/** People without a directory of their own: who was invited, and who came of it. */
+/** Lists the invitations and the resulting accounts of users who have no external directory. */
 export function Screen() {
   const { t } = useTranslation('people');
   const { roles } = useMe();
-  const invites = (['operator', 'partner-coordinator'] as const).find((role) => roles.includes(role));
+  const inviterRole = (['operator', 'partner-coordinator'] as const).find((role) => roles.includes(role));
   const invitations = api.useInfiniteQuery('get', '/api/invitations', { params: { query: {} } }, BY_CURSOR);
   const accounts = api.useInfiniteQuery('get', '/api/accounts', { params: { query: {} } }, BY_CURSOR);
   const staff = invitations.data?.pages[0]?.staff ?? [];
   const accountName = useAccountName();
   const known = accounts.data?.pages.flatMap((page) => page.items) ?? [];
-  /** Whoever was invited themselves has a number where others have a name. */
+  /** An invited user's id is an account id rather than a readable name, so the name is looked up. */
   const nameOf = (user: string): string => known.find(({ accountId }) => user.endsWith(`|${accountId}`))?.name ?? accountName(user);
   return (
     <Page title={t('menu')}>
-      <Text>{t(`explained.${staff.length > 0 ? 'staff' : (invites ?? 'officer')}`)}</Text>
-      {invites !== undefined && !invitations.isPending && (
+      <Text>{t(`explained.${staff.length > 0 ? 'staff' : (inviterRole ?? 'officer')}`)}</Text>
+      {inviterRole !== undefined && !invitations.isPending && (
         <>
           <ProveIdentity />
-          <InviteForm isForColleagues={invites === 'partner-coordinator'} staff={staff} />
-          {invites === 'operator' && <Lists staff={staff} />}
+          <InviteForm isForColleagues={inviterRole === 'partner-coordinator'} staff={staff} />
+          {inviterRole === 'operator' && <Lists staff={staff} />}
         </>
       )}
       <Title order={2}>{t('invitations')}</Title>
@@ -141,7 +145,7 @@ export function Screen() {
             empty={t('invitations.none')}
           >
             {(invitation) => (
-              <InvitationCard invitation={invitation} invitedBy={nameOf(invitation.invitedBy)} mayRelease={invites === 'operator'} />
+              <InvitationCard invitation={invitation} invitedBy={nameOf(invitation.invitedBy)} mayRelease={inviterRole === 'operator'} />
             )}
           </LongList>
         )}
@@ -161,7 +165,7 @@ export function Screen() {
           </LongList>
         )}
       </Loaded>
-      {invites === 'operator' && (
+      {inviterRole === 'operator' && (
         <Suspense>
           <LinkAccounts />
         </Suspense>

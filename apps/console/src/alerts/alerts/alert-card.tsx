@@ -1,86 +1,72 @@
 import { Button, Group, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
-import { useAsRead } from '../../shared/ui/last-read.js';
+import { useLastRead } from '../../shared/ui/last-read.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { Tone } from '../../shared/ui/status-badge.js';
 import { AlertDetails } from './alert-details.js';
 import { useAlertTitle } from './alert-title.js';
-import { leadsOf } from './alert-links.js';
-import { CaseLink, Lead } from './case-link.js';
+import { buttonsOf, linkTargetsOf } from './alert-links.js';
+import { CaseLink, LinkOrText } from './case-link.js';
 
 export type Alert = components['schemas']['AlertView'];
 
 const TONES: Readonly<Record<Alert['severity'], Tone>> = { info: 'neutral', warning: 'waiting', high: 'danger', critical: 'critical' };
-const SCREENS = [
-  'dead-letters',
-  'system',
-  'returns',
-  'record',
-  'imports',
-  'packages',
-  'changes',
-  'register',
-  'complaints',
-  'requests',
-  'people',
-  'partner',
-  'mission',
-  'missions',
-  'recommendations',
-] as const;
 
-/** What stands behind an alert: the alerts it stands for, its country, and the screens on which the reader acts. */
-function Behind({ alert, onRead }: { readonly alert: Alert; readonly onRead: () => void }) {
+/** Links to an alert's grouped members, its country, and the screens on which the user can act on it. */
+function AlertLinks({ alert, onRead }: { readonly alert: Alert; readonly onRead: () => void }) {
   const { t } = useTranslation('alerts');
   const format = useFormat();
   const { alertId, country, count } = alert;
-  const leads = leadsOf(alert, useMe().roles);
+  const { roles } = useMe();
+  const links = linkTargetsOf(alert, roles);
   if (count > 1) {
     return (
       <>
-        <Lead to={`/alerts/${alertId}`} onClick={onRead}>
+        <LinkOrText to={`/alerts/${alertId}`} onClick={onRead}>
           {t('many', { count })}
-        </Lead>
-        {country !== null && <Lead to={leads.country}>{format.country(country)}</Lead>}
+        </LinkOrText>
+        {country !== null && <LinkOrText to={links.country}>{format.country(country)}</LinkOrText>}
       </>
     );
   }
   return (
     <>
-      {country !== null && <Lead to={leads.country}>{format.country(country)}</Lead>}
-      {SCREENS.filter((screen) => screen in leads).map((screen) => (
-        <Lead key={screen} to={leads[screen]}>
-          {t(`to.${screen}`)}
-        </Lead>
+      {buttonsOf(alert, roles).map(([label, path]) => (
+        <Button key={label} component={Link} href={path} variant="default" size="compact-sm">
+          {t(`to.${label}`)}
+        </Button>
       ))}
+      {country !== null && <LinkOrText to={links.country}>{format.country(country)}</LinkOrText>}
     </>
   );
 }
 
-/** One alert, and the one click by which somebody takes it on: with it nobody else is called. */
+/** Shows one alert with its acknowledge button. Each organisation and each invited professional acknowledges for itself. */
 function AlertRow({ alert }: { readonly alert: Alert }) {
   const { t } = useTranslation('alerts');
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const acknowledge = api.useMutation('post', '/api/alerts/{id}/acknowledgement');
-  const { alertId, severity, state, raisedAt, acknowledgeBy, acknowledgedOrganisation, escalatedTo } = alert;
-  const read = useAsRead(`alert ${alertId}`, alert.version);
-  const takeOn = (): void =>
+  const { alertId, severity, state, raisedAt, acknowledgeBy, acknowledgedOrganisation, escalatedTo, escalatedAtOnce, escalates } = alert;
+  const read = useLastRead(`alert ${alertId}`, alert.version);
+  const sendAcknowledgement = (): void =>
     acknowledge.mutate(
       { params: { path: { id: alertId } }, body: { versionSeen: read.get() ?? alert.version } },
       { onSuccess: ({ version }) => read.set(version) },
     );
   const title = useAlertTitle()(alert);
-  const waits = state === 'open' && acknowledgeBy !== null;
+  const awaitsAcknowledgement = state === 'open' && acknowledgeBy !== null;
   // Each escalation replaces the missed deadline with a new one.
-  const isEscalated = state === 'open' && escalatedTo !== null;
-  const hasGrown = waits && acknowledge.data?.mayAcknowledge === true;
+  const isOverdue = escalates && escalatedTo !== null && !escalatedAtOnce;
+  const acknowledgement = state !== 'open' ? 'acknowledged' : escalates || acknowledgeBy === null ? 'noted' : 'acknowledged.elsewhere';
+  const hasNewMembers = awaitsAcknowledgement && acknowledge.data?.mayAcknowledge === true;
   return (
     <div className="alert">
       <Group justify="space-between" align="flex-start">
@@ -91,26 +77,40 @@ function AlertRow({ alert }: { readonly alert: Alert }) {
               {title}
             </Text>
           </Group>
+          {alert.reportedAgainAt != null && (
+            <Text size="sm" fw={600}>
+              {t('reported-again', { when: format.time(alert.reportedAgainAt) })}
+            </Text>
+          )}
           <AlertDetails alert={alert} />
-          <Group gap="0 1rem">
-            <Behind alert={alert} onRead={() => read.set(alert.version)} />
+          <Group gap="0.25rem 1rem">
+            <AlertLinks alert={alert} onRead={() => read.set(alert.version)} />
             <Text size="sm" c="dimmed">
               {t('from', { when: format.time(raisedAt) })}
             </Text>
-            {waits && !isEscalated && <Text size="sm">{t('acknowledge-by', { when: format.time(acknowledgeBy) })}</Text>}
+            {escalates && acknowledgeBy !== null && !isOverdue && (
+              <Text size="sm">{t('acknowledge-by', { when: format.time(acknowledgeBy) })}</Text>
+            )}
           </Group>
-          {isEscalated && <Text size="sm">{waits ? t('escalated.until', { when: format.time(acknowledgeBy) }) : t('escalated')}</Text>}
-          {acknowledgedOrganisation !== null && !hasGrown && (
-            <Text size="sm">{t(state === 'open' ? 'noted' : 'acknowledged', { organisation: called(acknowledgedOrganisation) })}</Text>
+          {isOverdue && acknowledgeBy !== null && <Text size="sm">{t('escalated.until', { when: format.time(acknowledgeBy) })}</Text>}
+          {escalates && escalatedAtOnce && <Text size="sm">{t('escalated.at-once')}</Text>}
+          {acknowledgedOrganisation !== null && !hasNewMembers && (
+            <Text size="sm">{t(acknowledgement, { organisation: organisationName(acknowledgedOrganisation) })}</Text>
           )}
-          {hasGrown && (
+          {hasNewMembers && (
             <Text size="sm" fw={600} role="status">
               {t('grown')}
             </Text>
           )}
         </Stack>
-        {waits && alert.mayAcknowledge && (
-          <Button variant="light" size="xs" loading={acknowledge.isPending} onClick={takeOn} aria-label={`${t('acknowledge')}: ${title}`}>
+        {awaitsAcknowledgement && alert.mayAcknowledge && (
+          <Button
+            variant="light"
+            size="xs"
+            loading={acknowledge.isPending}
+            onClick={sendAcknowledgement}
+            aria-label={`${t('acknowledge')}: ${title}`}
+          >
             {t('acknowledge')}
           </Button>
         )}

@@ -6,12 +6,12 @@ import { LongList } from '../../shared/ui/long-list.js';
 import { Page } from '../../shared/ui/page.js';
 import { AlertCard } from './alert-card.js';
 
-function Single({ id }: { readonly id: string }) {
+function SingleAlert({ id }: { readonly id: string }) {
   const alert = api.useQuery('get', '/api/alerts/{id}', { params: { path: { id } } });
   return <Loaded query={alert}>{(loaded) => <AlertCard alerts={[loaded]} />}</Loaded>;
 }
 
-/** The alerts that one stands for: what happened to many returns at once is told once. Mail leads here also for one that stands for itself. */
+/** Lists the members of a grouped alert, which reports one event for many returns. E-mail links also lead here for an ungrouped alert. */
 export function Screen() {
   const { t } = useTranslation('alerts');
   const { id = '' } = useParams();
@@ -19,7 +19,7 @@ export function Screen() {
   if (members.data?.pages[0]?.items.length === 0) {
     return (
       <Page title={t('menu')}>
-        <Single id={id} />
+        <SingleAlert id={id} />
       </Page>
     );
   }
@@ -31,7 +31,7 @@ export function Screen() {
             label={t('together')}
             items={pages.flatMap((page) => page.items)}
             keyOf={(alert) => alert.alertId}
-            rowHeight={78}
+            rowHeight={106}
             more={members}
             empty={t('empty')}
           >

@@ -3,6 +3,7 @@ import { REFERRAL_ALERT_REASON } from '@safeguard/vocabulary/referral';
 import { PLAN_TASKS } from '@safeguard/vocabulary/reintegration';
 import type { components } from '../../shared/api/schema.js';
 import type { Area, Role } from '../../shared/app/area.js';
+import { ASSESSOR } from '../../cases/assessor/area.js';
 import { MISSION_REPORTS, MISSIONS } from '../../cases/missions/area.js';
 import { OFFICER } from '../../cases/officer/area.js';
 import { OPERATOR } from '../../admin/operator/area.js';
@@ -15,77 +16,96 @@ import { ANALYST } from '../../countries/analyst/area.js';
 import { WORLD } from '../../countries/world/area.js';
 import { REFERRAL_PACKAGES } from '../../referrals/referral-packages/area.js';
 import { REFERRALS } from '../../referrals/referral-queue/area.js';
-import { particularsOf } from './alert-text.js';
+import { alertDetailsOf } from './alert-text.js';
 
 type Alert = Pick<components['schemas']['AlertView'], 'code' | 'reasons' | 'caseRef' | 'country'>;
 
-/** Addresses at which somebody acts on an alert. */
-export type Leads = Partial<
-  Record<
-    | 'case'
-    | 'country'
-    | 'dead-letters'
-    | 'system'
-    | 'record'
-    | 'imports'
-    | 'packages'
-    | 'returns'
-    | 'changes'
-    | 'register'
-    | 'complaints'
-    | 'requests'
-    | 'people'
-    | 'partner'
-    | 'mission'
-    | 'missions'
-    | 'recommendations',
-    string
-  >
->;
+/** The screens, other than the case and the country, on which a user can act on an alert. */
+const SCREENS = [
+  ...(['dead-letters', 'system', 'returns', 'record', 'imports', 'change', 'packages', 'changes', 'register', 'complaints'] as const),
+  ...(['request', 'requests', 'people', 'partner', 'mission', 'missions', 'recommendations', 'asylum'] as const),
+];
 
-/** Then its `caseRef` is the id of a referral. */
+export type AlertLinkTargets = Partial<Record<'case' | 'country' | (typeof SCREENS)[number], string>>;
+
+/** If true, the alert's `caseRef` is a referral id. */
 export const isAboutReferral = ({ reasons }: Pick<Alert, 'reasons'>): boolean => reasons.includes(REFERRAL_ALERT_REASON);
+
+const isAboutRequest = ({ code }: Alert): boolean => code === 'AL-84' || code === 'AL-95';
+
+/** Returns the number of the support request that an alert announces. Grouped alerts and alerts of earlier releases have none. */
+export const requestNumberOf = (alert: Alert): string | undefined => (isAboutRequest(alert) ? alert.reasons[0] : undefined);
+
+function requestLinks({ reasons: [, requestId, partnerId = ''] }: Alert, roles: readonly Role[]): AlertLinkTargets {
+  if (requestId === undefined) return { requests: '/requests' };
+  return { request: `/requests/${requestId}${roles.includes('partner-liaison') ? `?partner=${partnerId}` : ''}` };
+}
 
 const isAboutPlan = ({ code, reasons }: Alert): boolean =>
   ['AL-64', 'AL-93', 'AL-94', 'AL-98'].includes(code) && PLAN_TASKS.some((task) => reasons.includes(task));
 
-function addressOfCase(alert: Alert, caseRef: string, opens: (area: Area) => boolean): string | undefined {
-  if (isAboutReferral(alert)) return opens(REFERRALS) ? `/referrals/${caseRef}` : undefined;
-  if (opens(OFFICER) || opens(OVERSIGHT)) return `/returns/${caseRef}${isAboutPlan(alert) ? '/support#plan' : ''}`;
-  if (opens(PLANS) && isAboutPlan(alert)) return `/plans/${caseRef}`;
-  if (opens(PARTNER)) return `/requests?case=${caseRef}`;
-  return opens(PROTECTION) ? `/one-person?case=${caseRef}` : undefined;
+function addressOfCase(alert: Alert, caseRef: string, canOpen: (area: Area) => boolean): string | undefined {
+  if (isAboutReferral(alert)) return canOpen(REFERRALS) ? `/referrals/${caseRef}` : undefined;
+  if ([OFFICER, OVERSIGHT, ASSESSOR].some(canOpen)) return `/returns/${caseRef}${isAboutPlan(alert) ? '/support#plan' : ''}`;
+  if (canOpen(PLANS) && isAboutPlan(alert)) return `/plans/${caseRef}`;
+  if (canOpen(PARTNER)) return `/requests?case=${caseRef}`;
+  return canOpen(PROTECTION) ? `/one-person?case=${caseRef}` : undefined;
 }
 
-function monitoringLeads({ code, reasons }: Alert): Leads {
+function monitoringLinks({ code, reasons }: Alert): AlertLinkTargets {
   if (code === 'AL-63' || code === 'AL-83') return { recommendations: '/recommendations' };
   if (code === 'AL-62' && reasons[0] !== undefined) return { mission: `/missions/${reasons[0]}` };
   return code === 'AL-61' || code === 'AL-62' || reasons.includes(MISSION_REPORT_REASON) ? { missions: '/missions' } : {};
 }
 
-/** Only screens that these roles open. */
-export function leadsOf(alert: Alert, roles: readonly Role[]): Leads {
+/** Returns the path of the screen on which a second analyst decides on the pending change. */
+const waitingChangeOf = ({ country, reasons: [kind, id = ''] }: Alert): string =>
+  country === null ? `/${kind === 'import' ? 'imports' : 'publishers'}/${id}` : `/countries/${country}`;
+
+/** Returns links only to screens that these roles can open. */
+export function linkTargetsOf(alert: Alert, roles: readonly Role[]): AlertLinkTargets {
   const { code, caseRef, country, reasons } = alert;
-  const opens = (area: Area): boolean => area.roles.some((role) => roles.includes(role));
-  const ofCase = caseRef === null ? undefined : addressOfCase(alert, caseRef, opens);
-  // A review that does not match names no service: reviews are those of country-risk.
-  const service = particularsOf(alert)[0]?.what ?? 'country-risk';
+  const canOpen = (area: Area): boolean => area.roles.some((role) => roles.includes(role));
+  const casePath = caseRef === null ? undefined : addressOfCase(alert, caseRef, canOpen);
+  // Default to country-risk, which owns all reviews: an alert about a mismatched review names no service.
+  const service = alertDetailsOf(alert)[0]?.what ?? 'country-risk';
   return {
-    ...(ofCase !== undefined && { case: ofCase }),
-    ...((code === 'AL-08' || code === 'AL-42') && country !== null && opens(WORLD) && { country: `/countries/${country}` }),
-    ...([MISSIONS, MISSION_REPORTS].some(opens) && monitoringLeads(alert)),
-    ...(code === 'AL-22' && opens(ANALYST) && { imports: '/imports' }),
-    ...(code === 'AL-57' && caseRef === null && opens(REFERRAL_PACKAGES) && { packages: '/referral-packages' }),
-    ...(code === 'AL-79' && opens(OFFICER) && { returns: '/returns' }),
-    ...((code === 'AL-84' || code === 'AL-95') && opens(PARTNER) && { requests: '/requests' }),
+    ...(casePath !== undefined && { case: casePath }),
+    ...((code === 'AL-08' || code === 'AL-42') && country !== null && canOpen(WORLD) && { country: `/countries/${country}` }),
+    ...([MISSIONS, MISSION_REPORTS].some(canOpen) && monitoringLinks(alert)),
+    ...(code === 'AL-22' && canOpen(ANALYST) && { imports: '/imports' }),
+    ...(code === 'AL-114' && canOpen(ANALYST) && { change: waitingChangeOf(alert) }),
+    ...(code === 'AL-57' && caseRef === null && canOpen(REFERRAL_PACKAGES) && { packages: '/referral-packages' }),
+    ...(reasons.includes('by-escort') && canOpen(OFFICER) && { asylum: `/returns/${caseRef ?? ''}/tasks/legal` }),
+    ...(code === 'AL-79' && canOpen(OFFICER) && { returns: '/returns' }),
+    ...(isAboutRequest(alert) && canOpen(PARTNER) && requestLinks(alert, roles)),
     ...(code === 'AL-86' &&
-      opens(OPERATOR) &&
+      canOpen(OPERATOR) &&
       (reasons[0] === 'partner-waiting' ? { partner: `/partners/${reasons[1] ?? ''}` } : { people: '/people' })),
-    ...((code === 'AL-59' || code === 'AL-60') && opens(COMPLAINTS) && { complaints: '/complaints' }),
-    ...(code === 'AL-89' && caseRef === null && opens(OFFICER) && { changes: '/imports/changes' }),
-    ...(code === 'AL-90' && opens(OFFICER) && { register: '/imports' }),
-    ...(code === 'AL-23' && opens(RECORD) && { record: `/record?log=${service}` }),
-    ...(code === 'AL-23' && opens(OPERATOR) && { system: '/system' }),
-    ...(code === 'AL-33' && opens(OPERATOR) && { 'dead-letters': `/dead-letters?service=${service}` }),
+    ...((code === 'AL-59' || code === 'AL-60') && canOpen(COMPLAINTS) && { complaints: '/complaints' }),
+    ...(code === 'AL-89' && caseRef === null && canOpen(OFFICER) && { changes: '/imports/changes' }),
+    ...((code === 'AL-90' || code === 'AL-112') && canOpen(OFFICER) && { register: '/imports' }),
+    ...(code === 'AL-23' && canOpen(RECORD) && { record: `/record?log=${service}` }),
+    ...(code === 'AL-23' && canOpen(OPERATOR) && { system: '/system' }),
+    ...(code === 'AL-33' && canOpen(OPERATOR) && { 'dead-letters': `/dead-letters?service=${service}` }),
   };
+}
+
+type ButtonTarget = readonly [label: keyof Omit<AlertLinkTargets, 'country'> | 'partners' | 'cases' | 'duty', path: string];
+
+/** Returns where a user works on an alert that names neither a case nor a screen. */
+function workplaceOf({ code }: Alert, canOpen: (area: Area) => boolean): ButtonTarget {
+  if (code === 'AL-34') return ['duty', '/alerts/duty'];
+  if (canOpen(OPERATOR)) return ['AL-09', 'AL-32', 'AL-95'].includes(code) ? ['partners', '/partners'] : ['system', '/system'];
+  if (canOpen(PARTNER)) return ['requests', '/requests'];
+  return canOpen(OFFICER) || canOpen(OVERSIGHT) ? ['cases', '/returns'] : ['duty', '/alerts/duty'];
+}
+
+/** Returns the buttons that lead to an alert's next step. There is always one. */
+export function buttonsOf(alert: Alert, roles: readonly Role[]): ButtonTarget[] {
+  const links = linkTargetsOf(alert, roles);
+  const screens = SCREENS.flatMap((screen): ButtonTarget[] => (links[screen] === undefined ? [] : [[screen, links[screen]]]));
+  const subject = links.case ?? links.country;
+  if (subject !== undefined && screens.every(([screen]) => screen === 'asylum')) return [['case', subject], ...screens];
+  return screens.length > 0 ? screens : [workplaceOf(alert, (area) => area.roles.some((role) => roles.includes(role)))];
 }

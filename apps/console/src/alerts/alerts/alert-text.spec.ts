@@ -1,9 +1,11 @@
-import { deadlineOf, listedIn, messageTypesOf, particularsOf, specificTitleOf, tasksOf } from './alert-text.js';
+import { deadlineOf, listedCodesOf, messageTypesOf, alertDetailsOf, specificTitleOf, tasksOf } from './alert-text.js';
 
 test.each([
   ['AL-02', ['SG-20'], 'AL-02'],
   ['AL-04', ['child'], 'child'],
   ['AL-04', ['incomplete', 'forced'], 'AL-04.incomplete'],
+  ['AL-10', ['SV-01'], 'AL-10'],
+  ['AL-10', ['travel-near', 'SV-01'], 'travel-near'],
   ['AL-17', ['T-10'], 'T-10'],
   ['AL-17', ['not-met'], 'not-met'],
   ['AL-45', ['case-conference'], 'case-conference'],
@@ -44,7 +46,7 @@ test.each([
   ['AL-37', ['finding-answered', 'EV-03'], { finding: 'EV-03' }],
   ['AL-37', ['finding-retracted', 'place-removed', 'EV-17'], { finding: 'EV-17', place: 'removed' }],
 ] as const)('%s with %j names %j', (code, reasons, named) => {
-  expect(Object.fromEntries(particularsOf({ code, reasons: [...reasons] }).map(({ about, what }) => [about, what]))).toEqual(named);
+  expect(Object.fromEntries(alertDetailsOf({ code, reasons: [...reasons] }).map(({ about, what }) => [about, what]))).toEqual(named);
 });
 
 test.each([
@@ -59,11 +61,11 @@ test.each([
   ['partner-liaison', 'tracing-over', ['tracing-over', 'pass-on']],
   ['partner-liaison', 'CN-01', ['pass-on']],
   ['officer', 'CN-04', []],
-] as const)('what a %s has to do when %s is withdrawn: %j', (role, consent, tasks) => {
+] as const)('tasks for a %s when %s is withdrawn: %j', (role, consent, tasks) => {
   expect(tasksOf({ code: 'AL-15', reasons: [consent] }, [role])).toEqual(tasks);
 });
 
-test('a deadline stands until the alert is closed, and the time to take one on is not said twice', () => {
+test('a deadline is shown until the alert is closed, unless it only repeats the acknowledgement deadline', () => {
   const at = '2027-03-15T09:00:00.000Z';
   const alert = { code: 'AL-15' as const, reasons: ['CN-04'], state: 'acknowledged' as const, dueAt: at };
   expect(deadlineOf(alert)).toEqual({ words: 'due.deletion', at });
@@ -73,14 +75,14 @@ test('a deadline stands until the alert is closed, and the time to take one on i
   expect(deadlineOf({ ...alert, code: 'AL-08' })).toBeUndefined();
 });
 
-test.each(['follow-up.recorded', 'return.status-changed'])('the message %s is found again from its reason', (type) => {
+test.each(['follow-up.recorded', 'return.status-changed'])('the message type %s can be recovered from its reason code', (type) => {
   expect(messageTypesOf(type.replaceAll('.', '-'))).toContain(type);
 });
 
 test.each([
   ['handover-over', ['partner-untold', 'handover-over']],
   ['CN-01', []],
-])('of %s an officer passes on to a partner that is kept away %j', (reason, tasks) => {
+])("for %s, an officer's tasks towards a partner that was not notified are %j", (reason, tasks) => {
   expect(tasksOf({ code: 'AL-15', reasons: [reason, 'partner-untold'] }, ['officer'])).toEqual(tasks);
 });
 
@@ -91,5 +93,5 @@ test.each([
   ['AL-03', ['incomplete', 'forced', 'RF-02'], undefined],
   ['AL-48', ['EV-17'], ['EV-17']],
 ] as const)('%s with %j lists %j', (code, reasons, codes) => {
-  expect(listedIn({ code, reasons: [...reasons] })?.codes).toEqual(codes);
+  expect(listedCodesOf({ code, reasons: [...reasons] })?.codes).toEqual(codes);
 });

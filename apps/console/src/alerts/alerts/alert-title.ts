@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { specificTitleOf } from './alert-text.js';
 
-/** Says what an alert is about. The title of its code is the one that e-mails use. */
+/** Returns a function that gives an alert's title. The default title for each code is the one that e-mails use. */
 export function useAlertTitle(): (alert: Pick<components['schemas']['AlertView'], 'code' | 'reasons'>) => string {
   const { t } = useTranslation(['alerts', 'alert-titles']);
   return (alert) => {

@@ -3,10 +3,13 @@ import type { components } from '../../shared/api/schema.js';
 
 type Groupable = Pick<components['schemas']['AlertView'], 'alertId' | 'caseRef' | 'count' | 'severity'>;
 
-/** The one case that an alert concerns. An alert that stands for many has none. */
+/** Returns the case that an alert concerns, or null if it covers many cases. */
 export const caseOf = ({ caseRef, count }: Groupable): string | null => (count > 1 ? null : caseRef);
 
-/** Each case takes the place of its first alert, and lists its alerts once each, the most severe first. Other alerts stand alone. */
+/**
+ * Groups alerts by case, in the order of each case's first alert. A group lists each alert once, most severe first. Other alerts form
+ * groups of one.
+ */
 export function byCase<A extends Groupable>(alerts: readonly A[]): { key: string; alerts: [A, ...A[]] }[] {
   const groups = new Map<string, [A, ...A[]]>();
   for (const alert of new Map(alerts.map((each) => [each.alertId, each])).values()) {

@@ -4,15 +4,15 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
-import { Failed, Loaded } from '../../shared/ui/loading.js';
+import { QueryErrors, Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
 import { Page } from '../../shared/ui/page.js';
 import { AlertCard } from './alert-card.js';
 import { byCase } from './alerts-by-case.js';
 import { NotReached } from './not-reached.js';
 import { useOpenAlerts } from './open-alerts.js';
-import { useRing } from './sound.js';
-import { gravestFirst } from './new-alerts.js';
+import { useAlertSound } from './sound.js';
+import { mostSevereFirst } from './new-alerts.js';
 
 const STATES = ['open', 'acknowledged', 'closed'] as const;
 
@@ -23,11 +23,11 @@ export function Screen() {
   const [minSeverity, setMinSeverity] = useState<(typeof SEVERITIES)[number]>('info');
   const alerts = api.useInfiniteQuery('get', '/api/alerts', { params: { query: { state: [state], minSeverity } } }, BY_CURSOR);
   const [first] = alerts.data?.pages ?? [];
-  useRing(minSeverity, state === 'open' ? first?.items : undefined, alerts.refetch);
-  // Portions go by the hour: what is grave and still open must not wait in a later one.
+  useAlertSound(minSeverity, state === 'open' ? first?.items : undefined, alerts.refetch);
+  // Pages are ordered by time, so severe open alerts are fetched separately. Otherwise they could be hidden on a later page.
   const enabled = state === 'open' && minSeverity !== 'critical' && first?.nextCursor !== undefined;
-  const grave = [useOpenAlerts('critical', { enabled }), useOpenAlerts('high', { enabled })].filter(({ isEnabled }) => isEnabled);
-  const ahead = gravestFirst([...grave.flatMap(({ data }) => data?.items ?? []), ...(first?.items ?? [])]);
+  const severeQueries = [useOpenAlerts('critical', { enabled }), useOpenAlerts('high', { enabled })].filter(({ isEnabled }) => isEnabled);
+  const topAlerts = mostSevereFirst([...severeQueries.flatMap(({ data }) => data?.items ?? []), ...(first?.items ?? [])]);
   return (
     <Page
       title={t('menu')}
@@ -57,15 +57,15 @@ export function Screen() {
           data={SEVERITIES.map((value) => ({ value, label: t(`severity.${value}`) }))}
         />
       </Group>
-      <Failed queries={grave} />
+      <QueryErrors queries={severeQueries} />
       <Loaded query={alerts}>
         {({ pages }) => (
           <LongList
             label={t('menu')}
-            // Within a portion, so that nothing moves when the next one is fetched.
-            items={byCase([...ahead, ...pages.slice(1).flatMap((page) => gravestFirst(page.items))])}
+            // Each page is sorted separately, so that rows do not move when the next page loads.
+            items={byCase([...topAlerts, ...pages.slice(1).flatMap((page) => mostSevereFirst(page.items))])}
             keyOf={({ key }) => key}
-            rowHeight={(group) => 12 + 66 * group.alerts.length}
+            rowHeight={(group) => 12 + 94 * group.alerts.length}
             more={alerts}
             empty={t('empty')}
           >

@@ -1,7 +1,7 @@
 import { ROLES } from '@safeguard/vocabulary/process';
 import type { Area } from '../../shared/app/area.js';
 
-/** Everybody is told something; for monitors it is the work itself. */
+/** The alerts area, open to every role. It is the start screen for monitors, whose main work is alerts. */
 export const ALERTS: Area = {
   folder: 'alerts',
   roles: ROLES,

@@ -3,12 +3,12 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
-/** A calendar program cannot sign in: it reads the deadlines at an address that nobody else is told. */
+/** Creates or revokes a secret URL for the deadline feed, because a calendar program cannot sign in. */
 export function Calendar() {
   const { t } = useTranslation('alerts');
-  const make = api.useMutation('post', '/api/subscriptions/calendar', { onSuccess: (): void => end.reset() });
-  const end = api.useMutation('delete', '/api/subscriptions/calendar', { onSuccess: (): void => make.reset() });
-  const error = make.error ?? end.error;
+  const create = api.useMutation('post', '/api/subscriptions/calendar', { onSuccess: (): void => revoke.reset() });
+  const revoke = api.useMutation('delete', '/api/subscriptions/calendar', { onSuccess: (): void => create.reset() });
+  const error = create.error ?? revoke.error;
   return (
     <section aria-labelledby="calendar">
       <Title order={2} id="calendar" mb="xs">
@@ -16,24 +16,24 @@ export function Calendar() {
       </Title>
       <Stack maw={560}>
         <Text>{t('calendar.explained')}</Text>
-        {make.data !== undefined && (
+        {create.data !== undefined && (
           <TextInput
             label={t('calendar.address')}
             description={t('calendar.address-explained')}
-            value={make.data.url}
+            value={create.data.url}
             readOnly
             autoFocus
             dir="ltr"
             onFocus={({ currentTarget }) => currentTarget.select()}
           />
         )}
-        {end.isSuccess && <Text role="status">{t('calendar.ended')}</Text>}
+        {revoke.isSuccess && <Text role="status">{t('calendar.ended')}</Text>}
         {error !== null && <ProblemNotice error={error} isWrite />}
         <Group>
-          <Button variant="default" loading={make.isPending} onClick={() => make.mutate({})}>
+          <Button variant="default" loading={create.isPending} onClick={() => create.mutate({})}>
             {t('calendar.make')}
           </Button>
-          <Button variant="default" loading={end.isPending} onClick={() => end.mutate({})}>
+          <Button variant="default" loading={revoke.isPending} onClick={() => revoke.mutate({})}>
             {t('calendar.end')}
           </Button>
         </Group>

@@ -5,11 +5,11 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import type { components } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
-import { isAboutReferral, leadsOf } from './alert-links.js';
+import { isAboutReferral, linkTargetsOf, requestNumberOf } from './alert-links.js';
 import { caseOf } from './alerts-by-case.js';
 
-/** A link, or plain text if the user has no screen for it. */
-export function Lead({
+/** Renders a link, or plain text if the user has no screen to link to. */
+export function LinkOrText({
   to,
   onClick,
   children,
@@ -26,15 +26,22 @@ export function Lead({
   );
 }
 
-/** Names the return or referral that an alert concerns, and links to it. */
+/** Names the return, referral or support request that an alert concerns, and links to it. */
 export function CaseLink({ alert, onClick }: { readonly alert: components['schemas']['AlertView']; readonly onClick?: () => void }) {
   const { t } = useTranslation('alerts');
   const { roles } = useMe();
   const caseRef = caseOf(alert);
+  const requestNumber = requestNumberOf(alert);
+  if (requestNumber !== undefined)
+    return (
+      <LinkOrText to={linkTargetsOf(alert, roles).request} onClick={() => onClick?.()}>
+        {t('request', { reference: requestNumber })}
+      </LinkOrText>
+    );
   if (caseRef === null) return <Text size="sm">{t(alert.count > 1 ? 'several-cases' : 'no-case')}</Text>;
   return (
-    <Lead to={leadsOf(alert, roles).case} onClick={() => onClick?.()}>
+    <LinkOrText to={linkTargetsOf(alert, roles).case} onClick={() => onClick?.()}>
       {isAboutReferral(alert) ? t('referral', { reference: referralNumberOf(caseRef) }) : t('case', { reference: caseNumberOf(caseRef) })}
-    </Lead>
+    </LinkOrText>
   );
 }

@@ -3,8 +3,8 @@ import type { Role } from '../../shared/app/area.js';
 
 export type Duty = components['schemas']['DutyDto']['role'];
 
-/** For whom these people say who is called; the server has the last word. */
-const NAMES: Readonly<Partial<Record<Role, readonly Duty[]>>> = {
+/** The duties whose contacts each role may set. The server enforces this. */
+const DUTIES_BY_ROLE: Readonly<Partial<Record<Role, readonly Duty[]>>> = {
   officer: [],
   'partner-caseworker': [],
   'senior-officer': ['officer', 'senior-officer', 'authority-head'],
@@ -14,9 +14,11 @@ const NAMES: Readonly<Partial<Record<Role, readonly Duty[]>>> = {
   operator: ['operator', 'partner-liaison'],
 };
 
-/** Besides those named above everybody speaks for their own role. */
-export const namedBy = (roles: readonly Role[]): readonly Duty[] => [...new Set(roles.flatMap((role) => NAMES[role] ?? [role]))];
+/** Returns the duties whose contacts the user may edit. A role that is not listed above may edit the contacts for its own duty. */
+export const editableDuties = (roles: readonly Role[]): readonly Duty[] => [
+  ...new Set(roles.flatMap((role) => DUTIES_BY_ROLE[role] ?? [role])),
+];
 
-const ARRANGE: readonly Role[] = ['senior-officer', 'operator', 'monitor', 'partner-coordinator'];
-/** Who says when the organisation works, and who has left it. */
-export const mayArrange = (roles: readonly Role[]): boolean => roles.some((role) => ARRANGE.includes(role));
+const MANAGING_ROLES: readonly Role[] = ['senior-officer', 'operator', 'monitor', 'partner-coordinator'];
+/** Checks whether the user may set the organisation's working days and remove people who have left. */
+export const mayManageOrganisation = (roles: readonly Role[]): boolean => roles.some((role) => MANAGING_ROLES.includes(role));

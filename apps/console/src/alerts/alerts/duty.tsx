@@ -2,16 +2,16 @@ import { Button, Group, List, NativeSelect, Paper, Stack, Text, TextInput, Title
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
-import { LANGUAGES } from '../../shared/app/language.js';
+import { TranslationSelect } from '../../shared/ui/translation-select.js';
 import type { Language } from '../../shared/app/language.js';
 import { useMe } from '../../shared/app/person.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { mayArrange, namedBy } from './duties.js';
+import { mayManageOrganisation, editableDuties } from './duties.js';
 import type { Duty } from './duties.js';
 import { Subscribers } from './subscribers.js';
 import { WorkingDays } from './working-days.js';
@@ -19,7 +19,10 @@ import { WorkingDays } from './working-days.js';
 type Contact = components['schemas']['DutyContactDto'];
 const CHANNELS = ['email', 'sms'] as const satisfies readonly Contact['channel'][];
 
-/** A list is sent whole: it names the one that was read, or it would take off whom a colleague has added since. */
+/**
+ * Returns the addresses that were loaded, to send with a change. The list is replaced as a whole, so a change could otherwise remove a
+ * contact that a colleague has just added.
+ */
 const addressesOf = (contacts: readonly Contact[]): string[] => contacts.map(({ address }) => address);
 
 function useDutyName() {
@@ -28,19 +31,19 @@ function useDutyName() {
     i18n.exists(`alerts:duty.${role}`) ? t(`duty.${role as 'leg-contact'}`) : t(`terms:who.${role as 'officer'}`);
 }
 
-interface OrderProps {
+interface ContactListProps {
   readonly role: Duty;
   readonly contacts: readonly Contact[];
   readonly mayChange: boolean;
 }
 
-/** The first is called at once, the next each time nobody took care of it. */
-function Order({ role, contacts, mayChange }: OrderProps) {
+/** Lists a duty's contacts in calling order. The first is called at once, and the next whenever the alert stays unacknowledged. */
+function ContactList({ role, contacts, mayChange }: ContactListProps) {
   const { t } = useTranslation('alerts');
   const name = api.useMutation('post', '/api/subscriptions/duty');
   const refused = api.useQuery('get', '/api/subscriptions/duty').data?.refused ?? [];
   const titleOf = useDutyName();
-  const say = (next: readonly Contact[]) => (): void =>
+  const saveContacts = (next: readonly Contact[]) => (): void =>
     name.mutate({ body: { role, contacts: [...next], replaces: addressesOf(contacts) } });
   return (
     <section aria-labelledby={`duty-${role}`}>
@@ -67,7 +70,7 @@ function Order({ role, contacts, mayChange }: OrderProps) {
                     variant="default"
                     disabled={name.isPending}
                     aria-label={`${t('duty.earlier')}: ${contact.address}`}
-                    onClick={say(contacts.with(index - 1, contact).with(index, contacts[index - 1] ?? contact))}
+                    onClick={saveContacts(contacts.with(index - 1, contact).with(index, contacts[index - 1] ?? contact))}
                   >
                     {t('duty.earlier')}
                   </Button>
@@ -77,7 +80,7 @@ function Order({ role, contacts, mayChange }: OrderProps) {
                   variant="default"
                   disabled={name.isPending}
                   aria-label={`${t('duty.remove')}: ${contact.address}`}
-                  onClick={say(contacts.toSpliced(index, 1))}
+                  onClick={saveContacts(contacts.toSpliced(index, 1))}
                 >
                   {t('duty.remove')}
                 </Button>
@@ -100,25 +103,25 @@ function AddContact({ duties, contactsOf }: AddProps) {
   const { t, i18n } = useTranslation('alerts');
   const titleOf = useDutyName();
   const initial = { role: duties[0] ?? '', channel: 'email', address: '', language: i18n.language };
-  const [typed, keep, forget] = useKept('on duty', initial);
+  const [draft, saveDraft, clearDraft] = useDraft('on duty', initial);
   const name = api.useMutation('post', '/api/subscriptions/duty');
   const field = (key: keyof typeof initial) => ({
     label: t(`duty.${key}`),
-    value: typed[key],
-    error: fieldError(name.error, key === 'role' ? '#/role' : `#/contacts/${String(contactsOf(typed.role as Duty).length)}/${key}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [key]: currentTarget.value }),
+    value: draft[key],
+    error: fieldError(name.error, key === 'role' ? '#/role' : `#/contacts/${String(contactsOf(draft.role as Duty).length)}/${key}`),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => saveDraft({ ...draft, [key]: currentTarget.value }),
   });
   const send = async (): Promise<void> => {
-    const role = typed.role as Duty;
+    const role = draft.role as Duty;
     const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
     const contact = {
-      channel: typed.channel as Contact['channel'],
-      address: typed.address.trim(),
-      language: typed.language as Language,
+      channel: draft.channel as Contact['channel'],
+      address: draft.address.trim(),
+      language: draft.language as Language,
       timeZone,
     };
     await name.mutateAsync({ body: { role, contacts: [...contactsOf(role), contact], replaces: addressesOf(contactsOf(role)) } });
-    forget();
+    clearDraft();
   };
   return (
     <Paper withBorder p="md">
@@ -126,7 +129,7 @@ function AddContact({ duties, contactsOf }: AddProps) {
         error={name.error}
         aria-label={t('duty.add')}
         onSubmit={() => {
-          send().catch(() => undefined); // shown in the summary
+          send().catch(() => undefined); // The error summary shows the failure.
         }}
       >
         <Stack maw={480}>
@@ -134,13 +137,13 @@ function AddContact({ duties, contactsOf }: AddProps) {
           <NativeSelect {...field('channel')} data={CHANNELS.map((value) => ({ value, label: t(`duty.${value}`) }))} />
           <TextInput
             {...field('address')}
-            type={typed.channel === 'sms' ? 'tel' : 'email'}
-            description={typed.channel === 'sms' ? t('duty.address-explained') : undefined}
+            type={draft.channel === 'sms' ? 'tel' : 'email'}
+            description={draft.channel === 'sms' ? t('duty.address-explained') : undefined}
             required
             maxLength={254}
             autoComplete="off"
           />
-          <NativeSelect {...field('language')} data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))} />
+          <TranslationSelect {...field('language')} />
           <Button type="submit" w="fit-content" loading={name.isPending}>
             {t('duty.add')}
           </Button>
@@ -150,11 +153,11 @@ function AddContact({ duties, contactsOf }: AddProps) {
   );
 }
 
-/** Whom the organisation has called when something is urgent and nobody looks at the console. */
+/** Manages the duty contacts, who are called about urgent alerts when no user is at the console. */
 export function Screen() {
   const { t } = useTranslation('alerts');
   const { roles } = useMe();
-  const own = namedBy(roles);
+  const own = editableDuties(roles);
   const found = api.useQuery('get', '/api/subscriptions/duty');
   return (
     <Page title={t('duty')}>
@@ -168,14 +171,14 @@ export function Screen() {
               {own.length > 0 && <AddContact duties={own} contactsOf={contactsOf} />}
               {shown.length === 0 && <Text c="dimmed">{t('duty.none')}</Text>}
               {shown.map((role) => (
-                <Order key={role} role={role} contacts={contactsOf(role)} mayChange={own.includes(role)} />
+                <ContactList key={role} role={role} contacts={contactsOf(role)} mayChange={own.includes(role)} />
               ))}
             </>
           );
         }}
       </Loaded>
-      {mayArrange(roles) && <WorkingDays />}
-      {mayArrange(roles) && <Subscribers />}
+      {mayManageOrganisation(roles) && <WorkingDays />}
+      {mayManageOrganisation(roles) && <Subscribers />}
     </Page>
   );
 }

@@ -1,16 +1,17 @@
 import { SEVERITIES } from '@safeguard/vocabulary/alerts';
 import type { Alert } from './alert-card.js';
 
-export const gravestFirst = (alerts: readonly Alert[]): Alert[] =>
+export const mostSevereFirst = (alerts: readonly Alert[]): Alert[] =>
   [...alerts].sort((one, other) => SEVERITIES.indexOf(other.severity) - SEVERITIES.indexOf(one.severity));
 
-/** One that has gone up since is not the same any more. */
-export const isAmong = (alerts: readonly Alert[], { alertId, escalatedTo }: Alert): boolean =>
-  alerts.some((each) => each.alertId === alertId && each.escalatedTo === escalatedTo);
+/** Checks whether the list contains the alert. An alert that has since been escalated or reported again counts as a different alert. */
+export const isAmong = (alerts: readonly Alert[], { alertId, escalatedTo, reportedAgainAt }: Alert): boolean =>
+  alerts.some((each) => each.alertId === alertId && each.escalatedTo === escalatedTo && each.reportedAgainAt === reportedAgainAt);
 
 /**
- * Made or escalated since `before` was read, wherever it stands in the list: that goes by the hour of the cause, and ids by the hour of
- * the alert. An older one that only moves up from the next portion is not new.
+ * Checks whether an alert was created, escalated or reported again after `before` was read. Compares ids, which follow creation time,
+ * because the list is ordered by the time of the cause. An older alert that only moves up from the next page is not new.
  */
 export const isNewSince = (before: readonly Alert[], alert: Alert): boolean =>
-  !isAmong(before, alert) && (alert.escalatedTo !== null || before.every(({ alertId }) => alertId < alert.alertId));
+  !isAmong(before, alert) &&
+  (alert.escalatedTo !== null || alert.reportedAgainAt != null || before.every(({ alertId }) => alertId < alert.alertId));

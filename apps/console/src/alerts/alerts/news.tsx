@@ -12,7 +12,7 @@ interface PopUpProps {
   readonly close: () => void;
 }
 
-/** What just happened, and to which case. */
+/** Announces a new alert and its case. */
 export function PopUp({ alert, page, close }: PopUpProps) {
   const { t } = useTranslation(['alerts', 'app']);
   const titleOf = useAlertTitle();
@@ -35,7 +35,7 @@ export function PopUp({ alert, page, close }: PopUpProps) {
   );
 }
 
-/** Stays in the header until the new alerts have been seen, and covers nothing. */
+/** Shows the number of new alerts in the header, where it covers no content, until the user has seen them. */
 export function NewCount({ count, page }: { readonly count: number; readonly page: string }) {
   const { t } = useTranslation('alerts');
   const label = t('notice.count', { count });

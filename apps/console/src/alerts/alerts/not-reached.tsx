@@ -4,7 +4,7 @@ import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { DEMONSTRATION, useMe } from '../../shared/app/person.js';
 
-/** Tells users to whom nothing is sent, because their address is unknown or refused. */
+/** Warns users who receive no notifications because their address is unknown or was refused. */
 export function NotReached() {
   const { t } = useTranslation('alerts');
   const { data } = api.useQuery('get', '/api/subscriptions', {}, { enabled: useMe().issuer !== DEMONSTRATION });

@@ -2,53 +2,57 @@ import { lazy, Suspense, useEffect, useEffectEvent, useState } from 'react';
 import { useLocation } from 'wouter';
 import type { Alert } from './alert-card.js';
 import { useOpenAlerts } from './open-alerts.js';
-import { gravestFirst, isAmong, isNewSince } from './new-alerts.js';
+import { mostSevereFirst, isAmong, isNewSince } from './new-alerts.js';
 
-const OWN_PAGE = '/alerts';
+const ALERTS_PAGE = '/alerts';
 
-/** Comes with its words when there is something to say. */
+/** These components and their translations load only when there is a new alert. */
 const PopUp = lazy(async () => ({ default: (await import('./news.js')).PopUp }));
 const NewCount = lazy(async () => ({ default: (await import('./news.js')).NewCount }));
 
 /**
- * Announces new alerts on every screen, without taking the focus. The pop-up gives way when the user opens another page or enters a
- * form field. The count in the header stays until the user closes the pop-up or opens the alerts.
+ * Announces new alerts on every screen, without taking the focus. The pop-up hides when the user opens another page or enters a form field.
+ * The count in the header stays until the user closes the pop-up or opens the alerts.
  */
 export default function Notice() {
-  const [here] = useLocation();
-  // The grave ones by themselves: no number of others pushes one out of the list.
+  const [currentPath] = useLocation();
+  // Severe alerts are fetched separately, so that other alerts cannot push them out of the list.
   const lists = [useOpenAlerts('high'), useOpenAlerts('info', { limit: 20 })];
   const open = lists.flatMap(({ data }) => data?.items ?? []);
-  /** What was there when the page was opened is no news. Where that could not be read, anything may have come since. */
-  const [atFirst, setAtFirst] = useState<readonly Alert[]>();
-  if (atFirst === undefined && lists.every(({ isLoading, failureCount }) => !isLoading || failureCount > 0)) setAtFirst(open);
+  /** Alerts that existed when the page was opened are not new. If that first request failed, every alert counts as new. */
+  const [initialAlerts, setInitialAlerts] = useState<readonly Alert[]>();
+  if (initialAlerts === undefined && lists.every(({ isLoading, failureCount }) => !isLoading || failureCount > 0)) setInitialAlerts(open);
   const [closed, setClosed] = useState<readonly Alert[]>([]);
-  const news = gravestFirst(open).filter((alert) => atFirst !== undefined && isNewSince(atFirst, alert) && !isAmong(closed, alert));
-  if (here === OWN_PAGE && news.length > 0) setClosed([...closed, ...news]);
-  const [putAside, setPutAside] = useState<readonly Alert[]>([]);
-  const [page, setPage] = useState(here);
-  if (page !== here) {
-    setPage(here);
-    setPutAside(news);
+  const newAlerts = mostSevereFirst(open).filter(
+    (alert) => initialAlerts !== undefined && isNewSince(initialAlerts, alert) && !isAmong(closed, alert),
+  );
+  if (currentPath === ALERTS_PAGE && newAlerts.length > 0) setClosed([...closed, ...newAlerts]);
+  const [hidden, setHidden] = useState<readonly Alert[]>([]);
+  const [page, setPage] = useState(currentPath);
+  if (page !== currentPath) {
+    setPage(currentPath);
+    setHidden(newAlerts);
   }
-  const gravest = news.find((alert) => !isAmong(putAside, alert));
+  const mostSevere = newAlerts.find((alert) => !isAmong(hidden, alert));
   const onFocus = useEffectEvent(({ target }: FocusEvent) => {
-    if (gravest !== undefined && target instanceof Element && target.matches('input, select, textarea')) setPutAside(news);
+    if (mostSevere !== undefined && target instanceof Element && target.matches('input, select, textarea')) setHidden(newAlerts);
   });
   useEffect(() => {
     const listener = (event: FocusEvent): void => onFocus(event);
     addEventListener('focusin', listener);
     return () => removeEventListener('focusin', listener);
   }, []);
-  /** Nothing grave is closed unseen. */
-  const goesWithIt = (alert: Alert): boolean => alert === gravest || ['info', 'warning'].includes(alert.severity);
+  /** Closing the pop-up never dismisses a severe alert that the user has not seen. */
+  const closesWithPopUp = (alert: Alert): boolean => alert === mostSevere || ['info', 'warning'].includes(alert.severity);
   return (
     <>
-      <Suspense>{news.length > 0 && <NewCount count={new Set(news.map(({ alertId }) => alertId)).size} page={OWN_PAGE} />}</Suspense>
+      <Suspense>
+        {newAlerts.length > 0 && <NewCount count={new Set(newAlerts.map(({ alertId }) => alertId)).size} page={ALERTS_PAGE} />}
+      </Suspense>
       <div role="status" className="corner not-on-paper">
-        {gravest !== undefined && (
+        {mostSevere !== undefined && (
           <Suspense>
-            <PopUp alert={gravest} page={OWN_PAGE} close={() => setClosed([...closed, ...news.filter(goesWithIt)])} />
+            <PopUp alert={mostSevere} page={ALERTS_PAGE} close={() => setClosed([...closed, ...newAlerts.filter(closesWithPopUp)])} />
           </Suspense>
         )}
       </div>

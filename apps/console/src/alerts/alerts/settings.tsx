@@ -6,17 +6,17 @@ import { api } from '../../shared/api/client.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { optionsOf } from '../../shared/form/fields.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { Calendar } from './calendar.js';
-import { chooseSound, hasSound, ring } from './sound.js';
+import { chooseSound, hasSound, playSound } from './sound.js';
 
 const SEVERITIES = ['info', 'warning', 'high', 'critical'] as const;
 const DIGESTS = ['immediate', 'hourly', 'daily'] as const;
 
-/** Of this browser alone. */
+/** This setting applies only to this browser. */
 function Sound() {
   const { t } = useTranslation('alerts');
   const [isOn, setOn] = useState(hasSound);
@@ -28,7 +28,7 @@ function Sound() {
       onChange={({ currentTarget: { checked } }) => {
         chooseSound(checked);
         setOn(checked);
-        if (checked) ring();
+        if (checked) playSound();
       }}
     />
   );
@@ -98,13 +98,13 @@ function ByMail() {
   );
 }
 
-/** Nobody is written to at night unless it cannot wait. */
+/** During quiet hours, only urgent alerts are sent. */
 function QuietHours() {
   const { t } = useTranslation('alerts');
   const found = api.useQuery('get', '/api/subscriptions/settings');
   const change = api.useMutation('patch', '/api/subscriptions/settings');
   const { error } = change;
-  const [{ from, to }, setTyped, forget] = useKept('quiet hours', found.data?.quietHours ?? { from: '', to: '' });
+  const [{ from, to }, setTyped, clearDraft] = useDraft('quiet hours', found.data?.quietHours ?? { from: '', to: '' });
   return (
     <section aria-labelledby="quiet">
       <Title order={2} id="quiet" mb="xs">
@@ -117,7 +117,7 @@ function QuietHours() {
             error={error}
             onSubmit={() => {
               const timeZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
-              change.mutate({ body: { timeZone, quietHours: from === '' || to === '' ? null : { from, to } } }, { onSuccess: forget });
+              change.mutate({ body: { timeZone, quietHours: from === '' || to === '' ? null : { from, to } } }, { onSuccess: clearDraft });
             }}
           >
             <Group align="flex-end">
@@ -151,7 +151,7 @@ function QuietHours() {
   );
 }
 
-/** How alerts reach somebody who is not looking at them. */
+/** Configures how alerts reach a user who is away from the console. */
 export function Screen() {
   const { t } = useTranslation(['alerts', 'webhooks']);
   return (

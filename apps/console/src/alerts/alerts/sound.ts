@@ -2,17 +2,17 @@ import { useEffect, useRef } from 'react';
 import type { Alert } from './alert-card.js';
 import { isNewSince } from './new-alerts.js';
 
-const ASKED_EVERY_MS = 15_000;
-const KEPT = 'alert-sound';
+const POLL_INTERVAL_MS = 15_000;
+const STORAGE_KEY = 'alert-sound';
 // eslint-disable-next-line no-restricted-globals -- a setting, and nothing about anybody
 const settings = localStorage;
 
-/** Off unless somebody wants it. */
-export const hasSound = (): boolean => settings.getItem(KEPT) === 'on';
-export const chooseSound = (isOn: boolean): void => settings.setItem(KEPT, isOn ? 'on' : 'off');
+/** Sound is off by default. */
+export const hasSound = (): boolean => settings.getItem(STORAGE_KEY) === 'on';
+export const chooseSound = (isOn: boolean): void => settings.setItem(STORAGE_KEY, isOn ? 'on' : 'off');
 
-/** Two short tones, the second higher; made here, so that nothing has to be fetched for it. */
-export function ring(): void {
+/** Plays two short rising tones. They are synthesised, so no audio file is needed. */
+export function playSound(): void {
   const context = new AudioContext();
   for (const [turn, frequency] of [660, 880].entries()) {
     const tone = context.createOscillator();
@@ -28,17 +28,20 @@ export function ring(): void {
   setTimeout(() => void context.close(), 1_000);
 }
 
-/** Rings when an alert comes into a list that was there before it. No news reaches a hidden tab: one that is to ring has to `ask`. */
-export function useRing(list: string, alerts: readonly Alert[] | undefined, ask: () => unknown): void {
+/**
+ * Plays a sound when a new alert appears in a list that was already loaded. A hidden tab receives no live updates, so it polls with
+ * `refetch` if sound is on.
+ */
+export function useAlertSound(list: string, alerts: readonly Alert[] | undefined, refetch: () => unknown): void {
   const last = useRef<{ readonly list: string; readonly alerts: readonly Alert[] }>(undefined);
   useEffect(() => {
     if (alerts === undefined) return;
     const before = last.current?.list === list ? last.current.alerts : alerts;
-    if (alerts.some((alert) => isNewSince(before, alert)) && hasSound()) ring();
+    if (alerts.some((alert) => isNewSince(before, alert)) && hasSound()) playSound();
     last.current = { list, alerts };
   }, [list, alerts]);
   useEffect(() => {
-    const asking = setInterval(() => document.hidden && hasSound() && ask(), ASKED_EVERY_MS);
-    return () => clearInterval(asking);
-  }, [ask]);
+    const timer = setInterval(() => document.hidden && hasSound() && refetch(), POLL_INTERVAL_MS);
+    return () => clearInterval(timer);
+  }, [refetch]);
 }

@@ -6,7 +6,7 @@ import { Loaded } from '../../shared/ui/loading.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { ConfirmButton } from '../../shared/ui/confirm-button.js';
 
-/** Whoever has left goes on being sent alerts for five weeks, unless somebody who answers for them says so. */
+/** Lets a manager remove a person who has left. Otherwise that person receives alerts for five more weeks. */
 export function Subscribers() {
   const { t } = useTranslation('alerts');
   const found = api.useInfiniteQuery('get', '/api/subscriptions/subscribers', { params: { query: { limit: 200 } } }, BY_CURSOR);

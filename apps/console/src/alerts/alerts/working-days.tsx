@@ -7,13 +7,13 @@ import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useAddFirst } from '../../shared/ui/add-first.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { fieldsOver, listOver } from '../../shared/ui/merge-edits.js';
+import { mergeFields, mergeList } from '../../shared/ui/merge-edits.js';
 
 type Calendar = components['schemas']['CalendarDto'];
 
-/** Monday is 1; any week will do. */
+/** Monday is 1. The dates only supply weekday names, so any week works. */
 const WEEK = [1, 2, 3, 4, 5, 6, 7].map((number) => ({ number, day: new Date(Date.UTC(2024, 0, number)) }));
 
 function Holidays({ days, say }: { readonly days: readonly string[]; readonly say: (days: string[]) => void }) {
@@ -66,30 +66,33 @@ function Holidays({ days, say }: { readonly days: readonly string[]; readonly sa
   );
 }
 
-/** It is sent whole: as it was typed, it would take away a holiday that a colleague has added since. */
-function useTypedOver(now: Calendar) {
-  const [{ was, typed }, keep, forget] = useKept('working days', { was: now, typed: now });
-  const over = { ...fieldsOver(was, typed, now), holidays: listOver(was.holidays, typed.holidays, now.holidays).toSorted() };
-  return [over, (next: Calendar) => keep({ was: now, typed: next }), forget] as const;
+/**
+ * Merges the draft with the current calendar. The calendar is saved as a whole, so a stale draft would remove holidays that a colleague has
+ * added.
+ */
+function useMergedDraft(now: Calendar) {
+  const [{ was, typed }, saveDraft, clearDraft] = useDraft('working days', { was: now, typed: now });
+  const merged = { ...mergeFields(was, typed, now), holidays: mergeList(was.holidays, typed.holidays, now.holidays).toSorted() };
+  return [merged, (next: Calendar) => saveDraft({ was: now, typed: next }), clearDraft] as const;
 }
 
 function CalendarForm({ arranged, refetch }: { readonly arranged: Calendar; readonly refetch: () => Promise<unknown> }) {
   const { t, i18n } = useTranslation('alerts');
-  const [typed, type, forget] = useTypedOver(arranged);
-  const arrange = api.useMutation('post', '/api/subscriptions/working-days', {
+  const [typed, type, clearDraft] = useMergedDraft(arranged);
+  const save = api.useMutation('post', '/api/subscriptions/working-days', {
     onSuccess: async () => {
       await refetch();
-      forget();
+      clearDraft();
     },
   });
   const { timeZone, weekend, holidays } = typed;
   const dayName = new Intl.DateTimeFormat(i18n.language, { weekday: 'long', timeZone: 'UTC' });
   return (
     <CheckedForm
-      error={arrange.error}
+      error={save.error}
       aria-labelledby="work"
       onSubmit={() => {
-        arrange.mutate({
+        save.mutate({
           body: { ...typed, replaces: arranged.holidays, replacesWeekend: arranged.weekend, replacesTimeZone: arranged.timeZone },
         });
       }}
@@ -97,7 +100,7 @@ function CalendarForm({ arranged, refetch }: { readonly arranged: Calendar; read
       <Stack maw={560}>
         <Checkbox.Group
           label={t('work.weekend')}
-          error={fieldError(arrange.error, '#/weekend')}
+          error={fieldError(save.error, '#/weekend')}
           value={weekend.map(String)}
           onChange={(days) => type({ ...typed, weekend: days.map(Number) })}
         >
@@ -110,23 +113,23 @@ function CalendarForm({ arranged, refetch }: { readonly arranged: Calendar; read
         <Holidays days={holidays} say={(days) => type({ ...typed, holidays: days })} />
         <NativeSelect
           label={t('work.timeZone')}
-          error={fieldError(arrange.error, '#/timeZone')}
+          error={fieldError(save.error, '#/timeZone')}
           value={timeZone}
           data={[...new Set([timeZone, ...Intl.supportedValuesOf('timeZone')])]}
           onChange={({ currentTarget }) => type({ ...typed, timeZone: currentTarget.value })}
         />
         <Group>
-          <Button type="submit" loading={arrange.isPending}>
+          <Button type="submit" loading={save.isPending}>
             {t('save')}
           </Button>
-          {arrange.isSuccess && <Text role="status">{t('saved')}</Text>}
+          {save.isSuccess && <Text role="status">{t('saved')}</Text>}
         </Group>
       </Stack>
     </CheckedForm>
   );
 }
 
-/** On which days the organisation works: its deadlines are counted by them. */
+/** Edits the organisation's working days, which are used to calculate its deadlines. */
 export function WorkingDays() {
   const { t } = useTranslation('alerts');
   const found = api.useQuery('get', '/api/subscriptions/working-days');

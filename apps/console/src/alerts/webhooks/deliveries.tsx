@@ -8,7 +8,7 @@ import { WideTable } from '../../shared/ui/wide-table.js';
 
 const STATES = ['pending', 'sent', 'failed', 'cancelled'] as const;
 
-/** What was sent and what became of it. Whatever was not taken is sent again by itself. */
+/** Lists a webhook's deliveries and their results. Failed deliveries are retried automatically. */
 export function Deliveries({ webhookId }: { readonly webhookId: string }) {
   const { t } = useTranslation('webhooks');
   const format = useFormat();

@@ -17,7 +17,7 @@ const EVENTS = [
 ] as const satisfies readonly Topic[];
 const ALERTS = 'alerts';
 
-/** What is sent to a webhook: nothing, until something is chosen. */
+/** Chooses the events that a webhook receives. A new webhook receives nothing until one is chosen. */
 export function EventChoice({ webhookId }: { readonly webhookId: string }) {
   const { t } = useTranslation(['webhooks', 'alerts', 'alert-titles']);
   const [topic, setTopic] = useState<string>(ALERTS);

@@ -6,7 +6,7 @@ import type { components } from '../../shared/api/schema.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
@@ -16,7 +16,7 @@ import { EventChoice } from './event-choice.js';
 
 type Webhook = components['schemas']['WebhookView'];
 
-/** The only time that anybody sees it. */
+/** Shows the signing secret. It is displayed only this once. */
 function Secret({ secret }: { readonly secret: string }) {
   const { t } = useTranslation('webhooks');
   return (
@@ -29,7 +29,7 @@ function Secret({ secret }: { readonly secret: string }) {
   );
 }
 
-function OneWebhook({ webhook: { webhookId, url, state, disabledReason } }: { readonly webhook: Webhook }) {
+function WebhookCard({ webhook: { webhookId, url, state, disabledReason } }: { readonly webhook: Webhook }) {
   const { t } = useTranslation('webhooks');
   const params = { path: { id: webhookId } };
   const renew = api.useMutation('post', '/api/webhooks/{id}/secret');
@@ -81,18 +81,18 @@ function OneWebhook({ webhook: { webhookId, url, state, disabledReason } }: { re
   );
 }
 
-/** Systems of one's own that are told what happens. */
+/** Manages the webhooks that notify the organisation's own systems. */
 export function Screen() {
   const { t } = useTranslation('webhooks');
   const format = useFormat();
-  const [url, type, forget] = useKept('new webhook', '');
+  const [url, setUrl, clearDraft] = useDraft('new webhook', '');
   const [secret, setSecret] = useState<string>();
   const found = api.useQuery('get', '/api/webhooks');
   const add = api.useMutation('post', '/api/webhooks');
   const send = async (): Promise<void> => {
-    const made = await add.mutateAsync({ body: { url: url.trim() } });
-    setSecret(made.secret);
-    forget();
+    const created = await add.mutateAsync({ body: { url: url.trim() } });
+    setSecret(created.secret);
+    clearDraft();
   };
   return (
     <Page title={t('title')}>
@@ -103,7 +103,7 @@ export function Screen() {
           <>
             {items.length > 0 && <Title order={2}>{t('all', { count: format.number(items.length) })}</Title>}
             {items.map((webhook) => (
-              <OneWebhook key={webhook.webhookId} webhook={webhook} />
+              <WebhookCard key={webhook.webhookId} webhook={webhook} />
             ))}
           </>
         )}
@@ -112,7 +112,7 @@ export function Screen() {
         error={add.error}
         aria-label={t('add')}
         onSubmit={() => {
-          send().catch(() => undefined); // shown in the summary
+          send().catch(() => undefined); // The error summary shows the failure.
         }}
       >
         <Stack maw={560}>
@@ -126,7 +126,7 @@ export function Screen() {
             maxLength={2000}
             value={url}
             error={fieldError(add.error, '#/url')}
-            onChange={({ currentTarget }) => type(currentTarget.value)}
+            onChange={({ currentTarget }) => setUrl(currentTarget.value)}
           />
           <Button type="submit" w="fit-content" loading={add.isPending}>
             {t('add')}

@@ -2,23 +2,25 @@ import { Button, Group, NativeSelect, SimpleGrid, Stack, TextInput } from '@mant
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, client } from '../../shared/api/client.js';
-import { accountName } from '../history/account.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { aboutThese, EachOutcome, orThrow, useBulkAction } from './bulk-action.js';
-import type { Chosen } from './bulk-action.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
+import { useDraft } from '../../shared/ui/form-state.js';
+import { selectionKey, OutcomeList, orThrow, useBulkAction } from './bulk-action.js';
+import type { SelectedCase } from './bulk-action.js';
 
 const EMPTY = { officer: '', team: '', deputy: '', from: '', until: '' };
 
-/** Gives cases to an officer or a team, and names who stands in while the officer is away. */
-export function AssignForm({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
+/** Assigns cases to an officer or a team, and sets a deputy for the officer's absence. */
+export function AssignForm({ cases, onDone }: { readonly cases: readonly SelectedCase[]; readonly onDone: () => void }) {
   const { t } = useTranslation('bulk');
-  const [{ officer, team, deputy, from, until }, setTyped, forget] = useKept(`assign ${aboutThese(cases)}`, EMPTY);
-  const typed = { officer, team, deputy, from, until };
+  const accountName = useAccountName();
+  const [{ officer, team, deputy, from, until }, saveDraft, clearDraft] = useDraft(`assign ${selectionKey(cases)}`, EMPTY);
+  const draft = { officer, team, deputy, from, until };
   const [isEmpty, setEmpty] = useState(false);
   const { data } = api.useQuery('get', '/api/returns/assignees');
   const { run, outcomes, unread, isRunning, isFixed } = useBulkAction(cases);
   const end = (): void => {
-    forget();
+    clearDraft();
     onDone();
   };
   const people = [
@@ -27,13 +29,13 @@ export function AssignForm({ cases, onDone }: { readonly cases: readonly Chosen[
   ];
   const field = (key: keyof typeof EMPTY) => ({
     label: t(key),
-    value: typed[key],
+    value: draft[key],
     disabled: isFixed,
     onChange: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
-      setTyped({ ...typed, [key]: currentTarget.value }),
+      saveDraft({ ...draft, [key]: currentTarget.value }),
   });
-  const assign = async ({ caseRef, revision }: Chosen): Promise<void> => {
-    const params = { path: { caseRef }, header: { 'If-Match': `"${revision}"` } };
+  const assign = async ({ caseRef, revision }: SelectedCase): Promise<void> => {
+    const params = { path: { caseRef }, version: revision };
     if (officer !== '' || team !== '')
       await orThrow(
         client.PUT('/api/returns/{caseRef}/assignment', {
@@ -44,12 +46,11 @@ export function AssignForm({ cases, onDone }: { readonly cases: readonly Chosen[
     if (deputy !== '') await orThrow(client.PUT('/api/returns/{caseRef}/deputy', { params, body: { deputy, from, until } }));
   };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        const says = [officer, team, deputy].some((value) => value !== '');
-        setEmpty(!says);
-        if (says) void run(assign).then((isDone) => (isDone ? end() : undefined));
+    <CheckedForm
+      onSubmit={() => {
+        const hasInput = [officer, team, deputy].some((value) => value !== '');
+        setEmpty(!hasInput);
+        if (hasInput) void run(assign).then((isDone) => (isDone ? end() : undefined));
       }}
     >
       <Stack>
@@ -59,12 +60,12 @@ export function AssignForm({ cases, onDone }: { readonly cases: readonly Chosen[
           <NativeSelect {...field('deputy')} data={people} />
           {deputy !== '' && (
             <Group grow>
-              <TextInput type="date" required {...field('from')} />
-              <TextInput type="date" required {...field('until')} />
+              <TextInput type="date" data-date="from" required {...field('from')} />
+              <TextInput type="date" data-date="until" required {...field('until')} />
             </Group>
           )}
         </SimpleGrid>
-        <EachOutcome outcomes={outcomes} unread={unread} />
+        <OutcomeList outcomes={outcomes} unread={unread} />
         <Group>
           <Button type="submit" loading={isRunning}>
             {t('assign')}
@@ -74,6 +75,6 @@ export function AssignForm({ cases, onDone }: { readonly cases: readonly Chosen[
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

@@ -6,49 +6,50 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { problemOf, slugOf } from '../../shared/api/problem.js';
 import { ChangedMeanwhile } from '../case/read-revision.js';
-import { RefusedFor } from '../../shared/reasons/refused-for.js';
+import { RefusalReasons } from '../../shared/reasons/refused-for.js';
 import { Refusal } from '../../shared/refusals/refusal.js';
 import { Loaded } from '../../shared/ui/loading.js';
 
-/** A case as it was chosen. */
-export interface Chosen {
+/** A case at the revision at which it was selected. */
+export interface SelectedCase {
   readonly caseRef: string;
   readonly revision: number;
   readonly destinationCountry?: string | null;
 }
 
-/** A name for what is typed about these cases: it is shown again for exactly them, since about others it may be false. */
-export const aboutThese = (cases: readonly Chosen[]): string =>
+/** Builds the draft key for a selection. A draft is restored only for exactly these cases, because it may be wrong for others. */
+export const selectionKey = (cases: readonly SelectedCase[]): string =>
   cases
     .map(({ caseRef }) => caseRef)
     .sort()
     .join(' ');
 
-/** What became of each: true, or what it was refused with. */
+/** The result for each case: true, or the error. */
 type Outcomes = ReadonlyMap<string, unknown>;
 
-/** An answer of the client: it names its problem instead of throwing it. */
-export async function orThrow<T>(answering: Promise<{ readonly data?: T; readonly error?: unknown }>): Promise<T> {
-  const { data, error } = await answering;
+/** Unwraps a response of the API client, which returns errors instead of throwing them. */
+export async function orThrow<T>(request: Promise<{ readonly data?: T; readonly error?: unknown }>): Promise<T> {
+  const { data, error } = await request;
   if (error !== undefined) throw error as Error;
   return data as T;
 }
 
-/** Does one thing to each of several cases, one after the other. What is refused for one leaves the others alone, and sent again only it is tried. */
-export function useBulkAction(chosen: readonly Chosen[]) {
+/** Runs one action on several cases in sequence. A failure does not affect the other cases, and a retry covers only the failed ones. */
+export function useBulkAction(chosen: readonly SelectedCase[]) {
   const queries = useQueryClient();
   const [outcomes, setOutcomes] = useState<Outcomes>(new Map());
   const [isRunning, setRunning] = useState(false);
-  // A list that was fetched anew is no reading: a later revision is named only once its change was shown.
+  // The latest revision of each case whose changes the user has been shown. Only that revision is sent; refetching the list does not
+  // advance it.
   const [read, setRead] = useState<Readonly<Record<string, number>>>({});
-  const asRead = (each: Chosen): Chosen => ({ ...each, revision: Math.max(each.revision, read[each.caseRef] ?? 0) });
-  const readOn = ({ caseRef, revision }: Chosen): void => setRead({ ...read, [caseRef]: revision });
-  const run = async (act: (each: Chosen) => Promise<unknown>, cases = chosen): Promise<boolean> => {
+  const withReadRevision = (each: SelectedCase): SelectedCase => ({ ...each, revision: Math.max(each.revision, read[each.caseRef] ?? 0) });
+  const readOn = ({ caseRef, revision }: SelectedCase): void => setRead({ ...read, [caseRef]: revision });
+  const run = async (act: (each: SelectedCase) => Promise<unknown>, cases = chosen): Promise<boolean> => {
     setRunning(true);
     const found = new Map(outcomes);
     for (const each of cases.filter(({ caseRef }) => found.get(caseRef) !== true)) {
       try {
-        await act(asRead(each));
+        await act(withReadRevision(each));
         found.set(each.caseRef, true);
       } catch (error) {
         found.set(each.caseRef, error);
@@ -59,12 +60,12 @@ export function useBulkAction(chosen: readonly Chosen[]) {
     await queries.invalidateQueries();
     return cases.every(({ caseRef }) => found.get(caseRef) === true);
   };
-  const changed = chosen.filter(({ caseRef }) => slugOf(outcomes.get(caseRef)) === 'revision-changed').map(asRead);
-  // What is done is not sent again, so from then on the form must say what was sent.
+  const changed = chosen.filter(({ caseRef }) => slugOf(outcomes.get(caseRef)) === 'revision-changed').map(withReadRevision);
+  // Completed cases are not sent again, so the form is locked to the values that were sent.
   return { run, outcomes, unread: { changed, readOn }, isRunning, isFixed: isRunning || [...outcomes.values()].includes(true) };
 }
 
-/** What a case was refused with, and what of it: the rule that a document breaks says more than that it was not taken. */
+/** Shows why a case was refused, including details such as the rule that a document breaks. */
 function Reason({ outcome }: { readonly outcome: unknown }) {
   const { t } = useTranslation('bulk');
   const problem = problemOf(outcome);
@@ -73,12 +74,18 @@ function Reason({ outcome }: { readonly outcome: unknown }) {
   ) : (
     <>
       <Refusal problem={problem} />
-      <RefusedFor error={outcome} />
+      <RefusalReasons error={outcome} />
     </>
   );
 }
 
-function Changed({ each: { caseRef, revision }, readOn }: { readonly each: Chosen; readonly readOn: (now: Chosen) => void }) {
+function ChangedCase({
+  each: { caseRef, revision },
+  readOn,
+}: {
+  readonly each: SelectedCase;
+  readonly readOn: (now: SelectedCase) => void;
+}) {
   const query = api.useQuery('get', '/api/returns/{caseRef}', { params: { path: { caseRef } } });
   return (
     <Suspense>
@@ -89,8 +96,8 @@ function Changed({ each: { caseRef, revision }, readOn }: { readonly each: Chose
   );
 }
 
-/** For each case whether it was done, and if not why. */
-export function EachOutcome({ outcomes, unread }: Pick<ReturnType<typeof useBulkAction>, 'outcomes' | 'unread'>) {
+/** Lists for each case whether the action succeeded, or why it failed. */
+export function OutcomeList({ outcomes, unread }: Pick<ReturnType<typeof useBulkAction>, 'outcomes' | 'unread'>) {
   const { t } = useTranslation('bulk');
   if (outcomes.size === 0) return null;
   return (
@@ -102,7 +109,7 @@ export function EachOutcome({ outcomes, unread }: Pick<ReturnType<typeof useBulk
               {t('case', { reference: caseNumberOf(caseRef) })}
             </Text>{' '}
             {outcome === true ? t('done') : <Reason outcome={outcome} />}
-            {unread.changed.map((each) => each.caseRef === caseRef && <Changed key={caseRef} each={each} readOn={unread.readOn} />)}
+            {unread.changed.map((each) => each.caseRef === caseRef && <ChangedCase key={caseRef} each={each} readOn={unread.readOn} />)}
           </List.Item>
         ))}
       </List>

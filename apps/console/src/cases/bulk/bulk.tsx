@@ -5,16 +5,16 @@ import { JourneyForm } from '../journey/journey-form.js';
 import { AssignForm } from './assign-form.js';
 import { DepartForm } from './depart-form.js';
 import { DocumentForm } from './document-form.js';
-import { aboutThese } from './bulk-action.js';
-import type { Chosen } from './bulk-action.js';
+import { selectionKey } from './bulk-action.js';
+import type { SelectedCase } from './bulk-action.js';
 import { ReconfirmForm } from './reconfirm-form.js';
 
-/** Never a decision: each person is decided on alone. What was decided may be confirmed again in one sitting. */
+/** Decisions are never made in bulk, because each person needs an individual one. Existing approvals may be reconfirmed in one session. */
 const ACTS = ['assign', 'document', 'journey', 'depart', 'reconfirm'] as const;
 type Act = (typeof ACTS)[number];
 
-/** One act for several cases at once. */
-export default function Bulk({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
+/** Applies one action to several cases. */
+export default function Bulk({ cases, onDone }: { readonly cases: readonly SelectedCase[]; readonly onDone: () => void }) {
   const { t } = useTranslation('bulk');
   const [act, setAct] = useState<Act>('assign');
   const destinations = new Set(cases.map(({ destinationCountry }) => destinationCountry));
@@ -47,8 +47,8 @@ export default function Bulk({ cases, onDone }: { readonly cases: readonly Chose
           data={ACTS.map((value) => ({ value, label: t(`act.${value}`) }))}
           onChange={({ currentTarget }) => setAct(currentTarget.value as Act)}
         />
-        {/* Whoever chooses others begins anew: nothing that was typed, found or done is carried over to them. */}
-        {cases.length === 0 ? <Text>{t('choose-first')}</Text> : <Fragment key={aboutThese(cases)}>{forms[act]}</Fragment>}
+        {/* Changing the selection resets the form, so that no input or result carries over to other cases. */}
+        {cases.length === 0 ? <Text>{t('choose-first')}</Text> : <Fragment key={selectionKey(cases)}>{forms[act]}</Fragment>}
       </Stack>
     </Paper>
   );

@@ -3,31 +3,34 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { client } from '../../shared/api/client.js';
 import { slugOf } from '../../shared/api/problem.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { DepartureTime } from '../journey/departure-time.js';
-import { whenClocksShow } from '../../shared/ui/local-time.js';
-import { EachOutcome, orThrow, useBulkAction } from './bulk-action.js';
-import type { Chosen } from './bulk-action.js';
+import { localTimeToInstant } from '../../shared/ui/local-time.js';
+import { OutcomeList, orThrow, useBulkAction } from './bulk-action.js';
+import type { SelectedCase } from './bulk-action.js';
 
-/** Several people who left on one journey. Each departure is judged by itself: whoever is not cleared is not recorded as gone. */
-export function DepartForm({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
+/**
+ * Records the departure of several people on one journey. Each is checked separately, and a person who is not cleared is not recorded as
+ * departed.
+ */
+export function DepartForm({ cases, onDone }: { readonly cases: readonly SelectedCase[]; readonly onDone: () => void }) {
   const { t } = useTranslation(['bulk', 'journey']);
   const { run, outcomes, unread, isRunning } = useBulkAction(cases);
-  // The desk may be in another zone than the airport, and the list knows no journey.
+  // The user must enter the time zone, because the office and the airport may be in different zones and the list has no journey data.
   const [hour, setHour] = useState({ local: '', zone: '' });
-  // "Now" has to be said: last looks that were ticked during the flight would clear them.
+  // "Now" must be chosen explicitly. Otherwise pre-departure checks recorded during the flight would clear the departure.
   const [isNow, setNow] = useState(false);
   const [wasDated, setDated] = useState(false);
-  const depart = ({ caseRef, revision }: Chosen): Promise<unknown> =>
+  const depart = ({ caseRef, revision }: SelectedCase): Promise<unknown> =>
     orThrow(
       client.POST('/api/returns/{caseRef}/departure', {
-        params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
-        body: isNow ? {} : { happenedAt: whenClocksShow(hour.local, hour.zone) },
+        params: { path: { caseRef }, version: revision },
+        body: isNow ? {} : { happenedAt: localTimeToInstant(hour.local, hour.zone) },
       }),
     );
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
+    <CheckedForm
+      onSubmit={() => {
         setDated(!isNow);
         void run(depart).then((isDone) => (isDone ? onDone() : undefined));
       }}
@@ -36,7 +39,7 @@ export function DepartForm({ cases, onDone }: { readonly cases: readonly Chosen[
         <Text>{t('depart-explained')}</Text>
         {!isNow && <DepartureTime label={t('depart-when')} required hour={hour} onChange={setHour} />}
         <Checkbox label={t('depart-now')} checked={isNow} onChange={({ currentTarget }) => setNow(currentTarget.checked)} />
-        <EachOutcome outcomes={outcomes} unread={unread} />
+        <OutcomeList outcomes={outcomes} unread={unread} />
         {wasDated && [...outcomes.values()].some((outcome) => slugOf(outcome) === 'not-cleared') && (
           <Text role="alert">{t('journey:earlier.outside')}</Text>
         )}
@@ -49,6 +52,6 @@ export function DepartForm({ cases, onDone }: { readonly cases: readonly Chosen[
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

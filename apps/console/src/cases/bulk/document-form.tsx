@@ -5,35 +5,46 @@ import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, client } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
-import { fileDocument } from '../../shared/api/send-file.js';
+import { uploadEvidenceFile } from '../../shared/api/send-file.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { FileField } from '../case/file-field.js';
-import { EMPTY_PAPER, PaperDates, PaperIssuer, PaperOutcome, PaperPlace, recordOf } from '../case/evidence-fields.js';
+import {
+  EMPTY_EVIDENCE,
+  EvidenceDates,
+  EvidenceIssuer,
+  EvidenceOutcome,
+  EvidenceReference,
+  toEvidenceBody,
+} from '../case/evidence-fields.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { companionsOf } from '../travellers/who-travels.js';
 import { PersonPicker } from '../travellers/person-picker.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { aboutThese, EachOutcome, orThrow, useBulkAction } from './bulk-action.js';
-import type { Chosen } from './bulk-action.js';
+import { useDraft } from '../../shared/ui/form-state.js';
+import { selectionKey, OutcomeList, orThrow, useBulkAction } from './bulk-action.js';
+import type { SelectedCase } from './bulk-action.js';
 
-const EMPTY = { ...EMPTY_PAPER, kind: '', whom: {} as Readonly<Record<string, string>> };
-/** What is about a place, a household or a journey, or a conference on several. Every other kind is a finding about somebody, or their own word. */
-const SHARED = ['EV-03', 'EV-04', 'EV-05', 'EV-06', 'EV-22', 'EV-31'];
+const EMPTY = { ...EMPTY_EVIDENCE, kind: '', whom: {} as Readonly<Record<string, string>> };
+/**
+ * Evidence kinds that concern a place, a household, a journey or a joint conference. Every other kind is about one person, or is that
+ * person's statement.
+ */
+const SHAREABLE_KINDS = ['EV-03', 'EV-04', 'EV-05', 'EV-06', 'EV-22', 'EV-31'];
 
 interface Props {
-  readonly cases: readonly Chosen[];
+  readonly cases: readonly SelectedCase[];
   readonly destination: string;
   readonly onDone: () => void;
 }
 
-/** One document that proves the same for several returns to one country. */
+/** Records one document for several returns to the same country. */
 export function DocumentForm({ cases, destination, onDone }: Props) {
   const { t } = useTranslation(['bulk', 'travellers', 'case']);
   const { nameOf } = useFacts();
-  const [typed, setTyped, forget] = useKept(`document ${aboutThese(cases)}`, EMPTY);
+  const [draft, saveDraft, clearDraft] = useDraft(`document ${selectionKey(cases)}`, EMPTY);
   const [file, setFile] = useState<File | null>(null);
   const { run, outcomes, unread, isRunning, isFixed } = useBulkAction(cases);
-  const { kind, whom } = typed;
-  // The list does not say who travels along.
+  const { kind, whom } = draft;
+  // Each case is fetched, because the list does not include accompanying persons.
   const found = useQueries({
     queries: cases.map(({ caseRef }) =>
       api.queryOptions('get', '/api/returns/{caseRef}', { params: { path: { caseRef } } }, { enabled: kind !== '' }),
@@ -41,34 +52,34 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
   });
   const withCompanions = found.flatMap(({ data }) => data ?? []).filter((planned) => companionsOf(planned).length > 0);
   const end = (): void => {
-    forget();
+    clearDraft();
     onDone();
   };
-  /** Sent once, and then put behind the records of the other cases. */
-  const filed = useRef<{ readonly caseRef: string; readonly fileId: string }>(undefined);
-  /** Records that are in force: who tries again because the file did not arrive makes no second one, and changes only the file. */
+  /** The file is uploaded once, and then attached to the other cases' records. */
+  const uploadedFile = useRef<{ readonly caseRef: string; readonly fileId: string }>(undefined);
+  /** Remembers the saved records, so that retrying a failed upload creates no duplicates and can change only the file. */
   const [recorded, setRecorded] = useState<ReadonlyMap<string, readonly string[]>>(new Map());
-  const unfiled = isRunning ? [] : [...recorded.keys()].filter((caseRef) => outcomes.get(caseRef) !== true);
-  const change = (part: Partial<typeof EMPTY>): void => setTyped({ ...typed, ...part });
-  const fields = { kind, paper: typed, change };
-  const recordIn = async ({ caseRef, revision }: Chosen): Promise<readonly string[]> => {
+  const withoutFile = isRunning ? [] : [...recorded.keys()].filter((caseRef) => outcomes.get(caseRef) !== true);
+  const change = (part: Partial<typeof EMPTY>): void => saveDraft({ ...draft, ...part });
+  const fields = { kind, paper: draft, change };
+  const recordIn = async ({ caseRef, revision }: SelectedCase): Promise<readonly string[]> => {
     const shown = found[cases.findIndex((each) => each.caseRef === caseRef)];
     if (shown?.data === undefined) throw shown?.error as unknown;
-    // Whom it concerns was asked of those who travelled in that revision.
-    const header = { 'If-Match': `"${Math.min(revision, shown.data.revision)}"` };
+    // Send the revision that was shown, because the user chose whom the document concerns from that revision's travellers.
+    const version = Math.min(revision, shown.data.revision);
     const about = companionsOf(shown.data).length > 0 ? (whom[caseRef] ?? '') : '';
-    const evidence = { kind, basis: 'shown', ...recordOf(typed, about) } as components['schemas']['EvidenceBody'];
+    const evidence = { kind, basis: 'shown', ...toEvidenceBody(draft, about) } as components['schemas']['EvidenceBody'];
     const { evidenceIds } = await orThrow(
-      client.POST('/api/returns/{caseRef}/evidence', { params: { path: { caseRef }, header }, body: { evidence: [evidence] } }),
+      client.POST('/api/returns/{caseRef}/evidence', { params: { path: { caseRef }, version }, body: { evidence: [evidence] } }),
     );
     setRecorded((before) => new Map(before).set(caseRef, evidenceIds));
     return evidenceIds;
   };
-  const record = async ({ caseRef, revision }: Chosen): Promise<void> => {
+  const record = async ({ caseRef, revision }: SelectedCase): Promise<void> => {
     const evidenceIds = recorded.get(caseRef) ?? (await recordIn({ caseRef, revision }));
     if (file === null) return;
-    const first = filed.current;
-    if (first === undefined) filed.current = { caseRef, fileId: await fileDocument(caseRef, file, evidenceIds) };
+    const first = uploadedFile.current;
+    if (first === undefined) uploadedFile.current = { caseRef, fileId: await uploadEvidenceFile(caseRef, file, evidenceIds) };
     else
       await orThrow(
         client.POST('/api/returns/{caseRef}/files/{fileId}/attachments', {
@@ -78,12 +89,7 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
       );
   };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        void run(record).then((isDone) => (isDone ? end() : undefined));
-      }}
-    >
+    <CheckedForm onSubmit={() => void run(record).then((isDone) => (isDone ? end() : undefined))}>
       <Stack>
         <Fieldset variant="unstyled" disabled={isRunning || recorded.size > 0}>
           <Stack maw={480}>
@@ -92,13 +98,13 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
               description={t('kind-explained')}
               required
               value={kind}
-              data={[{ value: '', label: '' }, ...SHARED.map((value) => ({ value, label: nameOf(value) }))]}
+              data={[{ value: '', label: '' }, ...SHAREABLE_KINDS.map((value) => ({ value, label: nameOf(value) }))]}
               onChange={({ currentTarget }) => change({ kind: currentTarget.value, issuerRole: '', validUntil: '' })}
             />
-            <PaperOutcome {...fields} />
-            {kind !== '' && <PaperIssuer {...fields} destination={destination} />}
-            <PaperDates {...fields} onFile={found.flatMap(({ data }) => data?.evidence ?? [])} />
-            <PaperPlace {...fields} hasFile={file !== null} />
+            <EvidenceOutcome {...fields} />
+            {kind !== '' && <EvidenceIssuer {...fields} destination={destination} />}
+            <EvidenceDates {...fields} onFile={found.flatMap(({ data }) => data?.evidence ?? [])} />
+            <EvidenceReference {...fields} hasFile={file !== null} />
           </Stack>
         </Fieldset>
         <FileField onFile={setFile} disabled={isFixed} />
@@ -116,8 +122,8 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
             />
           </Fieldset>
         ))}
-        <EachOutcome outcomes={outcomes} unread={unread} />
-        {unfiled.map((caseRef) => (
+        <OutcomeList outcomes={outcomes} unread={unread} />
+        {withoutFile.map((caseRef) => (
           <Text key={caseRef} size="sm">
             {t('case', { reference: caseNumberOf(caseRef) })} {t('case:evidence.file-refused')}
           </Text>
@@ -131,6 +137,6 @@ export function DocumentForm({ cases, destination, onDone }: Props) {
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

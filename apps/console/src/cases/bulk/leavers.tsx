@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { ApiForm } from '../../shared/form/api-form.js';
-import { accountName } from '../history/account.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 
 type Assignees = components['schemas']['AssigneesView'];
 
@@ -18,6 +18,7 @@ function LeaverForm({
   readonly close?: () => void;
 }) {
   const { t } = useTranslation('bulk');
+  const accountName = useAccountName();
   const options = colleagues
     .filter(({ user, isAway }) => user !== officer && !isAway)
     .map(({ user, name }) => ({ value: user, label: name ?? accountName(user) }));
@@ -34,9 +35,10 @@ function LeaverForm({
   );
 }
 
-/** For a senior officer: the leavers who still have open cases, and a way to report that the `chosen` officer has left. */
+/** Shows a senior officer the departed colleagues who still have open cases, and lets them report that the `chosen` officer has left. */
 export default function Leavers({ chosen }: { readonly chosen: string | undefined }) {
   const { t } = useTranslation('bulk');
+  const accountName = useAccountName();
   const [opened, open] = useState<string>();
   const { items = [], leavers = [] } = api.useQuery('get', '/api/returns/assignees').data ?? {};
   const officer = items.find(({ user }) => user === chosen);

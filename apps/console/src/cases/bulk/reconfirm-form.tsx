@@ -3,50 +3,51 @@ import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, client } from '../../shared/api/client.js';
-import { useHelpInDoubt, withDoubt } from '../case/unconfirmed-support.js';
-import { Unread, useHistoryAsNewAs } from '../case/read-marks.js';
-import { Latest, useLatest } from '../history/latest.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { useSupportInDoubt, withSupportInDoubt } from '../case/unconfirmed-support.js';
+import { UnreadNotice, useRefreshHistory } from '../case/read-tokens.js';
+import { RecentHistory, useRecentHistory } from '../history/recent-history.js';
 import { withFailedCheck } from '../../shared/reasons/failed-check.js';
 import { useCauses, useReasons } from '../../shared/reasons/reasons.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { ProveIdentity } from '../../shared/ui/prove-identity.js';
-import { aboutThese, EachOutcome, orThrow, useBulkAction } from './bulk-action.js';
-import type { Chosen } from './bulk-action.js';
+import { selectionKey, OutcomeList, orThrow, useBulkAction } from './bulk-action.js';
+import type { SelectedCase } from './bulk-action.js';
 
-/** Why a decision still holds, and against which suspension that was written: it says nothing of another one. */
-interface Said {
+/** The reasons why a decision still holds. They apply only to the suspension for which they were written. */
+interface ReconfirmationDraft {
   readonly reasons: string;
   readonly suspension: string;
-  /** Of the case when the first word was written. */
+  /** The case's change tokens at the time the user started typing. */
   readonly readMarks: string[];
 }
 
-/** By case; one that was opened has words, if only empty ones. */
-const NOTHING: Readonly<Record<string, Said>> = {};
+/** Drafts by case. An opened case always has a draft, even if it is empty. */
+const NO_DRAFTS: Readonly<Record<string, ReconfirmationDraft>> = {};
 
-interface OneProps {
-  readonly each: Chosen;
-  readonly said: Said | undefined;
-  readonly say: (said: Said) => void;
+interface CaseReconfirmationProps {
+  readonly each: SelectedCase;
+  readonly said: ReconfirmationDraft | undefined;
+  readonly say: (changes: ReconfirmationDraft) => void;
 }
 
-/** Each is opened by itself: why its approval fell, what stands in the way now, and why the decision still holds. */
-function One({ each: { caseRef }, said, say }: OneProps) {
+/** Shows one case: why its approval was suspended, what blocks it now, and a field for why the decision still holds. */
+function CaseReconfirmation({ each: { caseRef }, said: changes, say }: CaseReconfirmationProps) {
   const { t } = useTranslation('bulk');
   const reasonOf = useReasons();
   const causeOf = useCauses();
   const params = { path: { caseRef } };
-  const isOpen = said !== undefined;
+  const isOpen = changes !== undefined;
   const planned = api.useQuery('get', '/api/returns/{caseRef}', { params }, { enabled: isOpen });
-  const outlook = api.useQuery('get', '/api/returns/{caseRef}/decision', { params }, { enabled: isOpen });
-  const { inDoubt } = useHelpInDoubt({ caseRef, support: isOpen ? (planned.data?.support ?? null) : null });
-  const history = useLatest(caseRef, isOpen);
-  useHistoryAsNewAs(caseRef, planned.data?.marks);
+  const preview = api.useQuery('get', '/api/returns/{caseRef}/decision', { params }, { enabled: isOpen });
+  const { inDoubt } = useSupportInDoubt({ caseRef, support: isOpen ? (planned.data?.support ?? null) : null });
+  const history = useRecentHistory(caseRef, isOpen);
+  useRefreshHistory(caseRef, planned.data?.marks);
   const causes = withFailedCheck(planned.data?.approval?.suspendedBecause ?? []);
   const suspension = [planned.data?.since, ...causes].join(' ');
   const marks = planned.data?.marks ?? [];
-  const { reasons, readMarks } = said?.suspension === suspension ? said : { reasons: '', readMarks: marks };
+  const { reasons, readMarks } = changes?.suspension === suspension ? changes : { reasons: '', readMarks: marks };
   const title = t('case', { reference: caseNumberOf(caseRef) });
   return (
     <Paper withBorder p="sm">
@@ -75,7 +76,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
                 </List>
                 <Text size="sm">{t('since-approval')}</Text>
                 <Suspense>
-                  <Latest
+                  <RecentHistory
                     caseRef={caseRef}
                     isMeant={({ recordedAt }) => approval === null || Date.parse(recordedAt) >= Date.parse(approval.grantedAt)}
                   />
@@ -85,9 +86,9 @@ function One({ each: { caseRef }, said, say }: OneProps) {
           </Loaded>
         )}
         {isOpen && planned.data !== undefined && history.data !== undefined && (
-          <Loaded query={outlook}>
+          <Loaded query={preview}>
             {(found) => {
-              const { obstacles, step } = withDoubt(found, inDoubt);
+              const { obstacles, step } = withSupportInDoubt(found, inDoubt);
               return obstacles.length > 0 || step !== 'reconfirmation' ? (
                 <>
                   <Text size="sm">{t('cannot-reconfirm')}</Text>
@@ -115,7 +116,7 @@ function One({ each: { caseRef }, said, say }: OneProps) {
         )}
         {isOpen && planned.data !== undefined && (
           <Suspense>
-            <Unread planned={planned.data} readMarks={readMarks} readOn={() => say({ ...said, readMarks: marks })} />
+            <UnreadNotice planned={planned.data} readMarks={readMarks} readOn={() => say({ ...changes, readMarks: marks })} />
           </Suspense>
         )}
       </Stack>
@@ -123,52 +124,52 @@ function One({ each: { caseRef }, said, say }: OneProps) {
   );
 }
 
-/** Several approvals that one cause suspended, in one sitting: each is read and answered for itself. */
-export function ReconfirmForm({ cases, onDone }: { readonly cases: readonly Chosen[]; readonly onDone: () => void }) {
+/** Reconfirms several approvals that were suspended for the same cause. The user reads and justifies each approval separately. */
+export function ReconfirmForm({ cases, onDone }: { readonly cases: readonly SelectedCase[]; readonly onDone: () => void }) {
   const { t } = useTranslation(['bulk', 'case']);
-  const [said, keep, forget] = useKept(`reconfirm ${aboutThese(cases)}`, NOTHING);
+  const [changes, saveDraft, clearDraft] = useDraft(`reconfirm ${selectionKey(cases)}`, NO_DRAFTS);
   const { run, outcomes, unread, isRunning } = useBulkAction(cases);
   const end = (): void => {
-    forget();
+    clearDraft();
     onDone();
   };
-  const left = cases.filter(({ caseRef }) => outcomes.get(caseRef) !== true);
-  /** Sends what the form shows, and nothing else that was ever typed. */
+  const remaining = cases.filter(({ caseRef }) => outcomes.get(caseRef) !== true);
+  /** Sends only the reasons that are visible in the form, never other stored drafts. */
   const send = async (form: HTMLFormElement): Promise<void> => {
     const shown = Object.fromEntries(new FormData(form)) as Readonly<Record<string, string>>;
-    const answered = left.filter(({ caseRef }) => (shown[caseRef] ?? '') !== '');
-    let unsent = said;
+    const answered = remaining.filter(({ caseRef }) => (shown[caseRef] ?? '') !== '');
+    let unsent = changes;
     const isDone = await run(async ({ caseRef, revision }) => {
-      const params = { path: { caseRef }, header: { 'If-Match': `"${revision}"` } };
-      const body = { reasons: shown[caseRef] ?? '', readMarks: said[caseRef]?.readMarks ?? [] };
+      const params = { path: { caseRef }, version: revision };
+      const body = { reasons: shown[caseRef] ?? '', readMarks: changes[caseRef]?.readMarks ?? [] };
       await orThrow(client.POST('/api/returns/{caseRef}/reconfirmation', { params, body }));
       unsent = Object.fromEntries(Object.entries(unsent).filter(([about]) => about !== caseRef));
-      keep(unsent);
+      saveDraft(unsent);
     }, answered);
-    if (isDone && answered.length === left.length) end();
+    if (isDone && answered.length === remaining.length) end();
   };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        void send(event.currentTarget);
-      }}
-    >
+    <CheckedForm onSubmit={(event) => void send(event.currentTarget)}>
       <Stack>
         <Text>{t('reconfirm-explained')}</Text>
         <Text>{t('case:decision.reconfirm-means')}</Text>
         <ProveIdentity />
-        {/* What is sent is taken off what was typed: nothing is typed meanwhile. */}
+        {/* Input is disabled while sending, because each sent entry is removed from the draft. */}
         <Fieldset variant="unstyled" disabled={isRunning}>
           <Stack>
-            {left.map((each) => (
-              <One key={each.caseRef} each={each} said={said[each.caseRef]} say={(one) => keep({ ...said, [each.caseRef]: one })} />
+            {remaining.map((each) => (
+              <CaseReconfirmation
+                key={each.caseRef}
+                each={each}
+                said={changes[each.caseRef]}
+                say={(one) => saveDraft({ ...changes, [each.caseRef]: one })}
+              />
             ))}
           </Stack>
         </Fieldset>
-        <EachOutcome outcomes={outcomes} unread={unread} />
+        <OutcomeList outcomes={outcomes} unread={unread} />
         <Group>
-          {Object.values(said).some(({ reasons }) => reasons !== '') && (
+          {Object.values(changes).some(({ reasons }) => reasons !== '') && (
             <Button type="submit" loading={isRunning}>
               {t('reconfirm')}
             </Button>
@@ -178,6 +179,6 @@ export function ReconfirmForm({ cases, onDone }: { readonly cases: readonly Chos
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

@@ -1,6 +1,6 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** The card that leads a traveller to the person's page. */
+/** The card that links a traveller to their personal page. */
 export const CARD: Area = {
   folder: 'card',
   roles: ['officer', 'senior-officer', 'monitor', 'representative', 'guardian', 'counsellor'],

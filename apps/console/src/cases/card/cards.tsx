@@ -15,17 +15,17 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useCase } from '../case-page/case-frame.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { isAuthority } from '../officer/worklist-filter.js';
-import { everybodyOf, useWho } from '../travellers/who-travels.js';
+import { travellersOf, useTravellerLabel } from '../travellers/who-travels.js';
 import './card.css';
 
 type Issued = components['schemas']['IssuedCardView'];
 type Card = components['schemas']['CardView'];
 
-/** Not an `ApiForm`, which would keep the PIN on the device while it is typed. */
+/** Does not use `ApiForm`, which would store the PIN on the device as a draft. */
 function IssueForm({ planned, onIssued }: { readonly planned: PlannedReturn; readonly onIssued: (card: Issued) => void }) {
   const { t } = useTranslation('card');
-  const everybody = everybodyOf(planned);
-  const whoIs = useWho(everybody);
+  const everybody = travellersOf(planned);
+  const travellerLabel = useTravellerLabel(everybody);
   const [personRef, setPersonRef] = useState((everybody.find(({ role }) => role === 'principal') ?? everybody[0])?.personRef ?? '');
   const [pin, setPin] = useState('');
   const issue = api.useMutation('post', '/api/returns/{caseRef}/cards', { gcTime: 0 });
@@ -40,7 +40,7 @@ function IssueForm({ planned, onIssued }: { readonly planned: PlannedReturn; rea
           <NativeSelect
             label={t('traveller')}
             value={personRef}
-            data={everybody.map((one) => ({ value: one.personRef, label: whoIs(one) }))}
+            data={everybody.map((one) => ({ value: one.personRef, label: travellerLabel(one) }))}
             onChange={({ currentTarget }) => setPersonRef(currentTarget.value)}
           />
         )}
@@ -84,12 +84,12 @@ function PrintedCard({ card: { path, code }, onDone }: { readonly card: Issued; 
 function CardRow({ planned, card }: { readonly planned: PlannedReturn; readonly card: Card }) {
   const { t } = useTranslation(['card', 'terms']);
   const format = useFormat();
-  const everybody = everybodyOf(planned);
-  const whoIs = useWho(everybody);
+  const everybody = travellersOf(planned);
+  const travellerLabel = useTravellerLabel(everybody);
   const mayCancel = !isAuthority(useMe().roles);
   const cancel = api.useMutation('post', '/api/returns/{caseRef}/cards/{cardId}/cancellation');
   const { cardId, personRef, issuedRole, issuedAt, cancelledAt } = card;
-  const holders = everybody.filter((one) => one.personRef === personRef).map(whoIs);
+  const holders = everybody.filter((one) => one.personRef === personRef).map(travellerLabel);
   const name = [...holders, format.time(issuedAt), t(`terms:who.${issuedRole as 'officer'}`)].join(' · ');
   return (
     <Paper withBorder p="sm">

@@ -10,7 +10,7 @@ import { tabPath } from '../case/case-tabs.js';
 import type { Tab } from '../case/case-tabs.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { PersonName } from '../officer/person-name.js';
-import { useSectionInAddress } from './section-in-address.js';
+import { useFocusHashTarget } from './focus-hash-target.js';
 import './case-page.css';
 
 const REVIEWED_WITHIN_MS = 1_500;
@@ -20,14 +20,14 @@ export const useCase = (caseRef: string) =>
     'get',
     '/api/returns/{caseRef}',
     { params: { path: { caseRef } } },
-    // A review takes a second, and sends no live update if its outcome is unchanged.
+    // Poll while the case is under review. A review takes about a second and sends no live update if its outcome is unchanged.
     { refetchInterval: ({ state: { data } }) => (data?.state === 'under-review' ? REVIEWED_WITHIN_MS : false) },
   );
 
-/** A page under the number of its case. */
+/** A page whose title is the case number. */
 export function CaseFrame({ caseRef, children }: { readonly caseRef: string; readonly children: ReactNode }) {
   const { t } = useTranslation('officer');
-  useSectionInAddress();
+  useFocusHashTarget();
   return (
     <Page title={t('case.title', { reference: caseNumberOf(caseRef) })} subject={<PersonName caseRef={caseRef} />}>
       {children}
@@ -38,11 +38,13 @@ export function CaseFrame({ caseRef, children }: { readonly caseRef: string; rea
 interface TabsProps {
   readonly planned: PlannedReturn;
   readonly tabs: readonly Tab[];
+  /** Replaces the usual names of some tabs. */
+  readonly labels?: Readonly<Partial<Record<Tab, string>>>;
   readonly children: (tab: Tab) => ReactNode;
 }
 
 /** Each tab has its own address, so the tabs are links and the browser's back button works. */
-export function CaseTabs({ planned, tabs, children }: TabsProps) {
+export function CaseTabs({ planned, tabs, labels, children }: TabsProps) {
   const { caseRef } = planned;
   const { t } = useTranslation('case-page');
   const [path] = useLocation();
@@ -52,7 +54,7 @@ export function CaseTabs({ planned, tabs, children }: TabsProps) {
       <nav className="case-tabs" aria-label={t('tabs')}>
         {tabs.map((tab) => (
           <Link key={tab} href={tabPath(caseRef, tab)} aria-current={tab === current ? 'page' : undefined}>
-            {t(`tab.${tab}`)}
+            {labels?.[tab] ?? t(`tab.${tab}`)}
           </Link>
         ))}
       </nav>

@@ -4,23 +4,24 @@ import { AdverseFindings } from '../case/adverse-findings.js';
 import { isAdverse, showsAssessmentProgress, listedSafeguards } from '../case/assessment.js';
 import { isProhibited } from '../case/bars.js';
 import { CaseLink } from '../case/case-link.js';
-import { OVER } from '../case/planned-return.js';
+import { FINISHED_STATES } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useSafeguardStatus } from '../case/safeguard-status.js';
-import { useHelpInDoubt } from '../case/unconfirmed-support.js';
+import { useSupportInDoubt } from '../case/unconfirmed-support.js';
 
 function Missing({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case-page');
   const { caseRef, support } = planned;
-  const { inDoubt } = useHelpInDoubt(planned);
+  const { inDoubt } = useSupportInDoubt(planned);
   const { groupOf } = useSafeguardStatus(planned);
-  // A safeguard that waits for a partner is counted under support.
+  // Leave out safeguards that wait for a partner, which are counted under support.
   const count = listedSafeguards(planned).filter((open) => groupOf(open) === 'missing' && open.awaits.length === 0).length;
-  // During the assessment, unknown facts inflate the list of services.
+  const untilConfirmed = listedSafeguards(planned).filter((open) => groupOf(open) === 'basis').length;
+  // Count no unconfirmed services during the assessment, because unknown facts inflate the list of services.
   const unconfirmed = showsAssessmentProgress(planned) ? 0 : new Set([...(support?.uncovered ?? []), ...inDoubt]).size;
   return (
     <Stack gap={4} align="flex-start">
-      <Text size="sm">{t(count + unconfirmed === 0 ? 'missing.none' : 'missing.explained')}</Text>
+      <Text size="sm">{t(count + unconfirmed + untilConfirmed === 0 ? 'missing.none' : 'missing.explained')}</Text>
       {count > 0 && (
         <CaseLink caseRef={caseRef} tab="review" section="missing">
           {t('missing.safeguards', { count })}
@@ -31,23 +32,31 @@ function Missing({ planned }: { readonly planned: PlannedReturn }) {
           {t('missing.support', { count: unconfirmed })}
         </CaseLink>
       )}
+      {untilConfirmed > 0 && (
+        <Text size="sm" c="dimmed">
+          {t('basis.folded', { count: untilConfirmed })}
+        </Text>
+      )}
     </Stack>
   );
 }
 
-/** Findings apart from missing paperwork, so that neither is mistaken for the other. A prohibited or departed return lacks no paperwork. */
+/**
+ * Shows adverse findings separately from missing documents, so that they are not confused. Missing documents are not shown for a prohibited
+ * or departed return.
+ */
 export function FindingsSummary({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case-page');
-  if (planned.review === null || OVER.has(planned.state)) return null;
-  const isAgainst = planned.progress.assessment === 'adverse' || planned.openSafeguards.some(isAdverse);
+  if (planned.review === null || FINISHED_STATES.has(planned.state)) return null;
+  const hasAdverseFindings = planned.progress.assessment === 'adverse' || planned.openSafeguards.some(isAdverse);
   return (
     <div className="case-cards stacked">
-      <section aria-labelledby="adverse" data-tone={isAgainst ? 'danger' : undefined}>
+      <section aria-labelledby="adverse" data-tone={hasAdverseFindings ? 'danger' : undefined}>
         <Title order={2} id="adverse" mb="xs">
           {t('adverse.title')}
         </Title>
         <AdverseFindings planned={planned} />
-        {isAgainst && (
+        {hasAdverseFindings && (
           <Box mt="xs">
             <CaseLink caseRef={planned.caseRef} tab="review">
               {t('go.review')}

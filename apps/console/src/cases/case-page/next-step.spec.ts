@@ -15,7 +15,7 @@ test.each([
   ['support', [], true, 'task'],
   ['support', [], false, 'support'],
   ['decision', [], true, 'check'],
-])('turn %s with %j open and a task left: %s leads to %s', (about, openSafeguards, hasTask, step) => {
+])('turn %s with open safeguards %j and unfinished task %s leads to %s', (about, openSafeguards, hasTask, step) => {
   expect(stepOf({ turn: { about }, openSafeguards } as never, hasTask)).toBe(step);
 });
 
@@ -31,7 +31,7 @@ test.each([
   [['case not-the-journey-planned'], [{ outcome: 'holds' }], AHEAD, 'journey', 'day-of-travel'],
   [['G-11 fitness'], [{ outcome: null }], LEFT, 'journey', 'has-left'],
   [[], [{ outcome: 'holds' }], AHEAD, 'depart', 'cleared'],
-])('after approval, with %j in the way', (codes, lastLooks, journeys, step, because) => {
+])('chooses the next step after approval when the blocking conditions are %j', (codes, lastLooks, journeys, step, because) => {
   const obstacles = codes.map((each) => ({ guard: each.split(' ')[0], code: each.split(' ')[1] }));
   expect(departureStep({ obstacles, lastLooks, journeys } as never, NOW)).toEqual({ step, because });
 });

@@ -1,11 +1,11 @@
 import type { components } from '../../shared/api/schema.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 
-type Prospect = components['schemas']['DepartureProspectView'];
-type About = PlannedReturn['turn']['about'];
+type DepartureReadiness = components['schemas']['DepartureProspectView'];
+type TurnSubject = PlannedReturn['turn']['about'];
 
-/** Where each step is done, below the address of the case. Its button is labelled `go.<step>`. */
-export const PLACES = {
+/** The path of each step, relative to the case. Its button is labelled `go.<step>`. */
+export const STEP_PATHS = {
   tasks: '/tasks',
   review: '/review',
   adverse: '/review',
@@ -26,10 +26,11 @@ export const PLACES = {
   linked: '#earlier-files',
   objection: '#objections',
   travellers: '#travellers',
+  close: '#other-actions',
 } as const;
-export type Step = keyof typeof PLACES;
+export type Step = keyof typeof STEP_PATHS;
 
-const BY_TURN: Readonly<Record<About, Step>> = {
+const STEP_BY_TURN: Readonly<Record<TurnSubject, Step>> = {
   draft: 'tasks',
   review: 'tasks',
   'suspended-by-order': 'stop',
@@ -42,6 +43,7 @@ const BY_TURN: Readonly<Record<About, Step>> = {
   'child-along': 'travellers',
   'admission-anew': 'documents',
   'another-partner': 'documents',
+  'content-missing': 'documents',
   consent: 'documents',
   'look-failed': 'checks',
   safeguard: 'review',
@@ -55,54 +57,57 @@ const BY_TURN: Readonly<Record<About, Step>> = {
   reconfirmation: 'check',
   approved: 'journey',
   refused: 'notify',
+  protection: 'outcome',
+  'refusal-settled': 'close',
   'on-the-way': 'journey',
   'not-arrived': 'journey',
   'danger-reported': 'history',
   'follow-up': 'journey',
-  withdrawn: 'history',
+  withdrawn: 'close',
+  close: 'close',
   closed: 'history',
 };
 
-/** While these are the turn, an unfinished task comes first. */
-const TASKS_FIRST: readonly About[] = ['review', 'safeguard', 'other', 'support-planned', 'no-partner', 'support'];
+/** When the case's turn is about one of these subjects, an unfinished task takes priority. */
+const TASKS_FIRST: readonly TurnSubject[] = ['review', 'safeguard', 'other', 'support-planned', 'no-partner', 'support'];
 
-/** The step before approval, or after the departure. `task`: the officer's next task. */
+/** Returns the next step before approval or after departure. `task` means the officer's next task. */
 export function stepOf({ turn, openSafeguards }: Pick<PlannedReturn, 'turn' | 'openSafeguards'>, hasTask: boolean): Step | 'task' {
   if (hasTask && TASKS_FIRST.includes(turn.about)) return 'task';
-  if (turn.about !== 'safeguard') return BY_TURN[turn.about];
+  if (turn.about !== 'safeguard') return STEP_BY_TURN[turn.about];
   if (openSafeguards.some(({ bar }) => bar !== null)) return 'outcome';
   return openSafeguards.some(({ standing }) => standing === 'adverse') ? 'adverse' : 'review';
 }
 
-/** What the officer can settle at once, in the order of the work. */
-const BY_OBSTACLE: readonly (readonly [string, Step])[] = [
+/** Blocking conditions that the officer can resolve at once, in working order. */
+const STEP_BY_OBSTACLE: readonly (readonly [string, Step])[] = [
   ['not-told', 'notify'],
   ['not-identified', 'identity'],
   ['not-named-to-partner', 'sharing-consent'],
   ['no-journey', 'plan'],
 ];
-/** These end when the day of the journey comes. */
-const UNTIL_THE_DAY = ['outside-window', 'not-the-journey-planned'];
+/** These blocking conditions end on the day of travel. */
+const RESOLVED_ON_TRAVEL_DAY = ['outside-window', 'not-the-journey-planned'];
 
 export interface DepartureStep {
   readonly step: Step;
-  /** The obstacle that explains the step, or what the case waits for. */
+  /** The blocking condition that explains the step, or what the case is waiting for. */
   readonly because: string;
 }
 
-/** The step between approval and departure. */
-export function departureStep({ obstacles, lastLooks, journeys }: Omit<Prospect, 'earliest'>, now: number): DepartureStep {
+/** Returns the next step between approval and departure. */
+export function departureStep({ obstacles, lastLooks, journeys }: Omit<DepartureReadiness, 'earliest'>, now: number): DepartureStep {
   const [journey, another] = journeys;
   const hasLeft = journey !== undefined && another === undefined && Date.parse(journey.departsAt) <= now;
   if (obstacles.length === 0) return { step: 'depart', because: 'cleared' };
-  const settled = BY_OBSTACLE.find(([wanted]) => obstacles.some(({ code }) => code === wanted));
-  if (settled !== undefined) return { step: settled[1], because: settled[0] };
+  const fixable = STEP_BY_OBSTACLE.find(([wanted]) => obstacles.some(({ code }) => code === wanted));
+  if (fixable !== undefined) return { step: fixable[1], because: fixable[0] };
   if (hasLeft) return { step: 'journey', because: 'has-left' };
   if (lastLooks.some(({ outcome }) => outcome !== 'holds')) return { step: 'checks', because: 'checks-due' };
   const isCheck = ({ code, guard }: (typeof obstacles)[number]): boolean => guard === 'G-11' && code !== 'arrival-hour';
-  // With G-12 it means that the journey leaves within the objection period, which waiting does not cure.
+  // Under G-12, these codes mean that the journey starts within the objection period, which waiting does not resolve.
   const isWaiting = ({ code, guard }: (typeof obstacles)[number]): boolean =>
-    code === 'T-08' || (guard !== 'G-12' && UNTIL_THE_DAY.includes(code));
+    code === 'T-08' || (guard !== 'G-12' && RESOLVED_ON_TRAVEL_DAY.includes(code));
   const other = obstacles.find((obstacle) => !isCheck(obstacle) && !isWaiting(obstacle));
   return { step: 'journey', because: other?.code ?? (obstacles.some(isCheck) ? 'checks-later' : 'day-of-travel') };
 }

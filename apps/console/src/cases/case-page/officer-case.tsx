@@ -1,9 +1,9 @@
-import { Alert, Anchor, Button } from '@mantine/core';
+import { Alert, Anchor } from '@mantine/core';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'wouter';
 import { Loaded, Loading } from '../../shared/ui/loading.js';
-import { AsRead } from '../case/as-read.js';
+import { WithReadRevision } from '../case/with-read-revision.js';
 import { TABS } from '../case/case-tabs.js';
 import type { Tab } from '../case/case-tabs.js';
 import { CaseVerdict } from '../case/case-verdict.js';
@@ -16,7 +16,6 @@ import { Headline } from '../case/headline.js';
 import { Hints } from '../case/hints.js';
 import { MAY_HAVE_ARRIVED } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { RiskLevels } from '../case/risk-levels.js';
 import { Safeguards } from '../case/safeguards.js';
 import { Support } from '../case/support.js';
 import { Timeline } from '../case/timeline.js';
@@ -28,6 +27,9 @@ import { Overview } from './overview.js';
 
 const TaskList = lazy(async () => ({ default: (await import('../tasks/task-list.js')).TaskList }));
 const CaseNotes = lazy(() => import('../notes/case-notes.js'));
+const ExplainedLevels = lazy(() => import('../risk-review/explained-levels.js'));
+const SignedConclusion = lazy(() => import('../risk-review/signed-conclusion.js'));
+const SignedFindings = lazy(() => import('../risk-review/signed-findings.js'));
 const CasePlans = lazy(() => import('../plans/case-plans.js'));
 const Corrections = lazy(() => import('../corrections/corrections.js'));
 
@@ -38,7 +40,6 @@ interface TabProps {
 }
 
 function TabContent({ tab, planned, onHandedOver }: TabProps) {
-  const { t } = useTranslation('case');
   const { caseRef } = planned;
   switch (tab) {
     case 'overview':
@@ -53,7 +54,9 @@ function TabContent({ tab, planned, onHandedOver }: TabProps) {
     case 'review':
       return (
         <>
-          <RiskLevels planned={planned} />
+          <SignedConclusion planned={planned} />
+          <ExplainedLevels planned={planned} />
+          <SignedFindings planned={planned} />
           <Safeguards planned={planned} />
           <ReviewsOnDemand caseRef={caseRef} />
         </>
@@ -86,20 +89,17 @@ function TabContent({ tab, planned, onHandedOver }: TabProps) {
           <CaseNotes caseRef={caseRef} dangerHref={`/returns/${caseRef}#stop`} isClosed={planned.state === 'closed'} />
           <Corrections planned={planned} />
           <Timeline caseRef={caseRef} />
-          <Button variant="default" w="fit-content" component={Link} href={`/returns/${caseRef}/report`}>
-            {t('report.open')}
-          </Button>
         </>
       );
   }
 }
 
-/** One return, for the officers of its authority. */
+/** The case page for officers of the responsible authority. */
 export function Screen() {
   const { t } = useTranslation(['case', 'officer']);
   const { caseRef = '' } = useParams();
   const found = useCase(caseRef);
-  const [handedTo, sayHandedTo] = useState<string>();
+  const [handedTo, setHandedTo] = useState<string>();
   if (handedTo !== undefined)
     return (
       <CaseFrame key="handed-over" caseRef={caseRef}>
@@ -124,17 +124,17 @@ export function Screen() {
                 <Draft planned={current} refetch={found.refetch} />
               </>
             ) : (
-              <AsRead planned={current}>
+              <WithReadRevision planned={current}>
                 {(planned) => (
                   <CaseTabs planned={planned} tabs={TABS}>
                     {(tab) => (
                       <Suspense fallback={<Loading />}>
-                        <TabContent tab={tab} planned={planned} onHandedOver={sayHandedTo} />
+                        <TabContent tab={tab} planned={planned} onHandedOver={setHandedTo} />
                       </Suspense>
                     )}
                   </CaseTabs>
                 )}
-              </AsRead>
+              </WithReadRevision>
             )}
           </>
         )}

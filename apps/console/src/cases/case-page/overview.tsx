@@ -1,7 +1,7 @@
 import { Stack, Title } from '@mantine/core';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Representatives } from '../beside/representatives.js';
+import { Representatives } from '../representatives/representatives.js';
 import { Facts } from '../case/facts.js';
 import { FileNumbers } from '../case/file-numbers.js';
 import { LinkedCases } from '../case/linked-cases.js';
@@ -13,13 +13,14 @@ import { ActiveStop, NewStop } from '../case/stop.js';
 import { LiftedStops } from '../case/stop-summary.js';
 import { WaitingForAnalyst } from '../case/waiting-for-analyst.js';
 import { SeriousIncidents } from '../missions/serious-incidents.js';
-import { WhoItIs } from '../oversight/client-file.js';
+import { IdentityViewer } from '../oversight/client-file.js';
 import { SupplyDocuments } from '../samples/supply-documents.js';
 import { FindingsSummary } from './findings-summary.js';
 import { OfficerVerdict } from './officer-verdict.js';
 import { ReferralCard } from './referral-card.js';
 import { WaitingChangesNotice } from './waiting-changes-notice.js';
 
+const AccountOpening = lazy(() => import('../assessment/account-opening.js'));
 const Travellers = lazy(() => import('../travellers/travellers.js'));
 const CorrectIdentity = lazy(() => import('../travellers/correct-identity.js'));
 
@@ -30,7 +31,7 @@ function Identity({ planned }: { readonly planned: PlannedReturn }) {
       <Title order={2} id="who-it-is" mb="xs">
         {t('register.person')}
       </Title>
-      <WhoItIs
+      <IdentityViewer
         planned={planned}
         actsOn={(personRef, known) => (
           <Suspense>
@@ -47,7 +48,7 @@ interface Props {
   readonly onHandedOver: (to: string) => void;
 }
 
-/** The officer's first tab: the next step and what holds the case, with details and rare actions in a side column. */
+/** The officer's first tab shows the next step and what blocks the case. Details and rare actions are in a side column. */
 export function Overview({ planned, onHandedOver }: Props) {
   const { t } = useTranslation('case-page');
   return (
@@ -60,6 +61,9 @@ export function Overview({ planned, onHandedOver }: Props) {
             <SeriousIncidents caseRef={planned.caseRef} />
             <LiftedStops planned={planned} />
           </div>
+          <Suspense>
+            <AccountOpening planned={planned} />
+          </Suspense>
           <WaitingChangesNotice planned={planned} />
           <WaitingForAnalyst planned={planned} />
           <LinkedCases planned={planned} />

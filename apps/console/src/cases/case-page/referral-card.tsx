@@ -2,17 +2,20 @@ import { Button, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { useFacts } from '../../shared/facts/facts.js';
-import { useInWords } from '../../shared/facts/in-words.js';
+import { useAnswerText } from '../../shared/facts/answer-text.js';
 import { SummaryRow } from '../case/fact-summary.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useMayRefer } from '../case/referring.js';
 
-/** All that an officer learns of a referral: the hold, and the facts that it filled in. Otherwise, the way to refer the person. */
+/**
+ * Shows the only parts of a referral that an officer may see: its hold and the facts it supplied. Without a referral, offers to refer the
+ * person.
+ */
 export function ReferralCard({ planned }: { readonly planned: PlannedReturn }) {
   const { caseRef, halts, facts, fromReferral } = planned;
   const { t } = useTranslation('case-page');
   const { nameOf } = useFacts();
-  const inWords = useInWords();
+  const inWords = useAnswerText();
   const isHeld = halts.includes('referral');
   const filled = fromReferral?.facts ?? [];
   const mayRefer = useMayRefer(planned);

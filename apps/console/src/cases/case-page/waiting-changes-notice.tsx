@@ -6,7 +6,7 @@ import type { PlannedReturn } from '../case/planned-return.js';
 /** Changes to a case in one of these states cannot be decided. */
 const ENDED: readonly PlannedReturn['state'][] = ['refused', 'withdrawn', 'closed'];
 
-/** Tells whoever works on the case that the authority's register says something else. */
+/** Warns the user that the authority's register has changes to this case that await a decision. */
 export function WaitingChangesNotice({ planned: { caseRef, state, hasWaitingChanges } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case-page');
   if (!hasWaitingChanges || ENDED.includes(state)) return null;

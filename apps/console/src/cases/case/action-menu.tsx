@@ -9,7 +9,7 @@ interface Props<Action> {
   readonly onChoose: (action: Action) => void;
 }
 
-/** A button that unfolds a list of actions. It floats over nothing, so the case page needs no positioning library. */
+/** A button that expands a list of actions in place, so that the case page needs no positioning library. */
 export function ActionMenu<Action extends string>({ label, actions, onChoose }: Props<Action>) {
   const [isOpen, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);

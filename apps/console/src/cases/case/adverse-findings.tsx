@@ -7,7 +7,10 @@ import { isStopped } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 import { useSafeguardStatus } from './safeguard-status.js';
 
-/** What speaks against the return: legal bars, adverse safeguards and documents, and reported risks. Never a mere gap in the file. */
+/**
+ * Lists the findings against the return: legal bars, adverse safeguards and documents, and reported risks. Missing information is never
+ * included.
+ */
 export function AdverseFindings({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case-page', 'case']);
   const { nameOf } = useFacts();

@@ -3,7 +3,10 @@ import { useRules } from '../../shared/rules/rules.js';
 import { CodeTitle } from '../history/code-title.js';
 import type { PlannedReturn } from './planned-return.js';
 
-/** What a decision must respond to. The bare title of an unknown risk factor or an unanswered safeguard would read as a finding. */
+/**
+ * Names a point that a decision must address. Unknown risk factors and unsatisfied safeguards are reworded, because their plain titles
+ * would read as findings.
+ */
 export function AnswerTitle({ planned, code }: { readonly planned: PlannedReturn; readonly code: string }) {
   const { t } = useTranslation('outcome');
   const { factorOf, wordingOf } = useRules();

@@ -3,14 +3,14 @@ import { EVIDENCE_ISSUERS, LINKED_KINDS, LINKED_ROLES } from '@safeguard/vocabul
 import type { LinkedKind, LinkedRole } from '@safeguard/vocabulary/evidence';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
-import { LANGUAGES } from '../../shared/app/language.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { TranslationSelect } from '../../shared/ui/translation-select.js';
 import type { Language } from '../../shared/app/language.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { personsOf, PersonPicker } from '../travellers/person-picker.js';
 import { companionsOf } from '../travellers/who-travels.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { EvidenceLinks } from './evidence-links.js';
 import { IssuingPartner } from './issuing-partner.js';
 import type { PlannedReturn } from './planned-return.js';
@@ -22,7 +22,7 @@ interface Props {
 
 const isAskedByLink = (kind: string): kind is LinkedKind => LINKED_KINDS.includes(kind as LinkedKind);
 
-/** Asks whoever issues a document to fill it in and sign it. The link goes to them and is shown to nobody else. */
+/** Asks a document's issuer to complete and sign it. The link is sent only to the issuer and is never displayed. */
 export function AskByLink({ planned, kind }: Props) {
   const { t } = useTranslation('case');
   if (!isAskedByLink(kind)) return null;
@@ -55,34 +55,28 @@ function AskForm({ planned, kind }: FormProps) {
     language: i18n.language as Language,
     dueOn: '',
   };
-  const [typed, keep, forget] = useKept(`ask ${caseRef} ${kind}`, initial);
+  const [draft, saveDraft, clearDraft] = useDraft(`ask ${caseRef} ${kind}`, initial);
   const ask = api.useMutation('post', '/api/returns/{caseRef}/evidence-requests');
   const send = async (): Promise<void> => {
-    const { whom, label, partnerId, ...asked } = typed;
+    const { whom, label, partnerId, ...asked } = draft;
     const persons = personsOf(whom).map((personRef) => ({ personRef, label }));
     const partner = asked.issuerRole === 'partner' && partnerId !== '' ? { partnerId } : {};
     await ask.mutateAsync({
       params: { path: { caseRef } },
       body: { kinds: [kind], ...asked, ...partner, ...(persons.length === 0 ? {} : { persons }) },
     });
-    forget();
+    clearDraft();
   };
   const field = (name: keyof typeof initial) => ({
-    value: typed[name],
+    value: draft[name],
     error: fieldError(ask.error, `#/${name}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   return (
-    <form
-      aria-label={t('ask.title')}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send().catch(() => undefined); // shown below
-      }}
-    >
+    <CheckedForm aria-label={t('ask.title')} error={ask.error} onSubmit={() => void send().catch(() => undefined)}>
       <Stack>
-        {/* Where nobody is named, what they certify counts for everybody who travels. */}
-        <PersonPicker planned={planned} value={typed.whom} onChange={(whom) => keep({ ...typed, whom })} isOne />
+        {/* If no person is named, the document counts for all travellers. */}
+        <PersonPicker planned={planned} value={draft.whom} onChange={(whom) => saveDraft({ ...draft, whom })} isOne />
         {companionsOf(planned).length > 0 && (
           <TextInput
             {...field('label')}
@@ -95,28 +89,23 @@ function AskForm({ planned, kind }: FormProps) {
           />
         )}
         <NativeSelect {...field('issuerRole')} label={t('ask.issuer')} data={issuers.map((value) => ({ value, label: whoOf(value) }))} />
-        {typed.issuerRole === 'partner' && (
+        {draft.issuerRole === 'partner' && (
           <IssuingPartner
             destination={planned.facts['destinationCountry']}
-            partnerId={typed.partnerId}
+            partnerId={draft.partnerId}
             error={field('partnerId').error}
-            onChange={(partnerId) => keep({ ...typed, partnerId })}
+            onChange={(partnerId) => saveDraft({ ...draft, partnerId })}
           />
         )}
         <TextInput {...field('email')} label={t('ask.email')} type="email" required maxLength={254} autoComplete="off" />
-        <NativeSelect
-          {...field('language')}
-          label={t('ask.language')}
-          data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))}
-        />
-        <TextInput {...field('dueOn')} label={t('ask.due')} type="date" required />
-        {ask.error !== null && <ProblemNotice error={ask.error} isWrite />}
+        <TranslationSelect {...field('language')} label={t('ask.language')} />
+        <TextInput {...field('dueOn')} label={t('ask.due')} type="date" data-date="dueOn" required />
         <Group>
           <Button type="submit" variant="default" loading={ask.isPending}>
             {t('ask.send')}
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

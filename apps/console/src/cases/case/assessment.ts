@@ -1,30 +1,33 @@
 import { isBeingAssessed } from '@safeguard/vocabulary/stages';
-import { MAY_HAPPEN_AGAIN } from '@safeguard/vocabulary/warnings';
+import { RECURRING_FACTS } from '@safeguard/vocabulary/warnings';
 import { subjectOf } from '../../shared/facts/facts.js';
 import { barsOf } from './bars.js';
 import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
 
-const CONCERNS = ['realRiskOfHarm', 'interimMeasure', 'coercionSigns', 'transitConcern', 'ageInDoubt', 'boundByOath', ...MAY_HAPPEN_AGAIN];
+const CONCERNS = ['realRiskOfHarm', 'interimMeasure', 'coercionSigns', 'transitConcern', 'ageInDoubt', 'boundByOath', ...RECURRING_FACTS];
 
-/** The safeguards that missing country data keeps open. */
-export const OF_COUNTRY_DATA: ReadonlySet<string> = new Set(['SG-11', 'SG-12', 'SG-13', 'SG-14', 'SG-15']);
+/** The safeguards that stay open while country data is missing. */
+export const COUNTRY_DATA_SAFEGUARDS: ReadonlySet<string> = new Set(['SG-11', 'SG-12', 'SG-13', 'SG-14', 'SG-15']);
 
-/** Without the child safeguards of an adult, which stay open only until the document check confirms the age. */
+/** Omits an adult's child safeguards, which stay open only until the document check confirms the age. */
 export const listedSafeguards = ({ openSafeguards }: Pick<PlannedReturn, 'openSafeguards'>): readonly OpenSafeguard[] =>
   openSafeguards.filter(({ awaitsAgeCheck }) => !awaitsAgeCheck);
 
 export const isAdverse = ({ standing }: OpenSafeguard): boolean => standing === 'adverse';
 
-/** Risks and vulnerabilities that somebody has stated. They are shown even where a safeguard already answers them. */
+/** Returns the reported risks and vulnerabilities. They are shown even if a safeguard already covers them. */
 export const statedConcerns = ({ facts }: PlannedReturn): readonly string[] => CONCERNS.filter((fact) => facts[fact] === 'yes');
 
-/** Whether a reason of the review is a stated risk to the person or at the destination, or a protection stated to be lacking. */
+/** Checks whether a review reason is a reported risk to the person or at the destination, or a reported lack of protection. */
 export function isReportedRisk({ expression, value }: { readonly expression: string; readonly value?: unknown }): boolean {
   if (expression.startsWith('notshown(')) return value === 'no';
   return value === 'yes' && (expression.startsWith('maybe(c.') || CONCERNS.includes(subjectOf(expression) ?? ''));
 }
 
-/** As in the worklist, and also during the short review that follows each saved task. */
+/**
+ * Checks whether to show the assessment's progress: while the case is being assessed, as in the worklist, and during the short review after
+ * each saved task.
+ */
 export const showsAssessmentProgress = (planned: PlannedReturn): boolean =>
   barsOf(planned).length === 0 &&
   (isBeingAssessed(planned) ||

@@ -4,7 +4,7 @@ import { Link } from 'wouter';
 import { barsOf, isProhibited, outcomePath, useBarWords } from './bars.js';
 import type { PlannedReturn } from './planned-return.js';
 
-/** Keeps a legal bar in sight on the pages that do not show the verdict. */
+/** Keeps a legal bar visible on the pages that do not show the verdict. */
 export function BarNotice({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case-page');
   const { sentenceOf } = useBarWords();

@@ -4,7 +4,10 @@ import { Link, useLocation } from 'wouter';
 import { tabPath } from './case-tabs.js';
 import type { Tab } from './case-tabs.js';
 
-/** A link to an address that may name a section. On the same page the browser scrolls to it; on another, `useSectionInAddress` does. */
+/**
+ * A link that may target a section. The browser scrolls to a section on the same page; `useFocusHashTarget` scrolls to a section on another
+ * page.
+ */
 export function SectionLink({ href, children, ...props }: Omit<ComponentProps<'a'>, 'ref'> & { readonly href: string }) {
   const [here] = useLocation();
   const [path, section] = href.split('#');

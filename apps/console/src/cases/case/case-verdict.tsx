@@ -12,10 +12,11 @@ import { showsAssessmentProgress } from './assessment.js';
 import { barsOf, isProhibited, outcomePath, useBarWords } from './bars.js';
 import { SectionLink } from './case-link.js';
 import { CaseTurn } from './case-turn.js';
-import { useHelpInDoubt } from './unconfirmed-support.js';
-import { OVER } from './planned-return.js';
+import { useSupportInDoubt } from './unconfirmed-support.js';
+import { FINISHED_STATES } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
-import { isWishWithdrawn } from './withdrawn-wish.js';
+import { RecordedOutcome } from './refusal-progress.js';
+import { isVoluntaryReturnWithdrawn } from './withdrawn-voluntary-return.js';
 
 const COLOURS: Partial<Record<PlannedReturn['state'], string>> = {
   approved: 'green',
@@ -24,7 +25,9 @@ const COLOURS: Partial<Record<PlannedReturn['state'], string>> = {
   suspended: 'red',
 };
 
-/** What suspended it may be over: without this, whoever is to confirm again reads only that nothing stands in the way. */
+/**
+ * Shows the cause of a suspension even after it has ended. Otherwise the user who reconfirms would see only that nothing blocks the return.
+ */
 export function SuspendedBecause({ planned: { state, approval } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const cause = approval?.suspensionCause ?? null;
@@ -39,7 +42,7 @@ export function SuspendedBecause({ planned: { state, approval } }: { readonly pl
   );
 }
 
-/** Turns that ask for a signature or the departure. */
+/** The values of `turn.about` for which the next action is a signature or the departure. */
 const GOING_AHEAD = new Set<PlannedReturn['turn']['about']>([
   'decision',
   'decision-again',
@@ -48,9 +51,12 @@ const GOING_AHEAD = new Set<PlannedReturn['turn']['about']>([
   'approved',
 ]);
 
-/** The case with its real turn. While a confirmation is in doubt it is the partner's, which intake does not know. */
+/**
+ * Returns the case with the turn given to the partner while its support confirmation is in doubt. The intake service does not know about
+ * that doubt.
+ */
 export function useTurn(planned: PlannedReturn): PlannedReturn {
-  const { inDoubt } = useHelpInDoubt(planned);
+  const { inDoubt } = useSupportInDoubt(planned);
   if (inDoubt.length === 0 || !GOING_AHEAD.has(planned.turn.about)) return planned;
   const state = planned.state === 'suspended' ? 'suspended' : 'awaiting-support';
   const turn: PlannedReturn['turn'] = { ...planned.turn, whose: 'partner', about: 'support', codes: [...inDoubt] };
@@ -63,8 +69,8 @@ interface Next {
   readonly href: string;
   /** Replaces the general description of the turn. */
   readonly sentence?: string;
-  /** The sentence is not about the party whose turn it is, so that party is not named. */
-  readonly standsAlone?: boolean;
+  /** If true, omits the name of the party that must act next, because the sentence is not about that party. */
+  readonly isSentenceOnly?: boolean;
 }
 
 interface Props {
@@ -82,9 +88,9 @@ function useVerdict(planned: PlannedReturn, alarm: Alarm | undefined): { readonl
   const { turn, progress } = planned;
   const bars = barsOf(planned);
   if (bars.length > 0) return { title: sentenceOf(bars), colour: isProhibited(planned) ? 'red' : 'yellow' };
-  if (isWishWithdrawn(planned)) return { title: t('answer.wish-withdrawn'), colour: 'red' };
+  if (isVoluntaryReturnWithdrawn(planned)) return { title: t('answer.wish-withdrawn'), colour: 'red' };
   if (showsAssessmentProgress(planned)) return { title: progressText(progress), colour: 'cyan' };
-  // The state knows nothing of a cooling-off, or of a no on another file.
+  // Show the case as blocked while it waits for consent: its state does not reflect a cooling-off period or a refusal in a linked case.
   const state = turn.about === 'consent' && planned.state !== 'suspended' ? 'blocked' : planned.state;
   if (state === 'blocked' && turn.about === 'safeguard')
     return { title: t(progress.assessment === 'adverse' ? 'answer.adverse' : 'answer.incomplete'), colour: 'yellow' };
@@ -112,8 +118,8 @@ function Actions({ planned, next }: Props) {
   );
 }
 
-/** After the arrival, the state no longer says how the person left. */
-function LeftOutside({ planned: { caseRef } }: { readonly planned: PlannedReturn }) {
+/** Notes a departure outside the procedure, because after arrival the state no longer shows it. */
+function DepartedOutsideNote({ planned: { caseRef } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const isOutside = useTravel(caseRef).data?.events.some(({ kind }) => kind === 'depart-outside') === true;
   return isOutside && <Text fw={600}>{t('answer.departed-outside')}</Text>;
@@ -121,11 +127,11 @@ function LeftOutside({ planned: { caseRef } }: { readonly planned: PlannedReturn
 
 function NextStep({ planned, next }: Props) {
   const { t } = useTranslation('case');
-  if (isWishWithdrawn(planned)) return <Text>{t('turn.wish-withdrawn')}</Text>;
-  return next?.standsAlone === true ? <Text>{next.sentence}</Text> : <CaseTurn planned={planned} sentence={next?.sentence} />;
+  if (isVoluntaryReturnWithdrawn(planned)) return <Text>{t('turn.wish-withdrawn')}</Text>;
+  return next?.isSentenceOnly === true ? <Text>{next.sentence}</Text> : <CaseTurn planned={planned} sentence={next?.sentence} />;
 }
 
-/** The first thing to read: whether this person may be returned, and if not, who must do what by when. */
+/** The headline of a case: whether the person may be returned and, if not, who must do what by when. */
 export function CaseVerdict({ planned: read, next }: Props) {
   const { t } = useTranslation(['case', 'officer']);
   const format = useFormat();
@@ -134,14 +140,14 @@ export function CaseVerdict({ planned: read, next }: Props) {
   const { state, turn, dueOn, progress, approval } = planned;
   const alarm = turn.about === 'danger-reported' || turn.about === 'not-arrived' ? turn.about : undefined;
   const { title, colour } = useVerdict(planned, alarm);
-  // The turn of a return that is over says nothing of a halt, and the danger is not over with it.
-  const isDangerUnsaid = OVER.has(state) && planned.halts.includes('not-safe') && alarm !== 'danger-reported';
+  // Add a note on reported danger to a finished return. Its turn does not mention holds, but the danger may continue.
+  const needsDangerNote = FINISHED_STATES.has(state) && planned.halts.includes('not-safe') && alarm !== 'danger-reported';
   const isSignerBarred =
     planned.reasons.includes('separation-of-duties') && approval?.suspendedBecause?.includes('separation-of-duties') !== true;
   const prohibited = isProhibited(planned);
   return (
     <Alert
-      color={alarm === undefined && !isDangerUnsaid ? colour : 'red'}
+      color={alarm === undefined && !needsDangerNote ? colour : 'red'}
       title={
         <Text fw={700} size={prohibited ? 'xl' : 'lg'}>
           {title}
@@ -154,9 +160,10 @@ export function CaseVerdict({ planned: read, next }: Props) {
       <Stack gap={6}>
         {showsAssessmentProgress(planned) && <Progress aria-label={title} value={(100 * progress.done) / progress.total} maw={480} />}
         <SuspendedBecause planned={planned} />
-        {['arrived', 'in-follow-up', 'closed'].includes(state) && <LeftOutside planned={planned} />}
+        {['arrived', 'in-follow-up', 'closed'].includes(state) && <DepartedOutsideNote planned={planned} />}
+        {planned.afterRefusal?.outcome != null && <RecordedOutcome outcome={planned.afterRefusal.outcome} />}
         <NextStep planned={planned} next={next} />
-        {isDangerUnsaid && <Text fw={600}>{causeOf('not-safe')}</Text>}
+        {needsDangerNote && <Text fw={600}>{causeOf('not-safe')}</Text>}
         {isSignerBarred && <Text>{causeOf('separation-of-duties')}</Text>}
         <Actions planned={planned} next={next} />
         {barsOf(planned).length === 0 && <TooEarlyDates planned={planned} />}

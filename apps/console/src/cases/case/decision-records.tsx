@@ -11,7 +11,7 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 const READERS: readonly string[] = ['senior-officer', 'monitor', 'representative', 'guardian'];
 
-/** Each approval and refusal of a case as a ZIP file that a court can check. */
+/** Offers each approval and refusal as a ZIP file that a court can verify. */
 export function DecisionRecords({ caseRef }: { readonly caseRef: string }) {
   const { t, i18n } = useTranslation('case');
   const format = useFormat();

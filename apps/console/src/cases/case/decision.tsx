@@ -12,30 +12,39 @@ import { listedSafeguards } from './assessment.js';
 import { DecisionForm } from './decision-form.js';
 import { FirstSignature } from './first-signature.js';
 import { useSafeguardStatus } from './safeguard-status.js';
-import { useHelpInDoubt, withDoubt } from './unconfirmed-support.js';
-import type { Outlook, PlannedReturn } from './planned-return.js';
+import { needsTwoSeniorOfficers } from './senior-decision.js';
+import { useSupportInDoubt, withSupportInDoubt } from './unconfirmed-support.js';
+import type { DecisionPreview, PlannedReturn } from './planned-return.js';
+import { QuotedReasons } from './quoted-reasons.js';
 
 const DECIDABLE: readonly PlannedReturn['state'][] = ['ready-for-decision', 'blocked', 'awaiting-support', 'suspended'];
 
-const isOfSafeguards = (code: string): boolean => code.startsWith('SG-') || code.startsWith('SV-');
-/** More open safeguards than these are counted: the risk review lists each with the way to satisfy it. */
-const NAMED_AT_MOST = 5;
+const isSafeguardOrService = (code: string): boolean => code.startsWith('SG-') || code.startsWith('SV-');
+/** With more open safeguards than this, only their number is shown. The risk review lists each one with its options. */
+const MAX_LISTED_SAFEGUARDS = 5;
 
-/** Not a grey button: every reason why this person cannot approve this return now. */
-function WhyNot({ planned, outlook: { obstacles, step } }: { readonly planned: PlannedReturn; readonly outlook: Outlook }) {
+/** Lists every reason why this user cannot approve the return now, instead of just disabling the button. */
+function BlockingConditions({
+  planned,
+  outlook: { obstacles, step },
+}: {
+  readonly planned: PlannedReturn;
+  readonly outlook: DecisionPreview;
+}) {
   const { t } = useTranslation(['case', 'officer']);
   const reasonOf = useReasons();
   const { lineOf } = useSafeguardStatus(planned);
   if (obstacles.length === 0) return null;
-  const inWords = ({ code, guard }: (typeof obstacles)[number]): string => {
+  const describe = ({ code, guard }: (typeof obstacles)[number]): string => {
+    if (guard === 'G-15') return `${reasonOf(code)}: ${reasonOf(guard)}`;
     const open = planned.openSafeguards.find((each) => each.code === code);
     return open === undefined ? reasonOf(code, guard) : lineOf(open);
   };
-  const ofSafeguards = obstacles.filter(({ code }) => isOfSafeguards(code));
-  const named = ofSafeguards.length > NAMED_AT_MOST ? obstacles.filter(({ code }) => !isOfSafeguards(code)) : obstacles;
+  const ofSafeguards = obstacles.filter(({ code }) => isSafeguardOrService(code));
+  const named = ofSafeguards.length > MAX_LISTED_SAFEGUARDS ? obstacles.filter(({ code }) => !isSafeguardOrService(code)) : obstacles;
   const reasons = [
     ...(named === obstacles ? [] : [t('officer:safeguards.title', { count: listedSafeguards(planned).length })]),
-    ...new Set(named.map(inWords)),
+    ...new Set(named.map(describe)),
   ];
   return (
     <div>
@@ -49,13 +58,13 @@ function WhyNot({ planned, outlook: { obstacles, step } }: { readonly planned: P
   );
 }
 
-function SecondSignatureFor({ codes }: { readonly codes: readonly string[] }) {
-  const { t } = useTranslation('case-page');
+function SecondSignatureFor({ planned, codes }: { readonly planned: PlannedReturn; readonly codes: readonly string[] }) {
+  const { t } = useTranslation(['case-page', 'case']);
   const reasonOf = useReasons();
   if (codes.length === 0) return null;
   return (
     <div>
-      <Text fw={600}>{t('check.second')}</Text>
+      <Text fw={600}>{t(needsTwoSeniorOfficers(planned) ? 'case:turn.two-seniors' : 'check.second')}</Text>
       <List size="sm">
         {codes.map((code) => (
           <List.Item key={code}>{reasonOf(code)}</List.Item>
@@ -65,74 +74,74 @@ function SecondSignatureFor({ codes }: { readonly codes: readonly string[] }) {
   );
 }
 
-/** Earlier refusals and signatures, and what stands in the way of the next one. */
-function DecisionSoFar({ planned, outlook }: { readonly planned: PlannedReturn; readonly outlook: Outlook }) {
+/** Shows earlier refusals and signatures, and what blocks the next signature. */
+function DecisionSoFar({ planned, outlook: preview }: { readonly planned: PlannedReturn; readonly outlook: DecisionPreview }) {
   const { t } = useTranslation('case');
   const format = useFormat();
   return (
     <>
-      {outlook.refusals.map(({ refusedAt, reasons, unreadable, retracted }) => (
+      {preview.refusals.map(({ refusedAt, reasons, unreadable, retracted }) => (
         <div key={refusedAt}>
           <Text fw={600}>{t('decision.refused-before', { when: format.time(refusedAt) })}</Text>
-          {reasons !== null && <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>“{reasons}”</Text>}
+          {reasons !== null && <QuotedReasons reasons={reasons} />}
           {unreadable && <Text>{t('stop.unreadable')}</Text>}
           {retracted && <Text>{t('decision.refusal-retracted')}</Text>}
         </div>
       ))}
-      {outlook.refusals.length > 0 && <Text size="sm">{t('decision.after-refusal')}</Text>}
-      {outlook.question !== null && (
+      {preview.refusals.length > 0 && <Text size="sm">{t('decision.after-refusal')}</Text>}
+      {preview.question !== null && (
         <div>
           <Text fw={600}>{t('decision.question-open')}</Text>
-          {outlook.question.text !== null && <Text>“{outlook.question.text}”</Text>}
-          {outlook.question.unreadable && <Text>{t('stop.unreadable')}</Text>}
+          {preview.question.text !== null && <Text>“{preview.question.text}”</Text>}
+          {preview.question.unreadable && <Text>{t('stop.unreadable')}</Text>}
         </div>
       )}
-      {outlook.first !== null && <FirstSignature planned={planned} first={outlook.first} />}
-      {outlook.step === 'first' && <SecondSignatureFor codes={outlook.secondSignatureFor} />}
-      <WhyNot planned={planned} outlook={outlook} />
+      {preview.first !== null && <FirstSignature planned={planned} first={preview.first} />}
+      {preview.step === 'first' && <SecondSignatureFor planned={planned} codes={preview.secondSignatureFor} />}
+      <BlockingConditions planned={planned} outlook={preview} />
     </>
   );
 }
 
-interface OutlookProps {
+interface DecisionPreviewProps {
   readonly planned: PlannedReturn;
-  readonly children: (outlook: Outlook) => ReactNode;
+  readonly children: (preview: DecisionPreview) => ReactNode;
 }
 
-function WithOutlook({ planned, children }: OutlookProps) {
+function WithDecisionPreview({ planned, children }: DecisionPreviewProps) {
   const { t } = useTranslation('case');
   const { caseRef, state } = planned;
-  const { inDoubt } = useHelpInDoubt(planned);
+  const { inDoubt } = useSupportInDoubt(planned);
   const isDecidable = DECIDABLE.includes(state);
-  const outlook = api.useQuery('get', '/api/returns/{caseRef}/decision', { params: { path: { caseRef } } }, { enabled: isDecidable });
+  const preview = api.useQuery('get', '/api/returns/{caseRef}/decision', { params: { path: { caseRef } } }, { enabled: isDecidable });
   if (!isDecidable) return <DecisionSummary planned={planned} otherwise={t('decision.none')} />;
   return (
-    <Loaded query={outlook}>
+    <Loaded query={preview}>
       {(found) => (
         <Stack>
-          <DecisionSoFar planned={planned} outlook={withDoubt(found, inDoubt)} />
-          {children(withDoubt(found, inDoubt))}
+          <DecisionSoFar planned={planned} outlook={withSupportInDoubt(found, inDoubt)} />
+          {children(withSupportInDoubt(found, inDoubt))}
         </Stack>
       )}
     </Loaded>
   );
 }
 
-/** The decision form of the check page, for people who are entitled and have recently signed in. */
-export function Deciding({ planned, onDone }: { readonly planned: PlannedReturn; readonly onDone: () => void }) {
+/** The decision form on the check page, for authorised users who signed in recently. */
+export function DecisionPanel({ planned, onDone }: { readonly planned: PlannedReturn; readonly onDone: () => void }) {
   return (
-    <WithOutlook planned={planned}>
-      {(outlook) => (
+    <WithDecisionPreview planned={planned}>
+      {(preview) => (
         <>
           <ProveIdentity />
-          <DecisionForm key={outlook.step} planned={planned} outlook={outlook} onDone={onDone} />
+          <DecisionForm key={preview.step} planned={planned} outlook={preview} onDone={onDone} />
         </>
       )}
-    </WithOutlook>
+    </WithDecisionPreview>
   );
 }
 
-/** How a decision that is due stands. It is taken on the check page, below everything that it rests on. */
+/** Shows the status of a pending decision. The decision itself is made on the check page, below everything that it relies on. */
 export function Decision({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case', 'case-page']);
   const { caseRef, state } = planned;
@@ -142,7 +151,7 @@ export function Decision({ planned }: { readonly planned: PlannedReturn }) {
       <Title order={2} id="decision" mb="xs">
         {t('decision.title')}
       </Title>
-      <WithOutlook planned={planned}>
+      <WithDecisionPreview planned={planned}>
         {({ obstacles }) => (
           <Button
             component={Link}
@@ -153,7 +162,7 @@ export function Decision({ planned }: { readonly planned: PlannedReturn }) {
             {t('case-page:go.check')}
           </Button>
         )}
-      </WithOutlook>
+      </WithDecisionPreview>
     </section>
   );
 }

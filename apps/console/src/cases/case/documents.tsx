@@ -7,16 +7,16 @@ import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { AnyDocument } from './any-document.js';
+import { AddDocument } from './add-document.js';
 import { EvidenceLinks } from './evidence-links.js';
 import { useDirectory } from './issuing-partner.js';
 import type { PlannedReturn } from './planned-return.js';
 import { Files, Records } from './records.js';
 
-/** What others write for themselves is not among them: notes of senior officers, analysts and the data protection officer. */
+/** The evidence kinds offered here. Excludes the notes that senior officers, analysts and the data protection officer record themselves. */
 const KINDS = Object.keys(EVIDENCE_ISSUERS).filter((kind) => !['EV-06', 'EV-29', 'EV-34'].includes(kind));
 
-/** Names of issuers are sealed like an identity: read when somebody asks, which is recorded, and kept no longer than they are shown. */
+/** Issuer names are encrypted like identities. They are fetched only on request, which is logged, and are cached only while shown. */
 function useIssuers(planned: PlannedReturn) {
   const { caseRef } = planned;
   const { t } = useTranslation('case');
@@ -35,10 +35,10 @@ function useIssuers(planned: PlannedReturn) {
       .join(', ');
     return ` · ${whoOf(role)}: ${named === '' ? t('documents.issuer-unnamed') : named}`;
   };
-  const out = partners.filter(({ isOut, isThere }) => isOut && isThere);
+  const excludedPartners = partners.filter(({ isOut, isThere }) => isOut && isThere);
   const notices = (
     <>
-      {out.map(({ partnerId, label }) => (
+      {excludedPartners.map(({ partnerId, label }) => (
         <Text key={partnerId} size="sm" fw={600} mb="sm">
           {label}
         </Text>
@@ -50,7 +50,7 @@ function useIssuers(planned: PlannedReturn) {
   return { isAsked, ask: () => setAsked(true), notices, issuerOf };
 }
 
-/** What is on record, until when it holds, and the files behind it. Opening a file is recorded. */
+/** Lists the evidence records, their validity and their files. Opening a file is logged. */
 export function Documents({ planned }: { readonly planned: PlannedReturn }) {
   const { caseRef, evidence } = planned;
   const { t } = useTranslation('case');
@@ -69,7 +69,7 @@ export function Documents({ planned }: { readonly planned: PlannedReturn }) {
         </Button>
       )}
       {isAsked && notices}
-      <AnyDocument planned={planned} kinds={KINDS} />
+      <AddDocument planned={planned} kinds={KINDS} />
       <Files planned={planned} />
       <EvidenceLinks caseRef={caseRef} />
     </section>

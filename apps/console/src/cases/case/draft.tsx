@@ -2,13 +2,13 @@ import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { useTranslation } from 'react-i18next';
 import { useLocation } from 'wouter';
 import { api } from '../../shared/api/client.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { ConfirmButton } from '../../shared/ui/confirm-button.js';
 import { ReturnForm } from '../officer/register/return-form.js';
-import { bodyOf, typedOf } from '../officer/register/typed-return.js';
+import { toReturnBody, toFormValues } from '../officer/register/return-form-values.js';
 import type { PlannedReturn } from './planned-return.js';
 
-/** A draft, to go on with where it was left. */
+/** Lets the user continue a saved draft. */
 export function Draft({
   planned: { caseRef, draft, draftVersion = '' },
   refetch,
@@ -17,20 +17,20 @@ export function Draft({
   readonly refetch: () => Promise<unknown>;
 }) {
   const { t } = useTranslation('officer');
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const params = { path: { caseRef } };
-  const form = { name: `draft ${caseRef}`, initial: typedOf(draft ?? {}) };
-  const [, , forget] = useKept(form.name, form.initial);
+  const form = { name: `draft ${caseRef}`, initial: toFormValues(draft ?? {}) };
+  const [, , clearDraft] = useDraft(form.name, form.initial);
   const replace = api.useMutation('put', '/api/returns/{caseRef}/draft');
   const discard = api.useMutation('delete', '/api/returns/{caseRef}', {
     onSuccess: () => {
-      forget();
-      go('/returns');
+      clearDraft();
+      navigate('/returns');
     },
   });
   const submit = api.useMutation('post', '/api/returns/{caseRef}/submission');
   const save = (typed: typeof form.initial) =>
-    replace.mutateAsync({ params: { ...params, query: { draftVersion } }, body: bodyOf(typed, draft) });
+    replace.mutateAsync({ params: { ...params, query: { draftVersion } }, body: toReturnBody(typed, draft) });
   return (
     <>
       <ReturnForm
@@ -40,7 +40,7 @@ export function Draft({
         keep={async (typed) => {
           await save(typed);
           await refetch();
-          go('/returns');
+          navigate('/returns');
         }}
         register={async (typed) => {
           const saved = await save(typed);
@@ -53,7 +53,7 @@ export function Draft({
         about={t('case.title', { reference: caseNumberOf(caseRef) })}
         consequence={t('register.discard-sure')}
         isSending={discard.isPending}
-        act={() => discard.mutate({ params })}
+        act={() => discard.mutate({ params: { ...params, query: { draftVersion } } })}
       />
     </>
   );

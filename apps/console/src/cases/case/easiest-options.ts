@@ -2,33 +2,33 @@ import type { components } from '../../shared/api/schema.js';
 
 export type Step = components['schemas']['StepView'];
 
-type Way = readonly Step[];
-interface WaysOf {
+type SafeguardOption = readonly Step[];
+interface SafeguardOptions {
   readonly code: string;
-  readonly ways: readonly Way[];
+  readonly ways: readonly SafeguardOption[];
 }
 
-/** A question is answered sooner than a paper is written. */
+/** Answering a question takes less effort than obtaining a document. */
 const EFFORT: Readonly<Partial<Record<Step['kind'], number>>> = { obtain: 4, 'confirm-support': 2 };
 
-export const papersOf = (way: Way): readonly string[] => way.flatMap(({ evidence }) => evidence ?? []);
+export const evidenceKindsOf = (option: SafeguardOption): readonly string[] => option.flatMap(({ evidence }) => evidence ?? []);
 
-/** In this order, where those papers are there anyway. */
-function ordered(ways: readonly Way[], anyway: ReadonlySet<string>): readonly Way[] {
-  const effortOf = (way: Way): number =>
-    way.reduce((sum, { kind, evidence }) => sum + (evidence !== undefined && anyway.has(evidence) ? 0 : (EFFORT[kind] ?? 1)), 0);
-  return [...ways].sort((one, other) => effortOf(one) - effortOf(other));
+/** Sorts the options by effort. Documents in `alreadyNeeded` add no effort. */
+function sortByEffort(options: readonly SafeguardOption[], alreadyNeeded: ReadonlySet<string>): readonly SafeguardOption[] {
+  const effortOf = (option: SafeguardOption): number =>
+    option.reduce((sum, { kind, evidence }) => sum + (evidence !== undefined && alreadyNeeded.has(evidence) ? 0 : (EFFORT[kind] ?? 1)), 0);
+  return [...options].sort((one, other) => effortOf(one) - effortOf(other));
 }
 
 /**
- * The ways of each safeguard, the easiest first for whoever has to satisfy all of them: a paper that another one needs as well is no
- * further work.
+ * Sorts each safeguard's options, easiest first, assuming that all safeguards must be satisfied. A document that another safeguard also
+ * needs adds no effort.
  */
-export function easiestOptions(safeguards: readonly WaysOf[]): ReadonlyMap<string, readonly Way[]> {
+export function easiestOptions(safeguards: readonly SafeguardOptions[]): ReadonlyMap<string, readonly SafeguardOption[]> {
   const indispensable = safeguards.flatMap(({ ways: [first = [], ...others] }) =>
-    papersOf(first).filter((paper) => others.every((way) => papersOf(way).includes(paper))),
+    evidenceKindsOf(first).filter((evidenceKind) => others.every((option) => evidenceKindsOf(option).includes(evidenceKind))),
   );
-  const chosen = safeguards.flatMap(({ ways }) => papersOf(ordered(ways, new Set(indispensable))[0] ?? []));
-  const anyway = new Set([...indispensable, ...chosen]);
-  return new Map(safeguards.map(({ code, ways }) => [code, ordered(ways, anyway)]));
+  const chosen = safeguards.flatMap(({ ways: options }) => evidenceKindsOf(sortByEffort(options, new Set(indispensable))[0] ?? []));
+  const alreadyNeeded = new Set([...indispensable, ...chosen]);
+  return new Map(safeguards.map(({ code, ways: options }) => [code, sortByEffort(options, alreadyNeeded)]));
 }

@@ -1,5 +1,5 @@
 import { Checkbox, NativeSelect, TextInput } from '@mantine/core';
-import { EVIDENCE_ISSUERS, OWN_ACCOUNT, SAYS_UNTIL_WHEN } from '@safeguard/vocabulary/evidence';
+import { EVIDENCE_ISSUERS, ISSUER_ROLES_BY_ACCOUNT, KINDS_REQUIRING_END_DATE } from '@safeguard/vocabulary/evidence';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
@@ -10,14 +10,14 @@ import { isLongAgo } from '../../shared/ui/long-ago.js';
 import { IssuingPartner } from './issuing-partner.js';
 import type { PlannedReturn } from './planned-return.js';
 
-/** What is asked of a paper, whether it is filed on one case or on several. */
-export const EMPTY_PAPER = { outcome: '', issuerRole: '', partner: '', partnerId: '', validFrom: '', validUntil: '', document: '' };
-type Paper = typeof EMPTY_PAPER;
+/** The fields of an evidence record, shared by the single-case and bulk forms. */
+export const EMPTY_EVIDENCE = { outcome: '', issuerRole: '', partner: '', partnerId: '', validFrom: '', validUntil: '', document: '' };
+type EvidenceDraft = typeof EMPTY_EVIDENCE;
 
 export const issuersOf = (kind: string) => EVIDENCE_ISSUERS[kind as keyof typeof EVIDENCE_ISSUERS];
 
-/** As the API wants it, but for kind and basis. */
-export function recordOf({ outcome, issuerRole, partner, partnerId, validFrom, validUntil, document }: Paper, whom: string) {
+/** Builds the API's evidence body, except for its kind and basis. */
+export function toEvidenceBody({ outcome, issuerRole, partner, partnerId, validFrom, validUntil, document }: EvidenceDraft, whom: string) {
   const persons = personsOf(whom);
   return {
     ...{ outcome, issuerRole, validFrom },
@@ -30,19 +30,19 @@ export function recordOf({ outcome, issuerRole, partner, partnerId, validFrom, v
 
 interface Props {
   readonly kind: string;
-  readonly paper: Paper;
+  readonly paper: EvidenceDraft;
   readonly error?: unknown;
-  readonly change: (part: Partial<Paper>) => void;
+  readonly change: (part: Partial<EvidenceDraft>) => void;
 }
 
-const field = ({ paper, error, change }: Props, name: keyof Paper) => ({
+const field = ({ paper, error, change }: Props, name: keyof EvidenceDraft) => ({
   value: paper[name],
   error: fieldError(error, `#/evidence/0/${name}`),
   onChange: ({ currentTarget }: { currentTarget: { value: string } }) => change({ [name]: currentTarget.value }),
 });
 
-/** Nothing is chosen beforehand: a document against the return would count for it. */
-export function PaperOutcome({ autoFocus = false, ...props }: Props & { readonly autoFocus?: boolean }) {
+/** No outcome is preselected, so that an adverse document is not recorded as favourable by accident. */
+export function EvidenceOutcome({ autoFocus = false, ...props }: Props & { readonly autoFocus?: boolean }) {
   const { t } = useTranslation('case');
   return (
     <NativeSelect
@@ -59,7 +59,7 @@ export function PaperOutcome({ autoFocus = false, ...props }: Props & { readonly
   );
 }
 
-export function PaperIssuer({ destination, ...props }: Props & { readonly destination: unknown }) {
+export function EvidenceIssuer({ destination, ...props }: Props & { readonly destination: unknown }) {
   const { t } = useTranslation('case');
   const { whoOf } = useFacts();
   const { kind, paper, change } = props;
@@ -72,7 +72,7 @@ export function PaperIssuer({ destination, ...props }: Props & { readonly destin
         required
         data={['', ...issuersOf(kind)].map((value) => ({ value, label: whoOf(value) }))}
       />
-      {/* Should a partner be barred, somebody has to tell its papers from those of the others. */}
+      {/* The issuing partner is recorded so that its documents can be identified if it is later barred. */}
       {isPartner && (
         <IssuingPartner
           destination={destination}
@@ -87,22 +87,25 @@ export function PaperIssuer({ destination, ...props }: Props & { readonly destin
   );
 }
 
-/** A slip in its date would void a finding. Not everybody is shown every paper on file, so an old one is asked about in any case. */
-function mayBeAnswered({ kind, paper: { outcome, validFrom } }: Props, onFile: PlannedReturn['evidence']): boolean {
+/**
+ * Checks whether a newer record may supersede this adverse finding, in which case a mistyped date would void the finding. An old date
+ * always needs confirmation, because not every user sees every record.
+ */
+function mayBeSuperseded({ kind, paper: { outcome, validFrom } }: Props, onFile: PlannedReturn['evidence']): boolean {
   if (outcome !== 'adverse' || validFrom.length !== 'YYYY-MM-DD'.length) return false;
   return (
     isLongAgo(validFrom) || onFile.some((other) => other.kind === kind && other.outcome === 'favourable' && other.validFrom > validFrom)
   );
 }
 
-export function PaperDates({ onFile, ...props }: Props & { readonly onFile: PlannedReturn['evidence'] }) {
+export function EvidenceDates({ onFile, ...props }: Props & { readonly onFile: PlannedReturn['evidence'] }) {
   const { t } = useTranslation(['case', 'facts']);
   const format = useFormat();
   const { validFrom } = props.paper;
   return (
     <>
-      <TextInput {...field(props, 'validFrom')} type="date" label={t('evidence.date')} required />
-      {mayBeAnswered(props, onFile) && (
+      <TextInput {...field(props, 'validFrom')} type="date" data-date="validFrom" label={t('evidence.date')} required />
+      {mayBeSuperseded(props, onFile) && (
         <Checkbox
           key={validFrom}
           required
@@ -110,18 +113,24 @@ export function PaperDates({ onFile, ...props }: Props & { readonly onFile: Plan
           description={t('evidence.old-explained')}
         />
       )}
-      {SAYS_UNTIL_WHEN.some((each) => each === props.kind) && (
-        <TextInput {...field(props, 'validUntil')} type="date" label={t('facts:valid-until')} required={props.kind === 'EV-28'} />
+      {KINDS_REQUIRING_END_DATE.some((each) => each === props.kind) && (
+        <TextInput
+          {...field(props, 'validUntil')}
+          type="date"
+          data-date="validUntil"
+          label={t('facts:valid-until')}
+          required={props.kind === 'EV-28'}
+        />
       )}
     </>
   );
 }
 
-/** A third party's document needs a file or a reference. An adverse finding is never held up for want of one. */
-export function PaperPlace({ hasFile, ...props }: Props & { readonly hasFile: boolean }) {
+/** A third party's document needs a file or a reference. An adverse finding needs neither, so that recording it is not delayed. */
+export function EvidenceReference({ hasFile, ...props }: Props & { readonly hasFile: boolean }) {
   const { t } = useTranslation(['case', 'case-page']);
   const { issuerRole, outcome } = props.paper;
-  const isOwn = useMe().roles.some((role) => OWN_ACCOUNT[role]?.some((own) => own === issuerRole));
+  const isOwn = useMe().roles.some((role) => ISSUER_ROLES_BY_ACCOUNT[role]?.some((own) => own === issuerRole));
   const isRequired = issuerRole !== '' && !isOwn && outcome !== 'adverse' && !hasFile;
   return (
     <TextInput

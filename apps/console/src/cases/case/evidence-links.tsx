@@ -8,14 +8,14 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 type Request = components['schemas']['EvidenceRequestView'];
 
-function standingOf(request: Request) {
+function displayStatusOf(request: Request) {
   if (request.partnerOut) return 'partner-out';
   if (request.shownOut) return 'shown-out';
   return request.handedOver && ['open', 'overdue'].includes(request.status) ? 'handed-over' : request.status;
 }
 
-/** One paper that somebody was asked for. A new link takes the place of the one before; one taken back opens nothing any more. */
-function Asked({ caseRef, request }: { readonly caseRef: string; readonly request: Request }) {
+/** Shows one evidence request. A reminder sends a new link that replaces the previous one, and ending the request disables its link. */
+function EvidenceRequestItem({ caseRef, request }: { readonly caseRef: string; readonly request: Request }) {
   const { t } = useTranslation('case');
   const { nameOf, whoOf } = useFacts();
   const format = useFormat();
@@ -29,7 +29,7 @@ function Asked({ caseRef, request }: { readonly caseRef: string; readonly reques
     <List.Item>
       <Text size="sm">{what}</Text>
       <Text size="sm">
-        {t('ask.asked', { asked: format.day(askedAt), due: format.day(dueOn) })} {t(`ask.${standingOf(request)}`)}
+        {t('ask.asked', { asked: format.day(askedAt), due: format.day(dueOn) })} {t(`ask.${displayStatusOf(request)}`)}
       </Text>
       {status !== 'answered' && status !== 'ended' && (
         <Group gap="xs">
@@ -61,11 +61,11 @@ function Asked({ caseRef, request }: { readonly caseRef: string; readonly reques
 
 interface Props {
   readonly caseRef: string;
-  /** Only those for this paper; without it all of the case. */
+  /** Shows only requests for this evidence kind. By default, all of the case's requests are shown. */
   readonly kind?: Request['kinds'][number];
 }
 
-/** Who was sent a link to fill in a paper, and whether it still opens. */
+/** Lists the evidence requests sent by link, and whether each link still works. */
 export function EvidenceLinks({ caseRef, kind }: Props) {
   const { t } = useTranslation('case');
   const { data, error, refetch } = api.useQuery('get', '/api/returns/{caseRef}/evidence-requests', { params: { path: { caseRef } } });
@@ -79,7 +79,7 @@ export function EvidenceLinks({ caseRef, kind }: Props) {
       </Text>
       <List size="sm" spacing="xs">
         {asked.map((request) => (
-          <Asked key={request.requestId} caseRef={caseRef} request={request} />
+          <EvidenceRequestItem key={request.requestId} caseRef={caseRef} request={request} />
         ))}
       </List>
     </>

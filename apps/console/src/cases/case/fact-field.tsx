@@ -18,47 +18,47 @@ const RegionSelect = lazy(async () => ({ default: (await import('../../shared/ui
 export type FactName = keyof typeof FACTS;
 export type Facts = Readonly<Record<string, string | number | readonly string[] | readonly TraffickingPlace[] | undefined>>;
 
-export interface SayFacts {
-  /** What was typed, else what is on record. */
+export interface FactAccessors {
+  /** Returns the draft value, or else the recorded one. */
   readonly saidOf: (fact: string) => unknown;
   readonly say: (facts: Facts) => void;
 }
 
-/** What people can be asked: what follows from other facts is not, and what somebody tells of themselves is nobody's question. */
-export const ASKED = (Object.keys(FACTS) as FactName[]).filter((fact) => {
+/** The facts that users can be asked for. Excludes derived facts, and disclosures, which only the person may volunteer. */
+export const ASKABLE_FACTS = (Object.keys(FACTS) as FactName[]).filter((fact) => {
   const { by, kind } = FACTS[fact];
   return kind !== 'disclosure' && !(by as readonly string[]).includes('system');
 });
 
-/** A list of which nothing is known has no entries. */
-const listOf = (said: unknown): readonly unknown[] => (Array.isArray(said) ? (said as unknown[]) : []);
+/** Treats an unknown list as empty. */
+const listOf = (current: unknown): readonly unknown[] => (Array.isArray(current) ? (current as unknown[]) : []);
 const orUnknown = <T,>(list: readonly T[]): readonly T[] | 'unknown' => (list.length === 0 ? 'unknown' : list);
 
-/** What can be answered, and what another system said in a word of its own. */
-function answersWith(fact: FactName, said: unknown): readonly string[] {
+/** Returns the allowed answers, plus the current value if another system supplied a non-standard one. */
+function answersWith(fact: FactName, current: unknown): readonly string[] {
   const answers = answersTo(fact) ?? [];
-  return said === 'unknown' || answers.includes(String(said)) ? answers : [...answers, String(said)];
+  return current === 'unknown' || answers.includes(String(current)) ? answers : [...answers, String(current)];
 }
 
-interface Props extends SayFacts {
+interface Props extends FactAccessors {
   readonly fact: FactName;
   readonly description?: string;
   readonly error?: unknown;
 }
 
-/** One fact, asked for as its kind wants it. "Not known" is an answer to each. */
+/** Renders the input that suits the fact's kind. "Not known" is always a valid answer. */
 export function FactField({ fact, saidOf, say, description, error }: Props) {
   const { t } = useTranslation(['case', 'officer']);
   const { nameOf, answerOf } = useFacts();
   const countries = useCountries();
-  const said = saidOf(fact);
+  const current = saidOf(fact);
   const field = { label: nameOf(fact), error: fieldError(error, `#/facts/${fact}`), ...(description === undefined ? {} : { description }) };
-  const codes = { ...field, value: listOf(said) as readonly string[], onChange: (all: string[]) => say({ [fact]: orUnknown(all) }) };
+  const codes = { ...field, value: listOf(current) as readonly string[], onChange: (all: string[]) => say({ [fact]: orUnknown(all) }) };
   const unknown = { value: 'unknown', label: t('officer:unknown') };
   const declared = FACTS[fact];
   switch (declared.kind) {
     case 'places':
-      return <TraffickingPlaces places={listOf(said) as TraffickingPlace[]} say={(places) => say({ [fact]: orUnknown(places) })} />;
+      return <TraffickingPlaces places={listOf(current) as TraffickingPlace[]} say={(places) => say({ [fact]: orUnknown(places) })} />;
     case 'languages':
       return <LanguageSelect {...codes} />;
     case 'countries':
@@ -72,8 +72,19 @@ export function FactField({ fact, saidOf, say, description, error }: Props) {
           type="number"
           min={0}
           max={150}
-          value={typeof said === 'number' ? said : ''}
+          value={typeof current === 'number' ? current : ''}
           onChange={({ currentTarget: { value } }) => say({ [fact]: value === '' ? 'unknown' : Number(value) })}
+        />
+      );
+    case 'day':
+      return (
+        <TextInput
+          {...field}
+          type="date"
+          min="2000-01-01"
+          max="2099-12-31"
+          value={current === 'unknown' ? '' : String(current)}
+          onChange={({ currentTarget: { value } }) => say({ [fact]: value === '' ? 'unknown' : value })}
         />
       );
     case 'region': {
@@ -84,7 +95,7 @@ export function FactField({ fact, saidOf, say, description, error }: Props) {
             {...field}
             country={country}
             unknown={t('officer:unknown')}
-            value={String(said)}
+            value={String(current)}
             onChange={(code) => say({ [fact]: code })}
           />
         </Suspense>
@@ -94,9 +105,9 @@ export function FactField({ fact, saidOf, say, description, error }: Props) {
       return (
         <NativeSelect
           {...field}
-          value={String(said)}
+          value={String(current)}
           data={[unknown, ...countries]}
-          // A region belongs to its country.
+          // Changing the country clears the region.
           onChange={({ currentTarget: { value } }) => say({ [fact]: value, destinationRegion: 'unknown' })}
         />
       );
@@ -104,8 +115,8 @@ export function FactField({ fact, saidOf, say, description, error }: Props) {
       return (
         <NativeSelect
           {...field}
-          value={String(said)}
-          data={[unknown, ...answersWith(fact, said).map((value) => ({ value, label: answerOf(asAnswer(fact, value)) }))]}
+          value={String(current)}
+          data={[unknown, ...answersWith(fact, current).map((value) => ({ value, label: answerOf(asAnswer(fact, value)) }))]}
           onChange={({ currentTarget }) => say({ [fact]: currentTarget.value })}
         />
       );

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useFacts } from '../../shared/facts/facts.js';
-import { useInWords } from '../../shared/facts/in-words.js';
+import { useAnswerText } from '../../shared/facts/answer-text.js';
 import { factsOfPrincipal } from '../travellers/who-travels.js';
 import type { FactName } from './fact-field.js';
 import { FromReferral } from './from-referral.js';
@@ -22,10 +22,10 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-/** Facts of the principal with their answers. An unknown fact is listed too, so that the gap is seen. */
+/** Lists facts about the principal. Unknown facts are included, so that gaps are visible. */
 export function FactSummary({ planned, facts, children }: Props) {
   const { nameOf } = useFacts();
-  const inWords = useInWords();
+  const inWords = useAnswerText();
   const known = factsOfPrincipal(planned);
   return (
     <dl className="case-summary">

@@ -2,11 +2,11 @@ import { Button, Group, SimpleGrid, Stack, TextInput, Title } from '@mantine/cor
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { factsOfPrincipal } from '../travellers/who-travels.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { factsOver, listOver } from '../../shared/ui/merge-edits.js';
+import { useDraft } from '../../shared/ui/form-state.js';
+import { mergeFacts, mergeList } from '../../shared/ui/merge-edits.js';
 import { NewDatesWarning } from '../journey/dates-warning.js';
 import { FactField } from './fact-field.js';
 import type { FactName, Facts as Stated } from './fact-field.js';
@@ -14,11 +14,11 @@ import { RecurringRisk } from './recurring-risk.js';
 import { PlacesOfRisk } from './places-of-risk.js';
 import type { PlaceOfRisk } from './places-of-risk.js';
 import type { PlannedReturn } from './planned-return.js';
-import { Disclosed, RecordedFacts } from './recorded-facts.js';
+import { DisclosureFields, RecordedFacts } from './recorded-facts.js';
 import { FactSummary } from './fact-summary.js';
 import { SuspensionWarning } from './suspension-warning.js';
 
-interface Typed {
+interface FactsDraft {
   readonly earliest?: string;
   readonly latest?: string;
   readonly facts: Stated;
@@ -35,43 +35,48 @@ const SUMMARY = [
   'destinationRegion',
   'consentStatus',
 ] as const;
-const NOTHING: Typed = { facts: {} };
+const EMPTY_DRAFT: FactsDraft = { facts: {} };
 
 const placesOf = ({ excludedPlaces }: PlannedReturn): readonly PlaceOfRisk[] => excludedPlaces.map((place) => ({ place }));
 
-/** Lists are sent whole: as they were typed, they would take away a place of risk that a colleague has added since. */
-function useTypedOver(planned: PlannedReturn) {
-  const [{ typed, was }, keep, forget] = useKept(`facts ${planned.caseRef}`, { typed: NOTHING, was: planned });
-  const placesOfRisk = typed.placesOfRisk && listOver(placesOf(was), typed.placesOfRisk, placesOf(planned), ({ place }) => place);
-  const over: Typed = { ...typed, facts: factsOver(was.facts, typed.facts, planned.facts), ...(placesOfRisk && { placesOfRisk }) };
-  return [over, (next: Typed) => keep({ typed: next, was: planned }), forget] as const;
+/**
+ * Merges the draft with the current case. Lists are saved as a whole, so a stale draft would remove a place of risk that a colleague has
+ * added.
+ */
+function useMergedDraft(planned: PlannedReturn) {
+  const [{ typed: draft, was }, saveDraft, clearDraft] = useDraft(`facts ${planned.caseRef}`, { typed: EMPTY_DRAFT, was: planned });
+  const placesOfRisk = draft.placesOfRisk && mergeList(placesOf(was), draft.placesOfRisk, placesOf(planned), ({ place }) => place);
+  const merged: FactsDraft = { ...draft, facts: mergeFacts(was.facts, draft.facts, planned.facts), ...(placesOfRisk && { placesOfRisk }) };
+  return [merged, (next: FactsDraft) => saveDraft({ typed: next, was: planned }), clearDraft] as const;
 }
 
 function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; readonly onDone: () => void }) {
   const { t } = useTranslation(['case', 'officer']);
   const { caseRef, revision, travelWindow } = planned;
-  const [typed, keep, forget] = useTypedOver(planned);
+  const [draft, saveDraft, clearDraft] = useMergedDraft(planned);
   const revise = api.useMutation('patch', '/api/returns/{caseRef}');
   const known = factsOfPrincipal(planned);
-  const saidOf = (fact: string): unknown => typed.facts[fact] ?? known[fact] ?? 'unknown';
-  const say = (facts: Typed['facts']): void => keep({ ...typed, facts: { ...typed.facts, ...facts } });
-  const { again = [] } = typed;
-  const sayAgain = (facts: readonly FactName[]): void => keep({ ...typed, again: facts });
-  const besides = (fact: FactName) => <RecurringRisk planned={planned} fact={fact} saidOf={saidOf} again={again} sayAgain={sayAgain} />;
-  const earliest = typed.earliest ?? travelWindow?.earliest ?? '';
-  const latest = typed.latest ?? travelWindow?.latest ?? '';
-  const isMoved = typed.earliest !== undefined || typed.latest !== undefined;
+  const factValueOf = (fact: string): unknown => draft.facts[fact] ?? known[fact] ?? 'unknown';
+  const setFacts = (facts: FactsDraft['facts']): void => saveDraft({ ...draft, facts: { ...draft.facts, ...facts } });
+  const { again = [] } = draft;
+  const setRecurring = (facts: readonly FactName[]): void => saveDraft({ ...draft, again: facts });
+  const besides = (fact: FactName) => (
+    <RecurringRisk planned={planned} fact={fact} saidOf={factValueOf} again={again} setRecurring={setRecurring} />
+  );
+  const earliest = draft.earliest ?? travelWindow?.earliest ?? '';
+  const latest = draft.latest ?? travelWindow?.latest ?? '';
+  const isMoved = draft.earliest !== undefined || draft.latest !== undefined;
   const close = (): void => {
-    forget();
+    clearDraft();
     onDone();
   };
   const save = async (): Promise<void> => {
     await revise.mutateAsync({
-      params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
+      params: { path: { caseRef }, version: revision },
       body: {
-        facts: typed.facts,
+        facts: draft.facts,
         ...(again.length === 0 ? {} : { happenedAgain: [...again] }),
-        ...(typed.placesOfRisk === undefined ? {} : { placesOfRisk: typed.placesOfRisk.map((place) => ({ ...place })) }),
+        ...(draft.placesOfRisk === undefined ? {} : { placesOfRisk: draft.placesOfRisk.map((place) => ({ ...place })) }),
         ...(isMoved ? { travelWindow: earliest === '' && latest === '' ? null : { earliest, latest } } : {}),
       },
     });
@@ -82,32 +87,25 @@ function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; reado
     label: t(`officer:register.${name}`),
     value,
     error: fieldError(revise.error, `#/travelWindow/${name}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   return (
-    <form
-      aria-labelledby="facts"
-      onSubmit={(event) => {
-        event.preventDefault();
-        save().catch(() => undefined); // shown below
-      }}
-    >
+    <CheckedForm aria-labelledby="facts" error={revise.error} onSubmit={() => void save().catch(() => undefined)}>
       <Stack>
-        {(typed.earliest ?? typed.latest) !== undefined && <NewDatesWarning earliest={earliest} latest={latest} />}
+        {(draft.earliest ?? draft.latest) !== undefined && <NewDatesWarning earliest={earliest} latest={latest} />}
         <SimpleGrid cols={{ base: 1, sm: 2 }}>
           <TextInput {...day('earliest', earliest)} />
           <TextInput {...day('latest', latest)} />
-          <RecordedFacts known={known} saidOf={saidOf} say={say} besides={besides} error={revise.error} />
+          <RecordedFacts known={known} saidOf={factValueOf} say={setFacts} besides={besides} error={revise.error} />
         </SimpleGrid>
-        <FactField fact="traffickingPlaces" saidOf={saidOf} say={say} />
+        <FactField fact="traffickingPlaces" saidOf={factValueOf} say={setFacts} />
         <PlacesOfRisk
-          places={typed.placesOfRisk ?? placesOf(planned)}
-          destination={String(saidOf('destinationCountry'))}
-          say={(placesOfRisk) => keep({ ...typed, placesOfRisk })}
+          places={draft.placesOfRisk ?? placesOf(planned)}
+          destination={String(factValueOf('destinationCountry'))}
+          say={(placesOfRisk) => saveDraft({ ...draft, placesOfRisk })}
         />
-        <Disclosed saidOf={saidOf} say={say} />
+        <DisclosureFields saidOf={factValueOf} say={setFacts} />
         <SuspensionWarning planned={planned} />
-        {revise.error !== null && <ProblemNotice error={revise.error} isWrite />}
         <Group>
           <Button type="submit" loading={revise.isPending}>
             {t('facts.save')}
@@ -117,11 +115,11 @@ function FactsForm({ planned, onDone }: { readonly planned: PlannedReturn; reado
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 
-/** What is known, to be corrected: every change is a new version of the case, which is reviewed anew. */
+/** Shows the facts and lets the user edit them. Every change creates a new revision, which is reviewed again. */
 export function Facts({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const [isOpen, setOpen] = useState(false);

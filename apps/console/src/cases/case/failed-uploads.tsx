@@ -2,38 +2,39 @@ import { Button, Group, Paper, Stack, Text } from '@mantine/core';
 import { useMutation } from '@tanstack/react-query';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { fileDocument } from '../../shared/api/send-file.js';
-import { changeKept, useKept } from '../../shared/ui/form-state.js';
+import { uploadEvidenceFile } from '../../shared/api/send-file.js';
+import { updateDraft, useDraft } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { FileField } from './file-field.js';
 
-interface Failed {
+interface FailedUpload {
   readonly file: File;
   readonly evidenceIds: readonly string[];
   readonly error: unknown;
 }
 
-/** By the short reference: it holds up no news of the case (`isTypedAbout`). */
-const nameOf = (caseRef: string): string => `unfiled ${caseRef.slice(-8)}`;
+/** Builds the draft key from the short case reference, so that `hasDraftFor` does not count this draft and hold back case updates. */
+const draftKeyOf = (caseRef: string): string => `unfiled ${caseRef.slice(-8)}`;
 
-/** Offers the file for another attempt wherever the case is shown next. */
-export const keepFailedUpload = (caseRef: string, failed: Failed): void =>
-  changeKept<readonly Failed[]>(nameOf(caseRef), (all = []) => [...all, failed]);
+/** Stores a failed upload, so that a retry is offered wherever the case is shown next. */
+export const storeFailedUpload = (caseRef: string, failed: FailedUpload): void =>
+  updateDraft<readonly FailedUpload[]>(draftKeyOf(caseRef), (all = []) => [...all, failed]);
 
 /**
- * A record that satisfies its safeguard takes its form away, before its file fails or just after. The form says here what has failed,
- * or that nothing has any more; once it is gone the page shows it, and what was typed, being on record, is forgotten.
+ * Returns a callback through which a form reports a failed upload or its resolution. The form may unmount around the time of the failure,
+ * because a record that satisfies its safeguard removes the form. The page then shows the failure instead, and the saved record's draft is
+ * cleared.
  */
-export function useFailedUploads(caseRef: string, forgetTyped: () => void): (failed: Failed | undefined) => void {
-  const last = useRef<Failed>(undefined);
+export function useFailedUploads(caseRef: string, clearDraft: () => void): (failed: FailedUpload | undefined) => void {
+  const last = useRef<FailedUpload>(undefined);
   const isShown = useRef(true);
   const handOver = useCallback(() => {
     const failed = last.current;
     if (isShown.current || failed === undefined) return;
     last.current = undefined;
-    forgetTyped();
-    keepFailedUpload(caseRef, failed);
-  }, [caseRef, forgetTyped]);
+    clearDraft();
+    storeFailedUpload(caseRef, failed);
+  }, [caseRef, clearDraft]);
   useEffect(() => {
     isShown.current = true;
     return () => {
@@ -50,16 +51,16 @@ export function useFailedUploads(caseRef: string, forgetTyped: () => void): (fai
 interface SendFileProps {
   readonly caseRef: string;
   readonly evidenceIds: readonly string[];
-  /** Sent again, unless another is chosen. */
-  readonly failed?: Failed;
+  /** This file is sent again unless the user chooses another. */
+  readonly failed?: FailedUpload;
   readonly onEnd: () => void;
 }
 
-/** Puts a file behind records that exist. */
+/** Attaches a file to existing evidence records. */
 export function SendFile({ caseRef, evidenceIds, failed, onEnd }: SendFileProps) {
   const { t } = useTranslation('case');
   const [chosen, choose] = useState<File | null>(null);
-  const send = useMutation({ mutationFn: (file: File) => fileDocument(caseRef, file, evidenceIds), onSuccess: onEnd });
+  const send = useMutation({ mutationFn: (file: File) => uploadEvidenceFile(caseRef, file, evidenceIds), onSuccess: onEnd });
   const [file, error] = [chosen ?? failed?.file, send.error ?? failed?.error];
   return (
     <Stack gap="xs">
@@ -77,10 +78,10 @@ export function SendFile({ caseRef, evidenceIds, failed, onEnd }: SendFileProps)
   );
 }
 
-function One({ caseRef, failed }: { readonly caseRef: string; readonly failed: Failed }) {
+function FailedUploadNotice({ caseRef, failed }: { readonly caseRef: string; readonly failed: FailedUpload }) {
   const { t } = useTranslation('case');
-  const forget = (): void =>
-    changeKept<readonly Failed[]>(nameOf(caseRef), (all = []) => {
+  const dismiss = (): void =>
+    updateDraft<readonly FailedUpload[]>(draftKeyOf(caseRef), (all = []) => {
       const others = all.filter((each) => each !== failed);
       return others.length === 0 ? undefined : others;
     });
@@ -90,14 +91,14 @@ function One({ caseRef, failed }: { readonly caseRef: string; readonly failed: F
         <Text fw={700}>
           {t('evidence.unfiled')} <bdi>{failed.file.name}</bdi>
         </Text>
-        <SendFile caseRef={caseRef} evidenceIds={failed.evidenceIds} failed={failed} onEnd={forget} />
+        <SendFile caseRef={caseRef} evidenceIds={failed.evidenceIds} failed={failed} onEnd={dismiss} />
       </Stack>
     </Paper>
   );
 }
 
-/** Files that did not arrive and have no form left to say so, one after the other. */
+/** Shows, one at a time, the failed uploads whose form has closed. */
 export function FailedUploads({ caseRef }: { readonly caseRef: string }) {
-  const [[failed]] = useKept<readonly Failed[]>(nameOf(caseRef), []);
-  return failed && <One key={failed.evidenceIds.join()} caseRef={caseRef} failed={failed} />;
+  const [[failed]] = useDraft<readonly FailedUpload[]>(draftKeyOf(caseRef), []);
+  return failed && <FailedUploadNotice key={failed.evidenceIds.join()} caseRef={caseRef} failed={failed} />;
 }

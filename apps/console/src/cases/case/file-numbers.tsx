@@ -2,8 +2,9 @@ import { Button, Group, List, Stack, Text, TextInput, Title } from '@mantine/cor
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import type { PlannedReturn } from './planned-return.js';
 
@@ -11,34 +12,27 @@ const EMPTY = { system: '', number: '' };
 
 function NumberForm({ caseRef, close }: { readonly caseRef: string; readonly close: () => void }) {
   const { t } = useTranslation(['case', 'officer']);
-  const [typed, keep, forget] = useKept(`file number ${caseRef}`, EMPTY);
+  const [draft, saveDraft, clearDraft] = useDraft(`file number ${caseRef}`, EMPTY);
   const add = api.useMutation('put', '/api/returns/{caseRef}/external-references');
   const field = (name: keyof typeof EMPTY) => ({
     label: t(`officer:register.${name}`),
-    value: typed[name],
+    value: draft[name],
     error: fieldError(add.error, `#/${name}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   const end = (): void => {
-    forget();
+    clearDraft();
     close();
   };
   const send = async (): Promise<void> => {
-    await add.mutateAsync({ params: { path: { caseRef } }, body: typed });
+    await add.mutateAsync({ params: { path: { caseRef } }, body: draft });
     end();
   };
   return (
-    <form
-      aria-label={t('numbers.add')}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send().catch(() => undefined); // shown below
-      }}
-    >
+    <CheckedForm aria-label={t('numbers.add')} error={add.error} onSubmit={() => void send().catch(() => undefined)}>
       <Stack maw={480}>
         <TextInput {...field('system')} description={t('numbers.system-explained')} required maxLength={64} />
         <TextInput {...field('number')} required maxLength={120} autoComplete="off" />
-        {add.error !== null && <ProblemNotice error={add.error} isWrite />}
         <Group>
           <Button type="submit" loading={add.isPending}>
             {t('numbers.add')}
@@ -48,11 +42,11 @@ function NumberForm({ caseRef, close }: { readonly caseRef: string; readonly clo
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 
-/** By which numbers the authority's own systems know this case: it is found by them too. */
+/** Lists the case's file numbers in the authority's own systems. The search also finds the case by them. */
 export function FileNumbers({ planned: { caseRef, externalReferences } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const [isOpen, setOpen] = useState(false);

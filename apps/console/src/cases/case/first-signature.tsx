@@ -1,13 +1,20 @@
 import { List, Paper, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
-import { useAccountName } from '../history/account.js';
-import { Latest } from '../history/latest.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
+import { RecentHistory } from '../history/recent-history.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { AnswerTitle } from './answer-title.js';
-import type { Outlook, PlannedReturn } from './planned-return.js';
+import type { DecisionPreview, PlannedReturn } from './planned-return.js';
+import { QuotedReasons } from './quoted-reasons.js';
 
-/** What the first person wrote, and what happened since: the second signs what is, not what was. */
-export function FirstSignature({ planned, first }: { readonly planned: PlannedReturn; readonly first: NonNullable<Outlook['first']> }) {
+/** Shows the first signatory's reasons and what has happened since, so that the second signatory signs the case as it is now. */
+export function FirstSignature({
+  planned,
+  first,
+}: {
+  readonly planned: PlannedReturn;
+  readonly first: NonNullable<DecisionPreview['first']>;
+}) {
   const { t } = useTranslation('case');
   const format = useFormat();
   const accountName = useAccountName();
@@ -16,7 +23,7 @@ export function FirstSignature({ planned, first }: { readonly planned: PlannedRe
     <Paper withBorder p="sm">
       <Stack gap="xs">
         <Text fw={600}>{t('decision.first', { who: signedBy === null ? '' : accountName(signedBy), when: format.time(signedAt) })}</Text>
-        {reasons !== null && <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>“{reasons}”</Text>}
+        {reasons !== null && <QuotedReasons reasons={reasons} />}
         {answers.length > 0 && (
           <List size="sm">
             {answers.map(({ code, text }) => (
@@ -30,7 +37,7 @@ export function FirstSignature({ planned, first }: { readonly planned: PlannedRe
         <Text fw={600} size="sm">
           {t('decision.since-first')}
         </Text>
-        <Latest
+        <RecentHistory
           caseRef={planned.caseRef}
           isMeant={({ recordedAt, kind }) => kind !== 'approve' && Date.parse(recordedAt) > Date.parse(signedAt)}
         />

@@ -1,11 +1,13 @@
-import { Button, NativeSelect, Stack, Text, Textarea } from '@mantine/core';
+import { Button, NativeSelect, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
-import { fieldError } from '../../shared/refusals/refusal.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { reasonsField, bodyOf } from '../../shared/form/fields.js';
+import type { Field, FormValues } from '../../shared/form/fields.js';
+import { FieldInputs } from '../../shared/form/field-inputs.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
-import { TextForm } from '../../shared/ui/text-form.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import type { PlannedReturn } from './planned-return.js';
 import { TransferredNotes } from './transferred-notes.js';
 
@@ -15,30 +17,33 @@ interface Props {
   readonly close: () => void;
 }
 
-/** The other authority alone sees the case from then on: it is chosen among those that work here, never typed. */
+/** Transfers the case to another authority, which then has sole access. The recipient is chosen from the known authorities, never typed. */
 export function HandOver({ planned: { caseRef, revision }, onDone, close }: Props) {
   const { t } = useTranslation('case');
-  const called = useOrganisations();
-  // Kept as its reasons are: they would go to another authority.
-  const [chosen, choose, forget] = useKept(`hand over ${caseRef} to`, '');
-  const why = `hand over ${caseRef}`;
-  const [, , forgetWhy] = useKept(why, '');
-  const [note, keepNote, forgetNote] = useKept(`handover note ${caseRef}`, '');
+  const organisationName = useOrganisationName();
+  const [draft, saveDraft, clearDraft] = useDraft<FormValues>(`hand over ${caseRef}`, {});
   const found = api.useQuery('get', '/api/returns/authorities');
   const handOver = api.useMutation('post', '/api/returns/{caseRef}/hand-over');
   const addNote = api.useMutation('post', '/api/returns/{caseRef}/notes');
+  const fields: Field[] = [
+    ...reasonsField('reasons', t('hand-over.why')),
+    { name: 'text', kind: 'text', label: t('hand-over.note'), isOptional: true, max: 4_000 },
+  ];
   /** The note is saved first, because the sender loses access with the transfer. */
-  const transfer = async (to: string, reasons: string): Promise<void> => {
-    const [path, text] = [{ caseRef }, note.trim()];
-    if (text !== '') await addNote.mutateAsync({ params: { path }, body: { kind: 'handover', text } });
-    // If the transfer fails, the note is listed among those that go, and a retry must not add it again.
-    forgetNote();
-    await handOver.mutateAsync({ params: { path, header: { 'If-Match': `"${revision}"` } }, body: { to, reasons } });
+  const transfer = async (to: string): Promise<void> => {
+    const [path, { reasons, text }] = [{ caseRef }, bodyOf(fields, draft) as { reasons: string; text?: string }];
+    if (text !== undefined) await addNote.mutateAsync({ params: { path }, body: { kind: 'handover', text } });
+    // Clear the note from the draft. It is already saved, so a retry after a failed transfer must not add it again.
+    saveDraft({ ...draft, text: '' });
+    await handOver.mutateAsync({ params: { path, version: revision }, body: { to, reasons } });
+    clearDraft();
+    onDone(organisationName(to));
   };
+  const error = addNote.error ?? handOver.error;
   return (
     <Loaded query={found}>
       {({ items }) => {
-        const to = items.includes(chosen) ? chosen : items[0];
+        const to = items.find((item) => item === draft['to']) ?? items[0];
         return (
           <Stack maw={560} mt="md" role="group" aria-label={t('hand-over.open')}>
             {to === undefined ? (
@@ -50,38 +55,24 @@ export function HandOver({ planned: { caseRef, revision }, onDone, close }: Prop
                 <NativeSelect
                   label={t('hand-over.to')}
                   value={to}
-                  data={items.map((value) => ({ value, label: called(value) }))}
-                  onChange={({ currentTarget }) => choose(currentTarget.value)}
+                  data={items.map((value) => ({ value, label: organisationName(value) }))}
+                  onChange={({ currentTarget }) => saveDraft({ ...draft, to: currentTarget.value })}
                 />
-                <TextForm
-                  name={why}
-                  label={t('hand-over.why')}
-                  action={t('hand-over.open')}
-                  send={(reasons) => transfer(to, reasons)}
-                  onDone={() => {
-                    forget();
-                    onDone(called(to));
-                  }}
-                >
-                  <Textarea
-                    label={t('hand-over.note')}
-                    autosize
-                    minRows={3}
-                    maxLength={4_000}
-                    value={note}
-                    error={fieldError(addNote.error, '#/text')}
-                    onChange={({ currentTarget }) => keepNote(currentTarget.value)}
-                  />
-                </TextForm>
+                <CheckedForm error={error} onSubmit={() => void transfer(to).catch(() => undefined)}>
+                  <Stack>
+                    <FieldInputs fields={fields} typed={draft} error={error} onChange={saveDraft} />
+                    <Button type="submit" w="fit-content" loading={addNote.isPending || handOver.isPending}>
+                      {t('hand-over.open')}
+                    </Button>
+                  </Stack>
+                </CheckedForm>
               </>
             )}
             <Button
               variant="subtle"
               w="fit-content"
               onClick={() => {
-                forget();
-                forgetWhy();
-                forgetNote();
+                clearDraft();
                 close();
               }}
             >

@@ -1,15 +1,18 @@
 import { Anchor, Group, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
 import { useMe } from '../../shared/app/person.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { StateBadge } from '../../shared/ui/state-badge.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { useDecisions } from '../decision-document/decisions.js';
 import { showsAssessmentProgress } from './assessment.js';
 import { isProhibited } from './bars.js';
 import { SectionLink } from './case-link.js';
 import { BEFORE_DEPARTURE } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
+import { useSupportInDoubt } from './unconfirmed-support.js';
 
 const LEVEL_TONES = { standard: 'neutral', elevated: 'waiting', high: 'danger', critical: 'critical' } as const;
 
@@ -17,7 +20,7 @@ function Stage({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case-page', 'terms']);
   if (isProhibited(planned)) return <StatusBadge tone="critical">{t('prohibited')}</StatusBadge>;
   if (showsAssessmentProgress(planned)) return <StatusBadge tone="info">{t('assessing')}</StatusBadge>;
-  return <StateBadge state={planned.state} name={t(`terms:state.${planned.state}`)} />;
+  return <StateBadge state={planned.stage} name={t(`terms:state.${planned.stage}`)} />;
 }
 
 interface Props {
@@ -26,18 +29,21 @@ interface Props {
   readonly mayMoveDates?: boolean;
 }
 
-/** What anybody asks first about a case: how it stands, where the person would go and when, and how dangerous that is. */
+/** Summarises a case: its status, destination, travel dates and risk level. */
 export function Headline({ planned, mayStop, mayMoveDates = false }: Props) {
   const { t } = useTranslation(['case', 'journey', 'officer', 'terms']);
   const format = useFormat();
   const { organisation } = useMe();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const { authority, state, facts, travelWindow, review, externalReferences } = planned;
+  const { inDoubt } = useSupportInDoubt(planned);
+  const { data: decisions = [] } = useDecisions(planned.caseRef);
   const country = facts['destinationCountry'];
   const canBeStopped = BEFORE_DEPARTURE.has(state) || ['under-review', 'departed', 'departed-outside'].includes(state);
   return (
     <Group gap="md">
       <Stage planned={planned} />
+      {inDoubt.length > 0 && <StatusBadge tone="waiting">{t('officer:worklist.in-doubt')}</StatusBadge>}
       {typeof country === 'string' && country !== 'unknown' && <Text size="sm">{format.country(country)}</Text>}
       {travelWindow !== null && (
         <Text size="sm">{t('officer:case.travel', { days: format.days(travelWindow.earliest, travelWindow.latest) })}</Text>
@@ -50,18 +56,23 @@ export function Headline({ planned, mayStop, mayMoveDates = false }: Props) {
       {review !== null && !showsAssessmentProgress(planned) && (
         <StatusBadge tone={LEVEL_TONES[review.overallLevel]}>{t(`terms:level.${review.overallLevel}`)}</StatusBadge>
       )}
-      {authority !== organisation && <Text size="sm">{called(authority)}</Text>}
+      {authority !== organisation && <Text size="sm">{organisationName(authority)}</Text>}
       {externalReferences.map(({ system, number }) => (
         <Text key={`${system} ${number}`} size="sm">
           {t('officer:register.number')}: <bdi>{number}</bdi>
         </Text>
       ))}
+      {decisions.length > 0 && (
+        <Anchor component={Link} href={`/returns/${planned.caseRef}/decision-document`} size="sm" fw={600}>
+          {t('document.open')}
+        </Anchor>
+      )}
       {mayStop && state !== 'draft' && (
         <Anchor component={SectionLink} href={`/returns/${planned.caseRef}/card`} size="sm">
           {t('journey:card')}
         </Anchor>
       )}
-      {/* On every tab: whoever needs it has no time to look for it. */}
+      {/* The stop link is on every tab, because it is needed urgently. */}
       {mayStop && canBeStopped && (
         <Anchor component={SectionLink} href={`/returns/${planned.caseRef}#stop`} c="red" size="sm" fw={600} ms="auto">
           {t('stop.title')}

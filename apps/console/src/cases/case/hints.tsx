@@ -5,13 +5,16 @@ import type { PlannedReturn } from './planned-return.js';
 
 const NOTHING_TO_ASK = ['referral', 'services'];
 
-/** What an imported row said that is no finding. It stays once the fact is answered: whoever decides sees where the two differ. */
+/**
+ * Shows hints from an imported row. Hints are not findings. They remain visible after the fact is recorded, so that the decision-maker sees
+ * any difference.
+ */
 export function Hints({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const { nameOf, answerOf } = useFacts();
-  // Her consent to an interview would read as one to pass data on.
-  const hints = planned.hints.filter(({ fact, says }) => !NOTHING_TO_ASK.includes(fact) && says !== 'interview-consent');
-  const isReadable = (says: string): boolean => /^\d+$/.test(says) || answerOf(says) !== says;
+  // Filter out hints that would mislead: the person's consent to an interview would be misread as consent to share data.
+  const hints = planned.hints.filter(({ fact, says: hintValue }) => !NOTHING_TO_ASK.includes(fact) && hintValue !== 'interview-consent');
+  const isReadable = (hintValue: string): boolean => /^\d+$/.test(hintValue) || answerOf(hintValue) !== hintValue;
   if (hints.length === 0) return null;
   return (
     <section aria-labelledby="hints">
@@ -20,10 +23,10 @@ export function Hints({ planned }: { readonly planned: PlannedReturn }) {
       </Title>
       <Text mb="xs">{t('hints.explained')}</Text>
       <List style={{ overflowWrap: 'anywhere' }}>
-        {hints.map(({ fact, says, column }) => (
-          <List.Item key={`${fact} ${says} ${column}`}>
+        {hints.map(({ fact, says: hintValue, column }) => (
+          <List.Item key={`${fact} ${hintValue} ${column}`}>
             {fact === 'notes' ? t('hints.notes') : nameOf(fact)}
-            {isReadable(says) && `: ${answerOf(says)}`} (<bdi>{column}</bdi>)
+            {isReadable(hintValue) && `: ${answerOf(hintValue)}`} (<bdi>{column}</bdi>)
           </List.Item>
         ))}
       </List>

@@ -7,7 +7,7 @@ import { isAuthority } from '../officer/worklist-filter.js';
 import { useAllPages } from '../../shared/ui/all-pages.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
-/** The partners as they bear on the papers of one return. Those who are on a case by invitation do not read the directory. */
+/** Lists the partners that could issue evidence for a return. Invited users cannot read the directory. */
 export function useDirectory(destination: unknown, isWanted: boolean) {
   const { t } = useTranslation('case');
   const enabled = isAuthority(useMe().roles) && isWanted;
@@ -23,13 +23,15 @@ export function useDirectory(destination: unknown, isWanted: boolean) {
 
 interface Props {
   readonly destination: unknown;
-  /** Empty where it is none of the directory. */
+  /** Empty if the issuer is not in the directory. */
   readonly partnerId: string;
   readonly error?: ReactNode;
   readonly onChange: (partnerId: string, name: string) => void;
 }
 
-/** A paper that names no partner is in doubt whenever any at the destination has to keep away (ADR 0042). */
+/**
+ * Selects the issuing partner. A record that names no partner is in doubt whenever any partner at the destination is excluded (ADR 0042).
+ */
 export function IssuingPartner({ destination, partnerId, error, onChange }: Props) {
   const { t } = useTranslation('case');
   const { partners, failure } = useDirectory(destination, true);

@@ -3,34 +3,37 @@ import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
-import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import { useMe } from '../../shared/app/person.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
-import { TextForm } from '../../shared/ui/text-form.js';
-import { OVER } from './planned-return.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
+import { FINISHED_STATES } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
 const MatchNotice = lazy(() => import('../matches/match-notice.js'));
 
-type Said = Omit<components['schemas']['NamedFileDto'], 'fileRef'>;
-const OUTCOMES = ['open', 'refused', 'suspended'] as const satisfies readonly Said['outcome'][];
+type LinkedCaseAnswer = Omit<components['schemas']['NamedFileDto'], 'fileRef'>;
+const OUTCOMES = ['open', 'refused', 'suspended'] as const satisfies readonly LinkedCaseAnswer['outcome'][];
 
-/** Somebody who has another file: how it stands is said by whoever looked, so that nobody travels on the one in spite of the other. */
+/**
+ * Lets a senior officer state the status of each linked case, so that the person cannot travel on this case while a linked case forbids it.
+ */
 function LinkedCaseReview({ planned }: { readonly planned: PlannedReturn }) {
   const { caseRef, revision, state, relatedFiles, halts, haltsForOthers } = planned;
   const { t } = useTranslation(['case', 'officer']);
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const isSenior = useMe().roles.includes('senior-officer');
   const mayReview = isSenior && !haltsForOthers.includes('same-person');
-  const [said, say] = useState<Readonly<Record<string, Said>>>({});
-  const review = api.useMutation('post', '/api/returns/{caseRef}/earlier-files/review');
+  const [answers, setAnswers] = useState<Readonly<Record<string, LinkedCaseAnswer>>>({});
+  const [hasFurther, setHasFurther] = useState(false);
   const waiting = relatedFiles.filter(({ named }) => !named);
-  // Halted for a file that has ended since: there is none to name, and still somebody lets this return go on.
-  if (waiting.length === 0 && (OVER.has(state) || !halts.includes('same-person'))) return null;
-  // With what was open when it was said: the case is read again while somebody writes, and answers for nothing that came in meanwhile.
-  // Only of those shown: what was said in an earlier round would be more than one answer holds.
-  const files = relatedFiles.flatMap(({ fileRef }) => (said[fileRef] === undefined ? [] : [{ fileRef, ...said[fileRef] }]));
+  // Show the form even with no cases to list: if the linked case that caused the hold has ended, a review is still needed to release this
+  // return.
+  if (waiting.length === 0 && (FINISHED_STATES.has(state) || !halts.includes('same-person'))) return null;
+  // Each answer carries the questions that were open when it was given, so it does not cover any that arrive later. Only the listed cases
+  // are sent, because adding earlier rounds could exceed the request's limit.
+  const files = relatedFiles.flatMap(({ fileRef }) => (answers[fileRef] === undefined ? [] : [{ fileRef, ...answers[fileRef] }]));
   return (
     <section aria-labelledby="earlier-files">
       <Title order={2} id="earlier-files" mb="xs">
@@ -49,7 +52,7 @@ function LinkedCaseReview({ planned }: { readonly planned: PlannedReturn }) {
           {(waiting.length > 0 ? waiting : relatedFiles).map(({ fileRef, authority, caseRef: other, named, questions }) => (
             <List.Item key={fileRef}>
               {other === null ? (
-                <Text>{t('earlier.file', { authority: called(authority) })}</Text>
+                <Text>{t('earlier.file', { authority: organisationName(authority) })}</Text>
               ) : (
                 <Anchor component={Link} href={`/returns/${other}`}>
                   {t('officer:case.title', { reference: caseNumberOf(other) })}
@@ -59,25 +62,29 @@ function LinkedCaseReview({ planned }: { readonly planned: PlannedReturn }) {
                 <NativeSelect
                   label={t('earlier.outcome')}
                   required
-                  error={said[fileRef] !== undefined && said[fileRef].questions !== questions && t('earlier.changed')}
-                  value={said[fileRef]?.questions === questions ? said[fileRef].outcome : ''}
+                  error={answers[fileRef] !== undefined && answers[fileRef].questions !== questions && t('earlier.changed')}
+                  value={answers[fileRef]?.questions === questions ? answers[fileRef].outcome : ''}
                   data={[{ value: '', label: '' }, ...OUTCOMES.map((value) => ({ value, label: t(`earlier.${value}`) }))]}
-                  onChange={({ currentTarget: { value } }) => say({ ...said, [fileRef]: { outcome: value as Said['outcome'], questions } })}
+                  onChange={({ currentTarget: { value } }) =>
+                    setAnswers({ ...answers, [fileRef]: { outcome: value as LinkedCaseAnswer['outcome'], questions } })
+                  }
                 />
               )}
             </List.Item>
           ))}
         </List>
-        {review.data?.furtherFiles === true && <Text role="status">{t('earlier.further')}</Text>}
+        {hasFurther && <Text role="status">{t('earlier.further')}</Text>}
         {isSenior && !mayReview && <Text>{t('stop.end-by-another')}</Text>}
         {mayReview && (
-          <TextForm
-            name={`earlier files ${caseRef}`}
-            label={t('stop.end-why')}
-            action={t('earlier.do')}
-            send={(reasons) =>
-              review.mutateAsync({ params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body: { files, reasons } })
-            }
+          <ApiForm
+            method="post"
+            path="/api/returns/{caseRef}/earlier-files/review"
+            params={{ caseRef }}
+            fields={reasonsField('reasons', t('stop.end-why'))}
+            submit={t('earlier.do')}
+            revision={revision}
+            fixed={{ files }}
+            onDone={({ furtherFiles }) => setHasFurther(furtherFiles)}
           />
         )}
       </Stack>
@@ -85,7 +92,7 @@ function LinkedCaseReview({ planned }: { readonly planned: PlannedReturn }) {
   );
 }
 
-/** Other cases that may be about the same people: first whether they are, then the review that ends a hold. */
+/** Shows other cases that may concern the same people: first the identity match, then the review that ends the hold. */
 export function LinkedCases({ planned }: { readonly planned: PlannedReturn }) {
   return (
     <>

@@ -1,29 +1,28 @@
 import { Badge, Button, Group, Paper, Radio, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { api } from '../../shared/api/client.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { SearchedSelect } from '../../shared/ui/searched-select.js';
-import { TextForm } from '../../shared/ui/text-form.js';
-import { ASKED } from './fact-field.js';
+import { ASKABLE_FACTS } from './fact-field.js';
 import type { PlannedReturn } from './planned-return.js';
 
 type Objection = PlannedReturn['objections'][number];
 const OUTCOMES = ['upheld', 'partly-upheld', 'dismissed'] as const;
 const UPHELD: { readonly outcome: (typeof OUTCOMES)[number]; readonly about: readonly string[] } = { outcome: 'upheld', about: [] };
 
-/** Resolved by a senior officer who took no part in a decision; the server says so to whoever did. */
+/** Lets a senior officer resolve an objection. The server rejects anybody who took part in a decision. */
 function Resolution({ caseRef, objectionId }: { readonly caseRef: string; readonly objectionId: string }) {
   const { t } = useTranslation('case');
   const [isOpen, setOpen] = useState(false);
-  // Kept as the reasons are: those of a no would stand under a yes.
-  const [said, say, forget] = useKept(`resolution ${caseRef} ${objectionId} outcome`, UPHELD);
-  const { outcome, about } = said;
+  // The outcome is stored with the draft reasons. Otherwise restored reasons for a dismissal could appear under "upheld".
+  const [resolution, setResolution, clearDraft] = useDraft(`resolution ${caseRef} ${objectionId} outcome`, UPHELD);
+  const { outcome, about } = resolution;
   const { nameOf } = useFacts();
-  const resolve = api.useMutation('post', '/api/objections/{objectionId}/resolution');
   if (!isOpen)
     return (
       <Button w="fit-content" variant="default" onClick={() => setOpen(true)}>
@@ -32,7 +31,7 @@ function Resolution({ caseRef, objectionId }: { readonly caseRef: string; readon
     );
   return (
     <Stack>
-      <Radio.Group label={t('objection.outcome')} value={outcome} onChange={(value) => say({ ...said, outcome: value })}>
+      <Radio.Group label={t('objection.outcome')} value={outcome} onChange={(value) => setResolution({ ...resolution, outcome: value })}>
         <Stack gap="xs" mt="xs">
           {OUTCOMES.map((value) => (
             <Radio key={value} value={value} label={t(`objection.${value}`)} />
@@ -42,24 +41,21 @@ function Resolution({ caseRef, objectionId }: { readonly caseRef: string; readon
       {outcome !== 'dismissed' && (
         <SearchedSelect
           label={t('objection.about')}
-          data={ASKED.map((fact) => ({ value: fact, label: nameOf(fact) }))}
+          data={ASKABLE_FACTS.map((fact) => ({ value: fact, label: nameOf(fact) }))}
           value={about}
-          onChange={(facts) => say({ ...said, about: facts })}
+          onChange={(facts) => setResolution({ ...resolution, about: facts })}
         />
       )}
-      <TextForm
-        name={`resolution ${caseRef} ${objectionId}`}
-        label={t('objection.reasons')}
-        description={t('decision.reasons-explained')}
-        action={t('objection.resolve')}
-        send={(reasons) =>
-          resolve.mutateAsync({
-            params: { path: { objectionId } },
-            body: { outcome, reasons, ...(outcome === 'dismissed' || about.length === 0 ? {} : { about: [...about] }) },
-          })
-        }
+      <ApiForm
+        method="post"
+        path="/api/objections/{objectionId}/resolution"
+        params={{ objectionId }}
+        fields={reasonsField('reasons', t('objection.reasons'), { hint: t('decision.reasons-explained') })}
+        submit={t('objection.resolve')}
+        name={`resolution ${caseRef}`}
+        fixed={{ outcome, ...(outcome === 'dismissed' || about.length === 0 ? {} : { about: [...about] }) }}
         onDone={() => {
-          forget();
+          clearDraft();
           setOpen(false);
         }}
       />
@@ -67,11 +63,10 @@ function Resolution({ caseRef, objectionId }: { readonly caseRef: string; readon
   );
 }
 
-/** After it was found right: somebody who signed nothing says what answers it. */
-function Answered({ caseRef, objectionId }: { readonly caseRef: string; readonly objectionId: string }) {
+/** After an objection is upheld, a senior officer who signed nothing records how it was remedied. */
+function MarkAnswered({ caseRef, objectionId }: { readonly caseRef: string; readonly objectionId: string }) {
   const { t } = useTranslation('case');
   const [isOpen, setOpen] = useState(false);
-  const resolve = api.useMutation('post', '/api/objections/{objectionId}/resolution');
   if (!isOpen)
     return (
       <Button w="fit-content" variant="default" onClick={() => setOpen(true)}>
@@ -79,18 +74,20 @@ function Answered({ caseRef, objectionId }: { readonly caseRef: string; readonly
       </Button>
     );
   return (
-    <TextForm
-      name={`answer ${caseRef} ${objectionId}`}
-      label={t('objection.why-answered')}
-      description={t('decision.reasons-explained')}
-      action={t('objection.say-answered')}
-      send={(reasons) => resolve.mutateAsync({ params: { path: { objectionId } }, body: { outcome: 'answered', reasons } })}
+    <ApiForm
+      method="post"
+      path="/api/objections/{objectionId}/resolution"
+      params={{ objectionId }}
+      fields={reasonsField('reasons', t('objection.why-answered'), { hint: t('decision.reasons-explained') })}
+      submit={t('objection.say-answered')}
+      name={`answer ${caseRef}`}
+      fixed={{ outcome: 'answered' }}
       onDone={() => setOpen(false)}
     />
   );
 }
 
-function Card({ caseRef, objection }: { readonly caseRef: string; readonly objection: Objection }) {
+function ObjectionCard({ caseRef, objection }: { readonly caseRef: string; readonly objection: Objection }) {
   const { t } = useTranslation(['case', 'terms']);
   const format = useFormat();
   const isSenior = useMe().roles.includes('senior-officer');
@@ -108,7 +105,7 @@ function Card({ caseRef, objection }: { readonly caseRef: string; readonly objec
         </Group>
         <Text style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>{grounds ?? <strong>{t('stop.unreadable')}</strong>}</Text>
         {stands && outcome !== null && <Text size="sm">{t('objection.answer-it')}</Text>}
-        {stands && outcome !== null && isSenior && <Answered caseRef={caseRef} objectionId={objectionId} />}
+        {stands && outcome !== null && isSenior && <MarkAnswered caseRef={caseRef} objectionId={objectionId} />}
         {outcome === null &&
           (isSenior ? <Resolution caseRef={caseRef} objectionId={objectionId} /> : <Text size="sm">{t('objection.waits')}</Text>)}
       </Stack>
@@ -116,7 +113,7 @@ function Card({ caseRef, objection }: { readonly caseRef: string; readonly objec
   );
 }
 
-/** Who contests this return, why, and what became of it. */
+/** Lists the objections to this return, with their grounds and outcomes. */
 export function Objections({ planned: { caseRef, objections } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   if (objections.length === 0) return null;
@@ -127,7 +124,7 @@ export function Objections({ planned: { caseRef, objections } }: { readonly plan
       </Title>
       <Stack>
         {objections.map((objection) => (
-          <Card key={objection.objectionId} caseRef={caseRef} objection={objection} />
+          <ObjectionCard key={objection.objectionId} caseRef={caseRef} objection={objection} />
         ))}
       </Stack>
     </section>

@@ -2,63 +2,66 @@ import { Alert, Button, Checkbox, Group, NativeSelect, Stack, Text, TextInput, T
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { FieldInputs } from '../../shared/form/field-inputs.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { EntryDetail, kindOf } from '../history/entry.js';
 import type { Entry } from '../history/entry.js';
-import { useKinds } from '../history/kinds.js';
+import { useKindLabel } from '../history/kinds.js';
 import { useReasons } from '../../shared/reasons/reasons.js';
 import { Family, useFamilyAdults } from '../travellers/family.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { daysSince } from '../../shared/ui/long-ago.js';
-import { TextForm } from '../../shared/ui/text-form.js';
 import { zoneOf, zonesWith } from '../../shared/ui/time-zones.js';
 import { ActionMenu } from './action-menu.js';
 import { Attempts } from './attempts.js';
-import { WordsLost } from './hold.js';
+import { UnsavedReasons } from './stop-section.js';
 import type { PlannedReturn } from './planned-return.js';
 import { possibleActions } from './possible-actions.js';
 import type { Act } from './possible-actions.js';
 import { NO_DETAILS, useRareActions } from './rare-actions.js';
 import type { Details } from './rare-actions.js';
-import { Unread, useReadMarks } from './read-marks.js';
+import { UnreadNotice, useReadTokens } from './read-tokens.js';
+import { waitsAfterRefusal } from './referring.js';
 import { SuspensionWarning } from './suspension-warning.js';
 
 const LEFT_BY = ['unknown', 'person', 'authority', 'police', 'other-authority'] as const;
 const KNOWN_THROUGH = ['other', 'own-record', 'carrier', 'border', 'representative', 'partner', 'person', 'press'] as const;
 
-const WRONG = ['wrong-details', 'wrong-case', 'recorded-twice', 'wrong-file', 'did-not-happen'] as const;
-const LATEST = 50;
+const CORRECTION_REASONS = ['wrong-details', 'wrong-case', 'recorded-twice', 'wrong-file', 'did-not-happen'] as const;
+const TIMELINE_LIMIT = 50;
 const LONG_AGO_DAYS = 7;
-/** Where a refusal says that the words are not right. */
-const POINTERS: Partial<Record<Act, string>> = { outside: '#/account', mistake: '#/explanation', untraceable: '#/explanation' };
+/** Maps each action to the request field that holds its text, for matching validation errors. */
+const TEXT_FIELDS: Partial<Record<Act, string>> = { outside: 'account', mistake: 'explanation', untraceable: 'explanation' };
 
 const SUSPENDS: Partial<Record<Act, 'will' | 'may'>> = { missing: 'will', untie: 'will', family: 'may', mistake: 'may' };
 
-interface MoreProps {
+interface ActionFieldsProps {
   readonly act: Act;
   readonly planned: PlannedReturn;
   readonly details: Details;
   readonly tell: (details: Details) => void;
 }
 
-/** A look that failed, or the word that somebody had not understood. */
-const isNo = (entry: Entry): boolean => kindOf(entry) === 'not-understood' || entry.changed['outcome'] === 'fails';
+/** True for a failed check, or a statement that the person had not understood. */
+const isRefusalOrFailedCheck = (entry: Entry): boolean => kindOf(entry) === 'not-understood' || entry.changed['outcome'] === 'fails';
 
-/** Nothing on record is changed: a later entry takes an earlier one back. */
-function Mistake({ planned: { caseRef, authority }, details, tell }: Omit<MoreProps, 'act'>) {
+/** Chooses an entry to retract. The history is never edited; a later entry retracts the earlier one. */
+function RetractionFields({ planned: { caseRef, authority }, details, tell }: Omit<ActionFieldsProps, 'act'>) {
   const { t } = useTranslation('case');
   const format = useFormat();
-  const wordsOf = useKinds();
+  const labelOf = useKindLabel();
   const reasonOf = useReasons();
   const { data } = api.useQuery('get', '/api/returns/{caseRef}/timeline', {
-    params: { path: { caseRef }, query: { limit: LATEST, newestFirst: true } },
+    params: { path: { caseRef }, query: { limit: TIMELINE_LIMIT, newestFirst: true } },
   });
   const acts = (data?.entries ?? []).filter(({ id }) => data?.retractable.includes(id));
   const chosen = acts.find(({ id }) => id === details.actId);
-  // The last looks are made in one minute, and differ by their question alone.
-  const nameOf = (entry: Entry): string => (entry.kind === 'recheck' ? reasonOf(String(entry.changed['kind'])) : wordsOf(kindOf(entry)));
+  // Name a pre-departure check by its question, because several checks are recorded within the same minute.
+  const nameOf = (entry: Entry): string => (entry.kind === 'recheck' ? reasonOf(String(entry.changed['kind'])) : labelOf(kindOf(entry)));
   return (
     <>
       <Group align="flex-end">
@@ -75,7 +78,7 @@ function Mistake({ planned: { caseRef, authority }, details, tell }: Omit<MorePr
         <NativeSelect
           label={t('other.wrong')}
           value={details.wrong}
-          data={WRONG.map((value) => ({ value, label: t(`other.${value}`) }))}
+          data={CORRECTION_REASONS.map((value) => ({ value, label: t(`other.${value}`) }))}
           onChange={({ currentTarget }) => tell({ ...details, wrong: currentTarget.value })}
         />
       </Group>
@@ -85,13 +88,16 @@ function Mistake({ planned: { caseRef, authority }, details, tell }: Omit<MorePr
           <EntryDetail entry={chosen} />
         </div>
       )}
-      {chosen?.organisation === authority && isNo(chosen) && <Alert color="yellow">{t('other.no-taken-back')}</Alert>}
+      {chosen?.organisation === authority && isRefusalOrFailedCheck(chosen) && <Alert color="yellow">{t('other.no-taken-back')}</Alert>}
     </>
   );
 }
 
-/** A removal is never refused for its age, but shelter and the search for her count from it: a wrong year or month would end both at once. */
-function LongAgo({ local }: { readonly local: string }) {
+/**
+ * Asks the user to confirm an old date. A removal is never rejected for being old, but the periods for shelter and for the search for the
+ * person start on its date. A wrong year or month would end both at once.
+ */
+function OldDateConfirmation({ local }: { readonly local: string }) {
   const { t } = useTranslation('case');
   const format = useFormat();
   const days = daysSince(local);
@@ -100,7 +106,7 @@ function LongAgo({ local }: { readonly local: string }) {
   return <Checkbox key={local} required label={label} />;
 }
 
-function More({ act, planned, details, tell }: MoreProps) {
+function ActionFields({ act, planned, details, tell }: ActionFieldsProps) {
   const { t } = useTranslation(['case', 'journey', 'travellers']);
   const { whoOf } = useFacts();
   const adults = useFamilyAdults(planned);
@@ -165,57 +171,77 @@ function More({ act, planned, details, tell }: MoreProps) {
     case 'untraceable':
       return <Attempts attempts={details.attempts} onChange={(attempts) => tell({ ...details, attempts })} />;
     case 'mistake':
-      return <Mistake planned={planned} details={details} tell={tell} />;
+      return <RetractionFields planned={planned} details={details} tell={tell} />;
     default:
       return null;
   }
 }
 
-/** What happens more rarely: the plan ends, somebody is gone, somebody comes back, the case is closed. */
+/** Offers the less common actions, such as withdrawing the return, reporting a missing or returned person, and closing the case. */
 export function OtherActions({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const [chosen, choose] = useState<Act>();
   const fields = `other ${planned.caseRef}`;
-  const [details, tell, forget] = useKept(fields, {
+  const [details, tell, clearDraft] = useDraft(fields, {
     ...NO_DETAILS,
     arrivesZone: zoneOf(planned.facts['destinationCountry']),
   });
-  // One text whatever is chosen: none is left behind where nobody sees it.
-  const why = `other why ${planned.caseRef}`;
-  const [, , forgetWhy] = useKept(why, '');
-  const read = useReadMarks(why, planned, fields);
+  // All actions share one draft text, so that no hidden draft is left behind.
+  const reasonsKey = `other why ${planned.caseRef}`;
+  const [reasons, saveReasons, clearReasons] = useDraft(reasonsKey, '');
+  const read = useReadTokens(reasonsKey, planned, fields);
   const [lost, setLost] = useState<string>();
   const send = useRareActions(planned, read.readMarks, setLost);
-  const possible = possibleActions(planned, useMe().roles.includes('senior-officer'));
+  const [error, setError] = useState<unknown>();
+  const [isSending, setSending] = useState(false);
+  const possible = possibleActions(planned, useMe().roles.includes('senior-officer'), waitsAfterRefusal(planned));
   if (possible.length === 0) return null;
   const end = (): void => {
-    forget();
-    forgetWhy();
+    clearDraft();
+    clearReasons();
     choose(undefined);
   };
+  const submit = (action: Act): void => {
+    setSending(true);
+    setError(undefined);
+    void send(action, reasons.trim(), details)
+      .then(end, setError)
+      .finally(() => setSending(false));
+  };
+  const field = (chosen && TEXT_FIELDS[chosen]) ?? 'reasons';
   return (
-    <section aria-label={t('other.title')}>
+    <section id="other-actions" aria-label={t('other.title')}>
       <Stack>
-        <ActionMenu label={t('other.title')} actions={possible.map((value) => ({ value, label: t(`other.${value}`) }))} onChoose={choose} />
-        {lost !== undefined && <WordsLost words={lost} />}
+        <ActionMenu
+          label={t('other.title')}
+          actions={possible.map((value) => ({ value, label: t(`other.${value}`) }))}
+          onChoose={(action) => {
+            setError(undefined);
+            choose(action);
+          }}
+        />
+        {lost !== undefined && <UnsavedReasons words={lost} />}
         <Family planned={planned} />
         {chosen !== undefined && (
           <>
             <Title order={2}>{t(`other.${chosen}`)}</Title>
-            <More act={chosen} planned={planned} details={details} tell={tell} />
-            {(chosen === 'separation' || chosen === 'name-parent') && <Unread planned={planned} {...read} />}
-            <TextForm
-              key={chosen}
-              name={why}
-              label={t('other.why')}
-              action={t('other.do')}
-              pointer={POINTERS[chosen] ?? '#/reasons'}
-              send={(text) => send(chosen, text, details)}
-              onDone={end}
-            >
-              {chosen === 'outside' && <LongAgo local={details.leftLocal} />}
-              {SUSPENDS[chosen] !== undefined && <SuspensionWarning planned={planned} certainty={SUSPENDS[chosen]} />}
-            </TextForm>
+            <ActionFields act={chosen} planned={planned} details={details} tell={tell} />
+            {(chosen === 'separation' || chosen === 'name-parent') && <UnreadNotice planned={planned} {...read} />}
+            <CheckedForm key={chosen} error={error} onSubmit={() => submit(chosen)}>
+              <Stack>
+                <FieldInputs
+                  fields={reasonsField(field, t('other.why'))}
+                  typed={{ [field]: reasons }}
+                  error={error}
+                  onChange={(typed) => saveReasons(typed[field] as string)}
+                />
+                {chosen === 'outside' && <OldDateConfirmation local={details.leftLocal} />}
+                {SUSPENDS[chosen] !== undefined && <SuspensionWarning planned={planned} certainty={SUSPENDS[chosen]} />}
+                <Button type="submit" w="fit-content" loading={isSending}>
+                  {t('other.do')}
+                </Button>
+              </Stack>
+            </CheckedForm>
             <Button variant="subtle" w="fit-content" onClick={end}>
               {t('cancel')}
             </Button>

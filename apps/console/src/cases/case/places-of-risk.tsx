@@ -8,7 +8,7 @@ import { useRegionName } from '../../shared/ui/region-names.js';
 
 const RegionSelect = lazy(async () => ({ default: (await import('../../shared/ui/region-select.js')).RegionSelect }));
 
-/** One on record is named without its reason, which stays sealed as it is. */
+/** A saved place is sent without its reason, which stays encrypted and unchanged. */
 export interface PlaceOfRisk {
   readonly place: string;
   readonly reason?: string;
@@ -16,12 +16,12 @@ export interface PlaceOfRisk {
 
 interface Props {
   readonly places: readonly PlaceOfRisk[];
-  /** Where the person goes, if that is known. */
+  /** The destination country, or "unknown". */
   readonly destination: string;
   readonly say: (places: readonly PlaceOfRisk[]) => void;
 }
 
-/** Where somebody who is a danger lives or works: no partner is asked that receives people there. */
+/** Edits the places where a dangerous person lives or works. Partners that receive people there are not asked for support. */
 export function PlacesOfRisk({ places, destination, say }: Props) {
   const { t } = useTranslation('facts');
   const countries = useCountries();
@@ -29,7 +29,7 @@ export function PlacesOfRisk({ places, destination, say }: Props) {
   const [country, setCountry] = useState(destination === 'unknown' ? '' : destination);
   const [place, setPlace] = useState('unknown');
   const [reason, setReason] = useState('');
-  // Of a place that is lost the partners would be asked.
+  // Ask the user to add a place that is only typed. Otherwise it would be lost, and partners there would be asked for support.
   const addFirst = useAddFirst(place !== 'unknown' || reason.trim() !== '');
   const add = (): void => {
     say([...places.filter((each) => each.place !== place), { place, ...(reason.trim() === '' ? {} : { reason: reason.trim() }) }]);

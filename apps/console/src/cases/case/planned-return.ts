@@ -2,28 +2,28 @@ import { FACTS } from '@safeguard/vocabulary/facts';
 import type { components } from '../../shared/api/schema.js';
 
 export type PlannedReturn = components['schemas']['ReturnView'];
-/** What a decision by this reader would meet now. */
-export type Outlook = components['schemas']['DecisionOutlookView'];
+/** A preview of the conditions that would apply if this user decided now. */
+export type DecisionPreview = components['schemas']['DecisionOutlookView'];
 export type OpenSafeguard = components['schemas']['OpenSafeguardView'];
 
-export interface Doubts {
+export interface SupportDoubts {
   readonly inDoubt: readonly string[];
-  /** The partners' service has not answered: any promise may be in doubt. */
+  /** The partner service has not responded, so any confirmation may be in doubt. */
   readonly isUnchecked: boolean;
 }
 
-/** How far help is settled: what needs no confirmation any more is not promised by anybody, the person declined it. */
-export const helpStanding = (
+/** Returns the status of a support service. A service that is neither confirmed nor uncovered was declined by the person. */
+export const supportStatusOf = (
   { confirmed, uncovered }: NonNullable<PlannedReturn['support']>,
   code: (typeof confirmed)[number],
-  { inDoubt, isUnchecked }: Doubts,
+  { inDoubt, isUnchecked }: SupportDoubts,
 ) => {
   if (!confirmed.includes(code)) return uncovered.includes(code) ? 'open' : 'declined';
   if (inDoubt.includes(code)) return 'in-doubt';
   return isUnchecked ? 'unchecked' : 'confirmed';
 };
 
-/** What may be answered; undefined for a fact that is derived or is more than a choice. */
+/** Returns the allowed answers, or undefined for a fact that is derived or is not a single choice. */
 export function answersTo(fact: string): readonly string[] | undefined {
   const declared = Object.hasOwn(FACTS, fact) ? FACTS[fact as keyof typeof FACTS] : undefined;
   if (declared === undefined || (declared.by as readonly string[]).includes('system')) return undefined;
@@ -31,8 +31,8 @@ export function answersTo(fact: string): readonly string[] | undefined {
   return declared.kind === 'enum' || declared.kind === 'text' ? declared.values : undefined;
 }
 
-/** No halt holds it any more, and nobody lets it go on. */
-export const OVER: ReadonlySet<PlannedReturn['state']> = new Set([
+/** In these states, holds no longer apply and the return cannot be released. */
+export const FINISHED_STATES: ReadonlySet<PlannedReturn['state']> = new Set([
   'refused',
   'withdrawn',
   'departed',
@@ -42,14 +42,14 @@ export const OVER: ReadonlySet<PlannedReturn['state']> = new Set([
   'closed',
 ]);
 
-/** A closed case may have had an arrival; only its plans say. */
+/** A closed case may have had an arrival; only its reintegration plans show whether it did. */
 export const MAY_HAVE_ARRIVED: ReadonlySet<PlannedReturn['state']> = new Set(['arrived', 'in-follow-up', 'closed']);
 
-/** This very return was stopped: what holds it up may also be another file of the person, or an order about many. */
+/** True if this return itself was stopped, as opposed to being held by a linked case or a moratorium. */
 export const isStopped = ({ halts }: Pick<PlannedReturn, 'halts'>): boolean =>
   halts.some((halt) => ['stop', 'person-missing', 'papers-in-doubt', 'not-safe'].includes(halt));
 
-/** Submitted and decided or not: nobody has left yet, and the plan stands. */
+/** The states after submission and before departure, in which the return is still planned. */
 export const BEFORE_DEPARTURE: ReadonlySet<PlannedReturn['state']> = new Set([
   'awaiting-support',
   'blocked',
@@ -58,5 +58,5 @@ export const BEFORE_DEPARTURE: ReadonlySet<PlannedReturn['state']> = new Set([
   'suspended',
 ]);
 
-/** No paper is filed on it any more. */
+/** An ended case accepts no more evidence. */
 export const hasEnded = (state: string): boolean => state === 'closed' || state === 'withdrawn';

@@ -7,6 +7,6 @@ test.each([
   ['withdrawn', true, true],
   ['suspended', false, false],
   ['approved', false, false],
-] as const)('%s, and the server takes a late refusal: %s → a refused entry is offered: %s', (state, lateRefusalPossible, isOffered) => {
+] as const)('in state %s with late refusal possible: %s, "entry refused" is offered: %s', (state, lateRefusalPossible, isOffered) => {
   expect(possibleActions({ state, lateRefusalPossible, party: null, facts: {} }, false).includes('entry-refused')).toBe(isOffered);
 });

@@ -7,8 +7,8 @@ const ON_THE_WAY: readonly State[] = ['departed', 'departed-outside'];
 const ARRIVED: readonly State[] = ['arrived', 'in-follow-up'];
 const ENDED: readonly State[] = ['refused', 'withdrawn'];
 
-/** What happens more rarely, and while a case is in which state; the server has the last word. */
-const ACTS = {
+/** The less common actions, and the states in which each is offered. The server enforces this. */
+const STATES_BY_ACTION = {
   'withdraw-person': [...BEFORE, 'refused'],
   'withdraw-authority': [...BEFORE, 'refused'],
   missing: BEFORE,
@@ -31,20 +31,28 @@ const ACTS = {
   duplicate: [...BEFORE, ...ENDED],
   'registered-in-error': [...BEFORE, ...ENDED],
 } as const satisfies Record<string, readonly State[]>;
-export type Act = keyof typeof ACTS;
+export type Act = keyof typeof STATES_BY_ACTION;
 
-/** These make a case vanish from the work of others, or decide who leaves with whom. */
-const OF_SENIORS: readonly Act[] = ['duplicate', 'registered-in-error', 'name-parent', 'separation', 'untie'];
+/** These actions remove a case from other users' work, or decide who travels with whom. */
+const SENIOR_ACTIONS: readonly Act[] = ['duplicate', 'registered-in-error', 'name-parent', 'separation', 'untie'];
 
-type Standing = Pick<PlannedReturn, 'state' | 'lateRefusalPossible' | 'party' | 'facts'>;
+/** These actions close the case, which is impossible while the person waits after a refusal. */
+const AFTER_THE_WAIT: readonly Act[] = ['refusal-final', 'withdrawn', 'duplicate', 'registered-in-error'];
 
-export function possibleActions({ state, lateRefusalPossible, party, facts }: Standing, isSenior: boolean): readonly Act[] {
-  return (Object.keys(ACTS) as Act[]).filter(
-    (act) =>
-      ((ACTS[act] as readonly State[]).includes(state) || (act === 'entry-refused' && lateRefusalPossible)) &&
-      (isSenior || !OF_SENIORS.includes(act)) &&
-      (act !== 'separation' || party?.kind === 'family') &&
-      (act !== 'untie' || (party?.adults ?? []).length > 0) &&
-      (act !== 'name-parent' || (party?.kind === 'family' && facts['childSituation'] === 'with-parent')),
+type CaseStatus = Pick<PlannedReturn, 'state' | 'lateRefusalPossible' | 'party' | 'facts'>;
+
+export function possibleActions(
+  { state, lateRefusalPossible, party, facts }: CaseStatus,
+  isSenior: boolean,
+  isPersonWaiting = false,
+): readonly Act[] {
+  return (Object.keys(STATES_BY_ACTION) as Act[]).filter(
+    (action) =>
+      ((STATES_BY_ACTION[action] as readonly State[]).includes(state) || (action === 'entry-refused' && lateRefusalPossible)) &&
+      (isSenior || !SENIOR_ACTIONS.includes(action)) &&
+      !(isPersonWaiting && AFTER_THE_WAIT.includes(action)) &&
+      (action !== 'separation' || party?.kind === 'family') &&
+      (action !== 'untie' || (party?.adults ?? []).length > 0) &&
+      (action !== 'name-parent' || (party?.kind === 'family' && facts['childSituation'] === 'with-parent')),
   );
 }

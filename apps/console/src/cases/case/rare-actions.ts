@@ -1,19 +1,19 @@
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { OWN_ZONE } from '../../shared/ui/time-zones.js';
-import { whenClocksShow } from '../../shared/ui/local-time.js';
+import { localTimeToInstant } from '../../shared/ui/local-time.js';
 import { attemptsToSend, NO_ATTEMPTS } from './attempts.js';
 import type { PlannedReturn } from './planned-return.js';
 import type { Act } from './possible-actions.js';
 
-/** What some of them ask for besides words. */
+/** The extra fields that some actions need besides the reasons. */
 export const NO_DETAILS = {
   by: 'unknown',
   knownThrough: 'other',
   leftLocal: '',
   leftZone: OWN_ZONE,
   place: '',
-  /** By the clocks of the place. */
+  /** Local time at the place of arrival. */
   arrivesLocal: '',
   arrivesZone: '',
   guardianHeard: '',
@@ -25,10 +25,10 @@ export const NO_DETAILS = {
   attempts: NO_ATTEMPTS,
 };
 export type Details = typeof NO_DETAILS;
-type Outside = components['schemas']['DepartureOutsideDto'];
+type DepartureOutside = components['schemas']['DepartureOutsideDto'];
 type Retraction = components['schemas']['RetractionDto'];
 
-export function useRareActions({ caseRef, revision }: PlannedReturn, readMarks: string[], onWordsLost: (words: string) => void) {
+export function useRareActions({ caseRef, revision }: PlannedReturn, readMarks: string[], onReasonsUnsaved: (words: string) => void) {
   const withdraw = api.useMutation('post', '/api/returns/{caseRef}/withdrawal');
   const outside = api.useMutation('post', '/api/returns/{caseRef}/departure-outside');
   const abort = api.useMutation('post', '/api/returns/{caseRef}/departure-aborted');
@@ -37,7 +37,7 @@ export function useRareActions({ caseRef, revision }: PlannedReturn, readMarks: 
   const divert = api.useMutation('post', '/api/returns/{caseRef}/diverted');
   const stop = api.useMutation('post', '/api/returns/{caseRef}/stop', {
     onSuccess: ({ wordsLost }, { body }) => {
-      if (wordsLost) onWordsLost(body.reasons);
+      if (wordsLost) onReasonsUnsaved(body.reasons);
     },
   });
   const find = api.useMutation('get', '/api/returns');
@@ -47,37 +47,40 @@ export function useRareActions({ caseRef, revision }: PlannedReturn, readMarks: 
   const retract = api.useMutation('post', '/api/returns/{caseRef}/retraction');
   const close = api.useMutation('post', '/api/returns/{caseRef}/closing');
   const params = { path: { caseRef } };
-  const asRead = { ...params, header: { 'If-Match': `"${revision}"` } };
-  /** By what people have before them. Where that is not one return, the server says that it is no reference. */
-  const tieTo = async (typed: string, reasons: string): Promise<unknown> => {
-    const { items } = await find.mutateAsync({ params: { query: { q: typed, limit: 2 } } });
+  const paramsWithRevision = { ...params, version: revision };
+  /**
+   * Looks the relative up by the text that the user entered. Unless exactly one return matches, the text is sent as is and the server
+   * rejects it.
+   */
+  const addToFamily = async (search: string, reasons: string): Promise<unknown> => {
+    const { items } = await find.mutateAsync({ params: { query: { q: search, limit: 2 } } });
     const [found, ...more] = items;
-    return tie.mutateAsync({ params, body: { with: found === undefined || more.length > 0 ? typed : found.caseRef, reasons } });
+    return tie.mutateAsync({ params, body: { with: found === undefined || more.length > 0 ? search : found.caseRef, reasons } });
   };
-  return (act: Act, reasons: string, details: Details): Promise<unknown> => {
+  return (action: Act, reasons: string, details: Details): Promise<unknown> => {
     const { by, knownThrough, leftLocal, leftZone, place, arrivesLocal, arrivesZone, guardianHeard, parent, actId, wrong } = details;
-    switch (act) {
+    switch (action) {
       case 'withdraw-person':
-        return withdraw.mutateAsync({ params: asRead, body: { by: 'person', reasons } });
+        return withdraw.mutateAsync({ params: paramsWithRevision, body: { by: 'person', reasons } });
       case 'withdraw-authority':
-        return withdraw.mutateAsync({ params: asRead, body: { by: 'authority', reasons } });
+        return withdraw.mutateAsync({ params: paramsWithRevision, body: { by: 'authority', reasons } });
       case 'missing':
         return stop.mutateAsync({ params, body: { reasons, cause: 'person-missing' } });
       case 'family':
-        return tieTo(details.relative.trim(), reasons);
+        return addToFamily(details.relative.trim(), reasons);
       case 'untie':
         return untie.mutateAsync({
-          params: asRead,
+          params: paramsWithRevision,
           body: { remove: details.remove, reasons, ...(guardianHeard === '' ? {} : { guardianHeard }) },
         });
       case 'name-parent':
       case 'separation':
         return separate.mutateAsync({
-          params: asRead,
+          params: paramsWithRevision,
           body: {
             reasons,
             readMarks,
-            separates: act === 'separation',
+            separates: action === 'separation',
             ...(guardianHeard === '' ? {} : { guardianHeard }),
             ...(parent === '' ? {} : { parent }),
           },
@@ -89,11 +92,11 @@ export function useRareActions({ caseRef, revision }: PlannedReturn, readMarks: 
             by,
             knownThrough,
             account: reasons,
-            ...(leftLocal === '' ? {} : { happenedAt: whenClocksShow(leftLocal, leftZone) }),
-          } as Outside,
+            ...(leftLocal === '' ? {} : { happenedAt: localTimeToInstant(leftLocal, leftZone) }),
+          } as DepartureOutside,
         });
       case 'diverted':
-        return divert.mutateAsync({ params, body: { reasons, place, scheduledArrivalAt: whenClocksShow(arrivesLocal, arrivesZone) } });
+        return divert.mutateAsync({ params, body: { reasons, place, scheduledArrivalAt: localTimeToInstant(arrivesLocal, arrivesZone) } });
       case 'aborted':
         return abort.mutateAsync({ params, body: { reasons } });
       case 'turned-back':
@@ -104,11 +107,11 @@ export function useRareActions({ caseRef, revision }: PlannedReturn, readMarks: 
         return retract.mutateAsync({ params, body: { actId, reason: wrong as Retraction['reason'], explanation: reasons } });
       case 'untraceable':
         return close.mutateAsync({
-          params: asRead,
-          body: { reason: act, explanation: reasons, attempts: attemptsToSend(details.attempts) },
+          params: paramsWithRevision,
+          body: { reason: action, explanation: reasons, attempts: attemptsToSend(details.attempts) },
         });
       default:
-        return close.mutateAsync({ params: asRead, body: { reason: act, explanation: reasons } });
+        return close.mutateAsync({ params: paramsWithRevision, body: { reason: action, explanation: reasons } });
     }
   };
 }

@@ -1,60 +1,61 @@
 import { useIsMutating, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import { useLatest } from '../history/latest.js';
-import { asRead } from '../../shared/ui/last-read.js';
-import { isTypedAbout } from '../../shared/ui/form-state.js';
+import { useRecentHistory } from '../history/recent-history.js';
+import { lastReadValue } from '../../shared/ui/last-read.js';
+import { hasDraftFor } from '../../shared/ui/form-state.js';
 import type { PlannedReturn } from './planned-return.js';
 import { UnreadChanges } from './unread-changes.js';
 
-interface Read {
+interface ReadRevision {
   readonly read: number;
   readonly readOn: () => void;
 }
 
-interface Answered {
+interface MutationResponse {
   readonly caseRef?: string;
   readonly revision?: number;
-  /** The act made that revision itself. */
+  /** True if this action created the revision. */
   readonly changed?: boolean;
 }
 
-const lastRead = (caseRef: string) => asRead<number>(`revision ${caseRef}`);
+const lastRead = (caseRef: string) => lastReadValue<number>(`revision ${caseRef}`);
 
 /**
- * The revision that the officer has read, for `If-Match`. The page shows every change as it comes; but while something is typed,
- * what was read stays what it was until the officer says so: nobody signs what somebody else changed a second ago.
+ * Returns the revision that the officer has read, which writes send as their version. The page shows changes as they arrive. While a draft exists, the read
+ * revision advances only when the officer confirms, so that unseen changes are never signed.
  */
-export function useReadRevision({ caseRef, revision }: PlannedReturn): Read {
+export function useReadRevision({ caseRef, revision }: PlannedReturn): ReadRevision {
   const queries = useQueryClient();
-  const [read, setRead] = useState(() => (isTypedAbout(caseRef) ? lastRead(caseRef).get() : undefined) ?? revision);
+  const [read, setRead] = useState(() => (hasDraftFor(caseRef) ? lastRead(caseRef).get() : undefined) ?? revision);
   useEffect(() => lastRead(caseRef).set(read), [caseRef, read]);
   useEffect(
     () =>
       queries.getMutationCache().subscribe(({ mutation }) => {
-        const answer = mutation?.state.status === 'success' ? (mutation.state.data as Answered | undefined) : undefined;
+        const answer = mutation?.state.status === 'success' ? (mutation.state.data as MutationResponse | undefined) : undefined;
         const own = answer?.caseRef === caseRef ? answer.revision : undefined;
         if (own === undefined) return;
-        // An act that names no revision, or may be taken whichever it names, is answered with the newest, whoever made it.
-        const named = (mutation?.state.variables as { params?: { header?: object } } | undefined)?.params?.header ?? {};
-        const isChecked = 'If-Match' in named && mutation?.meta?.['takesAnyRevision'] !== true;
+        // Check whether the action sent a version. Without a version check it returns the newest revision, which another user may have
+        // created.
+        const sent = mutation?.state.variables as { params?: { version?: number } } | undefined;
+        const isChecked = sent?.params?.version !== undefined && mutation?.meta?.['takesAnyRevision'] !== true;
         const before = lastRead(caseRef).get() ?? 0;
         if (!isChecked && (answer?.changed !== true || own !== before + 1)) return;
-        // Stored at once: a form that leads on to another page is gone before the next render.
+        // Stores the value at once, because a form that navigates away is gone before the next render.
         lastRead(caseRef).set(Math.max(before, own));
         setRead(Math.max(before, own));
       }),
     [queries, caseRef],
   );
-  if (revision > read && !isTypedAbout(caseRef)) setRead(revision);
+  if (revision > read && !hasDraftFor(caseRef)) setRead(revision);
   return { read, readOn: () => setRead(revision) };
 }
 
-/** For the second of two people on one case: what changed while they were writing. */
-export function ChangedMeanwhile({ planned: { caseRef, revision }, read, readOn }: Read & { readonly planned: PlannedReturn }) {
-  const { refetch } = useLatest(caseRef);
-  // While no news arrives the case is polled and its history is not.
+/** Shows what another user changed while this user was writing. */
+export function ChangedMeanwhile({ planned: { caseRef, revision }, read, readOn }: ReadRevision & { readonly planned: PlannedReturn }) {
+  const { refetch } = useRecentHistory(caseRef);
+  // Refetch the history when the revision changes. Without live updates, only the case is polled.
   useEffect(() => void refetch(), [refetch, revision]);
-  // A save ends only after the case was fetched again, so the new revision may be the reader's own.
+  // Show nothing during a save. A save ends only after the case is refetched, so the new revision may be the user's own.
   if (useIsMutating() > 0) return null;
   return (
     <UnreadChanges

@@ -4,13 +4,13 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { Loading } from '../../shared/ui/loading.js';
-import { ASKED, FactField } from './fact-field.js';
-import type { FactName, SayFacts } from './fact-field.js';
+import { ASKABLE_FACTS, FactField } from './fact-field.js';
+import type { FactName, FactAccessors } from './fact-field.js';
 
 const AffectedRules = lazy(() => import('../../shared/rules/affected-rules.js'));
 
-/** Where somebody goes, on which way, and who can take them in there: asked of everybody. */
-const ALWAYS = [
+/** Facts that are always asked: the destination, the route, and what decides who can receive the person. */
+const ALWAYS_ASKED = [
   'destinationCountry',
   'destinationRegion',
   'languages',
@@ -18,31 +18,31 @@ const ALWAYS = [
   'nationalities',
   'transitCountries',
   'yearsAway',
-] as const satisfies readonly (typeof ASKED)[number][];
+] as const satisfies readonly (typeof ASKABLE_FACTS)[number][];
 
-interface Props extends SayFacts {
-  /** What is on record. */
+interface Props extends FactAccessors {
+  /** The recorded facts. */
   readonly known: Readonly<Record<string, unknown>>;
   readonly error: unknown;
-  /** What this reader may say; left out, everything. */
+  /** The facts that this user may state. The default is all askable facts. */
   readonly theirs?: readonly FactName[];
-  /** What can be said of a fact besides its answer. */
+  /** Renders extra controls below a fact. */
   readonly besides?: (fact: FactName) => ReactNode;
 }
 
-/** What is known, to be corrected, and whatever else somebody has learnt. */
-export function RecordedFacts({ known, theirs = ASKED, besides, ...field }: Props) {
+/** Lets the user correct the known facts and add newly learned ones. */
+export function RecordedFacts({ known, theirs = ASKABLE_FACTS, besides, ...field }: Props) {
   const { t } = useTranslation(['facts', 'case']);
   const { nameOf } = useFacts();
-  const [isExplained, explain] = useState(false);
-  const [learnt, setLearnt] = useState<readonly string[]>([]);
-  const isKnown = (fact: string): boolean => learnt.includes(fact) || fact in known || field.saidOf(fact) !== 'unknown';
-  const always = ALWAYS.filter((fact) => theirs === ASKED && theirs.includes(fact));
+  const [isExplained, setExplained] = useState(false);
+  const [addedFacts, setAddedFacts] = useState<readonly string[]>([]);
+  const isKnown = (fact: string): boolean => addedFacts.includes(fact) || fact in known || field.saidOf(fact) !== 'unknown';
+  const always = ALWAYS_ASKED.filter((fact) => theirs === ASKABLE_FACTS && theirs.includes(fact));
   const rest = theirs.filter((fact) => fact !== 'traffickingPlaces' && !always.some((each) => each === fact));
   return (
     <>
       <div style={{ gridColumn: '1 / -1' }}>
-        <Anchor component="button" type="button" size="sm" aria-expanded={isExplained} onClick={() => explain(!isExplained)}>
+        <Anchor component="button" type="button" size="sm" aria-expanded={isExplained} onClick={() => setExplained(!isExplained)}>
           {t(isExplained ? 'case:questions.hide' : 'case:questions.why-all')}
         </Anchor>
       </div>
@@ -67,31 +67,37 @@ export function RecordedFacts({ known, theirs = ASKED, besides, ...field }: Prop
             .map((value) => ({ value, label: nameOf(value) }))
             .sort((a, b) => a.label.localeCompare(b.label)),
         ]}
-        onChange={({ currentTarget: { value } }) => setLearnt([...learnt, value])}
+        onChange={({ currentTarget: { value } }) => setAddedFacts([...addedFacts, value])}
       />
     </>
   );
 }
 
-/** Nobody is asked about these: what the person tells protects them. What is on record is sealed: left alone, it stays as it is. */
-const DISCLOSED = ['lgbti', 'minorityAtRisk'] as const;
-const SAYS = ['yes', 'not-disclosed'] as const;
+/**
+ * Facts that the person is never asked about, although disclosing them voluntarily protects the person. The stored value is encrypted, and
+ * is unchanged if the field is left empty.
+ */
+const DISCLOSURE_FACTS = ['lgbti', 'minorityAtRisk'] as const;
+const DISCLOSURE_ANSWERS = ['yes', 'not-disclosed'] as const;
 
-export function Disclosed({ saidOf, say }: SayFacts) {
+export function DisclosureFields({ saidOf, say }: FactAccessors) {
   const { t } = useTranslation('facts');
   const { nameOf } = useFacts();
   return (
     <Fieldset legend={t('disclosed')}>
       <Stack gap="xs">
         <Text size="sm">{t('disclosed.explained')}</Text>
-        {DISCLOSED.map((fact) => {
-          const said = String(saidOf(fact));
+        {DISCLOSURE_FACTS.map((fact) => {
+          const current = String(saidOf(fact));
           return (
             <NativeSelect
               key={fact}
               label={nameOf(fact)}
-              value={SAYS.some((each) => each === said) ? said : ''}
-              data={[{ value: '', label: t('disclosed.as-before') }, ...SAYS.map((value) => ({ value, label: t(`disclosed.${value}`) }))]}
+              value={DISCLOSURE_ANSWERS.some((each) => each === current) ? current : ''}
+              data={[
+                { value: '', label: t('disclosed.as-before') },
+                ...DISCLOSURE_ANSWERS.map((value) => ({ value, label: t(`disclosed.${value}`) })),
+              ]}
               onChange={({ currentTarget: { value } }) => say({ [fact]: value === '' ? undefined : value })}
             />
           );

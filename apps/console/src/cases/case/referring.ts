@@ -1,19 +1,16 @@
-import { api } from '../../shared/api/client.js';
 import { useHasMechanism } from '../../shared/app/mechanisms.js';
 import { BEFORE_DEPARTURE } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
-const IDENTIFIED: readonly unknown[] = ['reasonable-grounds', 'confirmed'];
+const IDENTIFIED: readonly unknown[] = ['reasonable-grounds', 'confirmed', 'presumed-final'];
 
-/** Whether the person can be referred for identification: there is a mechanism, and it has not dealt with them yet. */
+/** Checks whether the person can be referred for identification: a referral mechanism exists and has not handled them yet. */
 export function useMayRefer({ state, halts, facts, fromReferral }: PlannedReturn): boolean {
   const isKnown = halts.includes('referral') || (fromReferral?.facts.length ?? 0) > 0 || IDENTIFIED.includes(facts['identificationStatus']);
   const isStillHere = BEFORE_DEPARTURE.has(state) || state === 'under-review' || state === 'refused';
   return useHasMechanism() && isStillHere && !isKnown;
 }
 
-/** Whether the refusal also referred the person for protection; undefined unless the return is refused. */
-export function useIsReferredForProtection({ caseRef, state }: PlannedReturn, enabled = state === 'refused'): boolean | undefined {
-  const { data } = api.useQuery('get', '/api/returns/{caseRef}/decision', { params: { path: { caseRef } } }, { enabled });
-  return enabled ? data?.refusals.at(-1)?.referredForProtection : undefined;
-}
+/** Whether the person awaits the notification of a refusal, or the outcome of protection. */
+export const waitsAfterRefusal = ({ turn }: Pick<PlannedReturn, 'turn'>): boolean =>
+  turn.about === 'refused' || turn.about === 'protection';

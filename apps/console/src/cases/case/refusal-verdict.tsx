@@ -1,36 +1,44 @@
-import { Text, Title } from '@mantine/core';
+import { Anchor, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
 import { useTravel } from '../journey/travel.js';
-import { useBarWords } from './bars.js';
+import { outcomePath, useBarWords } from './bars.js';
 import { CaseVerdict } from './case-verdict.js';
 import type { PlannedReturn } from './planned-return.js';
-import { useIsReferredForProtection } from './referring.js';
+import { RefusalProgress } from './refusal-progress.js';
+
+/** The turns of a refused case, until it is due to be closed. */
+export const TURNS_AFTER_REFUSAL: readonly PlannedReturn['turn']['about'][] = ['refused', 'protection', 'refusal-settled'];
 
 interface Props {
   readonly planned: PlannedReturn;
   readonly isOfficer?: boolean;
 }
 
-/** The verdict on a refused return: what has been done since, its one next step, and why it was refused. */
+/** The verdict on a refused return: what has been done since, the next step, and the reasons for the refusal. */
 export function RefusalVerdict({ planned, isOfficer = false }: Props) {
   const { t } = useTranslation(['case-page', 'outcome', 'case']);
   const { sentenceOf } = useBarWords();
-  const isReferred = useIsReferredForProtection(planned) === true;
-  const events = useTravel(planned.caseRef).data?.events ?? [];
-  const notices = events.filter(({ step, detail }) => step === 'notified' && [detail['told']].flat().includes('person'));
-  const isNotified = notices.at(-1)?.detail['understood'] === true;
+  const { caseRef, turn } = planned;
+  const events = useTravel(caseRef).data?.events ?? [];
   const reasons = events.findLast(({ step }) => step === 'decided')?.reasons ?? null;
   const bars = planned.openSafeguards.filter(({ bar }) => bar === 'adverse');
-  const link =
-    isOfficer && !isNotified
-      ? { label: t('go.notify'), href: `/returns/${planned.caseRef}/letter` }
-      : { label: t('go.history'), href: `/returns/${planned.caseRef}/history` };
-  const done = isNotified
-    ? { sentence: t('outcome:refused.notified'), standsAlone: true }
-    : { sentence: t(isOfficer ? 'next.referred' : 'outcome:refused.not-notified'), standsAlone: !isOfficer };
+  const mustNotify = isOfficer && turn.about === 'refused';
+  const next = mustNotify
+    ? { label: t('go.notify'), href: `/returns/${caseRef}/letter` }
+    : isOfficer && turn.about === 'protection'
+      ? { label: t('go.protection'), href: outcomePath(caseRef) }
+      : { label: t('go.history'), href: `/returns/${caseRef}/history` };
+  const settled = turn.about === 'refusal-settled' && { sentence: t('case:turn.refusal-settled'), isSentenceOnly: true };
   return (
     <>
-      <CaseVerdict planned={planned} next={{ ...link, ...(isReferred && done) }} />
+      <CaseVerdict planned={planned} next={{ ...next, ...settled }} />
+      <RefusalProgress planned={planned} showsOutcome={false} />
+      {mustNotify && (
+        <Anchor component={Link} href={outcomePath(caseRef)} w="fit-content">
+          {t('outcome:more')}
+        </Anchor>
+      )}
       {!isOfficer && (bars.length > 0 || reasons !== null) && (
         <div className="case-cards stacked">
           <section aria-labelledby="refusal-reasons">

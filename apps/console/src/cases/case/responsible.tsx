@@ -3,11 +3,12 @@ import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
-import { useAccountName } from '../history/account.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loading } from '../../shared/ui/loading.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import type { PlannedReturn } from './planned-return.js';
+import { waitsAfterRefusal } from './referring.js';
 
 const AssignForm = lazy(async () => ({ default: (await import('../bulk/assign-form.js')).AssignForm }));
 
@@ -18,7 +19,7 @@ interface Props {
   readonly onHandedOver: (to: string) => void;
 }
 
-/** Whose case it is, and who stands in. */
+/** Shows the responsible officer, team and deputy. */
 export function Responsible({ planned, onHandedOver }: Props) {
   const { caseRef, revision, responsible, state } = planned;
   const { t } = useTranslation(['case', 'officer']);
@@ -27,8 +28,9 @@ export function Responsible({ planned, onHandedOver }: Props) {
   const [open, setOpen] = useState<'assign' | 'hand-over'>();
   const { roles, userId } = useMe();
   const take = api.useMutation('put', '/api/returns/{caseRef}/assignment');
-  const isOpen = !['closed', 'withdrawn', 'refused'].includes(state);
-  const mayHandOver = roles.includes('senior-officer') && isOpen;
+  const hasEnded = ['closed', 'withdrawn', 'refused'].includes(state);
+  const isOpen = !hasEnded || waitsAfterRefusal(planned);
+  const mayHandOver = roles.includes('senior-officer') && !hasEnded;
   const close = (): void => setOpen(undefined);
   const { officer, team, deputy } = responsible ?? { officer: null, team: null, deputy: null };
   const day = (value: string | null): string => (value === null ? '' : format.day(value));
@@ -52,9 +54,7 @@ export function Responsible({ planned, onHandedOver }: Props) {
           {officer === null && isOpen && (
             <Button
               loading={take.isPending}
-              onClick={() =>
-                take.mutate({ params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body: { officer: userId } })
-              }
+              onClick={() => take.mutate({ params: { path: { caseRef }, version: revision }, body: { officer: userId } })}
             >
               {t('responsible.take')}
             </Button>

@@ -5,9 +5,9 @@ import { Link } from 'wouter';
 import { useMe } from '../../shared/app/person.js';
 import { Citations } from '../../shared/rules/citations.js';
 import { useRules } from '../../shared/rules/rules.js';
-import { useBecause } from '../travellers/who-travels.js';
+import { useReasonText } from '../travellers/who-travels.js';
 import { WORLD } from '../../countries/world/area.js';
-import { OF_COUNTRY_DATA } from './assessment.js';
+import { COUNTRY_DATA_SAFEGUARDS } from './assessment.js';
 import { isProhibited } from './bars.js';
 import type { Step } from './easiest-options.js';
 import { Waiver } from './waiver.js';
@@ -22,32 +22,32 @@ interface Props {
   readonly planned: PlannedReturn;
   readonly open: OpenSafeguard;
   readonly reasons: Reasons | undefined;
-  /** The shortest first. */
+  /** The options for satisfying the safeguard, shortest first. */
   readonly ways: readonly (readonly Step[])[];
 }
 
 export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
   const reviewed = reasons?.safeguards.find(({ code }) => code === open.code);
   const { t } = useTranslation(['case', 'case-page']);
-  const becauseOf = useBecause(planned);
+  const becauseOf = useReasonText(planned);
   const { wordingOf } = useRules();
-  const [isWider, widen] = useState(false);
+  const [showsOtherOptions, setShowsOtherOptions] = useState(false);
   const because = reviewed?.because ?? [];
-  // The usual remedy asks for papers that may all be there.
-  const isFoundAgainst = open.standing === 'adverse' && because.some(({ expression }) => expression.includes('against('));
-  // No document for another safeguard could make a prohibited return possible.
+  // With an adverse record, the usual remedy does not fit: it would ask for documents that may already be on file.
+  const hasAdverseRecord = open.standing === 'adverse' && because.some(({ expression }) => expression.includes('against('));
+  // Treat a refused return with an adverse bar as final: no document for another safeguard could make it possible.
   const isSettled = planned.state === 'refused' && planned.openSafeguards.some(({ bar }) => bar === 'adverse');
   const mustRefuse = open.bar === 'adverse' || isProhibited(planned) || isSettled;
   const remedy = (): string => {
     if (mustRefuse) return t('case-page:next.bar-adverse');
-    if (isFoundAgainst) return t('safeguard.finding');
-    return open.standing === 'unanswered' && OF_COUNTRY_DATA.has(open.code)
+    if (hasAdverseRecord) return t('safeguard.finding');
+    return open.standing === 'unanswered' && COUNTRY_DATA_SAFEGUARDS.has(open.code)
       ? t('case-page:next.country-data')
       : wordingOf(open.code, 'remedy', open.nextStep);
   };
   const [shortest = [], ...others] = mustRefuse ? [] : ways;
   const { roles } = useMe();
-  const mayLift = isAuthority(roles) && open.lift !== null && !mustRefuse;
+  const mayWaive = isAuthority(roles) && open.lift !== null && !mustRefuse;
   return (
     <Stack gap="sm">
       <Text>{wordingOf(open.code, 'question', open.question ?? '')}</Text>
@@ -73,20 +73,20 @@ export function SafeguardDetail({ planned, open, reasons, ways }: Props) {
           {shortest.length === 0 ? <Text>{remedy()}</Text> : <SafeguardOption planned={planned} safeguard={open.code} way={shortest} />}
         </>
       )}
-      {others.length > 0 && !isWider && (
-        <Button variant="subtle" w="fit-content" onClick={() => widen(true)}>
+      {others.length > 0 && !showsOtherOptions && (
+        <Button variant="subtle" w="fit-content" onClick={() => setShowsOtherOptions(true)}>
           {t('safeguard.other-ways')}
         </Button>
       )}
-      {isWider &&
+      {showsOtherOptions &&
         others.map((way) => (
           <Fieldset key={JSON.stringify(way)} legend={t('safeguard.instead')}>
             <SafeguardOption planned={planned} safeguard={open.code} way={way} />
           </Fieldset>
         ))}
-      {mayLift && <Waiver planned={planned} open={open} />}
+      {mayWaive && <Waiver planned={planned} open={open} />}
       <Spoiler maxHeight={0} showLabel={t('safeguard.sources')} hideLabel={t('safeguard.hide-sources')}>
-        <Citations code={open.code} abbreviated={open.source} asOf={planned.review?.asOf} />
+        <Citations code={open.code} abbreviated={open.source} asOf={planned.review?.asOf} state={reasons?.state} />
         {roles.some((role) => WORLD.roles.includes(role)) && (
           <Anchor component={Link} href={`/rulebook/${open.code}`} size="sm">
             {t('safeguard.rule')}

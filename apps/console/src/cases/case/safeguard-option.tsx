@@ -1,11 +1,11 @@
 import { Anchor, Button, Stack, Text } from '@mantine/core';
-import { T_13_DAYS } from '@safeguard/vocabulary/facts';
-import { useState } from 'react';
+import { TIME_TO_DECIDE_DAYS } from '@safeguard/vocabulary/facts';
+import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
-import { companionsOf, OF_EACH, useConcerned } from '../travellers/who-travels.js';
+import { companionsOf, WORST_CASE_FACTS, useEvidenceSubjects } from '../travellers/who-travels.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import { useTaskOf } from '../tasks/tasks.js';
@@ -15,10 +15,12 @@ import type { Step } from './easiest-options.js';
 import { EvidenceForm, SENIOR_NOTE } from './evidence-form.js';
 import type { PlannedReturn } from './planned-return.js';
 
-/** Whoever may put a document on file; a monitor only reads. */
+const WriteSeniorReview = lazy(() => import('../senior-review/write-senior-review.js'));
+
+/** The roles that may record a document. Monitors can only read. */
 const MAY_RECORD = new Set(['officer', 'senior-officer', 'identifier', 'representative', 'guardian', 'counsellor']);
 const CONSENT = 'EV-12';
-/** The documents that a derived fact follows from. */
+/** Maps each derived fact to the documents it is derived from. */
 const DERIVED_FROM: Readonly<Record<string, readonly string[] | undefined>> = {
   isChild: ['EV-28'],
   recruitedInReturnRegion: ['EV-07'],
@@ -26,8 +28,11 @@ const DERIVED_FROM: Readonly<Record<string, readonly string[] | undefined>> = {
   timeToDecide: ['EV-11', 'EV-13', CONSENT],
 };
 
-/** Those that are not on file. A person who had too little time to decide consents again; what a new danger has outdated is renewed. */
-function documentsBehind(fact: string, { evidence, facts }: PlannedReturn): readonly string[] {
+/**
+ * Returns the documents that a fact still needs. Consent must be given again if the person had too little time to decide, and a document
+ * outdated by a new danger must be renewed.
+ */
+function documentsNeededFor(fact: string, { evidence, facts }: PlannedReturn): readonly string[] {
   if (fact === 'assessmentStatus' && facts[fact] === 'outdated') return ['EV-01'];
   if (fact === 'travelFitness' && facts[fact] === 'not-assessed') return ['EV-17'];
   const missing = (DERIVED_FROM[fact] ?? []).filter(
@@ -36,14 +41,14 @@ function documentsBehind(fact: string, { evidence, facts }: PlannedReturn): read
   return missing.length === 0 && fact === 'timeToDecide' ? [CONSENT] : missing;
 }
 
-interface PaperProps {
+interface DocumentStepProps {
   readonly planned: PlannedReturn;
   readonly kind: string;
   readonly safeguard: string;
   readonly notBefore: string | undefined;
 }
 
-function Paper({ planned, kind, safeguard, notBefore }: PaperProps) {
+function DocumentStep({ planned, kind, safeguard, notBefore }: DocumentStepProps) {
   const { t } = useTranslation('case');
   const { nameOf } = useFacts();
   const format = useFormat();
@@ -54,7 +59,7 @@ function Paper({ planned, kind, safeguard, notBefore }: PaperProps) {
   const { state, evidence, facts } = planned;
   const answersThis = ({ safeguards }: (typeof evidence)[number]): boolean => safeguards === null || safeguards.includes(safeguard);
   const onFile = evidence.findLast((each) => each.counts && each.kind === kind && each.outcome === 'favourable' && answersThis(each));
-  const whose = useConcerned(planned)(onFile ?? { persons: null });
+  const whose = useEvidenceSubjects(planned)(onFile ?? { persons: null });
   const needsGuardian = kind === CONSENT && facts['isChild'] !== 'no';
   if (!mayRecord)
     return (
@@ -64,6 +69,11 @@ function Paper({ planned, kind, safeguard, notBefore }: PaperProps) {
     );
   return (
     <>
+      {kind === SENIOR_NOTE && !isOpen && (
+        <Suspense>
+          <WriteSeniorReview planned={planned} safeguard={safeguard} />
+        </Suspense>
+      )}
       {isOpen ? (
         <EvidenceForm planned={planned} kind={kind} safeguard={safeguard} autoFocus onDone={() => setOpen(false)} />
       ) : (
@@ -77,7 +87,7 @@ function Paper({ planned, kind, safeguard, notBefore }: PaperProps) {
       {needsGuardian ? (
         <Text size="sm">{t(facts['isChild'] === 'yes' ? 'step.guardian-of-child' : 'step.guardian')}</Text>
       ) : (
-        // One that was saved a moment ago may be all that was missing.
+        // Hidden during a review, because a record saved a moment ago may be all that was missing.
         onFile !== undefined &&
         state !== 'under-review' && (
           <Text size="sm">
@@ -90,8 +100,8 @@ function Paper({ planned, kind, safeguard, notBefore }: PaperProps) {
   );
 }
 
-/** A step that is not taken on this tab. */
-function Elsewhere({ caseRef, step: { kind, services = [] } }: { readonly caseRef: string; readonly step: Step }) {
+/** Links to a step that is done on another tab. */
+function StepOnOtherTab({ caseRef, step: { kind, services = [] } }: { readonly caseRef: string; readonly step: Step }) {
   const { t } = useTranslation('case');
   const { nameOf } = useFacts();
   const names = services.map(({ code }: { readonly code?: string }) => nameOf(code ?? '')).join(' / ');
@@ -105,21 +115,22 @@ function Elsewhere({ caseRef, step: { kind, services = [] } }: { readonly caseRe
 }
 
 /** A procedure that is under way. Its outcome is recorded among the facts. */
-function Awaited({ planned, step: { fact = '', now = '', by = [] } }: { readonly planned: PlannedReturn; readonly step: Step }) {
+function AwaitedStep({ planned, step: { fact = '', now = '', by = [] } }: { readonly planned: PlannedReturn; readonly step: Step }) {
   const { t } = useTranslation(['case', 'facts']);
   const { nameOf, answerOf, whoOf } = useFacts();
   const mayAnswer = isAuthority(useMe().roles);
-  const isOfEach = OF_EACH.includes(fact) && companionsOf(planned).length > 0;
+  const isPerTraveller = WORST_CASE_FACTS.includes(fact) && companionsOf(planned).length > 0;
   const isDerived = by.includes('system');
   const who = by.map((each) => whoOf(each)).join(comma());
   return (
     <div>
       <Text size="sm">
         {t('step.await')} {nameOf(fact)}. {t('step.now', { answer: answerOf(now) })}{' '}
-        {isDerived ? t('step.time-to-decide', { days: T_13_DAYS }) : t('step.by', { by: who })}
+        {fact === 'timeToDecide' && t('step.time-to-decide', { days: TIME_TO_DECIDE_DAYS })}
+        {!isDerived && t('step.by', { by: who })}
       </Text>
       {mayAnswer && !isDerived && (
-        <CaseLink caseRef={planned.caseRef} tab="overview" section={isOfEach ? 'travellers' : 'facts'}>
+        <CaseLink caseRef={planned.caseRef} tab="overview" section={isPerTraveller ? 'travellers' : 'facts'}>
           {t('facts:said-there')}
         </CaseLink>
       )}
@@ -136,7 +147,7 @@ interface Props {
 const factsIn = (way: readonly Step[], wanted: Step['kind']): readonly string[] =>
   way.flatMap(({ kind, fact }) => (kind === wanted ? (fact ?? []) : []));
 
-/** One way to satisfy a safeguard. Its questions are answered in the tasks; its documents can be recorded here. */
+/** Shows one option for satisfying a safeguard. Its questions are answered in the tasks; its documents can be recorded here. */
 export function SafeguardOption({ planned, safeguard, way }: Props) {
   const { t } = useTranslation(['case', 'case-page']);
   const { nameOf } = useFacts();
@@ -144,12 +155,12 @@ export function SafeguardOption({ planned, safeguard, way }: Props) {
   const mayAnswer = isAuthority(useMe().roles);
   const task = useTaskOf(planned)(safeguard);
   const unknown = [...new Set(factsIn(way, 'establish'))];
-  const behind = [...unknown, ...factsIn(way, 'await')].flatMap((fact) => documentsBehind(fact, planned));
-  const papers = new Map(behind.map((kind) => [kind, undefined as string | undefined]));
-  for (const { kind, evidence, notBefore } of way) if (kind === 'obtain' && evidence !== undefined) papers.set(evidence, notBefore);
+  const neededDocuments = [...unknown, ...factsIn(way, 'await')].flatMap((fact) => documentsNeededFor(fact, planned));
+  const documents = new Map(neededDocuments.map((kind) => [kind, undefined as string | undefined]));
+  for (const { kind, evidence, notBefore } of way) if (kind === 'obtain' && evidence !== undefined) documents.set(evidence, notBefore);
   const instruction = (fact: string): string => {
     if (fact === 'isChild') return t('case-page:confirm-age');
-    return fact === 'timeToDecide' ? t('step.time-to-decide', { days: T_13_DAYS }) : `${t('step.establish')} ${nameOf(fact)}`;
+    return fact === 'timeToDecide' ? t('step.time-to-decide', { days: TIME_TO_DECIDE_DAYS }) : `${t('step.establish')} ${nameOf(fact)}`;
   };
   return (
     <Stack gap="sm" maw={640}>
@@ -168,14 +179,14 @@ export function SafeguardOption({ planned, safeguard, way }: Props) {
           {t('facts.open')}
         </CaseLink>
       )}
-      {way.map((step) => step.kind === 'await' && <Awaited key={step.fact} planned={planned} step={step} />)}
-      {[...papers].map(([kind, notBefore]) => (
-        <Paper key={kind} planned={planned} kind={kind} safeguard={safeguard} notBefore={notBefore} />
+      {way.map((step) => step.kind === 'await' && <AwaitedStep key={step.fact} planned={planned} step={step} />)}
+      {[...documents].map(([kind, notBefore]) => (
+        <DocumentStep key={kind} planned={planned} kind={kind} safeguard={safeguard} notBefore={notBefore} />
       ))}
       {way
         .filter(({ kind }) => ['confirm-support', 'set-travel-window', 'complete-profile'].includes(kind))
         .map((step) => (
-          <Elsewhere key={step.kind} caseRef={caseRef} step={step} />
+          <StepOnOtherTab key={step.kind} caseRef={caseRef} step={step} />
         ))}
     </Stack>
   );

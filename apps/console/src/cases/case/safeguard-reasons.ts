@@ -6,35 +6,37 @@ import { useMe } from '../../shared/app/person.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import type { PlannedReturn } from './planned-return.js';
 
-export type Reasons = components['schemas']['ReviewReasonsView'];
+export type Reasons = components['schemas']['ReviewReasonsView'] & { readonly state?: string | undefined };
 
-/** Others are told of a review by the case into which they were let. */
+/** Checks whether these roles can read reviews directly. Other roles see a review only through a case to which they were given access. */
 export const readsReviews = (roles: readonly Role[]): boolean => isAuthority(roles) || roles.includes('monitor');
 
-const reasonsOf = ({ safeguards, destination }: components['schemas']['RiskReviewView']): Reasons => ({
+const reasonsOf = ({ safeguards, factors, destination, state }: components['schemas']['RiskReviewView']): Reasons => ({
   destination,
-  safeguards: safeguards.map(({ code, explanation, applies, met }) => ({
-    ...{ code, explanation },
+  state,
+  factors: factors.filter(({ truth }) => truth !== 'no') as Reasons['factors'],
+  safeguards: safeguards.map(({ code, explanation, awaitsBasis = false, applies, met }) => ({
+    ...{ code, explanation, awaitsBasis },
     because: [...applies.because, ...(met?.because ?? [])],
   })),
 });
 
-/** Why safeguards stand, as the last review found. */
+/** Fetches the latest review's reasons for each safeguard and each level. */
 export function useSafeguardReasons({ caseRef, review }: PlannedReturn, isWanted = true) {
   const isReader = readsReviews(useMe().roles);
-  // What is typed stays where it is while a new review is read.
-  const asked = { placeholderData: keepPreviousData };
-  const whole = api.useQuery(
+  // The previous data stays while a new review loads, so that open forms keep their input.
+  const queryOptions = { placeholderData: keepPreviousData };
+  const fullReview = api.useQuery(
     'get',
     '/api/risk-reviews/{reviewId}',
     { params: { path: { reviewId: review?.reviewId ?? '' } } },
-    { ...asked, enabled: isWanted && review !== null && isReader, select: reasonsOf },
+    { ...queryOptions, enabled: isWanted && review !== null && isReader, select: reasonsOf },
   );
-  const told = api.useQuery(
+  const caseReasons = api.useQuery(
     'get',
     '/api/returns/{caseRef}/reasons',
     { params: { path: { caseRef } } },
-    { ...asked, enabled: isWanted && review !== null && !isReader },
+    { ...queryOptions, enabled: isWanted && review !== null && !isReader, select: (reasons): Reasons => reasons },
   );
-  return isReader ? whole : told;
+  return isReader ? fullReview : caseReasons;
 }

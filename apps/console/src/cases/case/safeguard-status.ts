@@ -4,10 +4,13 @@ import { isReportedRisk } from './assessment.js';
 import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
 import { useSafeguardReasons } from './safeguard-reasons.js';
 
-/** Where an open safeguard is listed. The review calls a reported risk unanswered until its safety measures are on file. */
-export type SafeguardGroup = 'bars' | 'adverse' | 'reported' | 'missing';
+/**
+ * The section in which an open safeguard is listed. The review treats a reported risk as `unanswered` until its safety measures are on
+ * file. `basis` holds the safeguards that apply only until the return is confirmed as voluntary.
+ */
+export type SafeguardGroup = 'bars' | 'adverse' | 'reported' | 'missing' | 'basis';
 
-/** Words an open safeguard by why it is open. Its title alone would read as a finding. */
+/** Describes an open safeguard by the reason it is open, because the title by itself would look like a finding. */
 export function useSafeguardStatus(planned: PlannedReturn) {
   const { t } = useTranslation(['case-page', 'terms']);
   const titleOf = useTitles();
@@ -16,9 +19,11 @@ export function useSafeguardStatus(planned: PlannedReturn) {
   const groupOf = ({ code, bar, standing }: OpenSafeguard): SafeguardGroup => {
     if (bar !== null) return 'bars';
     if (standing === 'adverse') return 'adverse';
-    return reasons?.find((each) => each.code === code)?.because.some(isReportedRisk) === true ? 'reported' : 'missing';
+    const reviewed = reasons?.find((each) => each.code === code);
+    if (reviewed?.awaitsBasis === true) return 'basis';
+    return reviewed?.because.some(isReportedRisk) === true ? 'reported' : 'missing';
   };
-  /** A few words, to stand beside the title. */
+  /** Returns a short status to show beside the title. */
   const statusOf = (open: OpenSafeguard): string => {
     if (open.bar !== null) return t(`open.bar-${open.bar}`);
     if (open.awaits.length > 0 || open.code === 'SG-34') return t(open.standing === 'adverse' ? 'open.declined' : 'open.partner');

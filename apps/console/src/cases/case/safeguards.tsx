@@ -2,8 +2,8 @@ import { Accordion, Button, Group, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isTypedAbout } from '../../shared/ui/form-state.js';
-import { Failed, Loading } from '../../shared/ui/loading.js';
+import { hasDraftFor } from '../../shared/ui/form-state.js';
+import { QueryErrors, Loading } from '../../shared/ui/loading.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import { ReviewExtensions } from '../history/review-extensions.js';
@@ -16,7 +16,7 @@ import { useSafeguardStatus } from './safeguard-status.js';
 import type { SafeguardGroup } from './safeguard-status.js';
 
 const GROUPS = ['bars', 'adverse', 'reported', 'missing'] as const;
-/** A longer list of gaps is folded, so that it does not bury the findings. The tasks work through it. */
+/** A longer list of gaps is collapsed, so that it does not hide the findings. The tasks cover those gaps. */
 const GAPS_SHOWN_AT_MOST = 10;
 
 interface HeadingProps {
@@ -32,7 +32,7 @@ function Heading({ open, group, status }: HeadingProps) {
   return (
     <Group justify="space-between" gap="xs" pe="sm">
       <Text fw={600}>{titleOf(open.code, open.title)}</Text>
-      {group === 'missing' ? (
+      {group === 'missing' || group === 'basis' ? (
         <Text size="sm" c="dimmed">
           {status} · {t(`who.${open.whose as 'officer'}`)}
         </Text>
@@ -45,7 +45,7 @@ function Heading({ open, group, status }: HeadingProps) {
 
 function Gaps({ count, children }: { readonly count: number; readonly children: ReactNode }) {
   const { t } = useTranslation('case-page');
-  // Decided once: a form in the list stays in sight when the count changes.
+  // The initial count decides whether the list is shown, so that an open form in the list stays visible when the count changes.
   const [isShown, show] = useState(count <= GAPS_SHOWN_AT_MOST || location.hash === '#missing');
   if (isShown) return children;
   return (
@@ -58,28 +58,34 @@ function Gaps({ count, children }: { readonly count: number; readonly children: 
   );
 }
 
-/** A revision has no review for a moment. Whoever is writing in a safeguard, and records a consent for it meanwhile, keeps the form. */
+/**
+ * Keeps the previous review while a draft exists, because a new revision briefly has no review. Otherwise recording a consent would close
+ * the safeguard's open form.
+ */
 function useReviewed({ caseRef, review, openSafeguards }: PlannedReturn): Pick<PlannedReturn, 'review' | 'openSafeguards'> {
   const [last, setLast] = useState({ caseRef, review, openSafeguards });
   if (review !== null && (review !== last.review || openSafeguards !== last.openSafeguards)) setLast({ caseRef, review, openSafeguards });
-  return review === null && last.caseRef === caseRef && isTypedAbout(caseRef) ? last : { review, openSafeguards };
+  return review === null && last.caseRef === caseRef && hasDraftFor(caseRef) ? last : { review, openSafeguards };
 }
 
-/** Every open safeguard, with findings and reported risks apart from missing paperwork. Each row opens to its reasons and next steps. */
+/**
+ * Lists the open safeguards, separating findings and reported risks from missing documents. Each row expands to its reasons and next steps.
+ */
 export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case', 'case-page', 'officer']);
   const reviewed = useReviewed(planned);
   const { review } = reviewed;
   const openSafeguards = listedSafeguards(reviewed);
   const reasons = useSafeguardReasons(planned);
-  const { easiest, query: ways } = useSafeguardOptions(planned);
+  const { easiest, query: optionsQuery } = useSafeguardOptions(planned);
   const { groupOf, statusOf } = useSafeguardStatus(planned);
   if (review === null) return null;
-  // Rows would change their group under the pointer.
+  // Waits for the reasons, so that rows do not change group under the pointer.
   if (reasons.isLoading) return <Loading />;
   const hasLeftCleared = typeof planned.approval?.clearedReviewId === 'string';
-  const groups = GROUPS.map((id) => ({ id, listed: openSafeguards.filter((open) => groupOf(open) === id) }));
-  const rowsOf = ({ id, listed }: (typeof groups)[number]) => (
+  const inGroup = <G extends SafeguardGroup>(id: G) => ({ id, listed: openSafeguards.filter((open) => groupOf(open) === id) });
+  const [groups, untilConfirmed] = [GROUPS.map(inGroup), inGroup('basis')];
+  const rowsOf = ({ id, listed }: ReturnType<typeof inGroup>) => (
     <Accordion variant="contained" order={4}>
       {listed.map((open) => (
         <Accordion.Item key={open.code} value={open.code}>
@@ -96,11 +102,11 @@ export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
   return (
     <section aria-labelledby="safeguards">
       <Title order={2} id="safeguards" mb="xs">
-        {t('officer:safeguards.title', { count: openSafeguards.length })}
+        {t('officer:safeguards.title', { count: openSafeguards.length - untilConfirmed.listed.length })}
       </Title>
-      <Failed queries={[reasons, ways]}>
+      <QueryErrors queries={[reasons, optionsQuery]}>
         <Text mb="xs">{t('safeguards.incomplete')}</Text>
-      </Failed>
+      </QueryErrors>
       {hasLeftCleared && openSafeguards.length > 0 && <Text mb="xs">{t('safeguards.since-departure')}</Text>}
       {reviewed.openSafeguards.length > openSafeguards.length && <Text size="sm">{t('case-page:confirm-age')}</Text>}
       {reviewed.openSafeguards.length === 0 && <Text>{t('safeguards.none')}</Text>}
@@ -114,6 +120,12 @@ export function Safeguards({ planned }: { readonly planned: PlannedReturn }) {
               {id === 'missing' ? <Gaps count={listed.length}>{rowsOf({ id, listed })}</Gaps> : rowsOf({ id, listed })}
             </section>
           ),
+      )}
+      {untilConfirmed.listed.length > 0 && (
+        <details className="folded">
+          <summary>{t('case-page:basis.folded', { count: untilConfirmed.listed.length })}</summary>
+          {rowsOf(untilConfirmed)}
+        </details>
       )}
       <Group mt="xs">
         <Text size="sm" c="dimmed">

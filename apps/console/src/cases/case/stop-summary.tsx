@@ -2,7 +2,7 @@ import { List, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useCauses } from '../../shared/reasons/reasons.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKinds } from '../history/kinds.js';
+import { useKindLabel } from '../history/kinds.js';
 import type { PlannedReturn } from './planned-return.js';
 
 function Quote({ text }: { readonly text: string | null }) {
@@ -18,9 +18,9 @@ function Quote({ text }: { readonly text: string | null }) {
 export function StopSummary({ stop: { cause, stoppedAt, whose, reasons } }: { readonly stop: PlannedReturn['stops'][number] }) {
   const { t } = useTranslation(['case', 'terms']);
   const format = useFormat();
-  const wordsOf = useKinds();
+  const labelOf = useKindLabel();
   const causeOf = useCauses();
-  const title = cause === 'stop' ? wordsOf(cause) : cause === 'person-missing' ? t('other.missing') : causeOf(cause);
+  const title = cause === 'stop' ? labelOf(cause) : cause === 'person-missing' ? t('other.missing') : causeOf(cause);
   return (
     <>
       <Text size="sm" fw={600}>
@@ -31,11 +31,11 @@ export function StopSummary({ stop: { cause, stoppedAt, whose, reasons } }: { re
   );
 }
 
-/** The stops since the latest approval, each with its answer, for whoever decides or oversees next. */
+/** Lists the stops since the latest approval, each with the reason for lifting it, for the next decision-maker or monitor. */
 export function LiftedStops({ planned: { liftedStops } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   const format = useFormat();
-  const wordsOf = useKinds();
+  const labelOf = useKindLabel();
   if (liftedStops.length === 0) return null;
   return (
     <section aria-labelledby="lifted-stops">
@@ -47,7 +47,7 @@ export function LiftedStops({ planned: { liftedStops } }: { readonly planned: Pl
           <List.Item key={stop.stopId}>
             <StopSummary stop={stop} />
             <Text size="sm" mt={4}>
-              {wordsOf('end-stop')} · {format.time(stop.liftedAt)}
+              {labelOf('end-stop')} · {format.time(stop.liftedAt)}
             </Text>
             <Quote text={stop.answer} />
           </List.Item>

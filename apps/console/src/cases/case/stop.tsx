@@ -5,15 +5,15 @@ import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { Hold } from './hold.js';
-import { hasEnded, isStopped, OVER } from './planned-return.js';
+import { useDraft } from '../../shared/ui/form-state.js';
+import { StopSection } from './stop-section.js';
+import { hasEnded, isStopped, FINISHED_STATES } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
-import { Unread, useReadMarks } from './read-marks.js';
+import { UnreadNotice, useReadTokens } from './read-tokens.js';
 import { StopSummary } from './stop-summary.js';
 
-/** What else holds it up is ended elsewhere. */
-function OtherHalts({ planned: { halts } }: { readonly planned: PlannedReturn }) {
+/** Mentions the other holds on the return, which are ended elsewhere. */
+function OtherHolds({ planned: { halts } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('case');
   return (
     <>
@@ -37,7 +37,7 @@ function ActiveStopSummary({ stop }: { readonly stop: PlannedReturn['stops'][num
   );
 }
 
-function StandingStops({ planned: { stops } }: { readonly planned: PlannedReturn }) {
+function ActiveStopList({ planned: { stops } }: { readonly planned: PlannedReturn }) {
   return (
     <List size="sm" spacing="xs" mb="xs">
       {stops.map((stop) => (
@@ -49,30 +49,33 @@ function StandingStops({ planned: { stops } }: { readonly planned: PlannedReturn
   );
 }
 
-/** All stops end together: that she was found must not end one that holds her next file for another reason. */
+/**
+ * Checks whether every stop is for a missing person. All stops end together, so finding the person must not lift a stop that holds their
+ * next case for another reason.
+ */
 const isOnlyMissing = ({ stops }: PlannedReturn): boolean => stops.length > 0 && stops.every(({ cause }) => cause === 'person-missing');
 
 const isOnTheWay = ({ state }: PlannedReturn): boolean => state === 'departed' || state === 'departed-outside';
 
 const NO_ANSWERS: Readonly<Record<string, string>> = {};
 
-/** Each stop needs its own answer. */
+/** The form for lifting the stops. Each stop must be addressed separately. */
 function LiftingForm({ planned, words }: { readonly planned: PlannedReturn; readonly words: 'end' | 'found' }) {
   const { caseRef, revision, stops } = planned;
   const { t } = useTranslation('case');
   const name = `stop-end ${caseRef}`;
-  const [typed, keep, forget] = useKept(name, NO_ANSWERS);
-  const read = useReadMarks(name, planned);
-  const end = api.useMutation('post', '/api/returns/{caseRef}/stop/end', { onSuccess: forget });
+  const [draft, saveDraft, clearDraft] = useDraft(name, NO_ANSWERS);
+  const read = useReadTokens(name, planned);
+  const end = api.useMutation('post', '/api/returns/{caseRef}/stop/end', { onSuccess: clearDraft });
   const send = (): void =>
     end.mutate({
-      params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
-      body: { answers: stops.map(({ stopId }) => ({ stopId, reasons: (typed[stopId] ?? '').trim() })), readMarks: read.readMarks },
+      params: { path: { caseRef }, version: revision },
+      body: { answers: stops.map(({ stopId }) => ({ stopId, reasons: (draft[stopId] ?? '').trim() })), readMarks: read.readMarks },
     });
   return (
     <CheckedForm error={end.error ?? undefined} onSubmit={send}>
       <Stack>
-        <Unread planned={planned} {...read} />
+        <UnreadNotice planned={planned} {...read} />
         {stops.map((stop, index) => (
           <div key={stop.stopId} role="group" aria-labelledby={stop.stopId}>
             <div id={stop.stopId}>
@@ -86,9 +89,9 @@ function LiftingForm({ planned, words }: { readonly planned: PlannedReturn; read
               minLength={20}
               maxLength={4_000}
               required
-              value={typed[stop.stopId] ?? ''}
+              value={draft[stop.stopId] ?? ''}
               error={fieldError(end.error, `#/answers/${index}/reasons`)}
-              onChange={(event) => keep({ ...typed, [stop.stopId]: event.currentTarget.value })}
+              onChange={(event) => saveDraft({ ...draft, [stop.stopId]: event.currentTarget.value })}
             />
           </div>
         ))}
@@ -109,8 +112,8 @@ function Release({ planned, words = 'end' }: { readonly planned: PlannedReturn; 
       <Title order={2} id="stop" mb="xs">
         {t(`stop.${words}-title`)}
       </Title>
-      {words === 'end' && <OtherHalts planned={planned} />}
-      {(isBarred || !isOpen) && <StandingStops planned={planned} />}
+      {words === 'end' && <OtherHolds planned={planned} />}
+      {(isBarred || !isOpen) && <ActiveStopList planned={planned} />}
       {isBarred ? (
         <Text>{t('stop.end-by-another')}</Text>
       ) : isOpen ? (
@@ -132,26 +135,26 @@ export function ActiveStop({ planned }: { readonly planned: PlannedReturn }) {
   if (hasEnded(planned.state)) return isSenior && isOnlyMissing(planned) && <Release planned={planned} words="found" />;
   if (!isStopped(planned)) return null;
   if (isSenior) return <Release planned={planned} />;
-  if (OVER.has(planned.state)) return null;
+  if (FINISHED_STATES.has(planned.state)) return null;
   return (
     <section aria-labelledby="stop" data-tone="danger">
       <Title order={2} id="stop" mb="xs">
         {t('stop.end-title')}
       </Title>
-      <OtherHalts planned={planned} />
-      <StandingStops planned={planned} />
+      <OtherHolds planned={planned} />
+      <ActiveStopList planned={planned} />
     </section>
   );
 }
 
-/** Stops a return at once, even one that is already stopped: the other reason may end sooner. */
+/** Stops a return at once. An already stopped return can be stopped again, because the earlier stop's reason may end first. */
 export function NewStop({ planned }: { readonly planned: PlannedReturn }) {
-  const isHalted = isStopped(planned);
-  if (isOnTheWay(planned)) return <Hold caseRef={planned.caseRef} isHalted={isHalted} isOnTheWay />;
-  if (OVER.has(planned.state)) return null;
+  const isOnHold = isStopped(planned);
+  if (isOnTheWay(planned)) return <StopSection caseRef={planned.caseRef} isOnHold={isOnHold} isOnTheWay />;
+  if (FINISHED_STATES.has(planned.state)) return null;
   return (
-    <Hold caseRef={planned.caseRef} isHalted={isHalted} id={isHalted ? 'stop-again' : 'stop'}>
-      {!isHalted && <OtherHalts planned={planned} />}
-    </Hold>
+    <StopSection caseRef={planned.caseRef} isOnHold={isOnHold} id={isOnHold ? 'stop-again' : 'stop'}>
+      {!isOnHold && <OtherHolds planned={planned} />}
+    </StopSection>
   );
 }

@@ -3,9 +3,9 @@ import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useMe } from '../../shared/app/person.js';
 import { isAuthority } from '../officer/worklist-filter.js';
-import { Failed } from '../../shared/ui/loading.js';
+import { QueryErrors } from '../../shared/ui/loading.js';
 import { ServiceTable } from '../support/service-table.js';
-import { useHelpInDoubt } from './unconfirmed-support.js';
+import { useSupportInDoubt } from './unconfirmed-support.js';
 import { BEFORE_DEPARTURE } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
@@ -15,24 +15,27 @@ const Matching = lazy(() => import('../support/matching.js'));
 const RequestStatus = lazy(() => import('../support/request-status.js'));
 const PartnerNotes = lazy(() => import('../support/partner-notes.js'));
 
-/** The form stands apart from the request: her word on tracing makes a revision, which has none until partners were asked. */
+/**
+ * Renders the choice of services outside the request section. The person's decision on family tracing creates a revision, which has no
+ * support request until partners are asked.
+ */
 export function Support({ planned }: { readonly planned: PlannedReturn }) {
   const takesChoices = isAuthority(useMe().roles) && planned.state !== 'closed' && planned.state !== 'draft';
   return (
     <>
-      <Requested planned={planned} />
+      <RequestedSupport planned={planned} />
       <Suspense>{takesChoices && <ServiceChoice key={planned.caseRef} planned={planned} />}</Suspense>
     </>
   );
 }
 
-/** What the person needs at the destination, and what of it a partner confirmed for the planned dates. */
-function Requested({ planned }: { readonly planned: PlannedReturn }) {
+/** Shows the services that the person needs at the destination, and which of them a partner confirmed for the planned dates. */
+function RequestedSupport({ planned }: { readonly planned: PlannedReturn }) {
   const { caseRef, support, state, facts } = planned;
-  const isSpokenWith = Array.isArray(facts['languages']) && facts['languages'].length > 0;
+  const hasLanguages = Array.isArray(facts['languages']) && facts['languages'].length > 0;
   const { roles } = useMe();
   const { t } = useTranslation('case');
-  const doubts = useHelpInDoubt(planned);
+  const doubts = useSupportInDoubt(planned);
   if (support === null) return null;
   return (
     <section aria-labelledby="support">
@@ -44,13 +47,13 @@ function Requested({ planned }: { readonly planned: PlannedReturn }) {
           <RequestStatus caseRef={caseRef} partners={support.partnersAsked} maySend={isAuthority(roles)} />
         )}
       </Suspense>
-      {!isSpokenWith && support.uncovered.length > 0 && isAuthority(roles) && (
+      {!hasLanguages && support.uncovered.length > 0 && isAuthority(roles) && (
         <Alert color="yellow" mb="xs">
           {t('support.no-language', { where: t('facts.title') })}
         </Alert>
       )}
       <ServiceTable support={support} doubts={doubts} hasLeft={!BEFORE_DEPARTURE.has(state)} />
-      <Failed queries={[doubts.query]} />
+      <QueryErrors queries={[doubts.query]} />
       <Suspense>
         <Stack mt="md">
           {isAuthority(roles) && <PartnerNotes planned={planned} />}

@@ -5,7 +5,7 @@ import type { PlannedReturn } from './planned-return.js';
 
 interface Props {
   readonly planned: Pick<PlannedReturn, 'state' | 'approval'>;
-  /** `may`: it depends on what is entered, or on the review that follows. */
+  /** `may` means that the suspension depends on what is entered, or on the review that follows. */
   readonly certainty?: 'will' | 'may';
 }
 
@@ -18,7 +18,7 @@ function Warning({ certainty }: Required<Pick<Props, 'certainty'>>) {
   );
 }
 
-/** Goes above the save button of every edit that suspends an approval. Shows nothing while there is no approval to lose. */
+/** Warns that an edit suspends the approval. Place it above the save button of every such edit. Renders nothing if there is no approval. */
 export function SuspensionWarning({ planned: { state, approval }, certainty = 'will' }: Props) {
   // An approval also survives the short review of a renewed document.
   const isApproved = state === 'approved' || (state === 'under-review' && approval?.suspendedBecause === null);

@@ -8,11 +8,11 @@ import { Loaded } from '../../shared/ui/loading.js';
 
 interface Props {
   readonly caseRef: string;
-  /** Stands below each entry that the reader can take back. */
+  /** Renders the retraction control below each entry that the user can retract. */
   readonly takeBack?: (entry: Entry) => ReactNode;
 }
 
-/** Who did what, when, what it changed, and why; the latest first. */
+/** Shows the case history, newest first: who did what, when and why, and what changed. */
 export function Timeline({ caseRef, takeBack }: Props) {
   const { t } = useTranslation('history');
   const headingOf = useEntryTitle();

@@ -3,7 +3,7 @@ import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useAddFirst } from '../../shared/ui/add-first.js';
-import { useInWords } from '../../shared/facts/in-words.js';
+import { useAnswerText } from '../../shared/facts/answer-text.js';
 import { useCountries } from '../../shared/ui/countries.js';
 import { Loading } from '../../shared/ui/loading.js';
 
@@ -21,11 +21,11 @@ interface Props {
   readonly say: (places: readonly TraffickingPlace[]) => void;
 }
 
-/** Where the person was recruited, taken through and exploited: whoever returns to the place of recruitment is in danger there. */
+/** Edits the places of recruitment, transit and exploitation. Returning to the place of recruitment puts the person at risk. */
 export function TraffickingPlaces({ places, say }: Props) {
   const { t } = useTranslation('facts');
   const { nameOf } = useFacts();
-  const inWords = useInWords();
+  const inWords = useAnswerText();
   const countries = useCountries();
   const [stage, setStage] = useState<TraffickingPlace['stage']>('recruitment');
   const [country, setCountry] = useState('');

@@ -15,7 +15,7 @@ function Part({ title, notes }: { readonly title: string; readonly notes: readon
   );
 }
 
-/** Before a transfer: which notes go and which stay. */
+/** Shows before a transfer which notes will be transferred and which stay. */
 export function TransferredNotes({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('case');
   const params = { path: { caseRef } };

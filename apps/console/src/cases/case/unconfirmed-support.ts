@@ -3,11 +3,14 @@ import { useMe } from '../../shared/app/person.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import type { PlannedReturn } from './planned-return.js';
 
-/** The partner's answer changes nothing of the return, so no news of it need come. */
-const ASKED_EVERY_MS = 15_000;
+/** Polling is needed, because a partner's reply does not change the return and so may send no live update. */
+const POLL_INTERVAL_MS = 15_000;
 
-/** Required help whose promise awaits the partner's word. The return itself calls it confirmed, until a signature or departure is refused. */
-export function useHelpInDoubt({ caseRef, support }: Pick<PlannedReturn, 'caseRef' | 'support'>) {
+/**
+ * Returns the required services that a partner must reconfirm. The return lists them as confirmed until a signature or departure is
+ * refused.
+ */
+export function useSupportInDoubt({ caseRef, support }: Pick<PlannedReturn, 'caseRef' | 'support'>) {
   const { roles } = useMe();
   const enabled = support !== null && (isAuthority(roles) || roles.includes('monitor'));
   const query = api.useQuery(
@@ -16,13 +19,13 @@ export function useHelpInDoubt({ caseRef, support }: Pick<PlannedReturn, 'caseRe
     { params: { query: { caseRef } } },
     {
       enabled,
-      refetchInterval: ({ state }) => ((state.data?.servicesInDoubt ?? []).length > 0 ? ASKED_EVERY_MS : false),
+      refetchInterval: ({ state }) => ((state.data?.servicesInDoubt ?? []).length > 0 ? POLL_INTERVAL_MS : false),
     },
   );
   const inDoubt: readonly string[] = (query.data?.servicesInDoubt ?? []).filter((code) => support?.required.includes(code));
   return { inDoubt, isUnchecked: enabled && !query.isSuccess, query };
 }
 
-/** With the obstacle that the attempt would meet. */
-export const withDoubt = <T extends { readonly obstacles: readonly object[] }>(ahead: T, inDoubt: readonly string[]): T =>
-  inDoubt.length === 0 ? ahead : { ...ahead, obstacles: [...ahead.obstacles, { guard: 'G-10', code: 'promise-in-doubt' }] };
+/** Adds the blocking condition that would stop a signature or departure while support is in doubt. */
+export const withSupportInDoubt = <T extends { readonly obstacles: readonly object[] }>(preview: T, inDoubt: readonly string[]): T =>
+  inDoubt.length === 0 ? preview : { ...preview, obstacles: [...preview.obstacles, { guard: 'G-10', code: 'promise-in-doubt' }] };

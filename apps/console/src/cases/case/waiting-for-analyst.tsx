@@ -2,22 +2,23 @@ import { lazy, Suspense } from 'react';
 import { WORLD } from '../../countries/world/area.js';
 import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
-import { OF_COUNTRY_DATA } from './assessment.js';
-import { OVER } from './planned-return.js';
+import { COUNTRY_DATA_SAFEGUARDS } from './assessment.js';
+import { FINISHED_STATES } from './planned-return.js';
 import type { PlannedReturn } from './planned-return.js';
 
 const WaitingNotice = lazy(async () => ({ default: (await import('../../countries/readiness/waiting-notice.js')).WaitingNotice }));
 
-/** Progress that leaves the review's outcome unchanged sends no live update. */
+/** Polling is needed, because progress that leaves the review's outcome unchanged sends no live update. */
 const REFRESHED_EVERY_MS = 60_000;
 
 const known = (fact: unknown): string | undefined => (typeof fact === 'string' && fact !== 'unknown' ? fact : undefined);
 
-/** Says what the case needs from the analyst, from the destination's current profile. */
+/** Shows what the case needs from the analyst, based on the destination's current profile. */
 export function WaitingForAnalyst({ planned: { state, facts, openSafeguards } }: { readonly planned: PlannedReturn }) {
   const mayRead = useMe().roles.some((role) => WORLD.roles.includes(role));
   const [code, region] = [known(facts['destinationCountry']), known(facts['destinationRegion'])];
-  const isHeld = mayRead && code !== undefined && !OVER.has(state) && openSafeguards.some((open) => OF_COUNTRY_DATA.has(open.code));
+  const isHeld =
+    mayRead && code !== undefined && !FINISHED_STATES.has(state) && openSafeguards.some((open) => COUNTRY_DATA_SAFEGUARDS.has(open.code));
   const { data } = api.useQuery(
     'get',
     '/api/countries/{code}',

@@ -3,35 +3,36 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useMe } from '../../shared/app/person.js';
-import { Latest } from '../history/latest.js';
+import { RecentHistory } from '../history/recent-history.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { ProveIdentity } from '../../shared/ui/prove-identity.js';
-import { TextForm } from '../../shared/ui/text-form.js';
 import type { OpenSafeguard, PlannedReturn } from './planned-return.js';
-import { Unread, useReadMarks } from './read-marks.js';
+import { UnreadNotice, useReadTokens } from './read-tokens.js';
 
-type Liftable = components['schemas']['LiftDto']['safeguard'];
+type WaivableSafeguard = components['schemas']['LiftDto']['safeguard'];
 
 interface Props {
   readonly planned: PlannedReturn;
   readonly open: OpenSafeguard;
 }
 
-const NOTHING = { reasons: '', requestDocument: '', representativeHeard: '', counselling: [] as readonly string[] };
-/** The person was counselled twice, by somebody independent, before they asked for it (docs/concepts/decisions.md#waivers). */
-const COUNSELLED = 2;
+const EMPTY_DRAFT = { reasons: '', requestDocument: '', representativeHeard: '', counselling: [] as readonly string[] };
+/** The person must have had two independent counselling sessions before requesting a waiver (docs/concepts/decisions.md#waivers). */
+const REQUIRED_COUNSELLING_SESSIONS = 2;
 
 function Proposal({ planned, open: { code } }: Props) {
   const { caseRef, revision, evidence, persons: everybody } = planned;
   const { t } = useTranslation('case');
   const format = useFormat();
   const form = `lift ${caseRef} ${code}`;
-  const [typed, keep, forget] = useKept(form, NOTHING);
-  const read = useReadMarks(form, planned);
+  const [draft, saveDraft, clearDraft] = useDraft(form, EMPTY_DRAFT);
+  const read = useReadTokens(form, planned);
   const propose = api.useMutation('post', '/api/returns/{caseRef}/lift');
   const principal = everybody.find((person) => person['role'] === 'principal')?.['personRef'];
   const ofPrincipal = evidence.filter(
@@ -42,39 +43,33 @@ function Proposal({ planned, open: { code } }: Props) {
   const records = sessions.filter(
     ({ outcome, basis, validFrom }) => outcome === 'favourable' && basis !== 'stated' && !isDisputed(validFrom),
   );
-  if (records.length < COUNSELLED) return <Text size="sm">{t('lift.counsel-first')}</Text>;
-  // A tick is kept while the file changes, and could not be taken off a record that is offered no more.
-  const ticked = typed.counselling.filter((id) => records.some(({ evidenceId }) => evidenceId === id));
+  if (records.length < REQUIRED_COUNSELLING_SESSIONS) return <Text size="sm">{t('lift.counsel-first')}</Text>;
+  // Drop ticked records that are no longer listed. The draft survives changes to the case, and the user could not untick them.
+  const ticked = draft.counselling.filter((id) => records.some(({ evidenceId }) => evidenceId === id));
   const field = (name: 'reasons' | 'requestDocument' | 'representativeHeard') => ({
     label: t(`lift.${name}`),
     required: true,
-    value: typed[name],
+    value: draft[name],
     error: fieldError(propose.error, `#/${name}`),
     onChange: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
-      keep({ ...typed, [name]: currentTarget.value }),
+      saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   const send = async (): Promise<void> => {
     await propose.mutateAsync({
-      params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
-      body: { ...typed, safeguard: code as Liftable, counselling: ticked, readMarks: read.readMarks },
+      params: { path: { caseRef }, version: revision },
+      body: { ...draft, safeguard: code as WaivableSafeguard, counselling: ticked, readMarks: read.readMarks },
     });
-    forget();
+    clearDraft();
   };
   return (
-    <form
-      aria-label={t('lift.title')}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send().catch(() => undefined); // shown below
-      }}
-    >
+    <CheckedForm aria-label={t('lift.title')} error={propose.error} onSubmit={() => void send().catch(() => undefined)}>
       <Stack maw={560}>
         <Checkbox.Group
           label={t('lift.counselling')}
           withAsterisk
           value={ticked}
           error={fieldError(propose.error, '#/counselling')}
-          onChange={(counselling) => keep({ ...typed, counselling })}
+          onChange={(counselling) => saveDraft({ ...draft, counselling })}
         >
           <Stack gap="xs" mt="xs">
             {records.map(({ evidenceId, validFrom }) => (
@@ -85,43 +80,44 @@ function Proposal({ planned, open: { code } }: Props) {
         <TextInput {...field('requestDocument')} description={t('evidence.document-explained')} maxLength={200} />
         <TextInput {...field('representativeHeard')} minLength={3} maxLength={400} />
         <Textarea {...field('reasons')} minLength={20} maxLength={4_000} autosize minRows={3} />
-        <Unread planned={planned} {...read} />
-        {propose.error !== null && <ProblemNotice error={propose.error} isWrite />}
+        <UnreadNotice planned={planned} {...read} />
         <Button type="submit" w="fit-content" loading={propose.isPending}>
           {t('lift.sign')}
         </Button>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 
-/** The first signature with its reasons, and the place of the second: a different senior officer judges the same request again. */
+/** Shows the first signature with its reasons, and the form for the second. A different senior officer assesses the same request. */
 function CoSignature({ planned, open: { code } }: Props) {
   const { caseRef, revision } = planned;
   const form = `lift ${caseRef} ${code} second`;
-  const read = useReadMarks(form, planned);
+  const read = useReadTokens(form, planned);
   const { t } = useTranslation('case');
   const isSenior = useMe().roles.includes('senior-officer');
-  const coSign = api.useMutation('post', '/api/returns/{caseRef}/lift/second');
-  const params = { path: { caseRef }, header: { 'If-Match': `"${revision}"` } };
   return (
     <Stack gap="xs">
       <Text size="sm">{t('lift.waits')}</Text>
-      <Latest caseRef={caseRef} isMeant={({ kind, changed }) => kind === 'lift' && changed['safeguard'] === code} />
-      <Unread planned={planned} {...read} />
+      <RecentHistory caseRef={caseRef} isMeant={({ kind, changed }) => kind === 'lift' && changed['safeguard'] === code} />
+      <UnreadNotice planned={planned} {...read} />
       {isSenior && (
-        <TextForm
-          name={form}
-          label={t('lift.reasons')}
-          action={t('lift.sign-second')}
-          send={(reasons) => coSign.mutateAsync({ params, body: { safeguard: code as Liftable, reasons, readMarks: read.readMarks } })}
+        <ApiForm
+          method="post"
+          path="/api/returns/{caseRef}/lift/second"
+          params={{ caseRef }}
+          fields={reasonsField('reasons', t('lift.reasons'))}
+          submit={t('lift.sign-second')}
+          draftName={form}
+          revision={revision}
+          fixed={{ safeguard: code as WaivableSafeguard, readMarks: read.readMarks }}
         />
       )}
     </Stack>
   );
 }
 
-/** The exceptional lift of a safeguard (L1): at the person's own written request, by two different senior officers. */
+/** The exceptional waiver of a safeguard (L1). It needs the person's own written request and two different senior officers. */
 export function Waiver({ planned, open }: Props) {
   const { t } = useTranslation('case');
   const isSenior = useMe().roles.includes('senior-officer');

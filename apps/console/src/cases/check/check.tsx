@@ -1,32 +1,38 @@
-import { Anchor, Text, Title } from '@mantine/core';
+import { Alert, Anchor, Text, Title } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
+import { lazy, Suspense } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation, useParams } from 'wouter';
 import { useFormat } from '../../shared/ui/format.js';
-import { Loaded } from '../../shared/ui/loading.js';
+import { Loaded, Loading } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { useCase } from '../case-page/case-frame.js';
 import { AdverseFindings } from '../case/adverse-findings.js';
-import { AsRead } from '../case/as-read.js';
+import { WithReadRevision } from '../case/with-read-revision.js';
 import { listedSafeguards } from '../case/assessment.js';
 import { BarNotice } from '../case/bar-notice.js';
 import { barsOf } from '../case/bars.js';
 import { CaseLink } from '../case/case-link.js';
 import type { Tab } from '../case/case-tabs.js';
-import { SuspendedBecause } from '../case/case-verdict.js';
-import { Deciding } from '../case/decision.js';
+import { SuspendedBecause, useTurn } from '../case/case-verdict.js';
+import { DecisionPanel } from '../case/decision.js';
 import { FactSummary, SummaryRow } from '../case/fact-summary.js';
 import { Headline } from '../case/headline.js';
 import { BEFORE_DEPARTURE } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { RiskLevels } from '../case/risk-levels.js';
 import { LiftedStops } from '../case/stop-summary.js';
+import { hasWritten } from '../case/written-records.js';
 import { TravelDates } from '../journey/travel-dates.js';
 import { SeriousIncidents } from '../missions/serious-incidents.js';
-import { companionsOf, everybodyOf, useWho } from '../travellers/who-travels.js';
+import { companionsOf, travellersOf, useTravellerLabel } from '../travellers/who-travels.js';
+import { ChangedValues } from './changed-values.js';
+import { DroppedFacts } from './dropped-facts.js';
 import { EvidenceTable } from './evidence-table.js';
 import { SupportSummary } from './support-summary.js';
+
+const WrittenReasons = lazy(() => import('./written-reasons.js'));
 
 const SITUATION = [
   ...(['returnBasis', 'consentStatus', 'identificationStatus', 'ageBand', 'gender', 'nationalities'] as const),
@@ -39,7 +45,7 @@ interface PartProps {
   readonly id: string;
   readonly title: string;
   readonly caseRef: string;
-  /** Where it is read in full, and changed. */
+  /** The tab on which this part is shown in full and edited. */
   readonly tab: Tab;
   readonly children: ReactNode;
 }
@@ -66,9 +72,9 @@ function Part({ id, title, caseRef, tab, children }: PartProps) {
 function Summary({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case-page', 'case', 'facts', 'officer', 'travellers']);
   const format = useFormat();
-  const whoIs = useWho(everybodyOf(planned));
+  const travellerLabel = useTravellerLabel(travellersOf(planned));
   const { caseRef, travelWindow, review, facts } = planned;
-  const companions = companionsOf(planned).map(whoIs).join(' · ');
+  const companions = companionsOf(planned).map(travellerLabel).join(' · ');
   return (
     <>
       <Part id="situation" title={t('check.situation')} caseRef={caseRef} tab="overview">
@@ -78,6 +84,11 @@ function Summary({ planned }: { readonly planned: PlannedReturn }) {
           </SummaryRow>
         </FactSummary>
       </Part>
+      {['EV-01', 'EV-02', 'EV-34'].some((kind) => hasWritten(planned, kind)) && (
+        <Suspense fallback={<Loading />}>
+          <WrittenReasons planned={planned} />
+        </Suspense>
+      )}
       <Part id="findings" title={t('check.findings')} caseRef={caseRef} tab="review">
         <RiskLevels planned={planned} />
         <FactSummary planned={planned} facts={FINDINGS} />
@@ -107,11 +118,29 @@ function Summary({ planned }: { readonly planned: PlannedReturn }) {
   );
 }
 
-/** Everything that a decision rests on, and below it the only form that approves or refuses a return. */
+/** While only a partner's reply is missing, the form offers nothing but a refusal, which the officer should not feel led to. */
+function AwaitedSupport({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation('case-page');
+  if (useTurn(planned).turn.about !== 'support') return null;
+  return (
+    <Alert color="blue" role="note" mb="sm">
+      {t('check.support-awaited')}{' '}
+      <CaseLink caseRef={planned.caseRef} tab="support">
+        {t('check.open', { tab: t('tab.support') })}
+      </CaseLink>
+    </Alert>
+  );
+}
+
+/** Shows everything that a decision relies on, followed by the only form that approves or refuses a return. */
 export function Screen() {
   const { t } = useTranslation(['case-page', 'case']);
   const { caseRef = '' } = useParams();
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
+  // The link to the decision document appears before the signature's last request ends. A user who has followed it stays there.
+  const returnToCase = (): void => {
+    if (location.pathname.endsWith('/check')) navigate(`/returns/${caseRef}`);
+  };
   const found = useCase(caseRef);
   const back = (
     <Anchor component={Link} href={`/returns/${caseRef}`}>
@@ -122,13 +151,15 @@ export function Screen() {
     <Page title={t('check.title', { reference: caseNumberOf(caseRef) })} actions={back}>
       <Loaded query={found}>
         {(current) => (
-          <AsRead planned={current}>
+          <WithReadRevision planned={current}>
             {(planned) => (
               <>
                 <Headline planned={planned} mayStop />
                 <BarNotice planned={planned} />
                 <SuspendedBecause planned={planned} />
+                <ChangedValues planned={planned} />
                 <div className="case-cards stacked">
+                  <DroppedFacts caseRef={caseRef} />
                   <LiftedStops planned={planned} />
                   <SeriousIncidents caseRef={caseRef} />
                 </div>
@@ -137,11 +168,12 @@ export function Screen() {
                   <Title order={2} id="decision" mb="xs">
                     {t('case:decision.title')}
                   </Title>
-                  <Deciding planned={planned} onDone={() => go(`/returns/${caseRef}`)} />
+                  <AwaitedSupport planned={planned} />
+                  <DecisionPanel planned={planned} onDone={returnToCase} />
                 </section>
               </>
             )}
-          </AsRead>
+          </WithReadRevision>
         )}
       </Loaded>
     </Page>

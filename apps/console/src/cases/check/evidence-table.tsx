@@ -7,14 +7,15 @@ import { WideTable } from '../../shared/ui/wide-table.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Files } from '../case/records.js';
 import { Verification } from '../case/verification.js';
-import { useConcerned } from '../travellers/who-travels.js';
+import { isEarlierVersion } from '../case/written-records.js';
+import { useEvidenceSubjects } from '../travellers/who-travels.js';
 
-/** The records that the review rests on, and who vouches for each. Unverified ones come first. */
+/** Lists the records that the review relies on, and how each is verified. Unverified ones come first. */
 export function EvidenceTable({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case-page', 'case']);
   const { nameOf, whoOf } = useFacts();
   const format = useFormat();
-  const whomOf = useConcerned(planned);
+  const whomOf = useEvidenceSubjects(planned);
   const records = planned.evidence.filter(({ counts }) => counts).toSorted((a, b) => Number(a.verified) - Number(b.verified));
   const unverified = records.filter(({ verified, outcome }) => !verified && outcome === 'favourable').length;
   if (records.length === 0) return <Text>{t('case:documents.none')}</Text>;
@@ -29,7 +30,13 @@ export function EvidenceTable({ planned }: { readonly planned: PlannedReturn }) 
         {records.map((record) => (
           <Table.Tr key={record.evidenceId}>
             <Table.Th scope="row" fw={400}>
-              {[nameOf(record.kind), whomOf(record)].filter((part) => part !== undefined).join(' · ')}{' '}
+              {[
+                nameOf(record.kind),
+                whomOf(record),
+                isEarlierVersion(planned, record.evidenceId) ? t('case:documents.earlier-version') : undefined,
+              ]
+                .filter((part) => part !== undefined)
+                .join(' · ')}{' '}
               {record.outcome === 'adverse' && <StatusBadge tone="danger">{t('case:documents.against')}</StatusBadge>}
             </Table.Th>
             <Table.Td>{whoOf(record.issuerRole)}</Table.Td>

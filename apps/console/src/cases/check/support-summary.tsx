@@ -1,24 +1,22 @@
 import { List, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
-import { api } from '../../shared/api/client.js';
 import { comma } from '../../shared/ui/format.js';
-import { Failed } from '../../shared/ui/loading.js';
-import { helpStanding } from '../case/planned-return.js';
+import { QueryErrors } from '../../shared/ui/loading.js';
+import { supportStatusOf } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { useHelpInDoubt } from '../case/unconfirmed-support.js';
-import { useRequestOf } from '../support/request-of.js';
+import { useSupportInDoubt } from '../case/unconfirmed-support.js';
 
 /** The required services, grouped by their status, and the partners who confirmed. */
 export function SupportSummary({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case-page', 'case', 'terms']);
-  const { caseRef, support } = planned;
-  const doubts = useHelpInDoubt(planned);
-  const { requestId } = useRequestOf(caseRef);
-  const params = { path: { id: requestId ?? '' } };
-  const matching = api.useQuery('get', '/api/support-requests/{id}/matching', { params }, { enabled: requestId !== undefined });
+  const { support } = planned;
+  const doubts = useSupportInDoubt(planned);
   if (support === null) return <Text size="sm">{t('case:turn.support-planned')}</Text>;
-  const statuses = new Set(support.required.map((code) => helpStanding(support, code, doubts)));
-  const partners = new Set(matching.data?.partners.flatMap(({ name, asked }) => (asked?.state === 'confirmed' ? [name] : [])));
+  const statuses = new Set(support.required.map((code) => supportStatusOf(support, code, doubts)));
+  const counts = (code: (typeof support.required)[number]): boolean => supportStatusOf(support, code, doubts) === 'confirmed';
+  const partners = new Set(
+    doubts.query.data?.confirmedBy?.flatMap(({ partnerName, services }) => (services.some(counts) ? [partnerName] : [])),
+  );
   return (
     <>
       {partners.size > 0 && (
@@ -30,14 +28,14 @@ export function SupportSummary({ planned }: { readonly planned: PlannedReturn })
         {[...statuses].map((status) => (
           <List.Item key={status}>
             {support.required
-              .filter((code) => helpStanding(support, code, doubts) === status)
+              .filter((code) => supportStatusOf(support, code, doubts) === status)
               .map((code) => t(`terms:${code}`))
               .join(comma())}
             : <strong>{t(`case:support.${status}`)}</strong>
           </List.Item>
         ))}
       </List>
-      <Failed queries={[doubts.query, matching]} />
+      <QueryErrors queries={[doubts.query]} />
     </>
   );
 }

@@ -3,17 +3,18 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { TextForm } from '../../shared/ui/text-form.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { SuspensionWarning } from '../case/suspension-warning.js';
 
 type Entry = components['schemas']['CorrectableEntryView'];
 
-/** "Threats received: Yes (before: No)". */
+/** Formats an entry, for example "Threats received: Yes (before: No)". */
 function useEntryText(): (entry: Pick<Entry, 'fact' | 'entered' | 'previous'>) => string {
   const { t } = useTranslation('corrections');
   const { nameOf, answerOf } = useFacts();
@@ -30,7 +31,7 @@ function CorrectableEntry({ planned: { caseRef, revision }, entry }: { readonly 
   const text = useEntryText()(entry);
   const [asksReason, setAsksReason] = useState(false);
   const revise = api.useMutation('patch', '/api/returns/{caseRef}');
-  const params = { path: { caseRef }, header: { 'If-Match': `"${revision}"` } };
+  const params = { path: { caseRef }, version: revision };
   const body = { enteredInError: [entry.fact] };
   return (
     <Stack gap="xs">
@@ -48,12 +49,15 @@ function CorrectableEntry({ planned: { caseRef, revision }, entry }: { readonly 
         </Button>
       </Group>
       {asksReason ? (
-        <TextForm
-          name={`entered in error ${caseRef} ${entry.fact}`}
-          label={t('reason')}
-          action={t('restore')}
-          pointer="#/act/reasons"
-          send={(reasons) => revise.mutateAsync({ params, body: { ...body, act: { reasons } } })}
+        <ApiForm
+          method="patch"
+          path="/api/returns/{caseRef}"
+          params={{ caseRef }}
+          fields={reasonsField('act.reasons', t('reason'))}
+          submit={t('restore')}
+          name={entry.fact}
+          revision={revision}
+          fixed={body}
         />
       ) : (
         revise.error !== null && <ProblemNotice error={revise.error} isWrite />
@@ -62,7 +66,7 @@ function CorrectableEntry({ planned: { caseRef, revision }, entry }: { readonly 
   );
 }
 
-/** Answers that can be marked as entered in error, and those that were, with both values. */
+/** Lists the answers that can be marked as entered in error, and the answers already marked, with their old and new values. */
 export default function Corrections({ planned }: { readonly planned: PlannedReturn }) {
   const isSeniorOfficer = useMe().roles.includes('senior-officer');
   const { t } = useTranslation('corrections');

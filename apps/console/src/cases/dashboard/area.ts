@@ -8,3 +8,11 @@ export const DASHBOARD: Area = {
     { path: '/dashboard', menu: 'menu', isReport: true, load: () => import('./dashboard.js'), asks: [{ path: '/api/returns/figures' }] },
   ],
 };
+
+/** A senior officer's first page. */
+export const OVERVIEW: Area = {
+  folder: 'dashboard',
+  roles: ['senior-officer'],
+  home: ['senior-officer'],
+  screens: [{ path: '/overview', menu: 'menu.overview', load: () => import('./overview.js'), asks: [{ path: '/api/returns/overview' }] }],
+};

@@ -21,7 +21,7 @@ const FILLS: Readonly<Record<Tone, string>> = {
 };
 const [ROW_HEIGHT, BAR_SIZE, GAP] = [40, 20, 6];
 /** Labels take half of the chart, within these widths. */
-const [LEAST_LABEL_WIDTH, MOST_LABEL_WIDTH] = [170, 260];
+const [MIN_LABEL_WIDTH, MAX_LABEL_WIDTH] = [170, 260];
 /** Room for the number at the end of the longest bar. */
 const END_MARGIN = 40;
 const TEXT = { fill: 'var(--mantine-color-text)', fontSize: 13 };
@@ -52,7 +52,7 @@ export default function Bars({ figures }: { readonly figures: readonly Figure[] 
           type="category"
           dataKey="label"
           orientation={isRtl ? 'right' : 'left'}
-          width={Math.min(MOST_LABEL_WIDTH, Math.max(LEAST_LABEL_WIDTH, width / 2))}
+          width={Math.min(MAX_LABEL_WIDTH, Math.max(MIN_LABEL_WIDTH, width / 2))}
           interval={0}
           tick={{ ...TEXT, style: { fontSize: TEXT.fontSize } }}
           tickLine={false}
@@ -61,7 +61,7 @@ export default function Bars({ figures }: { readonly figures: readonly Figure[] 
         <Bar dataKey="count" barSize={BAR_SIZE} radius={3} minPointSize={1} isAnimationActive={false}>
           <LabelList
             dataKey="count"
-            // The library's own placement puts the number of an empty bar on the wrong side of a mirrored axis.
+            // Position the number manually: for an empty bar, the library puts it on the wrong side of a mirrored axis.
             content={({ x, y, width: length, value }) => (
               <text
                 x={Number(x) + Number(length) + (isRtl ? -GAP : GAP)}

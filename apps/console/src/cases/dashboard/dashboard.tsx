@@ -26,17 +26,17 @@ function Total({ label, count, isWarning = false }: { readonly label: string; re
   );
 }
 
-function Charts({ total, overdue, partial, separatesAssessment, stages, waiting, safeguards }: Figures) {
+function Charts({ total, overdue, waitsAfterRefusal, stages, waiting, safeguards }: Figures) {
   const { t } = useTranslation(['dashboard', 'terms']);
   const titleOf = useTitles();
   const countIn = (wanted: string): number => stages.find(({ stage }) => stage === wanted)?.count ?? 0;
   return (
     <>
-      {partial && <Text fw={600}>{t('partial')}</Text>}
-      <SimpleGrid cols={{ base: 2, md: 4 }}>
+      <SimpleGrid cols={{ base: 2, md: 5 }}>
         <Total label={t('open')} count={total} />
         <Total label={t('terms:state.ready-for-decision')} count={countIn('ready-for-decision')} />
         <Total label={t('terms:state.suspended')} count={countIn('suspended')} isWarning />
+        <Total label={t('after-refusal')} count={waitsAfterRefusal} />
         <Total label={t('overdue')} count={overdue} isWarning />
       </SimpleGrid>
       <SimpleGrid cols={{ base: 1, lg: 2 }} style={{ alignItems: 'start' }}>
@@ -50,7 +50,7 @@ function Charts({ total, overdue, partial, separatesAssessment, stages, waiting,
                 stage === 'assessment'
                   ? { label: t('assessment'), count, tone: 'info' }
                   : {
-                      label: (stage === 'blocked' && !separatesAssessment ? `${t('assessment')} / ` : '') + t(`terms:state.${stage}`),
+                      label: t(`terms:state.${stage}`),
                       count,
                       tone: STATE_TONES[stage],
                     },

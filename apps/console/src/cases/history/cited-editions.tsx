@@ -1,12 +1,14 @@
 import { List, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { useFigureWording } from '../../countries/world/figure-wording.js';
 import { api } from '../../shared/api/client.js';
 import type { Destination } from './review-diff.js';
 import { ReviewExtensions } from './review-extensions.js';
 
-/** The editions of country data that a review relied on, once each. A stale value counts only where it kept a level. */
+/** Lists the editions of country data that a review relied on, once each. A stale value is included only if it still set a level. */
 export function CitedEditions({ reviewId }: { readonly reviewId: string }) {
   const { t } = useTranslation('world');
+  const wording = useFigureWording();
   const { data } = api.useQuery('get', '/api/risk-reviews/{reviewId}', { params: { path: { reviewId } } });
   const destination: Destination | undefined = data?.destination;
   const values = (destination?.dimensions ?? []).flatMap(({ indicators }) => indicators);
@@ -27,8 +29,9 @@ export function CitedEditions({ reviewId }: { readonly reviewId: string }) {
             ) : (
               <>
                 <span lang="en">
-                  <strong>{publisher}</strong>, {edition} · {licence}
+                  <strong>{publisher}</strong>, {wording.edition(edition)}
                 </span>
+                {` · ${wording.licence(licence)}`}
                 {origin !== undefined && ` · ${t(`origin.${origin}`)}`}
               </>
             )}

@@ -1,9 +1,12 @@
+import { useTranslation } from 'react-i18next';
 import { useRules } from '../../shared/rules/rules.js';
 import { useTitles } from '../../shared/ui/titles.js';
 
-/** What an answer of a decision is about: a safeguard or a risk factor; `RF-02?` is one that is not known. */
+/** Shows the title of the point that a decision's reasoning addresses. `RF-02?` means that the factor is unknown. */
 export function CodeTitle({ code }: { readonly code: string }) {
+  const { t } = useTranslation('history');
   const titleOf = useTitles();
   const { factorOf } = useRules();
+  if (code === 'outdated-source') return t('outdated-source');
   return titleOf(code, factorOf(code.replace('?', '')));
 }

@@ -6,20 +6,23 @@ import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { useCauses, useReasons } from '../../shared/reasons/reasons.js';
 import { useSuspensionCause } from '../../shared/reasons/suspension-lines.js';
+import { useMoney } from '../../shared/form/money.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { useTitles } from '../../shared/ui/titles.js';
-import { useAccountName } from './account.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
+import { droppedFactsIn } from './dropped-facts.js';
 import { CodeTitle } from './code-title.js';
 import { findingOf } from './finding.js';
-import { useKinds } from './kinds.js';
+import { useKindLabel } from './kinds.js';
 import { UpdatedAnswers } from './updated-answers.js';
+import { QuotedReasons } from '../case/quoted-reasons.js';
 
 export type Entry = components['schemas']['TimelineEntryDto'];
 
-/** What an entry is to a reader, where the kind of its act would mislead. */
+/** Returns the kind to display for an entry, where the stored action kind would mislead. */
 export function kindOf({ kind, changed }: Entry): string {
-  // A question with which a proposal was sent back is on record as what took its signature back.
+  // Sending a proposal back with a question is stored as a retraction of its signature.
   if (kind === 'retract' && changed['reason'] === 'question') return 'question';
   if (kind === 'support-requested' && changed['provisional'] === true) return 'support-provisional';
   if (kind === 'support-requested' && changed['amendment'] === true) return 'support-amended';
@@ -31,20 +34,20 @@ export function kindOf({ kind, changed }: Entry): string {
 /** What happened, in one sentence. */
 export function useEntryTitle(): (entry: Entry) => string {
   const { t } = useTranslation('oversight');
-  const wordsOf = useKinds();
+  const labelOf = useKindLabel();
   return (entry) => {
     const found = findingOf(entry);
-    return found === undefined ? wordsOf(kindOf(entry)) : t(`found.${found}`);
+    return found === undefined ? labelOf(kindOf(entry)) : t(`found.${found}`);
   };
 }
 
 const textOf = (value: unknown): string | undefined => (typeof value === 'string' || typeof value === 'number' ? String(value) : undefined);
 const listOf = (value: unknown): readonly string[] => (Array.isArray(value) ? value.map(String) : []);
 
-/** Nobody wrote reasons for these. */
-const HALTS_BY_ITSELF = ['same-person', 'papers-in-doubt', 'not-safe', 'referral'];
+/** The system places these holds, so they have no written reasons. */
+const AUTOMATIC_HOLDS = ['same-person', 'papers-in-doubt', 'not-safe', 'referral'];
 
-/** What an entry changed, as far as it can be said in words: the rest is in the record. */
+/** Describes what an entry changed, as far as it can be put into words. The audit log has the rest. */
 function useChanges() {
   const { t, i18n } = useTranslation(['history', 'terms', 'oversight', 'facts', 'corrections', 'case-page']);
   const reasonOf = useReasons();
@@ -53,12 +56,13 @@ function useChanges() {
   const titleOf = useTitles();
   const accountName = useAccountName();
   const { nameOf } = useFacts();
-  const known = (key: string): string | undefined => (i18n.exists(key, { ns: 'history' }) ? t(key as 'outcome.upheld') : undefined);
+  const translateIfKnown = (key: string): string | undefined =>
+    i18n.exists(key, { ns: 'history' }) ? t(key as 'outcome.upheld') : undefined;
   const consentIn = ({ code, given }: Entry['changed']): string[] =>
     typeof code === 'string' && typeof given === 'boolean'
       ? [`${t(`terms:${code as 'CN-01'}`)}: ${t(given ? 'oversight:consent.give' : 'oversight:consent.withdraw')}`]
       : [];
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const dangerIn = ({
     safety,
     retrafficking,
@@ -70,20 +74,29 @@ function useChanges() {
     condition,
   }: Entry['changed']): string[] => {
     const hasSigns = retrafficking === 'suspected' || retrafficking === 'confirmed';
-    // "Not known" beside a sign would read as doubt about it.
-    const isSafetySaid = typeof safety === 'string' && safety !== 'safe' && !(hasSigns && safety === 'unknown');
+    // Hide "Not known" beside a sign of re-trafficking, where it would read as doubt about that sign.
+    const showsSafety = typeof safety === 'string' && safety !== 'safe' && !(hasSigns && safety === 'unknown');
     const isSafe = condition === 'safe' || (adverse === false && notReached !== true && stopped !== true);
     return [
       ...(isSafe ? [t('terms:safety.safe')] : []),
       ...(hasSigns ? [`${t('oversight:report.signs')}: ${t(`terms:signs.${retrafficking}`)}`] : []),
-      ...(isSafetySaid ? [t(`terms:safety.${safety as 'harmed'}`)] : []),
+      ...(showsSafety ? [t(`terms:safety.${safety as 'harmed'}`)] : []),
       ...(typeof action === 'string' && action !== 'none'
         ? [`${t('oversight:report.action')}: ${t(`terms:action.${action as 'none'}`)}`]
         : []),
-      ...(typeof organisation === 'string' ? [called(organisation)] : []),
+      ...(typeof organisation === 'string' ? [organisationName(organisation)] : []),
     ];
   };
-  return ({ source, changed }: Entry): string[] => {
+  const replyIn = ({ organisation, reason }: Entry['changed']): string[] => [
+    ...(typeof organisation === 'string' ? [organisationName(organisation)] : []),
+    ...(typeof reason === 'string' ? [t(`terms:reason.${reason as 'other'}`)] : []),
+  ];
+  const money = useMoney();
+  const amountIn = ({ amount, currency }: Entry['changed']): string[] =>
+    typeof amount === 'number' && typeof currency === 'string' ? [money(amount, currency)] : [];
+  const outcomeIn = (kind: string, outcome: string): string =>
+    kind === 'record-protection' ? t(`terms:protection.${outcome as 'none'}`) : (translateIfKnown(`outcome.${outcome}`) ?? outcome);
+  return ({ source, kind, changed }: Entry): string[] => {
     const [level, revision, outcome, check] = [changed['level'], changed['revision'], changed['outcome'], changed['kind']].map(textOf);
     const cause = (changed['suspensionCause'] ?? undefined) as SuspensionCause | undefined;
     const parent = textOf(changed['parentReturn']);
@@ -91,19 +104,22 @@ function useChanges() {
     const people = [changed['officer'], changed['deputy'], changed['team']].flatMap((who) => textOf(who) ?? []);
     return [
       ...consentIn(changed),
+      ...amountIn(changed),
       ...(source === 'arrival' ? dangerIn(changed) : []),
       ...(level === undefined ? [] : [t(`terms:level.${level as 'high'}`)]),
       ...(cause === undefined ? listOf(changed['causes']).map(causeOf) : linesOf(cause)),
-      ...HALTS_BY_ITSELF.filter((cause) => cause === changed['cause']).map(causeOf),
+      ...AUTOMATIC_HOLDS.filter((cause) => cause === changed['cause']).map(causeOf),
       ...(check === undefined ? [] : [reasonOf(check)]),
-      ...(outcome === undefined ? [] : [known(`outcome.${outcome}`) ?? outcome]),
-      // A provisional request also lists needs that are merely not ruled out.
+      ...(outcome === undefined ? [] : [outcomeIn(kind, outcome)]),
+      // Omit the services of a provisional request, which also lists needs that are merely not ruled out.
       ...(changed['provisional'] === true ? [] : listOf(changed['services'])).map((code) => titleOf(code)),
+      ...(source === 'support' ? replyIn(changed) : []),
       ...listOf(changed['obstacles']).map((code) => reasonOf(code)),
       ...listOf(changed['kinds']).map((code) => reasonOf(code)),
       ...people.map((who) => accountName(who)),
       ...listOf(changed['corrected']).map((fact) => `${t('corrections:mark')}: ${nameOf(fact)}`),
       ...[...listOf(changed['unread']), ...listOf(changed['declined'])].map((fact) => nameOf(fact)),
+      ...droppedFactsIn({ changed }).map((fact) => `${t('case-page:dropped')}: ${nameOf(fact)}`),
       ...(changed['identity'] === 'corrected' ? [t('corrections:identity')] : []),
       ...listOf(changed['happenedAgain']).map((fact) => `${t('facts:happenedAgain')}: ${nameOf(fact)}`),
       ...(changed['referredForProtection'] === true ? [t('case-page:referred')] : []),
@@ -114,14 +130,18 @@ function useChanges() {
   };
 }
 
-/** Who, when, what it changed, and why. */
-export function EntryDetail({ entry, isPrinted = false }: { readonly entry: Entry; readonly isPrinted?: boolean }) {
+/** These entries arrive as messages, but a partner made them. */
+const REPORTED_BY_PARTNER: readonly string[] = ['arrival-confirmed', 'arrival-mistaken', 'arrival-retracted', 'claim-submitted'];
+
+/** Shows who made an entry, when and why, and what it changed. */
+export function EntryDetail({ entry }: { readonly entry: Entry }) {
   const { t } = useTranslation(['history', 'terms', 'case-page']);
   const format = useFormat();
   const changesOf = useChanges();
   const accountName = useAccountName();
   const { source, whose, recordedBy, happenedAt, reasons, answers, retractedBy, onBehalfOf } = entry;
-  const who = source === 'act' ? t(`terms:who.${whose as 'officer'}`) : t('terms:who.system');
+  const sender = REPORTED_BY_PARTNER.includes(entry.kind) ? 'partner' : 'system';
+  const who = t(`terms:who.${source === 'act' ? (whose as 'officer') : sender}`);
   const changes = changesOf(entry);
   return (
     <>
@@ -133,12 +153,8 @@ export function EntryDetail({ entry, isPrinted = false }: { readonly entry: Entr
       </Text>
       {typeof onBehalfOf === 'string' && <Text size="sm">{t('case-page:on-behalf', { who: onBehalfOf })}</Text>}
       {changes.length > 0 && <Text size="sm">{changes.join(' · ')}</Text>}
-      <UpdatedAnswers isPrinted={isPrinted} facts={[...listOf(entry.changed['changed']), ...listOf(entry.changed['asked'])]} />
-      {reasons !== null && (
-        <Text size="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
-          “{reasons}”
-        </Text>
-      )}
+      <UpdatedAnswers facts={[...listOf(entry.changed['changed']), ...listOf(entry.changed['asked'])]} />
+      {reasons !== null && <QuotedReasons size="sm" reasons={reasons} />}
       {answers !== null && answers.length > 0 && (
         <List size="sm">
           {answers.map(({ code, text }) => (

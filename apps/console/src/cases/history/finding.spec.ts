@@ -13,6 +13,6 @@ test.each([
   ['arrival-follow-up', { adverse: true, notReached: true }, 'not-reached'],
   ['arrival-follow-up', { adverse: true, notReached: true, signsOfDanger: true }, 'feared'],
   ['record-evidence', { adverse: true }, undefined],
-])('in the history, %s with %j tells of: %s', (kind, changed, found) => {
+])('a history entry %s with %j reports the finding %s', (kind, changed, found) => {
   expect(findingOf({ kind, changed })).toBe(found);
 });

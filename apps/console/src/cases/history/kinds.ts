@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 
-/** What happened, in one sentence; a kind that this console does not know yet keeps its own name. */
-export function useKinds() {
+/** Returns a function that describes an entry kind in one sentence. For an unknown kind, it returns the kind's name. */
+export function useKindLabel() {
   const { t, i18n } = useTranslation('history');
   return (kind: string): string =>
     i18n.exists(`kind.${kind}`, { ns: 'history' }) ? t(`kind.${kind}` as 'kind.submit') : kind.replaceAll('-', ' ');

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
-/** Judges the case once more, by the rules and from the data of that day: whoever doubts a review sees that nobody changed it. */
+/** Recomputes a review with the rules and data of its date, to prove that it has not been altered. */
 export function Replay({ reviewId }: { readonly reviewId: string }) {
   const { t } = useTranslation('history');
   const replay = api.useMutation('post', '/api/risk-reviews/{reviewId}/replay');

@@ -5,7 +5,7 @@ type Status = Review['safeguards'][number]['status'];
 
 export interface Indicator {
   readonly indicator: string;
-  /** Only of an indicator that analysts added. */
+  /** Set only for an indicator that analysts added. */
   readonly title?: string;
   readonly region: string | null;
   readonly value: number | string;
@@ -19,18 +19,21 @@ export interface Indicator {
   readonly fresh: boolean;
 }
 export interface Destination {
+  readonly country?: string | null;
+  readonly region?: string | null;
   readonly level?: string;
+  readonly flags?: Readonly<Record<string, string>>;
   readonly dimensions?: readonly { readonly code: string; readonly level: string; readonly indicators: readonly Indicator[] }[];
 }
 
-/** One thing that two reviews see differently. */
+/** One difference between two reviews. */
 export interface Change<T> {
   readonly code: string;
   readonly before: T | undefined;
   readonly after: T | undefined;
 }
 
-const stands = (status: Status | undefined): boolean => status === 'open' || status === 'residual';
+const isOpen = (status: Status | undefined): boolean => status === 'open' || status === 'residual';
 
 function differing<T>(before: ReadonlyMap<string, T>, after: ReadonlyMap<string, T>, isSame: (a: T, b: T) => boolean): Change<T>[] {
   return [...new Set([...before.keys(), ...after.keys()])]
@@ -50,16 +53,16 @@ const indicatorsOf = ({ destination }: Review): ReadonlyMap<string, Indicator> =
     ),
   );
 
-/** What a later review says otherwise than an earlier one: safeguards gained, lost and changed, levels, and what the destination's profile said. */
+/** Compares two reviews: safeguards that opened, closed or changed, risk levels, and destination indicators. */
 export function reviewDiff(earlier: Review, later: Review) {
   const statuses = ({ safeguards }: Review) => new Map(safeguards.map(({ code, status }) => [code, status] as const));
   const changed = differing(statuses(earlier), statuses(later), (a, b) => a === b);
   const isGone = ({ after }: Change<Status>): boolean => after === 'not-applicable' || after === undefined;
   return {
-    open: changed.filter(({ before, after }) => stands(after) && !stands(before)),
+    open: changed.filter(({ before, after }) => isOpen(after) && !isOpen(before)),
     satisfied: changed.filter(({ after }) => after === 'satisfied'),
     gone: changed.filter(isGone),
-    changed: changed.filter((change) => stands(change.after) && stands(change.before)),
+    changed: changed.filter((change) => isOpen(change.after) && isOpen(change.before)),
     levels: differing(levelsOf(earlier), levelsOf(later), (a, b) => a === b),
     indicators: differing(
       indicatorsOf(earlier),

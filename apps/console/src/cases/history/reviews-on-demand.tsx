@@ -5,7 +5,7 @@ import { Loading } from '../../shared/ui/loading.js';
 
 const Reviews = lazy(() => import('./reviews.js'));
 
-/** Few look at them, and they are much to fetch. */
+/** Loads the reviews only on request, because they are large and rarely viewed. */
 export function ReviewsOnDemand({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('history');
   const [isOpen, setOpen] = useState(false);

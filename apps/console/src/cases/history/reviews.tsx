@@ -7,11 +7,12 @@ import { arrow, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import { useTitles } from '../../shared/ui/titles.js';
+import { useFigureWording } from '../../countries/world/figure-wording.js';
 import { useIndicatorName } from '../../countries/world/indicator-name.js';
 import { CitedEditions } from './cited-editions.js';
 import { Replay } from './replay.js';
 import { reviewDiff } from './review-diff.js';
-import type { Change } from './review-diff.js';
+import type { Change, Indicator } from './review-diff.js';
 
 type Review = components['schemas']['RiskReviewView'];
 type Status = Review['safeguards'][number]['status'];
@@ -34,6 +35,7 @@ function Difference({ earlier, later }: { readonly earlier: Review; readonly lat
   const { t, i18n } = useTranslation(['history', 'terms']);
   const titleOf = useTitles();
   const indicatorOf = useIndicatorName();
+  const wording = useFigureWording();
   const regionName = useRegionName();
   const diff = reviewDiff(earlier, later);
   if (Object.values(diff).every((changes) => changes.length === 0)) return <Text>{t('reviews.same')}</Text>;
@@ -43,15 +45,15 @@ function Difference({ earlier, later }: { readonly earlier: Review; readonly lat
     value !== undefined && i18n.exists(`level.${value}`, { ns: 'terms' }) ? t(`terms:level.${value as 'high'}`) : t('reviews.unknown');
   const dimension = (code: string): string =>
     ['individual', 'destination', 'overall'].includes(code) ? t(`levels.${code as 'overall'}`) : titleOf(code);
-  /** A region's figure carries its code. */
+  /** The key of a regional figure includes the region code. */
   const figure = (code: string, title?: string): string => {
     const [indicator = code, region] = code.split(' ');
     return indicatorOf(indicator, title) + (region === undefined ? '' : ` (${regionName(region)})`);
   };
-  const read = (value: { value: number | string; publisher: string; referencePeriod: string } | undefined): string =>
+  const formatValue = (value: Indicator | undefined): string =>
     value === undefined
       ? t('reviews.unknown')
-      : `${String(value.value)} (${t('reviews.from', { publisher: value.publisher, period: value.referencePeriod })})`;
+      : `${wording.value(value)} (${t('reviews.from', { publisher: value.publisher, period: wording.period(value.referencePeriod) })})`;
   return (
     <Stack gap="sm">
       <Part title={t('reviews.new-open')} items={diff.open.map(safeguard)} />
@@ -65,15 +67,15 @@ function Difference({ earlier, later }: { readonly earlier: Review; readonly lat
       <Part
         title={t('reviews.indicators')}
         items={diff.indicators.map(
-          ({ code, before, after }) => `${figure(code, (after ?? before)?.title)}: ${arrow(read(before), read(after))}`,
+          ({ code, before, after }) => `${figure(code, (after ?? before)?.title)}: ${arrow(formatValue(before), formatValue(after))}`,
         )}
       />
     </Stack>
   );
 }
 
-/** What is different between two reviews. */
-function Compared({ earlier, later }: { readonly earlier: string; readonly later: string }) {
+/** Fetches two reviews and shows their differences. */
+function ReviewComparison({ earlier, later }: { readonly earlier: string; readonly later: string }) {
   const one = api.useQuery('get', '/api/risk-reviews/{reviewId}', { params: { path: { reviewId: earlier } } });
   const other = api.useQuery('get', '/api/risk-reviews/{reviewId}', { params: { path: { reviewId: later } } });
   return (
@@ -81,7 +83,7 @@ function Compared({ earlier, later }: { readonly earlier: string; readonly later
   );
 }
 
-/** Every review that was made of the case, and what is different between two of them. */
+/** Lists all reviews of the case and compares any two of them. */
 export default function Reviews({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation(['history', 'terms']);
   const format = useFormat();
@@ -128,7 +130,7 @@ export default function Reviews({ caseRef }: { readonly caseRef: string }) {
                   onChange={({ currentTarget }) => choose({ ...chosen, later: currentTarget.value })}
                 />
               </Group>
-              <Compared earlier={earlier} later={later} />
+              <ReviewComparison earlier={earlier} later={later} />
               <Replay key={later} reviewId={later} />
               <CitedEditions reviewId={later} />
             </Stack>

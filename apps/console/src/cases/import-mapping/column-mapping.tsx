@@ -2,7 +2,7 @@ import { Button, Stack, Text, Title } from '@mantine/core';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useTranslation } from 'react-i18next';
 import { client } from '../../shared/api/client.js';
-import { AS_IT_IS } from '../../shared/api/send-file.js';
+import { RAW_BODY } from '../../shared/api/send-file.js';
 import type { Language } from '../../shared/app/language.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
@@ -14,38 +14,52 @@ import type { Inspection, Mapping } from './mapping.js';
 interface Props {
   readonly file: File;
   readonly contentType: string;
-  readonly mapping: Mapping;
+  readonly source: string;
+  readonly mapping: Mapping | undefined;
   readonly onChange: (mapping: Mapping) => void;
 }
 
-function useInspection({ file, contentType, mapping }: Omit<Props, 'onChange'>) {
+function useInspection({ file, contentType, source, mapping }: Omit<Props, 'onChange'>) {
   const language = useTranslation().i18n.language as Language;
-  const { sheet, encoding, headerRow, columns = [] } = mapping;
-  // Mapping a value or choosing a date order changes nothing else that is shown, so the file is not sent again for it.
+  const { sheet, encoding, headerRow, columns = [] } = mapping ?? {};
+  // The file is not uploaded again when the user maps a value or chooses a date order, because neither changes anything else on screen.
   const fields = columns.flatMap(({ column, field }) => (field === undefined ? [] : [`${column} ${field}`])).sort();
   return useQuery({
-    queryKey: ['inspection', file.name, file.size, file.lastModified, language, sheet, encoding, headerRow, fields],
+    queryKey: [
+      'inspection',
+      file.name,
+      file.size,
+      file.lastModified,
+      language,
+      source,
+      sheet,
+      encoding,
+      headerRow,
+      fields,
+      mapping === undefined,
+    ],
     queryFn: async ({ signal }): Promise<Inspection> => {
       const { data, error } = await client.POST('/api/returns/imports/inspection', {
-        ...{ ...AS_IT_IS, signal, body: file as unknown as string },
-        params: { query: { language, ...mappingQuery(mapping) }, header: { 'content-type': contentType } },
+        ...{ ...RAW_BODY, signal, body: file as unknown as string },
+        params: { query: { language, source, ...mappingQuery(mapping) }, header: { 'content-type': contentType } },
       });
       if (data === undefined) throw error as unknown;
       return data;
     },
     placeholderData: keepPreviousData,
     staleTime: 'static',
-    // The samples are personal data, and stay no longer than they are shown.
+    // The samples are personal data, so they are cached only while shown.
     gcTime: 0,
     retry: false,
   });
 }
 
 /** The columns of a chosen file with their meanings, which the user can change before the file is checked. */
-export function ColumnMapping({ file, contentType, mapping, onChange }: Props) {
+export function ColumnMapping({ file, contentType, source, mapping: given, onChange }: Props) {
+  const mapping = given ?? {};
   const { t } = useTranslation('import-mapping');
   const format = useFormat();
-  const { data: inspection, error, isFetching } = useInspection({ file, contentType, mapping });
+  const { data: inspection, error, isFetching } = useInspection({ file, contentType, source, mapping: given });
   const count = (isCounted: (column: Inspection['columns'][number]) => boolean): string =>
     format.number(inspection?.columns.filter(isCounted).length ?? 0);
   return (

@@ -12,7 +12,7 @@ interface Props {
 }
 
 const IGNORE = 'ignore';
-/** Not a value that any field has. */
+/** A sentinel for an unmapped value. No field has this value. */
 const UNMAPPED = '?';
 const DATE_ORDERS = ['day-first', 'month-first'] as const;
 
@@ -51,6 +51,8 @@ function UnknownValue({ value, column: { choices }, chosen, onChange }: Omit<Pro
 export function ColumnRow({ column, fields, chosen, onChange }: Props) {
   const { t } = useTranslation('import-mapping');
   const title = column.title === '' ? column.column : column.title;
+  // The user must choose explicitly to ignore an unrecognised column, because it may be a renamed column of court orders.
+  const field = chosen.field ?? column.field ?? (column.isDuplicate ? IGNORE : '');
   const dateOrder = chosen.dateOrder ?? column.dateOrder;
   return (
     <Paper component="li" withBorder p="xs">
@@ -72,8 +74,12 @@ export function ColumnRow({ column, fields, chosen, onChange }: Props) {
         <Stack gap="xs">
           <NativeSelect
             label={t('meaning')}
-            value={chosen.field ?? column.field ?? IGNORE}
-            data={[{ value: IGNORE, label: t('ignore') }, ...fields]}
+            value={field}
+            data={[
+              ...(field === '' ? [{ value: '', label: t('choose'), disabled: true }] : []),
+              { value: IGNORE, label: t('ignore') },
+              ...fields,
+            ]}
             onChange={({ currentTarget }) => onChange({ column: chosen.column, field: currentTarget.value })}
           />
           {column.needsDateOrder && (

@@ -17,11 +17,12 @@ export const withColumn = (mapping: Mapping, changed: ColumnMapping): Mapping =>
 export const mappedValue = ({ values }: ColumnMapping, value: string): string | undefined =>
   values?.find(({ from }) => sameText(from, value))?.to;
 
-/** `to` undefined removes the mapping of the value. */
+/** Maps a cell value to `to`, or removes its mapping if `to` is undefined. */
 export const withValue = (column: ColumnMapping, from: string, to: string | undefined): ColumnMapping => ({
   ...column,
   values: [...(column.values ?? []).filter((each) => !sameText(each.from, from)), ...(to === undefined ? [] : [{ from, to }])],
 });
 
-export const mappingQuery = (mapping: Mapping): { mapping?: string } =>
-  Object.keys(mapping).length === 0 ? {} : { mapping: JSON.stringify(mapping) };
+/** Builds the mapping parameter. If it is omitted, the server uses the mapping saved for the source. */
+export const mappingQuery = (mapping: Mapping | undefined): { mapping?: string } =>
+  mapping === undefined ? {} : { mapping: JSON.stringify(mapping) };

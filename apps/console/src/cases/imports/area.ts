@@ -1,6 +1,6 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** Returns from a file of another system. */
+/** The area for importing returns from another system's file. */
 export const IMPORTS: Area = {
   folder: 'imports',
   roles: ['officer', 'senior-officer'],

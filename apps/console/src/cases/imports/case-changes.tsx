@@ -5,18 +5,18 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
-import { useInWords } from '../../shared/facts/in-words.js';
+import { useAnswerText } from '../../shared/facts/answer-text.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { StateBadge } from '../../shared/ui/state-badge.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 
 export type Change = components['schemas']['ImportChangeView'];
-type Listed = Pick<
+type ListedCase = Pick<
   components['schemas']['WaitingCaseView'],
   'caseRef' | 'fileNumber' | 'state' | 'beingAssessed' | 'anotherPerson' | 'changes'
 >;
 
-const NO_FACTS = [
+const NON_FACT_FIELDS = [
   'travelWindow',
   'name',
   'birthDate',
@@ -32,19 +32,19 @@ const NO_FACTS = [
 export function useFieldName(): (field: string) => string {
   const { t } = useTranslation('imports');
   const { nameOf } = useFacts();
-  return (field) => (NO_FACTS.includes(field) ? t(`field.${field as 'name'}`) : nameOf(field));
+  return (field) => (NON_FACT_FIELDS.includes(field) ? t(`field.${field as 'name'}`) : nameOf(field));
 }
 
 function Value({ field, value }: { readonly field: string; readonly value: unknown }) {
   const { t } = useTranslation('imports');
-  const inWords = useInWords();
+  const inWords = useAnswerText();
   const format = useFormat();
   if (value === null) return t('change.empty');
   if (field === 'travelWindow') {
     const { earliest, latest } = value as { earliest: string; latest: string };
     return format.days(earliest, latest);
   }
-  return <bdi>{NO_FACTS.includes(field) ? [value].flat().map(String).join(', ') : inWords(field, value)}</bdi>;
+  return <bdi>{NON_FACT_FIELDS.includes(field) ? [value].flat().map(String).join(', ') : inWords(field, value)}</bdi>;
 }
 
 function ChangeLine({ change, label }: { readonly change: Change; readonly label: ReactNode }) {
@@ -74,8 +74,8 @@ function ChangeLine({ change, label }: { readonly change: Change; readonly label
 }
 
 interface Props {
-  readonly listed: Listed;
-  /** Takes the place of a change's name. */
+  readonly listed: ListedCase;
+  /** Renders a label in place of the field name. */
   readonly labelOf?: (change: Change) => ReactNode;
   readonly children?: ReactNode;
 }

@@ -1,6 +1,6 @@
 import type { Mapping } from '../import-mapping/mapping.js';
 
-interface Chosen {
+interface ChosenFile {
   readonly file: File;
   readonly source?: string;
   readonly isUpdate?: boolean;
@@ -8,7 +8,7 @@ interface Chosen {
 }
 
 /** The files chosen in this page, by job: to download their refused rows, or to change their mapping. They are stored nowhere else. */
-const files = new Map<string, Chosen>();
+const files = new Map<string, ChosenFile>();
 
-export const keepChosen = (jobId: string, chosen: Chosen): void => void files.set(jobId, chosen);
-export const chosenFor = (jobId: string): Chosen | undefined => files.get(jobId);
+export const storeChosenFile = (jobId: string, chosen: ChosenFile): void => void files.set(jobId, chosen);
+export const chosenFileOf = (jobId: string): ChosenFile | undefined => files.get(jobId);

@@ -3,24 +3,24 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
-import { useInWords } from '../../shared/facts/in-words.js';
-import { KnownPerson } from '../oversight/known-person.js';
-import type { Known } from '../oversight/known-person.js';
-import { OWN_FACTS, useWho } from '../travellers/who-travels.js';
+import { useAnswerText } from '../../shared/facts/answer-text.js';
+import { PersonDetails } from '../oversight/person-details.js';
+import type { PersonIdentity } from '../oversight/person-details.js';
+import { INDIVIDUAL_FACTS, useTravellerLabel } from '../travellers/who-travels.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 
-/** As they would be registered: without a reference yet. */
-interface Person extends Readonly<Partial<Record<(typeof OWN_FACTS)[number] | 'ageBand', string>>> {
+/** A person as the import would register them, without a reference yet. */
+interface Person extends Readonly<Partial<Record<(typeof INDIVIDUAL_FACTS)[number] | 'ageBand', string>>> {
   readonly role: string;
   readonly relation?: string;
-  readonly identity?: Known;
+  readonly identity?: PersonIdentity;
 }
 
-/** Facts by their names, with the answers in words. */
-function Said({ facts }: { readonly facts: Readonly<Record<string, unknown>> }) {
+/** Lists facts by name, with their answers as text. */
+function FactItems({ facts }: { readonly facts: Readonly<Record<string, unknown>> }) {
   const { nameOf } = useFacts();
-  const inWords = useInWords();
+  const inWords = useAnswerText();
   return Object.entries(facts).map(([fact, answer]) => (
     <List.Item key={fact}>
       {nameOf(fact)}: {inWords(fact, answer)}
@@ -28,24 +28,26 @@ function Said({ facts }: { readonly facts: Readonly<Record<string, unknown>> }) 
   ));
 }
 
-const OF_PERSON: readonly string[] = ['ageBand', ...OWN_FACTS];
+const PERSON_FACTS: readonly string[] = ['ageBand', ...INDIVIDUAL_FACTS];
 
 function Persons({ persons }: { readonly persons: readonly Person[] }) {
   const everybody = persons.map((person, index) => ({ ageBand: 'unknown', ...person, personRef: String(index) }));
-  const whoIs = useWho(everybody);
+  const travellerLabel = useTravellerLabel(everybody);
   return everybody.map((person) => (
     <div key={person.personRef}>
-      {everybody.length > 1 && <Text>{whoIs(person)}</Text>}
-      <KnownPerson known={person.identity ?? {}} />
+      {everybody.length > 1 && <Text>{travellerLabel(person)}</Text>}
+      <PersonDetails known={person.identity ?? {}} />
       <List>
-        <Said facts={Object.fromEntries(Object.entries(person).filter(([name, said]) => OF_PERSON.includes(name) && said !== 'unknown'))} />
+        <FactItems
+          facts={Object.fromEntries(Object.entries(person).filter(([name, answer]) => PERSON_FACTS.includes(name) && answer !== 'unknown'))}
+        />
       </List>
     </div>
   ));
 }
 
-/** One row: who it says somebody is, and what it says of the return. */
-function ReadRow({ read }: { readonly read: components['schemas']['ReadRowView'] }) {
+/** Shows one row's persons and return details. */
+function PreviewRow({ read }: { readonly read: components['schemas']['ReadRowView'] }) {
   const { t } = useTranslation('imports');
   const format = useFormat();
   const { row, externalReferences, travelWindow, facts, persons } = read;
@@ -66,16 +68,16 @@ function ReadRow({ read }: { readonly read: components['schemas']['ReadRowView']
             {t('first.travel')}: {format.days(travelWindow.earliest, travelWindow.latest)}
           </List.Item>
         )}
-        <Said facts={facts} />
+        <FactItems facts={facts} />
       </List>
     </Paper>
   );
 }
 
-/** A column that was taken for another is seen here, before anybody is registered with it. */
+/** Previews the first rows, so that a wrongly mapped column is noticed before anybody is registered. */
 export function FirstRows({ jobId }: { readonly jobId: string }) {
   const { t } = useTranslation('imports');
-  // Not a moment longer in the page than it is shown.
+  // The rows contain personal data, so they are cached only while shown.
   const found = api.useQuery('get', '/api/jobs/intake/{jobId}/first-rows', { params: { path: { jobId } } }, { gcTime: 0 });
   return (
     <section aria-labelledby="first-rows">
@@ -87,7 +89,7 @@ export function FirstRows({ jobId }: { readonly jobId: string }) {
         {({ items }) => (
           <Stack component="ul" gap="xs" p={0} m={0} style={{ listStyle: 'none' }}>
             {items.map((read) => (
-              <ReadRow key={read.row} read={read} />
+              <PreviewRow key={read.row} read={read} />
             ))}
           </Stack>
         )}

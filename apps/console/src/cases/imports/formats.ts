@@ -1,4 +1,4 @@
-/** What is read, by the end of a file's name: browsers do not agree on the types of these. */
+/** Content types by file extension, because browsers disagree about the types of these files. */
 const TYPES = {
   csv: 'text/csv',
   tsv: 'text/csv',
@@ -10,17 +10,17 @@ const TYPES = {
 export type Format = keyof typeof TYPES;
 
 export const ACCEPTED = Object.keys(TYPES)
-  .map((end) => `.${end}`)
+  .map((extension) => `.${extension}`)
   .join(',');
 
 export function formatOf({ name }: File): Format | undefined {
-  const end = name.split('.').pop()?.toLowerCase() ?? '';
-  return Object.hasOwn(TYPES, end) ? (end as Format) : undefined;
+  const extension = name.split('.').pop()?.toLowerCase() ?? '';
+  return Object.hasOwn(TYPES, extension) ? (extension as Format) : undefined;
 }
 
 export const contentTypeOf = (format: Format): string => TYPES[format];
 export const isTable = (format: Format): boolean => format !== 'jsonl' && format !== 'ndjson';
 
 const MEGABYTE = 1024 * 1024;
-/** The server's limits, checked here so that nobody waits for an upload that is refused. */
+/** Checks the server's size limits in advance, so that the user does not wait for an upload that will be refused. */
 export const isTooLarge = ({ size }: File, format: Format): boolean => size > (format === 'xlsx' ? 20 : 64) * MEGABYTE;

@@ -8,7 +8,7 @@ import { Page } from '../../shared/ui/page.js';
 import { RegisterLinks } from './register-links.js';
 import { Upload } from './upload.js';
 
-/** A file of returns begins here; those read before can be gone on with. */
+/** Starts an import of returns, and lists earlier imports so that they can be continued. */
 export function Screen() {
   const { t } = useTranslation('imports');
   const format = useFormat();
@@ -16,7 +16,7 @@ export function Screen() {
   return (
     <Page title={t('menu')}>
       <RegisterLinks />
-      <Upload />
+      <Upload lastSource={jobs.data?.items[0]?.source} />
       <Title order={2}>{t('earlier')}</Title>
       <Loaded query={jobs}>
         {({ items }) =>

@@ -8,7 +8,8 @@ import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
-import { chosenFor } from './chosen-files.js';
+import { useFieldName } from './case-changes.js';
+import { chosenFileOf } from './chosen-files.js';
 import { FirstRows } from './first-rows.js';
 import { JobCases, UpdateCounts } from './job-cases.js';
 import { useReasonOf } from './reason.js';
@@ -17,9 +18,9 @@ import { useWarning } from './warning.js';
 
 type Job = components['schemas']['JobDto'];
 const RUNNING: readonly Job['status'][] = ['queued', 'reading', 'applying'];
-const SEEN_EVERY_MS = 1_000;
-/** Every large file waits for a moment between its batches: that is nothing to tell. */
-const STANDS_STILL_MS = 15_000;
+const POLL_INTERVAL_MS = 1_000;
+/** Shorter waits are not reported, because every large file pauses between batches. */
+const STALLED_AFTER_MS = 15_000;
 
 function Counts({ rows, update }: Pick<Job, 'rows' | 'update'>) {
   const { t } = useTranslation('imports');
@@ -28,7 +29,7 @@ function Counts({ rows, update }: Pick<Job, 'rows' | 'update'>) {
     <List>
       {(['read', 'accepted', 'known', 'refused', 'applied'] as const).map((key) => (
         <List.Item key={key}>
-          {t(`rows.${key}`)}: <strong>{format.number(rows[key])}</strong>
+          {t(`rows.${key}`)}: <strong>{format.number(key === 'accepted' ? rows.accepted - rows.known : rows[key])}</strong>
         </List.Item>
       ))}
       {update !== null && <UpdateCounts update={update} />}
@@ -36,9 +37,13 @@ function Counts({ rows, update }: Pick<Job, 'rows' | 'update'>) {
   );
 }
 
+/** A refusal names the file's own column title, or else the field. */
+const FILE_NUMBER_FIELDS = ['fileNumber', 'externalReferences'];
+
 /** Every refused cell, by row and column, with the rule it broke. */
 function Refusals({ jobId }: { readonly jobId: string }) {
   const reasonOf = useReasonOf();
+  const fieldName = useFieldName();
   const { t } = useTranslation('imports');
   const refusals = api.useInfiniteQuery(
     'get',
@@ -59,7 +64,7 @@ function Refusals({ jobId }: { readonly jobId: string }) {
               items.map(({ row, column, rule, detail }) => (
                 <Table.Tr key={`${row} ${column} ${rule}`}>
                   <Table.Td>{row}</Table.Td>
-                  <Table.Td>{column}</Table.Td>
+                  <Table.Td>{FILE_NUMBER_FIELDS.includes(column) ? t('first.number') : fieldName(column)}</Table.Td>
                   <Table.Td>{reasonOf({ rule, detail })}</Table.Td>
                 </Table.Tr>
               )),
@@ -76,18 +81,18 @@ function Refusals({ jobId }: { readonly jobId: string }) {
   );
 }
 
-/** Both times are the server's: the clock of this device may be wrong. */
-function Standstill({ job: { waiting, changedAt } }: { readonly job: Job }) {
+/** Warns that a job has stalled. Compares two server timestamps, because this device's clock may be wrong. */
+function StalledNotice({ job: { waiting, changedAt } }: { readonly job: Job }) {
   const { t } = useTranslation('imports');
   const format = useFormat();
-  if (waiting === null || Date.parse(changedAt) - Date.parse(waiting.since) < STANDS_STILL_MS) return null;
+  if (waiting === null || Date.parse(changedAt) - Date.parse(waiting.since) < STALLED_AFTER_MS) return null;
   return <Text role="status">{t('waiting', { since: format.time(waiting.since), part: waiting.for })}</Text>;
 }
 
 function Preview({ job }: { readonly job: Job }) {
   const { jobId, status, rows, update, warnings } = job;
   const { t } = useTranslation(['imports', 'import-mapping']);
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const warningOf = useWarning();
   const params = { path: { jobId } };
   const apply = api.useMutation('post', '/api/jobs/intake/{jobId}/application');
@@ -100,10 +105,10 @@ function Preview({ job }: { readonly job: Job }) {
         {t(`status.${status as 'done'}`)}
       </Text>
       {status === 'applying' && <Progress value={done} aria-label={t('status.applying')} animated />}
-      <Standstill job={job} />
+      <StalledNotice job={job} />
       <Counts rows={rows} update={status === 'cancelled' ? null : update} />
       {warnings.length > 0 && (
-        <Alert color="yellow" role="region" title={t('import-mapping:warnings')}>
+        <Alert color={job.mayMissDanger === true ? 'red' : 'yellow'} role="region" title={t('import-mapping:warnings')}>
           <List size="sm" style={{ overflowWrap: 'anywhere' }}>
             {warnings.map((warning) => (
               <List.Item key={warning}>{warningOf(warning)}</List.Item>
@@ -113,17 +118,17 @@ function Preview({ job }: { readonly job: Job }) {
       )}
       {error !== null && <ProblemNotice error={error} isWrite />}
       <Group>
-        {status === 'previewed' && rows.accepted + (update?.changed ?? 0) > 0 && (
+        {status === 'previewed' && (rows.accepted + (update?.changed ?? 0) > 0 || job.mayMissDanger === true) && (
           <Button loading={apply.isPending} onClick={() => apply.mutate({ params })}>
-            {update === null ? t('apply', { count: rows.accepted }) : t('apply-update')}
+            {update === null ? t('apply', { count: rows.accepted - rows.known }) : t('apply-update')}
           </Button>
         )}
-        {status === 'previewed' && chosenFor(jobId)?.mapping !== undefined && (
+        {status === 'previewed' && chosenFileOf(jobId)?.mapping !== undefined && (
           <Button
             variant="default"
             onClick={() =>
               void cancel.mutateAsync({ params }).then(
-                () => go(`/imports?again=${jobId}`),
+                () => navigate(`/imports?again=${jobId}`),
                 () => undefined,
               )
             }
@@ -154,7 +159,7 @@ function Preview({ job }: { readonly job: Job }) {
   );
 }
 
-/** What a file holds and what is refused of it; then, once somebody says so, how far its registration has come. */
+/** Previews a file and its refused rows. After the user applies it, shows the import's progress. */
 export function Screen() {
   const { t } = useTranslation('imports');
   const { jobId = '' } = useParams();
@@ -162,7 +167,7 @@ export function Screen() {
     'get',
     '/api/jobs/intake/{jobId}',
     { params: { path: { jobId } } },
-    { refetchInterval: ({ state: { data } }) => (data !== undefined && RUNNING.includes(data.status) ? SEEN_EVERY_MS : false) },
+    { refetchInterval: ({ state: { data } }) => (data !== undefined && RUNNING.includes(data.status) ? POLL_INTERVAL_MS : false) },
   );
   return (
     <Page title={t('preview')}>

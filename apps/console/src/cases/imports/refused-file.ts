@@ -1,6 +1,6 @@
 import { client } from '../../shared/api/client.js';
-import { AS_IT_IS } from '../../shared/api/send-file.js';
-import { csvOf } from '../../shared/ui/download.js';
+import { RAW_BODY } from '../../shared/api/send-file.js';
+import { csvOf } from '../../shared/ui/csv.js';
 import { contentTypeOf, isTable } from './formats.js';
 import type { Format } from './formats.js';
 
@@ -18,7 +18,9 @@ function reasonsByRow(refusals: readonly Refusal[]): ReadonlyMap<number, string>
   return new Map([...reasons].sort(([a], [b]) => a - b).map(([row, all]) => [row, all.join('; ')]));
 }
 
-/** The refused rows of a file with the reason in the first column. Once corrected, it can be imported again. Throws the problem. */
+/**
+ * Builds a file of the refused rows with the reason in the first column, for correction and re-import. Throws the API problem on failure.
+ */
 export async function refusedFile(
   jobId: string,
   file: File,
@@ -32,11 +34,11 @@ export async function refusedFile(
     return [...reasons].map(([row, why]) => JSON.stringify({ [heading]: why, line: lines[row - 1]?.trim() ?? '' })).join('\n');
   }
   const { data, error } = await client.POST('/api/returns/imports/{jobId}/refused-rows', {
-    ...{ ...AS_IT_IS, body: file as unknown as string },
+    ...{ ...RAW_BODY, body: file as unknown as string },
     params: { path: { jobId }, header: { 'content-type': contentTypeOf(format) } },
   });
   if (data === undefined) throw error as unknown;
-  // A workbook's rows end with their last filled cell.
+  // Pad each row to the header's length, because a workbook's rows end at their last filled cell.
   const padded = (cells: readonly string[]): string[] => [...cells, ...data.titles.slice(cells.length).map(() => '')];
   return csvOf([[heading, ...data.titles], ...data.items.map(({ row, cells }) => [reasons.get(row) ?? '', ...padded(cells)])]);
 }

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { client } from '../../shared/api/client.js';
 import { download as save } from '../../shared/ui/download.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { chosenFor, keepChosen } from './chosen-files.js';
+import { chosenFileOf, storeChosenFile } from './chosen-files.js';
 import { ACCEPTED, formatOf, isTable } from './formats.js';
 import { refusedFile } from './refused-file.js';
 import type { Refusal } from './refused-file.js';
@@ -22,11 +22,14 @@ async function allRefusals(jobId: string): Promise<Refusal[]> {
   return found;
 }
 
-/** The refused rows to be mended, with the reason in a column. They come from the file itself, because nobody stores them. */
+/**
+ * Downloads the refused rows for correction, with the reason in a column. They are read from the original file, because they are not
+ * stored.
+ */
 export function RefusedRows({ jobId }: { readonly jobId: string }) {
   const { t } = useTranslation('imports');
   const reasonOf = useReasonOf();
-  const [file, setFile] = useState(() => chosenFor(jobId)?.file);
+  const [file, setFile] = useState(() => chosenFileOf(jobId)?.file);
   const [error, setError] = useState<unknown>(null);
   const [isWriting, setWriting] = useState(false);
   const format = file === undefined ? undefined : formatOf(file);
@@ -40,7 +43,7 @@ export function RefusedRows({ jobId }: { readonly jobId: string }) {
       save(isTable(format) ? 'refused.csv' : 'refused.jsonl', 'text/plain;charset=utf-8', text);
     } catch (problem) {
       setError(problem);
-      // It may be another file, or have changed on disk.
+      // Clear the chosen file, because it may be the wrong file or may have changed on disk.
       setFile(undefined);
     } finally {
       setWriting(false);
@@ -55,7 +58,7 @@ export function RefusedRows({ jobId }: { readonly jobId: string }) {
           accept={ACCEPTED}
           onChange={({ currentTarget }) => {
             const chosen = currentTarget.files?.[0];
-            if (chosen !== undefined) keepChosen(jobId, { file: chosen });
+            if (chosen !== undefined) storeChosenFile(jobId, { file: chosen });
             setFile(chosen);
             setError(null);
           }}

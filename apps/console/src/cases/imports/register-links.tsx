@@ -7,7 +7,9 @@ import type { Language } from '../../shared/app/language.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useDownload } from '../../shared/ui/use-download.js';
 
-/** Both directions between this system and the authority's register: its waiting changes, and our states as a workbook. */
+/**
+ * Links both directions of the exchange with the authority's register: its pending changes, and this system's case states as a workbook.
+ */
 export function RegisterLinks() {
   const { t, i18n } = useTranslation('imports');
   const params = { query: { language: i18n.language as Language } };

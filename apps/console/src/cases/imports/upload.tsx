@@ -4,31 +4,36 @@ import { useTranslation } from 'react-i18next';
 import { useLocation, useSearch } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { previewReturns } from '../../shared/api/send-file.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { asksForEncoding, EncodingSelect } from '../../shared/refusals/encoding-select.js';
 import { ColumnMapping } from '../import-mapping/column-mapping.js';
 import { mappingQuery } from '../import-mapping/mapping.js';
-import type { Mapping } from '../import-mapping/mapping.js';
 import { TemplateButton } from '../import-mapping/template-button.js';
-import { chosenFor, keepChosen } from './chosen-files.js';
+import { chosenFileOf, storeChosenFile } from './chosen-files.js';
 import { ACCEPTED, contentTypeOf, formatOf, isTable, isTooLarge } from './formats.js';
 
-/** Choose a file, check how its columns are read, and have its rows checked. A mapping is saved under the name of the source system. */
-export function Upload() {
+/**
+ * Lets the user choose a file, review its column mapping and have its rows validated. A mapping is saved under the source system's name.
+ */
+export function Upload({ lastSource = 'file' }: { readonly lastSource: string | undefined }) {
   const { t } = useTranslation(['imports', 'import-mapping']);
-  const [, go] = useLocation();
-  const before = chosenFor(new URLSearchParams(useSearch()).get('again') ?? '');
+  const [, navigate] = useLocation();
+  const before = chosenFileOf(new URLSearchParams(useSearch()).get('again') ?? '');
   const [file, setFile] = useState(before?.file);
-  const [source, setSource] = useState(before?.source ?? 'file');
-  const [edited, setEdited] = useState<Mapping | undefined>(before?.mapping);
+  const [typedSource, setSource] = useState(before?.source);
+  const source = typedSource ?? lastSource;
+  // Inspecting uploads the file, so it waits until the source name is typed in full.
+  const [inspectedSource, setInspectedSource] = useState(typedSource);
+  const [edited, setEdited] = useState(Object.keys(before?.mapping ?? {}).length > 0 ? before?.mapping : undefined);
   const [isUpdate, setUpdate] = useState(before?.isUpdate === true);
-  const [isToSave, setToSave] = useState(false);
+  const [isToSave, setToSave] = useState(true);
   const [error, setError] = useState<unknown>(null);
   const [isReading, setReading] = useState(false);
   const mappings = api.useQuery('get', '/api/returns/imports/mappings').data?.items ?? [];
   const save = api.useMutation('put', '/api/returns/imports/mappings/{name}');
   const remove = api.useMutation('delete', '/api/returns/imports/mappings/{name}');
   const saved = mappings.find(({ name }) => name === source)?.mapping;
-  const mapping = edited ?? saved ?? {};
+  const mapping = edited ?? saved;
   const format = file === undefined ? undefined : formatOf(file);
   const fault =
     file === undefined
@@ -48,23 +53,22 @@ export function Upload() {
     setReading(true);
     setError(null);
     try {
-      const query = { source, ...(isUpdate && { mode: 'update' as const }), ...(table && mappingQuery(mapping)) };
+      const query = {
+        source,
+        ...(isUpdate && { mode: 'update' as const }),
+        ...mappingQuery(table === undefined ? edited : mapping),
+      };
       const { jobId } = await previewReturns(file, contentTypeOf(format), query);
-      if (isToSave && table !== undefined) await save.mutateAsync({ params, body: mapping });
-      keepChosen(jobId, { file, source, isUpdate, mapping });
-      go(`/imports/${jobId}`);
+      if (isToSave && table !== undefined && edited !== undefined) await save.mutateAsync({ params, body: edited });
+      storeChosenFile(jobId, { file, source, isUpdate, mapping: mapping ?? {} });
+      navigate(`/imports/${jobId}`);
     } catch (problem) {
       setError(problem);
       setReading(false);
     }
   };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        void read();
-      }}
-    >
+    <CheckedForm error={error ?? remove.error} onSubmit={() => void read()}>
       <Stack maw={760}>
         <Text>{t('explained')}</Text>
         <TemplateButton />
@@ -89,6 +93,7 @@ export function Upload() {
           list="saved-mappings"
           value={source}
           onChange={({ currentTarget }) => setSource(currentTarget.value)}
+          onBlur={({ currentTarget }) => currentTarget.validity.valid && setInspectedSource(source)}
         />
         <datalist id="saved-mappings">
           {mappings.map(({ name }) => (
@@ -109,7 +114,10 @@ export function Upload() {
             </Button>
           </Group>
         )}
-        {table !== undefined && <ColumnMapping {...table} mapping={mapping} onChange={setEdited} />}
+        {table !== undefined && <ColumnMapping {...table} source={inspectedSource ?? lastSource} mapping={mapping} onChange={setEdited} />}
+        {table === undefined && (asksForEncoding(error) || edited?.encoding !== undefined) && (
+          <EncodingSelect value={edited?.encoding} onChange={(encoding) => setEdited({ encoding })} />
+        )}
         {table !== undefined && edited !== undefined && (
           <Checkbox
             label={t('import-mapping:save')}
@@ -117,11 +125,10 @@ export function Upload() {
             onChange={({ currentTarget }) => setToSave(currentTarget.checked)}
           />
         )}
-        {(error ?? remove.error) !== null && <ProblemNotice error={error ?? remove.error} isWrite />}
         <Button type="submit" w="fit-content" loading={isReading}>
           {t('read')}
         </Button>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

@@ -13,7 +13,9 @@ import type { Change } from './case-changes.js';
 
 type Waiting = components['schemas']['WaitingCaseView'];
 
-/** A tick is for the values that were shown: it lapses when the case or the register changes. */
+const IDENTIFYING: readonly string[] = ['name', 'birthDate', 'passportNumber', 'identityNumber'];
+
+/** Builds a checkbox key from the values shown, so that the tick is cleared when the case or the register changes. */
 const keyOf = ({ version, revision }: Waiting, { field }: Change): string => `${version} ${String(revision)} ${field}`;
 
 function Decision({ cases }: { readonly cases: readonly Waiting[] }) {
@@ -27,14 +29,18 @@ function Decision({ cases }: { readonly cases: readonly Waiting[] }) {
     return fields.length === 0 ? [] : [{ caseRef: each.caseRef, revision: each.revision, version: each.version, fields }];
   });
   const count = chosen.reduce((sum, { fields }) => sum + fields.length, 0);
+  const replacesPerson = cases.some(
+    (each) =>
+      each.anotherPerson && each.changes.some((change) => IDENTIFYING.includes(change.field) && ticked.includes(keyOf(each, change))),
+  );
   const results = decide.data?.items ?? [];
   const refused = results.filter(({ problem }) => problem !== null);
-  const tickPlain = (): void =>
+  const tickAllWithoutConflict = (): void =>
     setTicked(cases.flatMap((each) => each.changes.flatMap((change) => (change.conflict ? [] : [keyOf(each, change)]))));
   const button = (decision: 'accept' | 'decline') => (
     <Button
       variant={decision === 'accept' ? 'filled' : 'default'}
-      disabled={count === 0}
+      disabled={count === 0 || (decision === 'accept' && replacesPerson)}
       loading={decide.isPending}
       onClick={() => decide.mutate({ body: { decision, cases: chosen } })}
     >
@@ -51,7 +57,7 @@ function Decision({ cases }: { readonly cases: readonly Waiting[] }) {
         <Text c="dimmed">{t('changes.none')}</Text>
       ) : (
         <Group>
-          <Button variant="default" onClick={tickPlain}>
+          <Button variant="default" onClick={tickAllWithoutConflict}>
             {t('changes.select')}
           </Button>
           {button('accept')}
@@ -80,7 +86,9 @@ function Decision({ cases }: { readonly cases: readonly Waiting[] }) {
   );
 }
 
-/** Changes from the authority's register that wait for an officer, of all cases or of one. One page is decided at a time. */
+/**
+ * Lists the register's changes that await an officer's decision, for all cases or a single case. The officer decides one page at a time.
+ */
 export function Screen() {
   const { t } = useTranslation('imports');
   const search = new URLSearchParams(useSearch());

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
+import { useFacts } from '../../shared/facts/facts.js';
 
-/** The server's warnings about a file, by their keys. */
+/** Patterns of the server's warnings about a file, by translation key. */
 const ABOUT_FILE = {
   'imports:warning.unread': /^not understood and not read: (?<columns>.*)$/s,
   'imports:warning.labels':
@@ -12,11 +13,12 @@ const ABOUT_FILE = {
   'import-mapping:warning.labels': /^labels of row (?<row>\d+) stand over other columns \((?<columns>.*)\): the labels count$/s,
   'import-mapping:warning.sheet': /^only sheet (?<sheet>\d+) of (?<sheets>\d+) is read$/,
   'import-mapping:warning.ignored': /^left out as the mapping says: (?<columns>.*)$/s,
+  'import-mapping:warning.moved': /^a column that is mapped by its position has moved/,
+  'import-mapping:warning.lost': /^no column is read any more for (?<facts>[\w, ]+), so /,
   'import-mapping:warning.free-text': /^free text is not stored: (?<columns>.*)$/s,
-  'import-mapping:warning.encoding': /^(?:the file is not UTF-8 and was read as|the letters look wrong in) (?<encoding>[\w-]+):/,
 } as const;
 
-/** Warnings about rows, by how they begin. */
+/** The opening words of each warning about rows. */
 const ABOUT_ROWS = {
   'repeated-header': 'repeats the header',
   total: 'is a total',
@@ -31,6 +33,8 @@ const ABOUT_ROWS = {
   century: 'the year has two digits',
   'serial-number': 'is a spreadsheet’s day number',
   'time-zone': 'is a time in UTC',
+  calendar: 'may be a date in another calendar',
+  unplaced: 'may hold a court order',
   congo: 'Congo may be',
   namibia: 'NA and NR',
   language: 'is not a known language',
@@ -39,13 +43,20 @@ const ABOUT_ROWS = {
 } as const;
 const ROWS = /^rows? (?<rows>[\d, ]+?)(?: and (?<more>\d+) more)?: (?:column (?<column>.*?): )?(?<text>.*)$/s;
 
-/** What was left out or assumed in a file that was accepted, in the language of the page. */
+/** Translates a warning about what was omitted or assumed in an accepted file. */
 export function useWarning(): (warning: string) => string {
   const { t } = useTranslation(['imports', 'import-mapping']);
+  const { nameOf } = useFacts();
   return (warning) => {
-    for (const [key, said] of Object.entries(ABOUT_FILE)) {
-      const found = said.exec(warning);
-      if (found !== null) return t(key as 'imports:warning.unread', { columns: '', ...found.groups });
+    for (const [key, pattern] of Object.entries(ABOUT_FILE)) {
+      const found = pattern.exec(warning);
+      if (found === null) continue;
+      const columns =
+        found.groups?.['facts']
+          ?.split(', ')
+          .map((fact) => nameOf(fact))
+          .join(' · ') ?? '';
+      return t(key as 'imports:warning.unread', { columns, ...found.groups });
     }
     const { rows = '', more, column, text = '' } = ROWS.exec(warning)?.groups ?? {};
     const [key] = Object.entries(ABOUT_ROWS).find(([, start]) => text.startsWith(start)) ?? [];

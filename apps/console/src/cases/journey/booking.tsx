@@ -9,16 +9,17 @@ import type { PlannedReturn } from '../case/planned-return.js';
 import { othersOfFamily } from '../travellers/family.js';
 import type { Relative } from './companions.js';
 import { JourneyForm } from './journey-form.js';
-import { leavesTooEarly } from './next-action.js';
+import { leavesTooEarly, UNUSABLE_JOURNEY } from './next-action.js';
 import type { NextAction } from './next-action.js';
 import { PartnerCall } from './partner-call.js';
-import { Planned } from './planned-journey.js';
+import { PlannedJourney } from './planned-journey.js';
 import { dayAfterObjection, nameOfPartner } from './travel.js';
-import type { Prospect, Travel } from './travel.js';
+import type { DepartureReadiness, Travel } from './travel.js';
+import { Phone } from '../../shared/ui/phone.js';
 
 interface Props {
   readonly planned: PlannedReturn;
-  readonly prospect: Prospect;
+  readonly prospect: DepartureReadiness;
   readonly travel: Travel;
   readonly firstDay: string | undefined;
   readonly next: NextAction['step'] | undefined;
@@ -26,27 +27,31 @@ interface Props {
 
 const relativesOf = (planned: PlannedReturn) => (othersOfFamily(planned) as Relative[]).filter(({ state }) => BEFORE_DEPARTURE.has(state));
 
-/** What is wrong with a booked journey, or still awaited. */
+/** Shows the problems of a booked journey, and what is still awaited. */
 function JourneyNotices({
   planned,
+  prospect,
   travel,
   journey,
   firstDay: fromToday,
-}: Pick<Props, 'planned' | 'travel' | 'firstDay'> & { readonly journey: Prospect['journeys'][number] }) {
+}: Pick<Props, 'planned' | 'prospect' | 'travel' | 'firstDay'> & { readonly journey: DepartureReadiness['journeys'][number] }) {
   const { t } = useTranslation('journey');
   const format = useFormat();
   const reasonOf = useReasons();
   const { reception, lead } = travel;
   const {
     answer = null,
+    toAccept = [],
     unacceptedLegs = [],
     expiringEvidence = [],
   } = travel.journeys.find(({ journeyId }) => journeyId === journey.journeyId) ?? {};
   const firstDay = planned.state === 'approved' ? fromToday : dayAfterObjection(planned, travel);
   const isUnaccepted = unacceptedLegs.length > 0;
   const notices = [
+    ...prospect.obstacles.flatMap(({ code }) => (UNUSABLE_JOURNEY.includes(code) ? [reasonOf(code)] : [])),
     ...(firstDay !== undefined && leavesTooEarly(journey, travel, firstDay) ? [t('dates.why', { day: format.day(firstDay) })] : []),
-    ...(isUnaccepted && answer === 'awaited' && lead !== null ? [t('receiver.awaited', { partner: nameOfPartner(lead) })] : []),
+    ...(answer === 'awaited' && lead !== null ? toAccept.map((what) => t(`${what}.awaited`, { partner: nameOfPartner(lead) })) : []),
+    ...(answer === 'refused' && toAccept.includes('place') && lead !== null ? [t('place.refused', { partner: nameOfPartner(lead) })] : []),
     ...(isUnaccepted && answer !== 'awaited' && reception !== null
       ? [t('receiver.unconfirmed', { partner: nameOfPartner(reception) })]
       : []),
@@ -59,7 +64,7 @@ function JourneyNotices({
   ));
 }
 
-/** The officer's side of the journey: book it, change it, print its letter, and telephone partners without an account. */
+/** Lets the officer book or change the journey, print its letter, and call partners that have no account. */
 export function Booking({ planned, prospect, travel, firstDay, next }: Props) {
   const { t } = useTranslation('journey');
   const [isPlanning, setPlanning] = useState<boolean>();
@@ -74,7 +79,7 @@ export function Booking({ planned, prospect, travel, firstDay, next }: Props) {
   return (
     <>
       {prospect.journeys.map((journey) => (
-        <Planned
+        <PlannedJourney
           key={journey.journeyId}
           {...plan}
           journey={journey}
@@ -83,8 +88,8 @@ export function Booking({ planned, prospect, travel, firstDay, next }: Props) {
           canChange={isAhead || state === 'withdrawn' || state === 'refused'}
           mustChange={next === 'rebook'}
         >
-          {isAhead && <JourneyNotices planned={planned} travel={travel} journey={journey} firstDay={firstDay} />}
-        </Planned>
+          {isAhead && <JourneyNotices planned={planned} prospect={prospect} travel={travel} journey={journey} firstDay={firstDay} />}
+        </PlannedJourney>
       ))}
       {(state === 'approved' || state === 'departed') && prospect.journeys.length > 0 && (
         <Group gap="xs">
@@ -114,7 +119,7 @@ export function Booking({ planned, prospect, travel, firstDay, next }: Props) {
   );
 }
 
-/** The partner that confirmed reception, with its number for readers who may call it. */
+/** Shows the partner that confirmed reception, with its phone number for users who may call it. */
 export function ReceptionLine({ travel: { reception } }: Pick<Props, 'travel'>) {
   const { t } = useTranslation('journey');
   if (reception === null) return null;
@@ -123,7 +128,7 @@ export function ReceptionLine({ travel: { reception } }: Pick<Props, 'travel'>) 
       {t('reception')} {nameOfPartner(reception)}
       {reception.phone !== null && (
         <>
-          , <bdi>{reception.phone}</bdi>
+          , <Phone number={reception.phone} />
         </>
       )}
     </Text>

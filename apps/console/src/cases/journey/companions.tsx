@@ -9,18 +9,21 @@ import type { Journey } from './legs.js';
 
 export type Relative = Pick<PlannedReturn, 'caseRef' | 'state'>;
 
-/** A tick outlives its box, as when a man is taken out of the family meanwhile: only who is still offered is booked. */
+/**
+ * Returns the ticked relatives who are still offered. A tick can remain after its checkbox is gone, for example if the relative leaves the
+ * family group.
+ */
 export const chosenOf = (relatives: readonly Relative[], ticked: readonly string[]): string[] =>
   relatives.map(({ caseRef }) => caseRef).filter((caseRef) => ticked.includes(caseRef));
 
-interface AlongProps {
+interface CompanionsProps {
   readonly relatives: readonly Relative[];
   readonly ticked: readonly string[];
   readonly onChange: (ticked: readonly string[]) => void;
 }
 
-/** Nobody is ticked beforehand: a relative may be the one who must not know when she travels. */
-export function Companions({ relatives, ticked, onChange }: AlongProps) {
+/** No relative is preselected, because a relative may be the very person who must not know the travel date. */
+export function Companions({ relatives, ticked, onChange }: CompanionsProps) {
   const { t } = useTranslation(['journey', 'terms']);
   if (relatives.length === 0) return null;
   return (
@@ -46,18 +49,18 @@ export function Companions({ relatives, ticked, onChange }: AlongProps) {
   );
 }
 
-interface TakeAlongProps {
+interface AddCompanionsProps {
   readonly journey: Journey;
-  /** Who is not on it. */
+  /** The relatives who are not yet on the journey. */
   readonly relatives: readonly Relative[];
   readonly onDone: () => void;
 }
 
-export function TakeAlong({ journey: { journeyId, version, returns = [] }, relatives, onDone }: TakeAlongProps) {
+export function AddCompanions({ journey: { journeyId, version, returns = [] }, relatives, onDone }: AddCompanionsProps) {
   const { t } = useTranslation('journey');
   const [ticked, tick] = useState<readonly string[]>([]);
   const change = api.useMutation('patch', '/api/journeys/{journeyId}', { onSuccess: onDone });
-  const params = { path: { journeyId }, header: { 'If-Match': `"${version}"` } };
+  const params = { path: { journeyId }, version };
   const chosen = chosenOf(relatives, ticked);
   return (
     <Stack gap="xs">

@@ -14,10 +14,13 @@ interface Dates {
   readonly latest: string;
 }
 
-/** A date field passes through the years 2, 20 and 202 while one is typed. */
-export const isWholeDay = (day: string): boolean => /^[2-9]\d{3}-/.test(day);
+/** Checks that the year is complete. While it is being typed, a date field reports the years 2, 20 and 202. */
+export const isCompleteDate = (day: string): boolean => /^[2-9]\d{3}-/.test(day);
 
-/** Flags travel dates that leave no time for the objection period. It refuses nothing: a wrong date is no reason not to register a case. */
+/**
+ * Warns about travel dates that leave no time for the objection period. It blocks nothing, because a wrong date must not prevent
+ * registration.
+ */
 export function DatesWarning({
   earliest,
   latest,
@@ -26,7 +29,7 @@ export function DatesWarning({
 }: Dates & Readonly<Partial<Record<'firstDay' | 'longFirstDay', string | undefined>>>) {
   const { t } = useTranslation('journey');
   const format = useFormat();
-  const isBefore = (typed: string, day: string | undefined): day is string => day !== undefined && isWholeDay(typed) && typed < day;
+  const isBefore = (typed: string, day: string | undefined): day is string => day !== undefined && isCompleteDate(typed) && typed < day;
   const why = (day: string): string => t('dates.why', { day: format.day(day) });
   return (
     <div role="status">
@@ -44,7 +47,7 @@ export function DatesWarning({
   );
 }
 
-/** For a case whose objection period is not known yet. */
+/** Shows the dates warning for a case whose objection period is not known yet. */
 export function NewDatesWarning(dates: Dates) {
   const periods = useObjectionPeriods(dates.earliest + dates.latest !== '');
   return <DatesWarning {...dates} firstDay={periods?.usual.firstDay} longFirstDay={periods?.long.firstDay} />;
@@ -52,7 +55,10 @@ export function NewDatesWarning(dates: Dates) {
 
 const NEAR_MS = 14 * 86_400_000;
 
-/** On the overview of an undecided return whose dates end before any objection period could. Only officers can ask for that day. */
+/**
+ * Warns on the overview of an undecided return whose travel dates end before any objection period could end. Only officers can query that
+ * end date.
+ */
 export function TooEarlyDates({ planned: { caseRef, state, approval, travelWindow } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('journey');
   const [shownAt] = useState(() => Date.now());

@@ -1,9 +1,9 @@
 import { Group, NativeSelect } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
-import { HourField } from '../../shared/ui/hour-field.js';
+import { DateTimeField } from '../../shared/ui/date-time-field.js';
 import { zonesWith } from '../../shared/ui/time-zones.js';
 
-interface Hour {
+interface LocalTime {
   readonly local: string;
   readonly zone: string;
 }
@@ -11,16 +11,16 @@ interface Hour {
 interface Props {
   readonly label: string;
   readonly required?: boolean;
-  readonly hour: Hour;
-  readonly onChange: (hour: Hour) => void;
+  readonly hour: LocalTime;
+  readonly onChange: (hour: LocalTime) => void;
 }
 
-/** When somebody left, by the clocks of that place. */
+/** Asks for the departure time, in the local time of the place of departure. */
 export function DepartureTime({ hour, onChange, ...field }: Props) {
   const { t } = useTranslation('journey');
   return (
     <Group align="flex-end">
-      <HourField {...field} value={hour.local} onChange={(local) => onChange({ ...hour, local })} />
+      <DateTimeField {...field} value={hour.local} onChange={(local) => onChange({ ...hour, local })} />
       <NativeSelect
         label={t('departsZone')}
         data={zonesWith(hour.zone)}

@@ -3,12 +3,12 @@ import { useTranslation } from 'react-i18next';
 import { useReasons } from '../../shared/reasons/reasons.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import type { Prospect } from './travel.js';
+import type { DepartureReadiness } from './travel.js';
 
-type Earliest = NonNullable<Prospect['earliest']>;
+type Earliest = NonNullable<DepartureReadiness['earliest']>;
 
-/** One line for each day on which services could begin: most partners need the same notice. */
-function Prepared({ holds }: Pick<Earliest, 'holds'>) {
+/** Groups services by the day on which they could begin, because most partners need the same notice. */
+function ServiceNoticeItems({ holds }: Pick<Earliest, 'holds'>) {
   const { t } = useTranslation('journey');
   const format = useFormat();
   const reasonOf = useReasons();
@@ -23,7 +23,9 @@ function Prepared({ holds }: Pick<Earliest, 'holds'>) {
   });
 }
 
-/** The earliest day, and what it follows from. The usual notice for a service does not bind: a partner may confirm an earlier day. */
+/**
+ * Shows the earliest day of travel and its reasons. A service's usual notice is not binding, because a partner may confirm an earlier day.
+ */
 export function EarliestDay({ earliest, planned }: { readonly earliest: Earliest; readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['journey', 'case-page']);
   const format = useFormat();
@@ -53,7 +55,7 @@ export function EarliestDay({ earliest, planned }: { readonly earliest: Earliest
                 {reasonOf(code)}: {format.day(day)}
               </List.Item>
             ))}
-            <Prepared holds={earliest.holds} />
+            <ServiceNoticeItems holds={earliest.holds} />
           </List>
         </details>
       )}

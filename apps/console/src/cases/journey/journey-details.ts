@@ -3,8 +3,8 @@ import { api } from '../../shared/api/client.js';
 import type { Journey } from './legs.js';
 
 /**
- * A journey with names and numbers of those who wait: opened for a purpose, which is on record, and not kept longer than they are shown.
- * No news names a journey: it is read again when its case has a newer version of it, and `isOutdated` until that has come.
+ * Fetches a journey with its contacts' names and numbers. The access is logged with its purpose, and the data is cached only while shown.
+ * Journeys have no live updates, so it is refetched when the case shows a newer version. `isOutdated` is true until that arrives.
  */
 export function useJourneyDetails(journey: Journey | undefined, isOpen = true) {
   const params = { path: { journeyId: journey?.journeyId ?? '' }, query: { purpose: 'arrival-and-follow-up' } } as const;

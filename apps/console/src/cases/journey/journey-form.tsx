@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { problemOf } from '../../shared/api/problem.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { comma } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Companions, chosenOf } from './companions.js';
@@ -15,28 +15,28 @@ import type { DateLimits } from './leg-fields.js';
 import type { Journey } from './legs.js';
 import { useTravel } from './travel.js';
 import type { Travel } from './travel.js';
-import { firstLeg, legsOf, partnerFor, typedOf, withAnother } from './typed-leg.js';
-import type { Destination, TypedLeg } from './typed-leg.js';
+import { firstLeg, legsOf, partnerFor, toLegDraft, withAddedLeg } from './leg-draft.js';
+import type { Destination, LegDraft } from './leg-draft.js';
 
-interface Typed {
-  readonly legs: readonly TypedLeg[];
+interface JourneyDraft {
+  readonly legs: readonly LegDraft[];
   readonly over: number | undefined;
   readonly along?: readonly string[];
   readonly confirmsContacts?: boolean;
 }
 
 interface Props {
-  /** One that is changed; without it a new one is planned. */
+  /** The journey to change. Omit it to plan a new one. */
   readonly journey?: Journey;
-  /** The return whose confirming partner is filled in. */
+  /** The return whose confirming partner is prefilled. */
   readonly caseRef: string;
   readonly limits?: DateLimits | undefined;
-  /** The returns it serves: one person, a family, a charter. */
+  /** The returns that the journey serves: one person, a family or a charter flight. */
   readonly returns: readonly string[];
-  /** Who can be taken along on a new one. */
+  /** The relatives who can be added to a new journey. */
   readonly relatives?: readonly Relative[];
   readonly destination: Destination;
-  /** Only who is shown that another partner took over is asked to confirm the contacts. */
+  /** If true, another partner has taken over, and the user is asked to confirm the contacts. */
   readonly isMetByAnother?: boolean;
   readonly onDone: () => void;
 }
@@ -56,33 +56,34 @@ function Form({
   const { reception } = travel;
   const unaccepted = travel.journeys.find(({ journeyId }) => journeyId === journey?.journeyId)?.unacceptedLegs ?? [];
   const [initial] = useState(() => firstLeg(destination));
-  // With the version that was typed over: whole legs are sent, and would undo what a colleague has changed since.
-  const [{ legs, over, along = [], confirmsContacts = false }, keepTyped, forget] = useKept<Typed>(
+  // The draft records the version it started from. All legs are sent, so saving could otherwise overwrite a colleague's later changes.
+  const [{ legs, over, along = [], confirmsContacts = false }, saveDraft, clearDraft] = useDraft<JourneyDraft>(
     `journey ${journey?.journeyId ?? returns.join(' ')}`,
     {
-      legs: journey?.legs.map((leg, index) => typedOf(leg, unaccepted.includes(index))) ?? [initial],
+      legs: journey?.legs.map((leg, index) => toLegDraft(leg, unaccepted.includes(index))) ?? [initial],
       over: journey?.version,
     },
   );
-  const keep = (typed: readonly TypedLeg[]): void => keepTyped({ legs: typed, over, along, confirmsContacts });
+  const saveLegs = (nextLegs: readonly LegDraft[]): void => saveDraft({ legs: nextLegs, over, along, confirmsContacts });
   const [metByOthers, setMetByOthers] = useState<readonly string[]>([]);
   const plan = api.useMutation('post', '/api/journeys');
   const change = api.useMutation('patch', '/api/journeys/{journeyId}', {
-    // They are told, and the journey as it is now stands above: what they send next is meant in its place, and is confirmed anew.
-    onError: (refusal) => (problemOf(refusal)?.status === 412 ? keepTyped({ legs, over: undefined }) : undefined),
+    // After a conflict, the user sees the error and the current journey. The next submission deliberately replaces that journey and must be
+    // confirmed again.
+    onError: (refusal) => (problemOf(refusal)?.status === 412 ? saveDraft({ legs, over: undefined }) : undefined),
   });
   const error = plan.error ?? change.error;
   const send = () => {
     if (journey === undefined)
       return plan.mutateAsync({ body: { legs: legsOf(legs, reception), returns: [...returns, ...chosenOf(relatives, along)] } });
-    const params = { path: { journeyId: journey.journeyId }, header: { 'If-Match': `"${over ?? journey.version}"` } };
+    const params = { path: { journeyId: journey.journeyId }, version: over ?? journey.version };
     return change.mutateAsync({ params, body: { legs: legsOf(legs, reception), ...(isMetByAnother === true && { confirmsContacts }) } });
   };
   const save = async (): Promise<void> => {
     const { warnings } = await send();
-    forget();
+    clearDraft();
     const warned = new Set(warnings.filter(({ code }) => code === 'other-receiver').map((warning) => warning.caseRef));
-    // A case's own page shows its warning. Several cases are booked from the list, which would not.
+    // Show the warning here only for several cases, which are booked from the list. A single case's page shows the warning itself.
     if (returns.length > 1 && warned.size > 0 && !warned.has(caseRef)) setMetByOthers([...warned]);
     else onDone();
   };
@@ -99,7 +100,7 @@ function Form({
       onSubmit={() => void save().catch(() => undefined)}
     >
       <Stack>
-        <Companions relatives={relatives} ticked={along} onChange={(ticked) => keepTyped({ legs, over, along: ticked })} />
+        <Companions relatives={relatives} ticked={along} onChange={(ticked) => saveDraft({ legs, over, along: ticked })} />
         {legs.map((leg, index) => (
           <LegFields
             key={index}
@@ -108,27 +109,27 @@ function Form({
             partner={partnerFor(leg, legs, reception)}
             limits={limits}
             error={error}
-            onChange={(changed) => keep(legs.with(index, changed))}
+            onChange={(changed) => saveLegs(legs.with(index, changed))}
           />
         ))}
         {isMetByAnother === true && (
           <Checkbox
             label={t('confirms-contacts')}
             checked={confirmsContacts}
-            onChange={({ currentTarget }) => keepTyped({ legs, over, confirmsContacts: currentTarget.checked })}
+            onChange={({ currentTarget }) => saveDraft({ legs, over, confirmsContacts: currentTarget.checked })}
           />
         )}
         <Group>
           <Button type="submit" loading={plan.isPending || change.isPending}>
             {t(journey === undefined ? 'plan' : 'change')}
           </Button>
-          <Button variant="default" onClick={() => keep(withAnother(legs, destination))}>
+          <Button variant="default" onClick={() => saveLegs(withAddedLeg(legs, destination))}>
             {t('add-leg')}
           </Button>
           <Button
             variant="subtle"
             onClick={() => {
-              forget();
+              clearDraft();
               onDone();
             }}
           >
@@ -140,7 +141,7 @@ function Form({
   );
 }
 
-/** A journey as it stands on the ticket. The partner that confirmed reception is filled in. */
+/** Enters a journey as it appears on the ticket. The partner that confirmed reception is prefilled. */
 export function JourneyForm(props: Props) {
   return <Loaded query={useTravel(props.caseRef)}>{(travel) => <Form {...props} travel={travel} />}</Loaded>;
 }

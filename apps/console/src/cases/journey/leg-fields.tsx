@@ -7,11 +7,11 @@ import { useFormat } from '../../shared/ui/format.js';
 import { Loading } from '../../shared/ui/loading.js';
 import { zoneOf, zonesWith } from '../../shared/ui/time-zones.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { isWholeDay } from './dates-warning.js';
+import { isCompleteDate } from './dates-warning.js';
 import { nameOfPartner } from './travel.js';
 import type { Partner } from './travel.js';
-import { codeOf } from './typed-leg.js';
-import type { TypedLeg } from './typed-leg.js';
+import { codeOf } from './leg-draft.js';
+import type { LegDraft } from './leg-draft.js';
 
 const RegionSelect = lazy(async () => ({ default: (await import('../../shared/ui/region-select.js')).RegionSelect }));
 
@@ -22,18 +22,18 @@ export interface DateLimits {
 }
 
 interface Props {
-  readonly leg: TypedLeg;
+  readonly leg: LegDraft;
   readonly index: number;
   /** The partner that is expected to meet the person at the end of this leg. */
   readonly partner: Partner | null;
   readonly limits: DateLimits | undefined;
   readonly error: unknown;
-  readonly onChange: (leg: TypedLeg) => void;
+  readonly onChange: (leg: LegDraft) => void;
 }
 
 function useField({ leg, index, error, onChange }: Props) {
   const { t } = useTranslation('journey');
-  return (key: Exclude<keyof TypedLeg, 'isOther'>, pointer: string = key) => ({
+  return (key: Exclude<keyof LegDraft, 'isOther'>, pointer: string = key) => ({
     label: t(key),
     required: true,
     value: leg[key],
@@ -74,7 +74,7 @@ function Receiver(props: Props) {
   );
 }
 
-/** One leg as on the ticket, with whoever meets the person at its end. Dates that cannot work are flagged as they are typed. */
+/** The fields of one leg as on the ticket, with the contact who meets the person at its end. Impossible dates are flagged during input. */
 export function LegFields(props: Props) {
   const { leg, index, limits, onChange } = props;
   const { t } = useTranslation('journey');
@@ -91,7 +91,7 @@ export function LegFields(props: Props) {
       return key === 'departsLocal' && firstDay !== undefined && day < firstDay ? t('dates.why', { day: format.day(firstDay) }) : undefined;
     };
     const plain = field(key);
-    return { ...plain, type: 'datetime-local', max: '2099-12-31T23:59', error: (isWholeDay(day) ? flag() : undefined) ?? plain.error };
+    return { ...plain, type: 'datetime-local', max: '2099-12-31T23:59', error: (isCompleteDate(day) ? flag() : undefined) ?? plain.error };
   };
   return (
     <Fieldset legend={t('leg', { number: index + 1 })}>

@@ -2,12 +2,15 @@ import { List, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { arrow, useFormat } from '../../shared/ui/format.js';
+import { Phone } from '../../shared/ui/phone.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 
 export type Journey = components['schemas']['PlannedJourneyView'];
 
 export function Legs({ journey: { legs } }: { readonly journey: Journey }) {
   const { t } = useTranslation('journey');
   const format = useFormat();
+  const organisationName = useOrganisationName();
   return (
     <List listStyleType="none" spacing="xs" p={0}>
       {legs.map(({ from, to, carrier, departsLocal, arrivesLocal, contact }) => (
@@ -17,10 +20,10 @@ export function Legs({ journey: { legs } }: { readonly journey: Journey }) {
           </Text>
           <Text size="sm">
             {t('received-by')} {contact.name !== null && contact.name !== contact.organisation && `${contact.name}, `}
-            {contact.organisation}
+            {organisationName(contact.organisation)}
             {contact.phone !== null && (
               <>
-                , <bdi>{contact.phone}</bdi>
+                , <Phone number={contact.phone} />
               </>
             )}
           </Text>

@@ -1,7 +1,7 @@
 import { nextAction } from './next-action.js';
 
 const now = Date.parse('2027-03-01T09:00:00Z');
-const prospect = {
+const departurePreview = {
   obstacles: [{ guard: 'G-11', code: 'fitness' }],
   lastLooks: [{ outcome: null }],
   journeys: [{ departsAt: '2027-03-03T09:00:00Z' }],
@@ -16,6 +16,6 @@ test.each([
   ['another receiver without a reason', receiver(null), false, 'rebook'],
   ['a refused receiver', receiver('refused'), false, 'rebook'],
   ['a receiver for a partner without an account to accept', { ...receiver('awaited'), toCall: [{}] }, false, 'call'],
-])('with %s', (_, differences, isTooEarly, step) => {
-  expect(nextAction({ prospect, travel: { ...travel, ...differences }, isTooEarly, now } as never).step).toBe(step);
+])('chooses the next action given %s', (_, differences, isTooEarly, step) => {
+  expect(nextAction({ prospect: departurePreview, travel: { ...travel, ...differences }, isTooEarly, now } as never).step).toBe(step);
 });

@@ -1,9 +1,9 @@
 import { Text } from '@mantine/core';
+import { phoneText } from '@safeguard/vocabulary/phone-text';
 import { useTranslation } from 'react-i18next';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { optionsOf } from '../../shared/form/fields.js';
-import type { Typed } from '../../shared/form/fields.js';
-import { isolated } from '../../shared/ui/format.js';
+import type { FormValues } from '../../shared/form/fields.js';
 import { nameOfPartner } from './travel.js';
 import type { Travel } from './travel.js';
 
@@ -13,10 +13,10 @@ interface Props {
   readonly journey: Travel['journeys'][number];
 }
 
-const isReached = ({ result }: Typed): boolean => result === 'passed-on';
+const isReached = ({ result }: FormValues): boolean => result === 'passed-on';
 
-/** E-mail carries no name or flight, so a partner without an account gets them by telephone. */
-export function PartnerCall({ caseRef, partner, journey: { journeyId, version, answer } }: Props) {
+/** Supports a phone call that gives the name and flight to a partner without an account, because e-mails never contain them. */
+export function PartnerCall({ caseRef, partner, journey: { journeyId, version, answer, toAccept } }: Props) {
   const { t } = useTranslation('journey');
   const { partnerId, phone, lead } = partner;
   const title = t('call.title', { partner: nameOfPartner(partner) });
@@ -27,7 +27,7 @@ export function PartnerCall({ caseRef, partner, journey: { journeyId, version, a
         path="/api/returns/{caseRef}/handover/calls"
         params={{ caseRef }}
         fixed={{ partnerId, journeyId, version }}
-        title={phone === null ? title : `${title}: ${isolated(phone)}`}
+        title={phone === null ? title : `${title}: ${phoneText(phone, title)}`}
         titleOrder={4}
         hint={t(lead ? 'call.lead' : 'call.receiving')}
         submit={t('call.save')}
@@ -42,7 +42,7 @@ export function PartnerCall({ caseRef, partner, journey: { journeyId, version, a
           {
             name: 'receiver',
             kind: 'choice',
-            label: t('call.receiver'),
+            label: toAccept.map((what) => t(`call.${what}`)).join(' · '),
             options: optionsOf(['accepted', 'refused'], (each) => t(`receiver.${each}`)),
             isAsked: (typed) => isReached(typed) && lead && answer !== null && answer !== 'accepted',
           },

@@ -3,18 +3,19 @@ import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { TakeAlong } from './companions.js';
+import { AddCompanions } from './companions.js';
 import type { Relative } from './companions.js';
 import { JourneyForm } from './journey-form.js';
 import type { DateLimits } from './leg-fields.js';
-import type { Destination } from './typed-leg.js';
+import type { Destination } from './leg-draft.js';
 import { Legs } from './legs.js';
 import type { Journey } from './legs.js';
-import { Others, TakeOff } from './shared-journey.js';
+import { OtherPassengers, RemoveFromJourney } from './shared-journey.js';
 import { useJourneyDetails } from './journey-details.js';
 
-function CallOff({
+function CancelJourney({
   journey: { journeyId, version, departsAt },
   caseRef,
   onDone,
@@ -26,19 +27,20 @@ function CallOff({
   const { t } = useTranslation('journey');
   const [reason, setReason] = useState('');
   const [hasLeft] = useState(() => Date.parse(departsAt) <= Date.now());
-  // Calling it off for all would end the alarm for whoever flew with no departure on record.
+  // After departure time, no-show is the default. Cancelling for everybody would end the alert for a traveller who flew without a recorded
+  // departure.
   const [isNoShow, setNoShow] = useState(hasLeft);
   const cancel = api.useMutation('delete', '/api/journeys/{journeyId}', { onSuccess: onDone });
   return (
-    <form
+    <CheckedForm
       aria-label={t('call-off')}
-      onSubmit={(event) => {
-        event.preventDefault();
+      error={cancel.error}
+      onSubmit={() =>
         cancel.mutate({
-          params: { path: { journeyId }, header: { 'If-Match': `"${version}"` } },
+          params: { path: { journeyId }, version },
           body: { ...(reason.trim() !== '' && { reason }), ...(isNoShow && { noShow: caseRef }) },
-        });
-      }}
+        })
+      }
     >
       {hasLeft && (
         <Checkbox
@@ -63,13 +65,12 @@ function CallOff({
           {t('cancel')}
         </Button>
       </Group>
-      {cancel.error !== null && <ProblemNotice error={cancel.error} isWrite />}
-    </form>
+    </CheckedForm>
   );
 }
 
-/** A journey as it is planned; until the person leaves it can be moved or called off, and everybody concerned is told. */
-export function Planned({
+/** Shows a planned journey. Until the person leaves it can be changed or cancelled, and everybody concerned is notified. */
+export function PlannedJourney({
   journey,
   caseRef,
   relatives,
@@ -86,7 +87,7 @@ export function Planned({
   readonly destination: Destination;
   readonly isMetByAnother?: boolean;
   readonly canChange: boolean;
-  /** Changing it is the next action. */
+  /** True if changing the journey is the next action. */
   readonly mustChange?: boolean;
   readonly limits?: DateLimits;
   /** Shown below the legs. */
@@ -94,30 +95,30 @@ export function Planned({
 }) {
   const { t } = useTranslation('journey');
   const [isOpen, setOpen] = useState(false);
-  const [doing, setDoing] = useState<'change' | 'call-off' | 'take-off' | 'take-along'>();
+  const [activeAction, setActiveAction] = useState<'change' | 'call-off' | 'take-off' | 'take-along'>();
   const [shownAt] = useState(() => Date.now());
   const others = (journey.returns ?? []).filter((other) => other !== caseRef);
   const notOnIt = relatives.filter((relative) => journey.returns?.includes(relative.caseRef) === false);
-  // Once it has left, it is called off for a no-show.
+  // Once the journey has left, a no-show is recorded by cancelling it.
   const isAhead = Date.parse(journey.departsAt) > shownAt;
-  const acts = [
+  const actions = [
     'change',
     'call-off',
     ...(isAhead && others.length > 0 ? (['take-off'] as const) : []),
     ...(isAhead && notOnIt.length > 0 ? (['take-along'] as const) : []),
   ] as const;
-  const isDone = (): void => {
-    setDoing(undefined);
+  const close = (): void => {
+    setActiveAction(undefined);
     setOpen(false);
   };
   const { opened, isOutdated } = useJourneyDetails(journey, isOpen);
-  const whole = isOpen ? opened.data : undefined;
-  const form = doing === 'change' && whole === undefined ? undefined : doing;
+  const details = isOpen ? opened.data : undefined;
+  const form = activeAction === 'change' && details === undefined ? undefined : activeAction;
   return (
     <Stack gap="xs">
-      <Legs journey={whole === undefined || isOutdated ? journey : whole} />
+      <Legs journey={details === undefined || isOutdated ? journey : details} />
       {children}
-      <Others others={others} canChange={canChange} />
+      <OtherPassengers others={others} canChange={canChange} />
       {isOpen && opened.error !== null && <ProblemNotice error={opened.error} retry={() => void opened.refetch()} />}
       {form === undefined && (
         <Group>
@@ -127,35 +128,35 @@ export function Planned({
             </Button>
           )}
           {canChange &&
-            acts.map((act) => (
+            actions.map((action) => (
               <Button
-                key={act}
+                key={action}
                 size="xs"
-                variant={mustChange && act === 'change' ? 'filled' : 'default'}
+                variant={mustChange && action === 'change' ? 'filled' : 'default'}
                 onClick={() => {
-                  setDoing(act);
-                  setOpen(act === 'change');
+                  setActiveAction(action);
+                  setOpen(action === 'change');
                 }}
               >
-                {t(act)}
+                {t(action)}
               </Button>
             ))}
         </Group>
       )}
-      {form === 'change' && whole !== undefined && (
+      {form === 'change' && details !== undefined && (
         <JourneyForm
-          journey={whole}
+          journey={details}
           caseRef={caseRef}
           limits={limits}
           returns={[]}
           destination={destination}
           isMetByAnother={isMetByAnother}
-          onDone={isDone}
+          onDone={close}
         />
       )}
-      {form === 'call-off' && <CallOff journey={journey} caseRef={caseRef} onDone={isDone} />}
-      {form === 'take-along' && <TakeAlong journey={journey} relatives={notOnIt} onDone={isDone} />}
-      {form === 'take-off' && <TakeOff journey={journey} others={others} onDone={isDone} />}
+      {form === 'call-off' && <CancelJourney journey={journey} caseRef={caseRef} onDone={close} />}
+      {form === 'take-along' && <AddCompanions journey={journey} relatives={notOnIt} onDone={close} />}
+      {form === 'take-off' && <RemoveFromJourney journey={journey} others={others} onDone={close} />}
     </Stack>
   );
 }

@@ -3,24 +3,24 @@ import { useReducer, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useAsRead } from '../../shared/ui/last-read.js';
+import { useLastRead } from '../../shared/ui/last-read.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useCheckQuestion } from './check-question.js';
 import { useWhoActed } from './travel-events.js';
-import type { Prospect, TravelEvent } from './travel.js';
+import type { DepartureReadiness, TravelEvent } from './travel.js';
 
-type Check = Prospect['lastLooks'][number];
+type Check = DepartureReadiness['lastLooks'][number];
 type Outcome = NonNullable<Check['outcome']>;
 type Answers = Readonly<Partial<Record<string, Outcome>>>;
 
 const keyOf = ({ kind, personRef }: Check): string => `${kind} ${personRef ?? ''}`;
 const failedOf = (answers: Answers): Answers => Object.fromEntries(Object.entries(answers).filter(([, outcome]) => outcome === 'fails'));
 
-/** The page shows a new flight as it comes, maybe while the officer telephones about the former one. */
+/** Detects a rebooking. The page shows a new flight at once, possibly while the officer is making calls about the old one. */
 function useRebooked(name: string, shown: string | undefined) {
-  const read = useAsRead(name, shown);
+  const read = useLastRead(name, shown);
   const [, redraw] = useReducer((times: number) => times + 1, 0);
   const readOn = (): void => {
     read.set(shown);
@@ -32,8 +32,8 @@ function useRebooked(name: string, shown: string | undefined) {
 interface Props {
   readonly planned: PlannedReturn;
   readonly checks: readonly Check[];
-  readonly journeys?: Prospect['journeys'];
-  /** To say who gave each recorded answer. */
+  readonly journeys?: DepartureReadiness['journeys'];
+  /** Used to show who gave each recorded answer. */
   readonly events?: readonly TravelEvent[];
   readonly isNext?: boolean;
   readonly onSaved?: () => void;
@@ -47,22 +47,22 @@ export function PreDepartureChecks({ planned, checks, journeys, events = [], isN
   const { caseRef } = planned;
   const readJourneys = journeys?.map(({ journeyId, version }) => `${journeyId}:${version}`);
   const { isRebooked, readOn } = useRebooked(`checks ${caseRef}`, readJourneys?.join());
-  const [kept, keep, forget] = useKept<Answers>(`checks ${caseRef}`, {});
-  const typed = isRebooked ? failedOf(kept) : kept;
+  const [draft, saveDraft, clearDraft] = useDraft<Answers>(`checks ${caseRef}`, {});
+  const answers = isRebooked ? failedOf(draft) : draft;
   const [isSaving, setSaving] = useState(false);
   const recheck = api.useMutation('post', '/api/returns/{caseRef}/rechecks', { meta: { takesAnyRevision: true } });
   const changed = checks.flatMap((check) => {
-    const outcome = typed[keyOf(check)];
+    const outcome = answers[keyOf(check)];
     return outcome === undefined || outcome === check.outcome ? [] : [{ ...check, outcome }];
   });
   const save = async (): Promise<void> => {
     let { revision } = planned;
-    // Failed checks go first, so that no refusal of another answer can hold them back.
+    // Failed checks are sent first, so that an error on another answer cannot block them.
     for (const { kind, personRef, outcome } of changed.toSorted((one, other) => one.outcome.localeCompare(other.outcome))) {
       const body = { kind, outcome, ...(readJourneys && { readJourneys }), ...(personRef !== null && { personRef }) };
-      ({ revision } = await recheck.mutateAsync({ params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body }));
+      ({ revision } = await recheck.mutateAsync({ params: { path: { caseRef }, version: revision }, body }));
     }
-    forget();
+    clearDraft();
     onSaved?.();
   };
   const recorded = ({ kind, outcome, checkedAt }: Check): string => {
@@ -78,7 +78,7 @@ export function PreDepartureChecks({ planned, checks, journeys, events = [], isN
       onSubmit={() => {
         setSaving(true);
         void save()
-          .catch(() => undefined) // shown in the summary
+          .catch(() => undefined) // The error summary shows the failure.
           .finally(() => setSaving(false));
       }}
     >
@@ -88,8 +88,8 @@ export function PreDepartureChecks({ planned, checks, journeys, events = [], isN
             key={keyOf(check)}
             label={questionOf(check)}
             description={recorded(check)}
-            value={typed[keyOf(check)] ?? check.outcome ?? ''}
-            onChange={(outcome) => keep({ ...typed, [keyOf(check)]: outcome as Outcome })}
+            value={answers[keyOf(check)] ?? check.outcome ?? ''}
+            onChange={(outcome) => saveDraft({ ...answers, [keyOf(check)]: outcome as Outcome })}
           >
             <Group mt={4} gap="lg">
               <Radio value="holds" label={t('yes')} disabled={isRebooked} />
@@ -110,8 +110,8 @@ export function PreDepartureChecks({ planned, checks, journeys, events = [], isN
               size="xs"
               mt="xs"
               onClick={() => {
-                if (Object.keys(typed).length === 0) forget();
-                else keep(typed);
+                if (Object.keys(answers).length === 0) clearDraft();
+                else saveDraft(answers);
                 readOn();
               }}
             >

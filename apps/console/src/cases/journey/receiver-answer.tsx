@@ -12,16 +12,21 @@ interface Props {
   readonly answers: components['schemas']['HandoverView']['otherReceivers'];
 }
 
-/** The lead partner accepts or refuses the other receiver that a journey names. It can change its answer until the departure. */
+/**
+ * Lets the lead partner accept or refuse a journey's different receiver or new arrival point. The partner can change its reply until the
+ * departure.
+ */
 export function ReceiverAnswer({ caseRef, journey: { journeyId, version }, answers }: Props) {
   const { t } = useTranslation('journey');
   const send = api.useMutation('post', '/api/returns/{caseRef}/handover/receiver');
-  const state = answers.find((each) => each.journeyId === journeyId)?.state;
-  if (state === undefined) return null;
+  const asked = answers.find((each) => each.journeyId === journeyId);
+  if (asked === undefined) return null;
+  const { state, toAccept } = asked;
+  const question = toAccept.map((what) => t(`${what}.ask`)).join(' ');
   return (
-    <Paper withBorder p="sm" role="group" aria-label={t('receiver.ask')}>
+    <Paper withBorder p="sm" role="group" aria-label={question}>
       <Stack gap="xs">
-        <Text fw={600}>{t('receiver.ask')}</Text>
+        <Text fw={600}>{question}</Text>
         <div role="status">
           {state !== 'awaited' && <StatusBadge tone={state === 'accepted' ? 'success' : 'danger'}>{t(`receiver.${state}`)}</StatusBadge>}
         </div>

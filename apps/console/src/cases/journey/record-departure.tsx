@@ -2,17 +2,17 @@ import { Button, Checkbox, Group, List, Paper, Stack, Text } from '@mantine/core
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
-import { useReasons } from '../../shared/reasons/reasons.js';
-import { useFormat } from '../../shared/ui/format.js';
+import { useZonedTime } from '../../shared/ui/zoned-time.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { OneConsent } from '../oversight/consents.js';
+import { SingleConsent } from '../oversight/consents.js';
 import { PastDeparture } from './past-departure.js';
-import type { Prospect } from './travel.js';
+import type { DepartureReadiness } from './travel.js';
+import { useObstacleText } from './obstacle-text.js';
 
 interface Props {
   readonly planned: PlannedReturn;
-  readonly prospect: Prospect;
+  readonly prospect: DepartureReadiness;
   readonly readAt: number;
   readonly isNext: boolean;
   readonly isConfirming: boolean;
@@ -23,11 +23,11 @@ const CLOCK_TICK_MS = 10_000;
 
 function Confirmation({ planned: { caseRef, revision }, prospect, setConfirming }: Props) {
   const { t } = useTranslation('journey');
-  const format = useFormat();
+  const zoned = useZonedTime();
   const depart = api.useMutation('post', '/api/returns/{caseRef}/departure');
   const [now, setNow] = useState(() => new Date());
   const panel = useRef<HTMLDivElement>(null);
-  // The question takes the focus, not its button: a second press of Enter must not answer it.
+  // Focuses the question panel instead of its button, so that pressing Enter twice does not confirm the departure.
   useEffect(() => {
     panel.current?.focus();
     const clock = setInterval(() => setNow(new Date()), CLOCK_TICK_MS);
@@ -38,15 +38,12 @@ function Confirmation({ planned: { caseRef, revision }, prospect, setConfirming 
     <Paper ref={panel} tabIndex={-1} role="group" aria-labelledby="leaving-now" withBorder p="sm" maw={640}>
       <Stack gap="xs">
         <Text fw={700} id="leaving-now">
-          {t('depart.question', { when: format.zoned(now.toISOString(), leg?.departsZone), carrier: leg?.carrier ?? '' })}
+          {t('depart.question', { when: zoned(now.toISOString(), leg?.departsZone), carrier: leg?.carrier ?? '' })}
         </Text>
         <Text size="sm">{t('depart.means')}</Text>
         {depart.error !== null && <ProblemNotice error={depart.error} isWrite />}
         <Group>
-          <Button
-            loading={depart.isPending}
-            onClick={() => depart.mutate({ params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body: {} })}
-          >
+          <Button loading={depart.isPending} onClick={() => depart.mutate({ params: { path: { caseRef }, version: revision }, body: {} })}>
             {t('depart.confirm')}
           </Button>
           <Button variant="default" onClick={() => setConfirming(false)}>
@@ -58,24 +55,32 @@ function Confirmation({ planned: { caseRef, revision }, prospect, setConfirming 
   );
 }
 
-/** Earlier steps of the timeline show these, or they end when the day of travel comes. */
-const SHOWN_ELSEWHERE = ['not-told', 'T-08', 'no-journey', 'receiver-not-accepted', 'outside-window', 'not-the-journey-planned'];
+/** These blocking conditions appear in earlier timeline steps, or end on the day of travel. */
+const SHOWN_ELSEWHERE = [
+  'not-told',
+  'T-08',
+  'no-journey',
+  'receiver-not-accepted',
+  'partner-not-called',
+  'outside-window',
+  'not-the-journey-planned',
+];
 
-function Obstacles({ planned, prospect }: Pick<Props, 'planned' | 'prospect'>) {
+function BlockingConditions({ planned, prospect }: Pick<Props, 'planned' | 'prospect'>) {
   const { t } = useTranslation('journey');
-  const reasonOf = useReasons();
-  const left = prospect.obstacles.filter(({ code, guard }) =>
+  const reasonOf = useObstacleText(planned.caseRef, prospect.obstacles);
+  const remaining = prospect.obstacles.filter(({ code, guard }) =>
     guard === 'G-11' ? code === 'arrival-hour' : !SHOWN_ELSEWHERE.includes(code),
   );
-  if (left.length === 0) return null;
+  if (remaining.length === 0) return null;
   return (
     <div>
       <Text fw={600}>{t('still-needed')}</Text>
       <List spacing="xs" size="sm">
-        {left.map(({ code, guard }) => (
+        {remaining.map(({ code, guard }) => (
           <List.Item key={guard + code}>
             {reasonOf(code, guard)}
-            {code === 'not-named-to-partner' && <OneConsent planned={planned} code="CN-02" />}
+            {code === 'not-named-to-partner' && <SingleConsent planned={planned} code="CN-02" />}
           </List.Item>
         ))}
       </List>
@@ -83,19 +88,22 @@ function Obstacles({ planned, prospect }: Pick<Props, 'planned' | 'prospect'>) {
   );
 }
 
-/** Records the departure of an approved return. Once the journey has left, "now" must be stated: checks ticked during the flight would clear it. */
+/**
+ * Records the departure of an approved return. Once the journey has left, "now" must be chosen explicitly, because checks recorded during
+ * the flight would otherwise clear the departure.
+ */
 export function RecordDeparture(props: Props) {
   const { planned, prospect, readAt, isNext, isConfirming, setConfirming } = props;
   const { t } = useTranslation('journey');
   const [isDelayed, setDelayed] = useState(false);
   const [journey, another] = prospect.journeys;
-  // With several journeys every time is refused.
+  // With several journeys, the server refuses any past departure time.
   const hasLeft = journey !== undefined && another === undefined && Date.parse(journey.departsAt) <= readAt;
   const isClear = prospect.obstacles.length === 0;
   const leavesNow = isClear && (!hasLeft || isDelayed);
   return (
     <>
-      <Obstacles planned={planned} prospect={prospect} />
+      <BlockingConditions planned={planned} prospect={prospect} />
       {hasLeft && isClear && (
         <Checkbox label={t('delayed')} checked={isDelayed} onChange={({ currentTarget }) => setDelayed(currentTarget.checked)} />
       )}

@@ -6,8 +6,8 @@ import { api } from '../../shared/api/client.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import type { Journey } from './legs.js';
 
-/** Who else is on a journey: to rebook it for one gives all of them the new flight. */
-export function Others({ others, canChange }: { readonly others: readonly string[]; readonly canChange: boolean }) {
+/** Lists the other returns on a journey. Rebooking the journey for one return rebooks it for all of them. */
+export function OtherPassengers({ others, canChange }: { readonly others: readonly string[]; readonly canChange: boolean }) {
   const { t } = useTranslation('journey');
   if (others.length === 0) return null;
   return (
@@ -25,17 +25,17 @@ export function Others({ others, canChange }: { readonly others: readonly string
   );
 }
 
-interface TakeOffProps {
+interface RemoveFromJourneyProps {
   readonly journey: Journey;
-  /** Who stays on it. */
+  /** The returns that stay on the journey. */
   readonly others: readonly string[];
   readonly onDone: () => void;
 }
 
-export function TakeOff({ journey: { journeyId, version }, others, onDone }: TakeOffProps) {
+export function RemoveFromJourney({ journey: { journeyId, version }, others, onDone }: RemoveFromJourneyProps) {
   const { t } = useTranslation('journey');
   const change = api.useMutation('patch', '/api/journeys/{journeyId}', { onSuccess: onDone });
-  const params = { path: { journeyId }, header: { 'If-Match': `"${version}"` } };
+  const params = { path: { journeyId }, version };
   return (
     <Stack gap="xs">
       <Text role="status">{t('take-off.means')}</Text>

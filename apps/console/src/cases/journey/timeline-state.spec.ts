@@ -6,7 +6,7 @@ const REMOVED = [event('decided', 'approve'), event('departed', 'depart-outside'
 function statuses(events: object[], objection: object = { stillToTell: ['person'], endsAt: null }): string {
   const known = {
     planned: { state: 'in-follow-up', openSafeguards: [] },
-    prospect: { journeys: [], lastLooks: [] },
+    prospect: { journeys: [], lastLooks: [], obstacles: [] },
     travel: { events, objection },
     now: Date.parse('2027-03-01T00:00:00Z'),
   };
@@ -14,12 +14,12 @@ function statuses(events: object[], objection: object = { stillToTell: ['person'
   return steps.map(statusOf).join(' ');
 }
 
-test('a departure outside the procedure keeps the decision and marks the skipped steps', () => {
+test('after a departure outside the procedure, the decision step stays done and the skipped steps are marked', () => {
   expect(statuses(REMOVED)).toBe('done skipped skipped skipped skipped done done current');
   expect(statuses(REMOVED.slice(1))).toMatch(/^skipped /);
 });
 
-test('an objection period that the departure cut short is never done', () => {
+test('an objection period cut short by the departure is never marked as done', () => {
   expect(statuses(REMOVED, { stillToTell: [], endsAt: '2027-01-11T23:00:00Z' })).toMatch(/^done done skipped /);
 });
 
@@ -41,9 +41,22 @@ test.each([
 ])('before the notification, a journey booked for %s is %s', (departsLocal, status) => {
   const known = {
     planned: { state: 'approved', openSafeguards: [] },
-    prospect: { journeys: [{ legs: [{ departsLocal }] }], lastLooks: [] },
+    prospect: { journeys: [{ legs: [{ departsLocal }] }], lastLooks: [], obstacles: [] },
     travel: { events: [], objection: { stillToTell: ['person'], endsAt: null } },
     firstDay: '2027-01-12',
   };
   expect(timelineState(known as never, { step: 'notify' }).statusOf('booked')).toBe(status);
+});
+
+test.each([
+  [[], true],
+  [[{ guard: 'case', code: 'journey-outside-window' }], false],
+])('with the blocking conditions %j, a booked journey is done: %s', (obstacles, isDone) => {
+  const known = {
+    planned: { state: 'suspended', openSafeguards: [] },
+    prospect: { journeys: [{ legs: [] }], lastLooks: [], obstacles },
+    travel: { events: [], objection: null },
+    now: 0,
+  };
+  expect(timelineState(known as never, undefined).done.booked).toBe(isDone);
 });

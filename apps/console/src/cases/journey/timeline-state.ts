@@ -1,7 +1,7 @@
 import type { PlannedReturn } from '../case/planned-return.js';
-import { leavesTooEarly } from './next-action.js';
+import { leavesTooEarly, UNUSABLE_JOURNEY } from './next-action.js';
 import type { NextAction } from './next-action.js';
-import type { Prospect, Travel, TravelEvent } from './travel.js';
+import type { DepartureReadiness, Travel, TravelEvent } from './travel.js';
 
 const STEPS = ['decided', 'notified', 'objection', 'booked', 'checked', 'departed', 'arrived', 'followed-up'] as const;
 export type StepName = (typeof STEPS)[number];
@@ -18,26 +18,32 @@ const STEP_OF: Partial<Record<NextAction['step'], StepName>> = {
   depart: 'departed',
 };
 
-interface Known {
+interface TimelineInput {
   readonly planned: PlannedReturn;
-  readonly prospect: Prospect;
+  readonly prospect: DepartureReadiness;
   readonly travel: Travel;
   readonly now: number;
-  /** The first day after the objection period, where the reader knows it. */
+  /** The first day after the objection period, if this user can know it. */
   readonly firstDay?: string | undefined;
 }
 
 export const hasLeft = ({ events }: Travel): boolean => events.some(({ step }) => step === 'departed');
 
-/** A legal bar whose ground is stated, so that no date of departure can be given. */
-export const isBarred = ({ planned, travel }: Pick<Known, 'planned' | 'travel'>): boolean =>
+/** True if a legal bar has been reported, in which case no departure date can be given. */
+export const isBarred = ({ planned, travel }: Pick<TimelineInput, 'planned' | 'travel'>): boolean =>
   !hasLeft(travel) && planned.openSafeguards.some(({ bar }) => bar !== null);
 
 /** Month 0 is an extra contact, which leaves the first monthly visit due. */
 const isScheduledVisit = ({ kind, detail }: TravelEvent): boolean =>
   kind === 'arrival-follow-up' && detail['month'] !== 0 && detail['notReached'] !== true;
 
-function doneOf({ planned: { state }, prospect: { journeys, lastLooks }, travel, now, firstDay }: Known): Record<StepName, boolean> {
+function doneOf({
+  planned: { state },
+  prospect: { journeys, lastLooks, obstacles },
+  travel,
+  now,
+  firstDay,
+}: TimelineInput): Record<StepName, boolean> {
   const { events, objection } = travel;
   const has = (...kinds: string[]): boolean => events.some(({ kind, detail }) => kinds.includes(kind) && detail['understood'] !== false);
   const leftCleared = has('depart');
@@ -46,7 +52,9 @@ function doneOf({ planned: { state }, prospect: { journeys, lastLooks }, travel,
   // A departure outside the procedure does not undo the steps before it.
   const isDecided = isApproved || (leftAt !== undefined && events.some(({ step }) => step === 'decided'));
   const until = leftAt === undefined ? now : Date.parse(leftAt);
-  const mustRebook = state === 'approved' && journeys.some((journey) => leavesTooEarly(journey, travel, firstDay));
+  const mustRebook =
+    obstacles.some(({ code }) => UNUSABLE_JOURNEY.includes(code)) ||
+    (state === 'approved' && journeys.some((journey) => leavesTooEarly(journey, travel, firstDay)));
   return {
     decided: isDecided || has('refuse'),
     notified: objection === null ? has('notify') : isDecided && objection.stillToTell.length === 0,
@@ -59,16 +67,16 @@ function doneOf({ planned: { state }, prospect: { journeys, lastLooks }, travel,
   };
 }
 
-/** Which steps are shown and done, and at which one the case is. A return that will not happen ends after its notification. */
-export function timelineState(known: Known, next: NextAction | undefined) {
-  const { planned, prospect, travel } = known;
-  const done = doneOf(known);
+/** Works out which steps are shown, which are done, and which is current. A return that will not happen ends after its notification. */
+export function timelineState(input: TimelineInput, next: NextAction | undefined) {
+  const { planned, prospect, travel } = input;
+  const done = doneOf(input);
   const isGivenUp = !done.departed && ['refused', 'withdrawn', 'closed'].includes(planned.state);
-  const ends = isGivenUp || isBarred(known);
+  const ends = isGivenUp || isBarred(input);
   const steps = STEPS.filter(
     (step) => !ends || step === 'decided' || step === 'notified' || (step === 'booked' && prospect.journeys.length > 0),
   );
-  // What was skipped before a removal is not waited for.
+  // Steps that were skipped before a removal are no longer pending.
   const open = steps.slice(hasLeft(travel) ? STEPS.indexOf('departed') : 0).find((step) => !done[step]);
   const acted = next === undefined ? undefined : (STEP_OF[next.step] ?? (next.because === 'has-left' ? 'departed' : undefined));
   const current = planned.state === 'withdrawn' || planned.state === 'closed' ? undefined : (acted ?? open);

@@ -7,10 +7,10 @@ import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useReasons } from '../../shared/reasons/reasons.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { SuspensionWarning } from '../case/suspension-warning.js';
-import { DatesWarning, isWholeDay } from './dates-warning.js';
+import { DatesWarning, isCompleteDate } from './dates-warning.js';
 import { useFirstDay, useTravel } from './travel.js';
 
 interface Props {
@@ -18,10 +18,10 @@ interface Props {
   readonly onSaved?: (() => void) | undefined;
 }
 
-/** A new travel plan would also answer these, which new dates do not. */
+/** A new travel plan would also clear these blocking conditions, although new dates do not resolve them. */
 const NEED_ANOTHER_PLAN = ['stop-at-risk', 'another-partner'];
 
-/** The authority's own travel plan (EV-22), if nothing but the dates would outdate it. */
+/** Returns the authority's own travel plan (EV-22), if the change of dates is the only thing that would outdate the plan. */
 function useMovablePlan({ caseRef, evidence }: PlannedReturn) {
   const { data } = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef } } });
   const plans = evidence.filter(({ kind, counts }) => kind === 'EV-22' && counts);
@@ -29,10 +29,10 @@ function useMovablePlan({ caseRef, evidence }: PlannedReturn) {
   return isOwn && data?.obstacles.every(({ code }) => !NEED_ANOTHER_PLAN.includes(code)) === true ? plans.at(-1) : undefined;
 }
 
-const movedWith = (earliest: string, recorded: NonNullable<PlannedReturn['travelWindow']>): string =>
+const shiftedLatest = (earliest: string, recorded: NonNullable<PlannedReturn['travelWindow']>): string =>
   new Date(Date.parse(earliest) + Date.parse(recorded.latest) - Date.parse(recorded.earliest)).toISOString().slice(0, 10);
 
-/** Documents that cover the recorded dates, but not the typed ones. */
+/** Lists documents that cover the recorded dates but not the new ones. */
 function Expiring({ planned: { evidence, travelWindow }, latest }: Pick<Props, 'planned'> & { readonly latest: string }) {
   const { t } = useTranslation('journey');
   const format = useFormat();
@@ -56,25 +56,25 @@ function DatesForm({ planned, onSaved, close }: Props & { readonly close: () => 
   const { t } = useTranslation(['journey', 'officer']);
   const { caseRef, revision, travelWindow } = planned;
   const recorded = travelWindow ?? { earliest: '', latest: '' };
-  const [typed, keep, forget] = useKept<{ earliest: string; latest?: string; keepsPlan: boolean }>(`dates ${caseRef}`, {
+  const [draft, saveDraft, clearDraft] = useDraft<{ earliest: string; latest?: string; keepsPlan: boolean }>(`dates ${caseRef}`, {
     earliest: recorded.earliest,
     keepsPlan: true,
   });
-  const { earliest, keepsPlan } = typed;
-  // Until it is typed itself, the last date moves with the first.
-  const follows = travelWindow !== null && isWholeDay(earliest);
-  const latest = typed.latest ?? (follows ? movedWith(earliest, recorded) : recorded.latest);
+  const { earliest, keepsPlan } = draft;
+  // The last date shifts with the first date until the user edits the last date.
+  const follows = travelWindow !== null && isCompleteDate(earliest);
+  const latest = draft.latest ?? (follows ? shiftedLatest(earliest, recorded) : recorded.latest);
   const firstDay = useFirstDay(planned, useTravel(caseRef).data, { isDecidedAgain: true });
   const plan = useMovablePlan(planned);
-  const outgrown = earliest < recorded.earliest || latest > recorded.latest ? plan : undefined;
+  const outdatedPlan = earliest < recorded.earliest || latest > recorded.latest ? plan : undefined;
   const revise = api.useMutation('patch', '/api/returns/{caseRef}');
   const [today] = useState(() => new Date().toISOString().slice(0, 10));
   const end = (): void => {
-    forget();
+    clearDraft();
     close();
   };
   const save = (): void => {
-    const evidence = (outgrown !== undefined && keepsPlan ? [outgrown] : []).map(({ kind, basis, issuerRole, persons }) => ({
+    const evidence = (outdatedPlan !== undefined && keepsPlan ? [outdatedPlan] : []).map(({ kind, basis, issuerRole, persons }) => ({
       ...{
         kind,
         outcome: 'favourable' as const,
@@ -85,12 +85,12 @@ function DatesForm({ planned, onSaved, close }: Props & { readonly close: () => 
       ...(persons !== null && { persons }),
     }));
     const body = { travelWindow: { earliest, latest }, ...(evidence.length > 0 && { evidence }) };
-    revise.mutateAsync({ params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body }).then(
+    revise.mutateAsync({ params: { path: { caseRef }, version: revision }, body }).then(
       () => {
         end();
         onSaved?.();
       },
-      () => undefined, // shown in the summary
+      () => undefined, // The error summary shows the failure.
     );
   };
   const field = (name: 'earliest' | 'latest') => ({
@@ -99,24 +99,24 @@ function DatesForm({ planned, onSaved, close }: Props & { readonly close: () => 
     max: '9999-12-31',
     label: t(`officer:register.${name}`),
     error: fieldError(revise.error, `#/travelWindow/${name}`),
-    onChange: ({ currentTarget }: { readonly currentTarget: HTMLInputElement }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { readonly currentTarget: HTMLInputElement }) => saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   return (
     <CheckedForm aria-label={t('go.dates')} error={revise.error} onSubmit={save}>
       <Stack gap="xs" maw={640}>
         <SimpleGrid cols={{ base: 1, xs: 2 }}>
           <TextInput {...field('earliest')} value={earliest} autoFocus />
-          <div data-problem={isWholeDay(latest) && latest < today ? t('dates.past') : undefined}>
+          <div data-problem={isCompleteDate(latest) && latest < today ? t('dates.past') : undefined}>
             <TextInput {...field('latest')} value={latest} min={earliest} />
           </div>
         </SimpleGrid>
         <DatesWarning earliest={earliest} latest={latest} firstDay={firstDay} />
         <Expiring planned={planned} latest={latest} />
-        {outgrown !== undefined && (
+        {outdatedPlan !== undefined && (
           <Checkbox
             label={t('dates.plan')}
             checked={keepsPlan}
-            onChange={({ currentTarget }) => keep({ ...typed, keepsPlan: currentTarget.checked })}
+            onChange={({ currentTarget }) => saveDraft({ ...draft, keepsPlan: currentTarget.checked })}
           />
         )}
         <SuspensionWarning planned={planned} />
@@ -133,21 +133,21 @@ function DatesForm({ planned, onSaved, close }: Props & { readonly close: () => 
   );
 }
 
-/** Flags the recorded travel dates if they cannot work, and changes them in a two-field form. The address `#dates` opens it. */
+/** Flags the recorded travel dates if they cannot work, and edits them in a two-field form. The URL hash `#dates` opens it. */
 export function TravelDates({ planned, onSaved }: Props) {
   const { t } = useTranslation('journey');
   const { caseRef, travelWindow } = planned;
   const [isOpen, setOpen] = useState(false);
-  const isAddressed = useLocationProperty(() => location.hash) === '#dates';
+  const isOpenedByHash = useLocationProperty(() => location.hash) === '#dates';
   const close = (): void => {
     setOpen(false);
-    if (isAddressed) navigate(location.pathname, { replace: true });
+    if (isOpenedByHash) navigate(location.pathname, { replace: true });
   };
   const firstDay = useFirstDay(planned, useTravel(caseRef).data);
   const isTooEarly = travelWindow !== null && travelWindow.latest < (firstDay ?? '');
   return (
     <Stack gap="xs" id="dates">
-      {isOpen || isAddressed ? (
+      {isOpen || isOpenedByHash ? (
         <DatesForm planned={planned} onSaved={onSaved} close={close} />
       ) : (
         <>

@@ -2,23 +2,24 @@ import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { localTimeOf } from '../../shared/form/fields.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { Tone } from '../../shared/ui/status-badge.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { useAccountName } from '../history/account.js';
-import { useKinds } from '../history/kinds.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
+import { useKindLabel } from '../history/kinds.js';
 import { useCheckQuestion } from './check-question.js';
 import { useTravel } from './travel.js';
-import type { Prospect, TravelEvent } from './travel.js';
+import type { DepartureReadiness, TravelEvent } from './travel.js';
+import { QuotedReasons } from '../case/quoted-reasons.js';
 
-/** A colleague by name, anybody else by role and organisation. */
+/** Names a colleague by name, and anybody else by role and organisation. */
 export function useWhoActed(): (event: TravelEvent) => string {
   const { t } = useTranslation('terms');
-  const [accountName, called] = [useAccountName(), useOrganisations()];
+  const [accountName, organisationName] = [useAccountName(), useOrganisationName()];
   return ({ kind, whose, organisation, recordedBy, partner }) => {
     if (whose === null || (kind === 'answer-receiver' && partner !== null)) return partner ?? '';
-    return recordedBy === null ? `${t(`who.${whose as 'officer'}`)} (${called(organisation ?? '')})` : accountName(recordedBy);
+    return recordedBy === null ? `${t(`who.${whose as 'officer'}`)} (${organisationName(organisation ?? '')})` : accountName(recordedBy);
   };
 }
 
@@ -34,6 +35,7 @@ const OUTCOMES = {
 } as const satisfies Record<string, readonly [string, Tone]>;
 
 function outcomeOf({ kind, detail }: TravelEvent): keyof typeof OUTCOMES | undefined {
+  if (kind === 'arrival-mistaken' && detail['condition'] === 'safe') return undefined;
   const visit = (): string | undefined => {
     if (detail['notReached'] === true) return 'not-reached';
     if (detail['adverse'] === true) return 'concern';
@@ -47,9 +49,9 @@ function outcomeOf({ kind, detail }: TravelEvent): keyof typeof OUTCOMES | undef
 const DECISIONS: Partial<Record<string, 'approved' | 'refused'>> = { approve: 'approved', 'second-approve': 'approved', refuse: 'refused' };
 
 function EventLine({ planned, event }: { readonly planned: PlannedReturn; readonly event: TravelEvent }) {
-  const { t } = useTranslation(['journey', 'papers', 'terms']);
+  const { t } = useTranslation(['journey', 'printouts', 'terms']);
   const format = useFormat();
-  const wordsOf = useKinds();
+  const labelOf = useKindLabel();
   const questionOf = useCheckQuestion(planned);
   const who = useWhoActed()(event);
   const { kind, at, detail, reasons, partner } = event;
@@ -58,20 +60,16 @@ function EventLine({ planned, event }: { readonly planned: PlannedReturn; readon
     return (
       <div>
         <Text>{t(`decided.${decision}`, { day: format.dayInWords(localTimeOf(new Date(at))), who })}</Text>
-        {reasons !== null && (
-          <Text size="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }} dir="auto">
-            “{reasons}”
-          </Text>
-        )}
+        {reasons !== null && <QuotedReasons size="sm" reasons={reasons} />}
       </div>
     );
   const outcome = outcomeOf(event);
-  const told = ((detail['told'] ?? []) as 'person'[]).map((party) => t(`papers:told.${party}`)).join(comma());
-  const about = kind === 'call-partner' ? (partner ?? '') : told;
+  const notified = ((detail['told'] ?? []) as 'person'[]).map((party) => t(`printouts:told.${party}`)).join(comma());
+  const about = kind === 'call-partner' ? (partner ?? '') : notified;
   const title =
     kind === 'recheck'
-      ? questionOf(detail as Prospect['lastLooks'][number])
-      : wordsOf(detail['understood'] === false ? 'not-understood' : kind);
+      ? questionOf(detail as DepartureReadiness['lastLooks'][number])
+      : labelOf(detail['understood'] === false ? 'not-understood' : kind);
   return (
     <div>
       <Text>

@@ -8,13 +8,13 @@ import { comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { BEFORE_DEPARTURE } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { useHelpInDoubt, withDoubt } from '../case/unconfirmed-support.js';
+import { useSupportInDoubt, withSupportInDoubt } from '../case/unconfirmed-support.js';
 import { Booking, ReceptionLine } from './booking.js';
 import { RecordDeparture } from './record-departure.js';
 import { EarliestDay } from './earliest-day.js';
 import { Legs } from './legs.js';
 import { nextAction } from './next-action.js';
-import { Planned } from './planned-journey.js';
+import { PlannedJourney } from './planned-journey.js';
 import { PreDepartureChecks } from './pre-departure-checks.js';
 import { hasLeft, isBarred, timelineState } from './timeline-state.js';
 import type { StepName } from './timeline-state.js';
@@ -22,31 +22,34 @@ import { TimelineStep } from './timeline-step.js';
 import { TravelDates } from './travel-dates.js';
 import { Events } from './travel-events.js';
 import { useFirstDay, useTravel } from './travel.js';
-import type { Prospect, Travel } from './travel.js';
+import type { DepartureReadiness, Travel } from './travel.js';
 
 interface Props {
   readonly planned: PlannedReturn;
-  /** Only officers act here. `file`: a lawyer or guardian, who may open the contacts. `other`: sees no journey. */
+  /**
+   * Who is viewing the timeline. Only officers can take actions. `file` is a lawyer or guardian, who may open the contacts. `other` cannot
+   * see the journey.
+   */
   readonly reader: 'officer' | 'file' | 'monitor' | 'other';
 }
 
-interface Known extends Props {
-  readonly prospect: Prospect;
+interface TimelineInput extends Props {
+  readonly prospect: DepartureReadiness;
   readonly travel: Travel;
   readonly now: number;
 }
 
-const NOWHERE = { country: undefined, region: undefined };
-/** There is a decision that the person is notified of. */
+const UNKNOWN_DESTINATION = { country: undefined, region: undefined };
+/** The states in which there is a decision to notify the person of. */
 const DECIDED: readonly PlannedReturn['state'][] = ['approved', 'refused', 'suspended'];
 
-function Notification({ planned: { caseRef, state }, travel, reader, isNext }: Known & { readonly isNext: boolean }) {
-  const { t } = useTranslation(['case', 'case-page', 'papers']);
+function Notification({ planned: { caseRef, state }, travel, reader, isNext }: TimelineInput & { readonly isNext: boolean }) {
+  const { t } = useTranslation(['case', 'case-page', 'printouts']);
   const awaited = state === 'approved' ? (travel.objection?.stillToTell ?? []) : [];
   return (
     <>
       {awaited.length > 0 && (
-        <Text size="sm">{t('papers:told.awaited', { whom: awaited.map((party) => t(`papers:told.${party}`)).join(comma()) })}</Text>
+        <Text size="sm">{t('printouts:told.awaited', { whom: awaited.map((party) => t(`printouts:told.${party}`)).join(comma()) })}</Text>
       )}
       {reader === 'officer' && DECIDED.includes(state) && (
         <Button
@@ -62,7 +65,7 @@ function Notification({ planned: { caseRef, state }, travel, reader, isNext }: K
   );
 }
 
-function ObjectionPeriod({ planned, travel, isOver }: Known & { readonly isOver: boolean }) {
+function ObjectionPeriod({ planned, travel, isOver }: TimelineInput & { readonly isOver: boolean }) {
   const { t } = useTranslation('journey');
   const format = useFormat();
   const lastDay = planned.state === 'approved' || hasLeft(travel) ? travel.objection?.lastDay : null;
@@ -70,38 +73,45 @@ function ObjectionPeriod({ planned, travel, isOver }: Known & { readonly isOver:
   return <Text>{t(isOver ? 'objection.ended' : 'objection.ends', { day: format.day(lastDay) })}</Text>;
 }
 
-/** For readers who cannot change the journey. */
-function BookedJourneys({ planned: { caseRef }, prospect, reader }: Known) {
-  return prospect.journeys.map((journey) =>
+/** Shows the journeys to users who cannot change them. */
+function BookedJourneys({ planned: { caseRef }, prospect: departurePreview, reader }: TimelineInput) {
+  return departurePreview.journeys.map((journey) =>
     reader === 'file' ? (
-      <Planned key={journey.journeyId} journey={journey} caseRef={caseRef} relatives={[]} destination={NOWHERE} canChange={false} />
+      <PlannedJourney
+        key={journey.journeyId}
+        journey={journey}
+        caseRef={caseRef}
+        relatives={[]}
+        destination={UNKNOWN_DESTINATION}
+        canChange={false}
+      />
     ) : (
       <Legs key={journey.journeyId} journey={journey} />
     ),
   );
 }
 
-function Steps(known: Known) {
-  const { planned, prospect, travel, reader, now } = known;
+function Steps(input: TimelineInput) {
+  const { planned, prospect: departurePreview, travel, reader, now } = input;
   const { t } = useTranslation(['journey', 'officer']);
   const format = useFormat();
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const [isConfirming, setConfirming] = useState(false);
   const { caseRef, state, travelWindow } = planned;
   const isOfficer = reader === 'officer';
   const isApproved = state === 'approved';
   const isAhead = BEFORE_DEPARTURE.has(state);
-  const barred = isBarred(known);
+  const barred = isBarred(input);
   const firstDay = useFirstDay(planned, travel, { enabled: isOfficer && isAhead });
   const isTooEarly = travelWindow !== null && travelWindow.latest < (firstDay ?? '');
-  const next = isApproved ? nextAction({ prospect, travel, isTooEarly, now }) : undefined;
-  const { steps, done, current, statusOf } = timelineState({ ...known, firstDay }, next);
+  const next = isApproved ? nextAction({ prospect: departurePreview, travel, isTooEarly, now }) : undefined;
+  const { steps, done, current, statusOf } = timelineState({ ...input, firstDay }, next);
   const eventsOf = (step: StepName) => travel.events.filter((event) => event.step === step);
   const events = (step: StepName): ReactNode => <Events planned={planned} events={eventsOf(step)} />;
-  // Nothing is approved against a failed check, so it can be repeated here however far off the journey is.
+  // A failed check blocks approval, so it can be repeated here even long before the journey.
   const checks = isApproved
-    ? prospect.lastLooks
-    : prospect.lastLooks.filter(({ kind, outcome }) => kind !== 'consent' && outcome === 'fails');
+    ? departurePreview.lastLooks
+    : departurePreview.lastLooks.filter(({ kind, outcome }) => kind !== 'consent' && outcome === 'fails');
   const content: Record<StepName, () => ReactNode> = {
     decided: () => (
       <>
@@ -112,24 +122,24 @@ function Steps(known: Known) {
     notified: () => (
       <>
         {events('notified')}
-        <Notification {...known} isNext={current === 'notified'} />
+        <Notification {...input} isNext={current === 'notified'} />
       </>
     ),
-    objection: () => <ObjectionPeriod {...known} isOver={done.objection} />,
+    objection: () => <ObjectionPeriod {...input} isOver={done.objection} />,
     booked: () => (
       <>
         {isAhead && travelWindow !== null && (
           <Text size="sm">{t('officer:case.travel', { days: format.days(travelWindow.earliest, travelWindow.latest) })}</Text>
         )}
-        {isOfficer && isAhead && !barred && prospect.earliest !== null && !done.booked && (
-          <EarliestDay earliest={prospect.earliest} planned={planned} />
+        {isOfficer && isAhead && !barred && departurePreview.earliest !== null && !done.booked && (
+          <EarliestDay earliest={departurePreview.earliest} planned={planned} />
         )}
-        {isOfficer && <Booking planned={planned} prospect={prospect} travel={travel} firstDay={firstDay} next={next?.step} />}
-        {(reader === 'file' || reader === 'monitor') && <BookedJourneys {...known} />}
+        {isOfficer && <Booking planned={planned} prospect={departurePreview} travel={travel} firstDay={firstDay} next={next?.step} />}
+        {(reader === 'file' || reader === 'monitor') && <BookedJourneys {...input} />}
         <ReceptionLine travel={travel} />
         {reader !== 'other' && events('booked')}
         {isOfficer && isAhead && !barred && (
-          <TravelDates planned={planned} onSaved={isApproved ? () => go(`/returns/${caseRef}/check`) : undefined} />
+          <TravelDates planned={planned} onSaved={isApproved ? () => navigate(`/returns/${caseRef}/check`) : undefined} />
         )}
       </>
     ),
@@ -138,7 +148,7 @@ function Steps(known: Known) {
         <PreDepartureChecks
           planned={planned}
           checks={checks}
-          journeys={prospect.journeys}
+          journeys={departurePreview.journeys}
           events={eventsOf('checked')}
           isNext={current === 'checked' || !isApproved}
           onSaved={() => setConfirming(true)}
@@ -146,7 +156,7 @@ function Steps(known: Known) {
       ) : (
         <>
           {events('checked')}
-          {isAhead && prospect.lastLooks.length === 0 && <Text size="sm">{t('asked-shortly-before')}</Text>}
+          {isAhead && departurePreview.lastLooks.length === 0 && <Text size="sm">{t('asked-shortly-before')}</Text>}
         </>
       ),
     departed: () => (
@@ -155,7 +165,7 @@ function Steps(known: Known) {
         {isOfficer && isApproved && (
           <RecordDeparture
             planned={planned}
-            prospect={prospect}
+            prospect={departurePreview}
             readAt={now}
             isNext={current === 'departed'}
             isConfirming={isConfirming}
@@ -178,19 +188,19 @@ function Steps(known: Known) {
   );
 }
 
-/** From the decision to the follow-ups: who did what, and the one thing to do next. */
+/** Shows the steps from the decision to the follow-ups, with who did what and the next action. */
 export function TravelTimeline({ planned, reader }: Props) {
   const { t } = useTranslation('journey');
   const { caseRef } = planned;
-  const prospect = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef } } });
+  const departurePreview = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef } } });
   const travel = useTravel(caseRef);
-  const { inDoubt } = useHelpInDoubt(planned);
+  const { inDoubt } = useSupportInDoubt(planned);
   return (
     <section aria-labelledby="departure">
       <Title order={2} id="departure" mb="sm">
         {t('timeline')}
       </Title>
-      <Loaded query={prospect}>
+      <Loaded query={departurePreview}>
         {(found) => (
           <Loaded query={travel}>
             {(progress) => (
@@ -198,9 +208,9 @@ export function TravelTimeline({ planned, reader }: Props) {
                 key={caseRef}
                 planned={planned}
                 reader={reader}
-                prospect={withDoubt(found, inDoubt)}
+                prospect={withSupportInDoubt(found, inDoubt)}
                 travel={progress}
-                now={prospect.dataUpdatedAt}
+                now={departurePreview.dataUpdatedAt}
               />
             )}
           </Loaded>

@@ -1,3 +1,4 @@
+import { organisationLabel } from '@safeguard/vocabulary/organisation-label';
 import { nextDay } from '@safeguard/vocabulary/zone-time';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
@@ -5,21 +6,21 @@ import type { PlannedReturn } from '../case/planned-return.js';
 
 export type Travel = components['schemas']['TravelProgressView'];
 export type TravelEvent = Travel['events'][number];
-export type Prospect = components['schemas']['DepartureProspectView'];
+export type DepartureReadiness = components['schemas']['DepartureProspectView'];
 export type Partner = components['schemas']['ReceivingPartnerView'];
 
 export const useTravel = (caseRef: string, enabled = true) =>
   api.useQuery('get', '/api/returns/{caseRef}/travel', { params: { path: { caseRef } } }, { enabled });
 
-export const nameOfPartner = ({ name, organisation }: Partner): string => name ?? organisation;
+export const nameOfPartner = ({ name, organisation }: Partner): string => name ?? organisationLabel(organisation);
 
-/** The first day after an objection period that is running or over, unless a new decision will start another. */
+/** Returns the first day after a running or finished objection period, unless a new decision will start a new period. */
 export function dayAfterObjection({ state, turn }: PlannedReturn, { objection }: Travel): string | undefined {
   const lastDay = state === 'approved' || turn.about === 'reconfirmation' ? objection?.lastDay : null;
   return lastDay == null ? undefined : nextDay(lastDay);
 }
 
-/** The first days of departure for a person who is notified today. */
+/** Fetches the earliest departure days for a person who is notified today. */
 export const useObjectionPeriods = (enabled = true) =>
   api.useQuery('get', '/api/journeys/earliest-departure', {}, { enabled, staleTime: 60_000 }).data;
 

@@ -1,6 +1,6 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** Whether somebody on a case is also on another one. */
+/** The area for deciding whether a person on one case is also on another. */
 export const MATCHES: Area = {
   folder: 'matches',
   roles: ['officer', 'senior-officer'],

@@ -2,14 +2,14 @@ import { Table, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { Failed } from '../../shared/ui/loading.js';
-import type { Known } from '../oversight/known-person.js';
+import { QueryErrors } from '../../shared/ui/loading.js';
+import type { PersonIdentity } from '../oversight/person-details.js';
 import type { IdentityMatch } from './identity-match.js';
 
 const FIELDS = ['name', 'birthDate', 'number', 'birthPlace'] as const;
 type Field = (typeof FIELDS)[number];
 
-/** Reads an identity by the ordinary route, so the usual access rights and audit entry apply. */
+/** Reads an identity through the standard API route, so the usual access checks and audit entry apply. */
 function useIdentity(caseRef: string | null, personRef: string | null) {
   const query = api.useQuery(
     'get',
@@ -18,7 +18,7 @@ function useIdentity(caseRef: string | null, personRef: string | null) {
     { gcTime: 0, enabled: caseRef !== null },
   );
   const person = query.data?.persons.find((each) => each['personRef'] === personRef);
-  const known = person === undefined || person['erased'] === true ? undefined : ((person['identity'] ?? {}) as Known);
+  const known = person === undefined || person['erased'] === true ? undefined : ((person['identity'] ?? {}) as PersonIdentity);
   return { query, known };
 }
 
@@ -49,7 +49,7 @@ export function Comparison({ caseRef, match }: { readonly caseRef: string; reado
   const there = useIdentity(match.otherCaseRef, match.otherPersonRef);
   return (
     <>
-      <Failed queries={[here.query, there.query]} />
+      <QueryErrors queries={[here.query, there.query]} />
       <Table layout="fixed" horizontalSpacing={4} style={{ overflowWrap: 'anywhere' }}>
         <Table.Thead>
           <Table.Tr>

@@ -1,9 +1,9 @@
 import { Alert, Radio, Stack } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
-import { api } from '../../shared/api/client.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import { useMe } from '../../shared/app/person.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { TextForm } from '../../shared/ui/text-form.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { RetractAction } from '../oversight/retraction.js';
 import type { IdentityMatch } from './identity-match.js';
 
@@ -14,7 +14,7 @@ interface Props {
   readonly match: IdentityMatch;
 }
 
-/** What "different people" does if this user says it now. */
+/** Returns the translation key for what answering "different people" would do for this user now. */
 function effectOfDifferent({ needsSecondPerson, mayConclude, answers }: IdentityMatch) {
   if (needsSecondPerson) return mayConclude && answers.length > 0 ? 'different.confirms' : 'different.needs-two';
   return mayConclude ? 'different.effect' : 'different.needs-senior';
@@ -23,8 +23,7 @@ function effectOfDifferent({ needsSecondPerson, mayConclude, answers }: Identity
 function AnswerForm({ caseRef, match }: Props) {
   const { t } = useTranslation('matches');
   const { matchId, answers, mayConclude } = match;
-  const [answer, choose, forget] = useKept<Answer | ''>(`identity answer ${matchId}`, '');
-  const decide = api.useMutation('post', '/api/returns/{caseRef}/identity-matches/{matchId}/decision');
+  const [answer, choose, clearDraft] = useDraft<Answer | ''>(`identity answer ${matchId}`, '');
   const waitsForSenior = answers.length > 0 && !mayConclude;
   return (
     <Stack>
@@ -35,20 +34,21 @@ function AnswerForm({ caseRef, match }: Props) {
         </Stack>
       </Radio.Group>
       {answer !== '' && (
-        <TextForm
-          name={`identity reasons ${matchId}`}
-          label={t('reasons')}
-          description={t('reasons.hint')}
-          action={t('save')}
-          send={(reasons) => decide.mutateAsync({ params: { path: { caseRef, matchId } }, body: { answer, reasons } })}
-          onDone={forget}
+        <ApiForm
+          method="post"
+          path="/api/returns/{caseRef}/identity-matches/{matchId}/decision"
+          params={{ caseRef, matchId }}
+          fields={reasonsField('reasons', t('reasons'), { hint: t('reasons.hint') })}
+          submit={t('save')}
+          fixed={{ answer }}
+          onDone={clearDraft}
         />
       )}
     </Stack>
   );
 }
 
-/** The answer so far, and what this user can do about it. */
+/** Shows the decision on the match so far, and the actions available to this user. */
 export function MatchDecision({ caseRef, match }: Props) {
   const { t } = useTranslation('matches');
   const isSenior = useMe().roles.includes('senior-officer');

@@ -1,14 +1,14 @@
 import { Alert, Anchor, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
-import { Failed } from '../../shared/ui/loading.js';
+import { QueryErrors } from '../../shared/ui/loading.js';
 import { useMatches } from './identity-match.js';
 
-/** On a case with links: says that a match is undecided, and leads to the comparison. */
+/** Warns on a case with linked cases that a match is undecided, and links to the comparison. */
 export default function MatchNotice({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('matches');
   const found = useMatches(caseRef);
-  if (found.data === undefined) return <Failed queries={[found]} />;
+  if (found.data === undefined) return <QueryErrors queries={[found]} />;
   const { items } = found.data;
   if (items.length === 0) return null;
   const link = (

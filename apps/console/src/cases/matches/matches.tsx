@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'wouter';
 import { isolated } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { Comparison } from './comparison.js';
@@ -14,7 +14,7 @@ import { MatchDecision } from './match-decision.js';
 
 function Match({ caseRef, match }: { readonly caseRef: string; readonly match: IdentityMatch }) {
   const { t } = useTranslation('matches');
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const { matchId, otherCaseRef, authority, strength, decided } = match;
   return (
     <Paper component="section" aria-labelledby={matchId} withBorder p="sm">
@@ -22,7 +22,7 @@ function Match({ caseRef, match }: { readonly caseRef: string; readonly match: I
         <Group justify="space-between">
           <Title order={2} id={matchId}>
             {otherCaseRef === null ? (
-              t('case.foreign', { authority: called(authority) })
+              t('case.foreign', { authority: organisationName(authority) })
             ) : (
               <Anchor component={Link} href={`/returns/${otherCaseRef}`} inherit>
                 {t('case.own', { number: isolated(caseNumberOf(otherCaseRef)) })}
@@ -40,7 +40,7 @@ function Match({ caseRef, match }: { readonly caseRef: string; readonly match: I
   );
 }
 
-/** Each person who may also be on another case, side by side, with the answer: same person or different people. */
+/** Compares each person with their possible match on another case, and records whether they are the same person. */
 export function Screen() {
   const { t } = useTranslation('matches');
   const { caseRef = '' } = useParams();

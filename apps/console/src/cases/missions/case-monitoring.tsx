@@ -1,11 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
-import { Failed } from '../../shared/ui/loading.js';
+import { QueryErrors } from '../../shared/ui/loading.js';
 import { ObservationEntry } from './observation-entry.js';
 import { Section } from './parts.js';
 import { OpenMission } from './removal.js';
 
-/** On a case: the observations that the reader may see, and for a monitor the way to its mission. */
+/** Shows the observations on a case that the user may see. Monitors also get a link to the case's mission. */
 export function CaseMonitoring({ caseRef, isMonitor }: { readonly caseRef: string; readonly isMonitor: boolean }) {
   const { t } = useTranslation('monitoring');
   const observations = api.useQuery('get', '/api/returns/{caseRef}/observations', { params: { path: { caseRef } } });
@@ -13,7 +13,7 @@ export function CaseMonitoring({ caseRef, isMonitor }: { readonly caseRef: strin
   if (!isMonitor && items.length === 0 && observations.error === null) return null;
   return (
     <Section title={t('observations')}>
-      <Failed queries={[observations]} />
+      <QueryErrors queries={[observations]} />
       {items.map((each) => (
         <ObservationEntry key={each.observationId} observation={each} />
       ))}

@@ -1,11 +1,12 @@
 import { Alert, Group, Stack } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
+import { onDevice } from '../../shared/offline/device-drafts.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { ConfirmButton } from '../../shared/ui/confirm-button.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import type { Mission } from './mission-types.js';
-import { Opens } from './parts.js';
+import { FormToggle } from './parts.js';
 import { NewRecommendation } from './recommendation-forms.js';
 
 interface Props {
@@ -35,22 +36,24 @@ export function PlanningActions({ mission: { missionId, announced, observations 
   );
 }
 
-export function ReportActions({ mission: { missionId, state, summary } }: Props) {
+export function ReportActions({ mission: { missionId, state, summary, summaryVersion, observations, recommendations } }: Props) {
   const { t } = useTranslation('missions');
+  const addendumDraft = onDevice(`addendum ${missionId}`);
   if (state === 'issued')
     return (
-      <Opens label={t('addendum')}>
+      <FormToggle label={t('addendum')} draftName={addendumDraft}>
         {(close) => (
           <ApiForm
             method="post"
             path="/api/missions/{missionId}/addenda"
             params={{ missionId }}
+            draftName={addendumDraft}
             fields={[{ name: 'text', kind: 'reasons', label: t('addendum'), hint: t('no-names'), max: 8000 }]}
             onDone={close}
             onCancel={close}
           />
         )}
-      </Opens>
+      </FormToggle>
     );
   return (
     <Stack className="not-on-paper">
@@ -59,6 +62,9 @@ export function ReportActions({ mission: { missionId, state, summary } }: Props)
         method="post"
         path="/api/missions/{missionId}/report"
         params={{ missionId }}
+        draftName={onDevice(`summary ${missionId}`)}
+        revision={summaryVersion}
+        fixed={{ entriesSeen: observations.length + recommendations.length }}
         initial={{ summary: summary ?? '' }}
         fields={[
           { name: 'summary', kind: 'reasons', label: t('summary'), hint: t('no-names'), max: 8000 },

@@ -7,5 +7,5 @@ export type MonitoredCase = Schemas['MonitoredCaseView'];
 export type Observation = Schemas['ObservationView'];
 export type Recommendation = Schemas['RecommendationView'];
 
-/** A monitor who goes to another screen without a network still finds the mission on coming back. */
-export const KEPT_FOR_THE_DAY = { gcTime: 24 * 3_600_000 };
+/** Caches for a day, so that a monitor who changes screens while offline still finds the mission on returning. */
+export const CACHE_FOR_A_DAY = { gcTime: 24 * 3_600_000 };

@@ -1,4 +1,4 @@
-import { Button, Stack, Text } from '@mantine/core';
+import { Stack, Text } from '@mantine/core';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useParams } from 'wouter';
@@ -6,14 +6,16 @@ import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
 import { isolated, useFormat } from '../../shared/ui/format.js';
 import { Loaded, Loading } from '../../shared/ui/loading.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
+import { PrintButton } from '../../shared/ui/print-button.js';
 import { PlanningActions, ReportActions } from './mission-actions.js';
-import { KEPT_FOR_THE_DAY } from './mission-types.js';
+import { CACHE_FOR_A_DAY } from './mission-types.js';
 import type { Mission } from './mission-types.js';
 import { Section } from './parts.js';
 import { Cases, MissionStatus, useRemovalTitle } from './removal.js';
 import { Observations, Report } from './report.js';
+import { TimesIn } from '../../shared/ui/times-in.js';
 
 const ObservationForm = lazy(() => import('./observation-form.js'));
 
@@ -24,7 +26,7 @@ interface Props {
 function Heading({ mission }: Props) {
   const { t } = useTranslation('missions');
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const titleOf = useRemovalTitle();
   return (
     <Stack gap="xs">
@@ -32,9 +34,9 @@ function Heading({ mission }: Props) {
       {mission.departure !== null && (
         <Text size="sm">{t('departure', { place: isolated(mission.departure.place), carrier: isolated(mission.departure.carrier) })}</Text>
       )}
-      <Text size="sm">{t('by', { organisation: called(mission.organisation), when: format.zoned(mission.arrivesAt) })}</Text>
+      <Text size="sm">{t('by', { organisation: organisationName(mission.organisation), when: format.time(mission.arrivesAt) })}</Text>
       <MissionStatus mission={mission} />
-      <Cases cases={mission.cases} />
+      <Cases cases={mission.cases} isIssued={mission.state === 'issued'} />
     </Stack>
   );
 }
@@ -73,25 +75,18 @@ function ForAuthority({ mission }: Props) {
 }
 
 export function Screen() {
-  const { t } = useTranslation(['missions', 'papers']);
+  const { t } = useTranslation(['missions', 'printouts']);
   const { missionId = '' } = useParams();
   const Content = useMe().roles.includes('monitor') ? ForMonitor : ForAuthority;
-  const found = api.useQuery('get', '/api/missions/{missionId}', { params: { path: { missionId } } }, KEPT_FOR_THE_DAY);
+  const found = api.useQuery('get', '/api/missions/{missionId}', { params: { path: { missionId } } }, CACHE_FOR_A_DAY);
   return (
-    <Page
-      title={t('title')}
-      actions={
-        <Button variant="default" onClick={() => print()}>
-          {t('papers:print')}
-        </Button>
-      }
-    >
+    <Page title={t('title')} actions={<PrintButton variant="default">{t('printouts:print')}</PrintButton>}>
       <Loaded query={found}>
         {(mission) => (
-          <>
+          <TimesIn zone={mission.departure?.timeZone}>
             <Heading mission={mission} />
             <Content mission={mission} />
-          </>
+          </TimesIn>
         )}
       </Loaded>
     </Page>

@@ -8,19 +8,14 @@ import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { useRemembered } from '../../shared/ui/remembered.js';
 import { ReportPage } from '../dashboard/report-page.js';
-import { KEPT_FOR_THE_DAY } from './mission-types.js';
-import { More, Section } from './parts.js';
+import { CACHE_FOR_A_DAY } from './mission-types.js';
+import { LoadMore, Section } from './parts.js';
 import { Cases, MissionStatus, OpenMission, useRemovalTitle } from './removal.js';
 
 function Missions() {
   const { t } = useTranslation('missions');
   const titleOf = useRemovalTitle();
-  const missions = api.useInfiniteQuery(
-    'get',
-    '/api/missions',
-    { params: { query: { limit: 10 } } },
-    { ...BY_CURSOR, ...KEPT_FOR_THE_DAY },
-  );
+  const missions = api.useInfiniteQuery('get', '/api/missions', { params: { query: { limit: 10 } } }, { ...BY_CURSOR, ...CACHE_FOR_A_DAY });
   return (
     <Loaded query={missions}>
       {({ pages }) => {
@@ -38,7 +33,7 @@ function Missions() {
                 </Stack>
               </Paper>
             ))}
-            <More of={missions} />
+            <LoadMore of={missions} />
           </>
         );
       }}
@@ -83,7 +78,7 @@ function ComingJourneys() {
                 </Stack>
               </Paper>
             ))}
-            <More of={journeys} />
+            <LoadMore of={journeys} />
           </>
         );
       }}

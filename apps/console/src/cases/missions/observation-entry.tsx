@@ -5,11 +5,11 @@ import { useTranslation } from 'react-i18next';
 import { useFormat } from '../../shared/ui/format.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { Observation } from './mission-types.js';
-import { Written } from './parts.js';
+import { UserText } from './parts.js';
 
 const TONES = { met: 'success', 'not-met': 'danger', serious: 'critical' } as const;
 
-/** One that is not sent yet has only what was entered. */
+/** An unsent observation has only the fields that were entered. */
 type Shown = Pick<Observation, 'observedAt' | 'phase' | 'topic' | 'finding' | 'source'> &
   Partial<Pick<Observation, 'caseRef' | 'note' | 'isRetracted'>> & {
     readonly restraint?: { readonly kind: NonNullable<Observation['restraint']>['kind']; from: string; until?: string | null } | null;
@@ -37,7 +37,7 @@ export function ObservationEntry({ observation, children }: { readonly observati
             {restraint.until == null ? t('not-observed') : format.time(restraint.until)}
           </Text>
         )}
-        {note !== '' && <Written text={note} />}
+        {note !== '' && <UserText text={note} />}
         {children}
       </Stack>
     </Paper>

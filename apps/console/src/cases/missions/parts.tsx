@@ -1,8 +1,10 @@
 import { Button, Stack, Text, Title } from '@mantine/core';
+import { phoneText } from '@safeguard/vocabulary/phone-text';
 import { useId, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Paged } from '../../shared/ui/all-pages.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 
 export function Section({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   const id = useId();
@@ -16,20 +18,28 @@ export function Section({ title, children }: { readonly title: string; readonly 
   );
 }
 
-/** What somebody wrote; null if its key is lost. */
-export function Written({ text }: { readonly text: string | null }) {
+/** Shows user-written text. The text is null if its encryption key is lost. */
+export function UserText({ text }: { readonly text: string | null }) {
   const { t } = useTranslation('notes');
   return (
     <Text dir="auto" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
-      {text ?? t('unreadable')}
+      {phoneText(text ?? t('unreadable'))}
     </Text>
   );
 }
 
-/** A button that gives way to a form. */
-export function Opens({ label, children }: { readonly label: string; readonly children: (close: () => void) => ReactNode }) {
+interface ToggleProps {
+  readonly label: string;
+  /** The form is open while this draft exists. */
+  readonly draftName?: string;
+  readonly children: (close: () => void) => ReactNode;
+}
+
+/** A button that is replaced by a form when clicked. */
+export function FormToggle({ label, draftName = '', children }: ToggleProps) {
   const [isOpen, setOpen] = useState(false);
-  if (isOpen) return <div className="not-on-paper">{children(() => setOpen(false))}</div>;
+  const [draft] = useDraft<unknown>(draftName, undefined);
+  if (isOpen || draft !== undefined) return <div className="not-on-paper">{children(() => setOpen(false))}</div>;
   return (
     <Button variant="default" w="fit-content" onClick={() => setOpen(true)}>
       {label}
@@ -37,7 +47,7 @@ export function Opens({ label, children }: { readonly label: string; readonly ch
   );
 }
 
-export function More({ of }: { readonly of: Paged }) {
+export function LoadMore({ of }: { readonly of: Paged }) {
   const { t } = useTranslation('missions');
   if (!of.hasNextPage) return null;
   return (

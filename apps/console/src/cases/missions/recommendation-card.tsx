@@ -6,7 +6,7 @@ import { useFormat } from '../../shared/ui/format.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { Tone } from '../../shared/ui/status-badge.js';
 import type { Recommendation } from './mission-types.js';
-import { Written } from './parts.js';
+import { UserText } from './parts.js';
 import { AnswerRecommendation, CloseRecommendation } from './recommendation-forms.js';
 
 const TONES: Readonly<Record<Recommendation['state'], Tone>> = {
@@ -20,7 +20,7 @@ const TONES: Readonly<Record<Recommendation['state'], Tone>> = {
   withdrawn: 'neutral',
 };
 
-/** `children` say where it comes from. */
+/** The `children` show the recommendation's origin. */
 export function RecommendationCard({
   recommendation,
   children,
@@ -36,7 +36,7 @@ export function RecommendationCard({
     <Paper withBorder p="sm" style={{ breakInside: 'avoid' }}>
       <Stack gap="xs">
         {children}
-        <Written text={text} />
+        <UserText text={text} />
         <Group gap="xs">
           <StatusBadge tone={TONES[state]}>{t(`recommendation.${state}`)}</StatusBadge>
           {dueOn !== null && (
@@ -51,13 +51,13 @@ export function RecommendationCard({
             <Text size="sm" fw={600}>
               {t(`recommendation.${answer}`)} · {format.time(answeredAt)}
             </Text>
-            <Written text={reasons} />
+            <UserText text={reasons} />
             {actionDueOn !== null && (
               <>
                 <Text size="sm" fw={600}>
                   {t('recommendations.action-due')}: {format.day(actionDueOn)}
                 </Text>
-                <Written text={action} />
+                <UserText text={action} />
               </>
             )}
           </div>
@@ -67,7 +67,7 @@ export function RecommendationCard({
             <Text size="sm" fw={600}>
               {t('recommendations.closed')}: {format.time(closedAt)}
             </Text>
-            <Written text={closingReasons} />
+            <UserText text={closingReasons} />
           </div>
         )}
         {closedAt === null && roles.includes('senior-officer') && <AnswerRecommendation {...recommendation} />}

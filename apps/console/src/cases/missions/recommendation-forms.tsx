@@ -1,34 +1,36 @@
 import { RECOMMENDATION_ANSWERS, RECOMMENDATION_OUTCOMES } from '@safeguard/vocabulary/monitoring';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
+import { onDevice } from '../../shared/offline/device-drafts.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { optionsOf } from '../../shared/form/fields.js';
-import type { Typed } from '../../shared/form/fields.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import type { FormValues } from '../../shared/form/fields.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import type { Recommendation } from './mission-types.js';
-import { Opens } from './parts.js';
+import { FormToggle } from './parts.js';
 
-/** Without a mission it stands alone, and goes to the chosen authority at once. */
+/** Creates a recommendation. Without a mission, it is sent to the chosen authority at once. */
 export function NewRecommendation({ missionId }: { readonly missionId?: string }) {
   const { t } = useTranslation(['missions', 'monitoring']);
-  const called = useOrganisations();
-  const standsAlone = missionId === undefined;
-  const authorities = api.useQuery('get', '/api/recommendations/authorities', {}, { enabled: standsAlone }).data?.items ?? [];
+  const organisationName = useOrganisationName();
+  const isStandalone = missionId === undefined;
+  const authorities = api.useQuery('get', '/api/recommendations/authorities', {}, { enabled: isStandalone }).data?.items ?? [];
+  const draftName = onDevice(`recommendation ${missionId ?? 'alone'}`);
   return (
-    <Opens label={t('recommend')}>
+    <FormToggle label={t('recommend')} draftName={draftName}>
       {(close) => (
         <ApiForm
           method="post"
           path="/api/recommendations"
-          name={missionId ?? 'alone'}
-          fixed={standsAlone ? {} : { missionId }}
-          hint={t(standsAlone ? 'recommend.alone' : 'recommend.with-report')}
+          draftName={draftName}
+          fixed={isStandalone ? {} : { missionId }}
+          hint={t(isStandalone ? 'recommend.alone' : 'recommend.with-report')}
           submit={t('recommend')}
           fields={[
             {
               ...{ name: 'authority', kind: 'select', label: t('monitoring:recommendations.authority') },
-              options: optionsOf(authorities, called),
-              isAsked: () => standsAlone,
+              options: optionsOf(authorities, organisationName),
+              isAsked: () => isStandalone,
             },
             { name: 'text', kind: 'reasons', label: t('monitoring:recommendations.text'), hint: t('no-names'), max: 8000 },
           ]}
@@ -36,17 +38,17 @@ export function NewRecommendation({ missionId }: { readonly missionId?: string }
           onCancel={close}
         />
       )}
-    </Opens>
+    </FormToggle>
   );
 }
 
-const hasAction = ({ answer }: Typed): boolean => answer === 'accepted' || answer === 'partly';
+const hasAction = ({ answer }: FormValues): boolean => answer === 'accepted' || answer === 'partly';
 
 export function AnswerRecommendation({ recommendationId, answers }: Recommendation) {
   const { t } = useTranslation(['missions', 'monitoring']);
   const options = optionsOf(RECOMMENDATION_ANSWERS, (each) => t(`monitoring:recommendation.${each}`));
   return (
-    <Opens label={t(answers.length === 0 ? 'answer' : 'answer.again')}>
+    <FormToggle label={t(answers.length === 0 ? 'answer' : 'answer.again')}>
       {(close) => (
         <ApiForm
           method="post"
@@ -62,7 +64,7 @@ export function AnswerRecommendation({ recommendationId, answers }: Recommendati
           onCancel={close}
         />
       )}
-    </Opens>
+    </FormToggle>
   );
 }
 
@@ -71,7 +73,7 @@ export function CloseRecommendation({ recommendationId, state }: Recommendation)
   const outcomes = RECOMMENDATION_OUTCOMES.filter((outcome) => state !== 'draft' || outcome === 'withdrawn');
   const options = optionsOf(outcomes, (each) => t(`monitoring:recommendation.${each}`));
   return (
-    <Opens label={t('close')}>
+    <FormToggle label={t('close')}>
       {(close) => (
         <ApiForm
           method="post"
@@ -85,6 +87,6 @@ export function CloseRecommendation({ recommendationId, state }: Recommendation)
           onCancel={close}
         />
       )}
-    </Opens>
+    </FormToggle>
   );
 }

@@ -7,13 +7,13 @@ import type { Language } from '../../shared/app/language.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useRemembered } from '../../shared/ui/remembered.js';
 import { useDownload } from '../../shared/ui/use-download.js';
 import { ReportPage } from '../dashboard/report-page.js';
 import type { Recommendation } from './mission-types.js';
-import { More } from './parts.js';
+import { LoadMore } from './parts.js';
 import { RecommendationCard } from './recommendation-card.js';
 import { NewRecommendation } from './recommendation-forms.js';
 
@@ -22,11 +22,11 @@ const PARTS = ['not-closed', 'unanswered', 'overdue', 'all'] as const;
 function Origin({ organisation, authority, issuedAt, missionId }: Recommendation) {
   const { t } = useTranslation('missions');
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const otherSide = useMe().organisation === organisation ? authority : organisation;
   return (
     <Text size="sm">
-      {called(otherSide)} · {issuedAt !== null && format.time(issuedAt)}{' '}
+      {organisationName(otherSide)} · {issuedAt !== null && format.time(issuedAt)}{' '}
       {missionId !== null && (
         <Anchor component={Link} href={`/missions/${missionId}`} size="sm" underline="always">
           {t('report')}
@@ -36,7 +36,7 @@ function Origin({ organisation, authority, issuedAt, missionId }: Recommendation
   );
 }
 
-/** The register, for the monitoring body and the authority alike. */
+/** The register of recommendations, for both the monitoring body and the authority. */
 export function Screen() {
   const { t, i18n } = useTranslation(['missions', 'monitoring', 'officer', 'worklist-export']);
   const { roles } = useMe();
@@ -84,7 +84,7 @@ export function Screen() {
                   <Origin {...each} />
                 </RecommendationCard>
               ))}
-              <More of={register} />
+              <LoadMore of={register} />
             </>
           );
         }}

@@ -4,24 +4,25 @@ import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
-import type { Mission, MissionSummary, MonitoredCase } from './mission-types.js';
+import type { MissionSummary, MonitoredCase } from './mission-types.js';
 
-type Removal = Pick<MissionSummary, 'authority' | 'departsAt' | 'cases'> & Partial<Pick<Mission, 'departure'>>;
+type Removal = Pick<MissionSummary, 'authority' | 'departsAt' | 'cases'>;
 
-/** When, by whom and where to. */
+/** Builds a removal's title from its time, authority and destinations. */
 export function useRemovalTitle(): (removal: Removal) => string {
   const format = useFormat();
-  const called = useOrganisations();
-  return ({ authority, departsAt, departure, cases }) => {
+  const organisationName = useOrganisationName();
+  return ({ authority, departsAt, cases }) => {
     const countries = new Set(cases.flatMap(({ destinationCountry: code }) => (code?.length === 2 ? [format.country(code)] : [])));
-    return [format.zoned(departsAt, departure?.timeZone), called(authority), [...countries].join(comma())].filter(Boolean).join(' · ');
+    return [format.zoned(departsAt), organisationName(authority), [...countries].join(comma())].filter(Boolean).join(' · ');
   };
 }
 
-export function Cases({ cases }: { readonly cases: readonly MonitoredCase[] }) {
+/** An issued report omits each case's state, which keeps changing. */
+export function Cases({ cases, isIssued = false }: { readonly cases: readonly MonitoredCase[]; readonly isIssued?: boolean }) {
   const { t } = useTranslation(['officer', 'terms']);
   return cases.map(({ caseRef, state, returnBasis, hasChild, level }) => (
     <Group key={caseRef} gap="xs">
@@ -31,7 +32,7 @@ export function Cases({ cases }: { readonly cases: readonly MonitoredCase[] }) {
       <Text size="sm">
         {[
           returnBasis !== null && t(`type.${returnBasis as 'forced'}`, { defaultValue: '' }),
-          t(`terms:state.${state}`),
+          !isIssued && t(`terms:state.${state}`),
           level !== null && t(`terms:level.${level}`),
         ]
           .filter(Boolean)
@@ -60,15 +61,15 @@ export function MissionStatus({ mission }: { readonly mission: MissionSummary })
   );
 }
 
-/** Leads to the mission, which is opened first if there is none. */
+/** Navigates to the mission, creating it first if there is none. */
 export function OpenMission({ of }: { readonly of: { readonly journeyId: string } | { readonly caseRef: string } }) {
   const { t } = useTranslation('missions');
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const open = api.useMutation('post', '/api/missions');
   const openAndGo = (): Promise<void> =>
     open.mutateAsync({ body: of }).then(
-      ({ missionId }) => go(`/missions/${missionId}`),
-      () => undefined, // shown below
+      ({ missionId }) => navigate(`/missions/${missionId}`),
+      () => undefined, // The error is shown below.
     );
   return (
     <>

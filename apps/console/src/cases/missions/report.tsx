@@ -8,7 +8,7 @@ import { useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import type { Mission, Observation } from './mission-types.js';
 import { ObservationEntry } from './observation-entry.js';
-import { Section, Written } from './parts.js';
+import { Section, UserText } from './parts.js';
 import { RecommendationCard } from './recommendation-card.js';
 
 function Retract({ observation: { missionId, observationId, topic } }: { readonly observation: Observation }) {
@@ -36,12 +36,11 @@ export function Observations({ of, mayRetract }: { readonly of: readonly Observa
   ));
 }
 
-/** The report as it is printed. Before it is issued, only its monitoring body sees it. */
+/** The printable mission report. Until the report is issued, only its monitoring body can see it. */
 export function Report({ mission, isMonitor }: { readonly mission: Mission; readonly isMonitor: boolean }) {
   const { t } = useTranslation(['missions', 'monitoring', 'history', 'terms']);
   const format = useFormat();
   const { state, observations, restraints, gateChecks, stops, summary, recommendations, addenda } = mission;
-  const timeZone = mission.departure?.timeZone;
   const isDraft = state !== 'issued';
   const inPhase = (phase: string) => observations.filter((each) => each.phase === phase && !each.isLate && !each.isRetracted);
   const phases = [...JOURNEY_PHASES, ...(inPhase('aborted').length > 0 ? (['aborted'] as const) : [])];
@@ -58,30 +57,33 @@ export function Report({ mission, isMonitor }: { readonly mission: Mission; read
         ))}
         <Title order={3}>{t('restraints')}</Title>
         {restraints.length === 0 && <Text>{t('none')}</Text>}
-        {restraints.map(({ caseRef, minutes }) => (
+        {restraints.map(({ caseRef, minutes, withoutEnd }) => (
           <Text key={caseRef}>
             {caseRef !== null && <bdi>{caseNumberOf(caseRef)}: </bdi>}
-            {minutes === 0 ? t('restraints.open') : t('restraints.minutes', { minutes: format.number(minutes) })}
+            {[
+              ...(minutes === 0 && withoutEnd.length > 0 ? [] : [t('restraints.minutes', { minutes: format.number(minutes) })]),
+              ...withoutEnd.map((from) => t('restraints.open', { from: format.time(from) })),
+            ].join(' + ')}
           </Text>
         ))}
         <Title order={3}>{t('gate')}</Title>
         {gateChecks.length === 0 && <Text>{t('none')}</Text>}
         {gateChecks.map(({ caseRef, at, result }) => (
           <Text key={`${caseRef} ${at}`}>
-            {format.zoned(at, timeZone)} · <bdi>{caseNumberOf(caseRef)}</bdi> · {t(`history:kind.gate-${result}`)}
+            {format.time(at)} · <bdi>{caseNumberOf(caseRef)}</bdi> · {t(`history:kind.gate-${result}`)}
           </Text>
         ))}
         <Title order={3}>{t('stops')}</Title>
         {stops.length === 0 && <Text>{t('none')}</Text>}
         {stops.map(({ caseRef, at, role }) => (
           <Text key={`${caseRef} ${at} ${role}`}>
-            {format.zoned(at, timeZone)} · <bdi>{caseNumberOf(caseRef)}</bdi> · {t(`terms:who.${role as 'officer'}`)}
+            {format.time(at)} · <bdi>{caseNumberOf(caseRef)}</bdi> · {t(`terms:who.${role as 'officer'}`)}
           </Text>
         ))}
         {(summary !== null || !isDraft) && (
           <Stack gap={4} className={isDraft ? 'only-on-paper' : undefined}>
             <Title order={3}>{t('summary')}</Title>
-            <Written text={summary} />
+            <UserText text={summary} />
           </Stack>
         )}
         <Title order={3}>{t('menu.recommendations')}</Title>
@@ -95,7 +97,7 @@ export function Report({ mission, isMonitor }: { readonly mission: Mission; read
           {addenda.map(({ recordedAt, text }) => (
             <div key={recordedAt}>
               <Text size="sm">{format.time(recordedAt)}</Text>
-              <Written text={text} />
+              <UserText text={text} />
             </div>
           ))}
           <Observations of={late} mayRetract={isMonitor} />

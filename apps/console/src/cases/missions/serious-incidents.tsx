@@ -2,7 +2,7 @@ import { Stack, Title } from '@mantine/core';
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
-import { Failed, Loading } from '../../shared/ui/loading.js';
+import { QueryErrors, Loading } from '../../shared/ui/loading.js';
 import type { Observation } from './mission-types.js';
 import { ObservationEntry } from './observation-entry.js';
 
@@ -22,13 +22,13 @@ function Incidents({ incidents }: { readonly incidents: readonly Observation[] }
   );
 }
 
-/** The serious incidents that monitors recorded on a case. Their translations load only when there is one. */
+/** Lists the serious incidents that monitors recorded on a case. The translations load only if there is an incident. */
 export function SeriousIncidents({ caseRef }: { readonly caseRef: string }) {
   const observations = api.useQuery('get', '/api/returns/{caseRef}/observations', { params: { path: { caseRef } } });
   const incidents = observations.data?.items.filter(({ finding, isRetracted }) => finding === 'serious' && !isRetracted) ?? [];
   return (
     <Suspense fallback={<Loading />}>
-      <Failed queries={[observations]} />
+      <QueryErrors queries={[observations]} />
       {incidents.length > 0 && <Incidents incidents={incidents} />}
     </Suspense>
   );

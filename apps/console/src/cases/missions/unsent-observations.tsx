@@ -1,14 +1,18 @@
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
-import { useLetters, useSending } from '../../shared/offline/offline-queue.js';
+import { useOfflineQueue, useQueueRetry } from '../../shared/offline/offline-queue.js';
 import { missionOf } from '../../shared/offline/queued-report.js';
+import { useIsOnline } from '../../shared/api/connection.js';
+import { EvictionNotice } from '../../shared/offline/eviction-notice.js';
 
-/** Above every screen of a monitor: sends what waits on the device, and leads to its mission until it has arrived. */
+/** Appears above every monitor screen. Sends the observations queued on the device, and links to their mission until they have arrived. */
 export default function UnsentObservations() {
   const { t } = useTranslation();
-  const { left, lost } = useLetters();
+  const { left, lost } = useOfflineQueue();
   const unsent = [...left.map(({ letter }) => letter), ...lost];
-  useSending();
+  const isOnline = useIsOnline();
+  const isWaiting = left.some(({ refused }) => refused === undefined);
+  useQueueRetry();
   return (
     <div role="status" className="not-on-paper">
       {unsent[0] !== undefined && (
@@ -16,9 +20,10 @@ export default function UnsentObservations() {
           <Link href={`/missions/${missionOf(unsent[0])}`} className="status" data-tone="waiting">
             {t('unsent', { count: unsent.length })}
           </Link>{' '}
-          {left.some(({ refused }) => refused === undefined) && t('unsent.explained')}
+          {isWaiting && t('unsent.explained')}
         </p>
       )}
+      {(isWaiting || !isOnline) && <EvictionNotice />}
     </div>
   );
 }

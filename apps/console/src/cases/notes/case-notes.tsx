@@ -5,7 +5,7 @@ import { Notes } from './notes.js';
 
 interface Props {
   readonly caseRef: string;
-  /** Where this user reports danger. */
+  /** The link through which this user reports danger. */
   readonly dangerHref: string;
   readonly isClosed?: boolean;
 }
@@ -16,14 +16,13 @@ export default function CaseNotes({ caseRef, dangerHref, isClosed = false }: Pro
   const isOfficer = useMe().roles.some((role) => role === 'officer' || role === 'senior-officer');
   const params = { path: { caseRef } };
   const notes = api.useQuery('get', '/api/returns/{caseRef}/notes', { params }, { gcTime: 0 });
-  const add = api.useMutation('post', '/api/returns/{caseRef}/notes');
   return (
     <Notes
-      about={caseRef}
+      route={{ path: '/api/returns/{caseRef}/notes', params: params.path }}
       explained={isOfficer ? `${t('explained')} ${t('explained.transfer')}` : t('explained')}
       dangerHref={dangerHref}
       notes={notes}
-      add={isClosed ? undefined : (body) => add.mutateAsync({ params, body })}
+      isClosed={isClosed}
     />
   );
 }

@@ -1,10 +1,11 @@
 import { Paper, Text } from '@mantine/core';
+import { phoneText } from '@safeguard/vocabulary/phone-text';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
-import { useAccountName } from '../history/account.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 
 export type Note = components['schemas']['CaseNoteView'];
 
@@ -12,16 +13,18 @@ export function NoteList({ notes }: { readonly notes: readonly Note[] }) {
   const { t } = useTranslation('notes');
   const format = useFormat();
   const accountName = useAccountName();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const own = useMe().organisation;
   if (notes.length === 0) return <Text c="dimmed">{t('none')}</Text>;
   return notes.map(({ noteId, kind, happenedOn, writtenBy, organisation = own, text }) => (
     <Paper key={noteId} withBorder p="sm">
       <Text size="sm" c="dimmed">
-        {[format.day(happenedOn), t(`kind.${kind}`), organisation === own ? accountName(writtenBy) : called(organisation)].join(' · ')}
+        {[format.day(happenedOn), t(`kind.${kind}`), organisation === own ? accountName(writtenBy) : organisationName(organisation)].join(
+          ' · ',
+        )}
       </Text>
       <Text dir="auto" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
-        {text ?? t('unreadable')}
+        {phoneText(text ?? t('unreadable'))}
       </Text>
     </Paper>
   ));

@@ -4,10 +4,10 @@ import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { useCountries } from '../../shared/ui/countries.js';
-import { accountName } from '../history/account.js';
-import { filterOf, isAuthority, isSame, returnFilterOf } from './worklist-filter.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
+import { filterOf, isAuthority, isSameFilter, returnFilterOf } from './worklist-filter.js';
 import type { Filter } from './worklist-filter.js';
 
 const RETURN_BASES = ['forced', 'assisted-voluntary', 'voluntary'] as const;
@@ -17,20 +17,20 @@ interface Props {
   readonly change: (filter: Filter) => void;
 }
 
-/** Filters that somebody named, on every device where they sign in. */
-function Saved({ filter, change }: Props) {
+/** Manages the user's saved filters, which are available on all of their devices. */
+function SavedFilters({ filter, change }: Props) {
   const { t } = useTranslation('officer');
   const saved = api.useQuery('get', '/api/returns/saved-filters');
   const save = api.useMutation('post', '/api/returns/saved-filters');
-  const drop = api.useMutation('delete', '/api/returns/saved-filters/{savedFilterId}');
-  const [name, setName, forget] = useKept('filter name', '');
+  const remove = api.useMutation('delete', '/api/returns/saved-filters/{savedFilterId}');
+  const [name, setName, clearDraft] = useDraft('filter name', '');
   const items = saved.data?.items ?? [];
-  const current = items.find((kept) => isSame(filterOf(kept.filter), filter));
+  const current = items.find((savedFilter) => isSameFilter(filterOf(savedFilter.filter), filter));
   return (
     <CheckedForm
-      error={save.error ?? drop.error}
+      error={save.error ?? remove.error}
       onSubmit={() => {
-        save.mutate({ body: { name, filter: returnFilterOf(filter) } }, { onSuccess: forget });
+        save.mutate({ body: { name, filter: returnFilterOf(filter) } }, { onSuccess: clearDraft });
       }}
     >
       <Group align="flex-end">
@@ -38,7 +38,10 @@ function Saved({ filter, change }: Props) {
           <NativeSelect
             label={t('worklist.saved')}
             value={current?.savedFilterId ?? ''}
-            data={[{ value: '', label: '' }, ...items.map((kept) => ({ value: kept.savedFilterId, label: kept.name }))]}
+            data={[
+              { value: '', label: '' },
+              ...items.map((savedFilter) => ({ value: savedFilter.savedFilterId, label: savedFilter.name })),
+            ]}
             onChange={({ currentTarget: { value } }) => {
               const chosen = items.find(({ savedFilterId }) => savedFilterId === value);
               if (chosen !== undefined) change(filterOf(chosen.filter));
@@ -62,8 +65,8 @@ function Saved({ filter, change }: Props) {
         ) : (
           <Button
             variant="default"
-            loading={drop.isPending}
-            onClick={() => drop.mutate({ params: { path: { savedFilterId: current.savedFilterId } } })}
+            loading={remove.isPending}
+            onClick={() => remove.mutate({ params: { path: { savedFilterId: current.savedFilterId } } })}
           >
             {t('worklist.drop')}
           </Button>
@@ -75,6 +78,7 @@ function Saved({ filter, change }: Props) {
 
 export default function Filters({ filter, change }: Props) {
   const { t } = useTranslation('officer');
+  const accountName = useAccountName();
   const { roles } = useMe();
   const { view, country = '', returnBasis = '', hasChild = false, team = '', responsible, travelFrom = '', travelUntil = '' } = filter;
   const countries = useCountries();
@@ -145,7 +149,7 @@ export default function Filters({ filter, change }: Props) {
             {t('worklist.clear')}
           </Button>
         </Group>
-        <Saved filter={filter} change={change} />
+        <SavedFilters filter={filter} change={change} />
       </Stack>
     </Paper>
   );

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { DEMONSTRATION, useMe } from '../../shared/app/person.js';
 
-/** Where nobody has registered anything yet: what to do first. */
+/** Shows the first steps when no return has been registered yet. */
 export default function FirstReturn() {
   const { t } = useTranslation('officer');
   const { issuer } = useMe();

@@ -5,7 +5,10 @@ import { Link, Redirect } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { useHasMechanism } from '../../shared/app/mechanisms.js';
 
-/** For lawyers, guardians and counsellors without a case: why the list is empty, and how that changes. Those who have referrals start there. */
+/**
+ * Explains to lawyers, guardians and counsellors without a case why the list is empty and how to get access. Users who have referrals start
+ * on the referrals screen instead.
+ */
 export default function NoAccess() {
   const { t } = useTranslation('officer');
   const [isArriving] = useState(() => history.state === 'arriving');

@@ -3,7 +3,9 @@ import { api } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
 import { isAuthority } from './worklist-filter.js';
 
-/** The person's name for the header of a case. Only officers get it. It is read and logged like a name in the worklist. */
+/**
+ * Shows the person's name in the case header, to officers only. The name is fetched through the worklist's route, and the access is logged.
+ */
 export function PersonName({ caseRef }: { readonly caseRef: string }) {
   const enabled = isAuthority(useMe().roles);
   const { data } = api.useQuery('get', '/api/returns', { params: { query: { q: caseRef, names: true } } }, { enabled, gcTime: 0 });

@@ -1,6 +1,6 @@
-import { countOf } from './worklist-filter.js';
+import { countOf, filterOf, returnFilterOf, VIEWS } from './worklist-filter.js';
 
-test('of a view that was looked at in part no number is shown before something was found, and then that there are at least so many', () => {
+test('a partly counted view shows no number until something is found, and then a lower bound', () => {
   const states = [
     { state: 'refused', count: 0, atLeast: false },
     { state: 'closed', count: 0, atLeast: true },
@@ -8,10 +8,20 @@ test('of a view that was looked at in part no number is shown before something w
     { state: 'awaiting-support', count: 2, atLeast: false },
     { state: 'blocked', count: 0, atLeast: false },
   ] as const;
-  const counts = { states: [...states], awaitsSecondSignature: 1 };
+  const counts = { states: [...states], awaitsSecondSignature: 1, waitsAfterRefusal: 0 };
   expect(countOf('over', counts)).toBeUndefined();
   expect(countOf('waiting', counts)).toEqual({ count: 5, atLeast: true });
   expect(countOf('mine', counts)).toEqual({ count: 0, atLeast: false });
   expect(countOf('second', counts)).toEqual({ count: 1, atLeast: false });
   expect(countOf('second', { ...counts, awaitsSecondSignature: 1_000 })).toEqual({ count: 1_000, atLeast: true });
+});
+
+test('a case that waits after a refusal counts as the authority’s work, and not as ended', () => {
+  const counts = { states: [{ state: 'refused' as const, count: 5, atLeast: false }], awaitsSecondSignature: 0, waitsAfterRefusal: 2 };
+  expect((['mine', 'refused', 'over', 'all'] as const).map((view) => countOf(view, counts)?.count)).toEqual([2, 2, 3, 5]);
+});
+
+test('a saved filter reopens its view, also if an earlier release saved it', () => {
+  for (const view of Object.keys(VIEWS) as (keyof typeof VIEWS)[]) expect(filterOf(returnFilterOf({ view }))).toEqual({ view });
+  expect(filterOf({ state: [...VIEWS.mine] })).toEqual({ view: 'mine' });
 });

@@ -3,10 +3,11 @@ import type { Role } from '../../shared/app/area.js';
 
 type State = components['schemas']['ReturnSummary']['state'];
 
-/** Whose next step is it? The first is what an officer comes for. */
+/** The worklist views, grouped by who must act next. The first is the officer's default. */
 export const VIEWS = {
   mine: ['ready-for-decision', 'blocked', 'suspended', 'approved', 'draft'],
   second: ['ready-for-decision'],
+  refused: [],
   waiting: ['under-review', 'awaiting-support'],
   travelled: ['departed', 'departed-outside', 'arrived', 'in-follow-up'],
   over: ['refused', 'withdrawn', 'closed'],
@@ -14,7 +15,11 @@ export const VIEWS = {
 } as const satisfies Record<string, readonly State[] | undefined>;
 export type View = keyof typeof VIEWS;
 
-/** What the list is narrowed to. Nothing of it stands in an address. */
+/** These views also list the refused cases whose person still waits, which `over` leaves out. Such a case has one of `WAITING_STATES`. */
+const WITH_WAITING: readonly View[] = ['mine', 'refused'];
+const WAITING_STATES: readonly State[] = ['refused', 'withdrawn'];
+
+/** The worklist filter. It is never put into the URL. */
 export interface Filter {
   readonly view: View;
   readonly country?: string;
@@ -26,56 +31,72 @@ export interface Filter {
   readonly travelUntil?: string;
 }
 
-/** What narrows it within whatever view is chosen. */
-export const narrowerThanView = (filter: Filter): Omit<Filter, 'view'> =>
+/** Returns the filter without its view. */
+export const filtersWithinView = (filter: Filter): Omit<Filter, 'view'> =>
   Object.fromEntries(Object.entries(filter).filter(([name]) => name !== 'view'));
 
 interface Count {
   readonly count: number;
-  /** There may be more: nobody looked any further. */
+  /** True if counting stopped early, so there may be more. */
   readonly atLeast: boolean;
 }
 
-/** As many as the API counts of what waits for a second signature. */
-const AT_MOST = 1_000;
+/** The API counts at most this many returns that await a second signature, or wait after a refusal. */
+const COUNT_LIMIT = 1_000;
 
-/** How many returns there are of a view; undefined where none was found among those that were looked at, and others were not. */
-export function countOf(view: View, { states, awaitsSecondSignature }: components['schemas']['CountsView']): Count | undefined {
+/** Counts the returns in a view. Returns undefined if counting stopped early without finding any. */
+export function countOf(
+  view: View,
+  { states, awaitsSecondSignature, waitsAfterRefusal }: components['schemas']['CountsView'],
+): Count | undefined {
   const wanted: readonly State[] | undefined = VIEWS[view];
   const counted =
     view === 'second'
-      ? [{ count: awaitsSecondSignature, atLeast: awaitsSecondSignature >= AT_MOST }]
+      ? [{ count: awaitsSecondSignature, atLeast: awaitsSecondSignature >= COUNT_LIMIT }]
       : states.filter(({ state }) => wanted?.includes(state) ?? true);
-  const count = counted.reduce((sum, each) => sum + each.count, 0);
-  const atLeast = counted.some((each) => each.atLeast);
+  const waiting = WITH_WAITING.includes(view) ? waitsAfterRefusal : view === 'over' ? -waitsAfterRefusal : 0;
+  const count = Math.max(
+    0,
+    counted.reduce((sum, each) => sum + each.count, waiting),
+  );
+  const atLeast = waiting >= COUNT_LIMIT || counted.some((each) => each.atLeast);
   return count === 0 && atLeast ? undefined : { count, atLeast };
 }
 
 export type ReturnFilter = components['schemas']['ReturnFilterDto'];
 
-/** As the API knows a filter, and keeps it under a name. */
-export function returnFilterOf({ view, ...narrower }: Filter): ReturnFilter {
+/** Converts a filter to the API's form, which is also used for saved filters. */
+export function returnFilterOf({ view, ...otherFilters }: Filter): ReturnFilter {
   const states: readonly State[] | undefined = VIEWS[view];
   return {
-    ...narrower,
+    ...otherFilters,
     ...(view === 'second' ? { awaitsSecondSignature: true } : {}),
     ...(states === undefined ? {} : { state: [...states] }),
+    ...(WITH_WAITING.includes(view) && { state: [...(states ?? []), ...WAITING_STATES], isOpen: true }),
+    ...(view === 'over' && { isOpen: false }),
   };
 }
 
-/** The other way round: a kept filter with the view whose states it names. */
-export function filterOf({ state, awaitsSecondSignature, ...narrower }: ReturnFilter): Filter {
-  const named = (Object.keys(VIEWS) as View[]).find((view) => VIEWS[view]?.join() === state?.join() && view !== 'second');
-  return { ...narrower, view: awaitsSecondSignature === true ? 'second' : (named ?? 'all') };
+/** Converts a saved filter back, finding the view that matches its states. */
+export function filterOf({ state, awaitsSecondSignature, isOpen, ...otherFilters }: ReturnFilter): Filter {
+  const own = isOpen === true ? state?.filter((each) => !WAITING_STATES.includes(each)) : state;
+  const named = (Object.keys(VIEWS) as View[]).find((view) => VIEWS[view]?.join() === own?.join() && view !== 'second');
+  return { ...otherFilters, view: awaitsSecondSignature === true ? 'second' : (named ?? 'all') };
 }
 
-/** Whatever the order in which its parts are written. */
-export const isSame = (one: Filter, other: Filter): boolean =>
+/** Compares two filters regardless of property order. */
+export const isSameFilter = (one: Filter, other: Filter): boolean =>
   Object.entries(one).sort().join('\n') === Object.entries(other).sort().join('\n');
 
 export type Order = NonNullable<components['schemas']['SearchBody']['order']>;
 
+/** The filters that select the cases behind a figure. */
+export type Selection = Pick<
+  components['schemas']['SearchBody'],
+  'queue' | 'responsible' | 'reportFrom' | 'reportTo' | 'reportOutcome' | 'reportTable' | 'reportRow'
+>;
+
 export const queryOf = (filter: Filter, order: Order = 'due') => ({ order, ...returnFilterOf(filter) });
 
-/** Whose returns they are: only these people change anything from the list. */
+/** True for the authority's officers, the only users who can change returns from the list. */
 export const isAuthority = (roles: readonly Role[]): boolean => roles.some((role) => role === 'officer' || role === 'senior-officer');

@@ -12,14 +12,14 @@ import { whenDue } from './due-on.js';
 
 export type Summary = components['schemas']['ReturnSummary'];
 
-const News = lazy(() => import('../history/news.js'));
+const News = lazy(() => import('../history/unseen-activity.js'));
 
 const DAY_MS = 86_400_000;
-/** More open safeguards than this are counted, not named. */
-const MOST_NAMED = 2;
+/** With more open safeguards than this, only their number is shown. */
+const MAX_NAMED_SAFEGUARDS = 2;
 
 /** The rows' translation functions, made once for the table: making them in each row would slow scrolling. */
-export function useWords() {
+export function useRowFormatters() {
   const { t } = useTranslation(['officer', 'terms', 'app']);
   const format = useFormat();
   const titleOf = useTitles();
@@ -28,37 +28,40 @@ export function useWords() {
 
 interface Cell {
   readonly row: Summary;
-  readonly words: ReturnType<typeof useWords>;
+  readonly words: ReturnType<typeof useRowFormatters>;
 }
 
-/** What holds the case up, in a few words. */
+/** Summarises what blocks the case. */
 function detailsOf({ row, words: { t, titleOf } }: Cell): string {
   const { state, reasons, progress, nextStep, turnOf } = row;
   if (nextStep?.action === 'refuse') return t('worklist.prohibited');
   if (nextStep?.awaitedBars !== undefined)
     return t('worklist.must-wait', { bars: nextStep.awaitedBars.map((code) => titleOf(code)).join(comma()) });
   if (isBeingAssessed(row) || nextStep?.action === 'task') return t('worklist.tasks', { done: progress.done, total: progress.total });
-  if (state === 'ready-for-decision' && reasons.includes('T-09')) return t('worklist.cooling-off');
+  if (row.stage === 'cooling-off') return t('worklist.cooling-off');
   if (state === 'ready-for-decision' && reasons.includes('T-06') && nextStep === null) return t('view.second');
   if (reasons.includes('G-08')) return t('worklist.stopped');
   if (reasons.includes('G-07')) return t('worklist.objection');
   const open = reasons.filter((code) => code.startsWith('SG-'));
-  // The title of a check that an analyst has yet to make, such as "Return moratorium", would read as a finding.
-  const isCounted = open.length > MOST_NAMED || (turnOf === 'analyst' && open.length > 0);
+  // Show only a count while an analyst must act: the title of a pending check, such as "Return moratorium", would read as a finding.
+  const isCounted = open.length > MAX_NAMED_SAFEGUARDS || (turnOf === 'analyst' && open.length > 0);
   return isCounted ? t('safeguards.title', { count: open.length }) : open.map((code) => titleOf(code)).join(comma());
 }
 
-function stepOf({ row: { state, nextStep, turnOf, yourTurn }, words: { t } }: Cell): string {
+const SIGNING_STEPS: readonly string[] = ['decide', 'second-signature', 'reconfirm'];
+
+function stepOf({ row: { nextStep, turnOf, yourTurn }, words: { t } }: Cell): string {
   if (turnOf === 'nobody') return '';
-  if (state === 'refused' && nextStep?.action === 'none') return t('step.referred');
   // A task that an operator added to the rule file has no translation, and shows its id.
   if (nextStep?.task != null) return t('step.task', { task: t(`app:tasks/task.${nextStep.task}`, { defaultValue: nextStep.task }) });
-  if (nextStep !== null && nextStep.action !== 'wait' && nextStep.action !== 'none') return t(`step.${nextStep.action}` as 'step.notify');
+  const awaitsSenior = turnOf === 'senior-officer' && !yourTurn && SIGNING_STEPS.includes(nextStep?.action ?? '');
+  if (nextStep !== null && nextStep.action !== 'wait' && nextStep.action !== 'none' && !awaitsSenior)
+    return t(`step.${nextStep.action}` as 'step.notify');
   if (turnOf === 'system') return t('step.review');
   return yourTurn ? t('step.contribute') : t('step.wait', { who: t(`terms:who.${turnOf as 'officer'}`) });
 }
 
-/** The step stands out where it is the reader's. */
+/** The step is highlighted if it is the user's turn. */
 function NextStep(cell: Cell) {
   const { yourTurn, news } = cell.row;
   return (
@@ -108,10 +111,14 @@ function Due({ row: { dueOn }, words: { t, format } }: Cell) {
 const daysSince = (time: string): number => Math.max(0, Math.floor((Date.now() - Date.parse(time)) / DAY_MS));
 
 /** The cells of one case, in the order of `COLUMNS`. `officer` is the responsible officer's name. */
-export const Cells = memo(function Cells({ officer, ...cell }: Cell & { readonly officer: string | undefined }) {
+export const Cells = memo(function Cells({
+  officer,
+  isInDoubt,
+  ...cell
+}: Cell & { readonly officer: string | undefined; readonly isInDoubt: boolean }) {
   const { row, words } = cell;
   const { t, format } = words;
-  const { caseRef, name, state, destinationCountry, returnBasis, hasChild, travelWindow, turnOf, since } = row;
+  const { caseRef, name, stage, destinationCountry, returnBasis, hasChild, travelWindow, turnOf, since } = row;
   return (
     <>
       <th scope="row">
@@ -133,8 +140,9 @@ export const Cells = memo(function Cells({ officer, ...cell }: Cell & { readonly
         {isBeingAssessed(row) ? (
           <StatusBadge tone="info">{t('worklist.in-progress')}</StatusBadge>
         ) : (
-          <StateBadge state={state} name={t(`terms:state.${state}`)} />
-        )}
+          <StateBadge state={stage} name={t(`terms:state.${stage}`)} />
+        )}{' '}
+        {isInDoubt && <StatusBadge tone="waiting">{t('worklist.in-doubt')}</StatusBadge>}
         {officer !== undefined && (
           <div className="dimmed">
             <bdi>{officer}</bdi>

@@ -3,12 +3,17 @@ import { ArrowDown, ArrowUp, ChevronsUpDown } from 'lucide-react';
 import type { Paged } from '../../shared/ui/all-pages.js';
 import { ListEnd } from '../../shared/ui/long-list.js';
 import { useVisibleRows } from '../../shared/ui/visible-rows.js';
-import { useAccountName } from '../history/account.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 import type { Order } from './worklist-filter.js';
-import { Cells, useWords } from './worklist-row.js';
+import { Cells, useRowFormatters } from './worklist-row.js';
 import type { Summary } from './worklist-row.js';
+import { api } from '../../shared/api/client.js';
+import { useMe } from '../../shared/app/person.js';
+import { isAuthority } from './worklist-filter.js';
 
-/** Widths are in rem; the next step takes the rest. `orders` are the API's for ascending and descending. */
+/**
+ * Widths are in rem; the next-step column takes the remaining width. `orders` holds the API's sort keys for ascending and descending order.
+ */
 const COLUMNS = [
   { name: 'case', width: 9.25 },
   { name: 'destination', width: 8.75, orders: ['destination', '-destination'] },
@@ -16,19 +21,19 @@ const COLUMNS = [
   { name: 'turn' },
   { name: 'level', width: 4.5, orders: ['level', '-level'] },
   { name: 'travel', width: 4.5, orders: ['travel', '-travel'] },
-  // The shortest wait began last.
+  // The sort keys are swapped, because the shortest wait has the latest start.
   { name: 'since', width: 4.5, orders: ['-since', 'since'] },
   { name: 'deadline', width: 4.25, orders: ['deadline', '-deadline'] },
 ] as const satisfies readonly { name: string; width?: number; orders?: readonly [Order, Order] }[];
 
-const ROW_HEIGHT = 36;
+const ROW_HEIGHT = 46;
 
-export type Chosen = ReadonlyMap<string, Summary>;
+export type SelectedRows = ReadonlyMap<string, Summary>;
 
 /** The selection for a bulk action. */
-export interface Choosing {
-  readonly chosen: Chosen;
-  readonly choose: (chosen: Chosen) => void;
+export interface RowSelection {
+  readonly chosen: SelectedRows;
+  readonly choose: (chosen: SelectedRows) => void;
 }
 
 export interface Sorting {
@@ -55,7 +60,7 @@ function SortableHeading({ label, width, orders: [up, down], order, sort }: Head
   );
 }
 
-function Choice({ row, label, chosen, choose }: Choosing & { readonly row: Summary; readonly label: string }) {
+function Choice({ row, label, chosen, choose }: RowSelection & { readonly row: Summary; readonly label: string }) {
   const toggle = (): void => {
     const next = new Map(chosen);
     if (!next.delete(row.caseRef)) next.set(row.caseRef, row);
@@ -68,21 +73,26 @@ function Choice({ row, label, chosen, choose }: Choosing & { readonly row: Summa
   );
 }
 
-/** Stands in for the rows outside the window. */
+/** Takes the place of the rows outside the visible window. */
 const Spacer = ({ height }: { readonly height: number }) => height > 0 && <tr aria-hidden style={{ height }} />;
 
 interface Props {
   readonly rows: readonly Summary[];
   readonly more: Paged;
   readonly sorting: Sorting;
-  readonly choosing: Choosing | undefined;
+  readonly choosing: RowSelection | undefined;
 }
+
+/** A doubt does not change the return, and so sends no live update. */
+const DOUBT_POLL_MS = 60_000;
 
 /** Cases as a table of any length. The server sorts it, so the order covers the pages not yet fetched. */
 export function WorklistTable({ rows, more, sorting, choosing }: Props) {
-  const words = useWords();
+  const words = useRowFormatters();
   const { t } = words;
   const nameOf = useAccountName();
+  const enabled = isAuthority(useMe().roles);
+  const inDoubt = api.useQuery('get', '/api/support-requests/in-doubt', {}, { enabled, refetchInterval: DOUBT_POLL_MS }).data?.caseRefs;
   const visible = useVisibleRows<Summary, HTMLTableSectionElement>(rows, ({ caseRef }) => caseRef, ROW_HEIGHT, more);
   const { container, shown, measure, height, isPrinting } = visible;
   return (
@@ -124,7 +134,12 @@ export function WorklistTable({ rows, more, sorting, choosing }: Props) {
                   {choosing !== undefined && (
                     <Choice row={row} label={t('worklist.choose', { reference: caseNumberOf(row.caseRef) })} {...choosing} />
                   )}
-                  <Cells row={row} words={words} officer={row.responsibleOfficer === null ? undefined : nameOf(row.responsibleOfficer)} />
+                  <Cells
+                    row={row}
+                    isInDoubt={inDoubt?.includes(row.caseRef) === true}
+                    words={words}
+                    officer={row.responsibleOfficer === null ? undefined : nameOf(row.responsibleOfficer)}
+                  />
                 </tr>
               );
             })}

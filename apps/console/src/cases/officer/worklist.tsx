@@ -13,12 +13,12 @@ import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { useRemembered } from '../../shared/ui/remembered.js';
-import { countOf, isAuthority, narrowerThanView, queryOf, VIEWS } from './worklist-filter.js';
+import { countOf, isAuthority, filtersWithinView, queryOf, VIEWS } from './worklist-filter.js';
 import type { Filter, Order, View } from './worklist-filter.js';
 import { WorklistTable } from './worklist-table.js';
-import type { Choosing, Chosen, Sorting } from './worklist-table.js';
+import type { RowSelection, SelectedRows, Sorting } from './worklist-table.js';
 
-// What the first look at the list does not need comes when it is needed.
+// These components load on demand, because the list's first render does not need them.
 const Filters = lazy(() => import('./filters.js'));
 const Bulk = lazy(() => import('../bulk/bulk.js'));
 const ExportButton = lazy(() => import('../worklist-export/export-button.js'));
@@ -29,18 +29,18 @@ const RequestedDocuments = lazy(() => import('../samples/requested-documents.js'
 
 interface Listing {
   readonly sorting: Sorting;
-  readonly choosing: Choosing | undefined;
+  readonly choosing: RowSelection | undefined;
   readonly names: boolean;
 }
 
-/** Parameters that are sent only when needed, so that the first request is the one that was prefetched. */
+/** Returns parameters that are sent only when needed, so that the first request matches the prefetched one. */
 function useExtras(names: boolean, order: Order) {
   const language = useTranslation().i18n.language as Language;
   return { ...(names && { names }), ...(order.endsWith('destination') && { language }) };
 }
 
-/** The returns of a view, page by page. */
-function Filtered({ filter, empty, names, ...listing }: Listing & { readonly filter: Filter; readonly empty: ReactNode }) {
+/** Lists the returns of a view, page by page. */
+export function FilteredList({ filter, empty, names, ...listing }: Listing & { readonly filter: Filter; readonly empty: ReactNode }) {
   const { order } = listing.sorting;
   const query = { ...queryOf(filter, order), ...useExtras(names, order) };
   const view = JSON.stringify(filter);
@@ -48,7 +48,7 @@ function Filtered({ filter, empty, names, ...listing }: Listing & { readonly fil
     'get',
     '/api/returns',
     { params: { query } },
-    // The rows stay while another order loads, so that the column heading keeps the focus.
+    // Keep the rows while a new sort order loads, so that the column heading keeps the focus.
     { ...BY_CURSOR, meta: { view }, placeholderData: (rows, before) => (before?.meta?.['view'] === view ? rows : undefined) },
   );
   return (
@@ -71,8 +71,8 @@ const NO_MORE: Paged = {
   fetchNextPage: () => Promise.resolve(),
 };
 
-/** The search text may be a name, so it is sent in the body and never in the address. */
-function Found({ wanted, names, ...listing }: Listing & { readonly wanted: string }) {
+/** The search text may be a name, so it is sent in the body and never in the URL. */
+function SearchResults({ wanted, names, ...listing }: Listing & { readonly wanted: string }) {
   const { t } = useTranslation('officer');
   const { roles } = useMe();
   const purpose = roles.includes('monitor') ? 'oversight' : 'safeguard-review';
@@ -99,20 +99,20 @@ function Found({ wanted, names, ...listing }: Listing & { readonly wanted: strin
   );
 }
 
-/** What an empty list says: how to begin where there is no case at all. */
+/** The message for an empty list. If there is no case at all, it explains how to begin. */
 function Empty({ filter, total }: { readonly filter: Filter; readonly total: number | undefined }) {
   const { t } = useTranslation('officer');
   const { roles } = useMe();
-  const isUnfiltered = Object.keys(narrowerThanView(filter)).length === 0;
+  const isUnfiltered = Object.keys(filtersWithinView(filter)).length === 0;
   if (isUnfiltered && total === 0) return <FirstReturn />;
-  const isInvited = !isAuthority(roles) && !roles.includes('monitor') && !roles.includes('identifier');
+  const isInvited = !isAuthority(roles) && !roles.some((role) => ['monitor', 'identifier', 'assessor'].includes(role));
   return isUnfiltered && isInvited && filter.view === 'all' ? <NoAccess /> : <Text c="dimmed">{t('worklist.empty')}</Text>;
 }
 
-/** How many returns there are of a view, with the filter that is on, as far as that is known. */
+/** Counts the returns in each view under the current filter, where the count is known. */
 function useCounts(filter: Filter) {
   const format = useFormat();
-  const query = narrowerThanView(filter);
+  const query = filtersWithinView(filter);
   const { data } = api.useQuery('get', '/api/returns/counts', { params: { query } }, { enabled: isAuthority(useMe().roles) });
   return (view: View) => {
     const found = data && countOf(view, data);
@@ -120,8 +120,8 @@ function useCounts(filter: Filter) {
   };
 }
 
-/** What senior officers come for, whatever else they look at, and whatever that is narrowed to. */
-function AwaitsMe({ show }: { readonly show: () => void }) {
+/** Shows senior officers how many returns await a second signature, regardless of the current view and filter. */
+function SecondSignatureNotice({ show }: { readonly show: () => void }) {
   const { t } = useTranslation('officer');
   const waiting = useCounts({ view: 'second' })('second');
   if (waiting === undefined || waiting.count === 0) return null;
@@ -132,13 +132,13 @@ function AwaitsMe({ show }: { readonly show: () => void }) {
   );
 }
 
-function AwaitsCopy() {
+function RequestedDocumentsNotice() {
   const { data } = api.useQuery('get', '/api/document-calls');
   return <Suspense>{data !== undefined && data.items.length > 0 && <RequestedDocuments />}</Suspense>;
 }
 
-/** No alert announces a new recommendation, so senior officers see it here. */
-function AwaitsAnswer() {
+/** Shows senior officers that recommendations await a reply, because no alert announces a new recommendation. */
+function RecommendationsNotice() {
   const { t } = useTranslation('officer');
   const { data } = api.useQuery('get', '/api/recommendations', { params: { query: { only: 'unanswered', limit: 1 } } });
   if (data === undefined || data.items.length === 0) return null;
@@ -149,7 +149,7 @@ function AwaitsAnswer() {
   );
 }
 
-function AwaitsSuccessor({ responsible }: { readonly responsible: string | undefined }) {
+function LeaversNotice({ responsible }: { readonly responsible: string | undefined }) {
   const { userId } = useMe();
   const { data } = api.useQuery('get', '/api/returns/assignees');
   const chosen = data?.items.find(({ user }) => user === responsible && user !== userId)?.user;
@@ -157,33 +157,33 @@ function AwaitsSuccessor({ responsible }: { readonly responsible: string | undef
   return <Suspense>{isShown && <Leavers chosen={chosen} />}</Suspense>;
 }
 
-const AFTER_TYPING_MS = 300;
-const NOBODY: Chosen = new Map();
+const SEARCH_DEBOUNCE_MS = 300;
+const NO_SELECTION: SelectedRows = new Map();
 
 export function Screen() {
   const { t } = useTranslation('officer');
   const { roles } = useMe();
   const [filter, setFilter] = useRemembered<Filter>('returns filter', { view: isAuthority(roles) ? 'mine' : 'all' });
-  const [typed, setTyped] = useRemembered('returns search', '');
+  const [searchText, setSearchText] = useRemembered('returns search', '');
   const [order, sort] = useRemembered<Order>('returns order', 'due');
   const [names, setNames] = useRemembered('returns names', false);
   const [isFiltering, setFiltering] = useRemembered('returns filtering', false);
-  const filters = Object.keys(narrowerThanView(filter)).length;
+  const filters = Object.keys(filtersWithinView(filter)).length;
   const [isChoosing, setChoosing] = useState(false);
-  const [chosen, choose] = useState(NOBODY);
-  const [wanted] = useDebouncedValue(typed.trim(), AFTER_TYPING_MS);
+  const [chosen, choose] = useState(NO_SELECTION);
+  const [wanted] = useDebouncedValue(searchText.trim(), SEARCH_DEBOUNCE_MS);
   const listing = { sorting: { order, sort }, choosing: isChoosing ? { chosen, choose } : undefined, names };
   const stopChoosing = (): void => {
     setChoosing(false);
-    choose(NOBODY);
+    choose(NO_SELECTION);
   };
-  /** Whatever is asked for last is shown: a search looks through all returns, and ends with the choice of a view or filter. */
-  const look = (next: Filter): void => {
-    setTyped('');
+  /** The user's latest choice wins: a search covers all returns, and choosing a view or filter clears the search. */
+  const applyFilter = (next: Filter): void => {
+    setSearchText('');
     setFilter(next);
   };
   const countOfView = useCounts(filter);
-  const canExport = typed === '' && (roles.includes('monitor') || (countOfView(filter.view)?.count ?? 0) > 0);
+  const canExport = searchText === '' && (roles.includes('monitor') || (countOfView(filter.view)?.count ?? 0) > 0);
   const views = (Object.keys(VIEWS) as View[]).filter((view) => view !== 'second' || roles.includes('senior-officer'));
   return (
     <Page
@@ -200,10 +200,12 @@ export function Screen() {
         </Group>
       }
     >
-      {roles.includes('senior-officer') && (filter.view !== 'second' || typed !== '') && <AwaitsMe show={() => look({ view: 'second' })} />}
-      {roles.includes('senior-officer') && <AwaitsAnswer />}
-      {roles.includes('senior-officer') && <AwaitsSuccessor responsible={filter.responsible} />}
-      {isAuthority(roles) && <AwaitsCopy />}
+      {roles.includes('senior-officer') && (filter.view !== 'second' || searchText !== '') && (
+        <SecondSignatureNotice show={() => applyFilter({ view: 'second' })} />
+      )}
+      {roles.includes('senior-officer') && <RecommendationsNotice />}
+      {roles.includes('senior-officer') && <LeaversNotice responsible={filter.responsible} />}
+      {isAuthority(roles) && <RequestedDocumentsNotice />}
       <Group align="flex-end" gap="xs" role="search">
         <NativeSelect
           label={t('worklist.show')}
@@ -212,7 +214,7 @@ export function Screen() {
             const found = countOfView(value);
             return { value, label: t(`view.${value}`) + (found === undefined ? '' : ` (${found.inWords})`) };
           })}
-          onChange={(event) => look({ ...filter, view: event.currentTarget.value as View })}
+          onChange={(event) => applyFilter({ ...filter, view: event.currentTarget.value as View })}
         />
         <TextInput
           label={t(isAuthority(roles) ? 'worklist.find-person' : 'worklist.find')}
@@ -220,9 +222,9 @@ export function Screen() {
           flex="0 1 22rem"
           leftSection={<Search />}
           autoComplete="off"
-          value={typed}
+          value={searchText}
           maxLength={120}
-          onChange={(event) => setTyped(event.currentTarget.value)}
+          onChange={(event) => setSearchText(event.currentTarget.value)}
         />
         <Button
           variant={filters > 0 ? 'light' : 'default'}
@@ -251,7 +253,7 @@ export function Screen() {
         )}
       </Group>
       <Suspense>
-        {isFiltering && <Filters filter={filter} change={look} />}
+        {isFiltering && <Filters filter={filter} change={applyFilter} />}
         {isChoosing && (
           <>
             <Text role="status">{t('worklist.chosen', { count: chosen.size })}</Text>
@@ -259,10 +261,10 @@ export function Screen() {
           </>
         )}
       </Suspense>
-      {typed !== '' && wanted.length >= 2 ? (
-        <Found key={wanted} wanted={wanted} {...listing} />
+      {searchText !== '' && wanted.length >= 2 ? (
+        <SearchResults key={wanted} wanted={wanted} {...listing} />
       ) : (
-        <Filtered filter={filter} empty={<Empty filter={filter} total={countOfView('all')?.count} />} {...listing} />
+        <FilteredList filter={filter} empty={<Empty filter={filter} total={countOfView('all')?.count} />} {...listing} />
       )}
     </Page>
   );

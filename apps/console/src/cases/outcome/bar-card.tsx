@@ -7,19 +7,20 @@ import { useTitles } from '../../shared/ui/titles.js';
 import { useBarWords } from '../case/bars.js';
 import type { OpenSafeguard, PlannedReturn } from '../case/planned-return.js';
 import { useSafeguardReasons } from '../case/safeguard-reasons.js';
-import { useBecause } from '../travellers/who-travels.js';
+import { useReasonText } from '../travellers/who-travels.js';
 
-/** One legal bar: the rule, what is on record, and the law. */
+/** Shows one legal bar with its rule, the recorded facts and the law. */
 export function BarCard({ planned, open }: { readonly planned: PlannedReturn; readonly open: OpenSafeguard }) {
   const { t } = useTranslation('outcome');
   const format = useFormat();
   const titleOf = useTitles();
   const { wordingOf } = useRules();
   const { groundOf } = useBarWords();
-  const becauseOf = useBecause(planned);
+  const becauseOf = useReasonText(planned);
   const { code, bar, title, source } = open;
-  const reviewed = useSafeguardReasons(planned).data?.safeguards.find((each) => each.code === code);
-  // A bar rests on what was found. What is still unknown or missing would read as a way out of it.
+  const reasons = useSafeguardReasons(planned).data;
+  const reviewed = reasons?.safeguards.find((each) => each.code === code);
+  // Lists only the findings behind the bar. Unknown or missing items would suggest a way around the bar.
   const found = (reviewed?.because ?? []).filter(
     ({ value, evidenceState }) => (value ?? 'unknown') !== 'unknown' || evidenceState === 'adverse',
   );
@@ -47,7 +48,7 @@ export function BarCard({ planned, open }: { readonly planned: PlannedReturn; re
         )}
         <div>
           <Text fw={600}>{t('law', { rule: titleOf(code, title) })}</Text>
-          <Citations code={code} abbreviated={source} asOf={planned.review?.asOf} />
+          <Citations code={code} abbreviated={source} asOf={planned.review?.asOf} state={reasons?.state} />
         </div>
       </Stack>
     </section>

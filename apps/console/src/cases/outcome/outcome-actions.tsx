@@ -1,17 +1,25 @@
 import { Button, Group, Stack, Text, Title } from '@mantine/core';
+import { MOST_DECISION_REASONS } from '@safeguard/vocabulary/decision-texts';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { ApiForm } from '../../shared/form/api-form.js';
+import { onDevice } from '../../shared/offline/device-drafts.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { useIsReferredForProtection, useMayRefer } from '../case/referring.js';
+import { useMayRefer } from '../case/referring.js';
+import { RefusalProgress } from '../case/refusal-progress.js';
+import { DocumentPreview } from '../decision-document/document-preview.js';
 import { useNextTask } from '../tasks/next-task.js';
+import { ProtectionOutcomeForm, UnreachableForm } from './after-refusal-forms.js';
 
 interface Props {
   readonly planned: PlannedReturn;
 }
 
-export function Refusal({ planned: { caseRef, revision } }: Props) {
+const REFUSAL = { outcome: 'refuse', referForProtection: true } as const;
+
+export function Refusal({ planned }: Props) {
   const { t } = useTranslation(['outcome', 'case', 'case-page']);
+  const { caseRef, revision } = planned;
   return (
     <>
       <ApiForm
@@ -19,6 +27,7 @@ export function Refusal({ planned: { caseRef, revision } }: Props) {
         path="/api/returns/{caseRef}/decision"
         params={{ caseRef }}
         revision={revision}
+        draftName={onDevice(`refusal ${caseRef}`)}
         title={t('case:decision.title')}
         titleOrder={2}
         hint={t('refusal.explained')}
@@ -28,14 +37,23 @@ export function Refusal({ planned: { caseRef, revision } }: Props) {
             name: 'reasons',
             kind: 'reasons',
             min: 20,
-            max: 4_000,
+            max: MOST_DECISION_REASONS,
             label: t('case:decision.reasons'),
             hint: t('case:decision.reasons-explained'),
           },
         ]}
-        fixed={{ outcome: 'refuse', referForProtection: true }}
+        fixed={REFUSAL}
         submit={t('case-page:go.refuse')}
-      />
+      >
+        {({ reasons = '' }) => (
+          <>
+            <Text size="sm" c="dimmed">
+              {t('case:decision.kept')}
+            </Text>
+            <DocumentPreview planned={planned} body={{ ...REFUSAL, reasons: (reasons as string).trim() }} />
+          </>
+        )}
+      </ApiForm>
       <Text size="sm" c="dimmed">
         {t('correct')}
       </Text>
@@ -43,7 +61,7 @@ export function Refusal({ planned: { caseRef, revision } }: Props) {
   );
 }
 
-/** The other tasks can go on while a bar is pending. */
+/** Offers the next task, because other tasks can continue while a bar is pending. */
 export function Waiting({ planned }: Props) {
   const { t } = useTranslation(['outcome', 'case-page']);
   const task = useNextTask(planned);
@@ -66,7 +84,8 @@ export function Waiting({ planned }: Props) {
 
 export function AfterRefusal({ planned }: Props) {
   const { t } = useTranslation(['outcome', 'case', 'case-page']);
-  const isReferred = useIsReferredForProtection(planned);
+  const mustNotify = planned.turn.about === 'refused';
+  const hasOutcome = planned.afterRefusal?.outcome !== null;
   const mayRefer = useMayRefer(planned);
   const at = (page: string): string => `/returns/${planned.caseRef}/${page}`;
   return (
@@ -75,8 +94,12 @@ export function AfterRefusal({ planned }: Props) {
         <Title order={2} id="next">
           {t('case:safeguard.way')}
         </Title>
-        {isReferred === true && <Text role="status">{t('refused.referred')}</Text>}
-        <Text>{t('refused.outside')}</Text>
+        <div role="status">
+          <RefusalProgress planned={planned} />
+        </div>
+        <Text>
+          {hasOutcome ? t('protection.correct', { menu: t('case:other.title'), action: t('case:other.mistake') }) : t('refused.outside')}
+        </Text>
         {mayRefer && <Text>{t('case-page:referral.hint')}</Text>}
         <Group>
           {mayRefer && (
@@ -84,13 +107,14 @@ export function AfterRefusal({ planned }: Props) {
               {t('case-page:referral.refer')}
             </Button>
           )}
-          <Button component={Link} href={at('letter')} variant={mayRefer ? 'default' : 'filled'}>
-            {t('case-page:go.notify')}
-          </Button>
-          <Button component={Link} href={at('report')} variant="default">
-            {t('case:report.open')}
+          <Button component={Link} href={at('letter')} variant={mayRefer || !mustNotify ? 'default' : 'filled'}>
+            {t(mustNotify ? 'case-page:go.notify' : 'case:decision.letter')}
           </Button>
         </Group>
+      </Stack>
+      <Stack mt="md" maw={640}>
+        {mustNotify && <UnreachableForm planned={planned} />}
+        {!hasOutcome && <ProtectionOutcomeForm planned={planned} />}
       </Stack>
     </section>
   );

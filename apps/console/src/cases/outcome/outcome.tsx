@@ -7,7 +7,7 @@ import { isolated } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { useCase } from '../case-page/case-frame.js';
-import { AsRead } from '../case/as-read.js';
+import { WithReadRevision } from '../case/with-read-revision.js';
 import { barsOf, isProhibited } from '../case/bars.js';
 import { FailedUploads } from '../case/failed-uploads.js';
 import { Headline } from '../case/headline.js';
@@ -19,16 +19,16 @@ import { AfterRefusal, Refusal, Waiting } from './outcome-actions.js';
 type Outcome = 'prohibited' | 'waiting' | 'refused' | 'other';
 
 function outcomeOf(planned: PlannedReturn): Outcome {
-  if (planned.state === 'refused') return 'refused';
+  if (planned.state === 'refused' || (planned.state === 'withdrawn' && planned.afterRefusal !== null)) return 'refused';
   if (isProhibited(planned)) return 'prohibited';
   return barsOf(planned).length > 0 ? 'waiting' : 'other';
 }
 
-function Explained({ planned }: { readonly planned: PlannedReturn }) {
+function OutcomeDetails({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['outcome', 'case']);
   const decides = isAuthority(useMe().roles);
   const outcome = outcomeOf(planned);
-  // Without a review, and once the plan has ended, nothing can be said about bars.
+  // Bars cannot be shown without a review, or once the plan has ended.
   if (outcome === 'other') return <Text>{t(planned.state === 'blocked' ? 'none' : `case:answer.${planned.state}`)}</Text>;
   const bars = planned.openSafeguards.filter(({ bar }) => bar !== null);
   return (
@@ -54,7 +54,7 @@ function Explained({ planned }: { readonly planned: PlannedReturn }) {
   );
 }
 
-/** What a legal bar means for this return: why, under which law, and what follows. */
+/** Explains a legal bar on this return: why it applies, under which law, and what follows. */
 export function Screen() {
   const { t } = useTranslation('outcome');
   const { caseRef = '' } = useParams();
@@ -66,14 +66,14 @@ export function Screen() {
     </Anchor>
   );
   return (
-    // A new outcome takes the focus, as a new page does.
+    // The key remounts the page when the outcome changes, so that it receives the focus.
     <Page key={outcome} title={t(`title.${outcome}`)} actions={back}>
       <Loaded query={found}>
         {(current) => (
           <>
             <Headline planned={current} mayStop={false} />
             <FailedUploads caseRef={caseRef} />
-            <AsRead planned={current}>{(planned) => <Explained planned={planned} />}</AsRead>
+            <WithReadRevision planned={current}>{(planned) => <OutcomeDetails planned={planned} />}</WithReadRevision>
           </>
         )}
       </Loaded>

@@ -1,8 +1,8 @@
 import type { Area } from '../../shared/app/area.js';
-import { caseScreens, OF_A_CASE } from '../case/case-tabs.js';
+import { caseScreens, CASE_PREFETCH } from '../case/case-tabs.js';
 import { queryOf } from '../officer/worklist-filter.js';
 
-/** Who watches over a return without deciding it: monitors, and those who stand by the person. */
+/** The area for users who oversee a return without deciding it: monitors, and those who represent or support the person. */
 export const OVERSIGHT: Area = {
   folder: 'oversight',
   roles: ['monitor', 'representative', 'guardian', 'counsellor', 'identifier'],
@@ -19,6 +19,6 @@ export const OVERSIGHT: Area = {
       asks: [{ path: '/api/returns', query: queryOf({ view: 'all' }) }],
     },
     ...caseScreens(() => import('./case.js')),
-    { path: '/returns/:caseRef/outcome', load: () => import('../outcome/outcome.js'), ...OF_A_CASE },
+    { path: '/returns/:caseRef/outcome', load: () => import('../outcome/outcome.js'), ...CASE_PREFETCH },
   ],
 };

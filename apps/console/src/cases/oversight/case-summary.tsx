@@ -7,7 +7,7 @@ import { comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Legs } from '../journey/legs.js';
-import { companionsOf, everybodyOf, useWho } from '../travellers/who-travels.js';
+import { companionsOf, travellersOf, useTravellerLabel } from '../travellers/who-travels.js';
 
 interface Props {
   readonly planned: PlannedReturn;
@@ -15,9 +15,9 @@ interface Props {
 
 function Journeys({ planned: { caseRef } }: Props) {
   const { t } = useTranslation('oversight');
-  const prospect = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef } } });
+  const departurePreview = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef } } });
   return (
-    <Loaded query={prospect}>
+    <Loaded query={departurePreview}>
       {({ journeys }) =>
         journeys.length === 0 ? t('summary.not-booked') : journeys.map((journey) => <Legs key={journey.journeyId} journey={journey} />)
       }
@@ -34,15 +34,15 @@ function Decision({ planned: { state, since, approval } }: Props) {
   return approval.suspendedBecause === null ? stated('approved', approval.grantedAt) : t('terms:state.suspended');
 }
 
-/** Who is returned, how and when, as far as that needs no name. */
+/** Summarises who is returned, how and when, without any names. */
 export function CaseSummary({ planned }: Props) {
   const { t } = useTranslation('oversight');
   const { nameOf, answerOf } = useFacts();
-  const everybody = everybodyOf(planned);
-  const whoIs = useWho(everybody);
+  const everybody = travellersOf(planned);
+  const travellerLabel = useTravellerLabel(everybody);
   const fact = (name: string, value = planned.facts[name]) =>
     [nameOf(name), answerOf(typeof value === 'string' ? value : 'unknown')] as const;
-  const companions = companionsOf(planned).map(whoIs);
+  const companions = companionsOf(planned).map(travellerLabel);
   const rows: readonly (readonly [string, ReactNode])[] = [
     fact('returnBasis'),
     fact('ageBand', everybody.find(({ role }) => role === 'principal')?.ageBand),

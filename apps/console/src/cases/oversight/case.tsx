@@ -12,10 +12,9 @@ import type { Tab } from '../case/case-tabs.js';
 import { CaseVerdict } from '../case/case-verdict.js';
 import { FailedUploads } from '../case/failed-uploads.js';
 import { Headline } from '../case/headline.js';
-import { hasEnded, OVER } from '../case/planned-return.js';
+import { hasEnded, FINISHED_STATES } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { RefusalVerdict } from '../case/refusal-verdict.js';
-import { RiskLevels } from '../case/risk-levels.js';
+import { RefusalVerdict, TURNS_AFTER_REFUSAL } from '../case/refusal-verdict.js';
 import { Safeguards } from '../case/safeguards.js';
 import { ActiveStop, NewStop } from '../case/stop.js';
 import { MAY_HAVE_ARRIVED } from '../case/planned-return.js';
@@ -29,7 +28,7 @@ import { Documents } from '../samples/documents.js';
 import { CaseSummary } from './case-summary.js';
 import { ClientFile } from './client-file.js';
 import { Consents } from './consents.js';
-import { Decided } from './decided.js';
+import { DecisionNotification } from './decision-notification.js';
 import { IdentityAccess } from './identity-access.js';
 import { Objection } from './objection.js';
 import { OwnObjections } from './own-objections.js';
@@ -40,25 +39,30 @@ import { WithdrawalStatement } from './withdrawal-statement.js';
 
 const Findings = lazy(() => import('./findings.js'));
 const EvidenceRecords = lazy(() => import('./evidence-records.js'));
+const ExplainedLevels = lazy(() => import('../risk-review/explained-levels.js'));
+const SignedConclusion = lazy(() => import('../risk-review/signed-conclusion.js'));
+const SignedFindings = lazy(() => import('../risk-review/signed-findings.js'));
+const AccountOpening = lazy(() => import('../assessment/account-opening.js'));
 const CasePlans = lazy(() => import('../plans/case-plans.js'));
+const SafetyPlan = lazy(() => import('../safety-plan/safety-plan.js'));
 const ServiceChoice = lazy(() => import('../support/service-choice.js'));
 
-/** What the reader's roles allow on a case. */
+/** Returns what the user's roles allow on a case. */
 function rightsOf(roles: readonly Role[]) {
   const isAny = (...wanted: readonly Role[]): boolean => wanted.some((role) => roles.includes(role));
   const readsFile = isAny('representative', 'guardian');
-  // Speaks for the person, and knows who they are.
-  const standsBy = readsFile || isAny('counsellor');
+  // True for users who speak for the person and know their identity.
+  const supportsPerson = readsFile || isAny('counsellor');
   const isMonitor = isAny('monitor');
   return {
     readsFile,
-    standsBy,
+    supportsPerson,
     isMonitor,
     readsObservations: isAny('monitor', 'representative'),
     isCounsellor: isAny('counsellor'),
-    recordsFindings: standsBy || isAny('identifier'),
+    recordsFindings: supportsPerson || isAny('identifier'),
     mayObject: isMonitor || readsFile,
-    mayStop: isMonitor || standsBy,
+    mayStop: isMonitor || supportsPerson,
     seesNoName: isAny('monitor', 'identifier'),
   };
 }
@@ -69,17 +73,20 @@ interface Props {
   readonly refetch: () => void;
 }
 
-/** Of somebody on the way an objection is refused and calls nobody: a stop does. */
-const isContestable = ({ state }: PlannedReturn): boolean => state === 'refused' || !OVER.has(state);
+/**
+ * Checks whether an objection is still possible. After departure, an objection is rejected and alerts no one, whereas a stop raises an
+ * alert.
+ */
+const isContestable = ({ state }: PlannedReturn): boolean => state === 'refused' || !FINISHED_STATES.has(state);
 
-/** The ways to hold the return come first: whoever needs them has no time to look for them. */
+/** The overview tab. The options for holding the return come first, because they are needed urgently. */
 function Overview({ planned, rights, refetch }: Props) {
   const { t } = useTranslation('case-page');
   const { caseRef, state } = planned;
-  const tab = OVER.has(state) ? 'history' : rights.recordsFindings ? 'tasks' : 'review';
+  const tab = FINISHED_STATES.has(state) ? 'history' : rights.recordsFindings ? 'tasks' : 'review';
   return (
     <>
-      {planned.turn.about === 'refused' ? (
+      {TURNS_AFTER_REFUSAL.includes(planned.turn.about) ? (
         <RefusalVerdict planned={planned} />
       ) : (
         <CaseVerdict planned={planned} next={{ label: t(`go.${tab}`), href: tabPath(caseRef, tab) }} />
@@ -89,13 +96,16 @@ function Overview({ planned, rights, refetch }: Props) {
         {rights.mayStop && <ActiveStop planned={planned} />}
         {rights.mayObject && <LiftedStops planned={planned} />}
         {rights.mayStop && <NewStop planned={planned} />}
-        {rights.standsBy && <WithdrawalStatement planned={planned} />}
+        {rights.supportsPerson && <WithdrawalStatement planned={planned} />}
       </div>
+      <Suspense>
+        <AccountOpening planned={planned} />
+      </Suspense>
       <OwnObjections planned={planned} />
       {rights.isMonitor && <CaseSummary planned={planned} />}
       <FindingsSummary planned={planned} />
       <div className="case-cards">
-        {rights.standsBy && <ClientFile planned={planned} />}
+        {rights.supportsPerson && <ClientFile planned={planned} />}
         {rights.seesNoName && <IdentityAccess planned={planned} />}
       </div>
     </>
@@ -106,8 +116,9 @@ function Tasks({ planned, rights }: Props) {
   return (
     <>
       {!hasEnded(planned.state) && <Findings planned={planned} />}
+      {rights.isCounsellor && !hasEnded(planned.state) && <SafetyPlan planned={planned} isNeeded={false} />}
       {rights.isCounsellor && <PreDepartureConsent planned={planned} />}
-      {rights.standsBy && <Consents planned={planned} />}
+      {rights.supportsPerson && <Consents planned={planned} />}
     </>
   );
 }
@@ -115,7 +126,9 @@ function Tasks({ planned, rights }: Props) {
 function Review({ planned, rights }: Props) {
   return (
     <>
-      <RiskLevels planned={planned} />
+      <SignedConclusion planned={planned} />
+      <ExplainedLevels planned={planned} />
+      <SignedFindings planned={planned} />
       <Safeguards planned={planned} />
       {rights.isMonitor && <Reasoning planned={planned} />}
       {rights.isMonitor && <ReviewsOnDemand caseRef={planned.caseRef} />}
@@ -127,7 +140,7 @@ function SupportTab({ planned, rights }: Props) {
   return (
     <>
       <Support planned={planned} />
-      {rights.standsBy && planned.state !== 'closed' && <ServiceChoice planned={planned} />}
+      {rights.supportsPerson && planned.state !== 'closed' && <ServiceChoice planned={planned} />}
       {rights.isMonitor && MAY_HAVE_ARRIVED.has(planned.state) && <CasePlans caseRef={planned.caseRef} />}
     </>
   );
@@ -142,10 +155,10 @@ function DocumentsTab({ planned, rights }: Props) {
   );
 }
 
-function DecisionAndTravel({ planned, rights: { standsBy, readsFile, isMonitor, readsObservations } }: Props) {
+function DecisionAndTravel({ planned, rights: { supportsPerson, readsFile, isMonitor, readsObservations } }: Props) {
   return (
     <>
-      {standsBy && <Decided planned={planned} readsFile={readsFile} />}
+      {supportsPerson && <DecisionNotification planned={planned} readsFile={readsFile} />}
       <TravelTimeline planned={planned} reader={readsFile ? 'file' : isMonitor ? 'monitor' : 'other'} />
       {(readsFile || isMonitor) && <DecisionRecords caseRef={planned.caseRef} />}
       {readsObservations && <CaseMonitoring caseRef={planned.caseRef} isMonitor={isMonitor} />}
@@ -158,7 +171,7 @@ function History({ planned: { caseRef } }: Props) {
   return (
     <Timeline
       caseRef={caseRef}
-      // An objection is retracted on the overview.
+      // Objections are retracted on the overview, so they get no control here.
       takeBack={({ id, kind }) =>
         kind !== 'object' && (
           <RetractAction caseRef={caseRef} actId={id} action={t('documents.take-back')} explained={t('oversight:take-back.explained')} />
@@ -178,7 +191,7 @@ const CONTENT = {
   history: History,
 } satisfies Record<Tab, unknown>;
 
-/** One return, for monitors and for those who were given access to it. */
+/** The case page for monitors and for users who were granted access. */
 export function Screen() {
   const { caseRef = '' } = useParams();
   const rights = rightsOf(useMe().roles);

@@ -9,22 +9,22 @@ import { Export } from '../subject-export/export.js';
 import { TravellerLabel } from '../travellers/traveller-label.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { KnownPerson } from './known-person.js';
-import type { Known } from './known-person.js';
+import { PersonDetails } from './person-details.js';
+import type { PersonIdentity } from './person-details.js';
 
 const PURPOSES = ['support', 'legal-claim', 'safeguard-review', 'arrival-and-follow-up'] as const;
 type Purpose = (typeof PURPOSES)[number];
 
-interface WhoProps {
+interface IdentityProps {
   readonly planned: PlannedReturn;
-  /** What somebody may do with what is known of a person. */
-  readonly actsOn?: (personRef: string, known: Known) => ReactNode;
+  /** Renders the actions available on a person's identity. */
+  readonly actsOn?: (personRef: string, known: PersonIdentity) => ReactNode;
 }
 
-function Identity({ planned, purpose, actsOn }: WhoProps & { readonly purpose: Purpose }) {
+function Identity({ planned, purpose, actsOn }: IdentityProps & { readonly purpose: Purpose }) {
   const { t } = useTranslation(['oversight', 'corrections']);
   const { caseRef } = planned;
-  // Not a moment longer in the page than it is shown.
+  // The identity is cached only while it is shown.
   const found = api.useQuery(
     'get',
     '/api/returns/{caseRef}/identity',
@@ -35,23 +35,23 @@ function Identity({ planned, purpose, actsOn }: WhoProps & { readonly purpose: P
     <Loaded query={found}>
       {({ persons }) =>
         persons.map(({ personRef, identity, erased, beforeCorrection }) => {
-          const known = (identity ?? {}) as Known;
-          const which = <TravellerLabel planned={planned} personRef={personRef} />;
+          const known = (identity ?? {}) as PersonIdentity;
+          const label = <TravellerLabel planned={planned} personRef={personRef} />;
           if (erased === true)
             return (
               <div key={String(personRef)}>
-                {which}
-                <KnownPerson known={null} />
+                {label}
+                <PersonDetails known={null} />
               </div>
             );
           return (
             <Stack key={String(personRef)} gap="xs">
-              {which}
-              {Object.keys(known).length === 0 ? <Text c="dimmed">{t('file.nothing')}</Text> : <KnownPerson known={known} />}
+              {label}
+              {Object.keys(known).length === 0 ? <Text c="dimmed">{t('file.nothing')}</Text> : <PersonDetails known={known} />}
               {beforeCorrection !== undefined && (
                 <div>
                   <Text fw={600}>{t('corrections:first-entered')}</Text>
-                  <KnownPerson known={beforeCorrection} />
+                  <PersonDetails known={beforeCorrection} />
                 </div>
               )}
               {actsOn?.(String(personRef), known)}
@@ -63,8 +63,8 @@ function Identity({ planned, purpose, actsOn }: WhoProps & { readonly purpose: P
   );
 }
 
-/** Who somebody is, for those who must know; that it was opened, and what for, is on record. */
-export function WhoItIs({ planned, actsOn }: WhoProps) {
+/** Reveals the identity to users who need it. Each access is logged with its purpose. */
+export function IdentityViewer({ planned, actsOn }: IdentityProps) {
   const { t } = useTranslation(['oversight', 'terms']);
   const format = useFormat();
   const [purpose, setPurpose] = useState<Purpose>('support');
@@ -86,7 +86,7 @@ export function WhoItIs({ planned, actsOn }: WhoProps) {
   );
 }
 
-/** For whoever stands by the person: also everything else that is known, to take along. */
+/** Shows the identity to those who support the person, and offers an export of all case data. */
 export function ClientFile({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('oversight');
   const { roles } = useMe();
@@ -96,7 +96,7 @@ export function ClientFile({ planned }: { readonly planned: PlannedReturn }) {
         {t('file')}
       </Title>
       <Stack>
-        <WhoItIs planned={planned} />
+        <IdentityViewer planned={planned} />
         {roles.includes('representative') && <Export caseRef={planned.caseRef} />}
       </Stack>
     </section>

@@ -10,7 +10,7 @@ interface Props {
   readonly isOver: boolean;
 }
 
-/** Whoever reads the file sees every record and the scans; others what they filed themselves, which the authority cannot take back. */
+/** Users who can read the file see every record and its scans. Others see only their own records, which the authority cannot retract. */
 export default function EvidenceRecords({ planned, readsFile, isOver }: Props) {
   const { t } = useTranslation('case');
   const { whoOf } = useFacts();

@@ -1,37 +1,40 @@
 import { Alert, Button, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { api } from '../../shared/api/client.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { TextForm } from '../../shared/ui/text-form.js';
 
-/** An objection stands from the moment it is lodged (docs/concepts/decisions.md). */
-export function Objection({ planned: { caseRef, objections }, onDone }: { readonly planned: PlannedReturn; readonly onDone: () => void }) {
+/** An objection takes effect as soon as it is lodged (docs/concepts/decisions.md). */
+export function Objection({ planned, onDone }: { readonly planned: PlannedReturn; readonly onDone: () => void }) {
   const { t } = useTranslation('oversight');
+  const { caseRef, objections, state } = planned;
+  const subject = state === 'refused' ? 'object.refusal' : 'object';
   const [isOpen, setOpen] = useState(false);
-  const lodge = api.useMutation('post', '/api/returns/{caseRef}/objections');
-  // Once it is taken back or dismissed it blocks nothing.
-  const isOver = objections.some(({ objectionId, stands }) => objectionId === lodge.data?.objectionId && !stands);
+  const [lodged, setLodged] = useState<string>();
+  // An objection that was retracted or dismissed no longer blocks the return.
+  const isOver = objections.some(({ objectionId, stands }) => objectionId === lodged && !stands);
   return (
     <section aria-labelledby="objection">
       <Title order={2} id="objection" mb="xs">
-        {t('object.title')}
+        {t(`${subject}.title`)}
       </Title>
-      {lodge.isSuccess && !isOver && !isOpen ? (
+      {lodged !== undefined && !isOver && !isOpen ? (
         <Alert color="green" mb="xs">
-          {t('object.done')}
+          {t(`${subject}.done`)}
         </Alert>
       ) : (
-        <Text mb="xs">{t('object.explained')}</Text>
+        <Text mb="xs">{t(`${subject}.explained`)}</Text>
       )}
       {isOpen ? (
-        <TextForm
-          name={`objection ${caseRef}`}
-          label={t('object.why')}
-          action={t('object.do')}
-          pointer="#/grounds"
-          send={(grounds) => lodge.mutateAsync({ params: { path: { caseRef } }, body: { grounds } })}
-          onDone={() => {
+        <ApiForm
+          method="post"
+          path="/api/returns/{caseRef}/objections"
+          params={{ caseRef }}
+          fields={reasonsField('grounds', t('object.why'))}
+          submit={t('object.do')}
+          onDone={({ objectionId }) => {
+            setLodged(objectionId);
             setOpen(false);
             onDone();
           }}

@@ -4,11 +4,13 @@ import type { PlannedReturn } from '../case/planned-return.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { RetractAction } from './retraction.js';
 
-/** Objections of the reader's side that stand: nobody else takes them back. */
+/** Lists the active objections of the user's own side, which only that side can retract. */
 export function OwnObjections({ planned: { caseRef, objections } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['case', 'oversight']);
   const format = useFormat();
-  const own = objections.flatMap(({ ownActId, stands, ...said }) => (ownActId !== null && stands ? [{ actId: ownActId, ...said }] : []));
+  const own = objections.flatMap(({ ownActId, stands, ...objection }) =>
+    ownActId !== null && stands ? [{ actId: ownActId, ...objection }] : [],
+  );
   if (own.length === 0) return null;
   return (
     <section aria-labelledby="own-objections">

@@ -5,17 +5,20 @@ import { PreDepartureChecks } from '../journey/pre-departure-checks.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Loaded } from '../../shared/ui/loading.js';
 
-/** In the last days before the journey a counsellor asks whether each person still wants to go, however often: a no suspends the approval at once. */
+/**
+ * Lets a counsellor record, shortly before the journey, whether each person still wants to go. The check can be repeated. A refusal
+ * suspends the approval at once.
+ */
 export function PreDepartureConsent({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('journey');
-  const prospect = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef: planned.caseRef } } });
-  if (!prospect.isError && prospect.data?.lastLooks.some(({ kind }) => kind === 'consent') !== true) return null;
+  const departurePreview = api.useQuery('get', '/api/returns/{caseRef}/departure', { params: { path: { caseRef: planned.caseRef } } });
+  if (!departurePreview.isError && departurePreview.data?.lastLooks.some(({ kind }) => kind === 'consent') !== true) return null;
   return (
     <section aria-labelledby="last-word">
       <Title order={2} id="last-word" mb="xs">
         {t('before-leaving')}
       </Title>
-      <Loaded query={prospect}>
+      <Loaded query={departurePreview}>
         {({ lastLooks }) => <PreDepartureChecks planned={planned} checks={lastLooks.filter(({ kind }) => kind === 'consent')} />}
       </Loaded>
     </section>

@@ -4,9 +4,9 @@ import { useTranslation } from 'react-i18next';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { Loading } from '../../shared/ui/loading.js';
 
-const ReviewedSafeguards = lazy(async () => ({ default: (await import('../papers/reviewed-safeguards.js')).ReviewedSafeguards }));
+const ReviewedSafeguards = lazy(async () => ({ default: (await import('../printouts/reviewed-safeguards.js')).ReviewedSafeguards }));
 
-/** Every safeguard with what it followed from: also those that are satisfied, or do not apply. */
+/** Shows every safeguard with its reasons, including those that are satisfied or do not apply. */
 export function Reasoning({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('oversight');
   const [isOpen, setOpen] = useState(false);

@@ -1,26 +1,25 @@
 import { Button, NativeSelect, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { api } from '../../shared/api/client.js';
-import { TextForm } from '../../shared/ui/text-form.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 
-const WRONG = ['wrong-details', 'wrong-case', 'recorded-twice', 'did-not-happen'] as const;
+const CORRECTION_REASONS = ['wrong-details', 'wrong-case', 'recorded-twice', 'did-not-happen'] as const;
 
 interface Props {
   readonly caseRef: string;
   readonly actId: string;
   readonly action: string;
-  /** What follows from it. */
+  /** Text that explains the consequences. */
   readonly explained: string;
   readonly onDone?: () => void;
 }
 
-/** An act of the reader's own that was recorded in error: the authority cannot take it back. */
+/** Retracts an action that the user recorded in error. The authority cannot retract it on the user's behalf. */
 export function RetractAction({ caseRef, actId, action, explained, ...form }: Props) {
   const { t } = useTranslation('case');
   const [isOpen, setOpen] = useState(false);
-  const [reason, setReason] = useState<(typeof WRONG)[number]>('wrong-details');
-  const retract = api.useMutation('post', '/api/returns/{caseRef}/retraction');
+  const [reason, setReason] = useState<(typeof CORRECTION_REASONS)[number]>('wrong-details');
   if (!isOpen)
     return (
       <Button w="fit-content" variant="default" onClick={() => setOpen(true)}>
@@ -34,16 +33,18 @@ export function RetractAction({ caseRef, actId, action, explained, ...form }: Pr
         w="fit-content"
         label={t('other.wrong')}
         value={reason}
-        data={WRONG.map((value) => ({ value, label: t(`other.${value}`) }))}
+        data={CORRECTION_REASONS.map((value) => ({ value, label: t(`other.${value}`) }))}
         onChange={({ currentTarget }) => setReason(currentTarget.value as typeof reason)}
       />
-      <TextForm
+      <ApiForm
+        method="post"
+        path="/api/returns/{caseRef}/retraction"
+        params={{ caseRef }}
+        fields={reasonsField('explanation', t('other.why'))}
+        submit={action}
+        name={actId}
+        fixed={{ actId, reason }}
         {...form}
-        name={`take back ${caseRef} ${actId}`}
-        label={t('other.why')}
-        action={action}
-        pointer="#/explanation"
-        send={(explanation) => retract.mutateAsync({ params: { path: { caseRef } }, body: { actId, reason, explanation } })}
       />
     </Stack>
   );

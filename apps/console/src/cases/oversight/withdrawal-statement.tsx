@@ -1,13 +1,13 @@
 import { Button, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
-import { TextForm } from '../../shared/ui/text-form.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 
 type Planned = components['schemas']['ReturnView'];
 
-const WHILE: readonly Planned['state'][] = [
+const WITHDRAWABLE_STATES: readonly Planned['state'][] = [
   'under-review',
   'awaiting-support',
   'blocked',
@@ -17,12 +17,11 @@ const WHILE: readonly Planned['state'][] = [
   'refused',
 ];
 
-/** The person no longer wants to return: said by whoever stands by them, and the plan is over. */
-export function WithdrawalStatement({ planned: { caseRef, revision, state } }: { readonly planned: Planned }) {
+/** Lets a supporter record that the person no longer wants to return, which ends the plan. */
+export function WithdrawalStatement({ planned: { caseRef, revision, state, facts } }: { readonly planned: Planned }) {
   const { t } = useTranslation('oversight');
   const [isOpen, setOpen] = useState(false);
-  const withdraw = api.useMutation('post', '/api/returns/{caseRef}/withdrawal');
-  if (!WHILE.includes(state)) return null;
+  if (!WITHDRAWABLE_STATES.includes(state) || (state === 'refused' && facts['returnBasis'] === 'forced')) return null;
   return (
     <section aria-labelledby="own-word">
       <Title order={2} id="own-word" mb="xs">
@@ -30,16 +29,14 @@ export function WithdrawalStatement({ planned: { caseRef, revision, state } }: {
       </Title>
       <Text mb="xs">{t('withdraw.explained')}</Text>
       {isOpen ? (
-        <TextForm
-          name={`withdrawal ${caseRef}`}
-          label={t('withdraw.why')}
-          action={t('withdraw')}
-          send={(reasons) =>
-            withdraw.mutateAsync({
-              params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
-              body: { by: 'person', reasons },
-            })
-          }
+        <ApiForm
+          method="post"
+          path="/api/returns/{caseRef}/withdrawal"
+          params={{ caseRef }}
+          fields={reasonsField('reasons', t('withdraw.why'))}
+          submit={t('withdraw')}
+          revision={revision}
+          fixed={{ by: 'person' }}
         />
       ) : (
         <Button variant="outline" onClick={() => setOpen(true)}>

@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
-import { typedAmount } from '../../shared/form/amounts.js';
+import { toAmountInput } from '../../shared/form/amounts.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { optionsOf } from '../../shared/form/fields.js';
-import type { Field, Typed } from '../../shared/form/fields.js';
+import type { Field, FormValues } from '../../shared/form/fields.js';
 import { usePlanFields } from './fields.js';
 import { PaymentReceipt, usePaymentName } from './payment-summary.js';
 import type { CasePlans, Claim, PlanProps } from './plan.js';
@@ -37,7 +37,15 @@ export function ClaimDecision({ of: { caseRef }, plan, claim: { claimId, items }
   );
 }
 
-export function ClaimPayment({ caseRef, claimId }: { readonly caseRef: string; readonly claimId: string }) {
+export function ClaimPayment({
+  caseRef,
+  claimId,
+  currency,
+}: {
+  readonly caseRef: string;
+  readonly claimId: string;
+  readonly currency: string;
+}) {
   const { t } = useTranslation('plans');
   const { pastDay } = usePlanFields();
   return (
@@ -46,16 +54,43 @@ export function ClaimPayment({ caseRef, claimId }: { readonly caseRef: string; r
       path="/api/returns/{caseRef}/plan/claims/{claimId}/paid"
       params={{ caseRef, claimId }}
       hint={t('mark-paid.explained')}
-      fields={[pastDay('paidOn', t('paid-on'))]}
+      fields={[
+        pastDay('paidOn', t('paid-on')),
+        { name: 'amount', kind: 'money', label: `${t('mark-paid.part')} (${currency})`, currency: () => currency, isOptional: true },
+      ]}
       submit={t('mark-paid')}
     />
   );
 }
 
-export function FundingExtension({ of: { caseRef, funding }, close }: { readonly of: CasePlans; readonly close: () => void }) {
+export function ClaimPaymentRetraction(params: { readonly caseRef: string; readonly claimId: string }) {
+  const { t } = useTranslation('plans');
+  return (
+    <details>
+      <summary>{t('mark-unpaid.mistake')}</summary>
+      <ApiForm
+        method="post"
+        path="/api/returns/{caseRef}/plan/claims/{claimId}/paid/retraction"
+        params={{ ...params }}
+        fields={[]}
+        submit={t('mark-unpaid')}
+      />
+    </details>
+  );
+}
+
+interface ExtensionProps {
+  readonly of: CasePlans;
+  /** The request that is being granted. Its amount fills the form. */
+  readonly requested?: PlanProps['plan']['fundingRequest'];
+  readonly close: () => void;
+}
+
+export function FundingExtension({ of: { caseRef, funding }, requested, close }: ExtensionProps) {
+  const proposed = requested ?? funding;
   const { t, i18n } = useTranslation('plans');
   const fields = usePlanFields();
-  const currency = (typed: Typed): string => funding?.currency ?? ((typed['currency'] ?? '') as string);
+  const currency = (typed: FormValues): string => funding?.currency ?? ((typed['currency'] ?? '') as string);
   return (
     <ApiForm
       method="post"
@@ -68,9 +103,14 @@ export function FundingExtension({ of: { caseRef, funding }, close }: { readonly
         { name: 'months', kind: 'count', label: t('extend.months'), min: funding?.months ?? 1, max: 60 },
         { name: 'reasons', kind: 'reasons', label: t('extend.reasons') },
       ]}
-      initial={
-        funding === null ? {} : { ceiling: typedAmount(funding.ceiling, funding.currency, i18n.language), months: String(funding.months) }
-      }
+      name={`funding ${caseRef} ${requested?.requestId ?? ''}`}
+      initial={{
+        ...(proposed !== null && {
+          currency: proposed.currency,
+          ceiling: toAmountInput(proposed.ceiling, proposed.currency, i18n.language),
+        }),
+        ...(funding !== null && { months: String(funding.months) }),
+      }}
       onDone={close}
       onCancel={close}
     />

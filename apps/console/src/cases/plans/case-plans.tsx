@@ -3,9 +3,10 @@ import { useTranslation } from 'react-i18next';
 import { useMoney } from '../../shared/form/money.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
-import { ClaimDecision, ClaimPayment, FundingExtension } from './authority-forms.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
+import { ClaimDecision, ClaimPayment, ClaimPaymentRetraction, FundingExtension } from './authority-forms.js';
 import { ClaimEntry } from './claim-entry.js';
+import { FundingRequest } from './funding-request.js';
 import { Entry, Opener, Part, PlanRegion } from './layout.js';
 import { PaymentSummary } from './payment-summary.js';
 import { usePlans } from './plan.js';
@@ -14,12 +15,21 @@ import { Funding, GoalCounts, LineSummary, Outcome, ReportStatus, Totals } from 
 
 function PartnersPlan({ of, plan }: PlanProps) {
   const { t } = useTranslation(['plans', 'terms']);
-  const nameOf = useOrganisations();
+  const nameOf = useOrganisationName();
   const { caseRef, actions } = of;
   return (
     <Part title={nameOf(plan.organisation)}>
       {plan.report !== null && <ReportStatus report={plan.report} />}
       {plan.report === null && <Text size="sm">{t(plan.isEnded ? 'ended' : 'running')}</Text>}
+      <FundingRequest
+        of={of}
+        plan={plan}
+        grant={
+          <Opener label={t('request.grant')} isMain>
+            {(close) => <FundingExtension of={of} requested={plan.fundingRequest} close={close} />}
+          </Opener>
+        }
+      />
       <GoalCounts goalCounts={plan.goalCounts} />
       <Totals totals={plan.totals} />
       {plan.lines.map((line) => (
@@ -35,7 +45,12 @@ function PartnersPlan({ of, plan }: PlanProps) {
       {plan.claims.map((claim) => (
         <ClaimEntry key={claim.claimId} plan={plan} claim={claim}>
           {claim.state === 'submitted' && actions.includes('decide-claim') && <ClaimDecision of={of} plan={plan} claim={claim} />}
-          {claim.state === 'accepted' && actions.includes('mark-claim-paid') && <ClaimPayment caseRef={caseRef} claimId={claim.claimId} />}
+          {claim.state === 'accepted' && actions.includes('mark-claim-paid') && (
+            <ClaimPayment caseRef={caseRef} claimId={claim.claimId} currency={claim.currency} />
+          )}
+          {claim.state === 'paid' && actions.includes('retract-claim-payment') && (
+            <ClaimPaymentRetraction caseRef={caseRef} claimId={claim.claimId} />
+          )}
         </ClaimEntry>
       ))}
     </Part>
@@ -66,7 +81,7 @@ function Plans({ of }: { readonly of: CasePlans }) {
   );
 }
 
-/** A case's plans for its authority and monitors. The server sends each only what they may see. */
+/** Shows a case's reintegration plans to the case's authority and to monitors. The server returns only what each user may see. */
 export default function CasePlansSection({ caseRef }: { readonly caseRef: string }) {
   return <Loaded query={usePlans(caseRef)}>{(of) => of.arrivedOn !== null && <Plans of={of} />}</Loaded>;
 }

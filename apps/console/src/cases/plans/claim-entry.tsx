@@ -23,9 +23,9 @@ export function ClaimStatus({ state, isOverdue }: Pick<Claim, 'state' | 'isOverd
 export function ClaimEntry({ plan, claim, children }: { readonly plan: Plan; readonly claim: Claim; readonly children?: ReactNode }) {
   const { t } = useTranslation('plans');
   const [format, money, nameOf] = [useFormat(), useMoney(), usePaymentName(plan)];
-  const { state, isOverdue, amount, rejectedAmount, currency, submittedOn, dueOn, paidOn, items } = claim;
+  const { state, isOverdue, amount, rejectedAmount, currency, submittedOn, dueOn, paidOn, partlyPaid, items } = claim;
   const name = t('claim', { amount: money(amount + rejectedAmount, currency), day: format.day(submittedOn) });
-  const payable = money(amount, currency);
+  const payable = money(amount - partlyPaid, currency);
   return (
     <Entry label={name}>
       <div>
@@ -34,6 +34,7 @@ export function ClaimEntry({ plan, claim, children }: { readonly plan: Plan; rea
       {state !== 'rejected' && (
         <Text size="sm">{t(paidOn === null ? 'claim.due' : 'claim.paid-on', { amount: payable, day: format.day(paidOn ?? dueOn) })}</Text>
       )}
+      {partlyPaid > 0 && <Text size="sm">{t('claim.partly-paid', { amount: money(partlyPaid, currency) })}</Text>}
       <List size="sm">
         {items.map((item) => (
           <List.Item key={item.paymentId}>

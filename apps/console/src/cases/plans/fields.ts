@@ -6,7 +6,7 @@ import type { Field } from '../../shared/form/fields.js';
 export function usePlanFields() {
   const { t, i18n } = useTranslation('plans');
   return {
-    /** Left empty, it is the server's today, whatever the device's clock says. */
+    /** If left empty, the server's current date is used, regardless of the device's clock. */
     pastDay: <Name extends string>(name: Name, label: string): Field<Name> => ({
       name,
       label,

@@ -3,7 +3,10 @@ import { useEffect, useId, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 
-/** Alerts and the to-do list lead here with `#plan`. It loads after its page, so the browser does not scroll to it. */
+/**
+ * Focuses the plan section when an alert or the to-do list links here with `#plan`. The section loads after the page, so the browser does
+ * not scroll to it.
+ */
 export function PlanRegion({ children }: { readonly children: ReactNode }) {
   const { t } = useTranslation('plans');
   const heading = useRef<HTMLHeadingElement>(null);
@@ -36,7 +39,7 @@ export function Part({ title, children }: { readonly title: string; readonly chi
   );
 }
 
-/** One record of a part, set off from the one before. */
+/** One record in a section, separated from the previous one by a line. */
 export function Entry({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
     <Stack role="group" aria-label={label} gap={6} pt="xs" style={{ borderTop: '1px solid var(--mantine-color-default-border)' }}>

@@ -7,7 +7,7 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useDownload } from '../../shared/ui/use-download.js';
 import type { Payment, Plan } from './plan.js';
 
-/** Names a payment by its service, day and amount. `part` is what a claim takes of it. */
+/** Labels a payment with its service, date and amount. `part` is the portion that a claim covers. */
 export function usePaymentName({ payments, lines, claims }: Plan): (paymentId: string, part?: number) => string {
   const { t } = useTranslation(['plans', 'terms']);
   const [format, money] = [useFormat(), useMoney()];
@@ -24,7 +24,7 @@ export function usePaymentName({ payments, lines, claims }: Plan): (paymentId: s
     const { service, paidOn, amount, currency } = payment;
     const whole = money(amount, currency);
     const sum = part === undefined || part === amount ? whole : t('claim.part', { part: money(part, currency), whole });
-    return [t(`terms:${service}`), format.day(paidOn), sum].join(' · ');
+    return [t(`terms:${service}`), ...(amount < 0 ? [t('refund')] : []), format.day(paidOn), sum].join(' · ');
   };
 }
 
@@ -37,7 +37,7 @@ interface Props {
 export function PaymentReceipt({ caseRef, payment, mayReadReceipt = true }: Props) {
   const { t } = useTranslation('plans');
   const { paymentId, paidOn, receipt, noReceiptReason } = payment;
-  // Without an extension in the name, the browser adds that of the file's type.
+  // The file name has no extension, so the browser adds the extension for the file's type.
   const { start, isFetching, error } = useDownload(`receipt-${paidOn}`, () =>
     client.GET('/api/returns/{caseRef}/plan/payments/{paymentId}/receipt', { params: { path: { caseRef, paymentId } }, parseAs: 'blob' }),
   );
@@ -59,11 +59,13 @@ export function PaymentReceipt({ caseRef, payment, mayReadReceipt = true }: Prop
 }
 
 export function PaymentSummary(props: Props) {
+  const { t } = useTranslation('plans');
   const [format, money] = [useFormat(), useMoney()];
   const { paidOn, amount, currency, localAmount, localCurrency } = props.payment;
   return (
     <>
       <Text size="sm">
+        {amount < 0 && `${t('refund')} · `}
         {format.day(paidOn)} · <strong>{money(amount, currency)}</strong>
         {localAmount !== null && localCurrency !== null && ` (${money(localAmount, localCurrency)})`}
       </Text>

@@ -13,7 +13,10 @@ export interface PlanProps {
   readonly plan: Plan;
 }
 
-/** An arrival that was just confirmed takes a moment to open the plan. Every read is logged, so there are only a few attempts. */
+/**
+ * The plan is created shortly after an arrival is confirmed, so fetching it is retried. Every read is logged, so there are only a few
+ * attempts.
+ */
 const ATTEMPTS = 5;
 const ATTEMPT_MS = 2_000;
 

@@ -47,7 +47,7 @@ export function Index({ firstIndex, latestIndex }: { readonly firstIndex: number
   return <Text fw={600}>{t('index', { first: format.number(firstIndex), latest: format.number(latestIndex) })}</Text>;
 }
 
-/** Harm comes first and stands apart: a good index must not hide it. */
+/** Reported harm is shown first and separately, so that a good index cannot hide it. */
 export function Outcome({ of: { outcome, isOutcomeUnavailable } }: { readonly of: CasePlans }) {
   const { t } = useTranslation('plans');
   const format = useFormat();

@@ -5,7 +5,7 @@ import { useMoney } from '../../shared/form/money.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
 import { WorkList, WorkRow } from '../../shared/ui/work-list.js';
 import { tabPath } from '../case/case-tabs.js';
@@ -14,7 +14,7 @@ import { ClaimStatus } from './claim-entry.js';
 /** The claims that the authority still has to decide or pay, by due date. */
 export function Screen() {
   const { t } = useTranslation(['plans', 'app']);
-  const [format, money, nameOf] = [useFormat(), useMoney(), useOrganisations()];
+  const [format, money, nameOf] = [useFormat(), useMoney(), useOrganisationName()];
   const claims = api.useInfiniteQuery('get', '/api/plans/claims', {}, BY_CURSOR);
   return (
     <Page title={t('menu')}>

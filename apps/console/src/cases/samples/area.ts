@@ -1,6 +1,6 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** Documents behind the records: what a monitor looks at without being led there. */
+/** The area in which monitors inspect the documents behind evidence records on their own initiative. */
 export const SAMPLES: Area = {
   folder: 'samples',
   roles: ['monitor'],

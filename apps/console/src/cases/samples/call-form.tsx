@@ -1,22 +1,22 @@
 import { Alert, Button } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { api } from '../../shared/api/client.js';
-import { TextForm } from '../../shared/ui/text-form.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 
 interface Props {
   readonly caseRef: string;
   readonly evidenceId: string;
-  /** Names the document, for people who hear the page. */
+  /** The document's name, for screen readers. */
   readonly name: string;
 }
 
-/** A monitor asks to see the document behind a record; the authority supplies a copy in which nobody can be recognised. */
+/** Lets a monitor request the document behind a record. The authority supplies an anonymised copy. */
 export function CallForm({ caseRef, evidenceId, name }: Props) {
   const { t } = useTranslation('samples');
   const [isOpen, setOpen] = useState(false);
-  const call = api.useMutation('post', '/api/returns/{caseRef}/document-calls');
-  if (call.isSuccess)
+  const [isCalled, setCalled] = useState(false);
+  if (isCalled)
     return (
       <Alert color="green" role="status">
         {t('called')}
@@ -29,12 +29,15 @@ export function CallForm({ caseRef, evidenceId, name }: Props) {
       </Button>
     );
   return (
-    <TextForm
-      name={`call ${caseRef} ${evidenceId}`}
-      label={t('call.why')}
-      action={t('call')}
-      minLength={10}
-      send={(reasons) => call.mutateAsync({ params: { path: { caseRef } }, body: { evidenceId, reasons } })}
+    <ApiForm
+      method="post"
+      path="/api/returns/{caseRef}/document-calls"
+      params={{ caseRef }}
+      fields={reasonsField('reasons', t('call.why'), { min: 10 })}
+      submit={t('call')}
+      name={evidenceId}
+      fixed={{ evidenceId }}
+      onDone={() => setCalled(true)}
     />
   );
 }

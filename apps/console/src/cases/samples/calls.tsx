@@ -7,10 +7,10 @@ import { useAllPages } from '../../shared/ui/all-pages.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 
-/** After a page of so many there may be another. */
+/** The page size. A full page may be followed by another page. */
 const FULL_PAGE = 100;
 
-/** What was asked for and has not come yet, the oldest first. */
+/** Lists the outstanding document requests, oldest first. */
 export function Calls({ title }: { readonly title: string }) {
   const { t } = useTranslation('samples');
   const format = useFormat();

@@ -6,7 +6,7 @@ import { useFacts } from '../../shared/facts/facts.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { CallForm } from './call-form.js';
 
-/** The records of a case as a monitor sees them, and the copies that were asked for. */
+/** Lists a case's evidence records for a monitor, with any requested copies. */
 export function Documents({ planned }: { readonly planned: components['schemas']['ReturnView'] }) {
   const { caseRef, evidence } = planned;
   const { t } = useTranslation('samples');

@@ -1,3 +1,4 @@
+import { dateLocaleOf } from '@safeguard/vocabulary/locale';
 import { Anchor, Button, Code, Group, List, Paper, Stack, Text } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { useState } from 'react';
@@ -15,7 +16,7 @@ type Month = components['schemas']['SampleMonthView'];
 
 const USUAL_SIZE = 20;
 
-/** Numbers that nobody here could know before: with them the sample is drawn, once. */
+/** Draws the month's sample, only once. The monitor enters a seed value that no one could have known in advance. */
 function DrawForm({ month }: { readonly month: string }) {
   const { t } = useTranslation('samples');
   return (
@@ -65,13 +66,15 @@ function Drawn({ month }: { readonly month: string }) {
   );
 }
 
-/** A month that is over: how many records there were, and the monitor's own draw of them. */
+/** Shows a past month's number of records, and the monitor's own sample of them. */
 export function MonthCard({ month: { month: first, population, draw } }: { readonly month: Month }) {
   const { t, i18n } = useTranslation('samples');
   const format = useFormat();
   const [isOpen, setOpen] = useState(false);
   const month = first.slice(0, 7);
-  const name = new Intl.DateTimeFormat(i18n.language, { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(new Date(first));
+  const name = new Intl.DateTimeFormat(dateLocaleOf(i18n.language), { month: 'long', year: 'numeric', timeZone: 'UTC' }).format(
+    new Date(first),
+  );
   return (
     <Paper withBorder p="sm" component="li">
       <Group justify="space-between">

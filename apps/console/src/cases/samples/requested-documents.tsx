@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Calls } from './calls.js';
 
-/** Above the worklist: most calls are about cases that nobody opens any more. */
+/** Lists the requested documents above the worklist, because most requests concern cases that officers no longer open. */
 export default function RequestedDocuments() {
   const { t } = useTranslation('samples');
   const [isOpen, setOpen] = useState(false);

@@ -11,7 +11,7 @@ import { WarningSigns } from './warning-signs.js';
 
 const firstDayOfNextMonth = (now: Date): string => new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() + 1)).toISOString();
 
-/** A monitor's look behind the records: a sample that nobody chose, signs that something was only ticked off, and what was asked for. */
+/** The monitor's document checks: random samples, signs of box-ticking, and outstanding requests. */
 export function Screen() {
   const { t } = useTranslation('samples');
   const format = useFormat();

@@ -4,12 +4,14 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { supplyCopy } from '../../shared/api/send-file.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useFacts } from '../../shared/facts/facts.js';
-import { useConcerned } from '../travellers/who-travels.js';
+import { useEvidenceSubjects } from '../travellers/who-travels.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { TextForm } from '../../shared/ui/text-form.js';
 
 type Planned = components['schemas']['ReturnView'];
 type Call = components['schemas']['DocumentCallView'];
@@ -34,12 +36,7 @@ function SupplyForm({ caseRef, callId, onDone }: { readonly caseRef: string; rea
     }
   };
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
-        void send();
-      }}
-    >
+    <CheckedForm error={error} onSubmit={() => void send()}>
       <Stack maw={560}>
         <TextInput
           type="file"
@@ -53,22 +50,24 @@ function SupplyForm({ caseRef, callId, onDone }: { readonly caseRef: string; rea
           checked={isRedacted}
           onChange={({ currentTarget }) => setRedacted(currentTarget.checked)}
         />
-        {error !== undefined && <ProblemNotice error={error} isWrite />}
         <Button type="submit" w="fit-content" loading={isSending}>
           {t('supply')}
         </Button>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 
-/** Which paper is meant: a mother's and her child's are of one kind, and only the consent of whom it is about is checked. */
-function Called({ planned, call }: { readonly planned: Planned; readonly call: Call }) {
+/**
+ * Identifies the requested document exactly. A mother's and her child's documents can be of the same kind, and only the consent of the
+ * document's subject is checked.
+ */
+function RequestedRecord({ planned, call }: { readonly planned: Planned; readonly call: Call }) {
   const { t } = useTranslation('samples');
   const { nameOf, whoOf } = useFacts();
-  const whomOf = useConcerned(planned);
+  const whomOf = useEvidenceSubjects(planned);
   const format = useFormat();
-  const organisationOf = useOrganisations();
+  const organisationOf = useOrganisationName();
   const { evidenceId, organisation, dueAt, overdue, suppliedAt } = call;
   const record = planned.evidence.find((each) => each.evidenceId === evidenceId);
   const parts = record && [nameOf(record.kind), whomOf(record), whoOf(record.issuerRole), format.day(record.validFrom), record.document];
@@ -86,20 +85,20 @@ function Called({ planned, call }: { readonly planned: Planned; readonly call: C
 function SentCopy({ call: { caseRef, callId }, suppliedAt }: { readonly call: Call; readonly suppliedAt: string }) {
   const { t } = useTranslation('samples');
   const [isOpen, setOpen] = useState(false);
-  const withdraw = api.useMutation('post', '/api/returns/{caseRef}/document-calls/{callId}/withdrawal');
   return (
     <Stack gap="xs" align="flex-start">
       <Anchor href={`/api/returns/${caseRef}/document-calls/${callId}/copy?purpose=safeguard-review&show=true`} target="_blank">
         {t('copy')}
       </Anchor>
       {isOpen ? (
-        <TextForm
-          name={`withdraw copy ${callId} ${suppliedAt}`}
-          label={t('withdraw.why')}
-          description={t('withdraw.explained')}
-          action={t('withdraw')}
-          minLength={10}
-          send={(reasons) => withdraw.mutateAsync({ params: { path: { caseRef, callId } }, body: { reasons, suppliedAt } })}
+        <ApiForm
+          method="post"
+          path="/api/returns/{caseRef}/document-calls/{callId}/withdrawal"
+          params={{ caseRef, callId }}
+          fields={reasonsField('reasons', t('withdraw.why'), { min: 10, hint: t('withdraw.explained') })}
+          submit={t('withdraw')}
+          name={suppliedAt}
+          fixed={{ suppliedAt }}
         />
       ) : (
         <Button size="compact-sm" variant="default" onClick={() => setOpen(true)}>
@@ -110,7 +109,7 @@ function SentCopy({ call: { caseRef, callId }, suppliedAt }: { readonly call: Ca
   );
 }
 
-/** Documents that a monitor wants to see: the authority sends copies in which nobody can be recognised, and withdraws a wrong one. */
+/** Lists the documents that a monitor has requested. The authority sends anonymised copies and can withdraw a wrong one. */
 export function SupplyDocuments({ planned }: { readonly planned: Planned }) {
   const { caseRef } = planned;
   const { t } = useTranslation('samples');
@@ -127,12 +126,12 @@ export function SupplyDocuments({ planned }: { readonly planned: Planned }) {
         {shown.map((call) =>
           call.suppliedAt !== null ? (
             <Paper key={call.callId} withBorder p="md" mb="xs">
-              <Called planned={planned} call={call} />
+              <RequestedRecord planned={planned} call={call} />
               <SentCopy key={call.suppliedAt} call={call} suppliedAt={call.suppliedAt} />
             </Paper>
           ) : (
             <Alert key={call.callId} color={call.overdue ? 'red' : 'blue'} variant="outline" c="var(--mantine-color-text)" mb="xs">
-              <Called planned={planned} call={call} />
+              <RequestedRecord planned={planned} call={call} />
               <SupplyForm caseRef={caseRef} callId={call.callId} onDone={() => void calls.refetch()} />
             </Alert>
           ),

@@ -6,9 +6,9 @@ import { api } from '../../shared/api/client.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 
-const MOST_CASES = 5;
+const MAX_LISTED_CASES = 5;
 
-/** Records that look as if somebody had only ticked a box: a reason to look, and no proof. */
+/** Lists records that suggest box-ticking. They are a reason to check, not proof. */
 export function WarningSigns() {
   const { t } = useTranslation('samples');
   const format = useFormat();
@@ -28,7 +28,7 @@ export function WarningSigns() {
               {items.map(({ sign, subject, cases, caseRefs }) => (
                 <List.Item key={sign + subject}>
                   {t(`sign.${sign as 'same-file'}`, { count: format.number(cases) })}:{' '}
-                  {caseRefs.slice(0, MOST_CASES).map((caseRef) => (
+                  {caseRefs.slice(0, MAX_LISTED_CASES).map((caseRef) => (
                     <Anchor key={caseRef} component={Link} href={`/returns/${caseRef}`} me="xs">
                       {caseNumberOf(caseRef)}
                     </Anchor>

@@ -1,9 +1,10 @@
-import { Button, Group, NativeSelect, Text, Title } from '@mantine/core';
+import { Button, Group, Text, Title } from '@mantine/core';
+import { PERSON_LANGUAGE_NAMES } from '@safeguard/vocabulary/languages';
+import type { PersonLanguage } from '@safeguard/vocabulary/languages';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { client } from '../../shared/api/client.js';
-import { LANGUAGES } from '../../shared/app/language.js';
-import type { Language } from '../../shared/app/language.js';
+import { TranslationSelect } from '../../shared/ui/translation-select.js';
 import { download } from '../../shared/ui/download.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { ProveIdentity } from '../../shared/ui/prove-identity.js';
@@ -11,14 +12,14 @@ import { SamePerson } from './same-person.js';
 
 const TYPES = { html: 'text/html', json: 'application/json', zip: 'application/zip' } as const;
 
-/** Other files of the same person, and who it is where several people are on a file. */
+/** The person's other cases to include, and which person to export from a case with several people. */
 interface Chosen {
   readonly also: readonly string[];
   readonly persons: readonly string[];
 }
 
-/** `language`: of the part to read; empty for the person's own. */
-function fetchExport(form: keyof typeof TYPES, caseRef: string, { also, persons }: Chosen, language: Language | '') {
+/** `language` is the language of the export's human-readable part. An empty string means the person's own language. */
+function fetchExport(form: keyof typeof TYPES, caseRef: string, { also, persons }: Chosen, language: PersonLanguage | '') {
   const path = { caseRef };
   const others = {
     ...(also.length === 0 ? {} : { also: also.join(',') }),
@@ -30,10 +31,10 @@ function fetchExport(form: keyof typeof TYPES, caseRef: string, { also, persons 
   return client.GET('/api/returns/{caseRef}/subject-export/page', { params, parseAs: 'text' });
 }
 
-/** Everything on record about the person: to read, to hand over, to carry elsewhere. */
+/** Exports everything recorded about the person, as a readable page, as data or as an archive. */
 export function Export({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('protection');
-  const [language, setLanguage] = useState<Language | ''>('');
+  const [language, setLanguage] = useState<PersonLanguage | ''>('');
   const [error, setError] = useState<unknown>();
   const [isFetching, setFetching] = useState(false);
   const [also, setAlso] = useState<readonly string[]>([]);
@@ -42,14 +43,14 @@ export function Export({ caseRef }: { readonly caseRef: string }) {
     setFetching(true);
     setError(undefined);
     try {
-      // Whoever was chosen on a file that is not added after all is nobody of the others.
+      // Ignores a person who was chosen on a case that is no longer included.
       const persons = [caseRef, ...also].flatMap((each) => whose[each] ?? []);
       const { data, error: problem } = await fetchExport(form, caseRef, { also, persons }, language);
-      // The name of the file is the reference: nothing of the person stands in it.
+      // The file is named after the case reference, so that its name reveals nothing about the person.
       if (data === undefined) setError(problem);
       else download(`${caseRef}.${form}`, TYPES[form], data);
-    } catch (unreached) {
-      setError(unreached);
+    } catch (networkError) {
+      setError(networkError);
     }
     setFetching(false);
   };
@@ -67,12 +68,12 @@ export function Export({ caseRef }: { readonly caseRef: string }) {
         whose={whose}
         onChoose={(file, person) => setWhose((before) => ({ ...before, [file]: person }))}
       />
-      <NativeSelect
+      <TranslationSelect
         w="fit-content"
         mb="xs"
         label={t('export.language')}
         value={language}
-        data={[{ value: '', label: t('export.own-language') }, ...Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))]}
+        names={{ '': t('export.own-language'), ...PERSON_LANGUAGE_NAMES }}
         onChange={({ currentTarget }) => setLanguage(currentTarget.value as typeof language)}
       />
       <Group>

@@ -4,8 +4,8 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
-import { KnownPerson } from '../oversight/known-person.js';
-import type { Known } from '../oversight/known-person.js';
+import { PersonDetails } from '../oversight/person-details.js';
+import type { PersonIdentity } from '../oversight/person-details.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 interface PersonsProps {
@@ -14,17 +14,17 @@ interface PersonsProps {
   readonly onChoose: (personRef: string) => void;
 }
 
-/** Whoever is on a file; of several, one is chosen. */
+/** Shows the persons on a case. If there are several, the user chooses one. */
 function Persons({ persons, chosen, onChoose }: PersonsProps) {
   const { t } = useTranslation('protection');
-  const known = (identity: unknown) => <KnownPerson known={identity as Known | null} />;
+  const known = (identity: unknown) => <PersonDetails known={identity as PersonIdentity | null} />;
   if (persons.length === 1) return known(persons[0]?.identity);
   return (
     <Radio.Group label={t('export.whose')} value={chosen ?? null} onChange={onChoose}>
       <Stack gap="xs">
-        {persons.map(({ personRef, identity }, index) => (
+        {persons.map(({ personRef, identity, isRemoved }, index) => (
           <div key={personRef}>
-            <Radio value={personRef} label={t('export.person', { number: index + 1 })} />
+            <Radio value={personRef} label={t(isRemoved ? 'export.removed' : 'export.person', { number: index + 1 })} />
             {known(identity)}
           </div>
         ))}
@@ -35,19 +35,21 @@ function Persons({ persons, chosen, onChoose }: PersonsProps) {
 
 interface SamePersonProps {
   readonly caseRef: string;
-  /** Cases that are said to be about the same person. */
+  /** The cases that the user has confirmed as concerning the same person. */
   readonly added: readonly string[];
   readonly onAdd: (cases: string[]) => void;
-  /** Who it is about, by the case. */
+  /** The chosen person, by case. */
   readonly whose: Readonly<Record<string, string>>;
   readonly onChoose: (caseRef: string, personRef: string) => void;
 }
 
-/** Whose record it is to be, and in which files: those that are linked because a name sounds alike are added by whoever compared them. */
+/**
+ * Chooses the person and the cases to export. A case that is linked only by a similar name is added after the user has compared the two.
+ */
 export function SamePerson({ caseRef, added, onAdd, whose, onChoose }: SamePersonProps) {
   const { t } = useTranslation('protection');
   const { freshSeconds } = useMe();
-  // Not a moment longer in the page than it is shown.
+  // The identities are cached only while they are shown.
   const { data: files = [], error } = api.useQuery(
     'get',
     '/api/returns/{caseRef}/subject-export/others',

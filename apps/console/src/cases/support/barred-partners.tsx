@@ -3,12 +3,14 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useMe } from '../../shared/app/person.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 /**
- * Partners that must not come near this person (docs/concepts/support.md): any officer keeps one away, a senior officer undoes a mistake.
+ * Lists the partners that are barred from this person (docs/concepts/support.md). Any officer can bar one, and a senior officer can undo a
+ * mistake.
  */
 export function BarredPartners({ matching }: { readonly matching: components['schemas']['MatchingView'] }) {
   const { t } = useTranslation('support');
@@ -40,12 +42,9 @@ export function BarredPartners({ matching }: { readonly matching: components['sc
         </Group>
       ))}
       {isAuthority(roles) && others.size > 0 && (
-        <form
+        <CheckedForm
           aria-label={t('bar')}
-          onSubmit={(event) => {
-            event.preventDefault();
-            bar.mutate({ params, body: { partnerId: chosen } }, { onSuccess: () => choose('') });
-          }}
+          onSubmit={() => bar.mutate({ params, body: { partnerId: chosen } }, { onSuccess: () => choose('') })}
         >
           <Stack gap="xs" maw={560}>
             <NativeSelect
@@ -60,7 +59,7 @@ export function BarredPartners({ matching }: { readonly matching: components['sc
               {t('bar')}
             </Button>
           </Stack>
-        </form>
+        </CheckedForm>
       )}
       {error !== null && <ProblemNotice error={error} isWrite />}
     </Stack>

@@ -3,18 +3,18 @@ import { SERVICES } from '@safeguard/vocabulary/services';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { SuspensionWarning } from '../case/suspension-warning.js';
 
 /**
- * These follow from the answers alone. By a slip, a child's service or a competence would keep an adult waiting for good, and family tracing
- * is never imposed on her (docs/reference/generated/codes.md#services; IC 48).
+ * Only the rules can require these services. Adding a child's or specialist service by mistake would block an adult's return indefinitely.
+ * Family tracing is never imposed (docs/reference/generated/codes.md#services; IC 48).
  */
 const BY_RULE_ONLY = ['SV-12', 'SV-13', 'SV-14', 'SV-15', 'SV-25'];
 const OFFERED = Object.keys(SERVICES).filter((code) => !BY_RULE_ONLY.includes(code)) as PlannedReturn['addedServices'];
 
-/** An officer may add to what the rules require, and never takes anything off (docs/concepts/support.md). */
+/** Lets an officer add services to those that the rules require, but never remove any (docs/concepts/support.md). */
 export default function FurtherService({ planned }: { readonly planned: PlannedReturn }) {
   const { caseRef, revision, support, addedServices } = planned;
   const { t } = useTranslation(['support', 'terms']);
@@ -23,15 +23,16 @@ export default function FurtherService({ planned }: { readonly planned: PlannedR
   const asked = [...addedServices, ...(support?.required ?? [])];
   const others = OFFERED.filter((code) => !asked.includes(code));
   return (
-    <form
-      onSubmit={(event) => {
-        event.preventDefault();
+    <CheckedForm
+      error={revise.error}
+      onSubmit={() =>
         revise.mutate(
-          { params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } }, body: { addedServices: [...addedServices, chosen] } },
-          // On a slow line the next is chosen before the answer has come.
-          { onSuccess: () => setChosen((byNow) => (byNow === chosen ? '' : byNow)) },
-        );
-      }}
+          { params: { path: { caseRef }, version: revision }, body: { addedServices: [...addedServices, chosen] } },
+          // Clear the choice only if it is unchanged: on a slow connection, the user may choose the next service before the response
+          // arrives.
+          { onSuccess: () => setChosen((current) => (current === chosen ? '' : current)) },
+        )
+      }
     >
       <Group align="flex-end">
         <NativeSelect
@@ -53,7 +54,6 @@ export default function FurtherService({ planned }: { readonly planned: PlannedR
           {t('further.done')}
         </Alert>
       )}
-      {revise.error !== null && <ProblemNotice error={revise.error} isWrite />}
-    </form>
+    </CheckedForm>
   );
 }

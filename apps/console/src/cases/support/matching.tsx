@@ -6,25 +6,31 @@ import type { components } from '../../shared/api/schema.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { BarredPartners } from './barred-partners.js';
+import { FormerLead } from './former-lead.js';
 import { useRequestOf } from './request-of.js';
 
 type Matching = components['schemas']['MatchingView'];
 
-/** Why somebody is not asked: what the case needs, and (named where partners are vetted) what the vetting lacks. */
-function useObstacles() {
+/** Describes why a partner is not asked: an unmet need of the case, or a gap in its vetting (translated in the operator's catalogue). */
+function useExclusionReasons() {
   const { t, i18n } = useTranslation(['support', 'operator']);
-  const sayOf = (code: string): string => {
+  const describe = (code: string): string => {
     const known = [`support:obstacle.${code}`, `operator:obstacle.${code}`].find((key) => i18n.exists(key));
     return known === undefined ? code : t(known as 'obstacle.language');
   };
-  return (codes: readonly string[]): string => codes.map(sayOf).join(' ');
+  return (codes: readonly string[]): string => codes.map(describe).join(' ');
 }
 
-/** @param open what an unanswered request means at present */
-function Explained({ matching, open }: { readonly matching: Matching; readonly open: 'open' | 'unsent' | 'paused' }) {
+/** @param open the status to show for an unanswered request */
+function answerLabel<Open>({ state, notProvided, isPending }: NonNullable<Matching['partners'][number]['asked']>, open: Open) {
+  if (state !== 'confirmed') return state === 'open' ? open : state;
+  return isPending ? 'pending' : notProvided.length > 0 ? 'partly' : state;
+}
+
+function MatchingDetails({ matching, open }: { readonly matching: Matching; readonly open: 'open' | 'unsent' | 'paused' }) {
   const { t } = useTranslation(['support', 'terms']);
   const format = useFormat();
-  const obstaclesOf = useObstacles();
+  const reasonsOf = useExclusionReasons();
   const { suitable, partners, excluded, notSuitable, elsewhere, shortNotice } = matching;
   const named = (services: Matching['partners'][number]['gives']): string => services.map((code) => t(`terms:${code}`)).join(comma());
   return (
@@ -34,10 +40,18 @@ function Explained({ matching, open }: { readonly matching: Matching; readonly o
         <List spacing="xs">
           {partners.map(({ placeId, name, gives, asked }) => (
             <List.Item key={placeId}>
-              <strong>{name}</strong>: {asked === null ? t('matching.could') : t(`asked.${asked.state === 'open' ? open : asked.state}`)}{' '}
+              <strong>{name}</strong>: {asked === null ? t('matching.could') : t(`asked.${answerLabel(asked, open)}`)}{' '}
               <Text span size="sm" c="dimmed">
                 {named(asked?.services ?? gives)}
               </Text>
+              {asked !== null && asked.notProvided.length > 0 && (
+                <Text size="sm" fw={600}>
+                  {t('asked.not-provided', { services: named(asked.notProvided) })}
+                </Text>
+              )}
+              {asked?.reason != null && (asked.state !== 'confirmed' || asked.notProvided.length > 0) && (
+                <Text size="sm">{t(`terms:reason.${asked.reason}`)}</Text>
+              )}
             </List.Item>
           ))}
         </List>
@@ -50,7 +64,7 @@ function Explained({ matching, open }: { readonly matching: Matching; readonly o
           <List spacing="xs">
             {excluded.map(({ placeId, name, obstacles }) => (
               <List.Item key={placeId}>
-                <strong>{name}</strong>: {obstaclesOf(obstacles)}
+                <strong>{name}</strong>: {reasonsOf(obstacles)}
               </List.Item>
             ))}
           </List>
@@ -62,6 +76,7 @@ function Explained({ matching, open }: { readonly matching: Matching; readonly o
           {t('matching.short-notice', { service: t(`terms:${code}`), when: format.day(readyFrom) })}
         </Text>
       ))}
+      <FormerLead matching={matching} />
       <BarredPartners matching={matching} />
     </Stack>
   );
@@ -69,12 +84,12 @@ function Explained({ matching, open }: { readonly matching: Matching; readonly o
 
 interface Props {
   readonly caseRef: string;
-  /** Something is needed and nobody was asked for it: said without being asked. */
+  /** True if support is needed but no partner was asked. The section then starts expanded. */
   readonly isStuck: boolean;
 }
 
-/** Who was asked for support and who was not, each with the reasons: only who knows them can do something about it. */
-export default function MatchingOf({ caseRef, isStuck }: Props) {
+/** Lists which partners were asked for support and which were not, with the reasons, so that the user can act on them. */
+export default function PartnerMatching({ caseRef, isStuck }: Props) {
   const { t } = useTranslation('support');
   const [isOpen, setOpen] = useState(isStuck);
   const { request, requestId } = useRequestOf(caseRef);
@@ -97,7 +112,7 @@ export default function MatchingOf({ caseRef, isStuck }: Props) {
       <Title order={3} id="matching" mb="xs">
         {t('matching.title')}
       </Title>
-      <Loaded query={matching}>{(found) => <Explained matching={found} open={open} />}</Loaded>
+      <Loaded query={matching}>{(found) => <MatchingDetails matching={found} open={open} />}</Loaded>
     </section>
   );
 }

@@ -2,17 +2,20 @@ import { lastDayAllowed } from '@safeguard/vocabulary/window-length';
 import type { components } from '../../shared/api/schema.js';
 
 type TravelWindow = NonNullable<components['schemas']['ReturnView']['travelWindow']>;
-/** First and last day of arrival that a partner proposed. */
+/** The first and last day of arrival that a partner proposed. */
 interface Proposed {
   readonly from: string;
   readonly until: string;
 }
 
-/** Whether nothing has to be moved for it. */
+/** Checks whether the planned dates already lie within the proposal. */
 export const isWithin = (planned: TravelWindow | null, { from, until }: Proposed): boolean =>
   planned !== null && planned.earliest >= from && planned.latest <= until;
 
-/** The days of travel moved to those proposed. Of the planned ones as many stay as can: others may have promised help for them. */
+/**
+ * Moves the travel window into the proposed dates. It keeps as many planned days as possible, because other partners may have confirmed
+ * support for them.
+ */
 export function movedTo(planned: TravelWindow | null, { from, until }: Proposed): TravelWindow {
   const earliest = planned === null || planned.earliest < from ? from : planned.earliest;
   const latest = planned === null || planned.latest > until ? until : planned.latest;

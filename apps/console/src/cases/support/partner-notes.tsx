@@ -15,11 +15,11 @@ const proposedBy = ({ coversFrom, coversTo }: Note) => ({ from: coversFrom ?? ''
 
 const isForFewer = ({ persons: taken }: Note, { persons }: PlannedReturn): boolean => taken !== null && taken < persons.length;
 
-/** What can be said now. No return is moved to days that are past, nor for a partner that cannot take everybody. */
+/** Returns the replies that are possible now. A return is never moved to past dates, or for a partner that cannot take every traveller. */
 function answersTo(note: Note, planned: PlannedReturn): readonly Answer[] {
   const isOpen = note.state === 'open';
   if (note.kind === 'question') return isOpen ? ['yes', 'no', 'not-known'] : [];
-  // What is accepted is promised only once the return is moved: until then somebody still has to do that.
+  // An accepted proposal stays open until the return's dates have been moved, because only then does it become a confirmation.
   const isWaiting = isOpen || (note.state === 'accepted' && !isWithin(planned.travelWindow, proposedBy(note)));
   const isPast = proposedBy(note).until < new Date().toISOString().slice(0, 10);
   return [
@@ -35,43 +35,43 @@ interface NoteProps {
   readonly onDone: () => void;
 }
 
-function OneNote({ planned, requestId, note, onDone }: NoteProps) {
+function NoteItem({ planned, requestId, note, onDone }: NoteProps) {
   const { t } = useTranslation(['support', 'terms']);
   const format = useFormat();
   const revise = api.useMutation('patch', '/api/returns/{caseRef}');
   const answer = api.useMutation('post', '/api/support-requests/{id}/notes/{noteId}/answer');
   const { caseRef, revision, travelWindow } = planned;
   const proposed = proposedBy(note);
-  const said =
+  const sentences =
     note.question === null
       ? [t('notes.other-dates', { from: format.day(proposed.from), until: format.day(proposed.until) })]
       : [t(`terms:question.${note.question}` as 'terms:question.funding')];
-  if (isForFewer(note, planned)) said.push(t('notes.fewer', { count: note.persons ?? 0 }));
-  const say = async (word: Answer): Promise<void> => {
-    // First the days: the partner is told yes only when they are moved.
-    if (word === 'accepted' && !isWithin(travelWindow, proposed)) {
-      const params = { path: { caseRef }, header: { 'If-Match': `"${revision}"` } };
+  if (isForFewer(note, planned)) sentences.push(t('notes.fewer', { count: note.persons ?? 0 }));
+  const reply = async (choice: Answer): Promise<void> => {
+    // Moves the dates first, so that the partner receives the acceptance only after they have changed.
+    if (choice === 'accepted' && !isWithin(travelWindow, proposed)) {
+      const params = { path: { caseRef }, version: revision };
       await revise.mutateAsync({ params, body: { travelWindow: movedTo(travelWindow, proposed) } });
     }
     if (note.state === 'open')
-      await answer.mutateAsync({ params: { path: { id: requestId, noteId: note.noteId } }, body: { answer: word } });
+      await answer.mutateAsync({ params: { path: { id: requestId, noteId: note.noteId } }, body: { answer: choice } });
     onDone();
   };
   const error = revise.error ?? answer.error;
   return (
     <Paper component="li" withBorder p="sm">
-      <Text>{said.join(' ')}</Text>
+      <Text>{sentences.join(' ')}</Text>
       <Group gap="xs" mt="xs">
-        {answersTo(note, planned).map((word) => (
+        {answersTo(note, planned).map((choice) => (
           <Button
-            key={word}
+            key={choice}
             size="xs"
             variant="default"
             loading={revise.isPending || answer.isPending}
-            aria-label={`${said.join(' ')} ${t(`notes.${word}`)}`}
-            onClick={() => void say(word).catch(() => undefined)} // shown below
+            aria-label={`${sentences.join(' ')} ${t(`notes.${choice}`)}`}
+            onClick={() => void reply(choice).catch(() => undefined)} // The error is shown below.
           >
-            {t(`notes.${word}`)}
+            {t(`notes.${choice}`)}
           </Button>
         ))}
       </Group>
@@ -80,7 +80,7 @@ function OneNote({ planned, requestId, note, onDone }: NoteProps) {
   );
 }
 
-/** What partners ask, or propose instead, before they promise anything: while it waits, so do they. */
+/** Lists the questions and counter-proposals of partners. A partner confirms nothing until its note is answered. */
 export default function PartnerNotes({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['support', 'terms']);
   const { requestId, error } = useRequestOf(planned.caseRef);
@@ -91,7 +91,7 @@ export default function PartnerNotes({ planned }: { readonly planned: PlannedRet
     { enabled: requestId !== undefined },
   );
   const open = (notes.data?.items ?? []).filter((note) => answersTo(note, planned).length > 0);
-  // That nobody asks anything is said only by whoever knows it.
+  // Shows the error, because an empty section would suggest that there are no questions.
   if (error !== null || notes.error !== null) return <ProblemNotice error={error ?? notes.error} />;
   if (requestId === undefined || notes.data === undefined) return null;
   const { conditions } = notes.data;
@@ -113,7 +113,7 @@ export default function PartnerNotes({ planned }: { readonly planned: PlannedRet
           </Title>
           <Stack component="ul" gap="xs" p={0} m={0} style={{ listStyle: 'none' }}>
             {open.map((note) => (
-              <OneNote key={note.noteId} planned={planned} requestId={requestId} note={note} onDone={() => void notes.refetch()} />
+              <NoteItem key={note.noteId} planned={planned} requestId={requestId} note={note} onDone={() => void notes.refetch()} />
             ))}
           </Stack>
         </section>

@@ -13,7 +13,7 @@ interface Props {
   readonly maySend: boolean;
 }
 
-/** The request number, whether partners have been notified, and the officer's way to notify them now. */
+/** Shows the request number and whether partners have been notified, and lets the officer notify them now. */
 export default function RequestStatus({ caseRef, partners, maySend }: Props) {
   const { t } = useTranslation(['support', 'case']);
   const format = useFormat();
@@ -30,6 +30,7 @@ export default function RequestStatus({ caseRef, partners, maySend }: Props) {
       </Group>
       <Text size="sm">
         {paused ? t('request.paused-explained') : t(provisional ? 'request.suitable' : 'case:support.asked', { count: partners })}
+        {request.isPauseShown === true && ` ${t('request.paused-shown')}`}
       </Text>
       {notifyAt !== null && (
         <Text size="sm">

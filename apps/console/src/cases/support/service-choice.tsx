@@ -4,10 +4,10 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useMe } from '../../shared/app/person.js';
 import { isAuthority } from '../officer/worklist-filter.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { BEFORE_DEPARTURE } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 
@@ -17,8 +17,8 @@ const CHOICES = ['accepted', 'declined-after-counselling', 'undecided'] as const
 const ALL = Object.keys(SERVICES) as readonly Choice['service'][];
 
 /**
- * Support is offered, not imposed: what the person wants of it is recorded service by service. A counsellor, who is not told what this
- * person needs, finds all there are. Once she has left, or does not go, she can still say no to the search for her family.
+ * Records the person's choice for each service, because support is offered and never imposed. A counsellor is not told the person's needs,
+ * and so sees all services. After departure, or if the return is cancelled, the person can still refuse family tracing.
  */
 export default function ServiceChoice({ planned: { caseRef, revision, state, support } }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation(['support', 'terms']);
@@ -33,22 +33,25 @@ export default function ServiceChoice({ planned: { caseRef, revision, state, sup
   const [document, setDocument] = useState('');
   const record = api.useMutation('post', '/api/returns/{caseRef}/service-choices', { meta: { takesAnyRevision: true } });
   const isTracing = service === FAMILY_TRACING;
-  /** An authority does not vouch by itself for what spares it a confirmation, or sends somebody to her family. */
+  /**
+   * An authority needs a document for a choice that removes the need for a partner's confirmation, or that sends somebody to the person's
+   * family.
+   */
   const needsDocument = isAuthority(useMe().roles) && choice === (isTracing ? 'accepted' : 'declined-after-counselling');
-  const said = record.variables?.body;
-  const endedTracing = said?.service === FAMILY_TRACING && said.choice !== 'accepted';
-  const isKeptOpen = said?.choice === 'declined-after-counselling' && support?.uncovered.includes(said.service) === true;
+  const submitted = record.variables?.body;
+  const endedTracing = submitted?.service === FAMILY_TRACING && submitted.choice !== 'accepted';
+  const isKeptOpen = submitted?.choice === 'declined-after-counselling' && support?.uncovered.includes(submitted.service) === true;
   if (service === undefined) return null;
   return (
-    <form
+    <CheckedForm
       aria-labelledby="choice"
-      onSubmit={(event) => {
-        event.preventDefault();
+      error={record.error}
+      onSubmit={() =>
         record.mutate({
-          params: { path: { caseRef }, header: { 'If-Match': `"${revision}"` } },
+          params: { path: { caseRef }, version: revision },
           body: { service, choice, ...(needsDocument ? { document } : {}) },
-        });
-      }}
+        })
+      }
     >
       <Title order={3} id="choice" mb="xs">
         {t('choice.title')}
@@ -90,7 +93,6 @@ export default function ServiceChoice({ planned: { caseRef, revision, state, sup
           {t('choice.done')} {endedTracing ? t('choice.no-tracing') : isKeptOpen && t('choice.kept-open')}
         </Alert>
       )}
-      {record.error !== null && <ProblemNotice error={record.error} isWrite />}
-    </form>
+    </CheckedForm>
   );
 }

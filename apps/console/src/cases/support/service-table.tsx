@@ -4,11 +4,11 @@ import { useFormat } from '../../shared/ui/format.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { Tone } from '../../shared/ui/status-badge.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
-import { helpStanding } from '../case/planned-return.js';
+import { supportStatusOf } from '../case/planned-return.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import type { useHelpInDoubt } from '../case/unconfirmed-support.js';
+import type { useSupportInDoubt } from '../case/unconfirmed-support.js';
 
-const TONES: Record<ReturnType<typeof helpStanding>, Tone> = {
+const TONES: Record<ReturnType<typeof supportStatusOf>, Tone> = {
   confirmed: 'success',
   open: 'waiting',
   'in-doubt': 'waiting',
@@ -18,7 +18,7 @@ const TONES: Record<ReturnType<typeof helpStanding>, Tone> = {
 
 interface Props {
   readonly support: NonNullable<PlannedReturn['support']>;
-  readonly doubts: ReturnType<typeof useHelpInDoubt>;
+  readonly doubts: ReturnType<typeof useSupportInDoubt>;
   readonly hasLeft: boolean;
 }
 
@@ -31,7 +31,7 @@ export function ServiceTable({ support, doubts, hasLeft }: Props) {
   return (
     <WideTable label={t('table.services')} head={[t('choice.service'), t('table.status')]}>
       {support.required.map((code) => {
-        const status = helpStanding(support, code, doubts);
+        const status = supportStatusOf(support, code, doubts);
         const partner = support.confirmed.includes(code) ? confirmedBy.find(({ services }) => services.includes(code)) : undefined;
         return (
           <Table.Tr key={code}>

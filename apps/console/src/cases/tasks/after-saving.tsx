@@ -10,13 +10,15 @@ import { firstOpen } from './next-task.js';
 import { useTaskLink } from './tasks.js';
 import type { Task } from './tasks.js';
 
-const ASKED_EVERY_MS = 400;
-/** A late review must not hold up the work. The next page shows a bar as soon as it is known. */
-const WAITED_AT_MOST_MS = 5_000;
+const POLL_INTERVAL_MS = 400;
+/**
+ * The longest wait for a review, so that a slow review does not hold up the work. The next page shows any legal bar as soon as it is known.
+ */
+const MAX_WAIT_MS = 5_000;
 
 export interface Saved {
   readonly revision: number;
-  /** The tasks up to the saved one. */
+  /** The ids of the tasks up to the task that was just saved. */
   readonly passed: readonly string[];
   readonly barsBefore: readonly OpenSafeguard[];
 }
@@ -26,17 +28,17 @@ interface Props extends Saved {
   readonly tasks: readonly Task[];
 }
 
-/** Waits for the review of a saved task. A new legal bar leads to the outcome page, and anything else to the next task. */
+/** Waits for the review of a saved task, then opens the outcome page if there is a new legal bar, or else the next task. */
 export function AfterSaving({ caseRef, revision, tasks, passed, barsBefore }: Props) {
   const { t } = useTranslation('tasks');
   const { roles } = useMe();
   const linkTo = useTaskLink(caseRef);
   const [isLate, setLate] = useState(false);
   const params = { path: { caseRef } };
-  const { data } = api.useQuery('get', '/api/returns/{caseRef}', { params }, { refetchInterval: ASKED_EVERY_MS });
+  const { data } = api.useQuery('get', '/api/returns/{caseRef}', { params }, { refetchInterval: POLL_INTERVAL_MS });
   const isReviewed = data !== undefined && data.revision >= revision && data.review !== null;
   useEffect(() => {
-    const timer = setTimeout(() => setLate(true), WAITED_AT_MOST_MS);
+    const timer = setTimeout(() => setLate(true), MAX_WAIT_MS);
     return () => clearTimeout(timer);
   }, []);
   if (!isReviewed && !isLate) return <Text role="status">{t('form.saved')}</Text>;

@@ -1,18 +1,18 @@
-import { Button, Group, NativeSelect, Stack, Text, TextInput } from '@mantine/core';
+import { Button, Group, Stack, Text, TextInput } from '@mantine/core';
 import type { LinkedKind } from '@safeguard/vocabulary/evidence';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
-import { LANGUAGES } from '../../shared/app/language.js';
+import { TranslationSelect } from '../../shared/ui/translation-select.js';
 import type { Language } from '../../shared/app/language.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { EvidenceLinks } from '../case/evidence-links.js';
 import { IssuingPartner } from '../case/issuing-partner.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { everybodyOf } from '../travellers/who-travels.js';
+import { travellersOf } from '../travellers/who-travels.js';
 import type { useSubjects } from './subjects.js';
 import type { Part, TaskDocument } from './tasks.js';
 
@@ -28,9 +28,9 @@ interface FormProps extends Props {
   readonly onEnd: () => void;
 }
 
-/** Whom the issuer is asked about, where several people travel. */
+/** Returns the persons whom the issuer is asked about, if several people travel. */
 function personsAsked({ planned, part: { questions } }: Props): readonly string[] {
-  const everybody = everybodyOf(planned);
+  const everybody = travellersOf(planned);
   if (everybody.length < 2) return [];
   const isAsked = ({ personRef, role }: (typeof everybody)[number]): boolean =>
     questions.some(
@@ -45,23 +45,23 @@ function AskForm(props: FormProps) {
   const { t, i18n } = useTranslation('case');
   const { caseRef } = planned;
   const initial: Readonly<Record<string, string>> = { language: i18n.language };
-  const [typed, keep, forget] = useKept(`ask ${caseRef} ${part.id}`, initial);
+  const [draft, saveDraft, clearDraft] = useDraft(`ask ${caseRef} ${part.id}`, initial);
   const ask = api.useMutation('post', '/api/returns/{caseRef}/evidence-requests');
   const refs = personsAsked(props);
-  const { email = '', dueOn = '', partnerId = '' } = typed;
+  const { email = '', dueOn = '', partnerId = '' } = draft;
   const close = (): void => {
-    forget();
+    clearDraft();
     onEnd();
   };
   const send = (): void => {
-    const persons = refs.map((personRef) => ({ personRef, label: typed[personRef] ?? '' }));
-    const asked = { part: part.id, kinds: [...kinds], issuerRole, email, dueOn, language: typed['language'] as Language, persons };
+    const persons = refs.map((personRef) => ({ personRef, label: draft[personRef] ?? '' }));
+    const asked = { part: part.id, kinds: [...kinds], issuerRole, email, dueOn, language: draft['language'] as Language, persons };
     ask.mutate({ params: { path: { caseRef } }, body: { ...asked, ...(partnerId !== '' && { partnerId }) } }, { onSuccess: close });
   };
   const field = (name: string) => ({
-    value: typed[name] ?? '',
+    value: draft[name] ?? '',
     error: fieldError(ask.error, `#/${name}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   return (
     <CheckedForm aria-label={t('ask.title')} error={ask.error} onSubmit={send}>
@@ -84,15 +84,11 @@ function AskForm(props: FormProps) {
           <IssuingPartner
             destination={planned.facts['destinationCountry']}
             partnerId={partnerId}
-            onChange={(id) => keep({ ...typed, partnerId: id })}
+            onChange={(id) => saveDraft({ ...draft, partnerId: id })}
           />
         )}
-        <NativeSelect
-          {...field('language')}
-          label={t('ask.language')}
-          data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))}
-        />
-        <TextInput {...field('dueOn')} label={t('ask.due')} type="date" required />
+        <TranslationSelect {...field('language')} label={t('ask.language')} />
+        <TextInput {...field('dueOn')} label={t('ask.due')} type="date" data-date="dueOn" required />
         <Group>
           <Button type="submit" variant="default" loading={ask.isPending}>
             {t('ask.send')}
@@ -106,7 +102,7 @@ function AskForm(props: FormProps) {
   );
 }
 
-/** Sends a part's questions to its issuer, who answers and signs them behind an evidence link. */
+/** Sends the questions in one part of a task to the document's issuer, who answers and signs them through an evidence link. */
 export function AskIssuer(props: Props) {
   const { t } = useTranslation('tasks');
   const { whoOf } = useFacts();

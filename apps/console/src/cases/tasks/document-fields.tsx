@@ -1,5 +1,5 @@
 import { Button, Checkbox, Group, NativeSelect, Radio, SimpleGrid, Stack, Text, TextInput } from '@mantine/core';
-import { OWN_ACCOUNT } from '@safeguard/vocabulary/evidence';
+import { ISSUER_ROLES_BY_ACCOUNT } from '@safeguard/vocabulary/evidence';
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -16,11 +16,16 @@ interface Props {
   readonly isFiled: boolean;
   readonly hasQuestions: boolean;
   readonly destination: unknown;
-  /** A consent of an earlier date does not count. */
+  /** The return is forced, and the answers do not find against it. */
+  readonly supportsForcedReturn: boolean;
+  /** A consent dated before this day does not count. */
   readonly notBefore: string | undefined;
   readonly errorOf: (field: string) => ReactNode;
   readonly change: (part: Partial<DocumentEntry>) => void;
 }
+
+/** On a forced return, a reference is not enough for the risk assessment, the safety plan or the senior review (G-15). */
+const NEED_CONTENT: readonly string[] = ['EV-01', 'EV-02', 'EV-34'];
 
 const field = ({ entry, errorOf, change }: Props, name: 'date' | 'validUntil' | 'reference' | 'issuerRole' | 'partner') => ({
   value: entry[name],
@@ -51,15 +56,16 @@ function Issuer({ issuer, ...props }: Props & { readonly issuer: string }) {
 }
 
 function Fields(props: Props) {
-  const { t } = useTranslation(['tasks', 'case']);
+  const { t } = useTranslation(['tasks', 'case', 'reasons']);
   const format = useFormat();
   const { roles } = useMe();
   const { document, entry, isFiled, notBefore, change } = props;
   const issuer = entry.issuerRole || (document.issuers[0] ?? '');
-  const isOwn = roles.some((role) => OWN_ACCOUNT[role]?.some((own) => own === issuer));
-  const isSeniorNote = document.records.some(({ kind }) => kind === 'EV-34');
-  // The decision time gives a consent a later earliest date, which the page already shows.
+  const isOwn = roles.some((role) => ISSUER_ROLES_BY_ACCOUNT[role]?.some((own) => own === issuer));
+  // For a consent, the time to decide (T-13) sets a later earliest date, which the page already shows.
   const isConsent = document.records.some(({ kind }) => kind === 'EV-12');
+  const needsFile =
+    props.supportsForcedReturn && entry.outcome !== 'adverse' && document.records.some(({ kind }) => NEED_CONTENT.includes(kind));
   const isTooOld = entry.date !== '' && entry.date < (document.earliestDate ?? '');
   return (
     <>
@@ -80,7 +86,13 @@ function Fields(props: Props) {
           min={notBefore}
         />
         {document.records.some(({ kind }) => kind === 'EV-28') && (
-          <TextInput {...field(props, 'validUntil')} type="date" label={t('document.valid-until')} required={isFiled} />
+          <TextInput
+            {...field(props, 'validUntil')}
+            type="date"
+            data-date="validUntil"
+            label={t('document.valid-until')}
+            required={isFiled}
+          />
         )}
         <Issuer {...props} issuer={issuer} />
       </SimpleGrid>
@@ -89,25 +101,24 @@ function Fields(props: Props) {
           {t(isTooOld ? 'document.too-old' : 'document.earliest', { day: format.day(document.earliestDate) })}
         </Text>
       )}
-      {!isSeniorNote && (
-        <SimpleGrid cols={{ base: 1, sm: 2 }}>
-          <TextInput
-            {...field(props, 'reference')}
-            label={t('document.reference')}
-            description={t(isOwn ? 'document.reference-own' : 'document.reference-needed')}
-            required={isFiled && !isOwn && entry.file === null}
-            pattern=".*\S.*"
-            maxLength={200}
-          />
-          <TextInput
-            type="file"
-            label={t('document.file')}
-            description={entry.file?.name ?? t('document.file-types')}
-            accept="application/pdf,image/*,.docx,.odt,.eml"
-            onChange={({ currentTarget }) => change({ file: currentTarget.files?.[0] ?? null })}
-          />
-        </SimpleGrid>
-      )}
+      <SimpleGrid cols={{ base: 1, sm: 2 }}>
+        <TextInput
+          {...field(props, 'reference')}
+          label={t('document.reference')}
+          description={needsFile ? t('reasons:G-15') : t(isOwn ? 'document.reference-own' : 'document.reference-needed')}
+          required={isFiled && !isOwn && !needsFile && entry.file === null}
+          pattern=".*\S.*"
+          maxLength={200}
+        />
+        <TextInput
+          type="file"
+          label={t('document.file')}
+          description={entry.file?.name ?? t('document.file-types')}
+          required={isFiled && needsFile && entry.file === null}
+          accept="application/pdf,image/*,.docx,.odt,.eml"
+          onChange={({ currentTarget }) => change({ file: currentTarget.files?.[0] ?? null })}
+        />
+      </SimpleGrid>
     </>
   );
 }

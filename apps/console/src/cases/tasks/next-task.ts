@@ -3,17 +3,20 @@ import type { PlannedReturn } from '../case/planned-return.js';
 import { useTaskLink, useTasks } from './tasks.js';
 import type { Task, TaskLink } from './tasks.js';
 
-/** Only a senior officer writes the senior note, in their own account. */
+/** Checks whether the user may complete the task. Only a senior officer may write the senior note, from their own account. */
 export const mayFillIn = ({ owner }: Task, roles: readonly string[]): boolean => owner !== 'senior-officer' || roles.includes(owner);
 
-/** Analysts complete the destination's data on the country page. Only the safety of the region is a question about this person. */
+/**
+ * Excludes analysts' tasks, which are completed on the country page. The exception is the safety of the region, which is a question about
+ * this person.
+ */
 const isCasework = ({ owner, safeguards }: Task): boolean => owner !== 'analyst' || safeguards.includes('SG-09');
 
-/** The first of these tasks that the reader can work on now. */
+/** Returns the first of these tasks that the user can work on now. */
 export const firstOpen = (tasks: readonly Task[], roles: readonly string[]): Task | undefined =>
   tasks.find((task) => (task.status === 'not-started' || task.status === 'in-progress') && isCasework(task) && mayFillIn(task, roles));
 
-/** The task for the primary button; undefined when all are done or wait for somebody else. */
+/** Returns the task for the primary button, or undefined if all are done or are waiting for somebody else. */
 export function useNextTask(planned: PlannedReturn): TaskLink | undefined {
   const { roles } = useMe();
   const linkTo = useTaskLink(planned.caseRef);

@@ -13,6 +13,7 @@ import { QuestionField } from './question-field.js';
 import type { useSubjects } from './subjects.js';
 import { keyOf } from './task-entries.js';
 import type { Entries, EntryReader } from './task-entries.js';
+import { holds } from './tasks.js';
 import type { Part, Task } from './tasks.js';
 
 interface Props {
@@ -27,9 +28,6 @@ interface Props {
   readonly keep: (entries: Entries) => void;
   readonly children?: ReactNode;
 }
-
-/** The safety plan and the senior note have no questions of their own. They answer the safeguards that call for them. */
-const ANSWERS_SAFEGUARDS: readonly string[] = ['EV-02', 'EV-34'];
 
 function MustAddress({ safeguards }: { readonly safeguards: readonly string[] }) {
   const { t } = useTranslation('tasks');
@@ -61,7 +59,8 @@ export function PartFields({ caseRef, fromReferral, task, part, entries, reader,
   const isFiled = reader.isFiled(part);
   const entry = reader.documentOf(part);
   const isRequired = reader.needsAnswers(task, part);
-  const toAddress = document?.records.some(({ kind }) => ANSWERS_SAFEGUARDS.includes(kind)) === true ? document.safeguards : [];
+  // A safety plan has no questions of its own. It addresses the safeguards that require it.
+  const toAddress = holds(part, 'EV-02') ? (document?.safeguards ?? []) : [];
   const position = task.parts.filter(reader.isFiled).indexOf(part);
   return (
     <Paper component="section" aria-labelledby={`part-${id}`} withBorder p="md">
@@ -85,7 +84,7 @@ export function PartFields({ caseRef, fromReferral, task, part, entries, reader,
           <Box
             key={keyOf(question.id, question.personRef)}
             component="fieldset"
-            // The referral keeps a risk that it reported. A list can still grow.
+            // A risk that the referral reported cannot be changed here. A list can still be extended.
             disabled={question.type === 'choice' && fromReferral?.kept.includes(question.id)}
             m={0}
             p={0}
@@ -112,6 +111,7 @@ export function PartFields({ caseRef, fromReferral, task, part, entries, reader,
             isFiled={isFiled}
             hasQuestions={questions.length > 0}
             destination={reader.valueOf('destinationCountry')}
+            supportsForcedReturn={reader.valueOf('returnBasis') === 'forced' && reader.valueOf('realRiskOfHarm') !== 'yes'}
             notBefore={reader.valueOf('consentStatus') === 'given' ? (task.notBefore ?? undefined) : undefined}
             errorOf={(field) => fieldError(error, `#/documents/${String(position)}/${field}`)}
             change={(fields) => keep({ ...entries, documents: { ...entries.documents, [id]: { ...entry, ...fields } } })}

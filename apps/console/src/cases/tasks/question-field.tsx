@@ -15,7 +15,7 @@ import type { Question } from './tasks.js';
 interface Props {
   readonly caseRef: string;
   readonly question: Question;
-  /** Whom it concerns, where several people travel. */
+  /** The person whom the question concerns, if several people travel. */
   readonly subject: string | undefined;
   readonly isRequired: boolean;
   readonly error: unknown;

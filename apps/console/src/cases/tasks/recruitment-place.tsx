@@ -15,7 +15,10 @@ interface Props {
   readonly onChange: (value: unknown) => void;
 }
 
-/** Where the person was recruited. The region matters only in the country of return. Several places on record get the full editor. */
+/**
+ * Asks where the person was recruited. The region matters only in the country of return. If several places are recorded, the full editor is
+ * shown.
+ */
 export function RecruitmentPlace({ value, destination, subject, isRequired, onChange }: Props) {
   const { t } = useTranslation(['tasks', 'facts']);
   const countries = useCountries();
@@ -23,7 +26,7 @@ export function RecruitmentPlace({ value, destination, subject, isRequired, onCh
   const [place] = places;
   if (places.length > 1 || (place !== undefined && place.stage !== 'recruitment'))
     return <TraffickingPlaces places={places} say={(all) => onChange(all.length === 0 ? 'unknown' : all)} />;
-  const say = (country: string, region = 'unknown'): void =>
+  const setPlace = (country: string, region = 'unknown'): void =>
     onChange(
       country === '' || country === 'unknown' ? country : [{ country, stage: 'recruitment', ...(region !== 'unknown' && { region }) }],
     );
@@ -36,7 +39,7 @@ export function RecruitmentPlace({ value, destination, subject, isRequired, onCh
         withAsterisk={false}
         value={place?.country ?? String(value)}
         data={[{ value: '', label: '' }, { value: 'unknown', label: t('facts:value.unknown') }, ...countries]}
-        onChange={({ currentTarget }) => say(currentTarget.value)}
+        onChange={({ currentTarget }) => setPlace(currentTarget.value)}
       />
       {place !== undefined && place.country === destination && (
         <Suspense>
@@ -45,7 +48,7 @@ export function RecruitmentPlace({ value, destination, subject, isRequired, onCh
             label={t('recruited.region')}
             unknown={t('facts:value.unknown')}
             value={place.region ?? 'unknown'}
-            onChange={(region) => say(place.country, region)}
+            onChange={(region) => setPlace(place.country, region)}
           />
         </Suspense>
       )}

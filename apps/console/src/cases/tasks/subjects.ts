@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { comma } from '../../shared/ui/format.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { everybodyOf, useWho } from '../travellers/who-travels.js';
+import { travellersOf, useTravellerLabel } from '../travellers/who-travels.js';
 import type { Question } from './tasks.js';
 
 interface Named {
@@ -12,14 +12,14 @@ interface Named {
 /** Says whom a question concerns, where several people travel. Only then are their names fetched, which is logged. */
 export function useSubjects(planned: PlannedReturn): (question: Pick<Question, 'about' | 'personRef'>) => string | undefined {
   const { t } = useTranslation('tasks');
-  const everybody = everybodyOf(planned);
-  const whoIs = useWho(everybody);
+  const everybody = travellersOf(planned);
+  const travellerLabel = useTravellerLabel(everybody);
   const params = { path: { caseRef: planned.caseRef }, query: { purpose: 'safeguard-review' } } as const;
   const { data } = api.useQuery('get', '/api/returns/{caseRef}/identity', { params }, { enabled: everybody.length > 1, gcTime: 0 });
   const nameOf = (person: (typeof everybody)[number]): string => {
     const identity = data?.persons.find(({ personRef }) => personRef === person.personRef)?.['identity'] as Named | null | undefined;
     const { given = '', family = '', full = `${given} ${family}`.trim() } = identity?.names?.[0] ?? {};
-    return full === '' ? whoIs(person) : `\u2068${full}\u2069`;
+    return full === '' ? travellerLabel(person) : `\u2068${full}\u2069`;
   };
   return ({ about, personRef }) => {
     if (everybody.length < 2) return undefined;

@@ -27,7 +27,7 @@ test.each([
   ['consent whose form comes later', { consentStatus: 'given' }, { isLater: true }, 0],
   ['a refusal', { consentStatus: 'refused' }, {}, 0],
   ['an untouched part', {}, {}, 0],
-])('whether %s needs the document', (_, answers, document, count) => {
+])('decides whether %s needs the document', (_, answers, document, count) => {
   expect(sent(answers, document).documents).toHaveLength(count);
 });
 
@@ -36,7 +36,7 @@ test.each([
   ['a required document, while another part is filled in', { optional: false }, 'in-progress', { otherDebts: 'no' }, false],
   ['no document, when a started task is saved unchanged', null, 'in-progress', {}, true],
   ['no document, while another part is filled in', null, 'in-progress', { otherDebts: 'no' }, false],
-])('whether saving marks the questions of an untouched part with %s', (_, document, status, answers, isMarked) => {
+])('decides whether saving flags the questions of an untouched part with %s', (_, document, status, answers, isMarked) => {
   const untouched = { id: 'household', done: false, questions: [question('safeHousing')], document };
   const parts = [{ id: 'needs', done: false, questions: [question('otherDebts')], document: null }, untouched];
   expect(readEntries(planned, { answers, documents: {} }).needsAnswers({ status, parts }, untouched)).toBe(isMarked);

@@ -16,9 +16,9 @@ export const EMPTY_DOCUMENT = {
 };
 export type DocumentEntry = typeof EMPTY_DOCUMENT;
 
-/** What was entered in a task form and is not saved yet. */
+/** The unsaved input of a task form. */
 export interface Entries {
-  /** By `keyOf`. An empty text is no answer, and `unknown` is the answer "not known". */
+  /** Keyed by `keyOf`. An empty string means unanswered, and `unknown` is the answer "not known". */
   readonly answers: Readonly<Record<string, unknown>>;
   readonly documents: Readonly<Record<string, DocumentEntry>>;
 }
@@ -27,16 +27,16 @@ export const NO_ENTRIES: Entries = { answers: {}, documents: {} };
 export const keyOf = (fact: string, personRef: string | null): string => (personRef === null ? fact : `${fact} ${personRef}`);
 const namesOf = ({ id, facts }: Question): readonly string[] => (facts.length === 0 ? [id] : facts);
 
-function onRecord({ facts, persons, asked }: PlannedReturn, fact: string, personRef: string | null): unknown {
+export function recordedValue({ facts, persons, asked }: PlannedReturn, fact: string, personRef: string | null): unknown {
   const value = (personRef === null ? facts : persons.find((person) => person['personRef'] === personRef))?.[fact] ?? 'unknown';
   if (value !== 'unknown') return value;
   return personRef === null && asked.some((each) => each.fact === fact) ? 'unknown' : '';
 }
 
-/** Reads a form: the entries over what is on record. Nothing else is ever preselected. */
+/** Reads a form's values, preferring its entries to the recorded values. Nothing else is ever preselected. */
 export function readEntries(planned: PlannedReturn, { answers, documents }: Entries) {
   const valueOf = (fact: string, personRef: string | null = null): unknown =>
-    answers[keyOf(fact, personRef)] ?? onRecord(planned, fact, personRef);
+    answers[keyOf(fact, personRef)] ?? recordedValue(planned, fact, personRef);
   const isShown = ({ showIf }: Question): boolean =>
     Object.entries(showIf).every(([fact, values]) => values.includes(valueOf(fact) === '' ? 'unknown' : String(valueOf(fact))));
   const changesIn = ({ questions }: Part) =>
@@ -44,9 +44,12 @@ export function readEntries(planned: PlannedReturn, { answers, documents }: Entr
       .filter(isShown)
       .flatMap((question) => namesOf(question).map((fact) => ({ fact, personRef: question.personRef })))
       .map((subject) => ({ ...subject, value: valueOf(subject.fact, subject.personRef) }))
-      .filter(({ fact, personRef, value }) => value !== '' && value !== onRecord(planned, fact, personRef));
+      .filter(({ fact, personRef, value }) => value !== '' && value !== recordedValue(planned, fact, personRef));
   const documentOf = ({ id }: Part): DocumentEntry => documents[id] ?? EMPTY_DOCUMENT;
-  /** A document is filed once any of its fields is filled in, or its findings are while it is missing. A refusal needs none. */
+  /**
+   * A document is filed if any of its fields is filled in, or if it is missing and its findings are entered. A refusal of consent needs no
+   * document.
+   */
   const isFiled = (part: Part): boolean => {
     const { isLater, date, reference, outcome, file } = documentOf(part);
     if (part.document === null || isLater) return false;
@@ -56,7 +59,7 @@ export function readEntries(planned: PlannedReturn, { answers, documents }: Entr
     return date + reference + outcome !== '' || file !== null || (isMissing && changes.length > 0 && !isRefusal);
   };
   const isEmpty = ({ parts }: Task): boolean => parts.every((part) => !isFiled(part) && changesIn(part).length === 0);
-  /** Whether saving marks the part's unanswered questions. An optional document does not make its questions optional. */
+  /** Checks whether saving flags the part's unanswered questions. An optional document does not make its questions optional. */
   const needsAnswers = (task: Task, part: Part): boolean => {
     if (isFiled(part) || part.document?.optional === true) return true;
     if (part.document === null && changesIn(part).length > 0) return true;
@@ -80,7 +83,7 @@ function documentBody({ id, document }: Part, entry: DocumentEntry) {
   };
 }
 
-/** Only what differs from the record is sent. */
+/** Builds the request body from only the values that differ from the record. */
 export function bodyOf({ parts }: Task, reader: EntryReader, language: string): Body {
   const changes = parts.flatMap(reader.changesIn);
   const answersOf = (ref: string | null): Record<string, unknown> =>

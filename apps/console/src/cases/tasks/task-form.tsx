@@ -5,11 +5,11 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
-import { fileDocument } from '../../shared/api/send-file.js';
+import { uploadEvidenceFile } from '../../shared/api/send-file.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
-import { ExplainedIn, onlyOne, spokenBy } from '../../shared/ui/explained-in.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { keepFailedUpload } from '../case/failed-uploads.js';
+import { ExplainedIn, soleLanguageOf, spokenBy } from '../../shared/ui/explained-in.js';
+import { useDraft } from '../../shared/ui/form-state.js';
+import { storeFailedUpload } from '../case/failed-uploads.js';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { SuspensionWarning } from '../case/suspension-warning.js';
 import { PartFields } from './part-fields.js';
@@ -29,12 +29,14 @@ type Filed = components['schemas']['TaskSavedView']['documents'];
 
 const isConsentForm = ({ document }: Part): boolean => document?.records.some(({ kind }) => kind === 'EV-30') === true;
 
-/** The records are saved by now. A file that fails is offered for another attempt on the next page. */
+/** Uploads the files for records that are already saved. A failed upload is offered for retry on the next page. */
 async function attachFiles(caseRef: string, filed: Filed, { documents }: Entries): Promise<void> {
   for (const { part, evidenceIds } of filed) {
     const file = documents[part]?.file ?? null;
     if (file === null || evidenceIds.length === 0) continue;
-    await fileDocument(caseRef, file, evidenceIds).catch((error: unknown) => keepFailedUpload(caseRef, { file, evidenceIds, error }));
+    await uploadEvidenceFile(caseRef, file, evidenceIds).catch((error: unknown) =>
+      storeFailedUpload(caseRef, { file, evidenceIds, error }),
+    );
   }
 }
 
@@ -42,22 +44,22 @@ async function attachFiles(caseRef: string, filed: Filed, { documents }: Entries
 export function TaskForm({ planned, task, subjectOf, onSaved }: Props) {
   const { t } = useTranslation('tasks');
   const { caseRef, revision } = planned;
-  const [entries, keep, forget] = useKept(`task ${caseRef} ${task.id}`, NO_ENTRIES);
+  const [entries, keep, clearDraft] = useDraft(`task ${caseRef} ${task.id}`, NO_ENTRIES);
   const [notice, setNotice] = useState<'nothing' | 'not-filed'>();
   const save = api.useMutation('post', '/api/returns/{caseRef}/tasks/{taskId}');
   const attach = useMutation({ mutationFn: (filed: Filed) => attachFiles(caseRef, filed, entries) });
   const reader = readEntries(planned, entries);
-  const language = (entries.answers['explainedIn'] as string | undefined) ?? onlyOne(spokenBy(planned));
+  const language = (entries.answers['explainedIn'] as string | undefined) ?? soleLanguageOf(spokenBy(planned));
   const send = async (): Promise<void> => {
     const isEmpty = reader.isEmpty(task);
     setNotice(isEmpty ? 'nothing' : undefined);
     if (isEmpty) return;
     const { documents, revision: saved } = await save.mutateAsync({
-      params: { path: { caseRef, taskId: task.id }, header: { 'If-Match': `"${String(revision)}"` } },
+      params: { path: { caseRef, taskId: task.id }, version: revision },
       body: bodyOf(task, reader, task.parts.some(isConsentForm) ? language : ''),
     });
     if (Object.values(entries.documents).some(({ file }) => file !== null)) await attach.mutateAsync(documents);
-    forget();
+    clearDraft();
     if (documents.some(({ evidenceIds }) => evidenceIds.length === 0)) setNotice('not-filed');
     else onSaved(saved);
   };
@@ -66,7 +68,7 @@ export function TaskForm({ planned, task, subjectOf, onSaved }: Props) {
       error={save.error}
       aria-label={t(`task.${task.id}`, { defaultValue: task.id })}
       onSubmit={() => {
-        send().catch(() => undefined); // shown in the summary
+        send().catch(() => undefined); // The error summary shows the failure.
       }}
     >
       <Stack>
@@ -98,7 +100,7 @@ export function TaskForm({ planned, task, subjectOf, onSaved }: Props) {
           <Button type="submit" loading={save.isPending || attach.isPending}>
             {t('form.save')}
           </Button>
-          <Button variant="default" component={Link} href={`/returns/${caseRef}/tasks`} onClick={forget}>
+          <Button variant="default" component={Link} href={`/returns/${caseRef}/tasks`} onClick={clearDraft}>
             {t('form.cancel')}
           </Button>
         </Group>

@@ -9,16 +9,16 @@ import type { Task } from './tasks.js';
 
 const STARTS_DECISION_TIME: readonly string[] = ['EV-11', 'EV-13'];
 
-/** The region matters only in the country of return. */
+/** Checks whether the place of recruitment is known. The region is needed only in the country of return. */
 function isRecruitmentKnown(facts: PlannedReturn['facts']): boolean {
   const places = Array.isArray(facts['traffickingPlaces']) ? (facts['traffickingPlaces'] as TraffickingPlace[]) : [];
   const recruited = places.filter(({ stage }) => stage === 'recruitment');
   return recruited.length > 0 && recruited.every(({ country, region }) => region !== undefined || country !== facts['destinationCountry']);
 }
 
-/** What the reader should know before working on a task: its dependencies, the decision time and what is wrong with its documents. */
-export function useTaskNotes({ caseRef, facts }: PlannedReturn, tasks: readonly Task[]): (task: Task) => string[] {
-  const { t } = useTranslation('tasks');
+/** Returns the notes to read before starting a task: its dependencies, the time to decide, and problems with its documents. */
+export function useTaskNotes({ caseRef, facts, reasons }: PlannedReturn, tasks: readonly Task[]): (task: Task) => string[] {
+  const { t } = useTranslation(['tasks', 'reasons']);
   const { nameOf } = useFacts();
   const format = useFormat();
   const titleOf = useTitles();
@@ -35,6 +35,8 @@ export function useTaskNotes({ caseRef, facts }: PlannedReturn, tasks: readonly 
     if (safeguards.includes('SG-09') && !isRecruitmentKnown(facts)) notes.push(t('note.region', { task: linkTo('identification').title }));
     if (waitsFor.length > 0) notes.push(t('note.waits-for', { tasks: waitsFor.map((id) => linkTo(id).title).join(comma()) }));
     if (openSafeguards.length > 0) notes.push(t('note.open', { safeguards: openSafeguards.map((code) => titleOf(code)).join(comma()) }));
+    if (reasons.includes('G-15') && parts.some(({ document }) => document?.records.some(({ kind }) => reasons.includes(kind))))
+      notes.push(t('reasons:G-15'));
     for (const { kind, state } of records)
       if (state !== 'on-file' && (state !== 'missing' || status === 'in-progress')) notes.push(`${nameOf(kind)}: ${t(`record.${state}`)}`);
     return notes;

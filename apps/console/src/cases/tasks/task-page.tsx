@@ -7,8 +7,9 @@ import type { components } from '../../shared/api/schema.js';
 import { useMe } from '../../shared/app/person.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
+import { RiskTaskOptions } from '../assessment/risk-task-options.js';
 import { useCase } from '../case-page/case-frame.js';
-import { AsRead } from '../case/as-read.js';
+import { WithReadRevision } from '../case/with-read-revision.js';
 import { BarNotice } from '../case/bar-notice.js';
 import { barsOf } from '../case/bars.js';
 import { FailedUploads } from '../case/failed-uploads.js';
@@ -17,9 +18,9 @@ import type { PlannedReturn } from '../case/planned-return.js';
 import { AfterSaving } from './after-saving.js';
 import type { Saved } from './after-saving.js';
 import { AskIssuer } from './ask-issuer.js';
+import { FormOfTask } from './form-of-task.js';
 import { mayFillIn } from './next-task.js';
 import { useSubjects } from './subjects.js';
-import { TaskForm } from './task-form.js';
 import { TaskProgress } from './task-list.js';
 import { useTaskNotes } from './task-notes.js';
 import { TaskStatus } from './task-status.js';
@@ -41,8 +42,8 @@ function OpenTask({ planned, list, task, onSaved }: Props) {
   const subjectOf = useSubjects(planned);
   const notes = useTaskNotes(planned, list.items)(task);
   const passed = list.items.slice(0, list.items.indexOf(task) + 1).map(({ id }) => id);
-  // The form calls the function of the render in which it was submitted, so these are the bars before saving.
-  const goOn = (revision: number): void => onSaved({ revision, passed, barsBefore: barsOf(planned) });
+  // The form calls the function from the render in which it was submitted, so these are the bars from before saving.
+  const handleSaved = (revision: number): void => onSaved({ revision, passed, barsBefore: barsOf(planned) });
   const isWritable = mayFillIn(task, roles) && !hasEnded(planned.state);
   return (
     <Stack maw={760}>
@@ -58,13 +59,14 @@ function OpenTask({ planned, list, task, onSaved }: Props) {
         </Alert>
       )}
       {!mayFillIn(task, roles) && <Text>{t('form.senior-only')}</Text>}
+      {task.id === 'risk' && <RiskTaskOptions planned={planned} />}
       {isWritable && task.parts.map((part) => <AskIssuer key={part.id} planned={planned} part={part} subjectOf={subjectOf} />)}
-      {isWritable && <TaskForm planned={planned} task={task} subjectOf={subjectOf} onSaved={goOn} />}
+      {isWritable && <FormOfTask planned={planned} task={task} subjectOf={subjectOf} onSaved={handleSaved} />}
     </Stack>
   );
 }
 
-function OfReturn({ planned, taskId }: { readonly planned: PlannedReturn; readonly taskId: string }) {
+function TaskOfReturn({ planned, taskId }: { readonly planned: PlannedReturn; readonly taskId: string }) {
   const { t } = useTranslation('tasks');
   const tasks = useTasks(planned);
   const task = tasks.data?.items.find(({ id }) => id === taskId);
@@ -104,7 +106,7 @@ export function Screen() {
   return (
     <Page key={taskId} title={useTaskLink(caseRef)(taskId).title}>
       <Loaded query={found}>
-        {(planned) => <AsRead planned={planned}>{(read) => <OfReturn planned={read} taskId={taskId} />}</AsRead>}
+        {(planned) => <WithReadRevision planned={planned}>{(read) => <TaskOfReturn planned={read} taskId={taskId} />}</WithReadRevision>}
       </Loaded>
     </Page>
   );

@@ -10,6 +10,8 @@ export type Part = components['schemas']['TaskPartView'];
 export type Question = components['schemas']['TaskQuestionView'];
 export type TaskDocument = components['schemas']['TaskDocumentView'];
 
+export const holds = ({ document }: Part, kind: string): boolean => document?.records.some((record) => record.kind === kind) === true;
+
 export interface TaskLink {
   readonly id: string;
   readonly title: string;
@@ -25,7 +27,7 @@ export function useTasks({ caseRef, state }: PlannedReturn) {
     'get',
     '/api/returns/{caseRef}/tasks',
     { params: { path: { caseRef } } },
-    // The review can make another task relevant, and sends no event if it changes nothing else.
+    // Poll during a review, which can make another task relevant but sends no event if it changes nothing else.
     { enabled, refetchInterval: ({ state: { data } }) => (data?.underReview === true ? REVIEWED_WITHIN_MS : false) },
   );
 }

@@ -1,9 +1,10 @@
 import { NativeSelect, SimpleGrid, Text, TextInput } from '@mantine/core';
 import { FACTS } from '@safeguard/vocabulary/facts';
 import { useTranslation } from 'react-i18next';
+import { exampleDay, withYearFirst } from '../../shared/form/typed-day.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { EntryForm } from './entry-form.js';
 import { Relation } from './relation.js';
 import { useTravellers } from './who-travels.js';
@@ -15,22 +16,22 @@ interface Props {
   readonly onDone: () => void;
 }
 
-/** One more who travels along; of whom nobody knows a name it is enough that they do. */
+/** Adds an accompanying person. A name is not required. */
 export function AddTraveller({ planned, onDone }: Props) {
-  const { t } = useTranslation('travellers');
+  const { t, i18n } = useTranslation('travellers');
   const { nameOf, answerOf } = useFacts();
-  const [typed, keep, forget] = useKept(`joining ${planned.caseRef}`, EMPTY);
+  const [draft, saveDraft, clearDraft] = useDraft(`joining ${planned.caseRef}`, EMPTY);
   const { say, isPending, error } = useTravellers(planned);
   const close = (): void => {
-    forget();
+    clearDraft();
     onDone();
   };
   const send = async (): Promise<void> => {
-    const { relation, ageBand, gender, given, family, birthDate } = typed;
+    const { relation, ageBand, gender, given, family, birthDate } = draft;
     const name = { ...(given === '' ? {} : { given }), ...(family === '' ? {} : { family }) };
     const identity = {
       ...(Object.keys(name).length === 0 ? {} : { names: [name] }),
-      ...(birthDate === '' ? {} : { birthDate }),
+      ...(birthDate === '' ? {} : { birthDate: withYearFirst(birthDate) }),
     };
     const person = {
       role: 'accompanying' as const,
@@ -43,16 +44,16 @@ export function AddTraveller({ planned, onDone }: Props) {
     close();
   };
   const field = (name: keyof typeof EMPTY) => ({
-    value: typed[name],
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    value: draft[name],
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   return (
     <EntryForm planned={planned} label={t('add')} action={t('add')} isPending={isPending} error={error} send={send} cancel={close}>
       <Text size="sm">{t('add.everybody')}</Text>
       <SimpleGrid cols={{ base: 1, sm: 2 }}>
-        <Relation value={typed.relation} onChange={(relation) => keep({ ...typed, relation })} />
-        <TextInput {...field('birthDate')} label={t('birthDate')} placeholder="2019-04-30" />
-        {typed.birthDate === '' && (
+        <Relation value={draft.relation} onChange={(relation) => saveDraft({ ...draft, relation })} />
+        <TextInput {...field('birthDate')} label={t('birthDate')} placeholder={exampleDay('2019-04-30', i18n.language)} />
+        {draft.birthDate === '' && (
           <NativeSelect
             {...field('ageBand')}
             label={nameOf('ageBand')}

@@ -7,20 +7,20 @@ import { SuspensionWarning } from '../case/suspension-warning.js';
 
 interface Props {
   readonly planned: PlannedReturn;
-  /** `may`: a correction that leaves the person's identity and age as they were keeps an approval. */
+  /** Use `may` for a correction, which keeps the approval if the person's identity and age are unchanged. */
   readonly suspends?: 'will' | 'may';
   readonly label: string;
-  /** What the button that sends it says. */
+  /** The label of the submit button. */
   readonly action: string;
   readonly isPending: boolean;
   readonly error: unknown;
-  /** What fails is shown here. */
+  /** The form shows any failure. */
   readonly send: () => Promise<void>;
   readonly cancel: () => void;
   readonly children: ReactNode;
 }
 
-/** Fields about one person, with what became of sending them. */
+/** A form about one person, with its submission errors. */
 export function EntryForm({ planned, suspends = 'will', label, action, isPending, error, send, cancel, children }: Props) {
   const { t } = useTranslation('travellers');
   return (
@@ -28,7 +28,7 @@ export function EntryForm({ planned, suspends = 'will', label, action, isPending
       error={error}
       aria-label={label}
       onSubmit={() => {
-        send().catch(() => undefined); // shown in the summary
+        send().catch(() => undefined); // The error summary shows the failure.
       }}
     >
       <Stack>

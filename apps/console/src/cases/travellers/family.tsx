@@ -5,11 +5,14 @@ import { Link } from 'wouter';
 import type { PlannedReturn } from '../case/planned-return.js';
 import { useFacts } from '../../shared/facts/facts.js';
 
-/** The other returns without which this one does not depart (G-14). */
+/** Returns the other returns in the family group, which must depart together with this one (G-14). */
 export const othersOfFamily = ({ party, caseRef }: PlannedReturn) =>
   party?.kind === 'family' ? party.members.filter((other) => other.caseRef !== caseRef) : [];
 
-/** Who can be named as a child's parent or taken out, and what tells them apart. No names: these are read with a purpose, which a case page has not. */
+/**
+ * Lists the adults who can be named as a child's parent or removed from the group, with distinguishing details. Names are omitted, because
+ * reading them needs a stated purpose.
+ */
 export function useFamilyAdults({ party }: PlannedReturn): { value: string; label: string }[] {
   const { t } = useTranslation('terms');
   const { nameOf, answerOf } = useFacts();

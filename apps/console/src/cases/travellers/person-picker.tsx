@@ -1,7 +1,7 @@
 import { NativeSelect } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { PlannedReturn } from '../case/planned-return.js';
-import { companionsOf, everybodyOf, useWho } from './who-travels.js';
+import { companionsOf, travellersOf, useTravellerLabel } from './who-travels.js';
 
 const EVERYBODY = 'everybody';
 
@@ -9,20 +9,20 @@ interface Props {
   readonly planned: PlannedReturn;
   readonly value: string;
   readonly onChange: (value: string) => void;
-  /** Each is asked about apart. */
+  /** If true, exactly one person must be chosen. */
   readonly isOne?: boolean;
 }
 
-/** The persons of a record, as the API wants them: none stands for everybody. */
+/** Returns a record's persons in the API's form, where an empty list means everybody. */
 export const personsOf = (value: string): readonly string[] => (value === '' || value === EVERYBODY ? [] : [value]);
 
-/** A certificate of the mother says nothing of her children: where several travel, whoever records it says whom it is about. */
+/** Asks whom a record concerns if several people travel, because a mother's certificate says nothing about her children. */
 export function PersonPicker({ planned, value, onChange, isOne = false }: Props) {
   const { t } = useTranslation('travellers');
-  const whoIs = useWho(everybodyOf(planned));
+  const travellerLabel = useTravellerLabel(travellersOf(planned));
   const companions = companionsOf(planned);
   if (companions.length === 0) return null;
-  const principal = everybodyOf(planned).find(({ role }) => role === 'principal');
+  const principal = travellersOf(planned).find(({ role }) => role === 'principal');
   return (
     <NativeSelect
       label={t('whom')}
@@ -32,7 +32,7 @@ export function PersonPicker({ planned, value, onChange, isOne = false }: Props)
       data={[
         { value: '', label: '' },
         { value: principal?.personRef ?? '', label: t('whom.principal') },
-        ...companions.map((companion) => ({ value: companion.personRef, label: whoIs(companion) })),
+        ...companions.map((companion) => ({ value: companion.personRef, label: travellerLabel(companion) })),
         ...(isOne ? [] : [{ value: EVERYBODY, label: t('whom.all') }]),
       ]}
     />

@@ -8,18 +8,23 @@ interface Props {
   readonly onChange: (value: string) => void;
 }
 
-/** What somebody is to the person of the case. Nothing is chosen beforehand: only their own child travels without a guardian (ADR 0011). */
+/**
+ * Asks for the relationship to the principal. Nothing is preselected, because only the principal's own child travels without a guardian
+ * (ADR 0011).
+ */
 export function Relation({ value, onChange }: Props) {
   const { t } = useTranslation('travellers');
-  // A case system may have said it in a word of its own, which stays until another is chosen.
-  const said = RELATIONS.some((relation) => relation === value) ? [] : [{ value, label: t(`relation.${value}`, { defaultValue: value }) }];
+  // An imported case may use a non-standard value, which is kept until another is chosen.
+  const importedOption = RELATIONS.some((relation) => relation === value)
+    ? []
+    : [{ value, label: t(`relation.${value}`, { defaultValue: value }) }];
   return (
     <NativeSelect
       label={t('relation')}
       required
       value={value}
       onChange={({ currentTarget }) => onChange(currentTarget.value)}
-      data={[...said, ...RELATIONS.map((relation) => ({ value: relation, label: t(`relation.${relation}`) }))]}
+      data={[...importedOption, ...RELATIONS.map((relation) => ({ value: relation, label: t(`relation.${relation}`) }))]}
     />
   );
 }

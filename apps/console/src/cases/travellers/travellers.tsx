@@ -6,7 +6,7 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { ConfirmButton } from '../../shared/ui/confirm-button.js';
 import { AddTraveller } from './add-traveller.js';
 import { IndividualFacts } from './individual-facts.js';
-import { companionsOf, everybodyOf, useTravellers, useWho } from './who-travels.js';
+import { companionsOf, travellersOf, useTravellers, useTravellerLabel } from './who-travels.js';
 import type { Companion } from './who-travels.js';
 import { SuspensionWarning } from '../case/suspension-warning.js';
 
@@ -15,7 +15,7 @@ function Traveller({ planned, companion }: { readonly planned: PlannedReturn; re
   const { say, isPending, error } = useTravellers(planned);
   const [isChanging, setChanging] = useState(false);
   const { personRef, role } = companion;
-  const who = useWho(everybodyOf(planned))(companion);
+  const who = useTravellerLabel(travellersOf(planned))(companion);
   return (
     <List.Item>
       <Stack gap="xs">
@@ -44,23 +44,26 @@ function Traveller({ planned, companion }: { readonly planned: PlannedReturn; re
   );
 }
 
-/** Who travels with the person: each child has safeguards of its own, and as long as nobody has said, there may be some. */
+/**
+ * Lists who travels with the person. Each child has their own safeguards, and until this is answered the review assumes that there may be
+ * children.
+ */
 export default function Travellers({ planned }: { readonly planned: PlannedReturn }) {
   const { t } = useTranslation('travellers');
   const { say, isPending, error } = useTravellers(planned);
   const [isAdding, setAdding] = useState(false);
   const companions = companionsOf(planned);
-  const isSaid = companions.length > 0 || planned.facts['dependentChildren'] === 'no';
+  const isAnswered = companions.length > 0 || planned.facts['dependentChildren'] === 'no';
   return (
     <section aria-labelledby="travellers">
       <Title order={2} id="travellers" mb="xs">
         {t('title')}
       </Title>
       <Stack>
-        {companions.length === 0 && <Text>{t(isSaid ? 'alone' : 'nobody-said')}</Text>}
+        {companions.length === 0 && <Text>{t(isAnswered ? 'alone' : 'nobody-said')}</Text>}
         {companions.length > 0 && (
           <List spacing="sm">
-            {everybodyOf(planned).map((companion) => (
+            {travellersOf(planned).map((companion) => (
               <Traveller key={companion.personRef} planned={planned} companion={companion} />
             ))}
           </List>
@@ -71,7 +74,7 @@ export default function Travellers({ planned }: { readonly planned: PlannedRetur
             {t('add')}
           </Button>
         )}
-        {!isSaid && !isAdding && (
+        {!isAnswered && !isAdding && (
           <Button variant="default" w="fit-content" loading={isPending} onClick={() => void say(() => []).catch(() => undefined)}>
             {t('say-alone')}
           </Button>

@@ -1,19 +1,22 @@
 import { Alert, Anchor, Button, Group, Paper, Stack, Text } from '@mantine/core';
+import { phoneText } from '@safeguard/vocabulary/phone-text';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'wouter';
-import { useAccountName } from '../../cases/history/account.js';
-import { api } from '../../shared/api/client.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
+import { api, BY_CURSOR } from '../../shared/api/client.js';
 import type { components, paths } from '../../shared/api/schema.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { optionsOf } from '../../shared/form/fields.js';
+import type { Paged } from '../../shared/ui/all-pages.js';
 import { ConfirmButton } from '../../shared/ui/confirm-button.js';
-import { download } from '../../shared/ui/download.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { Loaded } from '../../shared/ui/loading.js';
+import { Loaded, Missing } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { PrintButton } from '../../shared/ui/print-button.js';
+import { DownloadButton } from './download-button.js';
 import { ComplaintSummary } from './summary.js';
 
 type Complaint = components['schemas']['ComplaintView'];
@@ -42,7 +45,7 @@ function Entry({ complaintId, entry }: { readonly complaintId: string; readonly 
         </Text>
         {contact !== null && (
           <Text style={AS_WRITTEN}>
-            {t('contact')}: <bdi>{contact}</bdi>
+            {t('contact')}: <bdi>{phoneText(contact)}</bdi>
           </Text>
         )}
         {retractedAt !== null && <Text size="sm">{t('retracted', { when: format.time(retractedAt) })}</Text>}
@@ -97,7 +100,7 @@ function Receipt({ complaint: { complaintId, hasReceipt } }: { readonly complain
 function Actions({ complaint: { complaintId, kind, outcome, hasReceipt } }: { readonly complaint: Complaint }) {
   const { t } = useTranslation('complaints');
   const [isClosing, setClosing] = useState(false);
-  // Nobody would read a reply to an urgent request that has no receipt.
+  // Offer no reply to an urgent request without a receipt, because its sender could not read the reply.
   const kinds = OWN_ENTRIES.filter((each) => each !== 'reply' || hasReceipt || kind === 'complaint');
   return (
     <Stack className="not-on-paper">
@@ -138,10 +141,12 @@ function Actions({ complaint: { complaintId, kind, outcome, hasReceipt } }: { re
   );
 }
 
-function Details({ complaint }: { readonly complaint: Complaint }) {
+/** The pages run from the newest entry to the oldest. */
+function Details({ pages, more }: { readonly pages: readonly Complaint[]; readonly more: Paged }) {
   const { t } = useTranslation('complaints');
-  const { complaintId, caseRef, follows, entries } = complaint;
-  const save = (): void => download(`${complaintId}.json`, 'application/json', JSON.stringify(complaint, null, 2));
+  const [complaint] = pages as [Complaint];
+  const { complaintId, caseRef, follows } = complaint;
+  const entries = pages.flatMap((page) => page.entries).reverse();
   return (
     <>
       <ComplaintSummary complaint={complaint} />
@@ -156,13 +161,20 @@ function Details({ complaint }: { readonly complaint: Complaint }) {
             {t('follows')}
           </Anchor>
         )}
-        <Button size="xs" variant="default" onClick={() => window.print()}>
+        <PrintButton size="xs" variant="default">
           {t('print')}
-        </Button>
-        <Button size="xs" variant="default" onClick={save}>
-          {t('download')}
-        </Button>
+        </PrintButton>
+        <DownloadButton complaintId={complaintId} />
       </Group>
+      {more.hasNextPage && <Missing />}
+      {more.hasNextPage && (
+        <Group>
+          <Text>{t('earlier')}</Text>
+          <Button size="xs" variant="default" loading={more.isFetchingNextPage} onClick={() => void more.fetchNextPage()}>
+            {t('earlier.show')}
+          </Button>
+        </Group>
+      )}
       {entries.map((entry) => (
         <Entry key={entry.entryId} complaintId={complaintId} entry={entry} />
       ))}
@@ -172,14 +184,15 @@ function Details({ complaint }: { readonly complaint: Complaint }) {
   );
 }
 
-/** One complaint or urgent request, with everything on record. */
+/** Shows one complaint or urgent request with its latest entries. */
 export function Screen() {
   const { t } = useTranslation('complaints');
   const { complaintId = '' } = useParams();
-  const found = api.useQuery('get', '/api/complaints/{complaintId}', { params: { path: { complaintId } } }, { gcTime: 0 });
+  const params = { path: { complaintId }, query: { newestFirst: true } };
+  const found = api.useInfiniteQuery('get', '/api/complaints/{complaintId}', { params }, { ...BY_CURSOR, gcTime: 0 });
   return (
-    <Page title={t(`kind.${found.data?.kind ?? 'complaint'}`, { number: complaintId.slice(-6) })}>
-      <Loaded query={found}>{(complaint) => <Details key={complaintId} complaint={complaint} />}</Loaded>
+    <Page title={t(`kind.${found.data?.pages[0]?.kind ?? 'complaint'}`, { number: complaintId.slice(-6) })}>
+      <Loaded query={found}>{({ pages }) => <Details key={complaintId} pages={pages} more={found} />}</Loaded>
     </Page>
   );
 }

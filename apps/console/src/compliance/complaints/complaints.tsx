@@ -1,24 +1,24 @@
 import { Anchor, Button, Checkbox, Paper, Stack, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link, useLocation } from 'wouter';
+import { Link, useLocation, useSearchParams } from 'wouter';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { optionsOf } from '../../shared/form/fields.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
 import { ComplaintSummary } from './summary.js';
 
 const SUBJECTS = ['escort', 'officer', 'partner', 'adviser', 'other'] as const;
-/** Complaints send no live update, which others could notice. */
+/** The list is polled, because a live update could reveal a complaint to other users. */
 const REFRESH_MS = 30_000;
 
 function PhoneForm({ authorities, onCancel }: { readonly authorities: readonly string[]; readonly onCancel: () => void }) {
   const { t } = useTranslation('complaints');
-  const called = useOrganisations();
-  const [, go] = useLocation();
+  const organisationName = useOrganisationName();
+  const [, navigate] = useLocation();
   const initial = authorities.length === 1 ? authorities[0] : undefined;
   return (
     <ApiForm
@@ -27,23 +27,24 @@ function PhoneForm({ authorities, onCancel }: { readonly authorities: readonly s
       title={t('take')}
       titleOrder={2}
       fields={[
-        { name: 'authority', kind: 'select', label: t('authority'), options: optionsOf(authorities, called), initial },
+        { name: 'authority', kind: 'select', label: t('authority'), options: optionsOf(authorities, organisationName), initial },
         { name: 'subject', kind: 'choice', label: t('subject'), options: optionsOf(SUBJECTS, (subject) => t(`subject.${subject}`)) },
         { name: 'text', kind: 'text', label: t('text'), max: 20_000 },
         { name: 'contact', kind: 'line', label: t('contact'), isOptional: true, max: 500 },
       ]}
-      onDone={({ complaintId }) => go(`/complaints/${complaintId}`)}
+      onDone={({ complaintId }) => navigate(`/complaints/${complaintId}`)}
       onCancel={onCancel}
     />
   );
 }
 
-/** The complaints body's list. */
+/** Lists the complaints body's complaints. */
 export function Screen() {
   const { t } = useTranslation('complaints');
   const [isTaking, setTaking] = useState(false);
   const [showsClosed, setShowsClosed] = useState(false);
-  const query = { state: showsClosed ? 'closed' : 'open' } as const;
+  const sameCardAs = useSearchParams()[0].get('sameCardAs');
+  const query = { state: showsClosed ? 'closed' : 'open', ...(sameCardAs !== null && { sameCardAs }) } as const;
   const found = api.useInfiniteQuery('get', '/api/complaints', { params: { query } }, { ...BY_CURSOR, refetchInterval: REFRESH_MS });
   const authorities = found.data?.pages[0]?.authorities;
   const mayTake = authorities !== undefined && authorities.length > 0;
@@ -52,6 +53,11 @@ export function Screen() {
       <Text>{t(authorities?.length === 0 ? 'no-body' : 'explained')}</Text>
       {mayTake && isTaking && <PhoneForm authorities={authorities} onCancel={() => setTaking(false)} />}
       <Checkbox label={t('show-closed')} checked={showsClosed} onChange={({ currentTarget }) => setShowsClosed(currentTarget.checked)} />
+      {sameCardAs !== null && (
+        <Anchor component={Link} href="/complaints" w="fit-content">
+          {t('all-senders')}
+        </Anchor>
+      )}
       <Loaded query={found}>
         {({ pages }) => (
           <LongList
@@ -69,6 +75,11 @@ export function Screen() {
                     {t(`kind.${complaint.kind}`, { number: complaint.complaintId.slice(-6) })}
                   </Anchor>
                   <ComplaintSummary complaint={complaint} />
+                  {complaint.moreFromCard > 0 && (
+                    <Anchor component={Link} href={`/complaints?sameCardAs=${complaint.complaintId}`} size="sm" w="fit-content">
+                      {t('more-from-card', { count: complaint.moreFromCard })}
+                    </Anchor>
+                  )}
                 </Stack>
               </Paper>
             )}

@@ -2,20 +2,20 @@ import { Group, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 
-export type Summary = components['schemas']['ComplaintSummaryView'];
+export type Summary = Omit<components['schemas']['ListedComplaintView'], 'moreFromCard'>;
 
-/** State, origin and the deadlines that still run. */
+/** Shows a complaint's status, origin and pending deadlines. */
 export function ComplaintSummary({ complaint }: { readonly complaint: Summary }) {
   const { t } = useTranslation('complaints');
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const { kind, authority, subject, channel, receivedAt, replyDueAt, outcomeDueAt, repliedAt, outcome, hasNews, isOverdue } = complaint;
   const origin = [
     format.time(receivedAt),
-    called(authority),
+    organisationName(authority),
     ...(subject === null ? [] : [`${t('subject')}: ${t(`subject.${subject}`)}`]),
     ...(channel === 'phone' ? [t('by-phone')] : []),
   ];
@@ -28,6 +28,7 @@ export function ComplaintSummary({ complaint }: { readonly complaint: Summary })
       <Group gap="xs">
         {hasNews && <StatusBadge tone={kind === 'urgent' ? 'critical' : 'action'}>{t('unanswered')}</StatusBadge>}
         {isOverdue && <StatusBadge tone="danger">{t('overdue')}</StatusBadge>}
+        {complaint.hasLostText && <StatusBadge tone="danger">{t('has-lost-text')}</StatusBadge>}
         {outcome !== null && <StatusBadge tone="neutral">{t(`outcome.${outcome}`)}</StatusBadge>}
         <Text size="sm">{origin.join(' · ')}</Text>
       </Group>

@@ -8,16 +8,18 @@ import { api, BY_CURSOR } from '../../shared/api/client.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 
 const PURPOSES = ['safeguard-review', 'support', 'arrival-and-follow-up', 'oversight', 'legal-claim', 'statistics'] as const;
 
-/** Who learned who somebody is, and what for. */
+/** Lists who accessed a person's identity, and for what purpose. */
 export function Screen() {
   const { t } = useTranslation(['protection', 'terms']);
+  const accountName = useAccountName();
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const [action, setAction] = useState<PersonalAct | ''>('');
   const query = action === '' ? {} : { action };
   const accesses = api.useInfiniteQuery('get', '/api/identity-accesses', { params: { query } }, BY_CURSOR);
@@ -56,7 +58,7 @@ export function Screen() {
                     {t('case', { reference: caseNumberOf(caseRef) })} · {format.time(at)}
                   </Text>
                   <Text size="sm" c="dimmed">
-                    {actor.split('|').pop()} · {called(organisation)} ·{' '}
+                    {accountName(actor)} · {organisationName(organisation)} ·{' '}
                     {roles.map((role) => t(`terms:who.${role as 'officer'}`)).join(comma())}
                   </Text>
                 </Stack>

@@ -1,6 +1,6 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** The data protection officer's: whose data go when, who opened them, and what the person may have. */
+/** The data protection officer's area: retention, identity accesses and data subject requests. */
 export const PROTECTION: Area = {
   folder: 'protection',
   roles: ['dpo'],

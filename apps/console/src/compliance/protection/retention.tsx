@@ -9,12 +9,14 @@ import { Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 
 type Erasure = components['schemas']['ErasureView'];
 
 /** One erasure with its proof: the digest of the key that was destroyed. */
 function ErasureCard({ erasure }: { readonly erasure: Erasure }) {
   const { t } = useTranslation('protection');
+  const accountName = useAccountName();
   const format = useFormat();
   const confirm = api.useMutation('post', '/api/erasures/{erasureId}/confirmation');
   const { erasureId, caseRef, part, cause, askedAt, commitment, keyDestroyedAt, confirmedAt, confirmedBy } = erasure;
@@ -35,7 +37,7 @@ function ErasureCard({ erasure }: { readonly erasure: Erasure }) {
             </Code>
           )}
           {confirmedAt !== null && (
-            <Text size="sm">{t('confirmed', { who: confirmedBy?.split('|').pop(), when: format.day(confirmedAt) })}</Text>
+            <Text size="sm">{t('confirmed', { who: accountName(confirmedBy ?? ''), when: format.day(confirmedAt) })}</Text>
           )}
         </Stack>
         {keyDestroyedAt !== null && confirmedAt === null && (
@@ -69,12 +71,12 @@ function Cases({ title, none, cases }: CasesProps) {
       </Title>
       {cases.length === 0 && <Text c="dimmed">{none}</Text>}
       <List>
-        {cases.map(([caseRef, said]) => (
+        {cases.map(([caseRef, description]) => (
           <List.Item key={caseRef}>
             <Anchor component={Link} href={`/one-person?case=${caseRef}`} underline="always">
               {t('case', { reference: caseNumberOf(caseRef) })}
             </Anchor>
-            : {said}
+            : {description}
           </List.Item>
         ))}
       </List>
@@ -84,7 +86,7 @@ function Cases({ title, none, cases }: CasesProps) {
 
 function Held() {
   const { t } = useTranslation('protection');
-  const kept = api.useInfiniteQuery(
+  const heldCases = api.useInfiniteQuery(
     'get',
     '/api/erasures',
     { params: { query: { limit: 100 } } },
@@ -95,16 +97,16 @@ function Held() {
     },
   );
   return (
-    <Loaded query={kept}>
+    <Loaded query={heldCases}>
       {({ pages }) => (
         <div>
           <Cases
             title={t('held')}
-            none={kept.hasNextPage ? '' : t('held.none')}
+            none={heldCases.hasNextPage ? '' : t('held.none')}
             cases={pages.flatMap(({ held }) => held).map(({ caseRef, hold }) => [caseRef, t(`hold.${hold}`)])}
           />
-          {kept.hasNextPage && (
-            <Button variant="default" mt="xs" loading={kept.isFetchingNextPage} onClick={() => void kept.fetchNextPage()}>
+          {heldCases.hasNextPage && (
+            <Button variant="default" mt="xs" loading={heldCases.isFetchingNextPage} onClick={() => void heldCases.fetchNextPage()}>
               {t('held.more')}
             </Button>
           )}
@@ -114,7 +116,7 @@ function Held() {
   );
 }
 
-/** Whose data go next, what is kept beyond its time and why, and what is gone. */
+/** Lists the cases due for erasure, those retained beyond their time and why, and completed erasures. */
 export function Screen() {
   const { t } = useTranslation('protection');
   const format = useFormat();

@@ -5,19 +5,20 @@ import { useSearchParams } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { problemOf, slugOf } from '../../shared/api/problem.js';
 import type { components } from '../../shared/api/schema.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { TextForm } from '../../shared/ui/text-form.js';
 import { Export } from '../../cases/subject-export/export.js';
 
 type Hold = NonNullable<components['schemas']['ErasureRequestDto']['despite']>[number];
 
 const REFERENCE = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
-/** The officer’s own word (EV-29) on whether each disclosure had its basis. It holds for 30 days. */
+/** Records the data protection officer's disclosure check (EV-29): whether each disclosure had a legal basis. It is valid for 30 days. */
 function DisclosureCheck({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('protection');
   const check = api.useMutation('post', '/api/returns/{caseRef}/disclosure-check');
@@ -51,7 +52,6 @@ function LegalHold({ caseRef }: { readonly caseRef: string }) {
   const format = useFormat();
   const params = { path: { caseRef } };
   const hold = api.useQuery('get', '/api/returns/{caseRef}/legal-hold', { params });
-  const set = api.useMutation('post', '/api/returns/{caseRef}/legal-hold');
   const groundSeen = hold.data?.grounds.at(-1)?.actId;
   return (
     <section aria-labelledby="legal">
@@ -67,18 +67,23 @@ function LegalHold({ caseRef }: { readonly caseRef: string }) {
                 {format.day(recordedAt)} · <bdi>{reasons ?? t('legal.unreadable')}</bdi>
               </Text>
             ))}
-            <TextForm
-              name={`hold ${caseRef}`}
-              label={t('legal.why')}
-              action={t(isHeld ? 'legal.add' : 'legal.hold')}
-              send={(reasons) => set.mutateAsync({ params, body: { isHeld: true, reasons } })}
+            <ApiForm
+              method="post"
+              path="/api/returns/{caseRef}/legal-hold"
+              params={{ caseRef }}
+              fields={reasonsField('reasons', t('legal.why'))}
+              submit={t(isHeld ? 'legal.add' : 'legal.hold')}
+              fixed={{ isHeld: true }}
             />
             {groundSeen !== undefined && (
-              <TextForm
-                name={`release ${caseRef}`}
-                label={t('legal.why-over')}
-                action={t('legal.release')}
-                send={(reasons) => set.mutateAsync({ params, body: { isHeld: false, reasons, groundSeen } })}
+              <ApiForm
+                method="post"
+                path="/api/returns/{caseRef}/legal-hold"
+                params={{ caseRef }}
+                fields={reasonsField('reasons', t('legal.why-over'))}
+                submit={t('legal.release')}
+                name="release"
+                fixed={{ isHeld: false, groundSeen }}
               />
             )}
           </Stack>
@@ -92,21 +97,17 @@ function Erase({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('protection');
   const [holds, setHolds] = useState<readonly Hold[]>([]);
   const [despite, setDespite] = useState<Hold[]>([]);
-  const erase = api.useMutation('post', '/api/returns/{caseRef}/erasure', {
-    onError: (error) => {
-      if (slugOf(error) === 'file-held') setHolds(problemOf(error)?.['holds'] as Hold[]);
-    },
-  });
-  // Kept like the reasons: those of one person left behind alone would erase everybody.
-  const [typed, setTyped, forget] = useKept(`erasure ${caseRef} person`, '');
-  const one = typed.trim() === '' ? {} : { personRef: typed.trim() };
+  const [isErased, setErased] = useState(false);
+  // The person is stored with the draft reasons. Reasons restored without their person would erase everybody on the case.
+  const [input, setInput, clearDraft] = useDraft(`erasure ${caseRef} person`, '');
+  const one = input.trim() === '' ? {} : { personRef: input.trim() };
   return (
     <section aria-labelledby="erase">
       <Title order={2} id="erase" mb="xs">
         {t('erase')}
       </Title>
       <Text mb="xs">{t('erase.explained')}</Text>
-      {erase.isSuccess ? (
+      {isErased ? (
         <Alert color="green" role="status">
           {t('erase.done')}
         </Alert>
@@ -116,8 +117,8 @@ function Erase({ caseRef }: { readonly caseRef: string }) {
             label={t('erase.person')}
             description={t('erase.person.explained')}
             maw={420}
-            value={typed}
-            onChange={({ currentTarget }) => setTyped(currentTarget.value)}
+            value={input}
+            onChange={({ currentTarget }) => setInput(currentTarget.value)}
           />
           {holds.length > 0 && (
             <Checkbox.Group label={t('erase.despite')} value={despite} onChange={setDespite}>
@@ -126,12 +127,20 @@ function Erase({ caseRef }: { readonly caseRef: string }) {
               ))}
             </Checkbox.Group>
           )}
-          <TextForm
-            name={`erasure ${caseRef}`}
-            label={t('erase.why')}
-            action={t('erase')}
-            send={(reasons) => erase.mutateAsync({ params: { path: { caseRef } }, body: { reasons, despite, ...one } })}
-            onDone={forget}
+          <ApiForm
+            method="post"
+            path="/api/returns/{caseRef}/erasure"
+            params={{ caseRef }}
+            fields={reasonsField('reasons', t('erase.why'))}
+            submit={t('erase')}
+            fixed={{ despite, ...one }}
+            onError={(error) => {
+              if (slugOf(error) === 'file-held') setHolds(problemOf(error)?.['holds'] as Hold[]);
+            }}
+            onDone={() => {
+              clearDraft();
+              setErased(true);
+            }}
           />
         </Stack>
       )}
@@ -139,11 +148,11 @@ function Erase({ caseRef }: { readonly caseRef: string }) {
   );
 }
 
-/** What a person may ask for: all that is known of them, and that it be erased. */
+/** Handles a data subject's requests for access and erasure. */
 export function Screen() {
   const { t } = useTranslation('protection');
-  const [typed, setTyped] = useState(useSearchParams()[0].get('case') ?? '');
-  const caseRef = typed.trim().toLowerCase();
+  const [input, setInput] = useState(useSearchParams()[0].get('case') ?? '');
+  const caseRef = input.trim().toLowerCase();
   const isReference = REFERENCE.test(caseRef);
   return (
     <Page title={t('menu.one-person')}>
@@ -152,9 +161,9 @@ export function Screen() {
         label={t('reference')}
         description={t('reference.explained')}
         maw={420}
-        value={typed}
-        error={typed.trim().length >= 36 && !isReference ? t('reference.wrong') : undefined}
-        onChange={({ currentTarget }) => setTyped(currentTarget.value)}
+        value={input}
+        error={input.trim().length >= 36 && !isReference ? t('reference.wrong') : undefined}
+        onChange={({ currentTarget }) => setInput(currentTarget.value)}
       />
       {isReference && (
         <>

@@ -1,7 +1,7 @@
 import type { Area } from '../../shared/app/area.js';
 import { VERIFIERS } from './logs.js';
 
-/** What everybody did, to read and to verify. */
+/** The area for reading and verifying the audit logs. */
 export const RECORD: Area = {
   folder: 'record',
   roles: ['auditor', 'monitor', 'dpo'],

@@ -5,21 +5,21 @@ import type { SignedNote } from './note.js';
 import type { LogName } from './logs.js';
 import { readLog } from './read-log.js';
 import type { ReadLog } from './read-log.js';
-import { includes, isBeginningOf, readProof } from './tree.js';
+import { includes, isConsistent, readProof } from './tree.js';
 
-/** What was found; `unsupported`: this browser cannot check signatures. */
+/** The result of a check. `unsupported` means that this browser cannot verify signatures. */
 export type Finding = 'holds' | 'fails' | 'unsupported';
 
-/** So many entries are read without being asked for more: a minute or so. */
-const MOST = 100_000;
+/** By default, at most this many entries are read, which takes about a minute. */
+const DEFAULT_ENTRY_LIMIT = 100_000;
 
-async function answered<T>(call: Promise<{ readonly data?: T; readonly error?: unknown }>): Promise<T> {
+async function unwrap<T>(call: Promise<{ readonly data?: T; readonly error?: unknown }>): Promise<T> {
   const { data, error } = await call;
   if (data === undefined) throw error;
   return data;
 }
 
-const newestOf = (log: LogName) => answered(client.GET(`/api/audit/${log}/checkpoints`, { params: { query: { limit: 1 } } }));
+const newestOf = (log: LogName) => unwrap(client.GET(`/api/audit/${log}/checkpoints`, { params: { query: { limit: 1 } } }));
 
 async function isSigned(note: SignedNote, keys: readonly string[]): Promise<Finding> {
   try {
@@ -35,62 +35,62 @@ async function isSigned(note: SignedNote, keys: readonly string[]): Promise<Find
 
 export interface LogCheck extends ReadLog {
   readonly signature: Finding;
-  /** That everything up to the checkpoint somebody kept is still there, unchanged; undefined where none was given. */
+  /** Whether everything up to the saved checkpoint is still present and unchanged. Undefined if no checkpoint was given. */
   readonly growth: Finding | undefined;
   readonly olderSize: number;
   readonly size: number;
-  /** What is missing at the beginning ended after its ten years: the log says so, signed. */
+  /** True if a signed note from the log states that any missing early entries expired after ten years. */
   readonly isEndSigned: boolean;
   readonly keys: readonly string[];
-  /** The newest checkpoint, to keep: whoever holds it can show later that something was changed. */
+  /** The newest checkpoint. A user who saves it can later prove that the log was changed. */
   readonly note: string;
 }
 
-export interface Asked {
-  /** A checkpoint somebody took away earlier. */
+export interface CheckOptions {
+  /** A checkpoint that the user saved earlier. */
   readonly kept: string;
-  /** The log's key as somebody was given it another way. */
+  /** The log's key, obtained through another channel. */
   readonly key: string;
-  /** However long the log is. */
+  /** Reads all entries, however long the log is. */
   readonly everything: boolean;
 }
 
 /**
- * Reads the entries of a log and works out here whether they are those that were signed; with a checkpoint somebody kept also whether the
- * log grew out of it. `onProgress` is told how many of how many are read.
+ * Reads a log's entries and verifies in the browser that they are the signed ones. With a saved checkpoint, also verifies that the log
+ * extends it. `onProgress` receives the number of entries read and the total.
  */
 export async function checkLog(
   log: LogName,
-  { kept, key, everything }: Asked,
+  { kept, key, everything }: CheckOptions,
   onProgress: (read: number, size: number) => void,
 ): Promise<LogCheck | undefined> {
   const { items, keys } = await newestOf(log);
   const newest = readCheckpoint(items[0]?.note ?? '');
   const older = kept.trim() === '' ? newest : readCheckpoint(`${kept.trim()}\n`);
   if (newest === undefined || older === undefined) return undefined;
-  const believed = key.trim() === '' ? keys : [key];
-  const signatures = [await isSigned(newest, believed), await isSigned(older, believed)];
+  const trustedKeys = key.trim() === '' ? keys : [key];
+  const signatures = [await isSigned(newest, trustedKeys), await isSigned(older, trustedKeys)];
   const path = { from: Math.max(older.size, 1), to: newest.size };
   const proof =
     older.size >= newest.size || older.size === 0
       ? []
-      : (await answered(client.GET(`/api/audit/${log}/consistency`, { params: { query: path } }))).hashes;
+      : (await unwrap(client.GET(`/api/audit/${log}/consistency`, { params: { query: path } }))).hashes;
   const hashes = proof.flatMap((line) => fromBase64(line) ?? []);
-  const growth = (await isBeginningOf(older, newest, hashes)) ? 'holds' : 'fails';
-  const read = await readLog(log, newest, everything ? Infinity : MOST, (done) => onProgress(done, newest.size));
+  const growth = (await isConsistent(older, newest, hashes)) ? 'holds' : 'fails';
+  const read = await readLog(log, newest, everything ? Infinity : DEFAULT_ENTRY_LIMIT, (done) => onProgress(done, newest.size));
   return {
     ...read,
     signature: signatures.find((finding) => finding !== 'holds') ?? 'holds',
     growth: older === newest ? undefined : growth,
     olderSize: older.size,
     size: newest.size,
-    isEndSigned: read.goneBelow === 0 || (await endedBelow(read.ends, believed)) >= read.goneBelow,
+    isEndSigned: read.goneBelow === 0 || (await endedBelow(read.ends, trustedKeys)) >= read.goneBelow,
     keys,
     note: items[0]?.note ?? '',
   };
 }
 
-/** Up to where entries ended, by what the log signed. */
+/** Returns the index below which entries have expired, according to the log's signed notes. */
 async function endedBelow(lines: readonly string[], keys: readonly string[]): Promise<number> {
   let below = 0;
   for (const line of lines) {
@@ -101,19 +101,27 @@ async function endedBelow(lines: readonly string[], keys: readonly string[]): Pr
   return below;
 }
 
-/** Whether an entry as it is listed says what the log holds of it. */
-function isAsLogged(entry: components['schemas']['AuditEntryView'], logged: string): boolean {
-  const held = JSON.parse(logged) as Partial<typeof entry>;
-  const names = ['entry', 'action', 'actor', 'organisation', 'roles', 'subject', ...(held.detail === undefined ? [] : ['detail'])] as const;
-  const isThen = Math.abs(Date.parse(entry.recordedAt) - Date.parse(held.recordedAt ?? '')) <= 1; // the log counts microseconds
-  return isThen && names.every((name) => JSON.stringify(entry[name as 'actor']) === JSON.stringify(held[name as 'actor']));
+/** Checks whether a listed entry matches its line in the log. */
+function matchesLog(entry: components['schemas']['AuditEntryView'], logged: string): boolean {
+  const parsed = JSON.parse(logged) as Partial<typeof entry>;
+  const names = [
+    'entry',
+    'action',
+    'actor',
+    'organisation',
+    'roles',
+    'subject',
+    ...(parsed.detail === undefined ? [] : ['detail']),
+  ] as const;
+  const isSameTime = Math.abs(Date.parse(entry.recordedAt) - Date.parse(parsed.recordedAt ?? '')) <= 1; // The log stores microseconds.
+  return isSameTime && names.every((name) => JSON.stringify(entry[name as 'actor']) === JSON.stringify(parsed[name as 'actor']));
 }
 
-/** Whether the log holds exactly what is listed, under a checkpoint it signed. */
+/** Verifies that the log contains exactly the listed entry, under a signed checkpoint. */
 export async function checkEntry(log: LogName, listed: components['schemas']['AuditEntryView'], logged: string): Promise<Finding> {
   const { entry } = listed;
-  if (!isAsLogged(listed, logged)) return 'fails';
-  const text = await answered(
+  if (!matchesLog(listed, logged)) return 'fails';
+  const text = await unwrap(
     client.GET(`/api/audit/${log}/proofs/{entry}`, { params: { path: { entry: String(entry) } }, parseAs: 'text' }),
   );
   const proof = readProof(text);

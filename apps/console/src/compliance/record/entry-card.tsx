@@ -4,32 +4,34 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { comma, isolated, useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import type { Finding } from './check.js';
 import { casesOf, countryOf, stateChangeOf } from './entry-subject.js';
 import type { LogName } from './logs.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 
 type Entry = components['schemas']['AuditEntryView'];
 
 const NAMED_CASES = 3;
 
-/** An entry in words: who did what, then in which role, on which case, why and with what result. */
+/** Describes an entry: who did what, in which role, on which case, why and with what result. */
 function useSentences(entry: Entry): { readonly what: string; readonly context: string } {
   const { t, i18n } = useTranslation(['record', 'terms']);
+  const accountName = useAccountName();
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const { action, actor, organisation, roles, detail } = entry;
   const term = (key: string): string | undefined => (i18n.exists(key, { ns: 'terms' }) ? t(`terms:${key as 'who.officer'}`) : undefined);
   const isSystem = actor === 'system';
-  const who = isSystem ? t('terms:who.system') : isolated(actor.split('|').pop() ?? actor);
+  const who = isSystem ? t('terms:who.system') : isolated(accountName(actor));
   const act = i18n.exists(`act.${action}`, { ns: 'record' }) ? t(`act.${action}` as 'act.return.read') : t('entry.other', { action });
   const cases = casesOf(entry).map((caseRef) => isolated(caseNumberOf(caseRef)));
   const [country, change] = [countryOf(entry), stateChangeOf(entry)];
   const { purpose: why } = detail as Readonly<Record<string, unknown>>;
   const purpose = typeof why === 'string' ? term(`purpose.${why}`) : undefined;
   const context = [
-    !isSystem && [...roles.flatMap((role) => term(`who.${role}`) ?? []), called(organisation)].join(comma()),
+    !isSystem && [...roles.flatMap((role) => term(`who.${role}`) ?? []), organisationName(organisation)].join(comma()),
     cases.length === 1 && t('entry.case', { number: cases[0] }),
     cases.length > 1 &&
       t('entry.cases', {

@@ -8,11 +8,11 @@ test.each([
   ['return.import', ONE, {}, []],
   ['partner.change', ONE, {}, []],
   ['risk-review.what-if', 'supposed-case', {}, []],
-])('%s on %s names only what is a case', (action, subject, detail, cases) => {
+])('%s on %s lists only subjects that are cases', (action, subject, detail, cases) => {
   expect(casesOf({ action, subject, detail })).toEqual(cases);
 });
 
-test('a state is reported only where it changed', () => {
+test('reports a state change only if the old and new states differ', () => {
   const changeOf = (state: unknown) => stateChangeOf({ action: 'return.decide', subject: ONE, detail: { state } });
   expect([['blocked', 'refused'], ['blocked', 'blocked'], 'standing'].map(changeOf)).toEqual([
     ['blocked', 'refused'],

@@ -3,7 +3,7 @@ import type { components } from '../../shared/api/schema.js';
 type Entry = Pick<components['schemas']['AuditEntryView'], 'action' | 'subject' | 'detail'>;
 
 const UUID = /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
-/** Actions whose subject, where it is an id, is a case. That of an import is its job. */
+/** Matches actions whose subject, if it is an id, is a case. Imports are excluded, because their subject is the job. */
 const ON_A_CASE =
   /^(return\.(?!(cancel-)?import$)|(approval|arrival|case|concern|document|erasure|follow-up|handover|identity|objection|person|risk-review|support-request)\.)/;
 

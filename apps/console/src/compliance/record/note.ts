@@ -5,7 +5,7 @@ export interface SignedNote {
   readonly signatures: readonly { readonly name: string; readonly keyId: string; readonly signature: Uint8Array }[];
 }
 
-/** C2SP tlog-checkpoint. */
+/** A checkpoint in the C2SP tlog-checkpoint format. */
 export interface Checkpoint extends SignedNote {
   readonly size: number;
   readonly root: Uint8Array;
@@ -23,7 +23,7 @@ const utf8 = new TextEncoder();
 
 export const hexOf = (bytes: Uint8Array): string => [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 
-/** Undefined when it is no base64. */
+/** Returns undefined if the text is not base64. */
 export function fromBase64(text: string): Uint8Array<ArrayBuffer> | undefined {
   try {
     return Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
@@ -57,14 +57,14 @@ export function readCheckpoint(note: string): Checkpoint | undefined {
   return { ...signed, size: Number(size), root };
 }
 
-/** What a log says when its oldest entries end: all below this one. */
+/** Parses the signed note in which a log states that all entries below `below` have expired. */
 export function readEnded(note: string): (SignedNote & { readonly below: number }) | undefined {
   const signed = readNote(note);
   const [, below] = /^[^\n]+\nended\n(\d{1,15})\n/.exec(signed?.text ?? '') ?? [];
   return signed === undefined || below === undefined ? undefined : { ...signed, below: Number(below) };
 }
 
-/** Undefined when it is not a whole key, or its id belongs to another one. */
+/** Returns undefined if the key is incomplete or does not match its id. */
 export async function readVerifierKey(text: string): Promise<VerifierKey | undefined> {
   const [, name, keyId, encoded] = /^([^\s+]+)\+([0-9a-f]{8})\+([A-Za-z0-9+/=]+)$/u.exec(text.trim()) ?? [];
   const bytes = fromBase64(encoded ?? '');
@@ -73,7 +73,7 @@ export async function readVerifierKey(text: string): Promise<VerifierKey | undef
   return hexOf(digest.slice(0, KEY_ID_BYTES)) === keyId ? { name, keyId, publicKey: bytes.slice(1) } : undefined;
 }
 
-/** Whether this key signed the note of its own log. */
+/** Checks that the key belongs to the note's log and signed the note. */
 export async function isSignedBy(note: SignedNote, key: VerifierKey): Promise<boolean> {
   const line = note.signatures.find(({ name, keyId }) => name === key.name && keyId === key.keyId);
   if (line === undefined || note.origin !== key.name) return false;

@@ -14,9 +14,9 @@ import { LOGS, VERIFIERS } from './logs.js';
 import type { LogName } from './logs.js';
 import { Verification } from './verification.js';
 
-const AFTER_TYPING_MS = 300;
+const SEARCH_DEBOUNCE_MS = 300;
 
-/** Who did what, newest first, and the proof that nobody changed it. */
+/** Shows the audit log, newest first, and lets the user verify that it is unchanged. */
 export function Screen() {
   const { t } = useTranslation('record');
   const nameOf = useServiceName();
@@ -24,8 +24,8 @@ export function Screen() {
   const verifies = VERIFIERS.some((role) => roles.includes(role));
   const asked = useSearchParams()[0].get('log');
   const [log, setLog] = useState<LogName>(LOGS.find((name) => name === asked) ?? 'intake');
-  const [typed, setTyped] = useState('');
-  const [subject] = useDebouncedValue(typed.trim(), AFTER_TYPING_MS);
+  const [input, setInput] = useState('');
+  const [subject] = useDebouncedValue(input.trim(), SEARCH_DEBOUNCE_MS);
   const query = subject === '' ? {} : { subject };
   const entries = api.useInfiniteQuery('get', `/api/audit/${log}/entries`, { params: { query } }, BY_CURSOR);
   return (
@@ -42,8 +42,8 @@ export function Screen() {
           w={340}
           maw="100%"
           maxLength={200}
-          value={typed}
-          onChange={({ currentTarget }) => setTyped(currentTarget.value)}
+          value={input}
+          onChange={({ currentTarget }) => setInput(currentTarget.value)}
         />
       </Group>
       {verifies && <Verification key={log} log={log} />}
@@ -58,7 +58,7 @@ export function Screen() {
             more={entries}
             empty={t('none')}
           >
-            {(entry) => <EntryCard log={log} entry={entry} verifies={verifies} showOnly={setTyped} />}
+            {(entry) => <EntryCard log={log} entry={entry} verifies={verifies} showOnly={setInput} />}
           </LongList>
         )}
       </Loaded>

@@ -1,6 +1,6 @@
 import { fromBase64, hexOf } from './note.js';
 
-/** Proofs of a Merkle tree (RFC 9162), worked out in the browser: nothing the server says of them is believed. */
+/** Merkle tree proofs (RFC 9162) are verified in the browser, so that the server need not be trusted. */
 export interface TreeHead {
   readonly size: number;
   readonly root: Uint8Array;
@@ -16,11 +16,11 @@ const node = (left: Uint8Array, right: Uint8Array): Promise<Uint8Array> => hash(
 export const isSame = (one: Uint8Array, other: Uint8Array): boolean => hexOf(one) === hexOf(other);
 const half = (count: number): number => Math.floor(count / 2);
 
-/** The root over a tree that is read from left to right (RFC 9162, 2.1.1): of what was read it keeps one hash a height. */
+/** Computes the root of a tree that is read from left to right (RFC 9162, 2.1.1). It keeps one hash per height. */
 export class GrowingTree {
   private readonly subtrees: { readonly height: number; readonly root: Uint8Array }[] = [];
 
-  /** Takes in the root of a complete subtree; a leaf has height 0. */
+  /** Adds the root of a complete subtree. A leaf has height 0. */
   async add(root: Uint8Array, height = 0): Promise<void> {
     let whole = { height, root };
     for (let last = this.subtrees.at(-1); last?.height === whole.height; last = this.subtrees.at(-1)) {
@@ -56,8 +56,8 @@ export async function includes({ size, root }: TreeHead, index: number, entry: U
   return last === 0 && isSame(found, root);
 }
 
-/** Whether the older tree is the beginning of the newer one: nothing in it was changed or taken out (RFC 9162, 2.1.4.2). */
-export async function isBeginningOf(older: TreeHead, newer: TreeHead, path: readonly Uint8Array[]): Promise<boolean> {
+/** Checks that the older tree is a prefix of the newer one, so that nothing was changed or removed (RFC 9162, 2.1.4.2). */
+export async function isConsistent(older: TreeHead, newer: TreeHead, path: readonly Uint8Array[]): Promise<boolean> {
   if (older.size === newer.size) return path.length === 0 && isSame(older.root, newer.root);
   if (older.size === 0) return path.length === 0;
   if (older.size > newer.size) return false;
@@ -65,28 +65,28 @@ export async function isBeginningOf(older: TreeHead, newer: TreeHead, path: read
   if (first === undefined) return false;
   let [at, last] = [older.size - 1, newer.size - 1];
   while (at % 2 === 1) [at, last] = [half(at), half(last)];
-  let [was, is] = [first, first];
+  let [oldRoot, newRoot] = [first, first];
   for (const sibling of rest) {
     if (last === 0) return false;
     if (at % 2 === 1 || at === last) {
-      [was, is] = [await node(sibling, was), await node(sibling, is)];
+      [oldRoot, newRoot] = [await node(sibling, oldRoot), await node(sibling, newRoot)];
       while (at % 2 === 0 && at !== 0) [at, last] = [half(at), half(last)];
     } else {
-      is = await node(is, sibling);
+      newRoot = await node(newRoot, sibling);
     }
     [at, last] = [half(at), half(last)];
   }
-  return last === 0 && isSame(was, older.root) && isSame(is, newer.root);
+  return last === 0 && isSame(oldRoot, older.root) && isSame(newRoot, newer.root);
 }
 
 export interface InclusionProof {
   readonly index: number;
   readonly path: readonly Uint8Array[];
-  /** The signed checkpoint it leads to. */
+  /** The signed checkpoint that the proof leads to. */
   readonly note: string;
 }
 
-/** C2SP tlog-proof; undefined when it is written otherwise. */
+/** Parses a C2SP tlog-proof. Returns undefined for any other format. */
 export function readProof(text: string): InclusionProof | undefined {
   const end = text.indexOf('\n\n');
   const [header, first = '', ...lines] = text.slice(0, Math.max(end, 0)).split('\n');

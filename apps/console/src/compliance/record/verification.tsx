@@ -6,25 +6,26 @@ import { useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import type { LogCheck } from './check.js';
 import type { LogName } from './logs.js';
-import type { Given } from './own-evidence.js';
+import type { VerificationInput } from './verification-input.js';
 
-const OwnEvidence = lazy(() => import('./own-evidence.js'));
+const OwnEvidence = lazy(() => import('./verification-input.js'));
 
-const isWell = ({ signature, growth, isWhole, changed, isEndSigned }: LogCheck): boolean =>
+const isIntact = ({ signature, growth, isWhole, changed, isEndSigned }: LogCheck): boolean =>
   signature === 'holds' && growth !== 'fails' && isWhole && changed.length === 0 && isEndSigned;
 
 function Result({ log, check }: { readonly log: LogName; readonly check: LogCheck }) {
   const { t } = useTranslation('record');
   const format = useFormat();
-  const { signature, growth, olderSize, size, isWhole, changed, readFrom, goneBelow, isEndSigned, keys, note } = check;
-  const well = isWell(check);
+  const { signature, growth, olderSize, size, isWhole, changed, readFrom, goneBelow, withheld, isEndSigned, keys, note } = check;
+  const intact = isIntact(check);
   const read = { from: format.number(Math.max(readFrom, goneBelow) + 1), size: format.number(size) };
   return (
-    <Alert color={well ? 'green' : 'red'} role="status" title={t(well ? 'check.well' : 'check.not-well')}>
+    <Alert color={intact ? 'green' : 'red'} role="status" title={t(intact ? 'check.well' : 'check.not-well')}>
       <List size="sm">
         <List.Item>{t(`signature.${signature}`)}</List.Item>
         <List.Item>{t(isWhole && changed.length === 0 ? 'read.holds' : 'read.fails', read)}</List.Item>
         {changed.length > 0 && <List.Item>{t('read.changed', { entries: changed.join(', ') })}</List.Item>}
+        {withheld > 0 && <List.Item>{t('read.withheld', { number: format.number(withheld) })}</List.Item>}
         {readFrom > 0 && <List.Item>{t('read.by-hash', { before: format.number(readFrom) })}</List.Item>}
         {goneBelow > 0 && <List.Item>{t(isEndSigned ? 'read.ended' : 'read.gone', { before: format.number(goneBelow) })}</List.Item>}
         {growth !== undefined && (
@@ -48,11 +49,11 @@ function Result({ log, check }: { readonly log: LogName; readonly check: LogChec
   );
 }
 
-/** The record is verified here, in the page, by whoever looks at it: whoever keeps it need not be trusted. */
+/** Verifies the audit log in the user's browser, so that its operator need not be trusted. */
 export function Verification({ log }: { readonly log: LogName }) {
   const { t } = useTranslation('record');
   const format = useFormat();
-  const [given, setGiven] = useState<Given>({ kept: '', key: '' });
+  const [given, setGiven] = useState<VerificationInput>({ kept: '', key: '' });
   const [isGiving, setGiving] = useState(false);
   const [progress, setProgress] = useState<readonly [read: number, size: number]>();
   const [check, setCheck] = useState<LogCheck | 'empty'>();

@@ -2,7 +2,7 @@ import type { Area } from '../../shared/app/area.js';
 
 const LABELS = ['statistics', 'referral-mechanism', 'referral-form', 'referral-justice', 'facts'];
 
-/** For rapporteurs: figures on referrals, and the gaps of the mechanism itself. */
+/** The area for national rapporteurs: figures on referrals, and the gaps in the referral mechanism. */
 export const REFERRAL_STATISTICS: Area = {
   folder: 'referral-statistics',
   roles: ['monitor', 'identifier', 'analyst'],

@@ -1,10 +1,11 @@
-import { Button, List, Stack, Table, Text, Title } from '@mantine/core';
+import { List, Stack, Table, Text, Title } from '@mantine/core';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
+import { PrintButton } from '../../shared/ui/print-button.js';
 import { ReportPage } from '../../cases/dashboard/report-page.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
@@ -13,7 +14,7 @@ type Assessment = components['schemas']['SelfAssessmentView'];
 type Question = Assessment['questions'][number];
 
 const TONES = { yes: 'success', partly: 'waiting', no: 'danger', unknown: 'neutral' } as const;
-/** Gaps come first. An unanswered question is not a gap, and is listed apart. */
+/** Gaps come first. An unanswered question is not a gap, and is listed separately. */
 const GROUPS = { gaps: ['no', 'partly'], open: ['unknown'], met: ['yes'] } as const satisfies Record<string, readonly Question['answer'][]>;
 
 function Questions({ label, questions }: { readonly label: string; readonly questions: readonly Question[] }) {
@@ -80,16 +81,12 @@ function Report({ assessment: { title, questions, sources } }: { readonly assess
   );
 }
 
-/** The gap report of each mechanism, for the screen and for paper. It gives no score. */
+/** Shows each mechanism's gap report, for screen and print. It gives no score. */
 export function Screen() {
   const { t } = useTranslation('referral-statistics');
   const format = useFormat();
   const found = api.useQuery('get', '/api/referral-statistics/self-assessment');
-  const printing = (
-    <Button variant="default" onClick={() => print()}>
-      {t('print')}
-    </Button>
-  );
+  const printing = <PrintButton variant="default">{t('print')}</PrintButton>;
   return (
     <ReportPage actions={printing}>
       <Text>{t('assessment.explained')}</Text>

@@ -1,12 +1,27 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** Figures on all returns, without anybody in them. */
+/** Anonymous figures on all returns. */
 export const STATISTICS: Area = {
   folder: 'statistics',
   roles: ['monitor', 'senior-officer', 'analyst'],
   screens: [
-    { path: '/statistics', menu: 'menu', isReport: true, load: () => import('./statistics.js') },
-    { path: '/reintegration-outcomes', menu: 'menu.outcomes', isReport: true, load: () => import('./reintegration-outcomes.js') },
+    { path: '/statistics', menu: 'menu', isReport: true, load: () => import('./statistics.js'), words: ['facts'] },
+    {
+      path: '/reintegration-outcomes',
+      menu: 'menu.outcomes',
+      isReport: true,
+      feature: 'reintegration-outcomes',
+      load: () => import('./reintegration-outcomes.js'),
+    },
+  ],
+};
+
+/** The authority's exact figures on its own decisions, and the cases behind them. */
+export const OWN_REPORT: Area = {
+  folder: 'statistics',
+  roles: ['officer', 'senior-officer'],
+  screens: [
+    { path: '/decisions', menu: 'menu.report', isReport: true, load: () => import('./own-report.js'), words: ['facts', 'worklist-export'] },
   ],
 };
 

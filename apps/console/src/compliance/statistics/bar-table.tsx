@@ -1,46 +1,55 @@
-import { Button, Group, Progress, Table, Text, Title } from '@mantine/core';
+import { Anchor, Button, Group, Progress, Table, Text, Title } from '@mantine/core';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import { csvOf, download } from '../../shared/ui/download.js';
+import { Link } from 'wouter';
+import { csvOf } from '../../shared/ui/csv.js';
+import { download } from '../../shared/ui/download.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
 
 export interface Bar {
   readonly label: string;
-  /** null: too few to tell. */
+  /** Null if the number is too small to publish. */
   readonly count: number | null;
+  /** The list of the counted cases. */
+  readonly href?: string | undefined;
 }
 
 interface Props {
   readonly title: string;
-  /** What the rows are. */
+  /** The heading of the first column. */
   readonly of: string;
   readonly bars: readonly Bar[];
-  /** Name of the file, without ending. */
-  readonly file: string;
-  /** What the numbers are, if not a count. */
+  /** The name of the CSV file, without extension. Without it, the table offers no download. */
+  readonly file?: string;
+  /** Shown under the title. */
+  readonly note?: string | undefined;
+  /** The unit of the numbers, if they are not counts. */
   readonly measure?: string;
-  /** A last row without a bar. null: too few to tell. */
+  /** A last row without a bar. Null if the number is too small to publish. */
   readonly total?: number | null;
+  /** The list of all counted cases. */
+  readonly totalHref?: string;
   /** Shown instead of an empty table. */
   readonly empty?: string;
-  /** The value of a full bar, if it is not the highest count. */
+  /** The value that fills a whole bar, if it is not the highest count. */
   readonly scale?: number;
-  /** How a number is shown, such as an amount of money. The CSV keeps the plain number. */
+  /** Formats a number for display, for example as money. The CSV keeps the plain number. */
   readonly written?: (count: number) => string;
 }
 
-/** A chart that is a table: read by eye as bars, by ear as rows, and by a spreadsheet as CSV. */
-export function BarTable({ title, of, bars, file, measure, total, empty, scale = 1, written }: Props) {
+/** A bar chart built as a table, so that screen readers can read its rows. It can be downloaded as CSV. */
+export function BarTable({ title, of, bars, file, note, measure, total, totalHref, empty, scale = 1, written }: Props) {
   const { t } = useTranslation('statistics');
   const format = useFormat();
   const heading = useId();
-  const most = Math.max(1, scale, ...bars.map(({ count }) => count ?? 0));
-  const totals = total === undefined || total === 0 ? [] : [{ label: t('total'), count: total }];
-  const all = [...bars, ...totals];
-  const save = (): void => {
+  const maximum = Math.max(1, scale, ...bars.map(({ count }) => count ?? 0));
+  const totals = total === undefined || total === 0 ? [] : [{ label: t('total'), count: total, href: totalHref }];
+  const all: readonly Bar[] = [...bars, ...totals];
+  const shown = (count: number | null): string => (count === null ? t('hidden') : (written ?? format.number)(count));
+  const save = (name: string): void => {
     const rows = all.map(({ label, count }) => [label, count ?? t('hidden')]);
-    download(`${file}.csv`, 'text/csv', csvOf([[of, measure ?? t('count')], ...rows]));
+    download(`${name}.csv`, 'text/csv', csvOf([[of, measure ?? t('count')], ...rows]));
   };
   return (
     <section aria-labelledby={heading}>
@@ -48,24 +57,37 @@ export function BarTable({ title, of, bars, file, measure, total, empty, scale =
         <Title order={2} id={heading}>
           {title}
         </Title>
-        {all.length > 0 && (
-          <Button size="xs" variant="default" aria-label={`${t('csv')}: ${title}`} onClick={save}>
+        {all.length > 0 && file !== undefined && (
+          <Button size="xs" variant="default" aria-label={`${t('csv')}: ${title}`} onClick={() => save(file)}>
             {t('csv')}
           </Button>
         )}
       </Group>
+      {note !== undefined && all.length > 0 && (
+        <Text size="sm" c="dimmed">
+          {note}
+        </Text>
+      )}
       {all.length === 0 ? (
         <Text c="dimmed">{empty ?? t('none')}</Text>
       ) : (
         <WideTable label={title} head={[of, measure ?? t('count'), t('chart')]}>
-          {all.map(({ label, count }, index) => (
+          {all.map(({ label, count, href }, index) => (
             <Table.Tr key={label}>
               <Table.Th scope="row" w="40%">
                 {label}
               </Table.Th>
-              <Table.Td w="20%">{count === null ? t('hidden') : (written ?? format.number)(count)}</Table.Td>
-              <Table.Td w="40%" miw={120}>
-                {count !== null && index < bars.length && <Progress value={(100 * count) / most} size="lg" aria-hidden />}
+              <Table.Td w="20%">
+                {href === undefined ? (
+                  shown(count)
+                ) : (
+                  <Anchor component={Link} href={href} display="block" underline="always" fw={600} aria-label={`${label}: ${shown(count)}`}>
+                    {shown(count)}
+                  </Anchor>
+                )}
+              </Table.Td>
+              <Table.Td w="40%" miw={80}>
+                {count !== null && index < bars.length && <Progress value={(100 * count) / maximum} size="lg" aria-hidden />}
               </Table.Td>
             </Table.Tr>
           ))}

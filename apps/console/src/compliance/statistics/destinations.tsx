@@ -2,7 +2,8 @@ import { Button, Group, Progress, Table, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
-import { csvOf, download } from '../../shared/ui/download.js';
+import { csvOf } from '../../shared/ui/csv.js';
+import { download } from '../../shared/ui/download.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
@@ -11,7 +12,7 @@ type Share = components['schemas']['DestinationStatisticsDto']['served'];
 
 const MEASURES = ['served', 'metInTime', 'followedInTime', 'adverse'] as const;
 
-/** How much of the whole it is, as a bar. What is hidden has none. */
+/** Shows a share as a bar. A suppressed value gets no bar. */
 const ShareBar = ({ of: { count, total } }: { readonly of: Share }) =>
   count !== null && total !== null && total > 0 && <Progress value={(100 * count) / total} size="lg" aria-hidden />;
 
@@ -20,7 +21,7 @@ export function Destinations({ quarter }: { readonly quarter: string }) {
   const { t } = useTranslation('statistics');
   const format = useFormat();
   const found = api.useQuery('get', '/api/statistics/reintegration-partner', { params: { query: { quarter } } });
-  const said = ({ count, total }: Share): string =>
+  const formatShare = ({ count, total }: Share): string =>
     total === null || count === null ? t('hidden') : t('of', { count: format.number(count), total: format.number(total) });
   const head = [t('destination'), ...MEASURES.map((measure) => t(measure))];
   return (
@@ -39,7 +40,10 @@ export function Destinations({ quarter }: { readonly quarter: string }) {
                 download(
                   `destinations-${quarter}.csv`,
                   'text/csv',
-                  csvOf([head, ...items.map((one) => [format.country(one.country), ...MEASURES.map((measure) => said(one[measure]))])]),
+                  csvOf([
+                    head,
+                    ...items.map((one) => [format.country(one.country), ...MEASURES.map((measure) => formatShare(one[measure]))]),
+                  ]),
                 )
               }
             >
@@ -55,7 +59,7 @@ export function Destinations({ quarter }: { readonly quarter: string }) {
                   <Table.Th scope="row">{format.country(one.country)}</Table.Th>
                   {MEASURES.map((measure) => (
                     <Table.Td key={measure} miw={120}>
-                      {said(one[measure])}
+                      {formatShare(one[measure])}
                       <ShareBar of={one[measure]} />
                     </Table.Td>
                   ))}

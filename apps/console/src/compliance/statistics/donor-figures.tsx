@@ -55,7 +55,7 @@ function Years({ years, newest }: { readonly years: readonly Year[]; readonly ne
   );
 }
 
-/** What a coordinator can give to one funder. Small numbers were suppressed before the figures were stored. */
+/** Shows the figures that a coordinator can give to one funder. Small numbers were suppressed before the figures were stored. */
 export function Screen() {
   const { t } = useTranslation('statistics');
   const found = api.useQuery('get', '/api/statistics/intake/reintegration/donors');

@@ -19,7 +19,7 @@ interface Props {
   readonly on?: string;
 }
 
-/** Before any period has been counted: when figures will come, what they will cover, and where to find today's. */
+/** Shown before any period has been counted. Says when figures will come, what they will cover, and where to find current ones. */
 export function FirstFigures({ covers, on }: Props) {
   const { t } = useTranslation('statistics');
   const format = useFormat();

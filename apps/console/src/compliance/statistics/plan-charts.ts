@@ -1,8 +1,9 @@
+import { formatAmount } from '@safeguard/vocabulary/money';
 import { minorUnitsIn } from '@safeguard/vocabulary/money';
 import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { useTitles } from '../../shared/ui/titles.js';
 import type { BarTable } from './bar-table.js';
 
@@ -10,7 +11,7 @@ type Schemas = components['schemas'];
 type Rows = readonly Schemas['PlanCountView'][];
 
 export type Chart = Pick<ComponentProps<typeof BarTable>, 'title' | 'bars' | 'measure' | 'total' | 'scale' | 'written' | 'empty'> & {
-  /** Starts the name of its CSV file. */
+  /** The prefix of the chart's CSV file name. */
   readonly name: string;
 };
 
@@ -18,12 +19,12 @@ export type Chart = Pick<ComponentProps<typeof BarTable>, 'title' | 'bars' | 'me
 export function usePlanCharts() {
   const { t, i18n } = useTranslation('statistics');
   const titleOf = useTitles();
-  const nameOf = useOrganisations();
+  const nameOf = useOrganisationName();
   const barsOf = (rows: Rows) => rows.map(({ code, count }) => ({ label: t(`plans.row.${code}` as 'plans.row.open'), count }));
   return {
     counts: (name: 'endings' | 'goals' | 'goal-results', rows: Rows): Chart => ({ name, title: t(`plans.${name}`), bars: barsOf(rows) }),
 
-    /** Without plans that have two indexes, the means are left out, or shown as suppressed. */
+    /** If no plan has two index values, the means are omitted or shown as suppressed. */
     outcome: ({ changes, meanFirst, meanLatest, harm }: Schemas['PlanOutcomesView']): Chart[] => {
       const isUnmeasured = changes.every(({ code, count }) => code === 'unmeasured' || count === 0);
       const means = [
@@ -59,7 +60,7 @@ export function usePlanCharts() {
               count: amount / minorUnitsIn(currency),
             })),
             total: total / minorUnitsIn(currency),
-            written: (amount) => new Intl.NumberFormat(i18n.language, { style: 'currency', currency }).format(amount),
+            written: (amount) => formatAmount(Math.round(amount * minorUnitsIn(currency)), currency, i18n.language),
           })),
 
     funderName: ({ kind, name }: Schemas['PlanFunderView']): string => (kind === 'authority' ? nameOf(name) : name),

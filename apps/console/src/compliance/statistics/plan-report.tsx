@@ -1,6 +1,7 @@
 import { Button, SimpleGrid, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
-import { csvOf, download } from '../../shared/ui/download.js';
+import { csvOf } from '../../shared/ui/csv.js';
+import { download } from '../../shared/ui/download.js';
 import { BarTable } from './bar-table.js';
 import type { Chart } from './plan-charts.js';
 
@@ -8,7 +9,7 @@ interface Props {
   readonly charts: readonly Chart[];
   readonly period: string;
   readonly funder: string;
-  /** Ends the names of the CSV files. */
+  /** The suffix of the CSV file names. */
   readonly file: string;
 }
 

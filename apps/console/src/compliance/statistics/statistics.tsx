@@ -10,6 +10,7 @@ import { useTitles } from '../../shared/ui/titles.js';
 import { BarTable } from './bar-table.js';
 import { Destinations } from './destinations.js';
 import { FirstFigures } from './first-figures.js';
+import { YearFigures } from './year-figures.js';
 
 type Quarter = components['schemas']['QuarterView'];
 
@@ -22,10 +23,10 @@ function Figures({ of }: { readonly of: Quarter }) {
   const titleOf = useTitles();
   const { quarter, registered, reviewed, outcomes, safeguards, decided, answered } = of;
   const countOf = ({ parts }: Quarter['outcomes'], code: string): number | null => parts.find((part) => part.code === code)?.count ?? null;
-  const said = (count: number | null): string => (count === null ? t('hidden') : format.number(count));
+  const formatValue = (count: number | null): string => (count === null ? t('hidden') : format.number(count));
   return (
     <>
-      <Text>{t('registered', { registered: said(registered), reviewed: said(reviewed) })}</Text>
+      <Text>{t('registered', { registered: formatValue(registered), reviewed: formatValue(reviewed) })}</Text>
       <BarTable
         title={t('outcomes')}
         of={t('outcome')}
@@ -55,7 +56,7 @@ function Figures({ of }: { readonly of: Quarter }) {
   );
 }
 
-/** What became of returns, by quarter. Whatever could point to somebody was taken out before it was kept. */
+/** Shows the outcomes of returns by quarter or year. Anything that could identify a person was removed before the figures were stored. */
 export function Screen() {
   const { t } = useTranslation('statistics');
   const format = useFormat();
@@ -65,19 +66,25 @@ export function Screen() {
     <ReportPage>
       <Text>{t('explained')}</Text>
       <Loaded query={quarters}>
-        {({ items }) => {
-          const shown = items.find(({ quarter }) => quarter === chosen) ?? items[0];
+        {({ items, years }) => {
+          const periods = [
+            ...items.map(({ quarter }) => ({ value: quarter, label: format.quarter(quarter) })),
+            ...years.map(({ year }) => ({ value: String(year), label: String(year) })),
+          ];
+          const shown = chosen ?? periods[0]?.value;
           if (shown === undefined) return <FirstFigures covers={t('no-quarter')} />;
+          const [ofQuarter, ofYear] = [items.find(({ quarter }) => quarter === shown), years.find(({ year }) => String(year) === shown)];
           return (
             <>
               <NativeSelect
                 w="fit-content"
-                label={t('quarter')}
-                value={shown.quarter}
-                data={items.map(({ quarter }) => ({ value: quarter, label: format.quarter(quarter) }))}
+                label={t('plans.period')}
+                value={shown}
+                data={periods}
                 onChange={({ currentTarget }) => setChosen(currentTarget.value)}
               />
-              <Figures key={shown.quarter} of={shown} />
+              {ofQuarter !== undefined && <Figures key={shown} of={ofQuarter} />}
+              {ofYear !== undefined && <YearFigures of={ofYear} />}
             </>
           );
         }}

@@ -1,6 +1,6 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** General stops: every return of an authority, or to a destination, at once. */
+/** The area for moratoria, which halt all returns of an authority or to a destination. */
 export const SUSPENSIONS: Area = {
   folder: 'suspensions',
   roles: ['monitor', 'senior-officer', 'officer'],

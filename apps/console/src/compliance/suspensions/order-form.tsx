@@ -6,33 +6,33 @@ import { useMe } from '../../shared/app/person.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useCountries } from '../../shared/ui/countries.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 
 type Order = components['schemas']['SuspensionOrderDto'];
-export type Answer = components['schemas']['SuspensionAnswer'];
+export type SuspensionResult = components['schemas']['SuspensionAnswer'];
 
-const OF_MONITOR = { organisation: '', country: '', source: 'monitor', document: '', reasons: '' };
-const OF_AUTHORITY = { ...OF_MONITOR, source: 'authority' };
+const MONITOR_DEFAULTS = { organisation: '', country: '', source: 'monitor', document: '', reasons: '' };
+const AUTHORITY_DEFAULTS = { ...MONITOR_DEFAULTS, source: 'authority' };
 
-/** Binds at once: whoever orders it is told how many returns it holds up. */
-export function OrderForm({ onDone, onCancel }: { readonly onDone: (answer: Answer) => void; readonly onCancel: () => void }) {
+/** Orders a moratorium, which takes effect at once. The user is told how many returns it holds. */
+export function OrderForm({ onDone, onCancel }: { readonly onDone: (answer: SuspensionResult) => void; readonly onCancel: () => void }) {
   const { t } = useTranslation('suspensions');
   const { roles, organisationNames } = useMe();
   const isMonitor = roles.includes('monitor');
   const own = isMonitor ? 'monitor' : 'authority';
-  const [typed, keep, forget] = useKept('suspension', isMonitor ? OF_MONITOR : OF_AUTHORITY);
+  const [draft, saveDraft, clearDraft] = useDraft('suspension', isMonitor ? MONITOR_DEFAULTS : AUTHORITY_DEFAULTS);
   const order = api.useMutation('post', '/api/suspensions');
   const send = async (): Promise<void> => {
-    const filled = Object.fromEntries(Object.entries(typed).filter(([, value]) => value !== ''));
+    const filled = Object.fromEntries(Object.entries(draft).filter(([, value]) => value !== ''));
     const answer = await order.mutateAsync({ body: filled as unknown as Order });
-    forget();
+    clearDraft();
     onDone(answer);
   };
-  const field = (name: keyof typeof OF_MONITOR) => ({
+  const field = (name: keyof typeof MONITOR_DEFAULTS) => ({
     label: t(name),
-    value: typed[name],
+    value: draft[name],
     error: fieldError(order.error, `#/${name}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   const countries = useCountries();
   return (
@@ -40,13 +40,13 @@ export function OrderForm({ onDone, onCancel }: { readonly onDone: (answer: Answ
       error={order.error}
       aria-label={t('order')}
       onSubmit={() => {
-        send().catch(() => undefined); // shown in the summary
+        send().catch(() => undefined); // The error summary shows the failure.
       }}
     >
       <Stack maw={560}>
         {isMonitor && (
           <>
-            {/* Offered, and still typed: an authority that nobody named has to be stopped too. */}
+            {/* Known organisations are suggested, but free text is allowed, because an unlisted authority must be stoppable too. */}
             <TextInput
               {...field('organisation')}
               description={t('organisation.explained')}
@@ -65,7 +65,7 @@ export function OrderForm({ onDone, onCancel }: { readonly onDone: (answer: Answ
         )}
         <NativeSelect {...field('country')} data={[{ value: '', label: t('everywhere') }, ...countries]} />
         <NativeSelect {...field('source')} data={([own, 'court'] as const).map((value) => ({ value, label: t(`source.${value}`) }))} />
-        <TextInput {...field('document')} description={t('document.explained')} maxLength={200} required={typed.source === 'court'} />
+        <TextInput {...field('document')} description={t('document.explained')} maxLength={200} required={draft.source === 'court'} />
         <Textarea {...field('reasons')} autosize minRows={3} required minLength={20} maxLength={4_000} />
         <Group>
           <Button type="submit" color="red" loading={order.isPending}>

@@ -3,30 +3,30 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
-import { TextForm } from '../../shared/ui/text-form.js';
 import { OrderForm } from './order-form.js';
-import type { Answer } from './order-form.js';
+import type { SuspensionResult } from './order-form.js';
 
 type Suspension = components['schemas']['SuspensionView'];
 
 function SuspensionCard({ suspension }: { readonly suspension: Suspension }) {
   const { t } = useTranslation('suspensions');
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const [isEnding, setEnding] = useState(false);
-  const [taken, setTaken, forget] = useKept(`end suspension ${suspension.suspensionId} document`, '');
-  const end = api.useMutation('post', '/api/suspensions/{suspensionId}/end');
+  const [endDocument, setEndDocument, clearDraft] = useDraft(`end suspension ${suspension.suspensionId} document`, '');
   const { suspensionId, organisation, country, source, document, reasons, orderedAt, endedAt, endReasons } = suspension;
-  const isOfRestore = suspension.orderedOrganisation === 'system';
+  const isFromRestore = suspension.orderedOrganisation === 'system';
   const name = [
-    organisation === null ? t('all-authorities') : called(organisation),
+    organisation === null ? t('all-authorities') : organisationName(organisation),
     country === null ? t('everywhere') : format.country(country),
   ].join(' · ');
   return (
@@ -35,10 +35,10 @@ function SuspensionCard({ suspension }: { readonly suspension: Suspension }) {
         <Stack gap={2} flex="1 1 16rem">
           <Text fw={600}>{name}</Text>
           <Text size="sm" c="dimmed">
-            {[isOfRestore ? null : t(`source.${source}`), document, format.time(orderedAt)].filter((part) => part !== null).join(' · ')}
+            {[isFromRestore ? null : t(`source.${source}`), document, format.time(orderedAt)].filter((part) => part !== null).join(' · ')}
           </Text>
           <Text size="sm" style={{ whiteSpace: 'pre-wrap', overflowWrap: 'anywhere' }}>
-            {isOfRestore ? t('restored') : reasons}
+            {isFromRestore ? t('restored') : reasons}
           </Text>
           {endedAt !== null && (
             <Text size="sm">
@@ -58,18 +58,18 @@ function SuspensionCard({ suspension }: { readonly suspension: Suspension }) {
             <TextInput
               label={t('end.document')}
               maxLength={200}
-              value={taken}
-              onChange={({ currentTarget }) => setTaken(currentTarget.value)}
+              value={endDocument}
+              onChange={({ currentTarget }) => setEndDocument(currentTarget.value)}
             />
           )}
-          <TextForm
-            name={`end suspension ${suspensionId}`}
-            label={t('end.why')}
-            action={t('end')}
-            send={(text) =>
-              end.mutateAsync({ params: { path: { suspensionId } }, body: { reasons: text, ...(taken === '' ? {} : { document: taken }) } })
-            }
-            onDone={forget}
+          <ApiForm
+            method="post"
+            path="/api/suspensions/{suspensionId}/end"
+            params={{ suspensionId }}
+            fields={reasonsField('reasons', t('end.why'))}
+            submit={t('end')}
+            fixed={endDocument === '' ? {} : { document: endDocument }}
+            onDone={clearDraft}
           />
         </Stack>
       )}
@@ -77,14 +77,14 @@ function SuspensionCard({ suspension }: { readonly suspension: Suspension }) {
   );
 }
 
-/** What stops every return at once, and who may order and end it. */
+/** Lists the moratoria, and lets authorised users order and end them. */
 export function Screen() {
   const { t } = useTranslation('suspensions');
   const format = useFormat();
   const { roles } = useMe();
   const mayOrder = roles.some((role) => role === 'monitor' || role === 'senior-officer');
   const [isOrdering, setOrdering] = useState(false);
-  const [ordered, setOrdered] = useState<Answer>();
+  const [ordered, setOrdered] = useState<SuspensionResult>();
   const found = api.useInfiniteQuery('get', '/api/suspensions', { params: { query: {} } }, BY_CURSOR);
   return (
     <Page title={t('menu')} actions={mayOrder && !isOrdering && <Button onClick={() => setOrdering(true)}>{t('order')}</Button>}>

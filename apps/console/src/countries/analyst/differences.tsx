@@ -2,26 +2,25 @@ import { Button, List, Table, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
-import { useFacts } from '../../shared/facts/facts.js';
 import { arrow, useFormat } from '../../shared/ui/format.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
+import { useFigureWording } from '../world/figure-wording.js';
 import { useIndicatorName } from '../world/indicator-name.js';
 
 type Difference = components['schemas']['ValueDifferenceView'];
 type EventDifference = components['schemas']['EventDifferenceView'];
 
-const AT_ONCE = 100;
+const INITIAL_ROWS = 100;
 
-/** Each value of the file that is another than the one in use. */
+/** Lists each value in the file that differs from the value currently in use. */
 export function Differences({ differences, all }: { readonly differences: readonly Difference[]; readonly all: number }) {
   const { t } = useTranslation('analyst');
   const format = useFormat();
-  const [shown, setShown] = useState(AT_ONCE);
+  const [shown, setShown] = useState(INITIAL_ROWS);
   const nameOf = useIndicatorName();
   const regionName = useRegionName();
-  const { answerOf } = useFacts();
-  const said = (value: string | number | undefined): string => (typeof value === 'number' ? format.number(value) : answerOf(value ?? '–'));
+  const wording = useFigureWording();
   return (
     <section aria-labelledby="differences">
       <Title order={2} id="differences" mb="xs">
@@ -38,8 +37,8 @@ export function Differences({ differences, all }: { readonly differences: readon
                 {region !== null && ` (${regionName(region)})`}
               </Table.Th>
               <Table.Td>{nameOf(indicator, title)}</Table.Td>
-              <Table.Td>{said(from?.value)}</Table.Td>
-              <Table.Td>{said(to.value)}</Table.Td>
+              <Table.Td>{from == null ? '–' : wording.value({ ...from, indicator })}</Table.Td>
+              <Table.Td>{wording.value({ ...to, indicator })}</Table.Td>
               <Table.Td>
                 {format.day(to.referenceEnd)}
                 {older && ` (${t('older')})`}
@@ -61,7 +60,7 @@ export function EventDifferences({ differences }: { readonly differences: readon
   const { t } = useTranslation('analyst');
   const format = useFormat();
   if (differences.length === 0) return null;
-  const word = (value: 'yes' | 'no' | 'unknown' | null): string => (value === null ? t('value.over') : t(`value.${value}`));
+  const labelOf = (value: 'yes' | 'no' | 'unknown' | null): string => (value === null ? t('value.over') : t(`value.${value}`));
   return (
     <section aria-labelledby="event-differences">
       <Title order={2} id="event-differences" mb="xs">
@@ -71,7 +70,7 @@ export function EventDifferences({ differences }: { readonly differences: readon
         {differences.map(({ country, flag, key, text, from, to, since, ends }) => (
           <List.Item key={`${country} ${flag} ${key}`}>
             {format.country(country)}: <span lang="en">{text}</span> ·{' '}
-            {arrow(word(from), to === null && since !== null ? t('value.past') : word(to))}
+            {arrow(labelOf(from), to === null && since !== null ? t('value.past') : labelOf(to))}
             {from === to && since !== null && ` · ${format.day(since)}`}
             {ends !== null && to !== 'yes' && to !== from && ` · ${t('override.waits')}`}
           </List.Item>

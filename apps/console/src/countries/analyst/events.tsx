@@ -3,22 +3,25 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import { useAllPages } from '../../shared/ui/all-pages.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { isLongAgo } from '../../shared/ui/long-ago.js';
-import { Page } from '../../shared/ui/page.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
-import { TextForm } from '../../shared/ui/text-form.js';
 import { EventForm } from './event-form.js';
 import type { Entered } from './event-form.js';
 import { NotInForce } from './not-in-force.js';
-import { AwaitingSecond, EndAsked, SecondAnalyst } from './second-analyst.js';
+import { PendingEndRequest, SecondAnalyst } from './second-analyst.js';
 
 type Event = components['schemas']['CountryEventEntryView'];
 
-/** The pages that have come, as one list. What was read is counted by the first: a later one counts warnings that it does not show. */
-const useEvents = (query: { readonly country?: string; readonly open?: string }) =>
+/**
+ * Merges the loaded pages into one list. The warning count comes from the first page, because a later page also counts warnings that it
+ * does not show.
+ */
+const useEvents = (query: { readonly country: string; readonly open?: string }) =>
   api.useInfiniteQuery(
     'get',
     '/api/country-events',
@@ -29,7 +32,10 @@ const useEvents = (query: { readonly country?: string; readonly open?: string })
     },
   );
 
-/** That a place is spared names no crisis and may answer several: whoever agrees has to know which. */
+/**
+ * Lists the earlier crises. A "not affected" entry names no crisis and may clear several, so the confirming analyst must know which crises
+ * it clears.
+ */
 function CrisesBefore({ event }: { readonly event: Event }) {
   const { t } = useTranslation('analyst');
   const format = useFormat();
@@ -65,7 +71,6 @@ function EventCard({ event }: { readonly event: Event }) {
   const [isEnding, setEnding] = useState(false);
   const confirm = api.useMutation('post', '/api/country-events/{eventId}/confirmation');
   const keep = api.useMutation('post', '/api/country-events/{eventId}/keeping');
-  const end = api.useMutation('post', '/api/country-events/{eventId}/end');
   const { eventId, country, region, flag, value, source, from, until, waits, endAskedReason, endedAt, endReason } = event;
   const name = `${format.country(country)}${region === null ? '' : ` (${regionName(region)})`}: ${t(`terms:flag.${flag}`)}`;
   return (
@@ -89,7 +94,12 @@ function EventCard({ event }: { readonly event: Event }) {
             />
           )}
           {endedAt === null && endAskedReason !== null && (
-            <EndAsked name={name} reason={endAskedReason} sent={keep} onKeep={() => keep.mutate({ params: { path: { eventId } } })} />
+            <PendingEndRequest
+              name={name}
+              reason={endAskedReason}
+              sent={keep}
+              onKeep={() => keep.mutate({ params: { path: { eventId } } })}
+            />
           )}
           {endedAt !== null && (
             <Text size="sm">
@@ -104,13 +114,12 @@ function EventCard({ event }: { readonly event: Event }) {
         )}
       </Group>
       {isEnding && endedAt === null && (
-        <TextForm
-          name={`end event ${eventId}`}
-          label={t('end.why')}
-          action={t('end')}
-          pointer="#/reason"
-          minLength={10}
-          send={(reason) => end.mutateAsync({ params: { path: { eventId } }, body: { reason } })}
+        <ApiForm
+          method="post"
+          path="/api/country-events/{eventId}/end"
+          params={{ eventId }}
+          fields={reasonsField('reason', t('end.why'), { min: 10 })}
+          submit={t('end')}
           onDone={() => setEnding(false)}
         />
       )}
@@ -123,7 +132,7 @@ function EnteredNotice({ entered }: { readonly entered: Entered }) {
   const format = useFormat();
   const { flag, value, timing, from, stands, affectedReturns } = entered;
   if (timing !== 'current') return <NotInForce entered={entered} />;
-  // It overtakes only what was written before its first day.
+  // A crisis event outdates only the evidence written before its first day.
   if (flag === 'crisisEvent' && value !== 'no' && isLongAgo(from))
     return <Alert color="yellow">{t('entered.long-ago', { day: format.dayInWords(from) })}</Alert>;
   return (
@@ -133,20 +142,25 @@ function EnteredNotice({ entered }: { readonly entered: Entered }) {
   );
 }
 
-/** What happens between two editions of the figures: entered and ended here, and every open return it touches is judged anew. */
-export function Screen() {
+/** Enters and ends events that occur between two editions of the figures. Every affected open return is reviewed again. */
+export function CountryEvents({ country }: { readonly country: string }) {
   const { t } = useTranslation('analyst');
   const [onlyOpen, setOnlyOpen] = useState(true);
   const [isEntering, setEntering] = useState(false);
   const [entered, setEntered] = useState<Entered>();
-  const events = useEvents({ open: String(onlyOpen) });
+  const events = useEvents({ country, open: String(onlyOpen) });
   return (
-    <Page title={t('menu.events')} actions={!isEntering && <Button onClick={() => setEntering(true)}>{t('enter')}</Button>}>
+    <>
       <Text>{t('events.explained')}</Text>
-      <AwaitingSecond countries={events.data?.awaitingSecond ?? []} />
       {entered !== undefined && <EnteredNotice entered={entered} />}
+      {!isEntering && (
+        <Button variant="default" w="fit-content" onClick={() => setEntering(true)}>
+          {t('enter')}
+        </Button>
+      )}
       {isEntering && (
         <EventForm
+          country={country}
           events={events}
           onDone={(event) => {
             setEntered(event);
@@ -183,6 +197,6 @@ export function Screen() {
           {t('events.more')}
         </Button>
       )}
-    </Page>
+    </>
   );
 }

@@ -71,7 +71,7 @@ function FeedCard({ feed }: { readonly feed: Feed }) {
   );
 }
 
-/** The status of the scheduled feeds, and what they have left for an analyst. */
+/** Shows the status of the scheduled feeds, and the items that await an analyst. */
 export function Feeds() {
   const { t } = useTranslation('analyst');
   const feeds = api.useQuery('get', '/api/country-feeds', {}, { refetchInterval: REFRESH_MS });

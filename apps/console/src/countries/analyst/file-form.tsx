@@ -4,15 +4,17 @@ import { useTranslation } from 'react-i18next';
 import { Link, useLocation, useSearch } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { asksForEncoding, EncodingSelect } from '../../shared/refusals/encoding-select.js';
+import type { Encoding } from '../../shared/refusals/encoding-select.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 type Source = components['schemas']['PublisherView'];
 
 /** Reads a publisher's file and shows what it would change. */
 export function FileForm({ sources }: { readonly sources: readonly Source[] }) {
   const { t, i18n } = useTranslation('analyst');
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const linked = new URLSearchParams(useSearch()).get('source');
   const [source, setSource] = useState(sources.find((one) => one.source === linked)?.source ?? '');
   const [edition, setEdition] = useState('');
@@ -20,6 +22,7 @@ export function FileForm({ sources }: { readonly sources: readonly Source[] }) {
   const [isWhole, setWhole] = useState(false);
   const [file, setFile] = useState<File | null>(null);
   const [pasted, setPasted] = useState('');
+  const [encoding, setEncoding] = useState<Encoding>();
   const preview = api.useMutation('post', '/api/indicator-imports');
   const titleOf = ({ source: name, title }: Source): string =>
     i18n.exists(`source.${name}`, { ns: 'analyst' }) ? t(`source.${name as 'wgi'}`) : title;
@@ -28,26 +31,25 @@ export function FileForm({ sources }: { readonly sources: readonly Source[] }) {
   const send = async (): Promise<void> => {
     const content = isPasted ? new Blob([pasted]) : file;
     if (content === null) return;
-    const said = { ...(edition === '' ? {} : { edition }), ...(asOf === '' ? {} : { asOf }) };
-    const query = { source, ...said, wholeWorld: isWhole ? 'true' : 'false' } as const;
+    const optionalFields = { ...(edition === '' ? {} : { edition }), ...(asOf === '' ? {} : { asOf }) };
+    const query = {
+      source,
+      ...optionalFields,
+      ...(!isPasted && encoding && { encoding }),
+      wholeWorld: isWhole ? 'true' : 'false',
+    } as const;
     const { importId } = await preview.mutateAsync({
       params: { query },
-      // The file itself: its form is known by its source, whatever the browser takes it for.
+      // Sends the raw file. Its source determines the format, regardless of the type that the browser reports.
       body: content as unknown as string,
       bodySerializer: (body) => body,
       headers: { 'content-type': 'application/octet-stream' },
     });
-    go(`/imports/${importId}`);
+    navigate(`/imports/${importId}`);
   };
   return (
     <Paper withBorder p="md">
-      <form
-        aria-label={t('file.read')}
-        onSubmit={(event) => {
-          event.preventDefault();
-          send().catch(() => undefined); // shown below
-        }}
-      >
+      <CheckedForm aria-label={t('file.read')} error={preview.error} onSubmit={() => void send().catch(() => undefined)}>
         <Stack maw={560}>
           <Text>{t('file.explained')}</Text>
           <NativeSelect
@@ -103,17 +105,20 @@ export function FileForm({ sources }: { readonly sources: readonly Source[] }) {
             label={t('file')}
             required={!isPasted}
             disabled={isPasted}
-            onChange={({ currentTarget }) => setFile(currentTarget.files?.[0] ?? null)}
+            onChange={({ currentTarget }) => {
+              setFile(currentTarget.files?.[0] ?? null);
+              setEncoding(undefined);
+            }}
           />
           {chosen?.looksUp === true && (
             <Checkbox label={t('file.whole-world')} checked={isWhole} onChange={({ currentTarget }) => setWhole(currentTarget.checked)} />
           )}
-          {preview.error !== null && <ProblemNotice error={preview.error} isWrite />}
+          {(asksForEncoding(preview.error) || encoding !== undefined) && <EncodingSelect value={encoding} onChange={setEncoding} />}
           <Button type="submit" w="fit-content" loading={preview.isPending}>
             {t('file.read')}
           </Button>
         </Stack>
-      </form>
+      </CheckedForm>
     </Paper>
   );
 }

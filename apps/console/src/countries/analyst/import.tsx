@@ -1,11 +1,11 @@
-import { Alert, Button, List, Stack, Text, Title } from '@mantine/core';
+import { Alert, Button, Group, List, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useParams } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { slugOf } from '../../shared/api/problem.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
-import { useAsRead } from '../../shared/ui/last-read.js';
+import { useLastRead } from '../../shared/ui/last-read.js';
 import { arrow, comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
@@ -14,12 +14,13 @@ import { useRegionName } from '../../shared/ui/region-names.js';
 import { ChangeImpact } from '../world/change-impact.js';
 import { CountryRemarks } from '../world/country-remarks.js';
 import { Differences, EventDifferences } from './differences.js';
+import { HeldValues } from './held-values.js';
 import { SkippedContent } from './skipped-content.js';
 
 type Import = components['schemas']['ImportView'];
 
-/** The open returns that would be judged anew. */
-function Touched({ found: { affectedReturns, affectedCountries } }: { readonly found: Import }) {
+/** Lists the open returns that would be reviewed again. */
+function AffectedReturns({ found: { affectedReturns, affectedCountries } }: { readonly found: Import }) {
   const { t } = useTranslation('analyst');
   const format = useFormat();
   return (
@@ -40,7 +41,9 @@ function Touched({ found: { affectedReturns, affectedCountries } }: { readonly f
   );
 }
 
-/** A file that ends early only counts less: what it would make look safer stands above the button that applies it. */
+/**
+ * Lists the risk levels that the file would lower, above the apply button. A truncated file raises no error and only yields lower counts.
+ */
 function Lowered({ lowered }: { readonly lowered: Import['lowered'] }) {
   const { t } = useTranslation(['analyst', 'terms']);
   const format = useFormat();
@@ -63,10 +66,10 @@ function Lowered({ lowered }: { readonly lowered: Import['lowered'] }) {
   );
 }
 
-/** Values by head of population, of countries whose population nobody has entered. */
+/** Matches the note about per-capita values for countries that have no population on file. */
 const WITHOUT_POPULATION = /^no population on file for (?<codes>[A-Z, ]+?)(?: and (?<more>\d+) more)?$/;
 
-/** What could not be worked out, in the language of the page. */
+/** Translates a note about values that could not be calculated. */
 function useNote(): (note: string) => string {
   const { t } = useTranslation('analyst');
   const format = useFormat();
@@ -79,28 +82,41 @@ function useNote(): (note: string) => string {
   };
 }
 
-/** What a file would change, before it changes anything; then applied as a whole or not at all. */
 export function Screen() {
+  const { importId = '' } = useParams();
+  // The key remounts the page, so that the last import's result is cleared when the user follows the link to the held values.
+  return <ImportPage key={importId} importId={importId} />;
+}
+
+/** Previews what a file would change, and applies it. Values that would lower a level need a second analyst. */
+function ImportPage({ importId }: { readonly importId: string }) {
   const { t } = useTranslation('analyst');
   const format = useFormat();
   const noteOf = useNote();
-  const { importId = '' } = useParams();
   const params = { path: { importId } };
   const found = api.useQuery('get', '/api/indicator-imports/{importId}', { params });
-  const read = useAsRead(`import ${importId}`, found.data?.loweredDigest);
+  const read = useLastRead(`import ${importId}`, found.data?.loweredDigest);
   const apply = api.useMutation('post', '/api/indicator-imports/{importId}/application', {
     onError: async (error) => {
       if (slugOf(error) === 'import-outdated') read.set((await found.refetch()).data?.loweredDigest);
     },
   });
+  const reject = api.useMutation('post', '/api/indicator-imports/{importId}/rejection', { onSuccess: () => apply.reset() });
+  const waitingId = apply.data?.waitingImportId ?? null;
   return (
     <Page title={found.data === undefined ? t('import') : `${found.data.publisher}, ${found.data.edition}`}>
       <Loaded query={found}>
         {(file) => (
           <Stack gap="lg">
-            {apply.isSuccess && (
+            {apply.isSuccess && waitingId !== importId && (
               <Alert color="green" role="status">
                 {t('import.done', { count: apply.data.changedCountries.length })}
+              </Alert>
+            )}
+            {waitingId !== null && waitingId !== importId && <HeldValues importId={waitingId} />}
+            {file.awaitsSecondAnalyst && (
+              <Alert color="yellow" role="status">
+                {t('import.waits')}
               </Alert>
             )}
             <Text>
@@ -119,7 +135,7 @@ export function Screen() {
             {file.status === 'previewed' && (
               <>
                 <ChangeImpact impact={file} />
-                <Touched found={file} />
+                <AffectedReturns found={file} />
                 <Lowered lowered={file.lowered} />
                 {file.isLook === false && (
                   <Alert color="yellow" role="note">
@@ -127,13 +143,20 @@ export function Screen() {
                   </Alert>
                 )}
                 {apply.error !== null && <ProblemNotice error={apply.error} isWrite />}
-                <Button
-                  w="fit-content"
-                  loading={apply.isPending}
-                  onClick={() => apply.mutate({ params, body: { loweredSeen: read.get() ?? file.loweredDigest } })}
-                >
-                  {t('import.apply')}
-                </Button>
+                {reject.error !== null && <ProblemNotice error={reject.error} isWrite />}
+                <Group>
+                  <Button
+                    loading={apply.isPending}
+                    onClick={() => apply.mutate({ params, body: { loweredSeen: read.get() ?? file.loweredDigest } })}
+                  >
+                    {t(file.awaitsSecondAnalyst ? 'override.agree' : 'import.apply')}
+                  </Button>
+                  {file.awaitsSecondAnalyst && (
+                    <Button variant="default" loading={reject.isPending} onClick={() => reject.mutate({ params })}>
+                      {t('import.reject')}
+                    </Button>
+                  )}
+                </Group>
               </>
             )}
             {file.notes.length > 0 && (

@@ -9,7 +9,7 @@ import { Page } from '../../shared/ui/page.js';
 import { Feeds } from './feeds.js';
 import { FileForm } from './file-form.js';
 
-/** New editions of the publishers' figures: a file is read first, and applied when its effect was seen. */
+/** Imports new editions of the publishers' figures. A file is previewed first, and applied after its effect has been reviewed. */
 export function Screen() {
   const { t } = useTranslation('analyst');
   const format = useFormat();
@@ -31,7 +31,7 @@ export function Screen() {
             more={imports}
             empty={t('imports.none')}
           >
-            {({ importId, publisher, edition, status, previewedAt }) => (
+            {({ importId, publisher, edition, status, previewedAt, awaitsSecondAnalyst }) => (
               <Paper withBorder p="sm" mb="xs">
                 <Group justify="space-between">
                   <Stack gap={2}>
@@ -43,7 +43,7 @@ export function Screen() {
                     </Text>
                   </Stack>
                   <Badge variant="dot" tt="none" color={status === 'applied' ? 'green' : 'yellow'}>
-                    {t(`import.${status}`)}
+                    {t(awaitsSecondAnalyst ? 'import.waiting' : `import.${status}`)}
                   </Badge>
                 </Group>
               </Paper>

@@ -5,7 +5,7 @@ import { useFormat } from '../../shared/ui/format.js';
 
 export type Timed = Pick<components['schemas']['EnteredEventView'], 'timing' | 'from' | 'until'>;
 
-/** Days that miss today may be meant, or mistyped by somebody who now believes that returns are held. */
+/** Warns about dates that exclude today. They may be intended, or mistyped by an analyst who now believes that returns are held. */
 export function NotInForce({ entered: { timing, from, until } }: { readonly entered: Timed }) {
   const { t } = useTranslation('analyst');
   const format = useFormat();

@@ -3,11 +3,12 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
-import { TextForm } from '../../shared/ui/text-form.js';
-import { EndAsked, SecondAnalyst } from './second-analyst.js';
+import { PendingEndRequest, SecondAnalyst } from './second-analyst.js';
 
 function RecordedNote({ note }: { readonly note: components['schemas']['RegionNoteEntryView'] }) {
   const { t } = useTranslation('analyst');
@@ -16,7 +17,6 @@ function RecordedNote({ note }: { readonly note: components['schemas']['RegionNo
   const [isRetracting, setRetracting] = useState(false);
   const confirm = api.useMutation('post', '/api/countries/{code}/region-notes/{noteId}/confirmation');
   const keep = api.useMutation('post', '/api/countries/{code}/region-notes/{noteId}/keeping');
-  const retract = api.useMutation('post', '/api/countries/{code}/region-notes/{noteId}/retraction');
   const { noteId, country, region, outcome, dated, summary, source, waits, endAskedReason } = note;
   const params = { path: { code: country, noteId } };
   const name = `${region === null ? t('event.whole-country') : regionName(region)}, ${format.day(dated)}: ${t(`note.${outcome}`)}`;
@@ -28,15 +28,16 @@ function RecordedNote({ note }: { readonly note: components['schemas']['RegionNo
         {source} · {t('note.number', { number: noteId })}
       </Text>
       {waits && <SecondAnalyst name={name} sent={confirm} onAgree={() => confirm.mutate({ params })} />}
-      {endAskedReason !== null && <EndAsked name={name} reason={endAskedReason} sent={keep} onKeep={() => keep.mutate({ params })} />}
+      {endAskedReason !== null && (
+        <PendingEndRequest name={name} reason={endAskedReason} sent={keep} onKeep={() => keep.mutate({ params })} />
+      )}
       {isRetracting ? (
-        <TextForm
-          name={`retract note ${noteId}`}
-          label={t('note.retract-why')}
-          action={t('note.retract')}
-          pointer="#/reason"
-          minLength={10}
-          send={(reason) => retract.mutateAsync({ params, body: { reason } })}
+        <ApiForm
+          method="post"
+          path="/api/countries/{code}/region-notes/{noteId}/retraction"
+          params={params.path}
+          fields={reasonsField('reason', t('note.retract-why'), { min: 10 })}
+          submit={t('note.retract')}
           onDone={() => setRetracting(false)}
         />
       ) : (
@@ -48,7 +49,7 @@ function RecordedNote({ note }: { readonly note: components['schemas']['RegionNo
   );
 }
 
-/** What analysts have written on a country: whoever answers a warning reads it first, and a mistake is taken back. */
+/** Lists the analysts' notes on a country, to be read before addressing a warning. A mistaken note can be retracted. */
 export function RecordedNotes({ code }: { readonly code: string }) {
   const { t } = useTranslation('analyst');
   const notes = api.useQuery('get', '/api/countries/{code}/region-notes', { params: { path: { code } } });

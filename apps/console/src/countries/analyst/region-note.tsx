@@ -6,62 +6,52 @@ import { slugOf } from '../../shared/api/problem.js';
 import type { components } from '../../shared/api/schema.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { useAsRead } from '../../shared/ui/last-read.js';
-import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { useRegionName } from '../../shared/ui/region-names.js';
-import { RegionSelect } from '../../shared/ui/region-select.js';
+import { useLastRead } from '../../shared/ui/last-read.js';
+import { useDraft } from '../../shared/ui/form-state.js';
+import { RegionSelect } from './region-fields.js';
 import { RecordedNotes } from './recorded-notes.js';
 
 type Note = components['schemas']['RegionNoteDto'];
-type Warnings = readonly components['schemas']['RegionWarningView'][];
 
 const EMPTY = { region: '', outcome: 'favourable', dated: '', summary: '', source: '' };
 
-/** An analyst's word on a place and the way there (EV-06): it joins the documents of every return that leads there. */
-export function RegionNote({ code, warnings }: { readonly code: string; readonly warnings: Warnings }) {
+/** Records an analyst's assessment of a region and its route (EV-06). It is added to the evidence of every return to that region. */
+export function RegionNote({ code }: { readonly code: string }) {
   const { t } = useTranslation('analyst');
-  const format = useFormat();
-  const regionName = useRegionName();
   const [isOpen, setOpen] = useState(false);
-  const [typed, keep, forget] = useKept(`note ${code}`, EMPTY);
+  const [draft, saveDraft, clearDraft] = useDraft(`note ${code}`, EMPTY);
   const notes = api.useQuery('get', '/api/countries/{code}/region-notes', { params: { path: { code } } });
-  const read = useAsRead(`note ${code}`, isOpen ? notes.data?.warningsEntered : undefined);
+  const read = useLastRead(`note ${code}`, isOpen ? notes.data?.warningsEntered : undefined);
   const record = api.useMutation('post', '/api/countries/{code}/region-notes', {
     onError: async (error) => {
       if (slugOf(error) === 'revision-changed') read.set((await notes.refetch()).data?.warningsEntered);
     },
   });
   const send = async (): Promise<void> => {
-    const { region, ...note } = typed;
+    const { region, ...note } = draft;
     const body = { ...note, warningsSeen: read.get() ?? 0, ...(region === '' ? {} : { region }) } as Note;
     await record.mutateAsync({ params: { path: { code } }, body });
     read.set(undefined);
-    forget();
+    clearDraft();
     setOpen(false);
   };
   const cancel = (): void => {
-    // What was typed is kept, and with it what had been read by then.
-    if (typed === EMPTY) read.set(undefined);
+    // Reset the record of what the user has read only if there is no draft. A draft is kept together with that record.
+    if (draft === EMPTY) read.set(undefined);
     setOpen(false);
   };
   const field = (name: keyof typeof EMPTY) => ({
     label: t(`note.${name}`),
-    value: typed[name],
+    value: draft[name],
     error: fieldError(record.error, `#/${name}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   return (
     <section aria-labelledby="note">
-      <Title order={2} id="note" mb="xs">
+      <Title order={3} id="note" mb="xs">
         {t('note')}
       </Title>
       <Text mb="xs">{t('note.explained')}</Text>
-      {warnings.map(({ region, dated }, index) => (
-        <Text key={index} mb="xs" fw={600}>
-          {t('note.warned', { region: region === null ? t('event.whole-country') : regionName(region), day: format.day(dated) })}
-        </Text>
-      ))}
       {record.isSuccess && (
         <Alert color="green" role="status" mb="xs">
           {t(record.data.stands ? 'note.done' : 'override.waits')} {t('note.number', { number: record.data.noteId })}
@@ -72,7 +62,7 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
           error={record.error}
           aria-labelledby="note"
           onSubmit={() => {
-            send().catch(() => undefined); // shown in the summary
+            send().catch(() => undefined); // The error summary shows the failure.
           }}
         >
           <Stack maw={560}>
@@ -81,7 +71,7 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
               country={code}
               unknown={t('event.whole-country')}
               none=""
-              onChange={(region) => keep({ ...typed, region })}
+              onChange={(region) => saveDraft({ ...draft, region })}
             />
             <NativeSelect
               {...field('outcome')}
@@ -90,7 +80,7 @@ export function RegionNote({ code, warnings }: { readonly code: string; readonly
                 { value: 'adverse', label: t('note.adverse') },
               ]}
             />
-            {typed.outcome === 'adverse' && <Text role="status">{t('note.holds-all')}</Text>}
+            {draft.outcome === 'adverse' && <Text role="status">{t('note.holds-all')}</Text>}
             <TextInput {...field('dated')} type="date" required />
             <Textarea {...field('summary')} autosize minRows={3} required minLength={20} maxLength={4_000} />
             <TextInput {...field('source')} required minLength={3} maxLength={300} />

@@ -3,18 +3,19 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { RegionSelect } from '../../shared/ui/region-select.js';
+import { RegionSelect } from './region-fields.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
-import { TextForm } from '../../shared/ui/text-form.js';
 import { NotInForce } from './not-in-force.js';
 import type { Timed } from './not-in-force.js';
-import { EndAsked, SecondAnalyst } from './second-analyst.js';
+import { PendingEndRequest, SecondAnalyst } from './second-analyst.js';
 
 type Override = components['schemas']['OpenOverrideView'];
 
@@ -22,8 +23,8 @@ const DIMENSIONS = ['D1', 'D2', 'D3', 'D4', 'D5', 'D6', 'D7', 'D8', 'D9', 'D10']
 const LEVELS = ['low', 'moderate', 'high', 'extreme'] as const;
 const EMPTY = { region: '', effect: 'raise', dimension: 'D1', level: 'high', source: '', from: '', until: '', noteId: '' };
 
-/** One judgement that stands or waits: agreed to by a second analyst, or ended. */
-function Judgement({ code, override }: { readonly code: string; readonly override: Override }) {
+/** Shows one active or pending override, which a second analyst can confirm or which can be ended. */
+function OverrideCard({ code, override }: { readonly code: string; readonly override: Override }) {
   const { t } = useTranslation(['analyst', 'terms']);
   const format = useFormat();
   const { nameOf, answerOf } = useFacts();
@@ -31,7 +32,6 @@ function Judgement({ code, override }: { readonly code: string; readonly overrid
   const [isEnding, setEnding] = useState(false);
   const confirm = api.useMutation('post', '/api/countries/{code}/region-overrides/{overrideId}/confirmation');
   const keep = api.useMutation('post', '/api/countries/{code}/region-overrides/{overrideId}/keeping');
-  const end = api.useMutation('post', '/api/countries/{code}/region-overrides/{overrideId}/end');
   const { overrideId, region, dimension, effect, level, source, from, until, confirmedBy, isIdle, endAskedReason } = override;
   const params = { path: { code, overrideId } };
   const name = `${regionName(region)}: ${nameOf(dimension)}`;
@@ -49,15 +49,16 @@ function Judgement({ code, override }: { readonly code: string; readonly overrid
         </Text>
       )}
       {waits && <SecondAnalyst name={name} sent={confirm} onAgree={() => confirm.mutate({ params })} />}
-      {endAskedReason !== null && <EndAsked name={name} reason={endAskedReason} sent={keep} onKeep={() => keep.mutate({ params })} />}
+      {endAskedReason !== null && (
+        <PendingEndRequest name={name} reason={endAskedReason} sent={keep} onKeep={() => keep.mutate({ params })} />
+      )}
       {isEnding ? (
-        <TextForm
-          name={`end override ${overrideId}`}
-          label={t('end.why')}
-          action={t('end')}
-          pointer="#/reason"
-          minLength={10}
-          send={(reason) => end.mutateAsync({ params, body: { reason } })}
+        <ApiForm
+          method="post"
+          path="/api/countries/{code}/region-overrides/{overrideId}/end"
+          params={params.path}
+          fields={reasonsField('reason', t('end.why'), { min: 10 })}
+          submit={t('end')}
         />
       ) : (
         <Group mt="xs">
@@ -73,30 +74,30 @@ function Judgement({ code, override }: { readonly code: string; readonly overrid
 function OverrideForm({ code, onDone }: { readonly code: string; readonly onDone: (entered?: Timed) => void }) {
   const { t } = useTranslation(['analyst', 'terms']);
   const { nameOf } = useFacts();
-  const [typed, keep, forget] = useKept(`override ${code}`, EMPTY);
+  const [draft, keep, clearDraft] = useDraft(`override ${code}`, EMPTY);
   const enter = api.useMutation('post', '/api/countries/{code}/region-overrides');
   const send = async (): Promise<void> => {
-    const filled = Object.fromEntries(Object.entries(typed).filter(([, value]) => value !== ''));
+    const filled = Object.fromEntries(Object.entries(draft).filter(([, value]) => value !== ''));
     const entered = await enter.mutateAsync({ params: { path: { code } }, body: filled as components['schemas']['RegionOverrideDto'] });
-    forget();
+    clearDraft();
     onDone(entered);
   };
   const field = (name: keyof typeof EMPTY) => ({
     label: t(`override.${name}`),
-    value: typed[name],
+    value: draft[name],
     error: fieldError(enter.error, `#/${name}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...draft, [name]: currentTarget.value }),
   });
   return (
     <CheckedForm
       error={enter.error}
       aria-labelledby="override"
       onSubmit={() => {
-        send().catch(() => undefined); // shown in the summary
+        send().catch(() => undefined); // The error summary shows the failure.
       }}
     >
       <Stack maw={560}>
-        <RegionSelect {...field('region')} country={code} unknown="" none="" required onChange={(region) => keep({ ...typed, region })} />
+        <RegionSelect {...field('region')} country={code} unknown="" none="" required onChange={(region) => keep({ ...draft, region })} />
         <NativeSelect
           {...field('effect')}
           data={[
@@ -104,14 +105,14 @@ function OverrideForm({ code, onDone }: { readonly code: string; readonly onDone
             { value: 'lower', label: t('override.lower') },
           ]}
         />
-        {typed.effect === 'raise' && (
+        {draft.effect === 'raise' && (
           <NativeSelect {...field('dimension')} data={DIMENSIONS.map((value) => ({ value, label: nameOf(value) }))} />
         )}
         <NativeSelect {...field('level')} data={LEVELS.map((value) => ({ value, label: t(`terms:level.${value}`) }))} />
         <TextInput {...field('source')} required minLength={3} maxLength={300} />
         <TextInput {...field('from')} type="date" required />
         <TextInput {...field('until')} type="date" />
-        {typed.effect === 'lower' && <TextInput {...field('noteId')} description={t('override.noteId-explained')} required />}
+        {draft.effect === 'lower' && <TextInput {...field('noteId')} description={t('override.noteId-explained')} required />}
         <Group>
           <Button type="submit" loading={enter.isPending}>
             {t('override.enter')}
@@ -125,7 +126,7 @@ function OverrideForm({ code, onDone }: { readonly code: string; readonly onDone
   );
 }
 
-/** Where an analyst knows better than the figures: more danger counts at once, less only when a second analyst agrees. */
+/** Lets an analyst override the figures for a region. A higher risk applies at once, and a lower one only after a second analyst agrees. */
 export function RegionOverrides({ code }: { readonly code: string }) {
   const { t } = useTranslation('analyst');
   const [isOpen, setOpen] = useState(false);
@@ -133,7 +134,7 @@ export function RegionOverrides({ code }: { readonly code: string }) {
   const found = api.useQuery('get', '/api/countries/{code}/region-overrides', { params: { path: { code } } });
   return (
     <section aria-labelledby="override">
-      <Title order={2} id="override" mb="xs">
+      <Title order={3} id="override" mb="xs">
         {t('override')}
       </Title>
       <Text mb="xs">{t('override.explained')}</Text>
@@ -141,7 +142,7 @@ export function RegionOverrides({ code }: { readonly code: string }) {
         {({ items }) => (
           <Stack component="ul" gap="xs" p={0} m={0} mb="xs" style={{ listStyle: 'none' }}>
             {items.map((override) => (
-              <Judgement key={override.overrideId} code={code} override={override} />
+              <OverrideCard key={override.overrideId} code={code} override={override} />
             ))}
           </Stack>
         )}

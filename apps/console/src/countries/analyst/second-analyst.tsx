@@ -1,17 +1,19 @@
 import { Anchor, Button, Group, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
+import { api } from '../../shared/api/client.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { QueryErrors } from '../../shared/ui/loading.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 interface Props {
-  /** Of what waits, for those who hear the button without what stands around it. */
+  /** The name of the pending item, for screen readers. */
   readonly name: string;
   readonly sent: { readonly isPending: boolean; readonly error: unknown };
   readonly onAgree: () => void;
 }
 
-/** What makes a place look safer waits for a second analyst, who agrees here. */
+/** Lets a second analyst confirm a change that makes a place look safer. */
 export function SecondAnalyst({ name, sent, onAgree }: Props) {
   const { t } = useTranslation('analyst');
   return (
@@ -25,8 +27,8 @@ export function SecondAnalyst({ name, sent, onAgree }: Props) {
   );
 }
 
-/** Until somebody keeps it, one more analyst is enough to end it. */
-export function EndAsked({
+/** Shows a pending request to end an item. Unless an analyst chooses to keep the item, one more analyst can end it. */
+export function PendingEndRequest({
   name,
   reason,
   sent,
@@ -46,11 +48,13 @@ export function EndAsked({
   );
 }
 
-/** Notes and judgements of regions wait on their country's page, where nobody would look for them. */
-export function AwaitingSecond({ countries }: { readonly countries: readonly string[] }) {
+/** Links to the countries with pending events, regional notes or overrides, which would otherwise go unnoticed on their pages. */
+export function AwaitingSecond() {
   const { t } = useTranslation('analyst');
   const format = useFormat();
-  if (countries.length === 0) return null;
+  const events = api.useQuery('get', '/api/country-events', { params: { query: {} } });
+  const countries = events.data?.awaitingSecond ?? [];
+  if (countries.length === 0) return <QueryErrors queries={[events]} />;
   return (
     <Group>
       <Text fw={600}>{t('events.awaiting')}</Text>

@@ -3,7 +3,10 @@ import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 
-/** What a file says and no profile will. It stays after the file is applied: its events are still to be entered by hand. */
+/**
+ * Lists file content that no country profile will include. It stays visible after the import, because its events must still be entered by
+ * hand.
+ */
 export function SkippedContent({ found: { leftOut, unplaced } }: { readonly found: components['schemas']['ImportView'] }) {
   const { t } = useTranslation('analyst');
   const format = useFormat();

@@ -8,10 +8,10 @@ import { LevelBadge } from '../world/level.js';
 
 type Effect = components['schemas']['CountryEffectView'];
 
-const AT_ONCE = 25;
+const INITIAL_ROWS = 25;
 const isRaised = ({ dimensionWith, dimensionWithout }: Effect): boolean => dimensionWith !== dimensionWithout;
 
-/** Each country's value and what it does to the dimension; raised countries first. */
+/** Lists each country's value and its effect on the dimension, with raised levels first. */
 export function CountryEffects({ countries, dimension }: { readonly countries: readonly Effect[]; readonly dimension: string }) {
   const { t } = useTranslation(['publishers', 'terms']);
   const format = useFormat();
@@ -28,7 +28,7 @@ export function CountryEffects({ countries, dimension }: { readonly countries: r
         {t('countries.summary', { all: format.number(countries.length), raised: format.number(countries.filter(isRaised).length) })}
       </Text>
       <WideTable label={t('countries.table')} head={[t('country'), t('value'), t('value.level'), dimension, t('period-end')]}>
-        {sorted.slice(0, isAll ? undefined : AT_ONCE).map((effect) => {
+        {sorted.slice(0, isAll ? undefined : INITIAL_ROWS).map((effect) => {
           const [before, after] = [t(`terms:level.${effect.dimensionWithout}`), t(`terms:level.${effect.dimensionWith}`)];
           return (
             <Table.Tr key={effect.country}>
@@ -43,7 +43,7 @@ export function CountryEffects({ countries, dimension }: { readonly countries: r
           );
         })}
       </WideTable>
-      {!isAll && sorted.length > AT_ONCE && (
+      {!isAll && sorted.length > INITIAL_ROWS && (
         <Button mt="xs" variant="default" onClick={() => showAll(true)}>
           {t('countries.all')}
         </Button>

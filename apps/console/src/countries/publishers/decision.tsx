@@ -3,8 +3,9 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { reasonsField } from '../../shared/form/fields.js';
+import { ApiForm } from '../../shared/form/api-form.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { TextForm } from '../../shared/ui/text-form.js';
 import { ChangeImpact } from '../world/change-impact.js';
 
 interface Props {
@@ -56,7 +57,6 @@ export function PendingDecision({ publisher: { publisherId, status, impact, isOw
 export function Withdrawal({ publisher: { publisherId, status } }: Props) {
   const { t } = useTranslation('publishers');
   const [isOpen, setOpen] = useState(false);
-  const withdraw = api.useMutation('post', '/api/publishers/{publisherId}/withdrawal');
   const kind = status === 'proposed' ? 'discard' : 'ask';
   return (
     <Stack maw={560}>
@@ -64,14 +64,12 @@ export function Withdrawal({ publisher: { publisherId, status } }: Props) {
         {t(kind)}
       </Button>
       {isOpen && (
-        <TextForm
-          name={`withdraw publisher ${publisherId}`}
-          label={t('reason')}
-          description={t(`${kind}.hint`)}
-          action={t(`${kind}.send`)}
-          pointer="#/reason"
-          minLength={10}
-          send={(reason) => withdraw.mutateAsync({ params: { path: { publisherId } }, body: { reason } })}
+        <ApiForm
+          method="post"
+          path="/api/publishers/{publisherId}/withdrawal"
+          params={{ publisherId }}
+          fields={reasonsField('reason', t('reason'), { min: 10, hint: t(`${kind}.hint`) })}
+          submit={t(`${kind}.send`)}
         />
       )}
     </Stack>

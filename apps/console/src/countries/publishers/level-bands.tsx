@@ -8,7 +8,7 @@ type Props = Pick<components['schemas']['AddedPublisherView'], 'direction' | 'th
 
 const LEVELS = ['low', 'moderate', 'high', 'extreme'] as const;
 
-/** The thresholds in words: which values give which level. Nothing while they are out of order. */
+/** Shows which values give which level. Renders nothing while the thresholds are out of order. */
 export function LevelBands({ direction, thresholds: { moderate, high, extreme } }: Props) {
   const { t } = useTranslation('publishers');
   const format = useFormat();

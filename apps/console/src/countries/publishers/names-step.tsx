@@ -6,7 +6,10 @@ import { Step } from './step.js';
 import { LEAVE_OUT } from './uploaded-table.js';
 import type { Table, UploadedTable } from './uploaded-table.js';
 
-/** A name that was not recognised gets a country or is left out. Similar names are offered first, and never chosen automatically. */
+/**
+ * Lets the user assign a country to each unrecognised name, or skip the name. Similar names are offered first, but never chosen
+ * automatically.
+ */
 export function NamesStep({ table: { recognised, unresolved }, file }: { readonly table: Table; readonly file: UploadedTable }) {
   const { t } = useTranslation('publishers');
   const format = useFormat();

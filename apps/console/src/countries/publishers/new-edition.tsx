@@ -2,18 +2,20 @@ import { Button, Group, SimpleGrid, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link, useLocation, useParams } from 'wouter';
 import { api } from '../../shared/api/client.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { isolated } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { EditionFields, FileSteps } from './file-steps.js';
 import { Step } from './step.js';
 import { useUploadedTable } from './uploaded-table.js';
 
-/** A later edition of an added publisher. The previous choices are prefilled, and the file ends as an ordinary import preview. */
+/**
+ * Imports a later edition from an added publisher. The previous choices are prefilled, and the upload leads to the usual import preview.
+ */
 export function Screen() {
   const { t } = useTranslation('publishers');
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const { publisherId = '' } = useParams();
   const params = { path: { publisherId } };
   const publisher = api.useQuery('get', '/api/publishers/{publisherId}', { params });
@@ -24,19 +26,13 @@ export function Screen() {
     if (body === undefined) return;
     const { importId } = await preview.mutateAsync({ params, body });
     file.forget();
-    go(`/imports/${importId}`);
+    navigate(`/imports/${importId}`);
   };
   return (
     <Page title={t('edition.add')}>
       <Loaded query={publisher}>
         {({ title, valueColumn }) => (
-          <form
-            aria-label={t('edition.add')}
-            onSubmit={(event) => {
-              event.preventDefault();
-              send().catch(() => undefined); // shown below
-            }}
-          >
+          <CheckedForm aria-label={t('edition.add')} error={preview.error} onSubmit={() => void send().catch(() => undefined)}>
             <Stack>
               <Text maw={720}>{t('edition.explained', { title: isolated(title), column: isolated(valueColumn) })}</Text>
               <FileSteps file={file} />
@@ -47,7 +43,6 @@ export function Screen() {
                       <EditionFields file={file} />
                     </SimpleGrid>
                   </Step>
-                  {preview.error !== null && <ProblemNotice error={preview.error} isWrite />}
                   <Group>
                     <Button type="submit" loading={preview.isPending}>
                       {t('edition.preview')}
@@ -59,7 +54,7 @@ export function Screen() {
                 </>
               )}
             </Stack>
-          </form>
+          </CheckedForm>
         )}
       </Loaded>
     </Page>

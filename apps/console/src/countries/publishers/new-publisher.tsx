@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import { Link, useLocation } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { Page } from '../../shared/ui/page.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { EditionFields, FileSteps } from './file-steps.js';
 import { LevelBands } from './level-bands.js';
 import { Step } from './step.js';
@@ -23,49 +23,43 @@ const EMPTY = {
 const COLUMNS = { cols: { base: 1, sm: 2 }, style: { alignItems: 'start' } };
 const NUMBER = { type: 'number', step: 'any' };
 
-/** An analyst describes a publisher's file and its scale. Nothing counts until a second analyst confirms the proposal. */
+/** Lets an analyst propose a publisher by describing its file and scale. The proposal has no effect until a second analyst confirms it. */
 export function Screen() {
   const { t } = useTranslation(['publishers', 'terms']);
-  const [, go] = useLocation();
-  const [typed, keep, forget] = useKept('new publisher', EMPTY);
+  const [, navigate] = useLocation();
+  const [draft, saveDraft, clearDraft] = useDraft('new publisher', EMPTY);
   const propose = api.useMutation('post', '/api/publishers');
   const file = useUploadedTable(undefined, propose.isPending || propose.isSuccess);
-  const direction = DIRECTIONS.find((one) => one === typed.direction);
+  const direction = DIRECTIONS.find((one) => one === draft.direction);
   const thresholds = {
-    moderate: Number(typed.moderate),
-    high: Number(typed.high),
-    extreme: typed.extreme === '' ? null : Number(typed.extreme),
+    moderate: Number(draft.moderate),
+    high: Number(draft.high),
+    extreme: draft.extreme === '' ? null : Number(draft.extreme),
   };
   const discard = (): void => {
     file.forget();
-    forget();
+    clearDraft();
   };
   const send = async (): Promise<void> => {
     const edition = file.body();
     if (edition === undefined || direction === undefined) return;
-    const { publisher, title, licence, address, dimension } = typed;
-    const scale = { min: Number(typed.min), max: Number(typed.max) };
-    const settings = { dimension, direction, scale, thresholds, staleAfterMonths: Number(typed.staleAfterMonths) };
+    const { publisher, title, licence, address, dimension } = draft;
+    const scale = { min: Number(draft.min), max: Number(draft.max) };
+    const settings = { dimension, direction, scale, thresholds, staleAfterMonths: Number(draft.staleAfterMonths) };
     const { publisherId } = await propose.mutateAsync({ body: { ...edition, publisher, title, licence, address, ...settings } });
     discard();
-    go(`/publishers/${publisherId}`);
+    navigate(`/publishers/${publisherId}`);
   };
   const field = (name: keyof typeof EMPTY, within = '') => ({
-    value: typed[name],
+    value: draft[name],
     required: name !== 'extreme',
     error: fieldError(propose.error, `#/${within}${name}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   return (
     <Page title={t('add')}>
       <Text maw={720}>{t('add.explained')}</Text>
-      <form
-        aria-label={t('add')}
-        onSubmit={(event) => {
-          event.preventDefault();
-          send().catch(() => undefined); // shown below
-        }}
-      >
+      <CheckedForm aria-label={t('add')} error={propose.error} onSubmit={() => void send().catch(() => undefined)}>
         <Stack>
           <FileSteps file={file} />
           {file.table?.layout.valueColumn !== undefined && (
@@ -93,8 +87,8 @@ export function Screen() {
                 <Radio.Group
                   label={t('direction')}
                   required
-                  value={typed.direction}
-                  onChange={(value) => keep({ ...typed, direction: value })}
+                  value={draft.direction}
+                  onChange={(value) => saveDraft({ ...draft, direction: value })}
                 >
                   <Group mt="xs">
                     {DIRECTIONS.map((value) => (
@@ -114,11 +108,10 @@ export function Screen() {
                     ))}
                   </SimpleGrid>
                 )}
-                {direction !== undefined && typed.moderate !== '' && typed.high !== '' && (
+                {direction !== undefined && draft.moderate !== '' && draft.high !== '' && (
                   <LevelBands direction={direction} thresholds={thresholds} />
                 )}
               </Step>
-              {propose.error !== null && <ProblemNotice error={propose.error} isWrite />}
               <Group>
                 <Button type="submit" loading={propose.isPending}>
                   {t('propose')}
@@ -130,7 +123,7 @@ export function Screen() {
             </>
           )}
         </Stack>
-      </form>
+      </CheckedForm>
     </Page>
   );
 }

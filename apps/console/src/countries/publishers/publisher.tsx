@@ -12,7 +12,7 @@ import { PendingDecision, Withdrawal } from './decision.js';
 import { LevelBands } from './level-bands.js';
 import { StatusBadge } from './status-badge.js';
 
-/** Everything that the first analyst entered, for the second to check. */
+/** Shows everything that the first analyst entered, for the second analyst to check. */
 function Settings({ of }: { readonly of: components['schemas']['PublisherPreviewView'] }) {
   const { t } = useTranslation(['publishers', 'terms']);
   const format = useFormat();
@@ -55,7 +55,7 @@ function Settings({ of }: { readonly of: components['schemas']['PublisherPreview
   );
 }
 
-/** One added publisher: the decision that waits, its settings, and its effect on each country. */
+/** Shows an added publisher with its pending decision, its settings, and its effect on each country. */
 export function Screen() {
   const { t } = useTranslation(['publishers', 'terms']);
   const { publisherId = '' } = useParams();

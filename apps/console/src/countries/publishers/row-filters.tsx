@@ -2,8 +2,8 @@ import { NativeSelect, SimpleGrid } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { Layout, Table } from './uploaded-table.js';
 
-/** As many as the server takes. */
-const MOST_FILTERS = 10;
+/** The server's limit. */
+const MAX_FILTERS = 10;
 
 type Filter = Pick<Table['filters'][number], 'column' | 'value'>;
 
@@ -22,8 +22,8 @@ export function RowFilters({ table: { layout, filters }, columns, onChange }: Pr
     onChange({ ...Object.fromEntries(kept), filters: all.map(({ column, value }) => (value === null ? column : `${column}=${value}`)) });
   };
   const free = (own: string) => columns.filter(({ value }) => value === own || filters.every(({ column }) => column !== value));
-  return [...filters, { column: '', value: null, values: [] }].slice(0, MOST_FILTERS).map(({ column, value, values }, index) => (
-    // By position, so that the focus stays in a line when its column is chosen.
+  return [...filters, { column: '', value: null, values: [] }].slice(0, MAX_FILTERS).map(({ column, value, values }, index) => (
+    // Keyed by position, so that the focus stays in a line when its column is chosen.
     <SimpleGrid key={index} role="group" aria-label={t('filter', { number: index + 1 })} cols={{ base: 1, sm: 2, lg: 3 }}>
       <NativeSelect
         label={t(index === 0 ? 'layout.filterColumn' : 'filter.also')}

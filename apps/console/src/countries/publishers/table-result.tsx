@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { comma, isolated, useFormat } from '../../shared/ui/format.js';
 import type { Table } from './uploaded-table.js';
 
-/** What the choices would import, for which period, and what they leave out. */
+/** Summarises what the current choices would import, for which period, and what they leave out. */
 export function TableResult({ table }: { readonly table: Table }) {
   const { t } = useTranslation('publishers');
   const format = useFormat();

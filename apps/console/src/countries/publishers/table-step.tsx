@@ -6,7 +6,7 @@ import { Step } from './step.js';
 import { TableResult } from './table-result.js';
 import type { Layout, Table } from './uploaded-table.js';
 
-/** Besides the chosen ones: some tables have a thousand columns. */
+/** The number of columns shown besides the chosen columns. It is limited because some tables have a thousand columns. */
 const COLUMNS_SHOWN = 6;
 const HEADER_ROWS_OFFERED = 30;
 
@@ -37,7 +37,7 @@ function Sample({ table: { columns, sample, layout, filters } }: { readonly tabl
   );
 }
 
-/** Where the figures are in the file. A new sheet or header row lets the server detect the columns again. */
+/** Asks where the figures are in the file. Changing the sheet or header row makes the server detect the columns again. */
 export function TableStep({ table, onChange }: { readonly table: Table; readonly onChange: (layout: Layout) => void }) {
   const { t } = useTranslation('publishers');
   const { layout, sheets } = table;

@@ -1,13 +1,13 @@
 import { keepPreviousData } from '@tanstack/react-query';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 
 export type Table = components['schemas']['UploadedTableView'];
 export type Layout = Partial<Table['layout']>;
 type EditionBody = components['schemas']['PublisherEditionDto'];
 
-/** In a list of countries: the name's rows are not imported. */
+/** Used in place of a country code to exclude a name's rows from the import. */
 export const LEAVE_OUT = '-';
 
 interface Draft {
@@ -25,7 +25,7 @@ const EMPTY: Draft = { layout: {}, names: [], edition: '', referenceEnd: '' };
  * @param isSent the server deletes the upload once it has read the figures, so the table is not fetched again
  */
 export function useUploadedTable(publisherId: string | undefined, isSent: boolean) {
-  const [draft, keep, forget] = useKept(`publisher file ${publisherId ?? ''}`, EMPTY);
+  const [draft, saveDraft, forget] = useDraft(`publisher file ${publisherId ?? ''}`, EMPTY);
   const { upload, layout, edition, referenceEnd } = draft;
   const query = api.useQuery(
     'get',
@@ -48,7 +48,7 @@ export function useUploadedTable(publisherId: string | undefined, isSent: boolea
       ...(table.layout.yearColumn === undefined ? { referenceEnd } : {}),
     };
   };
-  const change = (part: Partial<Draft>): void => keep({ ...draft, ...part });
+  const change = (part: Partial<Draft>): void => saveDraft({ ...draft, ...part });
   return { draft, change, forget, query, table, choiceOf, body };
 }
 export type UploadedTable = ReturnType<typeof useUploadedTable>;

@@ -2,7 +2,9 @@ import { Alert, Checkbox, Group, List, Paper, Radio, Stack, Text, TextInput, Tit
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFormat } from '../../shared/ui/format.js';
-import { lacksTreaty } from './answers.js';
+import { RegionsSelect } from '../analyst/region-fields.js';
+import { useFigureWording } from '../world/figure-wording.js';
+import { isFinding, lacksTreaty } from './answers.js';
 import type { Answer, Treaty } from './answers.js';
 import type { Check, CheckStatus, Destination } from './destination.js';
 import { StatusBadge } from './status.js';
@@ -20,33 +22,36 @@ interface Props {
   readonly check: Check;
   readonly destinations: readonly Destination[];
   readonly answer: Answer;
+  readonly titleOrder: 2 | 3;
+  readonly hasCommonSource: boolean;
   /** Whether the analyst has tried to send the form. */
   readonly isSubmitted: boolean;
   readonly sourceError: ReactNode;
   readonly onChange: (answer: Answer) => void;
 }
 
-/** What is on record for this check, which the analyst should know before answering. */
+/** Returns what is already recorded for this check, which the analyst should know before answering. */
 function useOnRecord(check: Check, destinations: readonly Destination[]): string[] {
   const { t } = useTranslation(['readiness', 'world']);
   const format = useFormat();
-  return destinations.flatMap(({ country, events, missingTreaties }) => {
+  const wording = useFigureWording();
+  return destinations.flatMap(({ country, events, missingTreaties, notPartyTo }) => {
     const name = format.country(country);
     if (check === 'treaties')
       return (missingTreaties ?? 0) > 0
-        ? [`${name} · ${t('world:indicator.missing-treaties')}: ${format.number(missingTreaties ?? 0)}`]
+        ? [`${name} · ${t('world:indicator.missing-treaties')}: ${wording.treatyCount(missingTreaties ?? 0, notPartyTo)}`]
         : [];
     return events.filter(({ flag }) => flag === FLAG_OF[check]).map(({ source }) => `${name} · ${t('on-record')}: ${source}`);
   });
 }
 
 function Treaties({ answer, isSubmitted, onChange }: Pick<Props, 'answer' | 'isSubmitted' | 'onChange'>) {
-  const { t } = useTranslation('readiness');
+  const { t } = useTranslation(['readiness', 'world']);
   if (answer.choice !== 'not-all')
     return (
       <List size="sm" c="dimmed">
         {TREATIES.map((treaty) => (
-          <List.Item key={treaty}>{t(`treaty.${treaty}`)}</List.Item>
+          <List.Item key={treaty}>{t(`world:treaty.${treaty}`)}</List.Item>
         ))}
       </List>
     );
@@ -59,7 +64,7 @@ function Treaties({ answer, isSubmitted, onChange }: Pick<Props, 'answer' | 'isS
     >
       <Stack gap="xs" my="xs">
         {TREATIES.map((treaty) => (
-          <Checkbox key={treaty} value={treaty} label={t(`treaty.${treaty}`)} />
+          <Checkbox key={treaty} value={treaty} label={t(`world:treaty.${treaty}`)} />
         ))}
       </Stack>
     </Checkbox.Group>
@@ -68,7 +73,8 @@ function Treaties({ answer, isSubmitted, onChange }: Pick<Props, 'answer' | 'isS
 
 /** One check: its question, the answer and its source. */
 export function CheckField(props: Props) {
-  const { check, destinations, answer, sourceError, onChange } = props;
+  const { check, destinations, answer, titleOrder, hasCommonSource, sourceError, onChange } = props;
+  const [single] = destinations.length === 1 ? destinations : [];
   const { t } = useTranslation('readiness');
   const format = useFormat();
   const onRecord = [...new Set(useOnRecord(check, destinations))];
@@ -81,7 +87,7 @@ export function CheckField(props: Props) {
     <Paper withBorder p="md" component="section" aria-labelledby={`check-${check}`}>
       <Stack gap="sm">
         <Group gap="xs">
-          <Title order={2} id={`check-${check}`}>
+          <Title order={titleOrder} id={`check-${check}`}>
             {t(`check.${check}`)}
           </Title>
           <StatusBadge status={status} />
@@ -113,12 +119,21 @@ export function CheckField(props: Props) {
           </Group>
         </Radio.Group>
         {check === 'treaties' && <Treaties {...props} />}
-        {(answer.choice === 'unverified' || answer.choice === 'confirmed') && <Alert color="yellow">{t('finding.explained')}</Alert>}
+        {isFinding(answer) && single !== undefined && (
+          <RegionsSelect
+            country={single.country}
+            label={t('regions')}
+            description={t('regions.explained')}
+            value={answer.regions}
+            onChange={(regions) => onChange({ ...answer, regions })}
+          />
+        )}
+        {isFinding(answer) && <Alert color="yellow">{t(answer.regions.length > 0 ? 'finding.regional' : 'finding.explained')}</Alert>}
         {answer.choice !== 'skipped' && (
           <TextInput
-            label={t('source')}
-            description={t('source.explained')}
-            required
+            label={t(hasCommonSource ? 'source.other' : 'source')}
+            description={isFinding(answer) ? t('source.of-event') : undefined}
+            required={!hasCommonSource}
             minLength={3}
             maxLength={300}
             dir="auto"

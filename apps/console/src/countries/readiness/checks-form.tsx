@@ -1,46 +1,50 @@
-import { Alert, Button, Group, Stack, Text } from '@mantine/core';
+import { Alert, Button, Group, Stack, Text, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { checksOf, lacksTreaty, UNANSWERED } from './answers.js';
 import type { Answers } from './answers.js';
 import { CheckField } from './check-field.js';
 import type { Destination } from './destination.js';
 
+const EMPTY: { readonly source: string; readonly answers: Answers } = { source: '', answers: {} };
+
 interface Props {
   readonly destinations: readonly Destination[];
-  readonly onDone: (countries: readonly string[]) => void;
+  readonly titleOrder?: 2 | 3;
+  readonly onCancel: () => void;
+  readonly onDone: (countries: readonly string[], waitingImportId: string | null) => void;
 }
 
-/** The five checks for one or many destinations. */
-export function ChecksForm({ destinations, onDone }: Props) {
+/** A form that records the five readiness checks for one or more destinations. */
+export function ChecksForm({ destinations, titleOrder = 2, onCancel, onDone }: Props) {
   const { t } = useTranslation(['readiness', 'analyst']);
   const format = useFormat();
   const countries = destinations.map(({ country }) => country);
-  // Kept per selection: answers about one country must never reappear for another.
-  const [answers, keep, forget] = useKept<Answers>(`checks ${countries.toSorted().join()}`, {});
+  // The draft is stored per selection of countries, so that answers about one country never reappear for another.
+  const [draft, saveDraft, clearDraft] = useDraft(`checks ${countries.toSorted().join()}`, EMPTY);
+  const { source, answers } = draft;
   const [isSubmitted, setSubmitted] = useState(false);
   const record = api.useMutation('post', '/api/readiness/checks');
-  const checks = checksOf(answers, Math.max(...destinations.map(({ missingTreaties }) => missingTreaties ?? 0)));
+  const checks = checksOf(answers, source, Math.max(...destinations.map(({ missingTreaties }) => missingTreaties ?? 0)));
   const isEmpty = Object.keys(checks).length === 0;
   const send = async (): Promise<void> => {
     setSubmitted(true);
     if (isEmpty || lacksTreaty(answers.treaties ?? UNANSWERED)) return;
-    await record.mutateAsync({ body: { countries, ...checks } });
-    forget();
-    onDone(countries);
+    const { waitingImportId } = await record.mutateAsync({ body: { countries, ...checks } });
+    clearDraft();
+    onDone(countries, waitingImportId);
   };
   return (
     <CheckedForm
       error={record.error}
       aria-label={t('record')}
       onSubmit={() => {
-        send().catch(() => undefined); // shown in the summary
+        send().catch(() => undefined); // The error summary shows the failure.
       }}
     >
       <Stack maw={760}>
@@ -50,15 +54,26 @@ export function ChecksForm({ destinations, onDone }: Props) {
         <Text>
           {t('record.explained')} {countries.length > 1 && t('record.many')}
         </Text>
+        <TextInput
+          label={t('source.common')}
+          description={t('source.explained')}
+          minLength={3}
+          maxLength={300}
+          dir="auto"
+          value={source}
+          onChange={({ currentTarget }) => saveDraft({ ...draft, source: currentTarget.value })}
+        />
         {destinations[0]?.checks.map(({ check }) => (
           <CheckField
             key={check}
             check={check}
             destinations={destinations}
             answer={answers[check] ?? UNANSWERED}
+            titleOrder={titleOrder}
+            hasCommonSource={source.trim() !== ''}
             isSubmitted={isSubmitted}
             sourceError={fieldError(record.error, `#/${check}/source`)}
-            onChange={(answer) => keep({ ...answers, [check]: answer })}
+            onChange={(answer) => saveDraft({ ...draft, answers: { ...answers, [check]: answer } })}
           />
         ))}
         {isSubmitted && isEmpty && <Alert color="red">{t('record.empty')}</Alert>}
@@ -66,7 +81,13 @@ export function ChecksForm({ destinations, onDone }: Props) {
           <Button type="submit" loading={record.isPending}>
             {t('record')}
           </Button>
-          <Button component={Link} href="/readiness" variant="default" onClick={forget}>
+          <Button
+            variant="default"
+            onClick={() => {
+              clearDraft();
+              onCancel();
+            }}
+          >
             {t('analyst:cancel')}
           </Button>
         </Group>

@@ -9,7 +9,7 @@ import { formFor, isDue } from './destination.js';
 import type { CheckStatus, Destination } from './destination.js';
 import { StatusBadge, useExpiry } from './status.js';
 
-/** One kind of work, with the page on which it is done. */
+/** Shows one kind of outstanding work, with a link to the page on which it is done. */
 function Need({ title, href, children }: { readonly title: string; readonly href?: string; readonly children: ReactNode }) {
   return (
     <Text size="sm">
@@ -27,12 +27,12 @@ function Need({ title, href, children }: { readonly title: string; readonly href
 
 type Gap = Pick<CheckStatus, 'status' | 'staleOn'> & { readonly name: string };
 
-function Needs({ destination: { checks, dimensions, reports, events } }: { readonly destination: Destination }) {
+function Needs({ destination: { country, checks, dimensions, reports, events } }: { readonly destination: Destination }) {
   const { t } = useTranslation(['readiness', 'terms']);
   const format = useFormat();
   const { nameOf } = useFacts();
   const expiryOf = useExpiry();
-  /** Those that expire together are named together. */
+  /** Items that expire on the same day are listed together. */
   const listed = (gaps: readonly Gap[]): string =>
     [...new Set(gaps.map(expiryOf))]
       .map((expiry) => {
@@ -54,12 +54,12 @@ function Needs({ destination: { checks, dimensions, reports, events } }: { reado
         </Need>
       )}
       {reports.length > 0 && (
-        <Need title={t('need.reports')} href="/events">
+        <Need title={t('need.reports')} href={`/countries/${country}`}>
           {reports.map((flag) => t(`terms:flag.${flag}`)).join(comma())}
         </Need>
       )}
       {confirmed.size > 0 && (
-        <Need title={t('on-record')} href="/events">
+        <Need title={t('on-record')} href={`/countries/${country}`}>
           {[...confirmed].join(comma())}
         </Need>
       )}
@@ -73,7 +73,7 @@ interface Props {
   readonly onSelect: (isSelected: boolean) => void;
 }
 
-/** A country with what it lacks. */
+/** Shows a country and the data that it lacks. */
 export function DestinationCard({ destination, isSelected, onSelect }: Props) {
   const { t } = useTranslation(['readiness', 'terms']);
   const format = useFormat();

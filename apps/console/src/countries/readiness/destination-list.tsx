@@ -8,8 +8,8 @@ import { DestinationCard } from './destination-card.js';
 import { formFor, hasReturns, isDue } from './destination.js';
 import type { Destination } from './destination.js';
 
-/** Countries without returns that are shown before a search. */
-const AT_ONCE = 5;
+/** The number of countries without returns that are shown before a search. */
+const INITIAL_ROWS = 5;
 
 interface Props {
   readonly destinations: readonly Destination[];
@@ -17,7 +17,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** Countries with open returns, then all others; any of them can be selected for one form. */
+/** Lists the countries with open returns, then all others. Any of them can be selected for a joint checks form. */
 export function DestinationList({ destinations, children }: Props) {
   const { t, i18n } = useTranslation(['readiness', 'world']);
   const format = useFormat();
@@ -69,8 +69,8 @@ export function DestinationList({ destinations, children }: Props) {
           value={wanted}
           onChange={({ currentTarget }) => setWanted(currentTarget.value)}
         />
-        {others.length === 0 ? <Text c="dimmed">{t('world:none')}</Text> : cards(showsAll ? others : others.slice(0, AT_ONCE))}
-        {!showsAll && others.length > AT_ONCE && (
+        {others.length === 0 ? <Text c="dimmed">{t('world:none')}</Text> : cards(showsAll ? others : others.slice(0, INITIAL_ROWS))}
+        {!showsAll && others.length > INITIAL_ROWS && (
           <Button w="fit-content" variant="default" onClick={() => setShowsAll(true)}>
             {t('world:more')}
           </Button>

@@ -7,5 +7,5 @@ export type Check = CheckStatus['check'];
 export const hasReturns = ({ openReturns, transitReturns }: Destination): boolean => openReturns + transitReturns > 0;
 export const isDue = ({ status }: CheckStatus): boolean => status !== 'current';
 
-/** The address of the form for these countries. */
+/** Returns the URL of the checks form for these countries. */
 export const formFor = (countries: readonly string[]): string => `/readiness?check=${countries.join(',')}`;

@@ -7,7 +7,7 @@ import type { components } from '../../shared/api/schema.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { comma, isolated, useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { useIndicatorName } from '../world/indicator-name.js';
 import { StatusBadge, useExpiry } from './status.js';
 
@@ -24,10 +24,10 @@ interface FormProps {
 function ConfirmationForm({ of, staleOn, onClose }: FormProps) {
   const { t } = useTranslation(['readiness', 'analyst']);
   const format = useFormat();
-  const [source, keep, forget] = useKept(`confirm edition ${keyOf(of)}`, '');
+  const [source, saveDraft, clearDraft] = useDraft(`confirm edition ${keyOf(of)}`, '');
   const confirm = api.useMutation('post', '/api/readiness/edition-confirmations');
   const close = (): void => {
-    forget();
+    clearDraft();
     onClose();
   };
   const { publisher, edition, referenceEnd } = of;
@@ -35,7 +35,8 @@ function ConfirmationForm({ of, staleOn, onClose }: FormProps) {
     <CheckedForm
       error={confirm.error}
       onSubmit={() => {
-        confirm.mutateAsync({ body: { publisher, edition, referenceEnd, source: source.trim() } }).then(close, () => undefined); // shown in the summary
+        // The error summary shows the failure.
+        confirm.mutateAsync({ body: { publisher, edition, referenceEnd, source: source.trim() } }).then(close, () => undefined);
       }}
     >
       <Stack gap="sm" maw={560} mt="xs">
@@ -49,7 +50,7 @@ function ConfirmationForm({ of, staleOn, onClose }: FormProps) {
           autoFocus
           value={source}
           error={fieldError(confirm.error, '#/source')}
-          onChange={({ currentTarget }) => keep(currentTarget.value)}
+          onChange={({ currentTarget }) => saveDraft(currentTarget.value)}
         />
         <Group>
           <Button type="submit" loading={confirm.isPending}>
@@ -64,7 +65,7 @@ function ConfirmationForm({ of, staleOn, onClose }: FormProps) {
   );
 }
 
-/** What can be done about an edition that has expired or soon will. */
+/** Offers the actions for an edition that has expired or soon will. */
 function Actions({ of, onClose }: Omit<FormProps, 'staleOn'>) {
   const { t } = useTranslation('readiness');
   const format = useFormat();
@@ -111,7 +112,7 @@ function EditionCard({ of }: { readonly of: Edition }) {
   const format = useFormat();
   const nameOf = useIndicatorName();
   const expiryOf = useExpiry();
-  // The button that opened the form is gone afterwards.
+  // The heading receives the focus when the form closes, because the button that opened the form is gone by then.
   const heading = useRef<HTMLParagraphElement>(null);
   const { publisher, edition, status, indicators, countries, extension } = of;
   return (
@@ -150,7 +151,7 @@ function Cards({ editions }: { readonly editions: readonly Edition[] }) {
   );
 }
 
-/** Annual editions that are expiring, expired or extended; the others are folded away. */
+/** Lists the annual editions that are expiring, expired or extended. The others are collapsed. */
 export function Editions({ editions }: { readonly editions: readonly Edition[] }) {
   const { t } = useTranslation('readiness');
   const isQuiet = ({ status, extension }: Edition): boolean => status === 'current' && extension === null;

@@ -5,7 +5,7 @@ const destination = (country: string, openReturns: number, days: object) => ({
   checks: Object.entries(days).map(([check, staleOn]) => ({ check, staleOn })),
 });
 
-test('lists checks that expire within 60 days by day, and marks destinations with open returns', () => {
+test('groups checks that expire within 60 days by expiry date, and marks destinations with open returns', () => {
   const destinations = [
     destination('MD', 5, { conflict: '2027-03-05', disasters: '2027-03-02', treaties: '2027-03-06' }),
     destination('RO', 0, { conflict: '2027-03-02', disasters: '2027-01-04', treaties: null }),

@@ -99,7 +99,7 @@ interface Props {
 }
 
 /** The figures and checks that expire within 60 days, earliest first, and what renews them. */
-export function Outlook({ outlook, destinations, today }: Props) {
+export function ExpiryOutlook({ outlook, destinations, today }: Props) {
   const { t } = useTranslation('readiness');
   const inUse = new Set(destinations.filter(hasReturns).map(({ country }) => country));
   const expiries = [...expiringChecks(destinations, today), ...outlook].sort((a, b) => a.on.localeCompare(b.on));

@@ -5,7 +5,7 @@ import type { CheckStatus, Destination } from './destination.js';
 
 const COLOURS = { incomplete: 'red', missing: 'red', expired: 'red', expiring: 'yellow', complete: 'green', current: 'green' } as const;
 
-/** The colour repeats what the word says. */
+/** A status badge. Its colour adds no information beyond the label. */
 export function StatusBadge({ status }: { readonly status: Destination['status'] | CheckStatus['status'] }) {
   const { t } = useTranslation('readiness');
   return (
@@ -15,7 +15,7 @@ export function StatusBadge({ status }: { readonly status: Destination['status']
   );
 }
 
-/** "Missing", or when something expired or will expire. */
+/** Returns "Missing", or the date on which something expired or will expire. */
 export function useExpiry(): (of: Pick<CheckStatus, 'status' | 'staleOn'>) => string {
   const { t } = useTranslation('readiness');
   const format = useFormat();

@@ -9,7 +9,7 @@ interface Props {
   readonly awaited: components['schemas']['AwaitedFromAnalystView'];
 }
 
-/** Tells whoever handles a case what it needs from the analyst. */
+/** Tells the caseworker what the case needs from the analyst. */
 export function WaitingNotice({ country, awaited: { checks, dimensions, reports } }: Props) {
   const { t } = useTranslation(['readiness', 'terms']);
   const format = useFormat();

@@ -8,13 +8,13 @@ import { useFormat } from '../../shared/ui/format.js';
 import { Loaded, Loading } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { WideTable } from '../../shared/ui/wide-table.js';
-import { FlagWords } from './flags.js';
+import { FlagLabels } from './flags.js';
 import { LEVEL_COLOURS, LevelBadge, LEVELS } from './level.js';
 import type { Level } from './level.js';
 
 type Country = components['schemas']['CountryListItem'];
 
-/** The outlines of the world come after the table: they are most of what this screen weighs. */
+/** The map loads after the table, because its outlines are most of this screen's size. */
 const WorldMap = lazy(() => import('./world-map.js'));
 
 function Legend({ countries }: { readonly countries: readonly Country[] }) {
@@ -47,24 +47,24 @@ function Row({ country: { country, level, unknown, flags } }: { readonly country
       </Table.Td>
       <Table.Td>{unknown.length === 0 ? '–' : unknown.length}</Table.Td>
       <Table.Td>
-        <FlagWords flags={flags} />
+        <FlagLabels flags={flags} />
       </Table.Td>
     </Table.Tr>
   );
 }
 
-/** Rows shown at first; a search finds the others. */
-const AT_ONCE = 40;
+/** The number of rows shown at first. The other countries are found by searching. */
+const INITIAL_ROWS = 40;
 
-/** How dangerous each destination is today: to look at, and to read. */
+/** Shows each destination's current risk level, as a map and a table. */
 export function Screen() {
   const { t, i18n } = useTranslation(['world', 'terms']);
   const format = useFormat();
   const [wanted, setWanted] = useState('');
   const [level, setLevel] = useState<Level | ''>('');
   const found = api.useQuery('get', '/api/countries');
-  const [shown, setShown] = useState(AT_ONCE);
-  /** The most dangerous first, so that what matters most is seen without a search. */
+  const [shown, setShown] = useState(INITIAL_ROWS);
+  /** Sorts the most dangerous first, so that they are visible without a search. */
   const inOrder = (countries: readonly Country[]): Country[] => {
     const { compare } = new Intl.Collator(i18n.language);
     const named = countries.map((country) => ({ country, name: format.country(country.country) }));

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 
-/** What a figure measures; one that came later than this console keeps the publisher's words. */
+/** Returns an indicator's translated name. An indicator that is newer than this console keeps the publisher's title. */
 export function useIndicatorName() {
   const { t, i18n } = useTranslation('world');
   return (code: string, otherwise: string = code): string =>

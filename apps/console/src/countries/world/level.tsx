@@ -5,7 +5,7 @@ import type { components } from '../../shared/api/schema.js';
 export type Level = components['schemas']['CountryListItem']['level'];
 export const LEVELS = ['extreme', 'high', 'moderate', 'low', 'unknown'] as const satisfies readonly Level[];
 
-/** From light to dark as danger grows, so that they are told apart without seeing colours. */
+/** The colours darken as the risk grows, so that they can be told apart without colour vision. */
 export const LEVEL_COLOURS: Readonly<Record<Level, string>> = {
   low: '#f3dc9b',
   moderate: '#ee9d55',
@@ -14,7 +14,7 @@ export const LEVEL_COLOURS: Readonly<Record<Level, string>> = {
   unknown: '#9aa5af',
 };
 
-/** The colour repeats what the word says. */
+/** A risk level badge. Its colour adds no information beyond the label. */
 export function LevelBadge({ level }: { readonly level: Level }) {
   const { t } = useTranslation('terms');
   return (

@@ -12,15 +12,15 @@ export interface Shape {
 
 export const WIDTH = 960;
 const HEIGHT = 467;
-/** Nothing is drawn further south than this, since the Antarctic is left out. */
+/** The map is cropped here, because Antarctica is left out. */
 export const SHOWN_HEIGHT = 420;
 const ANTARCTICA = 'AQ';
-/** Has no number in ISO 3166-1: the code in wide use. */
+/** Countries without an ISO 3166-1 number, mapped to their commonly used code. */
 const BY_NAME: Readonly<Record<string, string>> = { Kosovo: 'XK' };
 
 type Atlas = Parameters<typeof feature>[0];
 
-/** Outlines of Natural Earth (public domain), in a projection that keeps areas comparable. */
+/** Projects the Natural Earth outlines (public domain) with an equal-area projection. */
 function shapesOf(source: Atlas): readonly Shape[] {
   const found = feature(source, source.objects['countries'] as never) as unknown as GeoJSON.FeatureCollection<
     GeoJSON.Geometry,
@@ -43,7 +43,10 @@ const STEPS: Readonly<Partial<Record<string, readonly [number, number]>>> = {
   ArrowDown: [0, 1],
 };
 
-/** The nearest country in the direction of an arrow key; what lies aside counts as farther. Undefined for other keys, and at the edge. */
+/**
+ * Finds the nearest country in the direction of an arrow key, counting sideways distance double. Returns undefined for other keys and at
+ * the edge.
+ */
 export function neighbour(code: string, key: string): string | undefined {
   const step = STEPS[key];
   const from = SHAPES.find((shape) => shape.code === code)?.centre;

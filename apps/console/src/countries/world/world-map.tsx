@@ -9,10 +9,10 @@ import { SHOWN_HEIGHT, neighbour, SHAPES, WIDTH } from './shapes.js';
 
 type Country = components['schemas']['CountryListItem'];
 
-/** Where somebody who comes with the keyboard begins. */
+/** The country at which keyboard navigation starts. */
 const FIRST = 'AL';
 
-/** One stop for the keyboard: arrows go from country to country, Enter opens one. The table beside it says the same. */
+/** The map is one tab stop: arrow keys move between countries, and Enter opens one. The table beside it has the same data. */
 export default function WorldMap({ countries }: { readonly countries: readonly Country[] }) {
   const { t } = useTranslation(['world', 'terms']);
   const format = useFormat();
@@ -50,7 +50,7 @@ export default function WorldMap({ countries }: { readonly countries: readonly C
           </Link>
         );
       })}
-      {/* Above all others, so that nothing lies over the outline of the country that has the focus. */}
+      {/* Drawn last, so that nothing covers the outline of the focused country. */}
       {isFocused && (
         <path
           d={SHAPES.find(({ code }) => code === current)?.path}

@@ -1,6 +1,6 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** Other directories of partners: taken from them, and given to them. */
+/** The area for importing from and exporting to other partner directories. */
 export const DIRECTORY: Area = {
   folder: 'directory',
   roles: ['operator'],

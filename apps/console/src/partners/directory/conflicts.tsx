@@ -2,11 +2,11 @@ import { Button, Checkbox, Fieldset, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { PartnerForm } from '../offer/partner-form.js';
 import type { Partner } from '../offer/partner-form.js';
 import { CheckboxList } from '../offer/checkbox-list.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 const CONFLICTS = [
   'linked-to-traffickers',
@@ -29,7 +29,7 @@ function DeclaredOn({ partner: { conflictDeclaredOn, obstacles } }: { readonly p
   );
 }
 
-/** What a partner declared, for the operator, who alone takes a conflict off the record. */
+/** Shows the operator a partner's declared conflicts. Only an operator can remove one. */
 export function ConflictsOnRecord({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('directory');
   return (
@@ -39,14 +39,14 @@ export function ConflictsOnRecord({ partner }: { readonly partner: Partner }) {
       </Title>
       <DeclaredOn partner={partner} />
       <PartnerForm partner={partner} label={t('conflicts')} name="conflicts">
-        {({ conflicts = [] }, say) => (
+        {({ conflicts = [] }, updateDraft) => (
           <CheckboxList
             legend={t('conflicts-on-record')}
             explained={t('conflicts-exclude')}
             all={CONFLICTS}
             nameOf={(code) => t(`conflict.${code}`)}
             chosen={conflicts}
-            choose={(chosen) => say({ conflicts: chosen })}
+            choose={(chosen) => updateDraft({ conflicts: chosen })}
           />
         )}
       </PartnerForm>
@@ -54,7 +54,7 @@ export function ConflictsOnRecord({ partner }: { readonly partner: Partner }) {
   );
 }
 
-/** Once a year a partner says what might keep it from being on the side of those it takes in. */
+/** Lets a partner make its yearly declaration of conflicts of interest. */
 export default function Declaration({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('directory');
   const { partnerId, conflicts: known = [] } = partner;
@@ -65,15 +65,15 @@ export default function Declaration({ partner }: { readonly partner: Partner }) 
       <Title order={2} id="declaration" mb="xs">
         {t('conflicts')}
       </Title>
-      <form
+      <CheckedForm
         aria-labelledby="declaration"
-        onSubmit={(event) => {
-          event.preventDefault();
+        error={declare.error}
+        onSubmit={() =>
           declare.mutate(
             { params: { path: { id: partnerId } }, body: { conflicts: [...known, ...chosen] } },
             { onSuccess: () => choose([]) },
-          );
-        }}
+          )
+        }
       >
         <Stack maw={560}>
           <DeclaredOn partner={partner} />
@@ -93,13 +93,12 @@ export default function Declaration({ partner }: { readonly partner: Partner }) 
               ))}
             </Stack>
           </Fieldset>
-          {declare.error !== null && <ProblemNotice error={declare.error} isWrite />}
           <Button type="submit" variant="default" w="fit-content" loading={declare.isPending}>
             {t(known.length + chosen.length === 0 ? 'declare-none' : 'declare')}
           </Button>
           {declare.isSuccess && <Text role="status">{t('declare-done')}</Text>}
         </Stack>
-      </form>
+      </CheckedForm>
     </section>
   );
 }

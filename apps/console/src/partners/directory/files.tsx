@@ -3,35 +3,33 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLocation } from 'wouter';
 import { api } from '../../shared/api/client.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { asksForEncoding, EncodingSelect } from '../../shared/refusals/encoding-select.js';
+import type { Encoding } from '../../shared/refusals/encoding-select.js';
 import { Page } from '../../shared/ui/page.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
-/** Partners that another directory knows, and ours for others. */
+/** Imports partners from another directory, and exports this one. */
 export function Screen() {
   const { t } = useTranslation('directory');
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const [file, setFile] = useState<File | null>(null);
+  const [encoding, setEncoding] = useState<Encoding>();
   const read = api.useMutation('post', '/api/partners/imports');
   const send = async (): Promise<void> => {
     if (file === null) return;
     const { importId } = await read.mutateAsync({
-      // The file itself: what it is, its content says.
+      params: { query: { ...(encoding && { encoding }) } },
+      // Sends the raw file. The server detects its format from the content.
       body: file as unknown as string,
       bodySerializer: (body) => body,
       headers: { 'content-type': 'application/octet-stream' },
     });
-    go(`/partner-files/${importId}`);
+    navigate(`/partner-files/${importId}`);
   };
   return (
     <Page title={t('menu')}>
       <Paper withBorder p="md">
-        <form
-          aria-label={t('read')}
-          onSubmit={(event) => {
-            event.preventDefault();
-            send().catch(() => undefined); // shown below
-          }}
-        >
+        <CheckedForm aria-label={t('read')} error={read.error} onSubmit={() => void send().catch(() => undefined)}>
           <Stack maw={560}>
             <Text>{t('explained')}</Text>
             <TextInput
@@ -39,14 +37,17 @@ export function Screen() {
               label={t('file')}
               description={t('file-explained')}
               required
-              onChange={({ currentTarget }) => setFile(currentTarget.files?.[0] ?? null)}
+              onChange={({ currentTarget }) => {
+                setFile(currentTarget.files?.[0] ?? null);
+                setEncoding(undefined);
+              }}
             />
-            {read.error !== null && <ProblemNotice error={read.error} isWrite />}
+            {(asksForEncoding(read.error) || encoding !== undefined) && <EncodingSelect value={encoding} onChange={setEncoding} />}
             <Button type="submit" w="fit-content" loading={read.isPending}>
               {t('read')}
             </Button>
           </Stack>
-        </form>
+        </CheckedForm>
       </Paper>
       <section aria-labelledby="export">
         <Title order={2} id="export" mb="xs">

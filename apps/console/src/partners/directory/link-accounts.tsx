@@ -2,9 +2,9 @@ import { Button, List, Stack, Text, TextInput, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { problemOf } from '../../shared/api/problem.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 
 const EMPTY = { one: '', other: '' };
 
@@ -17,11 +17,11 @@ function NeverSeen({ accounts }: { readonly accounts: readonly string[] }) {
   );
 }
 
-/** Whoever has two accounts signs once: an operator who knows it says so. */
+/** Lets an operator link two accounts of the same person, so that they count as one signatory. */
 export default function LinkAccounts() {
   const { t } = useTranslation('directory');
   const format = useFormat();
-  const [typed, keep, forget] = useKept('one person', EMPTY);
+  const [draft, saveDraft, clearDraft] = useDraft('one person', EMPTY);
   const known = api.useQuery('get', '/api/accounts/links');
   const link = api.useMutation('post', '/api/accounts/links');
   const wrong = problemOf(link.error)?.errors?.map(({ pointer }) => pointer) ?? [];
@@ -31,31 +31,24 @@ export default function LinkAccounts() {
     maxLength: 401,
     dir: 'ltr',
     autoComplete: 'off',
-    value: typed[name],
+    value: draft[name],
     error: wrong.some((pointer) => pointer === '#/accounts' || pointer === `#/accounts/${String(index)}`) ? t('link.form') : undefined,
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   const send = async (): Promise<void> => {
-    await link.mutateAsync({ body: { accounts: [typed.one.trim(), typed.other.trim()] } });
-    forget();
+    await link.mutateAsync({ body: { accounts: [draft.one.trim(), draft.other.trim()] } });
+    clearDraft();
   };
   return (
     <section aria-labelledby="one-person">
       <Title order={2} id="one-person" mb="xs">
         {t('link')}
       </Title>
-      <form
-        aria-labelledby="one-person"
-        onSubmit={(event) => {
-          event.preventDefault();
-          send().catch(() => undefined); // shown below
-        }}
-      >
+      <CheckedForm aria-labelledby="one-person" error={link.error} onSubmit={() => void send().catch(() => undefined)}>
         <Stack maw={560}>
           <Text>{t('link.explained')}</Text>
           <TextInput {...field('one', 0)} description={t('link.form')} />
           <TextInput {...field('other', 1)} />
-          {link.error !== null && <ProblemNotice error={link.error} isWrite />}
           <Button type="submit" variant="default" w="fit-content" loading={link.isPending}>
             {t('link.do')}
           </Button>
@@ -63,7 +56,7 @@ export default function LinkAccounts() {
             <Text role="status">{link.data.neverSeen.length === 0 ? t('link.done') : <NeverSeen accounts={link.data.neverSeen} />}</Text>
           )}
         </Stack>
-      </form>
+      </CheckedForm>
       <List mt="sm" size="sm">
         {known.data?.links.map(({ linkId, accounts, linkedAt, neverSeen }) => (
           <List.Item key={linkId} style={{ overflowWrap: 'anywhere' }}>

@@ -3,7 +3,8 @@ import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
-import { csvOf, download } from '../../shared/ui/download.js';
+import { csvOf } from '../../shared/ui/csv.js';
+import { download } from '../../shared/ui/download.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
@@ -17,7 +18,7 @@ type Import = components['schemas']['PartnerImportDto'];
 const FIELDS = ['name', 'contactEmail', 'contactPhone', 'languages'] as const;
 const SHOWN = 50;
 
-/** What would be other than now, as people call it: a field, a place by its name, a kind of help. */
+/** Returns a readable name for a change: a field, a place or a service. */
 function useChange() {
   const { t } = useTranslation('directory');
   const titleOf = useTitles();
@@ -44,7 +45,7 @@ function Changes({ partners }: { readonly partners: Import['partners'] }) {
   );
 }
 
-/** Where in the file, and what is wrong there: whoever made the file mends it. */
+/** Lists each problem with its position in the file, so that the file's author can correct it. */
 function Problems({ why, problems }: { readonly why: 'refused' | 'left-out'; readonly problems: Import['problems'] }) {
   const { t } = useTranslation('directory');
   const reasonOf = useReasonOf(why);
@@ -75,7 +76,7 @@ function Problems({ why, problems }: { readonly why: 'refused' | 'left-out'; rea
   );
 }
 
-/** What a file of partners would change, before it changes anything. */
+/** Previews what a partner file would change. */
 export function Screen() {
   const { t } = useTranslation('directory');
   const format = useFormat();

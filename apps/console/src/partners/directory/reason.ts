@@ -1,12 +1,12 @@
 import { useSentence } from '../../shared/refusals/sentence.js';
 
-interface Broken {
+interface BrokenRule {
   readonly rule: string;
   readonly detail: string;
 }
 
-/** What the refusals of forms say in the same words. */
-const AS_IN_FORMS: Readonly<Record<string, string>> = {
+/** Rules that reuse the messages of form validation. */
+const FORM_RULE_KEYS: Readonly<Record<string, string>> = {
   object: 'form',
   uuid: 'form',
   organisation: 'form',
@@ -16,19 +16,19 @@ const AS_IN_FORMS: Readonly<Record<string, string>> = {
   unique: 'array-unique',
   capacity: 'max',
 };
-const ALIKE: Readonly<Record<string, string>> = { size: 'list', 'organisation-taken': 'taken' };
+const EQUIVALENT_RULES: Readonly<Record<string, string>> = { size: 'list', 'organisation-taken': 'taken' };
 
 const ONE_OF = /^must be one of (.+)$/;
 
-function wordsFor(why: 'refused' | 'left-out', { rule, detail }: Broken): string {
+function translationKeyOf(why: 'refused' | 'left-out', { rule, detail }: BrokenRule): string {
   if (why === 'left-out') return `directory:left-out.${rule}`;
   if (ONE_OF.test(detail)) return 'directory:rule.values';
-  const inForms = AS_IN_FORMS[rule];
-  return inForms === undefined ? `directory:rule.${ALIKE[rule] ?? rule}` : `refusals:rule.${inForms}`;
+  const inForms = FORM_RULE_KEYS[rule];
+  return inForms === undefined ? `directory:rule.${EQUIVALENT_RULES[rule] ?? rule}` : `refusals:rule.${inForms}`;
 }
 
-/** Why something in a file of partners was refused, or left out, in the language of the page; what has no words in it as the server says it. */
-export function useReasonOf(why: 'refused' | 'left-out'): (broken: Broken) => string {
+/** Explains why part of a partner file was refused or left out, in the page's language. Falls back to the server's text. */
+export function useReasonOf(why: 'refused' | 'left-out'): (problem: BrokenRule) => string {
   const sentence = useSentence('directory');
-  return (broken) => sentence([wordsFor(why, broken)], broken.detail, ONE_OF.exec(broken.detail)?.[1]);
+  return (problem) => sentence([translationKeyOf(why, problem)], problem.detail, ONE_OF.exec(problem.detail)?.[1]);
 }

@@ -4,7 +4,7 @@ import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { useFormat } from '../../shared/ui/format.js';
 
-/** Partners that did not say for a year whether they have conflicts of interest: nobody is sent to them until they do. */
+/** Lists the partners that have made no conflict-of-interest declaration for a year. They receive no requests until they do. */
 export default function Undeclared() {
   const { t } = useTranslation('directory');
   const format = useFormat();

@@ -1,6 +1,6 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** What an authority pays partners: without it they are asked to help and not told who pays. */
+/** The area for an authority's funding terms. Without them, partners are asked for support without knowing who pays. */
 export const FUNDING: Area = {
   folder: 'funding',
   roles: ['officer', 'senior-officer'],

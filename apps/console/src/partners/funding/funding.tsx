@@ -8,7 +8,7 @@ import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { TermsForm } from './terms-form.js';
 
-/** Who pays for support at the destination, as partners read it with every request. */
+/** Shows who pays for support at the destination, as partners see it with every request. */
 export function Screen() {
   const { t } = useTranslation('funding');
   const format = useFormat();

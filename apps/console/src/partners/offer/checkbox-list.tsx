@@ -9,7 +9,7 @@ interface Props<Code extends string> {
   readonly choose: (codes: Code[]) => void;
 }
 
-/** Any number of a few things, all of them in sight. */
+/** A short list of checkboxes, all visible at once. */
 export function CheckboxList<Code extends string>({ legend, explained, all, nameOf, chosen, choose }: Props<Code>) {
   return (
     <Fieldset legend={legend}>

@@ -3,9 +3,9 @@ import { FACTS } from '@safeguard/vocabulary/facts';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useFacts } from '../../shared/facts/facts.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { CheckboxList } from './checkbox-list.js';
 import { comma } from '../../shared/ui/format.js';
 
@@ -14,22 +14,22 @@ type Change = components['schemas']['ServiceChangeDto'];
 
 const GENDERS = FACTS.gender.values;
 const GROUPS = ['families', 'disability'] as const;
-const NOTHING: Change = {};
-/** Only where people sleep it matters with whom. */
+const NO_CHANGES: Change = {};
+/** The shelter service, the only service for which mixed accommodation matters. */
 const SHELTER: Service['code'] = 'SV-03';
 
-/** For whom a service is meant, in one line; nothing where it is open to everybody. */
-export function LimitsSaid({ service: { genders, mixed, excludes } }: { readonly service: Service }) {
+/** Summarises whom a service accepts. Renders nothing if it is open to everybody. */
+export function LimitsSummary({ service: { genders, mixed, excludes } }: { readonly service: Service }) {
   const { t } = useTranslation('offer');
   const { answerOf } = useFacts();
-  const said = [
+  const parts = [
     ...(genders.length === 0 ? [] : [t('only', { whom: genders.map(answerOf).join(comma()) })]),
     ...(mixed ? [t('mixed')] : []),
     ...GROUPS.filter((group) => excludes.includes(group)).map((group) => t(`not.${group}`)),
   ];
-  return said.length === 0 ? null : (
+  return parts.length === 0 ? null : (
     <Text size="sm" c="dimmed">
-      {said.join(' · ')}
+      {parts.join(' · ')}
     </Text>
   );
 }
@@ -41,31 +41,25 @@ interface Props {
   readonly onDone: () => void;
 }
 
-/** Whom a service cannot take: nobody is sent who would be turned away at the door. */
+/** Edits whom a service cannot take, so that no one is referred only to be turned away. */
 export function Limits({ partnerId, service, what, onDone }: Props) {
   const { t } = useTranslation('offer');
   const { answerOf } = useFacts();
   const { serviceId, version, code } = service;
-  const [typed, keep, forget] = useKept(`limits ${serviceId}`, NOTHING);
+  const [draft, saveDraft, clearDraft] = useDraft(`limits ${serviceId}`, NO_CHANGES);
   const change = api.useMutation('patch', '/api/partners/{id}/services/{serviceId}');
-  const { genders, excludes, mixed } = { ...service, ...typed };
+  const { genders, excludes, mixed } = { ...service, ...draft };
   const close = (): void => {
-    forget();
+    clearDraft();
     onDone();
   };
   const save = async (): Promise<void> => {
     const path = { id: partnerId, serviceId };
-    await change.mutateAsync({ params: { path, header: { 'If-Match': `"${version}"` } }, body: typed });
+    await change.mutateAsync({ params: { path, version }, body: draft });
     close();
   };
   return (
-    <form
-      aria-label={`${t('limits')}: ${what}`}
-      onSubmit={(event) => {
-        event.preventDefault();
-        save().catch(() => undefined); // shown below
-      }}
-    >
+    <CheckedForm aria-label={`${t('limits')}: ${what}`} error={change.error} onSubmit={() => void save().catch(() => undefined)}>
       <Stack maw={480} my="xs">
         <CheckboxList
           legend={t('genders')}
@@ -73,7 +67,7 @@ export function Limits({ partnerId, service, what, onDone }: Props) {
           all={GENDERS}
           nameOf={answerOf}
           chosen={GENDERS.filter((gender) => genders.includes(gender))}
-          choose={(chosen) => keep({ ...typed, genders: chosen })}
+          choose={(chosen) => saveDraft({ ...draft, genders: chosen })}
         />
         <CheckboxList
           legend={t('excludes')}
@@ -81,17 +75,16 @@ export function Limits({ partnerId, service, what, onDone }: Props) {
           all={GROUPS}
           nameOf={(group) => t(`group.${group}`)}
           chosen={GROUPS.filter((group) => excludes.includes(group))}
-          choose={(chosen) => keep({ ...typed, excludes: chosen })}
+          choose={(chosen) => saveDraft({ ...draft, excludes: chosen })}
         />
         {code === SHELTER && (
           <Checkbox
             label={t('mixed')}
             description={t('mixed-explained')}
             checked={mixed}
-            onChange={({ currentTarget: { checked } }) => keep({ ...typed, mixed: checked })}
+            onChange={({ currentTarget: { checked } }) => saveDraft({ ...draft, mixed: checked })}
           />
         )}
-        {change.error !== null && <ProblemNotice error={change.error} isWrite />}
         <Group>
           <Button type="submit" loading={change.isPending}>
             {t('save')}
@@ -101,6 +94,6 @@ export function Limits({ partnerId, service, what, onDone }: Props) {
           </Button>
         </Group>
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

@@ -4,60 +4,55 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { Limits, LimitsSaid } from './limits.js';
+import { Limits, LimitsSummary } from './limits.js';
 import type { Partner } from './partner-form.js';
 import { SeveralServices } from './several-services.js';
 
 type Service = components['schemas']['ServiceViewDto'];
 type Code = Service['code'];
-/** A partner in several countries offers a hundred things. */
-const AT_ONCE = 8;
+/** The list is shortened, because a partner in several countries may have a hundred offers. */
+const INITIAL_ROWS = 8;
 const CODES = Object.keys(SERVICES) as Code[];
 
-/** What a partner offers, where, and how much of it on a usual day; said again it replaces what was said before. */
+/** Records a service that a partner offers, its location and its daily capacity. Entering it again replaces the previous offer. */
 function OfferForm({ partner, offered }: { readonly partner: Partner; readonly offered: readonly Service[] }) {
   const { t } = useTranslation(['offer', 'terms']);
   const format = useFormat();
   const { partnerId, places } = partner;
   const initial = { code: CODES[0] ?? '', placeId: places[0]?.placeId ?? '', places: '' };
-  const [typed, keep, forget] = useKept(`offer ${partnerId}`, initial);
+  const [draft, saveDraft, clearDraft] = useDraft(`offer ${partnerId}`, initial);
   const add = api.useMutation('post', '/api/partners/{id}/services');
   const change = api.useMutation('patch', '/api/partners/{id}/services/{serviceId}');
   const error = add.error ?? change.error;
   const send = async (): Promise<void> => {
-    const before = offered.find(({ code, placeId }) => code === typed.code && placeId === typed.placeId);
-    const count = Number(typed.places);
+    const before = offered.find(({ code, placeId }) => code === draft.code && placeId === draft.placeId);
+    const count = Number(draft.places);
     if (before === undefined)
       await add.mutateAsync({
         params: { path: { id: partnerId } },
-        body: { code: typed.code as Code, placeId: typed.placeId, places: count },
+        body: { code: draft.code as Code, placeId: draft.placeId, places: count },
       });
     else
       await change.mutateAsync({
-        params: { path: { id: partnerId, serviceId: before.serviceId }, header: { 'If-Match': `"${before.version}"` } },
+        params: { path: { id: partnerId, serviceId: before.serviceId }, version: before.version },
         body: { places: count, active: true },
       });
-    forget();
+    clearDraft();
   };
   const field = (name: keyof typeof initial) => ({
     label: t(name),
-    value: typed[name],
+    value: draft[name],
     error: fieldError(error, `#/${name}`),
-    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => keep({ ...typed, [name]: currentTarget.value }),
+    onChange: ({ currentTarget }: { currentTarget: { value: string } }) => saveDraft({ ...draft, [name]: currentTarget.value }),
   });
   return (
-    <form
-      aria-label={t('add')}
-      onSubmit={(event) => {
-        event.preventDefault();
-        send().catch(() => undefined); // shown below
-      }}
-    >
+    <CheckedForm aria-label={t('add')} error={error} onSubmit={() => void send().catch(() => undefined)}>
       <Stack maw={480}>
         <NativeSelect {...field('code')} data={CODES.map((value) => ({ value, label: t(`terms:${value}`) }))} />
         {places.length > 1 && (
@@ -67,13 +62,12 @@ function OfferForm({ partner, offered }: { readonly partner: Partner; readonly o
           />
         )}
         <TextInput {...field('places')} description={t('places-explained')} type="number" min={0} required />
-        {error !== null && <ProblemNotice error={error} isWrite />}
         <Button type="submit" variant="default" w="fit-content" loading={add.isPending || change.isPending}>
           {t('add')}
         </Button>
         {(add.isSuccess || change.isSuccess) && error === null && <Text role="status">{t('saved')}</Text>}
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }
 
@@ -97,7 +91,7 @@ function Offered({ partner: { partnerId, places: sites }, service }: { readonly 
         aria-label={`${action}: ${what}`}
         onClick={() =>
           change.mutate({
-            params: { path: { id: partnerId, serviceId }, header: { 'If-Match': `"${version}"` } },
+            params: { path: { id: partnerId, serviceId }, version },
             body: { active: !active },
           })
         }
@@ -109,14 +103,14 @@ function Offered({ partner: { partnerId, places: sites }, service }: { readonly 
           {t('limits')}
         </Button>
       )}
-      <LimitsSaid service={service} />
+      <LimitsSummary service={service} />
       {isLimiting && <Limits partnerId={partnerId} service={service} what={what} onDone={() => setLimiting(false)} />}
       {change.error !== null && <ProblemNotice error={change.error} isWrite />}
     </List.Item>
   );
 }
 
-/** Nobody is sent to a partner that offers nothing. */
+/** Lists a partner's services. A partner without any receives no requests. */
 export function Offer({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('offer');
   const { partnerId } = partner;
@@ -136,12 +130,12 @@ export function Offer({ partner }: { readonly partner: Partner }) {
               <Text>{t('none')}</Text>
             ) : (
               <List spacing="xs">
-                {items.slice(0, isWhole ? undefined : AT_ONCE).map((service) => (
+                {items.slice(0, isWhole ? undefined : INITIAL_ROWS).map((service) => (
                   <Offered key={service.serviceId} partner={partner} service={service} />
                 ))}
               </List>
             )}
-            {items.length > AT_ONCE && !isWhole && (
+            {items.length > INITIAL_ROWS && !isWhole && (
               <Button variant="default" w="fit-content" onClick={() => showWhole(true)}>
                 {t('all', { count: items.length })}
               </Button>

@@ -3,8 +3,8 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 
 export type Partner = components['schemas']['PartnerViewDto'];
 type Change = Omit<components['schemas']['PartnerChangeDto'], 'places' | 'proposed'>;
@@ -12,35 +12,28 @@ type Change = Omit<components['schemas']['PartnerChangeDto'], 'places' | 'propos
 interface Props {
   readonly partner: Partner;
   readonly label: string;
-  /** Under which what is typed is found again. */
+  /** The key under which the form's draft is stored. */
   readonly name: string;
-  /** Fields of the partner as it would be, and how to say something else of it. */
-  readonly children: (said: Change, say: (change: Change) => void, error: unknown) => ReactNode;
+  /** Renders the fields, given the partner with the draft applied and a function that changes the draft. */
+  readonly children: (values: Change, update: (change: Change) => void, error: unknown) => ReactNode;
 }
 
-const NOTHING: Change = {};
+const NO_CHANGES: Change = {};
 
-/** One part of what the operator knows of a partner: only what was said anew is sent. */
+/** Edits one part of a partner's record. Only the changed fields are sent. */
 export function PartnerForm({ partner, label, name, children }: Props) {
   const { t } = useTranslation('offer');
   const { partnerId, version } = partner;
-  const [typed, keep, forget] = useKept(`${name} ${partnerId}`, NOTHING);
+  const [draft, saveDraft, clearDraft] = useDraft(`${name} ${partnerId}`, NO_CHANGES);
   const change = api.useMutation('patch', '/api/partners/{id}');
   const save = async (): Promise<void> => {
-    await change.mutateAsync({ params: { path: { id: partnerId }, header: { 'If-Match': `"${version}"` } }, body: typed });
-    forget();
+    await change.mutateAsync({ params: { path: { id: partnerId }, version }, body: draft });
+    clearDraft();
   };
   return (
-    <form
-      aria-label={label}
-      onSubmit={(event) => {
-        event.preventDefault();
-        save().catch(() => undefined); // shown below
-      }}
-    >
+    <CheckedForm aria-label={label} error={change.error} onSubmit={() => void save().catch(() => undefined)}>
       <Stack maw={480}>
-        {children({ ...partner, ...typed }, (said) => keep({ ...typed, ...said }), change.error)}
-        {change.error !== null && <ProblemNotice error={change.error} isWrite />}
+        {children({ ...partner, ...draft }, (values) => saveDraft({ ...draft, ...values }), change.error)}
         <Button type="submit" variant="default" w="fit-content" loading={change.isPending}>
           {t('save')}
         </Button>
@@ -50,6 +43,6 @@ export function PartnerForm({ partner, label, name, children }: Props) {
           </Text>
         )}
       </Stack>
-    </form>
+    </CheckedForm>
   );
 }

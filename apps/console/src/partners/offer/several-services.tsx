@@ -6,7 +6,7 @@ import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKept } from '../../shared/ui/form-state.js';
+import { useDraft } from '../../shared/ui/form-state.js';
 import type { Partner } from './partner-form.js';
 
 type Service = components['schemas']['ServiceViewDto'];
@@ -21,22 +21,22 @@ function Form({ partner: { partnerId, places }, offered }: Props) {
   const { t } = useTranslation(['offer', 'terms']);
   const format = useFormat();
   const initial = { placeId: places[0]?.placeId ?? '', counts: {} as Partial<Record<Code, string>> };
-  const [{ placeId, counts }, keep, forget] = useKept(`several services ${partnerId}`, initial);
+  const [{ placeId, counts }, saveDraft, clearDraft] = useDraft(`several services ${partnerId}`, initial);
   const add = api.useMutation('post', '/api/partners/{id}/services');
-  // After a failure, those that were added have left the form.
+  // List only services not yet offered, so that after a partial failure the services already added leave the form.
   const codes = (Object.keys(SERVICES) as Code[]).filter((code) => !offered.some((each) => each.code === code && each.placeId === placeId));
   const entered = codes.filter((code) => Number(counts[code] ?? '') > 0);
   const send = async (): Promise<void> => {
     for (const code of entered)
       await add.mutateAsync({ params: { path: { id: partnerId } }, body: { code, placeId, places: Number(counts[code]) } });
-    forget();
+    clearDraft();
   };
   return (
     <CheckedForm
       error={add.error}
       aria-label={t('several')}
       onSubmit={() => {
-        send().catch(() => undefined); // shown in the summary
+        send().catch(() => undefined); // The error summary shows the failure.
       }}
     >
       <Stack mt="xs">
@@ -47,7 +47,7 @@ function Form({ partner: { partnerId, places }, offered }: Props) {
             maw={480}
             value={placeId}
             data={places.map((place) => ({ value: place.placeId, label: `${format.country(place.country)}: ${place.label}` }))}
-            onChange={({ currentTarget }) => keep({ counts, placeId: currentTarget.value })}
+            onChange={({ currentTarget }) => saveDraft({ counts, placeId: currentTarget.value })}
           />
         )}
         <SimpleGrid cols={{ base: 1, sm: 2, lg: 3 }} style={{ alignItems: 'end' }}>
@@ -58,7 +58,7 @@ function Form({ partner: { partnerId, places }, offered }: Props) {
               min={0}
               label={t(`terms:${code}`)}
               value={counts[code] ?? ''}
-              onChange={({ currentTarget }) => keep({ placeId, counts: { ...counts, [code]: currentTarget.value } })}
+              onChange={({ currentTarget }) => saveDraft({ placeId, counts: { ...counts, [code]: currentTarget.value } })}
             />
           ))}
         </SimpleGrid>

@@ -5,24 +5,24 @@ import { LanguageSelect } from '../../shared/ui/language-select.js';
 import { PartnerForm } from './partner-form.js';
 import type { Partner } from './partner-form.js';
 
-/** Whom the partner can speak with: the operator says so, as part of knowing the partner. */
+/** Lets the operator record the languages that the partner can work in. */
 export function SpokenLanguages({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('offer');
   return (
     <PartnerForm partner={partner} label={t('languages')} name="languages">
-      {({ languages = [], interpreterPaid = false }, say, error) => (
+      {({ languages = [], interpreterPaid = false }, update, error) => (
         <>
           <LanguageSelect
             label={t('languages')}
             description={t('languages-explained')}
             value={languages}
             error={fieldError(error, '#/languages')}
-            onChange={(codes) => say({ languages: codes })}
+            onChange={(codes) => update({ languages: codes })}
           />
           <Checkbox
             label={t('interpreter')}
             checked={interpreterPaid}
-            onChange={({ currentTarget: { checked } }) => say({ interpreterPaid: checked })}
+            onChange={({ currentTarget: { checked } }) => update({ interpreterPaid: checked })}
           />
         </>
       )}

@@ -1,16 +1,18 @@
-import { Checkbox, Fieldset, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Checkbox, Fieldset, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
-import { fieldError } from '../../shared/refusals/refusal.js';
 import { PartnerForm } from './partner-form.js';
 import type { Partner } from './partner-form.js';
 import { CheckboxList } from './checkbox-list.js';
 
-/** Children are sent to a partner that has all three, people of an exposed group to one that knows both. */
+/**
+ * Children are referred only to a partner that meets all three conditions. Members of an at-risk group need a partner with both
+ * competences.
+ */
 const FOR_CHILDREN = ['childLicensed', 'childPolicy', 'childStaffVetted'] as const;
 const COMPETENCES = ['lgbti', 'minority'] as const;
 const SPECIALISATIONS = ['trafficking', 'children', 'health', 'disability', 'protection'] as const;
 
-/** Whom the partner can take care of, as its vetting found: what nobody ticked counts as missing. */
+/** Edits whom the partner can care for, as found by its vetting. Anything unticked counts as missing. */
 export function Suitability({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('offer');
   return (
@@ -19,7 +21,7 @@ export function Suitability({ partner }: { readonly partner: Partner }) {
         {t('suited')}
       </Title>
       <PartnerForm partner={partner} label={t('suited')} name="suited">
-        {(said, say, error) => (
+        {(values, update) => (
           <>
             <Fieldset legend={t('children')}>
               <Stack gap="xs">
@@ -28,8 +30,8 @@ export function Suitability({ partner }: { readonly partner: Partner }) {
                   <Checkbox
                     key={name}
                     label={t(name)}
-                    checked={said[name] ?? false}
-                    onChange={({ currentTarget: { checked } }) => say({ [name]: checked })}
+                    checked={values[name] ?? false}
+                    onChange={({ currentTarget: { checked } }) => update({ [name]: checked })}
                   />
                 ))}
               </Stack>
@@ -39,36 +41,22 @@ export function Suitability({ partner }: { readonly partner: Partner }) {
               explained={t('competences-explained')}
               all={COMPETENCES}
               nameOf={(code) => t(`competence.${code}`)}
-              chosen={said.competences ?? []}
-              choose={(competences) => say({ competences })}
+              chosen={values.competences ?? []}
+              choose={(competences) => update({ competences })}
             />
             <CheckboxList
               legend={t('specialisations')}
               explained={t('specialisations-explained')}
               all={SPECIALISATIONS}
               nameOf={(code) => t(`special.${code}`)}
-              chosen={said.specialisations ?? []}
-              choose={(specialisations) => say({ specialisations })}
+              chosen={values.specialisations ?? []}
+              choose={(specialisations) => update({ specialisations })}
             />
             <Checkbox
               label={t('hasAccount')}
               description={t('hasAccount-explained')}
-              checked={said.hasAccount ?? true}
-              onChange={({ currentTarget: { checked } }) => say({ hasAccount: checked })}
-            />
-            <TextInput
-              type="email"
-              label={t('contactEmail')}
-              value={said.contactEmail ?? ''}
-              error={fieldError(error, '#/contactEmail')}
-              onChange={({ currentTarget: { value } }) => say({ contactEmail: value === '' ? null : value })}
-            />
-            <TextInput
-              type="tel"
-              label={t('contactPhone')}
-              value={said.contactPhone ?? ''}
-              error={fieldError(error, '#/contactPhone')}
-              onChange={({ currentTarget: { value } }) => say({ contactPhone: value === '' ? null : value })}
+              checked={values.hasAccount ?? true}
+              onChange={({ currentTarget: { checked } }) => update({ hasAccount: checked })}
             />
           </>
         )}

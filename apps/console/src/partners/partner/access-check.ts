@@ -1,37 +1,37 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useEffect, useEffectEvent } from 'react';
 import { client } from '../../shared/api/client.js';
-import { isRefused } from '../../shared/api/forget-refused.js';
-import { hear } from '../../shared/api/live.js';
+import { isRefused } from '../../shared/api/drop-refused-data.js';
+import { refetchAffected } from '../../shared/api/live.js';
 
-const ASKED_EVERY_MS = 30_000;
+const POLL_INTERVAL_MS = 30_000;
 
 interface Props {
   readonly caseRef: string;
-  /** Of the handover that is shown. */
+  /** The extent of the handover that is shown. */
   readonly extent?: string;
-  /** Whose names an emergency shows. */
+  /** The persons whose names are shown under emergency access. */
   readonly inEmergency?: readonly string[];
 }
 
 /**
- * Stands beside a name that a partner is shown. No event reaches one that is barred, and each reading of the name is on record: so this
- * asks what is no reading, and has the case fetched anew only when the answer differs. Without an answer the name stays.
+ * Checks that a partner may still see a displayed name, because a barred partner receives no live updates. Every read of the name is
+ * logged, so this polls an unlogged route and refetches the case only on a change. If the request fails, the name remains visible.
  */
 export function AccessCheck({ caseRef, extent, inEmergency = [] }: Props): null {
   const queries = useQueryClient();
-  const ask = useEffectEvent(async (): Promise<void> => {
-    const ofCase = { params: { path: { caseRef } } };
-    const { data, error } = await client.GET('/api/returns/{caseRef}/handover/extent', ofCase);
+  const checkAccess = useEffectEvent(async (): Promise<void> => {
+    const caseParams = { params: { path: { caseRef } } };
+    const { data, error } = await client.GET('/api/returns/{caseRef}/handover/extent', caseParams);
     if (data === undefined && !isRefused(error)) return;
-    // Forgotten first: reading it anew takes a fresh sign-in, and the names would stay until then.
+    // Clear the names first. Refetching needs a fresh sign-in, and the names would stay visible until then.
     if (inEmergency.some((personRef) => data?.inEmergency.includes(personRef) !== true))
-      void queries.resetQueries({ queryKey: ['get', '/api/returns/{caseRef}/emergency-access', ofCase] });
-    if (data === undefined || (extent !== undefined && data.extent !== extent)) await hear(queries, { caseRef });
+      void queries.resetQueries({ queryKey: ['get', '/api/returns/{caseRef}/emergency-access', caseParams] });
+    if (data === undefined || (extent !== undefined && data.extent !== extent)) await refetchAffected(queries, { caseRef });
   });
   useEffect(() => {
-    const asking = setInterval(() => void ask().catch(() => undefined), ASKED_EVERY_MS);
-    return () => clearInterval(asking);
+    const timer = setInterval(() => void checkAccess().catch(() => undefined), POLL_INTERVAL_MS);
+    return () => clearInterval(timer);
   }, []);
   return null;
 }

@@ -4,58 +4,61 @@ import { useTranslation } from 'react-i18next';
 import { isOnline } from '../../shared/api/connection.js';
 import { useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { AsRead } from './as-read.js';
+import { AmendmentGate } from './amendment-gate.js';
 import { ConfirmationDetails } from './confirmation-details.js';
 import type { Details } from './confirmation-details.js';
-import { useLetters } from '../../shared/offline/offline-queue.js';
+import { useOfflineQueue } from '../../shared/offline/offline-queue.js';
 import { useIsComplete, useOnBehalf } from './on-behalf.js';
 import { OtherAnswers } from './other-answers.js';
 import { confirmationIdOf } from '../../shared/offline/queued-report.js';
-import type { GivingUp, SupportRequest } from './support-request.js';
+import type { DeclineCallbacks, SupportRequest } from './support-request.js';
 
 interface Props {
   readonly request: SupportRequest;
-  readonly givingUp: GivingUp;
+  readonly givingUp: DeclineCallbacks;
   readonly onDone: () => void;
 }
 
-/** Everything that a partner's answer rests on. */
+/** Returns the parts of a request that a partner's reply depends on. */
 function termsOf(request: SupportRequest): unknown[] {
   const { region, plannedWeeks, ageBand, gender, languages, services, accessibility, excludedPlaces, funding } = request;
   return [region, plannedWeeks, ageBand, gender, languages, services, accessibility, excludedPlaces, funding];
 }
 
-/** One primary answer, the confirmation. It is stored on the device first, so that it outlasts a lost connection. */
+/**
+ * The partner's reply to a request, with confirmation as the primary action. A confirmation is stored on the device first, so that it
+ * survives a lost connection.
+ */
 export function Answer({ request, givingUp, onDone }: Props) {
   const { t } = useTranslation(['answer', 'partner']);
   const format = useFormat();
   const { supportRequestId: requestId, services, plannedWeeks, partnerId, provisional, answerBy } = request;
   const onBehalf = useOnBehalf(partnerId);
   const isComplete = useIsComplete();
-  const letters = useLetters();
-  const [said, setSaid] = useState<Details>();
+  const queue = useOfflineQueue();
+  const [enteredDetails, setEnteredDetails] = useState<Details>();
   const [isOther, setOther] = useState(false);
   const all = services.map(({ code }) => code);
-  const details = { ...said, services: said?.services.filter((code) => all.includes(code)) ?? all };
+  const details = { ...enteredDetails, services: enteredDetails?.services.filter((code) => all.includes(code)) ?? all };
   const id = confirmationIdOf(request);
-  const kept = letters.of('confirmation', id);
-  const isUnsent = kept !== undefined && kept.refused === undefined;
-  const error = kept?.refused ?? letters.failure;
+  const queued = queue.of('confirmation', id);
+  const isUnsent = queued !== undefined && queued.refused === undefined;
+  const error = queued?.refused ?? queue.failure;
   const confirm = async ({ from, to }: NonNullable<typeof plannedWeeks>): Promise<void> => {
     if (!isComplete()) return;
     const body = { ...details, coversFrom: from, coversTo: to, conflictOfInterest: false, ...onBehalf };
-    await letters.send({ to: 'confirmation', id, requestId, body });
+    await queue.send({ to: 'confirmation', id, requestId, body });
     if (isOnline()) onDone();
   };
   const confirmation = plannedWeeks !== null && (
     <>
       <Text size="sm">{t('partner:request.yesMeans')}</Text>
-      <ConfirmationDetails request={request} details={details} say={setSaid} />
+      <ConfirmationDetails request={request} details={details} say={setEnteredDetails} />
       <Button
         size="md"
         w="fit-content"
         disabled={details.services.length === 0}
-        loading={letters.isSending}
+        loading={queue.isSending}
         onClick={() => void confirm(plannedWeeks)}
       >
         {t(details.services.length < all.length ? 'partner:request.yes-some' : 'partner:request.yes')}
@@ -79,13 +82,13 @@ export function Answer({ request, givingUp, onDone }: Props) {
           <Text size="sm" mb="xs">
             {t('unsent.explained')}
           </Text>
-          <Button variant="default" onClick={() => void letters.discard(kept)}>
+          <Button variant="default" onClick={() => void queue.discard(queued)}>
             {t('partner:letters.discard-confirmation')}
           </Button>
         </Alert>
       )}
       {error !== null && <ProblemNotice error={error} isWrite />}
-      <AsRead shown={termsOf(request)}>
+      <AmendmentGate shown={termsOf(request)}>
         {!isUnsent && (
           <>
             {!isOther && confirmation}
@@ -105,7 +108,7 @@ export function Answer({ request, givingUp, onDone }: Props) {
             )}
           </>
         )}
-      </AsRead>
+      </AmendmentGate>
     </Stack>
   );
 }

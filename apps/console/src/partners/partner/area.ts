@@ -1,8 +1,8 @@
 import { PARTNER_ROLES } from '@safeguard/vocabulary/process';
 import type { Area } from '../../shared/app/area.js';
-import { PLAN_KEEPERS } from './plan-keepers.js';
+import { PLAN_ROLES } from './plan-roles.js';
 
-/** Destination partners: what they are asked for, who arrives, how people fare. */
+/** The area for partners at the destination: support requests, arrivals and follow-ups. */
 export const PARTNER: Area = {
   folder: 'partner',
   roles: PARTNER_ROLES,
@@ -13,10 +13,10 @@ export const PARTNER: Area = {
     () => import('./meeting.js'),
     () => import('./host-contact.js'),
     () => import('../../shared/ui/region-select.js'),
-    () => import('../../cases/case/hold.js'),
+    () => import('../../cases/case/stop-section.js'),
     () => import('../../cases/notes/case-notes.js'),
     async () => {
-      const { catalogueOf, preferred } = await import('../../shared/app/catalogues.js');
+      const { catalogueOf, preferredLanguage: preferred } = await import('../../shared/app/catalogues.js');
       return Promise.all(['case', 'answer', 'notes'].map(async (name) => catalogueOf(name, preferred())));
     },
   ],
@@ -28,19 +28,17 @@ export const PARTNER: Area = {
       asks: [{ path: '/api/support-requests', query: { open: true, provisional: false } }],
     },
     { path: '/requests/:id', load: () => import('./request.js') },
-    // Bookmarks of the former list of follow-ups open the to-do list.
-    { path: '/follow-ups', load: () => import('./requests.js') },
     { path: '/follow-ups/:id', load: () => import('./follow-up.js') },
   ],
 };
 
 export const PLANS: Area = {
   folder: 'partner',
-  roles: PLAN_KEEPERS,
+  roles: PLAN_ROLES,
   screens: [{ path: '/plans/:caseRef', load: () => import('../plan/plan-of-case.js'), words: ['plans'] }],
 };
 
-/** Who keeps the places of a partner says how many are free. */
+/** The area in which a partner's coordinator reports free places. */
 export const PLACES: Area = {
   folder: 'partner',
   roles: ['partner-coordinator'],

@@ -3,13 +3,16 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useFormat } from '../../shared/ui/format.js';
+import { useZonedTime } from '../../shared/ui/zoned-time.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { OWN_ZONE } from '../../shared/ui/time-zones.js';
-import { whenClocksShow } from '../../shared/ui/local-time.js';
+import { localTimeToInstant } from '../../shared/ui/local-time.js';
 import { ContactPhone } from './contact-phone.js';
-import { Folded } from './folded.js';
-import { useLetters } from '../../shared/offline/offline-queue.js';
-import { useIsComplete, useTold } from './on-behalf.js';
+import { Collapsible } from './collapsible.js';
+import { MeasureQuestions } from './measure-questions.js';
+import type { CheckedMeasure } from './measure-questions.js';
+import { useOfflineQueue } from '../../shared/offline/offline-queue.js';
+import { useIsComplete, useRelayDetails } from './on-behalf.js';
 
 const ANSWERS = [
   { name: 'safe', colour: 'green', condition: 'safe', handoverAccepted: true },
@@ -22,11 +25,11 @@ const ANSWERS = [
 ] as const;
 type Answer = (typeof ANSWERS)[number];
 
-/** Shown at once. The other answers are one tap further. */
+/** These options are shown at once. The other options take one more tap. */
 const USUAL: ReadonlySet<unknown> = new Set<Answer['name']>(['safe', 'somebody-missing', 'not-met']);
 
-/** Of a child these answers say whether its guardian has it. */
-const OF_CHILD: Partial<Record<Answer['name'], 'with-guardian' | 'concern-with-guardian' | 'concern-no-guardian'>> = {
+/** For a child, these answers state whether the guardian has received the child. */
+const CHILD_LABELS: Partial<Record<Answer['name'], 'with-guardian' | 'concern-with-guardian' | 'concern-no-guardian'>> = {
   safe: 'with-guardian',
   concern: 'concern-with-guardian',
   'concern-alone': 'concern-no-guardian',
@@ -34,51 +37,63 @@ const OF_CHILD: Partial<Record<Answer['name'], 'with-guardian' | 'concern-with-g
 
 interface Props {
   readonly caseRef: string;
-  /** null while nobody is on the way. */
+  /** Null while no one is travelling. */
   readonly expectedAt: string | null;
-  /** When the server last said so, by the clock of this device. */
+  /** When this data was last fetched, by this device's clock. */
   readonly readAt: number;
   readonly timeZone: string | null;
-  /** By the authority's word nobody comes, which may be wrong. */
+  /** The authority says that the person is not coming, which may be wrong. */
   readonly isCalledOff: boolean;
   readonly dependants: number;
-  /** A child is received only once its guardian has it. */
+  /** A child counts as received only once the guardian has taken over. */
   readonly isToGuardian: boolean;
   readonly phone: string | null;
+  /** The protective measures of the safety plan. */
+  readonly measures: readonly CheckedMeasure['service'][];
 }
 
-/** One tap when the person is there, or is not: silence calls others (T-10). */
-export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, dependants, isToGuardian, phone }: Props) {
+/** Reports with one tap whether the person arrived. Without a report in time (T-10), others are alerted. */
+export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, dependants, isToGuardian, phone, measures }: Props) {
   const { t } = useTranslation('partner');
   const format = useFormat();
-  const letters = useLetters();
-  const told = useTold();
+  const zoned = useZonedTime();
+  const queue = useOfflineQueue();
+  const relayed = useRelayDetails();
   const isComplete = useIsComplete();
-  const kept = letters.of('arrival', caseRef);
+  const queued = queue.of('arrival', caseRef);
   const zone = timeZone ?? OWN_ZONE;
   const hour = useRef<HTMLInputElement>(null);
   const [local, setLocal] = useState<string | null>(null);
+  const questions = useRef<HTMLFormElement>(null);
+  const [checked, setChecked] = useState<CheckedMeasure[]>([]);
   const queries = useQueryClient();
-  const [worrySentAt, setWorrySentAt] = useState<number | null>(null);
-  // A worry is never refused: that its hour confirmed nothing shows only in that the person is still expected afterwards.
-  const isUnconfirmed = worrySentAt !== null && readAt >= worrySentAt && expectedAt !== null && !isCalledOff;
-  // The clock of this device may be what is wrong.
-  const isHourAsked = local !== null || isUnconfirmed || kept?.refused !== undefined;
-  const say = async ({ name, condition, handoverAccepted: said }: Answer): Promise<void> => {
+  const [concernSentAt, setConcernSentAt] = useState<number | null>(null);
+  // The server never rejects a concern. If the concern's time did not confirm the arrival, the only sign is that the person is still
+  // expected afterwards.
+  const isUnconfirmed = concernSentAt !== null && readAt >= concernSentAt && expectedAt !== null && !isCalledOff;
+  // After a failure the time is asked for, because this device's clock may be the cause.
+  const asksForTime = local !== null || isUnconfirmed || queued?.refused !== undefined;
+  const report = async ({ name, condition, handoverAccepted: isAccepted }: Answer): Promise<void> => {
     if (!isComplete()) return;
-    // That somebody is missing does not say that the guardian has the child, nor that a refused handover took place after all.
-    const handoverAccepted = said ?? (isToGuardian ? false : null);
-    // An hour that is half typed or wrong holds up no alarm.
-    if (condition === 'safe' && said && hour.current?.reportValidity() === false) return;
+    // Reporting a missing person does not imply that the guardian has the child, or that a refused handover took place after all.
+    const handoverAccepted = isAccepted ?? (isToGuardian ? false : null);
+    // Validate the time and the measures only for a safe arrival, so that an incomplete answer never delays an alert.
+    if (condition === 'safe' && isAccepted && [hour, questions].some(({ current }) => current?.reportValidity() === false)) return;
     const isTyped = handoverAccepted !== false && local !== null && local !== '' && hour.current?.validity.valid === true;
-    const at = isTyped ? whenClocksShow(local, zone) : new Date().toISOString();
-    const body = { condition, at, ...(handoverAccepted !== null && { handoverAccepted }), ...told };
-    setWorrySentAt(null);
-    // If she is taken over after all, it is at another hour.
+    const at = isTyped ? localTimeToInstant(local, zone) : new Date().toISOString();
+    const body = {
+      condition,
+      at,
+      ...(handoverAccepted !== null && { handoverAccepted }),
+      ...(checked.length > 0 && { measures: checked }),
+      ...relayed,
+    };
+    setConcernSentAt(null);
+    // Clear the time, because a later handover will have a different time.
     if (handoverAccepted === false) setLocal(null);
-    await letters.send({ to: 'arrival', id: caseRef, body: { ...body, ...(name === 'somebody-missing' && { somebodyMissing: true }) } });
+    await queue.send({ to: 'arrival', id: caseRef, body: { ...body, ...(name === 'somebody-missing' && { somebodyMissing: true }) } });
     if (name !== 'concern') return;
-    setWorrySentAt(Date.now());
+    setConcernSentAt(Date.now());
     await queries.refetchQueries({ queryKey: ['get', '/api/support-requests/{id}'], type: 'active' }, { cancelRefetch: false });
   };
   const isOffered: Partial<Record<Answer['name'], boolean>> = {
@@ -86,17 +101,17 @@ export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, de
     'no-guardian': isToGuardian,
     'not-met': !isCalledOff,
   };
-  const recorded = letters.failure === null && letters.hasArrived('arrival', caseRef) && (
+  const recorded = queue.failure === null && queue.hasArrived('arrival', caseRef) && (
     <Alert color={isUnconfirmed ? 'yellow' : 'green'} role="status">
       {t(isUnconfirmed ? 'arrival.unconfirmed' : 'arrival.recorded')}
     </Alert>
   );
   const buttons = ANSWERS.filter(({ name }) => isOffered[name] ?? true).map((answer) => (
-    <Button key={answer.name} variant="light" color={answer.colour} loading={letters.isSending} onClick={() => void say(answer)}>
-      {t(`arrival.${isToGuardian ? (OF_CHILD[answer.name] ?? answer.name) : answer.name}`)}
+    <Button key={answer.name} variant="light" color={answer.colour} loading={queue.isSending} onClick={() => void report(answer)}>
+      {t(`arrival.${isToGuardian ? (CHILD_LABELS[answer.name] ?? answer.name) : answer.name}`)}
     </Button>
   ));
-  // Whom nobody met may be there after all.
+  // Keep the form while the person is still expected, because a person who was not met may still turn up.
   if (expectedAt === null && !isCalledOff) return recorded;
   return (
     <Paper withBorder p="md" component="section" aria-labelledby="arrival">
@@ -104,15 +119,15 @@ export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, de
         <Title order={2} size="h4" id="arrival">
           {dependants > 0 ? t('arrival.of-all', { number: format.number(dependants + 1) }) : t('arrival')}
         </Title>
-        {expectedAt !== null && <Text size="sm">{t('arrival.expected', { when: format.zoned(expectedAt, timeZone) })}</Text>}
+        {expectedAt !== null && <Text size="sm">{t('arrival.expected', { when: zoned(expectedAt, timeZone) })}</Text>}
         <Text size="sm">{t(isCalledOff ? 'arrival.called-off' : 'arrival.explained')}</Text>
-        {kept === undefined && recorded}
-        {kept !== undefined && kept.refused === undefined ? (
+        {queued === undefined && recorded}
+        {queued !== undefined && queued.refused === undefined ? (
           <Text fw={600}>{t('letters.kept')}</Text>
         ) : (
           <Stack gap="xs">
-            {/* After a call-off every answer is an alarm. */}
-            {!isCalledOff && isHourAsked && (
+            {/* After a cancellation, every answer raises an alert. */}
+            {!isCalledOff && asksForTime && (
               <TextInput
                 ref={hour}
                 type="datetime-local"
@@ -125,19 +140,26 @@ export function Arrival({ caseRef, expectedAt, readAt, timeZone, isCalledOff, de
                 onChange={({ currentTarget }) => setLocal(currentTarget.value)}
               />
             )}
-            {!isCalledOff && !isHourAsked && (
+            {!isCalledOff && !asksForTime && (
               <Button variant="default" size="xs" w="fit-content" onClick={() => setLocal('')}>
                 {t('arrival.earlier')}
               </Button>
             )}
+            {measures.length > 0 && (
+              <form ref={questions} onSubmit={(event) => event.preventDefault()}>
+                <Stack gap="xs">
+                  <MeasureQuestions services={measures} checked={checked} onChange={setChecked} />
+                </Stack>
+              </form>
+            )}
             {buttons.filter(({ key }) => USUAL.has(key))}
-            <Folded title={t('arrival.other')} when>
+            <Collapsible title={t('arrival.other')} when>
               {buttons.filter(({ key }) => !USUAL.has(key))}
-            </Folded>
+            </Collapsible>
           </Stack>
         )}
-        {kept?.refused !== undefined && <ProblemNotice error={kept.refused} isWrite />}
-        {letters.failure !== null && <ProblemNotice error={letters.failure} isWrite />}
+        {queued?.refused !== undefined && <ProblemNotice error={queued.refused} isWrite />}
+        {queue.failure !== null && <ProblemNotice error={queue.failure} isWrite />}
         <ContactPhone phone={phone} />
       </Stack>
     </Paper>

@@ -2,10 +2,10 @@ import { Button, Group, NativeSelect } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 
-/** Why a partner says no, or takes a yes back. */
+/** The reasons for declining a request or withdrawing a confirmation. */
 export const REASONS = ['capacity', 'competence', 'conflict-of-interest', 'safety', 'funding', 'other'] as const;
 
-/** One of a few words, and the button that sends it. */
+/** A select with a few values, and the button that sends the choice. */
 export function Choice<T extends string>(props: {
   readonly label: string;
   readonly values: readonly T[];

@@ -2,26 +2,32 @@ import { Alert, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { Choice } from './choice.js';
-import { useLetters } from '../../shared/offline/offline-queue.js';
-import { useIsComplete, useTold } from './on-behalf.js';
+import { useOfflineQueue } from '../../shared/offline/offline-queue.js';
+import { useIsComplete, useRelayDetails } from './on-behalf.js';
 
 const DANGERS = ['threatened', 'contacted-by-traffickers', 'harmed', 'suspected', 'confirmed', 'unknown'] as const;
 type Danger = (typeof DANGERS)[number];
-/** Of being trafficked again, which is mostly heard from others: it stands in the same list, so that one word is still enough. */
+/**
+ * Checks for a sign of re-trafficking, which is mostly reported by others. Signs share the list of dangers, so that a report still takes
+ * only one choice.
+ */
 const isSign = (danger: Danger) => danger === 'suspected' || danger === 'confirmed';
 
-/** Danger does not wait for the next follow-up, nor for a network: one word, and everybody who can help is called as soon as it arrives. */
+/**
+ * Reports danger with a single choice, without waiting for the next follow-up or for a network. Everybody who can help is alerted as soon
+ * as it arrives.
+ */
 export function Concern({ caseRef, partnerId }: { readonly caseRef: string; readonly partnerId: string | null }) {
   const { t } = useTranslation(['partner', 'terms']);
-  const told = useTold();
+  const relayed = useRelayDetails();
   const isComplete = useIsComplete();
-  const letters = useLetters();
-  const said = letters.left.filter(({ letter }) => letter.to === 'concern' && letter.id === caseRef);
-  const refused = said.find((each) => each.refused !== undefined)?.refused;
-  const say = async (danger: Danger): Promise<void> => {
+  const queue = useOfflineQueue();
+  const queuedConcerns = queue.left.filter(({ letter }) => letter.to === 'concern' && letter.id === caseRef);
+  const refused = queuedConcerns.find((each) => each.refused !== undefined)?.refused;
+  const report = async (danger: Danger): Promise<void> => {
     if (!isComplete()) return;
     const what = isSign(danger) ? ({ safety: 'unknown', retrafficking: danger } as const) : { safety: danger };
-    await letters.send({ to: 'concern', id: caseRef, body: { ...what, ...(partnerId === null ? {} : { partnerId }), ...told } });
+    await queue.send({ to: 'concern', id: caseRef, body: { ...what, ...(partnerId === null ? {} : { partnerId }), ...relayed } });
   };
   return (
     <section aria-labelledby="concern">
@@ -34,17 +40,17 @@ export function Concern({ caseRef, partnerId }: { readonly caseRef: string; read
           label={t('concern.what')}
           values={DANGERS}
           nameOf={(danger) => (isSign(danger) ? `${t('signs')}: ${t(`terms:signs.${danger}`)}` : t(`terms:safety.${danger}`))}
-          isSending={letters.isSending}
-          send={(danger) => void say(danger)}
+          isSending={queue.isSending}
+          send={(danger) => void report(danger)}
         />
         {refused !== undefined && <ProblemNotice error={refused} isWrite />}
-        {letters.failure !== null && <ProblemNotice error={letters.failure} isWrite />}
-        {refused === undefined && said.length > 0 && (
+        {queue.failure !== null && <ProblemNotice error={queue.failure} isWrite />}
+        {refused === undefined && queuedConcerns.length > 0 && (
           <Alert color="red" role="status">
             {t('concern.waiting')}
           </Alert>
         )}
-        {!letters.isSending && letters.failure === null && said.length === 0 && letters.hasArrived('concern', caseRef) && (
+        {!queue.isSending && queue.failure === null && queuedConcerns.length === 0 && queue.hasArrived('concern', caseRef) && (
           <Alert color="green" role="status">
             {t('concern.done')}
           </Alert>

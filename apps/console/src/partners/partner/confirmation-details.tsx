@@ -7,7 +7,7 @@ import type { SupportRequest } from './support-request.js';
 
 type Confirmation = components['schemas']['ConfirmationDto'];
 
-/** What a yes can say besides; left as it is, it is a yes to everything without conditions. */
+/** The optional details of a confirmation. The default confirms all services without conditions. */
 export type Details = Pick<Confirmation, 'services' | 'caseworker' | 'alternate' | 'conditions'>;
 
 interface Props {
@@ -16,7 +16,7 @@ interface Props {
   readonly say: (details: Details) => void;
 }
 
-/** Folded away: most promises are for everything, and made with one tap. */
+/** Collapsed by default, because most confirmations cover everything and take one tap. */
 export function ConfirmationDetails({ request: { services, host }, details, say }: Props) {
   const { t } = useTranslation(['partner', 'terms']);
   const [isOpen, setOpen] = useState(false);
@@ -25,8 +25,8 @@ export function ConfirmationDetails({ request: { services, host }, details, say 
     maxLength: 120,
     value: details[field] ?? '',
     onChange: ({ currentTarget: { value } }: { currentTarget: { value: string } }) => {
-      const said = Object.entries({ ...details, [field]: value }).filter(([, each]) => each !== '');
-      say(Object.fromEntries(said) as unknown as Details);
+      const entries = Object.entries({ ...details, [field]: value }).filter(([, each]) => each !== '');
+      say(Object.fromEntries(entries) as unknown as Details);
     },
   });
   if (!isOpen)

@@ -2,116 +2,121 @@ import { Alert, Button, List, Stack, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { problemOf } from '../../shared/api/problem.js';
-import { useAsRead } from '../../shared/ui/last-read.js';
+import { useLastRead } from '../../shared/ui/last-read.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
-import { AsRead } from './as-read.js';
+import { AmendmentGate } from './amendment-gate.js';
 import { Choice, REASONS } from './choice.js';
-import { useOnBehalf, useTold } from './on-behalf.js';
-import type { GivingUp, SupportRequest } from './support-request.js';
+import { useOnBehalf, useRelayDetails } from './on-behalf.js';
+import type { DeclineCallbacks, SupportRequest } from './support-request.js';
 
 interface Props {
   readonly request: SupportRequest;
-  readonly givingUp: GivingUp;
+  readonly givingUp: DeclineCallbacks;
   readonly readAgain: () => Promise<SupportRequest>;
 }
 
-/** Names the doubt that a word would answer: null where there is none, undefined where no word is asked for. */
+/** Identifies the doubt that a reconfirmation would resolve. Null if there is no doubt, and undefined if no reconfirmation is requested. */
 function doubtOf({ confirmation }: SupportRequest): string | null | undefined {
   if (confirmation === undefined) return undefined;
   const isAsked = confirmation.reaffirmBy !== null || confirmation.state === 'awaiting-call-back';
   return confirmation.doubt?.seen ?? (isAsked ? null : undefined);
 }
 
-/** A word answers the doubt that was shown first: another, fetched behind the reader's back, may look just the same. */
+/**
+ * Tracks the doubt that the user saw first, which is the doubt that a reconfirmation resolves. A newer doubt, fetched in the background,
+ * may look identical.
+ */
 function useDoubtAsRead(request: SupportRequest, readAgain: Props['readAgain']) {
-  const read = useAsRead(`doubt ${request.number} ${request.partnerId}`, doubtOf(request));
+  const read = useLastRead(`doubt ${request.number} ${request.partnerId}`, doubtOf(request));
   const body = () => {
     const seen = read.get() ?? null;
     return seen === null ? {} : { seen };
   };
-  // Of a doubt that is there right after their word, nobody has told them.
+  // A doubt that exists right after the reconfirmation has not been shown to the user yet.
   const onSuccess = async (): Promise<void> => read.set(doubtOf(await readAgain()) === undefined ? undefined : null);
   const onError = async (error: unknown): Promise<void> => {
-    // The request was amended, or has a new doubt: the page shows that together with the refusal.
+    // A 412 means that the request was amended or has a new doubt. Refetch, so that the page shows the change together with the error.
     if (problemOf(error)?.status === 412) read.set(doubtOf(await readAgain()));
   };
   return { body, answered: { onSuccess, onError } };
 }
 
-/** Who answers for the partner says whether it still stands. Where the dates were moved it counts only once they have. */
-function Stands({ request, givingUp, readAgain }: Props) {
+/** Lets the partner reconfirm or withdraw its support. After the dates have moved, the confirmation counts only once it is reconfirmed. */
+function Reconfirmation({ request, givingUp, readAgain }: Props) {
   const { t } = useTranslation(['partner', 'terms']);
   const format = useFormat();
   const { supportRequestId, confirmation, partnerId } = request;
   const { onBehalf } = useOnBehalf(partnerId);
-  const { told } = useTold();
+  const { told } = useRelayDetails();
   const params = { path: { id: supportRequestId } };
   const doubt = confirmation?.doubt ?? null;
   const { body, answered } = useDoubtAsRead(request, readAgain);
-  const stands = api.useMutation('post', '/api/support-requests/{id}/reaffirmation', answered);
-  const gone = api.useMutation('post', '/api/support-requests/{id}/withdrawal', givingUp);
-  const toldToStand = api.useMutation('post', '/api/support-requests/{id}/confirmations/{confirmationId}/reaffirmation', answered);
+  const reconfirm = api.useMutation('post', '/api/support-requests/{id}/reaffirmation', answered);
+  const withdraw = api.useMutation('post', '/api/support-requests/{id}/withdrawal', givingUp);
+  const reconfirmOnBehalf = api.useMutation('post', '/api/support-requests/{id}/confirmations/{confirmationId}/reaffirmation', answered);
   const calledBack = api.useMutation('post', '/api/support-requests/{id}/confirmations/{confirmationId}/call-back', answered);
-  const error = stands.error ?? gone.error ?? toldToStand.error ?? calledBack.error;
-  const ofOne = { path: { ...params.path, confirmationId: confirmation?.confirmationId ?? '' } };
-  // What is over stands no more, and only a conflict of interest lets the partner go before another takes over.
+  const error = reconfirm.error ?? withdraw.error ?? reconfirmOnBehalf.error ?? calledBack.error;
+  const confirmationParams = { path: { ...params.path, confirmationId: confirmation?.confirmationId ?? '' } };
+  // An ended confirmation cannot be reconfirmed. The partner may leave before a successor takes over only if it has a conflict of interest.
   const isOver = confirmation?.state === 'staying';
   const by = isOver || request.paused ? null : (confirmation?.reaffirmBy ?? null);
+  // Nothing has changed: a confirmation that was given far ahead only has to be renewed once.
+  const isRoutine = confirmation?.state === 'standing' && !confirmation.inDoubt && doubt === null;
   return (
     <>
       {confirmation?.state === 'awaiting-call-back' && told !== undefined && !request.paused && (
-        <AsRead shown={request.plannedWeeks}>
+        <AmendmentGate shown={request.plannedWeeks}>
           <Text size="sm">{t('behalf.call-back-explained')}</Text>
           <Button
             size="md"
             w="fit-content"
             loading={calledBack.isPending}
-            onClick={() => calledBack.mutate({ params: ofOne, body: body() })}
+            onClick={() => calledBack.mutate({ params: confirmationParams, body: body() })}
           >
             {t('behalf.call-back')}
           </Button>
-        </AsRead>
+        </AmendmentGate>
       )}
       {by !== null && (
-        <Text size="sm">
-          {t('request.answerBy')} {format.day(by)}
-        </Text>
+        <Text size="sm">{isRoutine ? t('keep.routine', { day: format.day(by) }) : `${t('request.answerBy')} ${format.day(by)}`}</Text>
       )}
       {(by !== null || doubt !== null) && !request.paused && (
-        <AsRead shown={request.plannedWeeks}>
+        <AmendmentGate shown={request.plannedWeeks}>
           <Button
             size="md"
             w="fit-content"
-            loading={stands.isPending}
+            variant={isRoutine ? 'default' : 'filled'}
+            loading={reconfirm.isPending}
             onClick={() =>
               told === undefined
-                ? stands.mutate({ params, body: body() })
-                : toldToStand.mutate({ params: ofOne, body: { ...told, ...body() } })
+                ? reconfirm.mutate({ params, body: body() })
+                : reconfirmOnBehalf.mutate({ params: confirmationParams, body: { ...told, ...body() } })
             }
           >
             {t('keep.still')}
           </Button>
-        </AsRead>
+        </AmendmentGate>
       )}
       <Choice
         label={t('keep.gone')}
         values={isOver ? (['conflict-of-interest'] as const) : REASONS}
         nameOf={(reason) => t(`terms:reason.${reason}`)}
-        isSending={gone.isPending}
-        send={(reason) => gone.mutate({ params, body: { reason, ...(onBehalf === undefined ? {} : { onBehalf }) } })}
+        isSending={withdraw.isPending}
+        send={(reason) => withdraw.mutate({ params, body: { reason, ...(onBehalf === undefined ? {} : { onBehalf }) } })}
       />
       {error !== null && <ProblemNotice error={error} isWrite />}
     </>
   );
 }
 
-/** What was promised, by whom it is kept, and on what it depends. */
+/** Shows the confirmed services, the responsible caseworkers, and any conditions. */
 export function ConfirmedSupport({ mayAnswer, ...props }: Props & { readonly mayAnswer: boolean }) {
   const { t } = useTranslation(['partner', 'terms']);
-  const { confirmation, paused } = props.request;
+  const { confirmation, confirmedServices = [], paused } = props.request;
   if (confirmation === undefined) return null;
-  const { services, caseworker, alternate, conditions, doubt } = confirmation;
+  const { caseworker, alternate, conditions, doubt } = confirmation;
+  const services = [...new Set([...confirmedServices, ...confirmation.services])];
   const named = [
     ...(caseworker === null ? [] : [`${t('details.caseworker')}: ${caseworker}`]),
     ...(alternate === null ? [] : [`${t('details.alternate')}: ${alternate}`]),
@@ -121,14 +126,18 @@ export function ConfirmedSupport({ mayAnswer, ...props }: Props & { readonly may
     <Stack>
       {confirmation.state === 'staying' && <Alert color="orange">{t('keep.staying')}</Alert>}
       {confirmation.state === 'moved' && !paused && <Alert color="orange">{t('keep.moved')}</Alert>}
-      {confirmation.state === 'awaiting-call-back' && <Alert color="orange">{t('behalf.awaited')}</Alert>}
+      {confirmation.state === 'awaiting-call-back' && (
+        <Alert color="orange" title={t('behalf.awaited')}>
+          {confirmation.saidBy !== null && t('behalf.said-by', { name: confirmation.saidBy })}
+        </Alert>
+      )}
       {doubt !== null && !paused && (
         <Alert color="orange" title={doubt.services.map((code) => t(`terms:${code}`)).join(comma())}>
           {t('keep.in-doubt')}
         </Alert>
       )}
       {confirmation.state === 'standing' && !confirmation.inDoubt && <Alert color="green">{t('promised')}</Alert>}
-      {/* What is needed stands below, and may be more: other partners give the rest. */}
+      {/* The required services are listed below and may be more, because other partners provide the rest. */}
       <Text size="sm">{services.map((code) => t(`terms:${code}`)).join(comma())}</Text>
       {named.length > 0 && (
         <List size="sm">
@@ -139,7 +148,7 @@ export function ConfirmedSupport({ mayAnswer, ...props }: Props & { readonly may
           ))}
         </List>
       )}
-      {mayAnswer && <Stands {...props} />}
+      {mayAnswer && <Reconfirmation {...props} />}
     </Stack>
   );
 }

@@ -1,5 +1,6 @@
-import { Anchor, Text } from '@mantine/core';
+import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { Phone } from '../../shared/ui/phone.js';
 
 /** The number that partners call about an arrival or an emergency. */
 export function ContactPhone({ phone }: { readonly phone: string | null }) {
@@ -7,10 +8,7 @@ export function ContactPhone({ phone }: { readonly phone: string | null }) {
   if (phone === null) return null;
   return (
     <Text size="sm">
-      {t('request.phone')}:{' '}
-      <Anchor href={`tel:${phone.replaceAll(' ', '')}`} dir="ltr" underline="always" inherit>
-        {phone}
-      </Anchor>
+      {t('request.phone')}: <Phone number={phone} />
     </Text>
   );
 }

@@ -1,5 +1,5 @@
 import type { components } from '../../shared/api/schema.js';
-import { instantOfOwn } from '../../shared/ui/hour-field.js';
+import { deviceTimeToInstant } from '../../shared/ui/date-time-field.js';
 
 type Report = components['schemas']['FollowUpReportDto'];
 export type Service = components['schemas']['DeliveredDto']['service'];
@@ -7,7 +7,7 @@ export type Service = components['schemas']['DeliveredDto']['service'];
 const LIFE = ['stable', 'fragile', 'none', 'n/a'] as const;
 const LEGAL = ['done', 'running', 'blocked', 'n/a'] as const;
 
-/** What has to be known, in the words of docs/concepts/follow-up.md; nothing is chosen beforehand, least of all "safe". */
+/** The required questions, as in docs/concepts/follow-up.md. No answer is preselected, least of all "safe". */
 export const QUESTIONS = {
   contact: ['in-person', 'call', 'message', 'not-reached', 'declined'],
   safety: ['safe', 'threatened', 'contacted-by-traffickers', 'harmed', 'unknown'],
@@ -15,8 +15,8 @@ export const QUESTIONS = {
   wish: ['go-on', 'less', 'stop'],
 } as const;
 
-/** What helps to help, for whoever has the time. */
-export const MORE = {
+/** Optional questions that help to plan support. */
+export const OPTIONAL_QUESTIONS = {
   housing: LIFE,
   income: LIFE,
   healthCare: LIFE,
@@ -30,25 +30,30 @@ export const MORE = {
 } as const;
 export const DELIVERED = ['yes', 'partly', 'no'] as const;
 
-type Asked = typeof QUESTIONS & typeof MORE;
-export type Question = keyof Asked;
-export type Answers = { readonly [Q in Question]?: Asked[Q][number] | undefined } & {
-  /** When the person was reached, by the clock of this device. */
+type AllQuestions = typeof QUESTIONS & typeof OPTIONAL_QUESTIONS;
+export type Question = keyof AllQuestions;
+export type Answers = { readonly [Q in Question]?: AllQuestions[Q][number] | undefined } & {
+  /** When the person was reached, by this device's clock. */
   readonly hour?: string;
+  readonly measures?: Report['measures'];
   readonly delivered?: { readonly [S in Service]?: (typeof DELIVERED)[number] | undefined };
 };
 
 /**
- * The report, once enough is known. Of somebody whom nobody reached nothing is: whatever was answered before that became clear is left out,
- * and the server, which may read it days later, refuses nothing.
+ * Builds the report once enough is answered. If the person was not reached, all other answers are dropped, so that the server cannot reject
+ * the report days later. `asked` are the safety plan's services.
  */
-export function reportOf({ contact, safety, signs, rating, delivered = {}, hour = '', ...rest }: Answers): Report | undefined {
+export function reportOf(
+  { contact, safety, signs, rating, delivered = {}, hour = '', ...rest }: Answers,
+  asked: readonly Service[],
+): Report | undefined {
   if (contact === 'not-reached') return { contact, safety: 'unknown', retrafficking: 'unknown' };
   if (contact === undefined || safety === undefined || signs === undefined) return undefined;
-  // Danger and her no wait for no hour, and are not refused for a mistyped year.
+  // A report of danger or a wish to stop needs no time and no other answer, and is not rejected for a mistyped year.
   const isDated = hour.startsWith('20');
-  const isWell = safety === 'safe' && signs === 'none' && rest.action !== 'protection-transfer';
-  if (!isDated && isWell && rest.wish !== 'stop') return undefined;
+  const isSafe = safety === 'safe' && signs === 'none' && rest.action !== 'protection-transfer';
+  const isChecked = contact === 'declined' || asked.every((code) => rest.measures?.some(({ service }) => service === code));
+  if (!(isDated && isChecked) && isSafe && rest.wish !== 'stop') return undefined;
   const services = (Object.keys(delivered) as Service[]).flatMap((service) => {
     const given = delivered[service];
     return given === undefined ? [] : [{ service, delivered: given }];
@@ -58,7 +63,7 @@ export function reportOf({ contact, safety, signs, rating, delivered = {}, hour 
     contact,
     safety,
     retrafficking: signs,
-    ...(isDated ? { happenedAt: instantOfOwn(hour) } : {}),
+    ...(isDated ? { happenedAt: deviceTimeToInstant(hour) } : {}),
     ...known,
     ...(rating === undefined ? {} : { rating: Number(rating) }),
     ...(services.length === 0 ? {} : { services }),

@@ -8,16 +8,17 @@ import { api, BY_CURSOR } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { useAllPages } from '../../shared/ui/all-pages.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useKeeping } from '../../shared/ui/encrypted-storage.js';
+import { useEncryptedStorage } from '../../shared/ui/encrypted-storage.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { HourField, ownHourNow } from '../../shared/ui/hour-field.js';
+import { DateTimeField, deviceTimeNow } from '../../shared/ui/date-time-field.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { Concern } from './concern.js';
-import { DELIVERED, MORE, QUESTIONS, reportOf } from './follow-up-report.js';
+import { DELIVERED, OPTIONAL_QUESTIONS, QUESTIONS, reportOf } from './follow-up-report.js';
 import type { Answers, Question, Service } from './follow-up-report.js';
-import { caseOfRefusal, draftOf, useLetters } from '../../shared/offline/offline-queue.js';
+import { caseOfRefusal, draftKeyOf, useOfflineQueue } from '../../shared/offline/offline-queue.js';
 import { useAddressOfRequest } from './liaison.js';
-import { OnBehalf, useIsComplete, useTold } from './on-behalf.js';
+import { MeasureQuestions } from './measure-questions.js';
+import { OnBehalf, useIsComplete, useRelayDetails } from './on-behalf.js';
 import { Page } from '../../shared/ui/page.js';
 
 interface Fields {
@@ -25,8 +26,8 @@ interface Fields {
   readonly answer: (given: Answers) => void;
 }
 
-/** What can be left out, each in one line. */
-function More({ answers, answer, services }: Fields & { readonly services: readonly Service[] }) {
+/** The optional questions, one line each. */
+function OptionalQuestions({ answers, answer, services }: Fields & { readonly services: readonly Service[] }) {
   const { t } = useTranslation(['partner', 'terms']);
   const field = (label: string, values: readonly string[], value: string | undefined, nameOf: (value: string) => string) => ({
     label,
@@ -35,10 +36,10 @@ function More({ answers, answer, services }: Fields & { readonly services: reado
   });
   return (
     <>
-      {(Object.keys(MORE) as (keyof typeof MORE)[]).map((question) => (
+      {(Object.keys(OPTIONAL_QUESTIONS) as (keyof typeof OPTIONAL_QUESTIONS)[]).map((question) => (
         <NativeSelect
           key={question}
-          {...field(t(question), MORE[question], answers[question], (value) =>
+          {...field(t(question), OPTIONAL_QUESTIONS[question], answers[question], (value) =>
             question === 'rating' ? value : t(`terms:${question === 'action' ? 'action' : 'progress'}.${value}` as 'terms:progress.stable'),
           )}
           onChange={({ currentTarget: { value } }) => answer({ ...answers, [question]: value === '' ? undefined : value })}
@@ -60,8 +61,8 @@ function More({ answers, answer, services }: Fields & { readonly services: reado
   );
 }
 
-/** One answer of a few, all of them in sight. */
-function Asked({ question, answers, answer }: Fields & { readonly question: keyof typeof QUESTIONS }) {
+/** One required question, with all its answers visible. */
+function RequiredQuestion({ question, answers, answer }: Fields & { readonly question: keyof typeof QUESTIONS }) {
   const { t } = useTranslation(['partner', 'terms']);
   return (
     <Radio.Group
@@ -81,45 +82,49 @@ function Asked({ question, answers, answer }: Fields & { readonly question: keyo
 
 interface Props {
   readonly id: string;
-  /** What was answered the last time. */
+  /** The answers of the saved draft. */
   readonly earlier: Answers;
-  /** Unknown where the list of follow-ups could not be fetched. */
+  /** Undefined if the list of follow-ups could not be fetched. */
   readonly followUp: components['schemas']['FollowUpView'] | undefined;
 }
 
-/** Every answer is kept on the device as it is given. */
+/** Each answer is stored on the device as soon as it is given. */
 function ReportForm({ id, earlier, followUp }: Props) {
   const { t } = useTranslation('partner');
-  const keeping = useKeeping();
-  const letters = useLetters();
-  const told = useTold();
+  const storage = useEncryptedStorage();
+  const queue = useOfflineQueue();
+  const relayed = useRelayDetails();
   const isComplete = useIsComplete();
   const [answers, setAnswers] = useState(earlier);
-  const [isMore, setMore] = useState(() => ['delivered', ...Object.keys(MORE)].some((question) => Object.hasOwn(earlier, question)));
-  // The same silence is not taken twice, and its refusal would stand above every screen.
-  const isKnown = followUp?.state === 'not-reached' && answers.contact === 'not-reached';
-  const report = isKnown ? undefined : reportOf(answers);
-  const kept = letters.of('follow-up', id);
-  // Danger that was told before its time has left the visit open: whoever comes back to it has something else to report.
-  const [isAnew, setAnew] = useState(letters.hasArrived('follow-up', id));
-  // What was begun stays when the visit leaves the list meanwhile: the thanks for the earlier report would pass for thanks for this one.
-  const isAnother = isAnew && (followUp !== undefined || Object.keys(answers).length > 0);
-  const isRecorded = letters.hasArrived('follow-up', id) && kept === undefined && letters.failure === null && !isAnother;
+  const [isMore, setMore] = useState(() =>
+    ['delivered', ...Object.keys(OPTIONAL_QUESTIONS)].some((question) => Object.hasOwn(earlier, question)),
+  );
+  // Do not send a second "not reached" for the same visit. The server would reject it, and the error would appear above every screen.
+  const isAlreadyReported = followUp?.state === 'not-reached' && answers.contact === 'not-reached';
+  const asked = followUp?.safetyMeasures ?? [];
+  const report = isAlreadyReported ? undefined : reportOf(answers, asked);
+  const queued = queue.of('follow-up', id);
+  // Danger reported before the visit was due leaves the visit open, so a user who returns has a new report to make.
+  const [isRepeatReport, setRepeatReport] = useState(queue.hasArrived('follow-up', id));
+  // Keep showing a started report even if the visit leaves the list. Otherwise the earlier report's success message would seem to apply to
+  // the new report.
+  const isAnother = isRepeatReport && (followUp !== undefined || Object.keys(answers).length > 0);
+  const isRecorded = queue.hasArrived('follow-up', id) && queued === undefined && queue.failure === null && !isAnother;
   const isReached = answers.contact !== 'not-reached';
-  const inDanger = caseOfRefusal(kept?.refused) ?? (isReached ? undefined : followUp);
+  const inDanger = caseOfRefusal(queued?.refused) ?? (isReached ? undefined : followUp);
   const answer = (given: Answers): void => {
-    // A late report ends the alarm of her silence, and may be of a visit weeks ago: for that no hour is suggested.
+    // A late report ends the no-contact alert and may describe a visit weeks ago, so no time is prefilled.
     const isLate = followUp !== undefined && followUp.state !== 'planned';
-    const dated = isLate || given.contact === 'not-reached' ? given : { hour: ownHourNow(), ...given };
+    const dated = isLate || given.contact === 'not-reached' ? given : { hour: deviceTimeNow(), ...given };
     setAnswers(dated);
-    void keeping.keep(draftOf(id), dated);
+    void storage.save(draftKeyOf(id), dated);
   };
   const send = async (): Promise<void> => {
     if (report === undefined || !isComplete()) return;
-    await letters.send({ to: 'follow-up', id, body: { ...report, ...told } });
-    setAnew(false);
+    await queue.send({ to: 'follow-up', id, body: { ...report, ...relayed } });
+    setRepeatReport(false);
   };
-  if (kept !== undefined && kept.refused === undefined) return <Text>{t('letters.kept')}</Text>;
+  if (queued !== undefined && queued.refused === undefined) return <Text>{t('letters.kept')}</Text>;
   if (isRecorded)
     return (
       <>
@@ -137,21 +142,24 @@ function ReportForm({ id, earlier, followUp }: Props) {
     <>
       <Text>{t('report.explained')}</Text>
       {questions.map((question) => (
-        <Asked key={question} question={question} {...fields} />
+        <RequiredQuestion key={question} question={question} {...fields} />
       ))}
-      {isReached && (
-        <HourField label={t('report.hour')} required value={answers.hour ?? ''} onChange={(hour) => answer({ ...answers, hour })} />
+      {isReached && answers.contact !== 'declined' && (
+        <MeasureQuestions services={asked} checked={answers.measures ?? []} onChange={(measures) => answer({ ...answers, measures })} />
       )}
-      {!isReached && <Text>{t(isKnown ? 'report.still-not-reached' : 'report.not-reached')}</Text>}
-      {isReached && isMore && <More {...fields} services={followUp?.services ?? []} />}
+      {isReached && (
+        <DateTimeField label={t('report.hour')} required value={answers.hour ?? ''} onChange={(hour) => answer({ ...answers, hour })} />
+      )}
+      {!isReached && <Text>{t(isAlreadyReported ? 'report.still-not-reached' : 'report.not-reached')}</Text>}
+      {isReached && isMore && <OptionalQuestions {...fields} services={followUp?.services ?? []} />}
       {isReached && !isMore && (
         <Button w="fit-content" variant="default" onClick={() => setMore(true)}>
           {t('report.more')}
         </Button>
       )}
-      {kept?.refused !== undefined && <ProblemNotice error={kept.refused} isWrite />}
-      {letters.failure !== null && <ProblemNotice error={letters.failure} isWrite />}
-      <Button w="fit-content" disabled={report === undefined} loading={letters.isSending} onClick={() => void send()}>
+      {queued?.refused !== undefined && <ProblemNotice error={queued.refused} isWrite />}
+      {queue.failure !== null && <ProblemNotice error={queue.failure} isWrite />}
+      <Button w="fit-content" disabled={report === undefined} loading={queue.isSending} onClick={() => void send()}>
         {t('report.send')}
       </Button>
       {inDanger !== undefined && <Concern caseRef={inDanger.caseRef} partnerId={inDanger.partnerId} />}
@@ -163,15 +171,15 @@ export function Screen() {
   const { t } = useTranslation('partner');
   const format = useFormat();
   const { id = '' } = useParams();
-  const keeping = useKeeping();
-  // Here already for whoever comes from the list.
+  const storage = useEncryptedStorage();
+  // This is already cached if the user came from the list.
   const due = api.useInfiniteQuery('get', '/api/follow-ups', {}, BY_CURSOR);
   const followUp = due.data?.pages.flatMap(({ items }) => items).find(({ followUpId }) => followUpId === id);
-  // Whoever comes from elsewhere must be told too whom the questions are about.
+  // Load pages until the follow-up is found, so that a user who did not come from the list also sees whom the questions are about.
   useAllPages(due, followUp === undefined);
   const draft = useQuery({
     queryKey: ['draft', id],
-    queryFn: async () => (await keeping.all<Answers>(draftOf(id))).get(draftOf(id)) ?? {},
+    queryFn: async () => (await storage.all<Answers>(draftKeyOf(id))).get(draftKeyOf(id)) ?? {},
     networkMode: 'always',
     staleTime: Infinity,
     gcTime: 0,

@@ -4,7 +4,7 @@ import { useFormat } from '../../shared/ui/format.js';
 
 type Terms = Omit<components['schemas']['FundingTermsDto'], 'country'>;
 
-/** Who pays, up to what, for how long and when, as a partner reads it. */
+/** Describes the funding terms to a partner: who pays, up to what amount, for how long and when. */
 export function useFundingTerms(): (terms: Terms) => string {
   const { t, i18n } = useTranslation('partner');
   const format = useFormat();

@@ -1,7 +1,7 @@
-import { Button, Stack, Text, Title } from '@mantine/core';
+import { Alert, Button, Stack, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { KnownPerson } from '../../cases/oversight/known-person.js';
+import { PersonDetails } from '../../cases/oversight/person-details.js';
 import { api } from '../../shared/api/client.js';
 import { Loaded } from '../../shared/ui/loading.js';
 
@@ -11,7 +11,17 @@ interface Props {
 
 function Contact({ assistanceId }: Props) {
   const found = api.useQuery('get', '/api/assistance/{assistanceId}/contact', { params: { path: { assistanceId } } }, { gcTime: 0 });
-  return <Loaded query={found}>{({ person }) => <KnownPerson known={person} />}</Loaded>;
+  const { t } = useTranslation('answer');
+  return (
+    <Loaded query={found}>
+      {({ person, isContactWithheld }) => (
+        <>
+          {isContactWithheld === true && <Alert color="red">{t('host.contact-withheld')}</Alert>}
+          <PersonDetails known={person} />
+        </>
+      )}
+    </Loaded>
+  );
 }
 
 /** Name and contact of a person assisted in the host country. They are fetched on request, because each access is logged. */

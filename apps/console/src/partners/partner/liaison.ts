@@ -2,7 +2,7 @@ import { useMe } from '../../shared/app/person.js';
 
 export const useIsLiaison = (): boolean => useMe().roles.includes('partner-liaison');
 
-/** Where a request is opened. Several partners of a liaison may be asked for the same one, so the address says whose it is. */
+/** Builds a request's URL. Several of a liaison's partners may receive the same request, so the URL names the partner. */
 export function useAddressOfRequest(): (supportRequestId: string, partnerId: string | null) => string {
   const isLiaison = useIsLiaison();
   return (id, partnerId) => `/requests/${id}${isLiaison && partnerId !== null ? `?partner=${partnerId}` : ''}`;

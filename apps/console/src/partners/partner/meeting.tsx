@@ -3,53 +3,67 @@ import { Fragment, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import { useFacts } from '../../shared/facts/facts.js';
-import { useInWords } from '../../shared/facts/in-words.js';
+import { useAnswerText } from '../../shared/facts/answer-text.js';
 import { Legs } from '../../cases/journey/legs.js';
 import { ReceiverAnswer } from '../../cases/journey/receiver-answer.js';
-import { Emergency } from '../../cases/oversight/identity-access.js';
-import { KnownPerson } from '../../cases/oversight/known-person.js';
-import type { Known } from '../../cases/oversight/known-person.js';
-import { useWho } from '../../cases/travellers/who-travels.js';
-import { useFormat } from '../../shared/ui/format.js';
+import { EmergencyAccess } from '../../cases/oversight/identity-access.js';
+import { PersonDetails } from '../../cases/oversight/person-details.js';
+import type { PersonIdentity } from '../../cases/oversight/person-details.js';
+import { useTravellerLabel } from '../../cases/travellers/who-travels.js';
+import { useZonedTime } from '../../shared/ui/zoned-time.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { AccessCheck } from './access-check.js';
+import { useIsReceiverAwaited } from './receiver-awaited.js';
+import type { SupportRequest } from './support-request.js';
 
-type Met = Known & Parameters<ReturnType<typeof useWho>>[0];
+type ArrivingPerson = PersonIdentity & Parameters<ReturnType<typeof useTravellerLabel>>[0];
 
-/** Who arrives; of an adult who did not agree to be named, only that somebody does. */
-function Everybody({ persons }: { readonly persons: readonly Met[] }) {
-  const whoIs = useWho(persons);
+/** Lists the arriving persons. An adult who did not consent to being named is listed without a name. */
+function ArrivingPersons({ persons }: { readonly persons: readonly ArrivingPerson[] }) {
+  const travellerLabel = useTravellerLabel(persons);
   return persons.map((person) => (
     <div key={person.personRef}>
-      {(persons.length > 1 || person.role !== 'principal') && <Text fw={600}>{whoIs(person)}</Text>}
-      <KnownPerson known={person} />
+      {(persons.length > 1 || person.role !== 'principal') && <Text fw={600}>{travellerLabel(person)}</Text>}
+      <PersonDetails known={person} />
     </div>
   ));
 }
 
 function Handover({ caseRef }: { readonly caseRef: string }) {
-  const { t } = useTranslation('partner');
+  const { t } = useTranslation(['partner', 'terms']);
   const { nameOf } = useFacts();
-  const inWords = useInWords();
-  const format = useFormat();
+  const inWords = useAnswerText();
+  const zoned = useZonedTime();
   const found = api.useQuery('get', '/api/returns/{caseRef}/handover', { params: { path: { caseRef } } }, { gcTime: 0 });
   return (
     <Loaded query={found}>
-      {({ persons, journeys, otherReceivers, diversion, history, extent }) => (
+      {({ persons, journeys, otherReceivers, diversion, history, safetyNotes, extent }) => (
         <Stack>
           <AccessCheck caseRef={caseRef} extent={extent} />
           {diversion !== null && (
             <Alert color="orange" title={t('meeting.diverted')}>
-              <bdi>{diversion.place}</bdi> · {format.zoned(diversion.scheduledArrivalAt, journeys[0]?.legs.at(-1)?.arrivesZone)}
+              <bdi>{diversion.place}</bdi> · {zoned(diversion.scheduledArrivalAt, journeys[0]?.legs.at(-1)?.arrivesZone)}
             </Alert>
           )}
-          <Everybody persons={persons as unknown as readonly Met[]} />
+          <ArrivingPersons persons={persons as unknown as readonly ArrivingPerson[]} />
           {journeys.map((journey) => (
             <Fragment key={journey.journeyId}>
               <Legs journey={journey} />
               <ReceiverAnswer caseRef={caseRef} journey={journey} answers={otherReceivers} />
             </Fragment>
           ))}
+          {safetyNotes.length > 0 && (
+            <div>
+              <Text fw={600}>{t('meeting.safety-notes')}</Text>
+              <List size="sm">
+                {safetyNotes.map(({ service, note }, index) => (
+                  <List.Item key={index}>
+                    {t(`terms:${service}`)}: <bdi>{note}</bdi>
+                  </List.Item>
+                ))}
+              </List>
+            </div>
+          )}
           {history !== null && (
             <div>
               <Text fw={600}>{t('meeting.history')}</Text>
@@ -68,23 +82,21 @@ function Handover({ caseRef }: { readonly caseRef: string }) {
   );
 }
 
-/** Whom the partner meets, when and how to reach them: once the return is approved and the person agreed. That it was opened is on record. */
-export default function Meeting({ caseRef, answersForReceiver }: { readonly caseRef: string; readonly answersForReceiver: boolean }) {
+/**
+ * Shows whom the partner meets, when, and how to reach them, once the return is approved and the person has consented. Each access is
+ * logged.
+ */
+export default function Meeting({ caseRef, request }: { readonly caseRef: string; readonly request: SupportRequest }) {
   const { t } = useTranslation('partner');
   const [isOpen, setOpen] = useState(false);
-  const extent = api.useQuery(
-    'get',
-    '/api/returns/{caseRef}/handover/extent',
-    { params: { path: { caseRef } } },
-    { enabled: answersForReceiver },
-  );
+  const isAwaited = useIsReceiverAwaited(request);
   return (
     <section aria-labelledby="meeting">
       <Title order={2} size="h4" id="meeting" mb="xs">
         {t('meeting')}
       </Title>
       <Stack>
-        {answersForReceiver && extent.data?.receiverAwaited === true && !isOpen && (
+        {isAwaited && !isOpen && (
           <Alert color="orange" role="note" title={t('meeting.answer-needed')}>
             {t('meeting.other-receiver', { button: t('meeting.open') })}
           </Alert>
@@ -97,7 +109,7 @@ export default function Meeting({ caseRef, answersForReceiver }: { readonly case
             {t('meeting.open')}
           </Button>
         )}
-        <Emergency caseRef={caseRef} besideNames={(named) => <AccessCheck caseRef={caseRef} inEmergency={named} />} />
+        <EmergencyAccess caseRef={caseRef} besideNames={(named) => <AccessCheck caseRef={caseRef} inEmergency={named} />} />
       </Stack>
     </section>
   );

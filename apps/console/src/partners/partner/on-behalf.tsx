@@ -4,50 +4,58 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { useIsLiaison } from './liaison.js';
+import { Phone } from '../../shared/ui/phone.js';
 
-type Told = components['schemas']['ToldDto'];
+type RelayDetails = components['schemas']['ToldDto'];
 
 const CHANNELS = ['phone', 'paper', 'in-person'] as const;
-const Said = createContext<Told | undefined>(undefined);
-const Complete = createContext((): boolean => true);
+const RelayContext = createContext<RelayDetails | undefined>(undefined);
+const CompletenessContext = createContext((): boolean => true);
 
-/** Whether a liaison has said all that an answer needs; what is missing is pointed out. A letter is refused only when it arrives. */
-export const useIsComplete = (): (() => boolean) => useContext(Complete);
+/**
+ * Checks that a liaison has entered everything that a reply needs, and highlights what is missing. The server would reject a queued reply
+ * only on delivery.
+ */
+export const useIsComplete = (): (() => boolean) => useContext(CompletenessContext);
 
-/** What a liaison writes down with every answer; nothing for partners who answer for themselves. */
-export function useTold(): { readonly told?: Told } {
-  const told = useContext(Said);
-  return told === undefined ? {} : { told };
+/** Returns the details that a liaison records with every reply. Empty for partners who reply themselves. */
+export function useRelayDetails(): { readonly told?: RelayDetails } {
+  const relayed = useContext(RelayContext);
+  return relayed === undefined ? {} : { told: relayed };
 }
 
-/** The same where the answer also says for which partner it is. */
+/**
+ * Returns the details that a liaison records with a reply on a partner's behalf, including the partner's id. Empty for partners who reply
+ * themselves.
+ */
 export function useOnBehalf(partnerId: string): { readonly onBehalf?: components['schemas']['OnBehalfDto'] } {
-  const told = useContext(Said);
-  return told === undefined ? {} : { onBehalf: { ...told, partnerId } };
+  const relayed = useContext(RelayContext);
+  return relayed === undefined ? {} : { onBehalf: { ...relayed, partnerId } };
 }
 
-/** For whom a liaison speaks here; nothing for partners, who know who they are. */
-function useSpokenFor(partnerId?: string) {
+/** Fetches the partner that a liaison represents here. Fetches nothing if the user is not a liaison. */
+function useRepresentedPartner(partnerId?: string) {
   const enabled = useIsLiaison() && partnerId !== undefined;
   return api.useQuery('get', '/api/partners/{id}', { params: { path: { id: partnerId ?? '' } } }, { enabled }).data;
 }
 
-/** Partners without an account answer through a liaison (docs/concepts/support.md), who says who of them said it, and how. */
+/** Lets a liaison reply for a partner without an account (docs/concepts/support.md), and record who gave the reply and how. */
 export function OnBehalf({ partnerId, children }: { readonly partnerId?: string; readonly children: ReactNode }) {
   const { t } = useTranslation('partner');
   const isLiaison = useIsLiaison();
-  const partner = useSpokenFor(partnerId);
+  const partner = useRepresentedPartner(partnerId);
   const [saidBy, setSaidBy] = useState('');
-  const [channel, setChannel] = useState<Told['channel']>('phone');
+  const [channel, setChannel] = useState<RelayDetails['channel']>('phone');
   const [number, setNumber] = useState('');
   const form = useRef<HTMLFormElement>(null);
   const isComplete = useCallback(() => form.current?.reportValidity() ?? true, []);
   if (!isLiaison) return children;
   const numberCalled = channel === 'phone' && number !== '' ? { numberCalled: number } : {};
   return (
-    <Said value={{ saidBy, channel, ...numberCalled }}>
-      <form ref={form} onSubmit={(event) => event.preventDefault()}>
+    <RelayContext value={{ saidBy, channel, ...numberCalled }}>
+      <CheckedForm ref={form} onSubmit={() => undefined}>
         <Fieldset legend={[t('behalf'), ...(partner === undefined ? [] : [partner.name])].join(': ')}>
           <SimpleGrid cols={{ base: 1, sm: 3 }}>
             <TextInput
@@ -61,22 +69,22 @@ export function OnBehalf({ partnerId, children }: { readonly partnerId?: string;
               label={t('behalf.how')}
               value={channel}
               data={CHANNELS.map((value) => ({ value, label: t(`behalf.${value}`) }))}
-              onChange={({ currentTarget }) => setChannel(currentTarget.value as Told['channel'])}
+              onChange={({ currentTarget }) => setChannel(currentTarget.value as RelayDetails['channel'])}
             />
             {channel === 'phone' && (
               <TextInput
                 label={t('behalf.number')}
                 type="tel"
                 pattern="\+?[0-9 \(\)\/\-]{4,30}"
-                description={partner?.contactPhone}
+                description={partner?.contactPhone != null && <Phone number={partner.contactPhone} />}
                 value={number}
                 onChange={({ currentTarget }) => setNumber(currentTarget.value)}
               />
             )}
           </SimpleGrid>
         </Fieldset>
-      </form>
-      <Complete value={isComplete}>{children}</Complete>
-    </Said>
+      </CheckedForm>
+      <CompletenessContext value={isComplete}>{children}</CompletenessContext>
+    </RelayContext>
   );
 }

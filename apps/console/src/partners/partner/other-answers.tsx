@@ -6,20 +6,20 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { Choice, REASONS } from './choice.js';
 import { useOnBehalf } from './on-behalf.js';
 import { OtherDates } from './other-dates.js';
-import type { GivingUp, SupportRequest } from './support-request.js';
+import type { DeclineCallbacks, SupportRequest } from './support-request.js';
 
 const QUESTIONS = ['funding', 'advance-payment', 'interpreter', 'medicine', 'escort', 'dates-flexible'] as const;
 const KINDS = ['question', 'dates', 'decline'] as const;
 
 interface Props {
   readonly request: SupportRequest;
-  readonly givingUp: GivingUp;
+  readonly givingUp: DeclineCallbacks;
   readonly onSent: () => void;
-  /** After a refusal: the request may have been amended. */
+  /** Called after an error, because the request may have been amended. */
   readonly readAgain: () => void;
 }
 
-/** A question, other dates or a decline: one form at a time. */
+/** Lets the partner ask a question, propose other dates or decline, one form at a time. */
 export function OtherAnswers({ request, givingUp, onSent, readAgain }: Props) {
   const { t } = useTranslation(['answer', 'terms']);
   const onBehalf = useOnBehalf(request.partnerId);

@@ -2,8 +2,8 @@ import { Button, Group, TextInput } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { fieldError } from '../../shared/refusals/refusal.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useOnBehalf } from './on-behalf.js';
 import type { SupportRequest } from './support-request.js';
 
@@ -13,7 +13,7 @@ interface Props {
   readonly onError: () => void;
 }
 
-/** Not then, but earlier or later: a promise as soon as the authority moves the return to these days. */
+/** Proposes earlier or later dates. The proposal becomes a confirmation as soon as the authority moves the return to those dates. */
 export function OtherDates({ request, onDone, onError }: Props) {
   const { t } = useTranslation('partner');
   const onBehalf = useOnBehalf(request.partnerId);
@@ -21,10 +21,10 @@ export function OtherDates({ request, onDone, onError }: Props) {
   const [coversTo, setTo] = useState('');
   const propose = api.useMutation('post', '/api/support-requests/{id}/counter-offers', { onSuccess: onDone, onError });
   return (
-    <form
+    <CheckedForm
       aria-label={t('dates')}
-      onSubmit={(event) => {
-        event.preventDefault();
+      error={propose.error}
+      onSubmit={() => {
         const body = { coversFrom, coversTo, persons: 1 + (request.dependants ?? 0), ...onBehalf };
         propose.mutate({ params: { path: { id: request.supportRequestId } }, body });
       }}
@@ -50,7 +50,6 @@ export function OtherDates({ request, onDone, onError }: Props) {
           {t('dates')}
         </Button>
       </Group>
-      {propose.error !== null && <ProblemNotice error={propose.error} isWrite />}
-    </form>
+    </CheckedForm>
   );
 }

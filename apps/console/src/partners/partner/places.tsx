@@ -9,6 +9,7 @@ import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 
 const Offer = lazy(async () => ({ default: (await import('../offer/offer.js')).Offer }));
+const ContactDetails = lazy(async () => ({ default: (await import('../offer/contact-details.js')).ContactDetails }));
 const Declaration = lazy(() => import('../directory/conflicts.js'));
 
 const DAYS = 28;
@@ -17,7 +18,7 @@ type Service = components['schemas']['ServiceViewDto'];
 /** Monday is 0. */
 const weekdayOf = (day: string): number => (new Date(`${day}T00:00:00Z`).getUTCDay() + 6) % 7;
 
-/** How many places are free on each of the coming days, week under week; one tap for one more or one fewer. */
+/** Shows the free places on each coming day, one week per row. One tap adds or removes a place. */
 function Days({ partnerId, serviceId }: { readonly partnerId: string; readonly serviceId: string }) {
   const { t } = useTranslation('partner');
   const format = useFormat();
@@ -25,9 +26,9 @@ function Days({ partnerId, serviceId }: { readonly partnerId: string; readonly s
   const counted = api.useQuery('get', '/api/partners/{id}/services/{serviceId}/free-places', {
     params: { ...params, query: { days: DAYS } },
   });
-  // Pending until the new number is shown: the next tap counts from it.
+  // The mutation stays pending until the new number is shown, because the next tap adds to or subtracts from that number.
   const count = api.useMutation('post', '/api/partners/{id}/services/{serviceId}/free-places', { onSuccess: () => counted.refetch() });
-  const say = (day: string, seen: number, by: number) => () => count.mutate({ params, body: { free: seen + by, seen, from: day } });
+  const adjust = (day: string, seen: number, by: number) => () => count.mutate({ params, body: { free: seen + by, seen, from: day } });
   return (
     <Loaded query={counted}>
       {({ days }) => (
@@ -50,7 +51,7 @@ function Days({ partnerId, serviceId }: { readonly partnerId: string; readonly s
                       variant="default"
                       disabled={free === 0 || count.isPending}
                       aria-label={t('places.fewer', { day: format.day(day) })}
-                      onClick={say(day, free, -1)}
+                      onClick={adjust(day, free, -1)}
                     >
                       −
                     </ActionIcon>
@@ -59,7 +60,7 @@ function Days({ partnerId, serviceId }: { readonly partnerId: string; readonly s
                       variant="default"
                       disabled={count.isPending}
                       aria-label={t('places.more', { day: format.day(day) })}
-                      onClick={say(day, free, 1)}
+                      onClick={adjust(day, free, 1)}
                     >
                       +
                     </ActionIcon>
@@ -74,7 +75,7 @@ function Days({ partnerId, serviceId }: { readonly partnerId: string; readonly s
   );
 }
 
-/** Shelter first: its beds change most. */
+/** Shelter is the default, because its capacity changes most often. */
 const firstOf = (services: readonly Service[]): string | null =>
   (services.find(({ code }) => code === 'SV-03') ?? services[0])?.serviceId ?? null;
 
@@ -83,7 +84,7 @@ function Places({ partnerId }: { readonly partnerId: string }) {
   const format = useFormat();
   const [chosen, setChosen] = useState<string | null>(null);
   const offered = api.useQuery('get', '/api/partners/{id}/services', { params: { path: { id: partnerId } } });
-  const right = api.useMutation('post', '/api/partners/{id}/counted');
+  const confirmCounts = api.useMutation('post', '/api/partners/{id}/counted');
   return (
     <Loaded query={offered}>
       {({ items }) => {
@@ -104,14 +105,14 @@ function Places({ partnerId }: { readonly partnerId: string }) {
               />
               <Button
                 variant="default"
-                loading={right.isPending}
-                disabled={right.isSuccess}
-                onClick={() => right.mutate({ params: { path: { id: partnerId } } })}
+                loading={confirmCounts.isPending}
+                disabled={confirmCounts.isSuccess}
+                onClick={() => confirmCounts.mutate({ params: { path: { id: partnerId } } })}
               >
                 {t('places.right')}
               </Button>
             </Group>
-            {right.error !== null && <ProblemNotice error={right.error} isWrite />}
+            {confirmCounts.error !== null && <ProblemNotice error={confirmCounts.error} isWrite />}
             {serviceId !== null && <Days partnerId={partnerId} serviceId={serviceId} />}
           </Stack>
         );
@@ -120,7 +121,7 @@ function Places({ partnerId }: { readonly partnerId: string }) {
   );
 }
 
-/** Free places as the coordinator counts them: others use them too, of whom the system knows nothing. */
+/** Lets the coordinator count free places, which are also used by people outside this system. */
 export function Screen() {
   const { t } = useTranslation('partner');
   const own = api.useQuery('get', '/api/partners');
@@ -134,6 +135,7 @@ export function Screen() {
               <Places partnerId={partner.partnerId} />
               <Suspense>
                 <Offer partner={partner} />
+                <ContactDetails partner={partner} />
                 <Declaration partner={partner} />
               </Suspense>
             </Stack>

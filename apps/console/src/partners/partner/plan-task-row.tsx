@@ -6,9 +6,9 @@ import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { WorkRow } from '../../shared/ui/work-list.js';
 
 type Task = components['schemas']['PlanWorkView'];
-type PartnersKind = Exclude<Task['kind'], 'claim-decision' | 'claim-payment'>;
+type PartnersKind = Exclude<Task['kind'], 'claim-decision' | 'claim-payment' | 'funding-decision'>;
 
-/** These have no deadline: their date is the day from which they have waited. */
+/** These tasks have no deadline. Their date is the day on which they started waiting. */
 const WAITING: readonly Task['kind'][] = ['budget-approval', 'receipt', 'rejected-payments', 'report-approval'];
 
 export function PlanTaskRow({ task: { kind, caseRef, number, country, dueOn, isOverdue } }: { readonly task: Task }) {

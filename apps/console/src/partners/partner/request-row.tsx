@@ -7,7 +7,7 @@ import { WorkRow } from '../../shared/ui/work-list.js';
 import { useAddressOfRequest, useIsLiaison } from './liaison.js';
 import type { SupportRequest } from './support-request.js';
 
-/** What a list says of a promise that does not simply stand. */
+/** List labels for confirmations that are not simply active. */
 const UNSETTLED: Partial<Record<string, 'behalf.awaited' | 'staying'>> = { 'awaiting-call-back': 'behalf.awaited', staying: 'staying' };
 
 const HOUR_UNSETTLED: Partial<Record<string, 'behalf.awaited' | 'hour.to-accept'>> = {
@@ -18,7 +18,7 @@ const HOUR_UNSETTLED: Partial<Record<string, 'behalf.awaited' | 'hour.to-accept'
 export const keyOf = ({ supportRequestId, partnerId }: Pick<SupportRequest, 'supportRequestId' | 'partnerId'>): string =>
   `${supportRequestId} ${partnerId}`;
 
-/** The deadline for an answer or a reconfirmation, if one is due. */
+/** The deadline for a reply or a reconfirmation, if either is due. */
 export const dueOf = ({ state, answerBy, confirmation }: SupportRequest): string | null =>
   state !== 'confirmed' ? answerBy : confirmation?.state === 'moved' || confirmation?.inDoubt === true ? confirmation.reaffirmBy : null;
 
@@ -35,7 +35,10 @@ export function RequestRow({ request, isUnsent = false }: { readonly request: Su
   const unsettled =
     UNSETTLED[confirmation?.state ?? ''] ?? (confirmation?.inDoubt === true ? 'keep.asked' : HOUR_UNSETTLED[hour?.state ?? '']);
   const due = dueOf(request);
-  const named = state === 'confirmed' && confirmation !== undefined ? confirmation.services : services.map(({ code }) => code);
+  const named =
+    state === 'confirmed' && confirmation !== undefined
+      ? [...new Set([...(request.confirmedServices ?? []), ...confirmation.services])]
+      : services.map(({ code }) => code);
   return (
     <WorkRow
       href={href}

@@ -6,9 +6,10 @@ import { comma, useFormat } from '../../shared/ui/format.js';
 import { useRegionName } from '../../shared/ui/region-names.js';
 import { useFundingTerms } from './funding.js';
 import type { SupportRequest } from './support-request.js';
+import { Phone } from '../../shared/ui/phone.js';
 
-/** Shows nothing without a value. */
-function Line({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+/** Renders nothing if there is no value. */
+function Line({ name, hint, children }: { readonly name: string; readonly hint?: string | undefined; readonly children: ReactNode }) {
   if (children === null) return null;
   return (
     <div>
@@ -18,6 +19,11 @@ function Line({ name, children }: { readonly name: string; readonly children: Re
       <Text component="dd" m={0}>
         {children}
       </Text>
+      {hint !== undefined && (
+        <Text component="dd" m={0} size="sm" c="dimmed">
+          {hint}
+        </Text>
+      )}
     </div>
   );
 }
@@ -38,7 +44,7 @@ function Services({ name, codes }: { readonly name: string; readonly codes: NonN
 
 const FIELDS = ['place', 'weeks', 'person', 'languages', 'accessible', 'excluded', 'funding'] as const;
 
-/** The fields that an amendment can change, in words; null where there is nothing to say. */
+/** Formats the fields that an amendment can change. A field without a value is null. */
 function useFields(): (request: SupportRequest) => Record<(typeof FIELDS)[number], string | null> {
   const { t, i18n } = useTranslation(['partner', 'terms', 'answer']);
   const format = useFormat();
@@ -59,19 +65,22 @@ function useFields(): (request: SupportRequest) => Record<(typeof FIELDS)[number
   });
 }
 
-/** What a partner may know at this moment, and no more than the API says (docs/concepts/support.md). */
+/** Shows what the partner may know at this stage, which is only what the API returns (docs/concepts/support.md). */
 export function RequestSummary({ request }: { readonly request: SupportRequest }) {
   const { t } = useTranslation(['partner', 'terms']);
   const format = useFormat();
   const fields = useFields()(request);
-  const { services, plannedDates, dependants, accompanyingChildren = 0, treatmentNeeds = [] } = request;
+  const { services, plannedDates, dependants, accompanyingChildren = 0, treatmentNeeds = [], shelterNeeds = [] } = request;
   const codesThatAre = (unassessed: boolean) =>
     services.filter((each) => (each.unassessed === true) === unassessed).map(({ code }) => code);
   return (
     <Stack component="dl" gap="sm" m={0}>
       <Line name={t('request.authority')}>{request.authorityName ?? null}</Line>
       <Line name={t('request.place')}>{fields.place}</Line>
-      <Line name={t(request.host === undefined ? 'request.weeks' : 'request.days')}>
+      <Line
+        name={t(request.host === undefined ? 'request.weeks' : 'request.days')}
+        hint={request.host === undefined && request.state !== 'confirmed' && plannedDates == null ? t('request.whole-weeks') : undefined}
+      >
         {plannedDates == null ? fields.weeks : format.days(plannedDates.earliest, plannedDates.latest)}
       </Line>
       <Line name={t('request.person')}>{fields.person}</Line>
@@ -87,17 +96,20 @@ export function RequestSummary({ request }: { readonly request: SupportRequest }
       {treatmentNeeds.length > 0 && (
         <Line name={t('request.treatment')}>{treatmentNeeds.map((code) => t(`terms:${code}`)).join(' · ')}</Line>
       )}
+      {shelterNeeds.length > 0 && (
+        <Line name={t('request.shelter')}>{shelterNeeds.map((need) => t(`request.shelter.${need}`)).join(' · ')}</Line>
+      )}
       <Line name={t('request.accessible')}>{fields.accessible}</Line>
       <Line name={t('request.excluded')}>{fields.excluded}</Line>
       <Line name={t('request.funding')}>
         {request.host === undefined && !(request.paused && request.funding === null) ? fields.funding : null}
       </Line>
-      <Line name={t('request.phone')}>{request.contactPhone == null ? null : <bdi dir="ltr">{request.contactPhone}</bdi>}</Line>
+      <Line name={t('request.phone')}>{request.contactPhone == null ? null : <Phone number={request.contactPhone} />}</Line>
     </Stack>
   );
 }
 
-/** The difference from what the partner was sent before, or confirmed. */
+/** Shows how the request differs from what the partner was last sent or confirmed. */
 export function RequestChanges({ request }: { readonly request: SupportRequest }) {
   const { t } = useTranslation(['answer', 'partner']);
   const fieldsOf = useFields();

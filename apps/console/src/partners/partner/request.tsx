@@ -7,13 +7,16 @@ import { api } from '../../shared/api/client.js';
 import { problemOf } from '../../shared/api/problem.js';
 import { useMe } from '../../shared/app/person.js';
 import { useFormat } from '../../shared/ui/format.js';
+import { useZonedTime } from '../../shared/ui/zoned-time.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { OwnPlan } from '../plan/own-plan.js';
 import { Answer } from './answer.js';
 import { Arrival } from './arrival.js';
+import { ArrivalRetraction } from './arrival-retraction.js';
+import { RemainingServices } from './remaining-services.js';
 import { RequestChanges, RequestSummary } from './request-summary.js';
 import { Concern } from './concern.js';
-import { Folded } from './folded.js';
+import { Collapsible } from './collapsible.js';
 import { OnBehalf } from './on-behalf.js';
 import { OtherAnswers } from './other-answers.js';
 import { Page } from '../../shared/ui/page.js';
@@ -21,22 +24,22 @@ import { ConfirmedSupport } from './confirmation.js';
 import type { SupportRequest } from './support-request.js';
 import { Visits } from './visits.js';
 
-/** Comes when somebody is promised: most requests never get that far. */
+/** Loaded on demand, because most requests are never confirmed. */
 const Meeting = lazy(() => import('./meeting.js'));
 const ArrivalTime = lazy(() => import('./arrival-time.js'));
 const CaseNotes = lazy(() => import('../../cases/notes/case-notes.js'));
 const HostContact = lazy(() => import('./host-contact.js'));
-const Hold = lazy(async () => ({ default: (await import('../../cases/case/hold.js')).Hold }));
+const StopSection = lazy(async () => ({ default: (await import('../../cases/case/stop-section.js')).StopSection }));
 
 /** A confirmed request for a return. A host request has no journey, arrival or case notes. */
-const isOfReturn = (request: SupportRequest): request is SupportRequest & { caseRef: string } =>
+const isReturnRequest = (request: SupportRequest): request is SupportRequest & { caseRef: string } =>
   request.caseRef !== undefined && request.host === undefined;
 
-/** Nobody has left yet, and the days on which somebody would are not over: afterwards a concern calls everybody who can help. */
+/** True while no departure is recorded and the planned dates have not passed. After that, a concern alerts everybody who can help. */
 const isBeforeDeparture = ({ hasLeft, plannedDates }: SupportRequest): boolean =>
   hasLeft !== true && (plannedDates?.latest ?? '9999') >= new Date().toISOString().slice(0, 10);
 
-/** Whatever the authority has recorded. */
+/** True from the first planned day, regardless of what the authority has recorded. */
 const mayHaveLeft = ({ hasLeft, plannedDates }: SupportRequest): boolean =>
   hasLeft === true || (plannedDates?.earliest ?? '9999') <= new Date().toISOString().slice(0, 10);
 
@@ -44,13 +47,10 @@ const isAwaited = ({ scheduledArrivalAt }: SupportRequest): boolean => typeof sc
 
 const hasTravelled = (request: SupportRequest): boolean => request.hasLeft === true && !isAwaited(request);
 
-const leadsBookedReturn = ({ confirmation, bookedArrival, hasLeft }: SupportRequest): boolean =>
-  confirmation?.lead === true && bookedArrival != null && hasLeft !== true;
-
-/** A pause or a suspension, each the same for every cause, or the booked arrival. */
-function News({ request: { paused, state, travelSuspended, bookedArrival } }: { readonly request: SupportRequest }) {
+/** Shows a pause or a suspension, with the same text for every cause, or else the booked arrival. */
+function StatusNotice({ request: { paused, state, travelSuspended, bookedArrival } }: { readonly request: SupportRequest }) {
   const { t } = useTranslation(['partner', 'answer']);
-  const format = useFormat();
+  const zoned = useZonedTime();
   if (paused)
     return (
       <Alert color="blue" role="note" title={t('answer:paused')}>
@@ -66,12 +66,12 @@ function News({ request: { paused, state, travelSuspended, bookedArrival } }: { 
   if (bookedArrival == null) return null;
   return (
     <Alert color="blue" role="note">
-      {t('booked', { when: format.zoned(bookedArrival.arrivesAt, bookedArrival.timeZone) })}
+      {t('booked', { when: zoned(bookedArrival.arrivesAt, bookedArrival.timeZone) })}
     </Alert>
   );
 }
 
-/** Questions and proposals in the same thread, with what the authority answered. */
+/** Lists the partner's questions and proposals, with the authority's replies. */
 function Thread({ notes }: Pick<SupportRequest, 'notes'>) {
   const { t } = useTranslation(['partner', 'terms']);
   const format = useFormat();
@@ -96,7 +96,7 @@ function Thread({ notes }: Pick<SupportRequest, 'notes'>) {
   );
 }
 
-/** What was refused or taken back is out of their sight from then on. */
+/** A declined or withdrawn request is no longer visible to the partner. */
 function GivenUp() {
   const { t } = useTranslation('partner');
   return (
@@ -116,7 +116,7 @@ export function Screen() {
   const { id = '' } = useParams();
   const { roles } = useMe();
   const mayAnswer = roles.some((role) => role === 'partner-coordinator' || role === 'partner-liaison');
-  /** Whoever speaks for partners without an account meets nobody. */
+  /** Excludes liaisons, who only relay replies and never meet the person. */
   const isPartner = roles.some((role) => role === 'partner-coordinator' || role === 'partner-caseworker');
   const partnerId = useSearchParams()[0].get('partner');
   const found = api.useQuery('get', '/api/support-requests/{id}', {
@@ -132,9 +132,9 @@ export function Screen() {
         <Loaded query={found}>
           {(request) => (
             <OnBehalf key={request.partnerId} partnerId={request.partnerId}>
-              {isOfReturn(request) && <Text fw={600}>{t('case', { reference: caseNumberOf(request.caseRef) })}</Text>}
-              <News request={request} />
-              {isOfReturn(request) && (
+              {isReturnRequest(request) && <Text fw={600}>{t('case', { reference: caseNumberOf(request.caseRef) })}</Text>}
+              <StatusNotice request={request} />
+              {isReturnRequest(request) && (
                 <Arrival
                   caseRef={request.caseRef}
                   expectedAt={request.scheduledArrivalAt ?? null}
@@ -143,20 +143,24 @@ export function Screen() {
                   isCalledOff={request.arrivalCalledOff === true}
                   dependants={request.dependants ?? 0}
                   isToGuardian={request.toGuardian === true}
+                  measures={request.safetyMeasures ?? []}
                   phone={request.contactPhone ?? null}
                 />
               )}
-              {isOfReturn(request) && (
+              {isReturnRequest(request) && request.arrivalRetractable === true && (
+                <ArrivalRetraction caseRef={request.caseRef} onDone={() => void found.refetch()} />
+              )}
+              {isReturnRequest(request) && (
                 <Suspense>
                   {request.arrivalHour?.state !== undefined && mayAnswer && (
                     <ArrivalTime request={request} hour={request.arrivalHour} onDone={() => void found.refetch()} />
                   )}
-                  {isPartner && <Meeting caseRef={request.caseRef} answersForReceiver={leadsBookedReturn(request)} />}
+                  {isPartner && <Meeting caseRef={request.caseRef} request={request} />}
                 </Suspense>
               )}
-              {isOfReturn(request) && mayHaveLeft(request) && <Concern caseRef={request.caseRef} partnerId={request.partnerId} />}
-              {isOfReturn(request) && hasTravelled(request) && <Visits caseRef={request.caseRef} />}
-              {isOfReturn(request) && hasTravelled(request) && isPartner && (
+              {isReturnRequest(request) && mayHaveLeft(request) && <Concern caseRef={request.caseRef} partnerId={request.partnerId} />}
+              {isReturnRequest(request) && hasTravelled(request) && <Visits caseRef={request.caseRef} />}
+              {isReturnRequest(request) && hasTravelled(request) && isPartner && (
                 <Suspense>
                   <OwnPlan caseRef={request.caseRef} spoken={request.languages} />
                 </Suspense>
@@ -181,7 +185,7 @@ export function Screen() {
                 </Alert>
               )}
               <RequestChanges request={request} />
-              <Folded
+              <Collapsible
                 title={t('request.details')}
                 when={
                   (isAwaited(request) || hasTravelled(request)) &&
@@ -198,33 +202,34 @@ export function Screen() {
                 <Paper withBorder p="md">
                   <RequestSummary request={request} />
                 </Paper>
-              </Folded>
+              </Collapsible>
+              {mayAnswer && <RemainingServices request={request} onDone={() => void found.refetch()} />}
               {request.state !== 'confirmed' && mayAnswer && request.paused && (
-                <Folded title={t('answer:other.decline')} when>
+                <Collapsible title={t('answer:other.decline')} when>
                   <OtherAnswers
                     request={request}
                     givingUp={givingUp}
                     onSent={() => void found.refetch()}
                     readAgain={() => void found.refetch()}
                   />
-                </Folded>
+                </Collapsible>
               )}
               {request.state !== 'confirmed' && mayAnswer && !request.paused && (
                 <Answer request={request} givingUp={givingUp} onDone={() => void found.refetch()} />
               )}
               {request.state !== 'confirmed' && !mayAnswer && !request.paused && <Text>{t('request.coordinator')}</Text>}
               <Thread notes={request.notes} />
-              {isOfReturn(request) && isPartner && isBeforeDeparture(request) && (
+              {isReturnRequest(request) && isPartner && isBeforeDeparture(request) && (
                 <Suspense>
-                  <Hold caseRef={request.caseRef} />
+                  <StopSection caseRef={request.caseRef} />
                 </Suspense>
               )}
-              {isOfReturn(request) && isPartner && (
-                <Folded title={t('request.notes')} when={isAwaited(request)}>
+              {isReturnRequest(request) && isPartner && (
+                <Collapsible title={t('request.notes')} when={isAwaited(request)}>
                   <Suspense>
                     <CaseNotes caseRef={request.caseRef} dangerHref={mayHaveLeft(request) ? '#concern' : '#stop'} />
                   </Suspense>
-                </Folded>
+                </Collapsible>
               )}
             </OnBehalf>
           )}

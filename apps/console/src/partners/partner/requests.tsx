@@ -1,6 +1,6 @@
 import { Alert, SegmentedControl, Title } from '@mantine/core';
 import { caseNumberOf } from '@safeguard/vocabulary/case-number';
-import { useState } from 'react';
+import { lazy, Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Redirect, useSearchParams } from 'wouter';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
@@ -13,12 +13,26 @@ import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { WorkList, WorkRow } from '../../shared/ui/work-list.js';
 import { useAddressOfRequest, useIsLiaison } from './liaison.js';
-import { useLetters } from '../../shared/offline/offline-queue.js';
+import { useOfflineQueue } from '../../shared/offline/offline-queue.js';
 import { confirmationIdOf } from '../../shared/offline/queued-report.js';
 import { keyOf, RequestRow } from './request-row.js';
+import { useIsReceiverAwaited } from './receiver-awaited.js';
+import type { SupportRequest } from './support-request.js';
 import { ToDo } from './to-do.js';
 
-/** Who is on the way or booked to arrive, the next one first. */
+const ZonedTime = lazy(async () => ({ default: (await import('../../shared/ui/zoned-time.js')).ZonedTime }));
+
+function ArrivalStatus({ request }: { readonly request: SupportRequest }) {
+  const { t } = useTranslation('partner');
+  if (useIsReceiverAwaited(request)) return <StatusBadge tone="action">{t('meeting.answer-needed')}</StatusBadge>;
+  return request.hasLeft === true ? (
+    <StatusBadge tone="action">{t('on-the-way')}</StatusBadge>
+  ) : (
+    <StatusBadge tone="info">{t('not-left')}</StatusBadge>
+  );
+}
+
+/** Lists the people who are travelling or booked to arrive, earliest first. */
 function Arriving() {
   const { t } = useTranslation(['partner', 'terms']);
   const format = useFormat();
@@ -28,31 +42,33 @@ function Arriving() {
   useAllPages(booked);
   const addressOf = useAddressOfRequest();
   const listed = [arriving, booked].flatMap(({ data }) => data?.pages ?? []).flatMap(({ items }) => items);
-  // Right after a departure, the two lists may both hold the request.
+  // Remove duplicates: right after a departure, both lists may contain the request.
   const expected = listed
     .filter((request, index) => listed.findIndex((each) => keyOf(each) === keyOf(request)) === index)
     .flatMap((request) => {
       const at = request.scheduledArrivalAt ?? request.bookedArrival?.arrivesAt;
-      return at === undefined ? [] : [{ ...request, at }];
+      return at === undefined ? [] : [{ ...request, request, at }];
     })
     .sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
   const failed = [arriving, booked].find(({ error }) => error !== null);
-  const unread = failed !== undefined && <ProblemNotice error={failed.error} retry={() => void failed.refetch()} />;
-  if (expected.length === 0) return unread;
+  const loadError = failed !== undefined && <ProblemNotice error={failed.error} retry={() => void failed.refetch()} />;
+  if (expected.length === 0) return loadError;
   return (
     <section aria-labelledby="arriving">
       <Title order={2} id="arriving" mb="xs">
         {t('arriving', { count: expected.length })}
       </Title>
       <WorkList>
-        {expected.map(({ supportRequestId, partnerId, caseRef, at, arrivalHour, bookedArrival, hasLeft, ageBand, country }) => (
+        {expected.map(({ supportRequestId, partnerId, caseRef, at, arrivalHour, bookedArrival, ageBand, country, request }) => (
           <WorkRow
             key={keyOf({ supportRequestId, partnerId })}
             href={addressOf(supportRequestId, partnerId)}
-            title={format.zoned(at, bookedArrival?.timeZone ?? arrivalHour?.timeZone)}
-            status={
-              <StatusBadge tone={hasLeft === true ? 'action' : 'info'}>{t(hasLeft === true ? 'on-the-way' : 'not-left')}</StatusBadge>
+            title={
+              <Suspense fallback="…">
+                <ZonedTime at={at} zone={bookedArrival?.timeZone ?? arrivalHour?.timeZone} />
+              </Suspense>
             }
+            status={<ArrivalStatus request={request} />}
             details={
               <>
                 {country !== null && `${format.country(country)} · `}
@@ -63,15 +79,15 @@ function Arriving() {
           />
         ))}
       </WorkList>
-      {unread}
+      {loadError}
     </section>
   );
 }
 
-/** Every open or confirmed request, each leading to the person's page. */
+/** Lists every open or confirmed request, each linking to its page. */
 function AllRequests() {
   const { t } = useTranslation(['partner', 'app']);
-  const letters = useLetters();
+  const queue = useOfflineQueue();
   const requests = api.useInfiniteQuery('get', '/api/support-requests', { params: { query: {} } }, BY_CURSOR);
   return (
     <Loaded query={requests}>
@@ -85,7 +101,7 @@ function AllRequests() {
             more={requests}
             empty={t('requests.none')}
           >
-            {(request) => <RequestRow request={request} isUnsent={letters.of('confirmation', confirmationIdOf(request)) !== undefined} />}
+            {(request) => <RequestRow request={request} isUnsent={queue.of('confirmation', confirmationIdOf(request)) !== undefined} />}
           </LongList>
         </WorkList>
       )}
@@ -120,8 +136,11 @@ function Requests({ notice }: { readonly notice?: string }) {
   );
 }
 
-/** Where an alert leads. A liaison is shown whose promises there are, since the alert may be about another partner; that no promise stands is said above the list. */
-function OfCase({ caseRef }: { readonly caseRef: string }) {
+/**
+ * Shows one case's requests; alerts link here. A liaison sees a list of confirmations, because the alert may concern another partner. If
+ * the case has no requests, a notice above the main list says so.
+ */
+function RequestsOfCase({ caseRef }: { readonly caseRef: string }) {
   const { t } = useTranslation('partner');
   const found = api.useQuery('get', '/api/support-requests', { params: { query: { caseRef } } });
   const isLiaison = useIsLiaison();
@@ -147,5 +166,5 @@ function OfCase({ caseRef }: { readonly caseRef: string }) {
 
 export function Screen() {
   const caseRef = useSearchParams()[0].get('case');
-  return caseRef === null ? <Requests /> : <OfCase caseRef={caseRef} />;
+  return caseRef === null ? <Requests /> : <RequestsOfCase caseRef={caseRef} />;
 }

@@ -2,8 +2,8 @@ import type { components } from '../../shared/api/schema.js';
 
 export type SupportRequest = components['schemas']['OfferedRequestDto'];
 
-/** Around refusing a request or taking a promise back: it is out of their sight from then on, unless that fails. */
-export interface GivingUp {
+/** Callbacks for declining a request or withdrawing a confirmation. If the action succeeds, the partner can no longer see the request. */
+export interface DeclineCallbacks {
   readonly onMutate: () => void;
   readonly onError: () => void;
   readonly onSuccess: () => void;

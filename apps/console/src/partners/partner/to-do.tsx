@@ -1,13 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import { useMe } from '../../shared/app/person.js';
-import { useLetters } from '../../shared/offline/offline-queue.js';
+import { useOfflineQueue } from '../../shared/offline/offline-queue.js';
 import { confirmationIdOf } from '../../shared/offline/queued-report.js';
 import { useAllPages } from '../../shared/ui/all-pages.js';
-import { Failed, Loaded, Loading } from '../../shared/ui/loading.js';
+import { QueryErrors, Loaded, Loading } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
 import { WorkList } from '../../shared/ui/work-list.js';
-import { PLAN_KEEPERS } from './plan-keepers.js';
+import { PLAN_ROLES } from './plan-roles.js';
 import { PlanTaskRow } from './plan-task-row.js';
 import { dueOf, keyOf, RequestRow } from './request-row.js';
 import { VisitRow } from './visit-row.js';
@@ -17,10 +17,13 @@ const itemsOf = <Item,>(list: { readonly pages: readonly { readonly items: reado
 
 const rankOf = (task: { readonly due: string; readonly isEmergency?: boolean }): number => (task.isEmergency === true ? 0 : 1);
 
-/** Everything that the organisation has to do: emergency beds, then earliest first. An answer without a deadline holds up a return, so it leads. */
+/**
+ * Lists the organisation's tasks: emergency beds first, then by deadline. A request without a deadline holds up a return, so it sorts
+ * early.
+ */
 export function ToDo() {
   const { t } = useTranslation(['partner', 'app']);
-  const letters = useLetters();
+  const queue = useOfflineQueue();
   const requests = api.useInfiniteQuery(
     'get',
     '/api/support-requests',
@@ -29,8 +32,8 @@ export function ToDo() {
   );
   // Follow-ups are planned a year ahead, so the later ones are fetched only when the list is scrolled.
   const visits = api.useInfiniteQuery('get', '/api/follow-ups', {}, BY_CURSOR);
-  const keepsPlans = useMe().roles.some((role) => PLAN_KEEPERS.includes(role));
-  const plans = api.useInfiniteQuery('get', '/api/plans/work', { params: { query: {} } }, { ...BY_CURSOR, enabled: keepsPlans });
+  const managesPlans = useMe().roles.some((role) => PLAN_ROLES.includes(role));
+  const plans = api.useInfiniteQuery('get', '/api/plans/work', { params: { query: {} } }, { ...BY_CURSOR, enabled: managesPlans });
   useAllPages(requests);
   useAllPages(plans);
   const tasks = [
@@ -38,10 +41,10 @@ export function ToDo() {
       key: keyOf(request),
       due: dueOf(request) ?? '',
       isEmergency: request.host?.emergency === true,
-      row: <RequestRow request={request} isUnsent={letters.of('confirmation', confirmationIdOf(request)) !== undefined} />,
+      row: <RequestRow request={request} isUnsent={queue.of('confirmation', confirmationIdOf(request)) !== undefined} />,
     })),
     ...itemsOf(visits.data).map((visit) => ({ key: visit.followUpId, due: visit.dueAt, row: <VisitRow visit={visit} /> })),
-    // A day sorts before any time on it, and a plan's deadline is the end of its day.
+    // Appends `T24` because a plan is due at the end of the day, and a bare date would sort before any time on that day.
     ...itemsOf(plans.data).map((task) => ({
       key: `${task.kind} ${task.recordId}`,
       due: `${task.dueOn}T24`,
@@ -52,7 +55,7 @@ export function ToDo() {
     <Loaded query={requests}>
       {() => (
         <>
-          <Failed queries={[visits, plans]} />
+          <QueryErrors queries={[visits, plans]} />
           <WorkList headings={[t('request.person'), t('app:list.status'), t('app:list.next')]}>
             <LongList
               label={t('menu.requests')}

@@ -4,12 +4,13 @@ import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { Refusal } from '../../shared/refusals/refusal.js';
-import { tellsOfDanger } from '../../shared/offline/queued-report.js';
-import type { Letter } from '../../shared/offline/queued-report.js';
-import { caseOfRefusal, useLetters, useSending } from '../../shared/offline/offline-queue.js';
+import { reportsDanger } from '../../shared/offline/queued-report.js';
+import type { QueuedMessage } from '../../shared/offline/queued-report.js';
+import { caseOfRefusal, useOfflineQueue, useQueueRetry } from '../../shared/offline/offline-queue.js';
+import { EvictionNotice } from '../../shared/offline/eviction-notice.js';
 
-/** Names the request, and leads to it unless the confirmation can no longer be opened. */
-function Confirmation({ id, requestId }: Pick<Letter, 'id'> & { readonly requestId?: string }) {
+/** Names the request, and links to it unless the confirmation can no longer be decrypted. */
+function Confirmation({ id, requestId }: Pick<QueuedMessage, 'id'> & { readonly requestId?: string }) {
   const { t } = useTranslation('partner');
   const [number = '', partnerId = ''] = id.split('/');
   const name = t('letters.confirmation', { number });
@@ -21,10 +22,10 @@ function Confirmation({ id, requestId }: Pick<Letter, 'id'> & { readonly request
   );
 }
 
-/** What waits for a network, what was not accepted when there was one, and what opens no more. */
-function Letters({ left, lost, discard }: Pick<ReturnType<typeof useLetters>, 'left' | 'lost' | 'discard'>) {
+/** Lists the messages that wait for a network, those that the server rejected, and those that can no longer be decrypted. */
+function QueueNotices({ left, lost, discard }: Pick<ReturnType<typeof useOfflineQueue>, 'left' | 'lost' | 'discard'>) {
   const { t } = useTranslation('partner');
-  const refused = left.filter((kept) => kept.refused !== undefined);
+  const refused = left.filter((queued) => queued.refused !== undefined);
   const waiting = left.length - refused.length;
   return (
     <>
@@ -56,26 +57,30 @@ function Letters({ left, lost, discard }: Pick<ReturnType<typeof useLetters>, 'l
       {waiting > 0 && (
         <Alert color="yellow" title={t('letters.waiting', { count: waiting })}>
           <Text size="sm">{t('letters.explained')}</Text>
+          <EvictionNotice />
         </Alert>
       )}
       {refused.length > 0 && (
         <Alert color="red" title={t('letters.refused')}>
           <List size="sm">
-            {refused.map((kept) => (
-              <List.Item key={kept.idempotencyKey}>
-                {kept.letter.to === 'follow-up' ? (
-                  <Anchor component={Link} href={`/follow-ups/${kept.letter.id}`} size="sm">
+            {refused.map((queued) => (
+              <List.Item key={queued.idempotencyKey}>
+                {queued.letter.to === 'follow-up' ? (
+                  <Anchor component={Link} href={`/follow-ups/${queued.letter.id}`} size="sm">
                     {t('report.title')}
                   </Anchor>
-                ) : kept.letter.to === 'confirmation' ? (
-                  <Confirmation {...kept.letter} />
+                ) : queued.letter.to === 'confirmation' ? (
+                  <Confirmation {...queued.letter} />
                 ) : (
-                  t(kept.letter.to as 'arrival')
+                  t(queued.letter.to as 'arrival')
                 )}
-                : {kept.refused !== undefined && <Refusal problem={kept.refused} withAdvice={caseOfRefusal(kept.refused) !== undefined} />}{' '}
-                {(kept.letter.to === 'follow-up' || kept.letter.to === 'confirmation') && !tellsOfDanger(kept.letter) && (
-                  <Button size="xs" variant="default" onClick={() => void discard(kept)}>
-                    {t(kept.letter.to === 'confirmation' ? 'letters.discard-confirmation' : 'letters.discard')}
+                :{' '}
+                {queued.refused !== undefined && (
+                  <Refusal problem={queued.refused} withAdvice={caseOfRefusal(queued.refused) !== undefined} />
+                )}{' '}
+                {(queued.letter.to === 'follow-up' || queued.letter.to === 'confirmation') && !reportsDanger(queued.letter) && (
+                  <Button size="xs" variant="default" onClick={() => void discard(queued)}>
+                    {t(queued.letter.to === 'confirmation' ? 'letters.discard-confirmation' : 'letters.discard')}
                   </Button>
                 )}
               </List.Item>
@@ -87,16 +92,19 @@ function Letters({ left, lost, discard }: Pick<ReturnType<typeof useLetters>, 'l
   );
 }
 
-/** Above every screen of a partner: what was sent off leaves from wherever they are, and its words are not waited for. */
+/**
+ * Rendered above every partner screen, so that queued messages are sent from any page. The page does not wait for this component's
+ * translations.
+ */
 export default function Unsent() {
-  const { left, lost, discard } = useLetters();
+  const { left, lost, discard } = useOfflineQueue();
   const isAny = left.length + lost.length > 0;
-  useSending();
+  useQueueRetry();
   return (
     <Stack gap="xs" role="status" maw={1100} mx="auto" mb={isAny ? 'md' : 0}>
       {isAny && (
         <Suspense>
-          <Letters left={left} lost={lost} discard={discard} />
+          <QueueNotices left={left} lost={lost} discard={discard} />
         </Suspense>
       )}
     </Stack>

@@ -23,7 +23,7 @@ export function VisitStatus({ visit: { state, dueAt } }: Props) {
   );
 }
 
-/** A follow-up in the to-do list. It leads straight to the report. */
+/** A follow-up in the to-do list, linking straight to its report. */
 export function VisitRow({ visit }: Props) {
   const { t } = useTranslation(['partner', 'terms']);
   const format = useFormat();

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import { useAllPages } from '../../shared/ui/all-pages.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { Failed } from '../../shared/ui/loading.js';
+import { QueryErrors } from '../../shared/ui/loading.js';
 import { WorkList, WorkRow } from '../../shared/ui/work-list.js';
 import { VisitStatus } from './visit-row.js';
 
@@ -20,7 +20,7 @@ export function Visits({ caseRef }: { readonly caseRef: string }) {
       <Title order={2} size="h4" id="visits" mb="xs">
         {t('visits')}
       </Title>
-      <Failed queries={[due]} />
+      <QueryErrors queries={[due]} />
       <WorkList>
         {visits.map((visit) => (
           <WorkRow

@@ -7,7 +7,7 @@ import { usePlanFields } from '../../cases/plans/fields.js';
 import type { CasePlans } from '../../cases/plans/plan.js';
 import { ApiForm } from '../../shared/form/api-form.js';
 import { initialOf, optionsOf } from '../../shared/form/fields.js';
-import type { Field, Typed } from '../../shared/form/fields.js';
+import type { Field, FormValues } from '../../shared/form/fields.js';
 
 function useGoalFields(): Field[] {
   const { t } = useTranslation('plans');
@@ -22,7 +22,7 @@ function useGoalFields(): Field[] {
 function useLineFields({ funding }: CasePlans, donorList: string): Field[] {
   const { t } = useTranslation(['plans', 'terms']);
   const { currency } = usePlanFields();
-  const isDonor = (typed: Typed): boolean => typed['funder'] === 'donor';
+  const isDonor = (values: FormValues): boolean => values['funder'] === 'donor';
   const funders = PLAN_FUNDERS.filter((funder) => funder === 'donor' || funding !== null);
   return [
     { name: 'service', kind: 'select', label: t('line.service'), options: optionsOf(SERVICE_CODES, (code) => t(`terms:${code}`)) },
@@ -47,14 +47,14 @@ function useLineFields({ funding }: CasePlans, donorList: string): Field[] {
       name: 'amount',
       kind: 'money',
       label: t('amount'),
-      currency: (typed) => ((isDonor(typed) ? typed['currency'] : funding?.currency) ?? '') as string,
+      currency: (values) => ((isDonor(values) ? values['currency'] : funding?.currency) ?? '') as string,
     },
   ];
 }
 
 interface Props {
   readonly of: CasePlans;
-  /** A new plan is written in one form. Later, goals and lines are added where they are listed. */
+  /** What the form adds. A new plan is entered in one form; later goals and budget lines are added from their own lists. */
   readonly adds: 'plan' | 'goals' | 'lines';
   readonly close: () => void;
 }

@@ -52,6 +52,7 @@ export function Budget({ of, plan }: PlanProps) {
           method="post"
           path="/api/returns/{caseRef}/plan/budget-approval"
           params={{ caseRef }}
+          revision={plan.version ?? undefined}
           fields={[]}
           fixed={{ lineIds: plan.lines.filter(({ isApproved }) => !isApproved).map(({ lineId }) => lineId) }}
           submit={t('budget.approve')}

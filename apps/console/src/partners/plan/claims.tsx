@@ -1,4 +1,5 @@
 import { Alert, List, Text } from '@mantine/core';
+import { allocateClaim } from '@safeguard/vocabulary/claim-allocation';
 import { useTranslation } from 'react-i18next';
 import { ClaimEntry } from '../../cases/plans/claim-entry.js';
 import { Part } from '../../cases/plans/layout.js';
@@ -14,23 +15,19 @@ interface PreviewProps {
   readonly resubmitted: readonly string[];
 }
 
-/** Follows the server's `claimable()`, whose figures in the plan leave out the rejected payments that the user has ticked. */
+/** Allocates the claim as the server does, with the rejected payments that the user has ticked. */
 function nextClaim({ plan, funding, resubmitted }: PreviewProps) {
-  const open = plan.payments.filter(({ paymentId, notClaimable }) =>
-    notClaimable === 'rejected' ? resubmitted.includes(paymentId) : notClaimable === null || notClaimable === 'ceiling-reached',
-  );
-  const items = [];
-  let [total, cut] = [0, 0];
-  for (const { paymentId, lineId, amount, claimed } of open) {
-    const taken = Math.min(funding.leftToClaim - total, amount - claimed);
-    if (taken > 0) items.push({ paymentId, lineId, taken });
-    total += taken;
-    cut += amount - claimed - taken;
-  }
-  return { items, total, cut };
+  const payments = plan.payments.map((payment) => {
+    const { paymentId, notClaimable } = payment;
+    const isOpen = notClaimable === null || notClaimable === 'ceiling-reached' || notClaimable === 'offset';
+    return { ...payment, isEligible: isOpen || (notClaimable === 'rejected' && resubmitted.includes(paymentId)) };
+  });
+  const { items, cut } = allocateClaim(payments, funding.leftToClaim);
+  const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);
+  return { items, total: sum(items.map(({ amount }) => amount)), cut: sum([...cut.values()]) };
 }
 
-/** A claim locks its payments, so a mistyped amount must show before it is sent. */
+/** Previews the claim. A claim locks its payments, so a mistyped amount must be noticed before it is sent. */
 function ClaimPreview(props: PreviewProps) {
   const {
     plan,
@@ -40,13 +37,13 @@ function ClaimPreview(props: PreviewProps) {
   const [money, nameOf] = [useMoney(), usePaymentName(plan)];
   const { items, total, cut } = nextClaim(props);
   const overspent = plan.lines.filter(({ lineId, spent, amount }) => spent > amount && items.some((item) => item.lineId === lineId));
-  if (total + cut === 0) return null;
+  if (items.length + cut === 0) return null;
   return (
     <>
       <Text fw={600}>{t('claimable', { amount: money(total, currency) })}</Text>
       <List size="sm">
-        {items.map(({ paymentId, taken }) => (
-          <List.Item key={paymentId}>{nameOf(paymentId, taken)}</List.Item>
+        {items.map(({ paymentId, amount }) => (
+          <List.Item key={paymentId}>{nameOf(paymentId, amount)}</List.Item>
         ))}
       </List>
       {(overspent.length > 0 || cut > 0) && (
@@ -66,7 +63,7 @@ function ClaimPreview(props: PreviewProps) {
 export function Claims({ of: { caseRef, actions, funding }, plan }: PlanProps) {
   const { t } = useTranslation('plans');
   const nameOf = usePaymentName(plan);
-  if (funding === null || plan.claims.length + plan.claimable === 0) return null;
+  if (funding === null || (plan.claims.length === 0 && plan.claimable === 0)) return null;
   const rejected = plan.payments.filter(({ notClaimable }) => notClaimable === 'rejected').map(({ paymentId }) => paymentId);
   const resubmit = { name: 'resubmit', kind: 'choices', label: t('claim.again'), options: optionsOf(rejected, nameOf) } as const;
   return (
@@ -76,14 +73,15 @@ export function Claims({ of: { caseRef, actions, funding }, plan }: PlanProps) {
           method="post"
           path="/api/returns/{caseRef}/plan/claims"
           params={{ caseRef }}
+          revision={plan.version ?? undefined}
           hint={t('claim.explained')}
-          fields={rejected.length === 0 ? [] : [{ ...resubmit, isOptional: plan.claimable > 0 }]}
+          fields={rejected.length === 0 ? [] : [{ ...resubmit, isOptional: plan.claimable !== 0 }]}
           submit={t('claim.submit')}
         >
-          {(typed) => <ClaimPreview plan={plan} funding={funding} resubmitted={(typed['resubmit'] ?? []) as string[]} />}
+          {(values) => <ClaimPreview plan={plan} funding={funding} resubmitted={(values['resubmit'] ?? []) as string[]} />}
         </ApiForm>
       ) : (
-        plan.claimable > 0 && <ClaimPreview plan={plan} funding={funding} resubmitted={[]} />
+        plan.claimable !== 0 && <ClaimPreview plan={plan} funding={funding} resubmitted={[]} />
       )}
       {plan.claims.map((claim) => (
         <ClaimEntry key={claim.claimId} plan={plan} claim={claim} />

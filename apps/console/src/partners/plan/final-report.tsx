@@ -10,13 +10,20 @@ import { useFormat } from '../../shared/ui/format.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { Retraction } from './retraction.js';
 
-function ReportForm({ of: { caseRef, isTextClosed }, close }: { readonly of: CasePlans; readonly close: () => void }) {
+interface ReportFormProps {
+  readonly of: CasePlans;
+  readonly plan: Plan | undefined;
+  readonly close: () => void;
+}
+
+function ReportForm({ of: { caseRef, isTextClosed }, plan, close }: ReportFormProps) {
   const { t } = useTranslation('plans');
   return (
     <ApiForm
       method="post"
       path="/api/returns/{caseRef}/plan/report"
       params={{ caseRef }}
+      revision={plan?.version ?? undefined}
       hint={t('report.explained')}
       fields={[
         { name: 'ending', kind: 'choice', label: t('report.ending'), options: optionsOf(PLAN_ENDINGS, (ending) => t(`ending.${ending}`)) },
@@ -28,7 +35,7 @@ function ReportForm({ of: { caseRef, isTextClosed }, close }: { readonly of: Cas
   );
 }
 
-/** It also records that the person wants no plan, so it is offered before there is one. */
+/** The final report can also record that the person wants no plan, so it is offered before a plan exists. */
 export function FinalReport({ of, plan }: { readonly of: CasePlans; readonly plan: Plan | undefined }) {
   const { t } = useTranslation('plans');
   const format = useFormat();
@@ -40,7 +47,7 @@ export function FinalReport({ of, plan }: { readonly of: CasePlans; readonly pla
           <Text size="sm">
             {plan === undefined || reportDueOn === null ? t('report.no-plan') : t('by', { day: format.day(reportDueOn) })}
           </Text>
-          <Opener label={t('report.write')}>{(close) => <ReportForm of={of} close={close} />}</Opener>
+          <Opener label={t('report.write')}>{(close) => <ReportForm of={of} plan={plan} close={close} />}</Opener>
         </Part>
       )
     );

@@ -1,5 +1,6 @@
 import { Alert, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
+import { FundingRequest } from '../../cases/plans/funding-request.js';
 import { Opener, PlanRegion } from '../../cases/plans/layout.js';
 import { usePlans } from '../../cases/plans/plan.js';
 import type { CasePlans } from '../../cases/plans/plan.js';
@@ -10,6 +11,7 @@ import { AdditionsForm } from './additions-form.js';
 import { Budget } from './budget.js';
 import { Claims } from './claims.js';
 import { FinalReport } from './final-report.js';
+import { FundingRequestForm } from './funding-request-form.js';
 import { Goals } from './goals.js';
 import { Printout } from './printout.js';
 import { Surveys } from './surveys.js';
@@ -24,6 +26,10 @@ function Plan({ of, spoken }: { readonly of: CasePlans; readonly spoken: readonl
       {of.isTextClosed && <Alert color="yellow">{t('text-closed')}</Alert>}
       {owed !== undefined && <Text fw={600}>{t('due', { day: format.day(owed.dueOn) })}</Text>}
       <Funding funding={of.funding} />
+      {plan !== undefined && <FundingRequest of={of} plan={plan} />}
+      {of.actions.includes('request-funding') && (
+        <Opener label={t('request')}>{(close) => <FundingRequestForm of={of} close={close} />}</Opener>
+      )}
       {plan === undefined && of.actions.includes('add-lines') && (
         <Opener label={t('start')} isMain>
           {(close) => <AdditionsForm of={of} adds={of.isTextClosed ? 'lines' : 'plan'} close={close} />}
@@ -46,7 +52,7 @@ function Plan({ of, spoken }: { readonly of: CasePlans; readonly spoken: readonl
   );
 }
 
-/** The partner's own reintegration plan for one case. `spoken` are the person's languages. */
+/** The partner's own reintegration plan for one case. `spoken` lists the person's languages. */
 export function OwnPlan({ caseRef, spoken = [] }: { readonly caseRef: string; readonly spoken?: readonly string[] }) {
   const { t } = useTranslation('plans');
   const found = usePlans(caseRef, true);

@@ -8,7 +8,7 @@ import { PaymentSummary, usePaymentName } from '../../cases/plans/payment-summar
 import type { BudgetLine, CasePlans, Payment, PlanProps } from '../../cases/plans/plan.js';
 import { addReceipt } from '../../shared/api/send-file.js';
 import { ApiForm } from '../../shared/form/api-form.js';
-import type { Field, Typed } from '../../shared/form/fields.js';
+import type { Field, FormValues } from '../../shared/form/fields.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { Retraction } from './retraction.js';
 
@@ -35,13 +35,14 @@ interface FormProps {
   readonly close: () => void;
 }
 
-function PaymentForm({ of, line: { lineId, currency }, upload, close }: FormProps) {
+function PaymentForm({ of, line: { lineId, currency, spent }, upload, close }: FormProps) {
   const { t } = useTranslation('plans');
   const common = usePlanFields();
   const [file, setFile] = useState<File>();
-  const isLocal = (typed: Typed): boolean => typed['isLocal'] === true;
+  const isLocal = (values: FormValues): boolean => values['isLocal'] === true;
   const fields: Field[] = [
     { name: 'amount', kind: 'money', label: `${t('amount')} (${currency})`, currency: () => currency },
+    { name: 'isRefund', kind: 'flag', label: t('payment.refund'), isAsked: () => spent > 0 },
     common.pastDay('paidOn', t('paid-on')),
     { name: 'isLocal', kind: 'flag', label: t('payment.local') },
     { ...common.currency('localCurrency'), isAsked: isLocal },
@@ -49,7 +50,7 @@ function PaymentForm({ of, line: { lineId, currency }, upload, close }: FormProp
       name: 'localAmount',
       kind: 'money',
       label: t('payment.local-amount'),
-      currency: (typed) => (typed['localCurrency'] ?? '') as string,
+      currency: (values) => (values['localCurrency'] ?? '') as string,
       isAsked: isLocal,
     },
     {
@@ -76,7 +77,12 @@ function PaymentForm({ of, line: { lineId, currency }, upload, close }: FormProp
       params={{ caseRef: of.caseRef }}
       name={lineId}
       fields={fields}
-      toBody={(entered) => ({ ...entered, isLocal: undefined, lineId })}
+      toBody={({ isRefund, ...entered }) => ({
+        ...entered,
+        amount: Number(entered['amount']) * (isRefund === true ? -1 : 1),
+        isLocal: undefined,
+        lineId,
+      })}
       onCancel={close}
       onDone={({ recordIds: [paymentId] }) => {
         if (file !== undefined && paymentId !== undefined) upload({ paymentId, file });
@@ -116,7 +122,7 @@ function PaymentEntry({ of, plan, payment, upload }: PlanProps & { readonly paym
   );
 }
 
-/** One line's payments. A payment is saved before its receipt, so a failed upload never makes anyone enter it twice. */
+/** Lists one budget line's payments. A payment is saved before its receipt, so a failed upload never means entering it twice. */
 export function Payments({ of, plan, line }: PlanProps & { readonly line: BudgetLine }) {
   const { t } = useTranslation('plans');
   const { mutate, error, isPending } = useMutation({

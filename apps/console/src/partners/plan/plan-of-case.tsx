@@ -6,7 +6,7 @@ import { Loading } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { OwnPlan } from './own-plan.js';
 
-/** Leads to the plan on the person's page. A plan outlasts its request, and is then shown alone. */
+/** Redirects to the plan on the support request's page. If the request has ended, shows the plan by itself. */
 export function Screen() {
   const { t } = useTranslation('partner');
   const { caseRef = '' } = useParams();

@@ -1,23 +1,22 @@
-import { Button, Checkbox, NativeSelect, Stack, Text } from '@mantine/core';
+import { Button, Checkbox, Stack, Text } from '@mantine/core';
+import { isPersonLanguage, PERSON_LANGUAGE_NAMES } from '@safeguard/vocabulary/languages';
+import type { PersonLanguage } from '@safeguard/vocabulary/languages';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useWords } from '../../cases/papers/words.js';
-import type { Words } from '../../cases/papers/words.js';
+import { useLetterLocale } from '../../cases/printouts/letter-locale.js';
+import type { LetterLocale } from '../../cases/printouts/letter-locale.js';
 import type { BudgetLine, Plan } from '../../cases/plans/plan.js';
-import { LANGUAGES } from '../../shared/app/language.js';
-import type { Language } from '../../shared/app/language.js';
+import { TranslationSelect } from '../../shared/ui/translation-select.js';
 import { Loading } from '../../shared/ui/loading.js';
 import './printout.css';
-
-const isWritten = (code: string): code is Language => Object.hasOwn(LANGUAGES, code);
 
 interface SheetProps {
   readonly plan: Plan;
   readonly services: readonly BudgetLine['service'][];
-  readonly words: Words;
+  readonly words: LetterLocale;
 }
 
-/** Others may find it, so it names no person, organisation, case or amount. */
+/** The printed plan. It names no person, organisation, case or amount, because others may find the sheet. */
 function Sheet({ plan, services, words: { language, direction, shared, term, day } }: SheetProps) {
   return (
     <div className="plan-sheet" lang={language} dir={direction}>
@@ -44,22 +43,22 @@ function Sheet({ plan, services, words: { language, direction, shared, term, day
   );
 }
 
-/** The person's copy, in the first of their languages that the console has. */
+/** Prints the person's copy, in the first of their languages that it is translated into. */
 export function Printout({ plan, spoken }: { readonly plan: Plan; readonly spoken: readonly string[] }) {
-  const { t, i18n } = useTranslation(['plans', 'papers']);
-  const [language, setLanguage] = useState(() => spoken.find(isWritten) ?? (i18n.language as Language));
+  const { t, i18n } = useTranslation(['plans', 'printouts']);
+  const [language, setLanguage] = useState(() => spoken.find(isPersonLanguage) ?? (i18n.language as PersonLanguage));
   const [hasServices, setHasServices] = useState(false);
-  const words = useWords(language);
+  const words = useLetterLocale(language);
   const services = [...new Set(plan.lines.filter(({ isApproved }) => isApproved).map(({ service }) => service))];
   return (
     <Stack gap="sm">
       <Text size="sm">{t('print.explained')}</Text>
-      <NativeSelect
+      <TranslationSelect
         label={t('print.language')}
         value={language}
-        data={Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))}
+        names={PERSON_LANGUAGE_NAMES}
         maw={320}
-        onChange={({ currentTarget }) => setLanguage(currentTarget.value as Language)}
+        onChange={({ currentTarget }) => setLanguage(currentTarget.value as PersonLanguage)}
       />
       {services.length > 0 && (
         <Checkbox
@@ -71,7 +70,7 @@ export function Printout({ plan, spoken }: { readonly plan: Plan; readonly spoke
       )}
       {words === undefined ? <Loading /> : <Sheet plan={plan} services={hasServices ? services : []} words={words} />}
       <Button w="fit-content" disabled={words === undefined} onClick={() => window.print()}>
-        {t('papers:print')}
+        {t('printouts:print')}
       </Button>
     </Stack>
   );

@@ -7,26 +7,26 @@ import type { FormOptions } from '../../shared/form/api-form.js';
 import type { Field } from '../../shared/form/fields.js';
 import { ShownRevision } from './revision.js';
 
-type Below = '/api/referrals/{referralId}/';
+type ReferralPrefix = '/api/referrals/{referralId}/';
 type BodyAt<Path extends keyof paths> = paths[Path] extends { post: { requestBody: { content: { 'application/json': infer Body } } } }
   ? Body
   : never;
-/** The writes on a referral, by the end of their address. */
+/** The write routes of a referral, by the end of their path. */
 type Route = {
-  [Path in keyof paths]: Path extends `${Below}${infer End}` ? ([BodyAt<Path>] extends [never] ? never : End) : never;
+  [Path in keyof paths]: Path extends `${ReferralPrefix}${infer End}` ? ([BodyAt<Path>] extends [never] ? never : End) : never;
 }[keyof paths];
-type Property<End extends Route> = `${Below}${End}` extends infer Path extends keyof paths ? keyof BodyAt<Path> & string : never;
+type Property<End extends Route> = `${ReferralPrefix}${End}` extends infer Path extends keyof paths ? keyof BodyAt<Path> & string : never;
 
 interface ActionOn<End extends Route> extends Pick<FormOptions, 'hint' | 'initial' | 'sendsChanges' | 'needsProof'> {
   readonly route: End;
-  /** The label of its button, and the heading of its form. */
+  /** The action's button label and form heading. */
   readonly title: string;
   readonly fields: readonly Field<Property<End> | `${Property<End>}.${string}`>[];
-  /** Further parameters of the address. */
+  /** Additional path parameters. */
   readonly params?: Readonly<Record<string, string>>;
   /** Properties of the body that the user does not enter. */
   readonly fixed?: Readonly<Partial<Record<Property<End>, unknown>>>;
-  /** Last changes to the body. `changed` names the properties that the user edited. */
+  /** Makes final changes to the body. `changed` names the properties that the user edited. */
   readonly complete?: (body: Record<string, unknown>, changed: readonly string[]) => object;
   readonly isPrimary?: boolean;
   readonly onDone?: (answer: unknown) => void;
@@ -45,7 +45,7 @@ function ActionForm({ referralId, action, close }: { readonly referralId: string
       <ApiForm
         {...{ title, fields, hint, initial, revision, sendsChanges, needsProof }}
         method="post"
-        // `Action` has checked the route, so one route stands for all here.
+        // `Action` has already type-checked the route, so the cast to one route is safe.
         path={`/api/referrals/{referralId}/${route}` as '/api/referrals/{referralId}/closing'}
         params={{ referralId, ...params }}
         name={keyOf(action)}
@@ -62,7 +62,7 @@ function ActionForm({ referralId, action, close }: { readonly referralId: string
 
 interface Props {
   readonly referralId: string;
-  /** `false` stands for an action that does not apply. */
+  /** `false` marks an action that does not apply. */
   readonly actions: readonly (Action | false)[];
   /** Further buttons. */
   readonly children?: ReactNode;

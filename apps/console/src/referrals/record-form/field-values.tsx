@@ -3,29 +3,28 @@ import { useTranslation } from 'react-i18next';
 import { SummaryRow } from '../../cases/case/fact-summary.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
 import { valueAt } from '../../shared/form/fields.js';
-import type { Field, Typed } from '../../shared/form/fields.js';
-import { cashDecimalsOf } from '../../shared/form/amounts.js';
+import type { Field, FormValues } from '../../shared/form/fields.js';
 import { useMoney } from '../../shared/form/money.js';
 import '../../cases/case-page/case-page.css';
 import './record-form.css';
 
-/** A recorded value in words. Undefined if nothing is recorded. */
-function useInWords(): (field: Field, data: unknown) => string | undefined {
+/** Formats a recorded value as text. Returns undefined if nothing is recorded. */
+function useValueText(): (field: Field, data: unknown) => string | undefined {
   const { t } = useTranslation('record-form');
   const format = useFormat();
-  const money = useMoney(cashDecimalsOf);
-  return function inWords(field, data): string | undefined {
+  const money = useMoney();
+  return function textOf(field, data): string | undefined {
     const value = valueAt(data, field.name);
     if (value === undefined || (Array.isArray(value) && value.length === 0)) return undefined;
     const labelOf = (code: string): string =>
       ('options' in field ? field.options.find((each) => each.value === code)?.label : undefined) ?? code;
-    const rowInWords = (fields: readonly Field[], row: unknown): string =>
+    const rowText = (fields: readonly Field[], row: unknown): string =>
       fields
-        .flatMap((each) => (each.kind === 'flag' ? (valueAt(row, each.name) === true ? each.label : []) : (inWords(each, row) ?? [])))
+        .flatMap((each) => (each.kind === 'flag' ? (valueAt(row, each.name) === true ? each.label : []) : (textOf(each, row) ?? [])))
         .join(' · ');
     switch (field.kind) {
       case 'list':
-        return (value as unknown[]).map((row) => rowInWords(field.fields, row)).join('\n');
+        return (value as unknown[]).map((row) => rowText(field.fields, row)).join('\n');
       case 'flag':
         return t(value === true ? 'yes' : 'no');
       case 'yes-no':
@@ -37,7 +36,7 @@ function useInWords(): (field: Field, data: unknown) => string | undefined {
       case 'count':
         return format.number(value as number);
       case 'money':
-        return money(value as number, field.currency(data as Typed));
+        return money(value as number, field.currency(data as FormValues));
       default:
         return [value as string | string[]].flat().map(labelOf).join(comma());
     }
@@ -47,7 +46,7 @@ function useInWords(): (field: Field, data: unknown) => string | undefined {
 interface Props {
   readonly fields: readonly Field[];
   readonly data: unknown;
-  /** Also lists the fields without a value, so that a gap is seen. */
+  /** Also lists the fields without a value, so that gaps are visible. */
   readonly showsUnknown?: boolean;
   /** Further rows. */
   readonly children?: ReactNode;
@@ -56,8 +55,8 @@ interface Props {
 /** Shows a record under the labels of the form that entered it. */
 export function FieldValues({ fields, data, showsUnknown = false, children }: Props) {
   const { t } = useTranslation('record-form');
-  const inWords = useInWords();
-  const rows = fields.map((field) => ({ field, text: inWords(field, data) })).filter(({ text }) => showsUnknown || text !== undefined);
+  const textOf = useValueText();
+  const rows = fields.map((field) => ({ field, text: textOf(field, data) })).filter(({ text }) => showsUnknown || text !== undefined);
   if (rows.length === 0 && children === undefined) return null;
   return (
     <dl className="case-summary">

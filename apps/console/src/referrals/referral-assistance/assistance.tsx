@@ -1,4 +1,4 @@
-import { Alert, Anchor, Text } from '@mantine/core';
+import { Alert, Text } from '@mantine/core';
 import { HOST_SERVICES } from '@safeguard/vocabulary/host-services';
 import { useTranslation } from 'react-i18next';
 import { SummaryRow } from '../../cases/case/fact-summary.js';
@@ -15,6 +15,7 @@ import { useBedFields } from '../referral-form/bed-fields.js';
 import { useCommonFields } from '../referral/record-fields.js';
 import { hasRole, mayRecord } from '../referral/referral.js';
 import type { SectionProps } from '../referral/referral.js';
+import { Phone } from '../../shared/ui/phone.js';
 
 type Requests = components['schemas']['AssistanceListView'];
 type Request = Requests['items'][number];
@@ -31,11 +32,7 @@ function Provider({ provider: { name, places = [], phone } }: { readonly provide
   return (
     <Text size="sm" mt="xs">
       <bdi>{[name, places.map(regionName).join(comma())].filter(Boolean).join(' · ')}</bdi>{' '}
-      {typeof phone === 'string' && (
-        <Anchor href={`tel:${phone.replaceAll(/[^+\d]/g, '')}`} dir="ltr" display="inline-block" inherit underline="always">
-          {phone}
-        </Anchor>
-      )}
+      {typeof phone === 'string' && <Phone number={phone} />}
     </Text>
   );
 }
@@ -135,7 +132,7 @@ function NewRequest({ referral, found: { proposal, country, sharesContact, items
                 { name: 'region', kind: 'select', label: t('region'), hint: t('region.hint'), options: regions, isOptional: true },
                 excluded,
               ],
-              // An empty choice is refused, and must not fall back to the usual services.
+              // Default to an empty list, so that the server rejects an empty choice instead of falling back to the usual services.
               complete: (body) => ({ services: [], ...body }),
             },
         ]}
@@ -144,7 +141,7 @@ function NewRequest({ referral, found: { proposal, country, sharesContact, items
   );
 }
 
-/** Partners' answers raise no event in the browser, so a request that waits for them is fetched again. */
+/** Partners' replies send no live update, so a request that waits for a reply is polled. */
 const WAITING_REFRESH_MS = 10_000;
 
 export default function Assistance({ referral }: SectionProps) {

@@ -9,7 +9,7 @@ import { useRecordFields } from '../referral/record-fields.js';
 import { CASEWORKERS, mayRecord } from '../referral/referral.js';
 import type { SectionProps } from '../referral/referral.js';
 
-/** For the overview, while the person waits for an emergency bed: whether the search failed, and how to reach them. */
+/** Shown on the overview while the person waits for an emergency bed. Says whether the search failed, and how to reach the person. */
 export function BedNotice({ referral }: SectionProps) {
   const { t } = useTranslation(['referral-form', 'referral']);
   const [needs, given] = useRecordFields()['urgent-help'];
@@ -29,7 +29,7 @@ export function BedNotice({ referral }: SectionProps) {
         </Text>
       )}
       {contact === '' && bed.callback === null ? (
-        <Text size="sm">{t('bed.no-contact')}</Text>
+        <Text size="sm">{t(person?.differingContacts[0] ? 'referral:contacts.differ' : 'bed.no-contact')}</Text>
       ) : (
         <dl className="case-summary">
           {contact !== '' && (
@@ -47,7 +47,7 @@ export function BedNotice({ referral }: SectionProps) {
       <Actions
         referralId={referralId}
         actions={[
-          // While the need is marked, the notice of urgent needs offers this.
+          // Hide this action while the need is flagged, because the urgent needs notice already offers it.
           !urgentNeeds.includes('no-bed-tonight') &&
             mayRecord(referral, CASEWORKERS) && {
               route: 'urgent-help',

@@ -3,23 +3,32 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { optionsOf } from '../../shared/form/fields.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
+import { Phone } from '../../shared/ui/phone.js';
 import { Actions } from '../record-form/actions.js';
 import { useRecordFields } from '../referral/record-fields.js';
 import { CASEWORKERS, hasRole, mayRecord } from '../referral/referral.js';
 import type { SectionProps } from '../referral/referral.js';
 
-/** First on the overview, until somebody records the help. */
+/** Shows the urgent needs at the top of the overview until the help is recorded. */
 export function UrgentNeeds({ referral }: SectionProps) {
   const { t } = useTranslation(['referral-form', 'referral']);
   const format = useFormat();
   const [needs, given] = useRecordFields()['urgent-help'];
-  const { referralId, urgentNeeds, urgentSince } = referral;
+  const organisationName = useOrganisationName();
+  const { referralId, urgentNeeds, urgentSince, keeper, mechanism } = referral;
   if (urgentSince === null) return null;
   const options = optionsOf(urgentNeeds, (need) => t(`urgency.${need}`));
   return (
     <Paper withBorder p="md" bd="2px solid red.8">
       <Text fw={700}>{t('help.waits', { since: format.time(urgentSince) })}</Text>
       <Text size="sm">{options.map(({ label }) => label).join(comma())}</Text>
+      {!hasRole(referral, ['identifier']) && (
+        <Text size="sm">
+          {t('help.contact', { keeper: organisationName(keeper) })}{' '}
+          {mechanism.dutyNumber !== null && <Phone number={mechanism.dutyNumber} />}
+        </Text>
+      )}
       <Actions
         referralId={referralId}
         actions={[

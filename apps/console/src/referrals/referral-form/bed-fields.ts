@@ -4,7 +4,7 @@ import { optionsOf } from '../../shared/form/fields.js';
 import type { Field } from '../../shared/form/fields.js';
 import { districtsOf } from '../../shared/ui/regions.js';
 
-/** What a request for an emergency bed asks, on the referral form and on the file. */
+/** The fields of an emergency bed request, used on the referral form and on the referral's page. */
 export function useBedFields() {
   const { t } = useTranslation('referral-form');
   const { answerOf } = useFacts();

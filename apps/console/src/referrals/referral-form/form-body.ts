@@ -1,5 +1,6 @@
 import type { components } from '../../shared/api/schema.js';
-import type { Typed } from '../../shared/form/fields.js';
+import type { FormValues } from '../../shared/form/fields.js';
+import { withYearFirst } from '../../shared/form/typed-day.js';
 
 export type FormBody = components['schemas']['ReferralFormDto'];
 type Identity = NonNullable<FormBody['identity']>;
@@ -12,29 +13,35 @@ interface Details {
   readonly urgency?: readonly string[] | null | undefined;
 }
 
-/** Recorded details in the shape of the form, which has one field for the name and a box for "nothing is urgent". */
-export const asInForm = <Recorded extends Details>(details: Recorded) => ({
+/** Converts recorded details to the form's shape, which has one name field and a checkbox for "nothing is urgent". */
+export const toFormShape = <Recorded extends Details>(details: Recorded) => ({
   ...details,
   identity: { ...details.identity, names: details.identity?.names?.map((name) => ({ full: nameInFull(name) })) },
   urgency: details.urgency?.length === 0 ? ['none'] : details.urgency,
 });
 
 /** The API takes an empty list for "nothing is urgent". */
-export const withUrgency = (body: Record<string, unknown>): Record<string, unknown> =>
+const withUrgency = (body: Record<string, unknown>): Record<string, unknown> =>
   Array.isArray(body['urgency']) ? { ...body, urgency: body['urgency'].filter((each) => each !== 'none') } : body;
 
-/** "Nothing is urgent" and an urgent need exclude each other: the one that was ticked last stays. */
-export function withOneUrgency(typed: Typed): Typed {
-  const ticked = (typed['urgency'] ?? []) as readonly string[];
-  return { ...typed, urgency: ticked.at(-1) === 'none' ? ['none'] : ticked.filter((each) => each !== 'none') };
+/** "Nothing is urgent" and an urgent need are mutually exclusive. The one ticked last wins. */
+export function withOneUrgency(values: FormValues): FormValues {
+  const ticked = (values['urgency'] ?? []) as readonly string[];
+  return { ...values, urgency: ticked.at(-1) === 'none' ? ['none'] : ticked.filter((each) => each !== 'none') };
 }
 
-/** What is submitted for the form's fields. A child is referred without consent, and rights count only if they were explained. */
+function toBody(fields: Record<string, unknown>): Partial<FormBody> {
+  const body = withUrgency(fields) as Partial<FormBody>;
+  const { identity } = body;
+  return identity?.birthDate === undefined ? body : { ...body, identity: { ...identity, birthDate: withYearFirst(identity.birthDate) } };
+}
+
+/** Builds the submission from the form's fields. A child is referred without consent, and rights count only if they were explained. */
 export function submissionOf(
   fields: Record<string, unknown>,
   sheet: { readonly sheetVersion: string; readonly language: string },
 ): FormBody {
-  const { rights, emergencyBed, ...body } = withUrgency(fields) as Partial<FormBody>;
+  const { rights, emergencyBed, ...body } = toBody(fields);
   const bed = emergencyBed?.personAgrees === true && { emergencyBed };
   return { consent: 'child', ...body, ...bed, ...(rights?.understood !== undefined && { rights: { ...sheet, ...rights } }) } as FormBody;
 }
@@ -43,8 +50,8 @@ interface Corrected {
   readonly identity: Identity | null;
 }
 
-/** What is sent for a field that the user emptied. The others can only be replaced. */
-const EMPTIED: Readonly<Record<string, object>> = {
+/** The value sent for each field that the user can clear. Fields not listed here can only be replaced. */
+const CLEARED_VALUES: Readonly<Record<string, object>> = {
   identity: {},
   nationalities: [],
   exploitationTypes: [],
@@ -53,14 +60,14 @@ const EMPTIED: Readonly<Record<string, object>> = {
   urgency: [],
 };
 
-/** A correction replaces the whole identity, so it carries along the parts that the form does not show. */
+/** A correction replaces the whole identity, so it includes the parts that the form does not show. */
 export function correctionOf(
   fields: Record<string, unknown>,
   changed: readonly string[],
   { identity: before }: Corrected,
 ): Partial<FormBody> {
-  const emptied = Object.fromEntries(Object.entries(EMPTIED).filter(([name]) => changed.includes(name)));
-  const { identity: edited, ...body } = withUrgency({ ...emptied, ...fields }) as Partial<FormBody>;
+  const emptied = Object.fromEntries(Object.entries(CLEARED_VALUES).filter(([name]) => changed.includes(name)));
+  const { identity: edited, ...body } = toBody({ ...emptied, ...fields });
   if (edited === undefined) return body;
   const [first, ...otherNames] = before?.names ?? [];
   const [name] = edited.names ?? [];

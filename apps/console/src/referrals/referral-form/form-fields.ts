@@ -7,10 +7,10 @@ import { useFacts } from '../../shared/facts/facts.js';
 import { useCountries } from '../../shared/ui/countries.js';
 import { useLanguages } from '../../shared/ui/languages.js';
 import { optionsOf } from '../../shared/form/fields.js';
-import type { Field, Typed } from '../../shared/form/fields.js';
+import type { Field, FormValues } from '../../shared/form/fields.js';
 import { usePrintLanguages } from '../referral-printouts/languages.js';
 
-/** The vocabulary also has subtypes, such as sectors of labour. They are offered only where one is on record. */
+/** The vocabulary also has subtypes, such as sectors of labour. A subtype is offered only if it is already recorded. */
 const MAIN_EXPLOITATION_TYPES = [
   ...['ForcedLabour', 'SexualExploitation', 'Servitude', 'ForcedCriminality', 'ForcedBegging', 'ForcedMarriage', 'ChildLabour'],
   ...['OrganRemoval', 'ForcedAdoption', 'Surrogacy', 'ForcedMilitaryByNonStateActors', 'Other'],
@@ -21,14 +21,14 @@ export interface Section {
   readonly fields: readonly Field[];
 }
 
-const isAdult = (typed: Typed): boolean => typed['ageGroup'] === 'adult';
-export const isAnonymous = (typed: Typed): boolean => isAdult(typed) && typed['consent'] === 'refused';
+const isAdult = (values: FormValues): boolean => values['ageGroup'] === 'adult';
+export const isAnonymous = (values: FormValues): boolean => isAdult(values) && values['consent'] === 'refused';
 
-/** Unknown unless it is filled in. */
+/** Makes the fields optional. An empty one counts as unknown. */
 const optional = (fields: readonly Field[]): Field[] => fields.map((field) => ({ ...field, isOptional: true }));
-/** An anonymous notification neither asks for these nor sends them. */
+/** Marks fields as identifying: an anonymous notification neither asks for them nor sends them. */
 const identifying = (fields: readonly Field[]): Field[] =>
-  optional(fields).map((field) => ({ ...field, isAsked: (typed) => !isAnonymous(typed) }));
+  optional(fields).map((field) => ({ ...field, isAsked: (values) => !isAnonymous(values) }));
 
 interface Recorded {
   readonly language?: unknown;
@@ -60,7 +60,7 @@ export function useFormSections(recorded: Recorded = {}) {
       name: 'unableReasons',
       kind: 'reasons',
       label: t('unable-reasons'),
-      isAsked: (typed) => isAdult(typed) && typed['consent'] === 'unable',
+      isAsked: (values) => isAdult(values) && values['consent'] === 'unable',
     },
     {
       name: 'shareWithReturn',
@@ -69,7 +69,7 @@ export function useFormSections(recorded: Recorded = {}) {
       hint: t('share.hint'),
       options: answers,
       isOptional: true,
-      isAsked: (typed) => isAdult(typed) && typed['consent'] === 'given',
+      isAsked: (values) => isAdult(values) && values['consent'] === 'given',
     },
   ];
   const person: Field[] = [

@@ -5,25 +5,25 @@ import { useTranslation } from 'react-i18next';
 import { Link, useParams } from 'wouter';
 import { useCase } from '../../cases/case-page/case-frame.js';
 import type { PlannedReturn } from '../../cases/case/planned-return.js';
-import { everybodyOf, factsOfPrincipal } from '../../cases/travellers/who-travels.js';
+import { travellersOf, factsOfPrincipal } from '../../cases/travellers/who-travels.js';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
 import { isolated } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
-import { asInForm } from './form-body.js';
+import { toFormShape } from './form-body.js';
 import type { FormBody } from './form-body.js';
 import { Receipt } from './receipt.js';
 import type { ReceiptOfReferral } from './receipt.js';
 import { ReferralForm } from './referral-form.js';
 
-/** What the return already says about its principal, so that the officer types none of it again. */
+/** Prefills the form with what the return records about its principal, so that the officer need not enter it again. */
 function knownFrom(planned: PlannedReturn, persons: readonly Record<string, unknown>[]): object {
-  const principal = everybodyOf(planned).find(({ role }) => role === 'principal');
+  const principal = travellersOf(planned).find(({ role }) => role === 'principal');
   const identity = persons.find(({ personRef }) => personRef === principal?.personRef)?.['identity'];
   const facts = Object.fromEntries(Object.entries(factsOfPrincipal(planned)).filter(([, value]) => value !== 'unknown'));
   const ageGroup = { yes: 'child', no: 'adult' }[String(facts['isChild'])];
-  return asInForm({
+  return toFormShape({
     identity: identity as components['schemas']['ReferralIdentityBody'] | undefined,
     ageGroup: facts['ageInDoubt'] === 'yes' ? 'in-doubt' : ageGroup,
     gender: facts['gender'],
@@ -35,7 +35,7 @@ function knownFrom(planned: PlannedReturn, persons: readonly Record<string, unkn
   });
 }
 
-/** An officer refers the person on their own return. */
+/** Lets an officer refer the principal of their own return. */
 export function Screen() {
   const { t } = useTranslation(['referral-form', 'matches']);
   const { caseRef = '' } = useParams();

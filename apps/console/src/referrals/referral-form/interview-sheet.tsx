@@ -2,15 +2,15 @@ import { Group, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Page } from '../../shared/ui/page.js';
 import type { Field } from '../../shared/form/fields.js';
-import { PrintButton } from '../referral-printouts/printout.js';
+import { PrintSheetButton } from '../referral-printouts/printout.js';
 import { useFormSections } from './form-fields.js';
 
-/** A longer list of choices becomes a line to write on. */
-const MOST_BOXES = 12;
+/** A field with more choices than this is printed as a blank line to write on. */
+const MAX_CHECKBOXES = 12;
 
 function Blank({ field, isInRow }: { readonly field: Field; readonly isInRow: boolean }) {
   const hint = field.hint !== undefined && <small> {field.hint}</small>;
-  if (!('options' in field) || field.options.length > MOST_BOXES || field.name === 'rights.language')
+  if (!('options' in field) || field.options.length > MAX_CHECKBOXES || field.name === 'rights.language')
     return (
       <p className="blank-line question" style={field.kind === 'text' ? { paddingBlockEnd: '6rem' } : {}}>
         {field.label}
@@ -32,7 +32,7 @@ function Blank({ field, isInRow }: { readonly field: Field; readonly isInRow: bo
   );
 }
 
-/** The referral form on paper, for an interview without a device. */
+/** A printable referral form, for an interview without a device. */
 export function Screen() {
   const { t } = useTranslation('referral-form');
   const sections = useFormSections();
@@ -47,7 +47,7 @@ export function Screen() {
   return (
     <Page title={t('sheet')}>
       <Group className="not-on-paper">
-        <PrintButton />
+        <PrintSheetButton />
       </Group>
       <article className="printout">
         <h2>{t('sheet.heading')}</h2>

@@ -14,20 +14,20 @@ import { ReferralForm } from './referral-form.js';
 export function Screen() {
   const { t } = useTranslation(['referral-form', 'sent-referrals']);
   const { draftId } = useParams();
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const [receipt, setReceipt] = useState<ReceiptOfReferral>();
   const params = { path: { draftId: draftId ?? '' } };
   const refer = api.useMutation('post', '/api/referrals');
   const create = api.useMutation('post', '/api/referral-drafts');
   const save = api.useMutation('put', '/api/referral-drafts/{draftId}');
-  // Submitting deletes the draft, so it is not fetched again then.
+  // Do not refetch the draft during or after submission, because submitting deletes it.
   const enabled = draftId !== undefined && !refer.isPending && receipt === undefined;
   const draft = api.useQuery('get', '/api/referral-drafts/{draftId}', { params }, { enabled, gcTime: 0 });
   const submit = async (form: FormBody): Promise<void> =>
     setReceipt(await refer.mutateAsync({ body: { ...form, ...(draftId !== undefined && { draftId }) } }));
   const saveDraft = async (form: Record<string, unknown>): Promise<void> => {
     await (draftId === undefined ? create.mutateAsync({ body: { form } }) : save.mutateAsync({ params, body: { form } }));
-    go('/refer');
+    navigate('/refer');
   };
   const formFrom = (known: object) => (
     <ReferralForm name={`referral form ${draftId ?? ''}`} known={known} submit={submit} saveDraft={saveDraft} />

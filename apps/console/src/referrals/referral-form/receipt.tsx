@@ -4,21 +4,30 @@ import { useTranslation } from 'react-i18next';
 import type { components } from '../../shared/api/schema.js';
 import { useMechanisms } from '../../shared/app/mechanisms.js';
 import { isolated, useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
+import { Phone } from '../../shared/ui/phone.js';
 
 export type ReceiptOfReferral = components['schemas']['ReferralReceiptView'];
 
-/** The referrer never learns the answer, so they must not assume that there is a bed. */
+/** Warns the referrer not to assume that there is a bed, because they never learn the outcome of the request. */
 function BedRequested({ mechanism }: Pick<ReceiptOfReferral, 'mechanism'>) {
   const { t } = useTranslation('referral-form');
-  const called = useOrganisations();
-  const keeper = useMechanisms().data?.items.find(({ id }) => id === mechanism)?.keeper;
+  const organisationName = useOrganisationName();
+  const { keeper: keeperId, bodies = [], dutyNumber } = useMechanisms().data?.items.find(({ id }) => id === mechanism) ?? {};
+  const keeper = bodies.find(({ id }) => id === keeperId)?.organisation;
   return (
     <>
       <Text size="sm" fw={600}>
         {t('bed.requested')}
       </Text>
-      {keeper !== undefined && <Text size="sm">{t('bed.call', { keeper: isolated(called(keeper)) })}</Text>}
+      {typeof keeper === 'string' && (
+        <>
+          <Text size="sm">{t('bed.call', { keeper: isolated(organisationName(keeper)) })}</Text>
+          <Text size="sm" fw={600}>
+            {dutyNumber ? <Phone number={dutyNumber} /> : t('bed.call.no-number')}
+          </Text>
+        </>
+      )}
     </>
   );
 }
@@ -27,7 +36,7 @@ export function Receipt({ receipt }: { readonly receipt: ReceiptOfReferral }) {
   const { number, submittedAt, screeningResult, isScreened, isBedRequested, language } = receipt;
   const { t } = useTranslation('referral-form');
   const format = useFormat();
-  // It replaces a long form, whose end was in view.
+  // Scrolls to the top, because the receipt replaces a long form that was scrolled to its end.
   useEffect(() => {
     window.scrollTo(0, 0);
   }, []);

@@ -5,12 +5,12 @@ import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useMechanisms } from '../../shared/app/mechanisms.js';
-import { useKept } from '../../shared/ui/form-state.js';
-import { Failed, Loaded } from '../../shared/ui/loading.js';
+import { useDraft } from '../../shared/ui/form-state.js';
+import { QueryErrors, Loaded } from '../../shared/ui/loading.js';
 import { CheckedForm } from '../../shared/form/checked-form.js';
 import { FieldInputs } from '../../shared/form/field-inputs.js';
-import { askedOf, bodyOf, localTimeOf, typedOf } from '../../shared/form/fields.js';
-import type { Field, Typed } from '../../shared/form/fields.js';
+import { askedOf, bodyOf, localTimeOf, toFormValues } from '../../shared/form/fields.js';
+import type { Field, FormValues } from '../../shared/form/fields.js';
 import type { Mechanism } from '../referral-mechanism/mechanisms.js';
 import { usePrintLanguages } from '../referral-printouts/languages.js';
 import { useBedFields } from './bed-fields.js';
@@ -20,9 +20,9 @@ import { isAnonymous, useFormSections } from './form-fields.js';
 import './referral-form.css';
 
 interface Props {
-  /** Names what is typed, so that it is still there after a visit to another screen. */
+  /** The key of the form's draft, which survives a visit to another screen. */
   readonly name: string;
-  /** A draft, or what a return already knows. */
+  /** Initial values, from a saved draft or from a return. */
   readonly known?: object;
   readonly submit: (form: FormBody) => Promise<unknown>;
   readonly saveDraft?: (form: Record<string, unknown>) => Promise<unknown>;
@@ -30,20 +30,20 @@ interface Props {
 
 const BED_AGREED = 'emergencyBed.personAgrees';
 
-const mayNeedBed = (typed: Typed): boolean =>
-  !isAnonymous(typed) && ((typed['urgency'] ?? []) as readonly string[]).some((need) => need === 'danger' || need === 'no-bed-tonight');
+const mayNeedBed = (values: FormValues): boolean =>
+  !isAnonymous(values) && ((values['urgency'] ?? []) as readonly string[]).some((need) => need === 'danger' || need === 'no-bed-tonight');
 
-const wantsBed = (typed: Typed): boolean => mayNeedBed(typed) && typed[BED_AGREED] === true;
+const wantsBed = (values: FormValues): boolean => mayNeedBed(values) && values[BED_AGREED] === true;
 
-function isBedFieldAsked(name: string, typed: Typed): boolean {
-  if (name === BED_AGREED) return mayNeedBed(typed);
-  return wantsBed(typed) && (name !== 'emergencyBed.sharesContact' || (typed['ageGroup'] === 'adult' && typed['consent'] === 'given'));
+function isBedFieldAsked(name: string, values: FormValues): boolean {
+  if (name === BED_AGREED) return mayNeedBed(values);
+  return wantsBed(values) && (name !== 'emergencyBed.sharesContact' || (values['ageGroup'] === 'adult' && values['consent'] === 'given'));
 }
 
 const onForm = (fields: readonly Field[]): Field[] =>
   fields.map((field) => {
     const name = `emergencyBed.${field.name}`;
-    return { ...field, name, isAsked: (typed) => isBedFieldAsked(name, typed) };
+    return { ...field, name, isAsked: (values) => isBedFieldAsked(name, values) };
   });
 
 function Part({ title, children }: { readonly title: string; readonly children: ReactNode }) {
@@ -70,27 +70,27 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
   const bedIn = useBedFields();
   const fieldsIn = (country = ''): Field[] => [...choice, ...sections.all, ...onForm(bedIn(country))];
   const [openedAt] = useState(() => localTimeOf(new Date()));
-  const [typed, keep, forget] = useKept<Typed>(name, { encounteredAt: openedAt, ...typedOf(fieldsIn(), known) });
-  const fields = fieldsIn((mechanisms.find(({ id }) => id === typed['mechanism']) ?? mechanisms[0])?.state);
+  const [values, storeValues, clearDraft] = useDraft<FormValues>(name, { encounteredAt: openedAt, ...toFormValues(fieldsIn(), known) });
+  const fields = fieldsIn((mechanisms.find(({ id }) => id === values['mechanism']) ?? mechanisms[0])?.state);
   const bed = fields.filter((field) => field.name.startsWith('emergencyBed.'));
   const [sending, setSending] = useState<'form' | 'draft'>();
   const [error, setError] = useState<unknown>();
 
-  const entered = bodyOf(fields, typed);
+  const entered = bodyOf(fields, values);
   const { screening = {}, language, rights, identity, emergencyBed } = entered as Partial<FormBody>;
-  const isUnreachable = wantsBed(typed) && identity?.contact?.safeWay === undefined && emergencyBed?.callback === undefined;
+  const isUnreachable = wantsBed(values) && identity?.contact?.safeWay === undefined && emergencyBed?.callback === undefined;
   const lacksSheet = sheets.query.isSuccess && language !== undefined && sheets.closestTo(language) === undefined;
   const sheetLanguage = rights?.language ?? sheets.closestTo(language) ?? i18n.language;
   const inputs = (some: readonly Field[]) => (
-    <FieldInputs fields={some} typed={typed} error={error} onChange={(next) => keep(withOneUrgency(next))} />
+    <FieldInputs fields={some} typed={values} error={error} onChange={(next) => storeValues(withOneUrgency(next))} />
   );
   const send = (what: 'form' | 'draft', request: Promise<unknown>): void => {
     setSending(what);
     setError(undefined);
-    void request.then(forget, setError).finally(() => setSending(undefined));
+    void request.then(clearDraft, setError).finally(() => setSending(undefined));
   };
-  const anonymous = isAnonymous(typed);
-  const isChild = typed['ageGroup'] === 'child' || typed['ageGroup'] === 'in-doubt';
+  const anonymous = isAnonymous(values);
+  const isChild = values['ageGroup'] === 'child' || values['ageGroup'] === 'in-doubt';
   return (
     <CheckedForm
       error={error}
@@ -104,7 +104,7 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
     >
       <Stack>
         <Text>{t('intro')}</Text>
-        <Failed queries={[sheets.query]} />
+        <QueryErrors queries={[sheets.query]} />
         <Part title={t('part.encounter')}>
           {inputs([...choice, ...sections.encounter])}
           <div role="status">
@@ -133,7 +133,12 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
           <Anchor href={`/rights-sheet?language=${sheetLanguage}`} target="_blank" w="fit-content" underline="always">
             {t('rights.open')}
           </Anchor>
-          <FieldInputs fields={sections.rights} typed={{ ...typed, 'rights.language': sheetLanguage }} error={error} onChange={keep} />
+          <FieldInputs
+            fields={sections.rights}
+            typed={{ ...values, 'rights.language': sheetLanguage }}
+            error={error}
+            onChange={storeValues}
+          />
         </Part>
         <details>
           <summary>{t('screening')}</summary>
@@ -145,18 +150,21 @@ function Form({ mechanisms, name, known = {}, submit, saveDraft }: Props & { rea
               </Part>
             ))}
             <Text fw={600} role="status">
-              {t(`result.${screeningResult(screening, (typed['ageGroup'] ?? 'adult') as AgeGroup)}`)}
+              {t(`result.${screeningResult(screening, (values['ageGroup'] ?? 'adult') as AgeGroup)}`)}
             </Text>
           </Stack>
         </details>
-        {askedOf(sections.more, typed).length > 0 && (
+        {askedOf(sections.more, values).length > 0 && (
           <details>
             <summary>{t('part.more')}</summary>
             <Stack mt="xs">{inputs(sections.more)}</Stack>
           </details>
         )}
         <Group>
-          {/* The referral records the version and language of the rights sheet, so it waits for them. A failed request does not hold it. */}
+          {/*
+           * The referral records the rights sheet's version and language, so the button waits for them to load. A failed request does not
+           * block it.
+           */}
           <Button type="submit" loading={sending === 'form' || sheets.query.isLoading} disabled={sending === 'draft'}>
             {t(anonymous ? 'send.anonymous' : 'send')}
           </Button>

@@ -4,7 +4,7 @@ import { api } from '../../shared/api/client.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
 import { FieldValues } from '../record-form/field-values.js';
-import { asInForm } from './form-body.js';
+import { toFormShape } from './form-body.js';
 import type { FormBody } from './form-body.js';
 import { useFormSections } from './form-fields.js';
 import { Receipt } from './receipt.js';
@@ -12,7 +12,7 @@ import { ScreeningAnswers } from './screening-answers.js';
 
 export function SubmittedForm({ form }: { readonly form: Partial<FormBody> }) {
   const { encounter, person, situation, rights, more, screening } = useFormSections(form);
-  const data = asInForm({ ...form, consent: form.consent === 'child' ? undefined : form.consent });
+  const data = toFormShape({ ...form, consent: form.consent === 'child' ? undefined : form.consent });
   return (
     <FieldValues fields={[...encounter, ...person, ...situation, ...rights, ...more]} data={data}>
       <ScreeningAnswers screening={screening} data={data} />
@@ -20,7 +20,7 @@ export function SubmittedForm({ form }: { readonly form: Partial<FormBody> }) {
   );
 }
 
-/** The referrer's own form and its receipt. They see nothing that happens to the file afterwards. */
+/** Shows the referrer their own form and its receipt. They see nothing of what happens to the referral afterwards. */
 export function Screen() {
   const { t } = useTranslation('referral-form');
   const { referralId = '' } = useParams();

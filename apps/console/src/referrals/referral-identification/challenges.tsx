@@ -10,19 +10,19 @@ import { RecordEntry } from '../referral/record-entry.js';
 import { useCommonFields, useRecordFields } from '../referral/record-fields.js';
 import { CASEWORKERS, hasRole, mayRecord, PERSONS_SIDE, recordsOf } from '../referral/referral.js';
 import type { Referral, SectionProps } from '../referral/referral.js';
-import { useAnswerForm, useAnswering } from './answers.js';
+import { useAnswerForm, useAnswerableBodies } from './answers.js';
 import { Notification } from './notification.js';
 
 type Refusal = Referral['refusals'][number];
 
-/** Actions on one refusal in force. Without it: those that remain possible, and the court cases. */
+/** Returns the actions on one active refusal. Without a refusal, returns the actions that remain possible and those on court cases. */
 function useChallengeActions(referral: Referral, refusal?: Refusal): (Action | false)[] {
   const { t } = useTranslation('referral');
   const { reasons, happenedAt } = useCommonFields();
   const [outcome, , positions, document] = useRecordFields()['challenge-outcome'];
   const formFor = useAnswerForm();
   const { refusals, pendingChallenges, mechanism } = referral;
-  const reviewers = useAnswering(referral)([mechanism.review.by]);
+  const reviewers = useAnswerableBodies(referral)([mechanism.review.by]);
   const reviewId = refusal?.reviewId ?? null;
   const step = refusal?.step;
   const decided = { ...outcome, options: outcome.options.filter(({ value }) => value !== 'withdrawn') };
@@ -100,7 +100,7 @@ function RefusalInForce({ referral, refusal }: SectionProps & { readonly refusal
   );
 }
 
-/** After a negative decision: the time for a review, challenges and their outcomes, and reopening on new facts. */
+/** Shown after a negative decision: the review period, challenges and their outcomes, and reopening on new facts. */
 export function Challenges({ referral }: SectionProps) {
   const { t } = useTranslation('referral');
   const actions = useChallengeActions(referral);
@@ -113,7 +113,7 @@ export function Challenges({ referral }: SectionProps) {
       ))}
       {recordsOf(referral, 'challenge', 'challenge-outcome', 'reopening').map((record) => (
         <RecordEntry key={record.recordId} referral={referral} record={record}>
-          {refusals.some(({ reviewWindow }) => reviewWindow.recordId === record.recordId) && (
+          {(record.facts['body'] !== undefined || refusals.some(({ reviewWindow }) => reviewWindow.recordId === record.recordId)) && (
             <Notification referral={referral} record={record} />
           )}
         </RecordEntry>

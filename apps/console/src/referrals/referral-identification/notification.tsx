@@ -7,8 +7,11 @@ import { useRecordFields } from '../referral/record-fields.js';
 import { CASEWORKERS, mayRecord, recordsOf } from '../referral/referral.js';
 import type { ReferralRecord, SectionProps } from '../referral/referral.js';
 
-/** Below a decision: its letter, and whether the person has been told. The time for a review runs from that day. */
-export function Notification({ referral, record: { recordId, kind, content } }: SectionProps & { readonly record: ReferralRecord }) {
+/** Shows a decision's letter and whether the person has been notified. The review period runs from the day of notification. */
+export function Notification({
+  referral,
+  record: { recordId, kind, facts: own, content },
+}: SectionProps & { readonly record: ReferralRecord }) {
   const { t } = useTranslation(['referral', 'referral-printouts']);
   const format = useFormat();
   const fields = useRecordFields().notification;
@@ -26,7 +29,7 @@ export function Notification({ referral, record: { recordId, kind, content } }: 
             mayRecord(referral, CASEWORKERS) && { route: 'notifications', title: t('work.notification'), fields, fixed: { recordId } },
         ]}
       >
-        {kind === 'decision' && content !== null && (
+        {(kind === 'decision' || own['body'] !== undefined) && content !== null && (
           <Button
             size="xs"
             variant="default"

@@ -8,6 +8,7 @@ import { Unverified } from '../referral-mechanism/unverified.js';
 import { useCommonFields, useRecordFields } from '../referral/record-fields.js';
 import { mayRecord, NOT_COUNSELLOR } from '../referral/referral.js';
 import type { Referral, SectionProps } from '../referral/referral.js';
+import { useDateCorrections } from './date-corrections.js';
 
 export function useReflectionStatus({ reflection: { status, through, minimumThrough, awaitsConfirmation } }: Referral): string {
   const { t } = useTranslation('referral');
@@ -29,6 +30,7 @@ export function Reflection({ referral }: SectionProps) {
   const { t } = useTranslation(['referral', 'referral-mechanism']);
   const { reasons } = useCommonFields();
   const fields = useRecordFields().reflection;
+  const { ofReflection } = useDateCorrections(referral);
   const { referralId, reflection, person, mechanism } = referral;
   const mayWaive = mayRecord(referral, ['counsellor']) && reflection.status === 'running' && person?.ageGroup === 'adult';
   return (
@@ -47,6 +49,7 @@ export function Reflection({ referral }: SectionProps) {
             fields,
             needsProof: true,
           },
+          ofReflection,
           mayWaive && { route: 'reflection-waivers', title: t('reflection.waive'), hint: t('reflection.waive.hint'), fields: [reasons] },
         ]}
       />

@@ -2,6 +2,7 @@ import { Text, TextInput } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { SummaryRow } from '../../cases/case/fact-summary.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
+import { useZonedTime } from '../../shared/ui/zoned-time.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import type { Tone } from '../../shared/ui/status-badge.js';
 import { Actions } from '../record-form/actions.js';
@@ -13,7 +14,7 @@ import { RecordEntry } from '../referral/record-entry.js';
 import { useRecordFields } from '../referral/record-fields.js';
 import { mayRecord, NOT_COUNSELLOR, recordsOf } from '../referral/referral.js';
 import type { Referral, SectionProps } from '../referral/referral.js';
-import { useAnswerForm, useAnswering } from './answers.js';
+import { useAnswerForm, useAnswerableBodies } from './answers.js';
 import type { Body } from './answers.js';
 import { Notification } from './notification.js';
 
@@ -33,7 +34,7 @@ const TONES: Readonly<Record<Props['step']['status'], Tone>> = {
 function useStepActions({ referral, step }: Props): (Action | false)[] {
   const { t } = useTranslation('referral');
   const fields = useRecordFields();
-  const answering = useAnswering(referral);
+  const answering = useAnswerableBodies(referral);
   const formFor = useAnswerForm();
   if (!['open', 'negative'].includes(step.status)) return [];
   const [deciding, consulted] = [answering(step.missingOpinions.length === 0 ? step.decidableBy : []), answering(step.missingOpinions)];
@@ -74,6 +75,7 @@ function useStepActions({ referral, step }: Props): (Action | false)[] {
 export function Step({ referral, step }: Props) {
   const { t } = useTranslation(['referral', 'referral-mechanism']);
   const format = useFormat();
+  const zoned = useZonedTime();
   const actions = useStepActions({ referral, step });
   const { referralId, mechanism, answerLinks = [] } = referral;
   const { id, status, dueAt, notBefore, isOverdue, missingOpinions, lacksCooperation } = step;
@@ -85,7 +87,7 @@ export function Step({ referral, step }: Props) {
     status === 'open' &&
     at !== null && (
       <SummaryRow name={label}>
-        {format.zoned(at, mechanism.timeZone)}
+        {zoned(at, mechanism.timeZone)}
         <Unverified mechanism={mechanism} path={`steps.${id}.${path}`} />
       </SummaryRow>
     );

@@ -8,7 +8,7 @@ import { useCommonFields } from '../referral/record-fields.js';
 import { mayRecord } from '../referral/referral.js';
 import type { SectionProps } from '../referral/referral.js';
 
-/** The late entries that would end a protective period. An identifier confirms those that somebody else made. */
+/** Lists late entries that would end a protective period. An identifier can confirm entries made by another user. */
 export function UnconfirmedDates({ referral }: SectionProps) {
   const { t } = useTranslation('referral');
   const { userId } = useMe();
@@ -17,10 +17,11 @@ export function UnconfirmedDates({ referral }: SectionProps) {
   if (unconfirmedDates.length === 0) return null;
   const records = referral.records.filter(({ recordId }) => unconfirmedDates.includes(recordId));
   const recordIds = records.filter(({ recordedBy }) => recordedBy !== userId).map(({ recordId }) => recordId);
+  const hasLateEntry = records.some(({ kind }) => kind !== 'date-correction');
   return (
     <div className="case-cards">
-      <Card title={t('dates')}>
-        <Text size="sm">{t('dates.hint')}</Text>
+      <Card title={t(hasLateEntry ? 'dates' : 'kind.date-correction')}>
+        <Text size="sm">{t(hasLateEntry ? 'dates.hint' : 'correction.hint')}</Text>
         {records.map((record) => (
           <RecordEntry key={record.recordId} referral={referral} record={record} />
         ))}

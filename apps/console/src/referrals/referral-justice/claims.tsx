@@ -1,5 +1,6 @@
-import { Text } from '@mantine/core';
+import { Alert, Text } from '@mantine/core';
 import { CLAIM_ROUTES, CLAIM_STATES_WITH_REASONS } from '@safeguard/vocabulary/justice';
+import { minorUnitsIn } from '@safeguard/vocabulary/money';
 import { useTranslation } from 'react-i18next';
 import { SummaryRow } from '../../cases/case/fact-summary.js';
 import type { components } from '../../shared/api/schema.js';
@@ -10,9 +11,8 @@ import { Actions } from '../record-form/actions.js';
 import type { Action } from '../record-form/actions.js';
 import { Card } from '../record-form/card.js';
 import { FieldValues } from '../record-form/field-values.js';
-import { optionsOf, today, typedOf } from '../../shared/form/fields.js';
-import type { Field, Typed } from '../../shared/form/fields.js';
-import { cashDecimalsOf } from '../../shared/form/amounts.js';
+import { optionsOf, today, toFormValues } from '../../shared/form/fields.js';
+import type { Field, FormValues } from '../../shared/form/fields.js';
 import { useMoney } from '../../shared/form/money.js';
 import { isUnverified } from '../referral-mechanism/mechanisms.js';
 import { useRemedyLimit } from '../referral-mechanism/remedy-limit.js';
@@ -21,19 +21,13 @@ import type { SectionProps } from '../referral/referral.js';
 
 type Claim = components['schemas']['ClaimView'];
 
-const ARRANGEMENTS = ['representative', 'powerOfAttorney', 'safeContact', 'paymentRoute'] as const;
+export const ARRANGEMENTS = ['representative', 'powerOfAttorney', 'safeContact', 'paymentRoute'] as const;
 
-const needsReasons = ({ state }: Typed): boolean => CLAIM_STATES_WITH_REASONS.some((each) => each === state);
+const needsReasons = ({ state }: FormValues): boolean => CLAIM_STATES_WITH_REASONS.some((each) => each === state);
 
-function useClaimFields(currency: (typed: Typed) => string) {
+function useClaimFields(currency: (values: FormValues) => string) {
   const { t } = useTranslation('referral-justice');
-  const money = <Name extends string>(name: Name, label: string): Field<Name> => ({
-    name,
-    kind: 'money',
-    label,
-    currency,
-    decimalsOf: cashDecimalsOf,
-  });
+  const money = <Name extends string>(name: Name, label: string): Field<Name> => ({ name, kind: 'money', label, currency });
   return {
     money,
     limitation: { name: 'limitationDate', kind: 'day', label: t('limitation'), hint: t('limitation.hint'), isOptional: true },
@@ -45,17 +39,39 @@ function useClaimActions(claim: Claim): (Action | false)[] {
   const { t } = useTranslation(['referral-justice', 'record-form']);
   const { reasons } = useCommonFields();
   const { money, limitation, claimed } = useClaimFields(() => claim.currency);
-  const { claimId, state, nextStates, isFinal, outstanding, currency } = claim;
+  const { claimId, state, nextStates, isFinal, outstanding, currency, uncheckedAmounts } = claim;
+  const formatMoney = useMoney();
   const params = { claimId };
+  /** The earliest day for the next entry: the day on which the claim first reached this state, or else its latest step. */
+  const since = (reached?: 'awarded'): Pick<Field, 'min'> => {
+    const step = claim.history.find((each) => each.state === reached) ?? claim.history.at(-1);
+    return step === undefined ? {} : { min: step.on };
+  };
   const amount = (label: string): Field<'amount'> => money('amount', `${label} (${currency})`);
-  if (isFinal) return [];
+  const check: Action | false = uncheckedAmounts.length > 0 && {
+    route: 'claims/{claimId}/check',
+    title: t('check'),
+    params,
+    isPrimary: true,
+    fields: [
+      {
+        ...{ name: 'wholeUnitIds', kind: 'choices', label: t('check.which'), isOptional: true },
+        options: uncheckedAmounts.map(({ recordId, what, amount: stored }) => ({
+          value: recordId,
+          label: `${t(what)}: ${t('check.instead', { right: formatMoney(stored * minorUnitsIn(currency), currency), shown: formatMoney(stored, currency) })}`,
+        })),
+      },
+    ],
+  };
+  if (isFinal) return [check];
   return [
+    check,
     outstanding > 0 && {
       route: 'claims/{claimId}/payments',
       title: t('payment.record'),
       params,
       isPrimary: true,
-      fields: [amount(t('amount')), { name: 'paidOn', kind: 'day', label: t('record-form:date'), initial: today() }],
+      fields: [amount(t('amount')), { name: 'paidOn', kind: 'day', label: t('record-form:date'), initial: today(), ...since('awarded') }],
     },
     {
       route: 'claims/{claimId}/state',
@@ -64,9 +80,9 @@ function useClaimActions(claim: Claim): (Action | false)[] {
       isPrimary: state === 'considered',
       fields: [
         { name: 'state', kind: 'choice', label: t('record-form:status'), options: optionsOf(nextStates, (next) => t(`state.${next}`)) },
-        { name: 'on', kind: 'day', label: t('record-form:date'), hint: t('today'), isOptional: true },
-        { ...amount(t('claimed')), isOptional: true, isAsked: (typed) => typed['state'] === 'lodged' && claim.amountClaimed === null },
-        { ...amount(t('awarded')), isAsked: (typed) => typed['state'] === 'awarded' },
+        { name: 'on', kind: 'day', label: t('record-form:date'), hint: t('today'), isOptional: true, ...since() },
+        { ...amount(t('claimed')), isOptional: true, isAsked: (values) => values['state'] === 'lodged' && claim.amountClaimed === null },
+        { ...amount(t('awarded')), isAsked: (values) => values['state'] === 'awarded' },
         { ...reasons, isAsked: needsReasons },
       ],
     },
@@ -82,7 +98,7 @@ function useClaimActions(claim: Claim): (Action | false)[] {
       title: t('details.edit'),
       params,
       fields: [limitation, claimed],
-      initial: typedOf([limitation, claimed], claim),
+      initial: toFormValues([limitation, claimed], claim),
       complete: (body) => ({ limitationDate: 'unknown', ...body }),
     },
   ];
@@ -91,7 +107,7 @@ function useClaimActions(claim: Claim): (Action | false)[] {
 export function ClaimCard({ referral, claim }: SectionProps & { readonly claim: Claim }) {
   const { t } = useTranslation(['referral-justice', 'referral-mechanism', 'record-form']);
   const format = useFormat();
-  const inWords = useMoney(cashDecimalsOf);
+  const formatMoney = useMoney();
   const actions = useClaimActions(claim);
   const { money, limitation, claimed } = useClaimFields(() => claim.currency);
   const { route, country, state, isFinal, currency, amountAwarded, continuesAbroad, history, payments } = claim;
@@ -108,7 +124,7 @@ export function ClaimCard({ referral, claim }: SectionProps & { readonly claim: 
     ...payments.map(({ recordId, paidOn, amount }) => ({
       recordId,
       on: paidOn,
-      text: t('payment', { amount: inWords(amount, currency) }),
+      text: t('payment', { amount: formatMoney(amount, currency) }),
     })),
   ].sort((one, other) => one.on.localeCompare(other.on));
   return (
@@ -116,6 +132,9 @@ export function ClaimCard({ referral, claim }: SectionProps & { readonly claim: 
       title={`${t(`referral-mechanism:route.${route}`)} · ${format.country(country)}`}
       badge={<StatusBadge tone={state === 'paid' ? 'success' : isFinal ? 'neutral' : 'info'}>{t(`state.${state}`)}</StatusBadge>}
     >
+      {claim.uncheckedAmounts.length > 0 && (
+        <Alert color="yellow">{t('check.explained', { factor: format.number(minorUnitsIn(currency)) })}</Alert>
+      )}
       <FieldValues fields={[limitation, claimed, ...award]} data={claim} showsUnknown>
         {!isFinal && <SummaryRow name={t('abroad')}>{t(continuesAbroad ? 'record-form:yes' : 'abroad.not-yet')}</SummaryRow>}
       </FieldValues>
@@ -132,7 +151,7 @@ export function ClaimCard({ referral, claim }: SectionProps & { readonly claim: 
 export function useNewClaim({ referral: { mechanism } }: SectionProps): Action {
   const { t, i18n } = useTranslation(['referral-justice', 'referral-mechanism', 'facts']);
   const limitOf = useRemedyLimit();
-  const { limitation, claimed } = useClaimFields((typed) => (typed['currency'] ?? '') as string);
+  const { limitation, claimed } = useClaimFields((values) => (values['currency'] ?? '') as string);
   const names = new Intl.DisplayNames(i18n.language, { type: 'currency' });
   const usualLimits = mechanism.remedies.flatMap((remedy) => {
     const [{ route }, limit] = [remedy, limitOf(remedy)];

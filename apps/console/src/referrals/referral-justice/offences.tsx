@@ -9,12 +9,9 @@ import { optionsOf, today } from '../../shared/form/fields.js';
 import { useCommonFields } from '../referral/record-fields.js';
 import type { SectionProps } from '../referral/referral.js';
 
-/** Offences of which the person is accused, and the review of whether they may be punished. */
-export function Offences({ referral, offences }: SectionProps & { readonly offences: readonly components['schemas']['OffenceView'][] }) {
-  const { t } = useTranslation(['referral-justice', 'record-form', 'terms', 'facts']);
+export function useOffenceFields() {
+  const { t } = useTranslation(['referral-justice', 'record-form', 'terms']);
   const { reasons, yesOrNo } = useCommonFields();
-  const { referralId } = referral;
-  const isOpen = referral.state !== 'closed';
   const status = {
     name: 'status',
     kind: 'choice',
@@ -32,6 +29,15 @@ export function Offences({ referral, offences }: SectionProps & { readonly offen
     { name: 'reviewedOn', kind: 'day', label: t('record-form:date'), initial: today() },
     reasons,
   ] as const;
+  return { status, offenceFields, reviewFields };
+}
+
+/** Offences of which the person is accused, and the review of whether they may be punished. */
+export function Offences({ referral, offences }: SectionProps & { readonly offences: readonly components['schemas']['OffenceView'][] }) {
+  const { t } = useTranslation('referral-justice');
+  const { referralId } = referral;
+  const isOpen = referral.state !== 'closed';
+  const { status, offenceFields, reviewFields } = useOffenceFields();
   return (
     <Card title={t('offences')}>
       <Text size="sm">{t('offences.hint')}</Text>

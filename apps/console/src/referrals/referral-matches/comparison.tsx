@@ -10,7 +10,7 @@ import { nameInFull } from '../referral-form/form-body.js';
 export type Match = components['schemas']['ReferralMatchView'];
 type Person = components['schemas']['ComparedPersonView'];
 
-/** The two identities side by side. Reading them is a logged access to both files. */
+/** Shows the two identities side by side. This is logged as an access to both the referral and the return. */
 export function Comparison({ match: { referralId, matchId, fields } }: { readonly match: Match }) {
   const { t } = useTranslation(['referral-matches', 'matches', 'facts']);
   const format = useFormat();

@@ -4,7 +4,7 @@ import { api } from '../../shared/api/client.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { comma, isolated, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { Actions } from '../record-form/actions.js';
 import type { Action } from '../record-form/actions.js';
@@ -19,7 +19,7 @@ import { LinkedTravel } from './linked-travel.js';
 function MatchCard({ match, isIdentifier }: { readonly match: Match; readonly isIdentifier: boolean }) {
   const { t } = useTranslation(['referral-matches', 'matches']);
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const { nameOf } = useFacts();
   const { reasons } = useCommonFields();
   const { referralId, matchId, caseNumber, authority, status, strength, holdsReturn, conflicts, foundAt, travel } = match;
@@ -50,7 +50,7 @@ function MatchCard({ match, isIdentifier }: { readonly match: Match; readonly is
       }
     >
       <Text size="sm" c="dimmed" mb="xs">
-        {[called(authority), format.time(foundAt), ...(strength === 'none' ? [] : [t(`matches:${strength}`)])].join(' · ')}
+        {[organisationName(authority), format.time(foundAt), ...(strength === 'none' ? [] : [t(`matches:${strength}`)])].join(' · ')}
       </Text>
       {travel !== null && <LinkedTravel travel={travel} />}
       {status === 'linked' && <Text size="sm">{t(hasEnded ? 'ended' : 'linked')}</Text>}

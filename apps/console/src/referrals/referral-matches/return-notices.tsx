@@ -3,16 +3,16 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { api } from '../../shared/api/client.js';
 import { isolated } from '../../shared/ui/format.js';
-import { Failed } from '../../shared/ui/loading.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { QueryErrors } from '../../shared/ui/loading.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { dataOf, recordsOf } from '../referral/referral.js';
 import type { SectionProps } from '../referral/referral.js';
 import { LinkedTravel } from './linked-travel.js';
 
-/** For the overview: whether a return is held, and where each linked return stands. */
+/** Shows on the overview whether a return is held, and the state of each linked return. */
 export function ReturnNotices({ referral }: SectionProps) {
   const { referralId } = referral;
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const removals = recordsOf(referral, 'return-event')
     .map(dataOf)
     .filter((event) => event['returnEvent'] === 'removed');
@@ -22,7 +22,7 @@ export function ReturnNotices({ referral }: SectionProps) {
   const href = `/referrals/${referralId}/returns`;
   return (
     <>
-      <Failed queries={[matches]} />
+      <QueryErrors queries={[matches]} />
       {items.some(({ holdsReturn }) => holdsReturn) && (
         <Alert color="yellow" role="note" title={t('held')}>
           <Anchor component={Link} href={href} underline="always">
@@ -40,7 +40,7 @@ export function ReturnNotices({ referral }: SectionProps) {
               <LinkedTravel travel={travel} />
               {removals.some((event) => event['matchId'] === matchId) && (
                 <Alert color="red" role="note" title={t('referral-form:return.removed')}>
-                  <Text size="sm">{t('referral-form:removed.next', { authority: isolated(called(authority)) })}</Text>
+                  <Text size="sm">{t('referral-form:removed.next', { authority: isolated(organisationName(authority)) })}</Text>
                 </Alert>
               )}
             </Paper>

@@ -1,6 +1,6 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** What anybody who works with referrals may look up or print. Other screens link here. */
+/** Reference pages and printouts for everybody who works with referrals. Other screens link here. */
 export const REFERRAL_REFERENCE: Area = {
   folder: 'referral-mechanism',
   roles: ['first-responder', 'identifier', 'counsellor', 'representative', 'guardian', 'monitor', 'officer', 'senior-officer'],

@@ -6,7 +6,7 @@ import { useMechanisms } from '../../shared/app/mechanisms.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { comma } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
 import { Card } from '../record-form/card.js';
 import { useDuration } from './duration.js';
@@ -36,9 +36,9 @@ function Rows({ mechanism, rows }: { readonly mechanism: Mechanism; readonly row
 function Description({ mechanism }: { readonly mechanism: Mechanism }) {
   const { t } = useTranslation('referral-mechanism');
   const { answerOf } = useFacts();
-  const inWords = useDuration();
+  const formatDuration = useDuration();
   const limitOf = useRemedyLimit();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const { title, keeper, bodies, referrers, steps, reflection, review, remedies, sources } = mechanism;
   const named = (ids: readonly string[]): string => ids.map((id) => bodyTitleOf(mechanism, id)).join(' / ');
   const start = (id: string): string => (id === 'referral' ? t('referral') : stepTitleOf(mechanism, id));
@@ -47,12 +47,12 @@ function Description({ mechanism }: { readonly mechanism: Mechanism }) {
       [
         [t('by'), 'by', named(step.by)],
         [t('after'), 'after', start(step.after)],
-        [t('within'), 'within', step.within && inWords(step.within)],
-        [t('not-before'), 'notBefore', step.notBefore && inWords(step.notBefore)],
+        [t('within'), 'within', step.within && formatDuration(step.within)],
+        [t('not-before'), 'notBefore', step.notBefore && formatDuration(step.notBefore)],
         [t('gives'), 'gives', step.gives && answerOf(step.gives)],
         [t('consults'), 'consults', named(step.consults)],
         [t('cooperation'), 'needsCooperation', step.needsCooperation && answerOf('yes')],
-        [t('permit'), 'permit', step.permit && inWords(step.permit)],
+        [t('permit'), 'permit', step.permit && formatDuration(step.permit)],
         [t('silence'), 'onSilence', step.isGrantedOnSilence && answerOf('yes')],
       ] as const
     ).map(([label, path, value]) => [label, `steps.${step.id}.${path}`, value]);
@@ -78,12 +78,12 @@ function Description({ mechanism }: { readonly mechanism: Mechanism }) {
       <div className="case-cards">
         {card(t('reflection'), [
           [t('after'), 'reflection.from', start(reflection.from)],
-          [t('minimum'), 'reflection.minimum', inWords(reflection.minimum)],
+          [t('minimum'), 'reflection.minimum', formatDuration(reflection.minimum)],
           [t('until'), 'reflection.until', reflection.until && start(reflection.until)],
         ])}
         {card(t('review'), [
           [t('by'), 'review.by', named([review.by])],
-          [t('review.within'), 'review.within', inWords(review.within)],
+          [t('review.within'), 'review.within', formatDuration(review.within)],
         ])}
         {remedies.length > 0 &&
           card(
@@ -98,7 +98,7 @@ function Description({ mechanism }: { readonly mechanism: Mechanism }) {
             name,
             `bodies.${id}`,
             [
-              organisation === null ? t('by-link') : called(organisation),
+              organisation === null ? t('by-link') : organisationName(organisation),
               ...(members === null ? [] : [t('panel', { members, quorum })]),
             ].join(' · '),
           ]),
@@ -119,7 +119,7 @@ function Description({ mechanism }: { readonly mechanism: Mechanism }) {
   );
 }
 
-/** Who decides what, and by when, as the installation's mechanism files describe it. */
+/** Shows who decides what and by when, as described in the installation's mechanism files. */
 export function Screen() {
   const { t } = useTranslation('referral-mechanism');
   return (

@@ -3,14 +3,14 @@ import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { isUnverified } from './mechanisms.js';
 import type { Mechanism } from './mechanisms.js';
 
-/** Marks a value of the mechanism that nobody has checked against a legal text. */
-export function Unverified({ mechanism, path }: { readonly mechanism: Mechanism; readonly path: string }) {
+/** Marks a mechanism value that has not been checked against a legal text. */
+export function Unverified({ mechanism, path, label }: { readonly mechanism: Mechanism; readonly path: string; readonly label?: string }) {
   const { t } = useTranslation('referral-mechanism');
   if (!isUnverified(mechanism, path)) return null;
   return (
     <>
       {' '}
-      <StatusBadge tone="waiting">{t('unverified')}</StatusBadge>
+      <StatusBadge tone="waiting">{label ?? t('unverified')}</StatusBadge>
     </>
   );
 }

@@ -19,7 +19,7 @@ import { PackageContent } from './package-content.js';
 type Packages = components['schemas']['PackageListView'];
 type Props = SectionProps & { readonly found: Packages };
 
-/** The person's side records their choice, and an identifier then creates the package. */
+/** A user who supports the person records their consent, and an identifier then creates the package. */
 function Recipients({ referral, found: { recipients, items } }: Props) {
   const { t } = useTranslation(['referral-packages', 'terms']);
   const format = useFormat();
@@ -131,7 +131,7 @@ function SentPackage({ referral, found, sent }: Props & { readonly sent: Package
   );
 }
 
-/** The package that opened the file, the possible recipients, and the disclosure log. */
+/** Shows the package that opened the referral, the possible recipients, and the disclosure log. */
 export default function Abroad({ referral }: SectionProps) {
   const { t } = useTranslation('referral-packages');
   const found = api.useQuery('get', '/api/referrals/{referralId}/packages', { params: { path: { referralId: referral.referralId } } });

@@ -19,7 +19,7 @@ interface Props {
   readonly message: 'referral' | 'revocation' | 'answer';
   readonly packageId: string;
   readonly hasAddress: boolean;
-  /** It has not been delivered yet. */
+  /** True if the message has not been delivered yet. */
   readonly isDue: boolean;
   readonly deliver: (channel: Channel) => Promise<{ readonly data?: { readonly envelope?: object }; readonly error?: unknown }>;
 }

@@ -3,16 +3,16 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
-import { AS_IT_IS } from '../../shared/api/send-file.js';
+import { RAW_BODY } from '../../shared/api/send-file.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { Page } from '../../shared/ui/page.js';
-import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { Card } from '../record-form/card.js';
 import { ReceivedPackage } from './received-package.js';
 
 type FocalPoint = components['schemas']['FocalPointView'];
 
-/** For the other side's `recipients.yaml`. */
+/** Builds the entry for the other installation's `recipients.yaml`. */
 const registryEntryOf = ({ mechanism, title, country, signingKey, encryptionKey }: FocalPoint): string =>
   Object.entries({
     id: mechanism,
@@ -32,12 +32,12 @@ function ImportFile() {
   const read = api.useMutation('post', '/api/referral-packages');
   return (
     <Card title={t('import')}>
-      <form
+      <CheckedForm
         aria-label={t('import')}
-        onSubmit={(event) => {
-          event.preventDefault();
-          read.mutate({ ...AS_IT_IS, body: file as unknown as string, headers: { 'content-type': 'application/octet-stream' } });
-        }}
+        error={read.error}
+        onSubmit={() =>
+          read.mutate({ ...RAW_BODY, body: file as unknown as string, headers: { 'content-type': 'application/octet-stream' } })
+        }
       >
         <Stack maw={560} gap="xs">
           <TextInput
@@ -46,7 +46,6 @@ function ImportFile() {
             required
             onChange={({ currentTarget }) => setFile(currentTarget.files?.[0] ?? null)}
           />
-          {read.error !== null && <ProblemNotice error={read.error} isWrite />}
           {read.isSuccess && (
             <Alert color="green" role="status">
               {read.data.isNew ? t('imported', { message: t(`message.${read.data.message}`) }) : t('imported.before')}
@@ -56,7 +55,7 @@ function ImportFile() {
             {t('import')}
           </Button>
         </Stack>
-      </form>
+      </CheckedForm>
     </Card>
   );
 }

@@ -3,9 +3,8 @@ import { useTranslation } from 'react-i18next';
 import { SummaryRow } from '../../cases/case/fact-summary.js';
 import type { components } from '../../shared/api/schema.js';
 import { useFacts } from '../../shared/facts/facts.js';
-import { useInWords } from '../../shared/facts/in-words.js';
+import { useAnswerText } from '../../shared/facts/answer-text.js';
 import { comma, useFormat } from '../../shared/ui/format.js';
-import { cashDecimalsOf } from '../../shared/form/amounts.js';
 import { useMoney } from '../../shared/form/money.js';
 
 type Content = Partial<components['schemas']['PackageContentDto']>;
@@ -25,7 +24,7 @@ export function PackageContent({
   readonly content: Content;
 }) {
   const { t, i18n } = useTranslation(['referral-packages', 'referral-form', 'referral-justice', 'referral-mechanism', 'terms']);
-  const [format, money, inWords, { nameOf }] = [useFormat(), useMoney(cashDecimalsOf), useInWords(), useFacts()];
+  const [format, money, inWords, { nameOf }] = [useFormat(), useMoney(), useAnswerText(), useFacts()];
   const listed = (values: readonly (string | undefined)[] = []): string => values.filter(Boolean).join(comma());
   const { prs_Gender: gender, prs_Citizenship: countries = [] } = identity;
   const { vic_TraffickingStatus: decided, vic_TypeOfExploitation: types = [] } = status;

@@ -1,4 +1,4 @@
-import { Anchor, Button, Group, NativeSelect, SimpleGrid, Text } from '@mantine/core';
+import { Anchor, Group, SimpleGrid, Text } from '@mantine/core';
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Printer } from 'lucide-react';
 import { useState } from 'react';
@@ -6,13 +6,18 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { client } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
-import { Failed, Loaded } from '../../shared/ui/loading.js';
+import { TranslationSelect } from '../../shared/ui/translation-select.js';
+import { QueryErrors, Loaded } from '../../shared/ui/loading.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { useDownload } from '../../shared/ui/use-download.js';
+import { PrintButton } from '../../shared/ui/print-button.js';
 import { usePrintLanguages } from './languages.js';
 import './printout.css';
 
-/** `isForPerson`: only the person's language is printed. The user's own is there to read along. */
+/**
+ * `isForPerson` marks the sheet in the person's language, the only sheet that is printed. The sheet in the user's language is for reading
+ * along.
+ */
 export interface SheetProps {
   readonly language: string;
   readonly isForPerson: boolean;
@@ -46,13 +51,9 @@ export function Sheet({
   );
 }
 
-export function PrintButton() {
+export function PrintSheetButton() {
   const { t } = useTranslation('referral-printouts');
-  return (
-    <Button leftSection={<Printer size={16} />} onClick={() => window.print()}>
-      {t('print')}
-    </Button>
-  );
+  return <PrintButton leftSection={<Printer size={16} />}>{t('print')}</PrintButton>;
 }
 
 function MissingLanguage() {
@@ -71,7 +72,7 @@ function MissingLanguage() {
   );
 }
 
-/** A page in the person's language, beside the same page in the user's. */
+/** Shows a page in the person's language beside the same page in the user's language. */
 export function Printout({
   spoken,
   children,
@@ -82,19 +83,24 @@ export function Printout({
   const { t, i18n } = useTranslation('referral-printouts');
   const { query, options, closestTo } = usePrintLanguages();
   const [chosen, choose] = useState<string>();
-  const theirs = chosen ?? closestTo(spoken) ?? i18n.language;
+  const personLanguage = chosen ?? closestTo(spoken) ?? i18n.language;
   return (
     <>
       <Group align="flex-end" className="not-on-paper">
-        <NativeSelect label={t('language')} value={theirs} data={options} onChange={({ currentTarget }) => choose(currentTarget.value)} />
-        <PrintButton />
+        <TranslationSelect
+          label={t('language')}
+          value={personLanguage}
+          names={Object.fromEntries(options.map(({ value, label }) => [value, label]))}
+          onChange={({ currentTarget }) => choose(currentTarget.value)}
+        />
+        <PrintSheetButton />
       </Group>
-      <Failed queries={[query]} />
+      <QueryErrors queries={[query]} />
       <MissingLanguage />
       {!query.isPending && (
-        <SimpleGrid cols={{ base: 1, md: theirs === i18n.language ? 1 : 2 }} className="printouts">
-          {children({ language: theirs, isForPerson: true })}
-          {theirs !== i18n.language && children({ language: i18n.language, isForPerson: false })}
+        <SimpleGrid cols={{ base: 1, md: personLanguage === i18n.language ? 1 : 2 }} className="printouts">
+          {children({ language: personLanguage, isForPerson: true })}
+          {personLanguage !== i18n.language && children({ language: i18n.language, isForPerson: false })}
         </SimpleGrid>
       )}
     </>

@@ -1,6 +1,6 @@
 import type { Area } from '../../shared/app/area.js';
 
-/** The data protection officer's part in referrals. */
+/** The data protection officer's area for referrals. */
 export const REFERRAL_PRIVACY: Area = {
   folder: 'referral-privacy',
   roles: ['dpo'],

@@ -1,28 +1,29 @@
-import { Alert, Button, Group, NativeSelect, Stack, Text, Title } from '@mantine/core';
+import { Alert, Button, Group, Stack, Text, Title } from '@mantine/core';
+import { PERSON_LANGUAGE_NAMES } from '@safeguard/vocabulary/languages';
+import type { PersonLanguage } from '@safeguard/vocabulary/languages';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { accountName } from '../../cases/history/account.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 import { api, BY_CURSOR, client } from '../../shared/api/client.js';
-import { LANGUAGES } from '../../shared/app/language.js';
-import type { Language } from '../../shared/app/language.js';
+import { TranslationSelect } from '../../shared/ui/translation-select.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { comma, isolated, useFormat } from '../../shared/ui/format.js';
 import { Loaded } from '../../shared/ui/loading.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { Page } from '../../shared/ui/page.js';
 import { ProblemNotice } from '../../shared/ui/problem-notice.js';
 import { ProveIdentity } from '../../shared/ui/prove-identity.js';
 import { useDownload } from '../../shared/ui/use-download.js';
 import { Actions } from '../record-form/actions.js';
 import { Card } from '../record-form/card.js';
-import { Found, SearchForm } from '../referral-queue/search.js';
+import { ReferralSearchResults, SearchForm } from '../referral-queue/search.js';
 import type { ListedReferral } from '../referral-queue/search.js';
 import { ReferralStateBadge } from '../referral/badges.js';
 import { useCommonFields } from '../referral/record-fields.js';
 
 function Export({ referral: { referralId, number } }: { readonly referral: ListedReferral }) {
   const { t } = useTranslation('protection');
-  const [language, setLanguage] = useState<Language | ''>('');
+  const [language, setLanguage] = useState<PersonLanguage | ''>('');
   const path = { referralId };
   const query = language === '' ? {} : { language };
   const page = useDownload(`${number}.html`, () =>
@@ -37,11 +38,11 @@ function Export({ referral: { referralId, number } }: { readonly referral: Liste
     <Card title={t('export')}>
       <Stack gap="xs">
         <ProveIdentity />
-        <NativeSelect
+        <TranslationSelect
           w="fit-content"
           label={t('export.language')}
           value={language}
-          data={[{ value: '', label: t('export.own-language') }, ...Object.entries(LANGUAGES).map(([value, label]) => ({ value, label }))]}
+          names={{ '': t('export.own-language'), ...PERSON_LANGUAGE_NAMES }}
           onChange={({ currentTarget }) => setLanguage(currentTarget.value as typeof language)}
         />
         <Group gap="xs">
@@ -63,8 +64,9 @@ function Export({ referral: { referralId, number } }: { readonly referral: Liste
 
 function Accesses({ referralId }: { readonly referralId: string }) {
   const { t } = useTranslation(['referral-privacy', 'record']);
+  const accountName = useAccountName();
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const { whoOf } = useFacts();
   const log = api.useInfiniteQuery('get', '/api/referrals/{referralId}/accesses', { params: { path: { referralId } } }, BY_CURSOR);
   return (
@@ -78,7 +80,7 @@ function Accesses({ referralId }: { readonly referralId: string }) {
                 <li key={entry}>
                   <Text size="sm">
                     {t(`record:act.${action}`, { defaultValue: action })} · {accountName(actor)} (
-                    {[called(organisation), ...roles.map(whoOf)].join(comma())})
+                    {[organisationName(organisation), ...roles.map(whoOf)].join(comma())})
                   </Text>
                   <Text size="sm">{format.time(at)}</Text>
                 </li>
@@ -95,7 +97,7 @@ function Accesses({ referralId }: { readonly referralId: string }) {
   );
 }
 
-function OneReferral({ referral }: { readonly referral: ListedReferral }) {
+function ReferralActions({ referral }: { readonly referral: ListedReferral }) {
   const { t } = useTranslation(['referral-privacy', 'referral']);
   const { reasons } = useCommonFields();
   const [isErased, setErased] = useState(false);
@@ -137,19 +139,19 @@ function OneReferral({ referral }: { readonly referral: ListedReferral }) {
 /** For a data subject's request: the access log, the export and the erasure of one referral. */
 export function Screen() {
   const { t } = useTranslation('referral-privacy');
-  const [sought, seek] = useState('');
+  const [searchText, setSearchText] = useState('');
   const [chosen, choose] = useState<ListedReferral>();
   const search = (text: string): void => {
     choose(undefined);
-    seek(text);
+    setSearchText(text);
   };
   return (
     <Page title={t('menu')}>
       <Text>{t('intro')}</Text>
       <SearchForm onSearch={search} />
-      {chosen !== undefined && <OneReferral referral={chosen} />}
-      {chosen === undefined && sought !== '' && (
-        <Found text={sought}>
+      {chosen !== undefined && <ReferralActions referral={chosen} />}
+      {chosen === undefined && searchText !== '' && (
+        <ReferralSearchResults text={searchText}>
           {(item) => (
             <Group key={item.referralId} py={4}>
               <Button size="xs" variant="default" aria-label={`${t('choose')}: ${item.number}`} onClick={() => choose(item)}>
@@ -161,7 +163,7 @@ export function Screen() {
               <ReferralStateBadge state={item.state} />
             </Group>
           )}
-        </Found>
+        </ReferralSearchResults>
       )}
     </Page>
   );

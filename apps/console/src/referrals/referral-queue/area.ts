@@ -3,7 +3,7 @@ import type { Area } from '../../shared/app/area.js';
 const PAGE_WORDS = ['referral', 'referral-form', 'referral-mechanism', 'record-form', 'facts'];
 const page = () => import('../referral/referral-page.js');
 
-/** Referral files, for those who identify, assist or represent the person, and for monitors. Officers have no part in it. */
+/** The area for users who identify, assist or represent the person, and for monitors. Officers have no access. */
 export const REFERRALS: Area = {
   folder: 'referral-queue',
   roles: ['identifier', 'counsellor', 'representative', 'guardian', 'monitor'],

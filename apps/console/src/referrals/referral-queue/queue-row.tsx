@@ -38,7 +38,7 @@ export function QueueRow({ item }: { readonly item: ListedReferral }) {
       {dueFor !== null && workOf(dueFor, mechanism)}
       {dueAt !== null && (
         <div className="dimmed">
-          {t('due')}: {format.time(dueAt)} {isOverdue && <StatusBadge tone="danger">{t('overdue')}</StatusBadge>}
+          {t('due')}: {format.zoned(dueAt)} {isOverdue && <StatusBadge tone="danger">{t('overdue')}</StatusBadge>}
         </div>
       )}
     </WorkRow>

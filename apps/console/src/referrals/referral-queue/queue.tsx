@@ -6,22 +6,22 @@ import { Link, Redirect } from 'wouter';
 import { api, BY_CURSOR } from '../../shared/api/client.js';
 import { useMechanisms } from '../../shared/app/mechanisms.js';
 import { useMe } from '../../shared/app/person.js';
-import { Failed, Loaded } from '../../shared/ui/loading.js';
+import { QueryErrors, Loaded } from '../../shared/ui/loading.js';
 import { LongList } from '../../shared/ui/long-list.js';
 import { Page } from '../../shared/ui/page.js';
 import { useRemembered } from '../../shared/ui/remembered.js';
 import { WorkList } from '../../shared/ui/work-list.js';
 import { ReferenceLinks } from '../referral-mechanism/reference-links.js';
 import { QueueRow } from './queue-row.js';
-import { Found, SearchForm } from './search.js';
+import { ReferralSearchResults, SearchForm } from './search.js';
 
-const MOST_HELD_SHOWN = 20;
+const MAX_HELD_SHOWN = 20;
 
-/** Returns that wait for a comparison come before any deadline. */
+/** Returns that are held for an identity comparison are listed before any deadline. */
 function HeldReturns() {
   const { t } = useTranslation('referral-queue');
-  const held = api.useQuery('get', '/api/referral-matches', { params: { query: { holding: true, limit: MOST_HELD_SHOWN } } });
-  if (held.data === undefined || held.data.items.length === 0) return <Failed queries={[held]} />;
+  const held = api.useQuery('get', '/api/referral-matches', { params: { query: { holding: true, limit: MAX_HELD_SHOWN } } });
+  if (held.data === undefined || held.data.items.length === 0) return <QueryErrors queries={[held]} />;
   return (
     <Alert color="yellow" role="note" title={t('held')}>
       <Group gap="0.25rem 1.5rem">
@@ -39,7 +39,7 @@ function ByDeadline({ state, names }: { readonly state: ReferralState | ''; read
   const { t } = useTranslation(['referral-queue', 'app']);
   const query = { ...(state !== '' && { state }), ...(names && { names }) };
   const queue = api.useInfiniteQuery('get', '/api/referrals', { params: { query } }, BY_CURSOR);
-  // Identifiers start here, but where no mechanism is set up they work on returns.
+  // This is the identifiers' start screen, but they work on returns if no mechanism is set up.
   const isUnused = useMechanisms().data?.items.length === 0;
   return (
     <Loaded query={queue}>
@@ -67,14 +67,14 @@ export function Screen() {
   const { roles, userId } = useMe();
   const [isMonitor, isIdentifier] = [roles.includes('monitor'), roles.includes('identifier')];
   const [state, setState] = useRemembered<ReferralState | ''>('referral status', '');
-  // Each name shown is a logged access, and an identifier's queue is long.
+  // Names are hidden by default for monitors and identifiers. Each name shown is a logged access, and an identifier's queue is long.
   const [names, setNames] = useRemembered('referral names', !isMonitor && !isIdentifier);
-  const [sought, seek] = useRemembered('referral search', '');
+  const [searchText, setSearchText] = useRemembered('referral search', '');
   return (
     <Page title={t('menu')} isWide>
       {(isIdentifier || isMonitor) && <HeldReturns />}
       <Group align="flex-end" gap="xs">
-        {!isMonitor && <SearchForm initial={sought} onSearch={seek} />}
+        {!isMonitor && <SearchForm initial={searchText} onSearch={setSearchText} />}
         <NativeSelect
           label={t('app:list.status')}
           value={state}
@@ -91,15 +91,18 @@ export function Screen() {
           </label>
         )}
       </Group>
-      {sought === '' ? (
+      {searchText === '' ? (
         <ByDeadline state={state} names={names} />
       ) : (
-        <Found text={sought}>{(item) => <QueueRow key={item.referralId} item={item} />}</Found>
+        <ReferralSearchResults text={searchText}>{(item) => <QueueRow key={item.referralId} item={item} />}</ReferralSearchResults>
       )}
       <ReferenceLinks />
       {!isMonitor && (
         <Text size="sm" c="dimmed">
-          {t('account')} <bdi style={{ userSelect: 'all' }}>{userId}</bdi>
+          {t('account')}{' '}
+          <code dir="ltr" style={{ userSelect: 'all', overflowWrap: 'anywhere' }}>
+            {userId}
+          </code>
         </Text>
       )}
     </Page>

@@ -4,44 +4,45 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { api } from '../../shared/api/client.js';
 import type { components } from '../../shared/api/schema.js';
+import { CheckedForm } from '../../shared/form/checked-form.js';
 import { Loaded } from '../../shared/ui/loading.js';
 import { WorkList } from '../../shared/ui/work-list.js';
 
 export type ListedReferral = components['schemas']['ListedReferralView'];
 
-/** Each search is logged, so it starts on request and not while the user types. An empty field ends it. */
+/** Searches on submit rather than while the user types, because each search is logged. An empty field clears the search. */
 export function SearchForm({ initial = '', onSearch }: { readonly initial?: string; readonly onSearch: (text: string) => void }) {
   const { t } = useTranslation('referral-queue');
-  const [typed, setTyped] = useState(initial);
+  const [input, setInput] = useState(initial);
   const type = (text: string): void => {
-    setTyped(text);
+    setInput(text);
     if (text === '') onSearch('');
   };
   return (
-    <form
-      role="search"
-      onSubmit={(event) => {
-        event.preventDefault();
-        onSearch(typed.trim());
-      }}
-    >
+    <CheckedForm role="search" onSubmit={() => onSearch(input.trim())}>
       <Group align="flex-end" gap="xs">
         <TextInput
           type="search"
           label={t('search')}
           autoComplete="off"
-          value={typed}
+          value={input}
           onChange={({ currentTarget }) => type(currentTarget.value)}
         />
         <Button type="submit" variant="default">
           {t('search.go')}
         </Button>
       </Group>
-    </form>
+    </CheckedForm>
   );
 }
 
-export function Found({ text, children }: { readonly text: string; readonly children: (item: ListedReferral) => ReactNode }) {
+export function ReferralSearchResults({
+  text,
+  children,
+}: {
+  readonly text: string;
+  readonly children: (item: ListedReferral) => ReactNode;
+}) {
   const { t } = useTranslation('referral-queue');
   const found = api.useQuery('post', '/api/referrals/search', { body: { text } }, { gcTime: 0, staleTime: Infinity });
   return (

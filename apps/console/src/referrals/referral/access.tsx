@@ -1,8 +1,8 @@
 import { Button, Text } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { GrantAccessForm } from '../../cases/beside/grant-access-form.js';
-import { accountName } from '../../cases/history/account.js';
+import { GrantAccessForm } from '../../cases/representatives/grant-access-form.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { Actions } from '../record-form/actions.js';
 import { Card } from '../record-form/card.js';
@@ -11,9 +11,10 @@ import { useCommonFields } from './record-fields.js';
 import { CASEWORKERS, hasRole } from './referral.js';
 import type { SectionProps } from './referral.js';
 
-/** Who is invited to this one file. A newcomer gets a link by e-mail; somebody with an account is named by its ID. */
+/** Lists who has access to this referral. A new user gets a link by e-mail, and an existing one is added by account ID. */
 export function Access({ referral }: SectionProps) {
-  const { t } = useTranslation(['referral', 'beside', 'referral-form']);
+  const { t } = useTranslation(['referral', 'representatives', 'referral-form']);
+  const accountName = useAccountName();
   const { whoOf } = useFacts();
   const { note } = useCommonFields();
   const [mail, setMail] = useState<'open' | 'sent'>();
@@ -33,7 +34,7 @@ export function Access({ referral }: SectionProps) {
               actions={[
                 mayInvite && {
                   route: 'invitations/end',
-                  title: t('beside:end'),
+                  title: t('representatives:end'),
                   fields: [note],
                   fixed: { userId, role },
                   needsProof: true,
@@ -44,7 +45,7 @@ export function Access({ referral }: SectionProps) {
         ))}
       </ul>
       <Text size="sm" role="status">
-        {mail === 'sent' && t('beside:sent')}
+        {mail === 'sent' && t('representatives:sent')}
       </Text>
       {mail === 'open' ? (
         <GrantAccessForm to={{ referralId }} onDone={(wasSent) => setMail(wasSent ? 'sent' : undefined)} />

@@ -22,7 +22,7 @@ interface Needs {
   readonly urgency: readonly Urgency[];
 }
 
-/** An urgent need is shown until somebody records the help. */
+/** An urgent need is shown until the help is recorded. */
 export function NeedBadges({ isChild, urgency }: Needs) {
   const { t } = useTranslation('referral-form');
   return (

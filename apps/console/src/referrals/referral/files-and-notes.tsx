@@ -38,7 +38,6 @@ export default function FilesAndNotes({ referral: { referralId, state } }: Secti
   const params = { path: { referralId } };
   const files = api.useQuery('get', '/api/referrals/{referralId}/files', { params }, { gcTime: 0 });
   const notes = api.useQuery('get', '/api/referrals/{referralId}/notes', { params }, { gcTime: 0 });
-  const addNote = api.useMutation('post', '/api/referrals/{referralId}/notes');
   const isClosed = state === 'closed';
   return (
     <>
@@ -58,11 +57,11 @@ export default function FilesAndNotes({ referral: { referralId, state } }: Secti
         </Card>
       </div>
       <Notes
-        about={referralId}
+        route={{ path: '/api/referrals/{referralId}/notes', params: params.path }}
         explained={t('notes.explained')}
         dangerHref={`/referrals/${referralId}/person`}
         notes={notes}
-        add={isClosed ? undefined : (body) => addNote.mutateAsync({ params, body })}
+        isClosed={isClosed}
       />
     </>
   );

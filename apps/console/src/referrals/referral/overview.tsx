@@ -3,26 +3,31 @@ import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
 import { SummaryRow } from '../../cases/case/fact-summary.js';
 import { useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useZonedTime } from '../../shared/ui/zoned-time.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { Actions } from '../record-form/actions.js';
 import { Card } from '../record-form/card.js';
 import { BedNotice } from '../referral-assistance/bed-notice.js';
 import { UrgentNeeds } from '../referral-assistance/urgent-needs.js';
+import { useDateCorrections } from '../referral-identification/date-corrections.js';
 import { DisqualificationNotice } from '../referral-identification/disqualification.js';
 import { usePermitStatus, useReflectionStatus } from '../referral-identification/protection.js';
+import { UnconfirmedDates } from '../referral-identification/unconfirmed-dates.js';
 import { ReturnNotices } from '../referral-matches/return-notices.js';
 import { Unverified } from '../referral-mechanism/unverified.js';
 import { Access } from './access.js';
 import { Closing } from './closing.js';
 import { Consents } from './consents.js';
 import { useNextWork } from './next-work.js';
-import { CASEWORKERS, hasRole, isJoined, NOT_COUNSELLOR } from './referral.js';
+import { useRecordFields } from './record-fields.js';
+import { CASEWORKERS, hasRole, isJoined, mayRecord, NOT_COUNSELLOR } from './referral.js';
 import type { SectionProps } from './referral.js';
 import { SimilarFiles } from './similar-files.js';
 
 function NextWork({ referral }: SectionProps) {
   const { t } = useTranslation('referral');
-  const format = useFormat();
+  const zoned = useZonedTime();
   const workOf = useNextWork();
   const { referralId, dueFor, dueAt, isOverdue, mechanism } = referral;
   if (dueFor === null) return null;
@@ -32,7 +37,7 @@ function NextWork({ referral }: SectionProps) {
       <Text fw={700}>{t('next', { work: workOf(dueFor, mechanism) })}</Text>
       {dueAt !== null && (
         <Text size="sm" mt={4}>
-          {t('due')}: {format.zoned(dueAt, mechanism.timeZone)} {isOverdue && <StatusBadge tone="critical">{t('overdue')}</StatusBadge>}
+          {t('due')}: {zoned(dueAt, mechanism.timeZone)} {isOverdue && <StatusBadge tone="critical">{t('overdue')}</StatusBadge>}
         </Text>
       )}
       <Button
@@ -50,10 +55,12 @@ function NextWork({ referral }: SectionProps) {
 function Summary({ referral }: SectionProps) {
   const { t } = useTranslation(['referral', 'referral-mechanism', 'referral-form']);
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const { mechanism, referredAt, referrerKind, referrerOrganisation, keeper, person } = referral;
   const reflection = useReflectionStatus(referral);
   const permit = usePermitStatus(referral);
+  const { ofReferral } = useDateCorrections(referral);
+  const needFields = useRecordFields()['urgent-need'];
   return (
     <Card title={t('summary')}>
       <dl className="case-summary">
@@ -61,7 +68,7 @@ function Summary({ referral }: SectionProps) {
         <SummaryRow name={t('referrer')}>
           {[
             t(`referral-mechanism:referrer.${referrerKind}`),
-            ...(referrerOrganisation === null ? [] : [called(referrerOrganisation)]),
+            ...(referrerOrganisation === null ? [] : [organisationName(referrerOrganisation)]),
           ].join(' · ')}
         </SummaryRow>
         <SummaryRow name={t('referral-mechanism:title')}>
@@ -69,20 +76,27 @@ function Summary({ referral }: SectionProps) {
             {mechanism.title}
           </Anchor>
         </SummaryRow>
-        <SummaryRow name={t('referral-mechanism:keeper')}>{called(keeper)}</SummaryRow>
+        <SummaryRow name={t('referral-mechanism:keeper')}>{organisationName(keeper)}</SummaryRow>
         <SummaryRow name={t('referral-mechanism:reflection')}>
           {reflection}
-          <Unverified mechanism={mechanism} path="reflection" />
+          <Unverified mechanism={mechanism} path="reflection" label={t('referral-mechanism:unverified.duration')} />
         </SummaryRow>
         <SummaryRow name={t('referral-mechanism:permit')}>{permit}</SummaryRow>
         {person !== null && <SummaryRow name={t('screening')}>{t(`referral-form:result.${person.screeningResult}`)}</SummaryRow>}
       </dl>
       {person === null && <Text size="sm">{t('pseudonymous')}</Text>}
+      <Actions
+        referralId={referral.referralId}
+        actions={[
+          mayRecord(referral, CASEWORKERS) && { route: 'urgent-needs', title: t('referral-form:need.report'), fields: needFields },
+          ofReferral(),
+        ]}
+      />
     </Card>
   );
 }
 
-/** What needs attention, where the file stands, and who is involved. */
+/** Shows what needs attention, the referral's status, and who is involved. */
 export default function Overview({ referral }: SectionProps) {
   return (
     <>
@@ -90,6 +104,7 @@ export default function Overview({ referral }: SectionProps) {
       <UrgentNeeds referral={referral} />
       {hasRole(referral, [...NOT_COUNSELLOR, 'monitor']) && <ReturnNotices referral={referral} />}
       <DisqualificationNotice referral={referral} />
+      <UnconfirmedDates referral={referral} />
       <NextWork referral={referral} />
       <div className="case-cards">
         <SimilarFiles referral={referral} />

@@ -8,11 +8,12 @@ import { Actions } from '../record-form/actions.js';
 import type { Action } from '../record-form/actions.js';
 import { Card } from '../record-form/card.js';
 import { FieldValues } from '../record-form/field-values.js';
-import { typedOf } from '../../shared/form/fields.js';
+import { toFormValues } from '../../shared/form/fields.js';
 import type { Field } from '../../shared/form/fields.js';
-import { asInForm, correctionOf, nameInFull } from '../referral-form/form-body.js';
+import { toFormShape, correctionOf, nameInFull } from '../referral-form/form-body.js';
 import { useFormSections } from '../referral-form/form-fields.js';
 import { ScreeningAnswers } from '../referral-form/screening-answers.js';
+import { RecordEntry } from './record-entry.js';
 import { useCommonFields, useRecordFields } from './record-fields.js';
 import { CASEWORKERS, dataOf, mayRecord, NOT_COUNSELLOR, recordsOf } from './referral.js';
 import type { Referral, SectionProps } from './referral.js';
@@ -22,7 +23,7 @@ type Person = NonNullable<Referral['person']>;
 function Details({ referral, person }: SectionProps & { readonly person: Person }) {
   const { t } = useTranslation(['referral', 'referral-mechanism', 'referral-form']);
   const sections = useFormSections(person);
-  const data = asInForm({ ...dataOf(recordsOf(referral, 'form')[0]), ...person, consent: undefined });
+  const data = toFormShape({ ...dataOf(recordsOf(referral, 'form')[0]), ...person, consent: undefined });
   const otherNames = person.identity?.names?.slice(1).map(nameInFull) ?? [];
   const { phones = [], emails = [], address } = person.identity?.contact ?? {};
   const contact = [...phones, ...emails, ...(address === undefined ? [] : [address])];
@@ -31,16 +32,23 @@ function Details({ referral, person }: SectionProps & { readonly person: Person 
       route: 'details',
       title,
       fields: fields as never,
-      initial: typedOf(fields, data),
+      initial: toFormValues(fields, data),
       sendsChanges: true,
       complete: (body, changed) => correctionOf(body, changed, person),
     };
-  const editable = [...sections.person, ...sections.situation, ...sections.more.filter(({ name }) => name !== 'summary')];
+  // Differing contacts have their own notice and form, above the tabs.
+  const personFields = sections.person.filter(({ name }) => person.differingContacts.length === 0 || name !== 'identity.contact.safeWay');
+  const editable = [
+    ...personFields,
+    ...sections.situation,
+    ...sections.more.filter(({ name }) => name !== 'summary' && name !== 'referredAt'),
+  ];
+  const attachedForms = recordsOf(referral, 'form').slice(1);
   return (
     <>
       <div className="case-cards">
         <Card title={t('referral-form:part.person')}>
-          <FieldValues fields={[...sections.person, ...sections.situation, ...sections.rights]} data={data} showsUnknown>
+          <FieldValues fields={[...personFields, ...sections.situation, ...sections.rights]} data={data} showsUnknown>
             {otherNames.length > 0 && <SummaryRow name={t('other-names')}>{otherNames.join(comma())}</SummaryRow>}
             {contact.length > 0 && <SummaryRow name={t('contact')}>{contact.join(comma())}</SummaryRow>}
           </FieldValues>
@@ -50,6 +58,15 @@ function Details({ referral, person }: SectionProps & { readonly person: Person 
           </Anchor>
           <Actions referralId={referral.referralId} actions={[correction(t('details.edit'), editable)]} />
         </Card>
+        {attachedForms.length > 0 && (
+          <Card title={t('attached.forms')}>
+            {attachedForms.map((form) => (
+              <RecordEntry key={form.recordId} referral={referral} record={form}>
+                <FieldValues fields={[...personFields, ...sections.more]} data={toFormShape(dataOf(form))} />
+              </RecordEntry>
+            ))}
+          </Card>
+        )}
       </div>
       <div className="case-cards">
         <Card title={t('screening')} badge={<StatusBadge tone="info">{t(`referral-form:result.${person.screeningResult}`)}</StatusBadge>}>
@@ -74,7 +91,7 @@ function Details({ referral, person }: SectionProps & { readonly person: Person 
   );
 }
 
-/** The form as it stands now, and the person's circumstances. */
+/** Shows the current form data and the person's circumstances. */
 export default function PersonTab({ referral }: SectionProps) {
   const { t } = useTranslation(['referral', 'record-form']);
   const format = useFormat();
@@ -82,7 +99,7 @@ export default function PersonTab({ referral }: SectionProps) {
   const { note } = useCommonFields();
   const { referralId, person, guardianDueAt } = referral;
   if (person === null) return null;
-  const may = mayRecord(referral, CASEWORKERS);
+  const mayEdit = mayRecord(referral, CASEWORKERS);
   const latest = (kind: 'age' | 'capacity' | 'guardian' | 'asylum' | 'whereabouts') => {
     const record = recordsOf(referral, kind).at(-1);
     return record === undefined ? (
@@ -120,24 +137,24 @@ export default function PersonTab({ referral }: SectionProps) {
             {latest('capacity')}
             <Actions
               referralId={referralId}
-              actions={[may && { route: 'capacity', title: t('capacity.record'), fields: fields.capacity }]}
+              actions={[mayEdit && { route: 'capacity', title: t('capacity.record'), fields: fields.capacity }]}
             />
           </Card>
         )}
         <Card title={t('kind.age')}>
           {latest('age')}
-          <Actions referralId={referralId} actions={[may && { route: 'age', title: t('age.record'), fields: fields.age }]} />
+          <Actions referralId={referralId} actions={[mayEdit && { route: 'age', title: t('age.record'), fields: fields.age }]} />
         </Card>
         <Card title={t('kind.asylum')}>
           {latest('asylum')}
-          <Actions referralId={referralId} actions={[may && { route: 'asylum', title: t('asylum.record'), fields: fields.asylum }]} />
+          <Actions referralId={referralId} actions={[mayEdit && { route: 'asylum', title: t('asylum.record'), fields: fields.asylum }]} />
         </Card>
         <Card title={t('kind.whereabouts')}>
           {latest('whereabouts')}
           <Actions
             referralId={referralId}
             actions={[
-              may && {
+              mayEdit && {
                 route: 'whereabouts',
                 title: t(person.isMissing ? 'found.record' : 'missing.record'),
                 ...(!person.isMissing && { hint: t('missing.hint') }),

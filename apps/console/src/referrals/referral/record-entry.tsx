@@ -3,10 +3,10 @@ import { referralNumberOf } from '@safeguard/vocabulary/referral';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SummaryRow } from '../../cases/case/fact-summary.js';
-import { accountName } from '../../cases/history/account.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { isolated, useFormat } from '../../shared/ui/format.js';
-import { useOrganisations } from '../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
 import { StatusBadge } from '../../shared/ui/status-badge.js';
 import { FieldValues } from '../record-form/field-values.js';
 import type { Field } from '../../shared/form/fields.js';
@@ -23,8 +23,9 @@ interface Props extends SectionProps {
 /** One record: what it is, who made it and when, and what it says. */
 export function RecordEntry({ referral: { mechanism }, record, children }: Props) {
   const { t } = useTranslation('referral');
+  const accountName = useAccountName();
   const format = useFormat();
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const { whoOf } = useFacts();
   const { reasons, note } = useCommonFields();
   const byKind: Partial<Record<string, readonly Field[]>> = useRecordFields();
@@ -49,7 +50,7 @@ export function RecordEntry({ referral: { mechanism }, record, children }: Props
     kind === 'document' && (data['name'] as string | undefined),
     userId && `${whoOf(invitedAs ?? '')} ${accountName(userId)}`,
   ];
-  const author = role === 'system' || role === 'link' ? [t(`by.${role}`)] : [whoOf(role), called(organisation)];
+  const author = role === 'system' || role === 'link' ? [t(`by.${role}`)] : [whoOf(role), organisationName(organisation)];
   return (
     <div className="record-entry">
       <Text fw={600} size="sm">

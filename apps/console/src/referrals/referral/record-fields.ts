@@ -23,6 +23,12 @@ export function useCommonFields() {
 export function useRecordFields() {
   const { t } = useTranslation(['referral', 'referral-form', 'referral-mechanism', 'record-form', 'terms']);
   const { reasons, note, happenedAt, yesOrNo } = useCommonFields();
+  const needs = {
+    name: 'needs',
+    kind: 'choices',
+    label: t('referral-form:urgency'),
+    options: optionsOf(URGENCIES, (need) => t(`referral-form:urgency.${need}`)),
+  } as const;
   const participants = optionsOf(CONFERENCE_ROLES, (role) => {
     if (role === 'child-protection') return t('terms:who.child-protection-authority');
     if (role === 'interpreter') return t('interpreter');
@@ -72,6 +78,11 @@ export function useRecordFields() {
       happenedAt,
     ],
     reflection: [{ name: 'through', kind: 'day', label: t('last-day') }, reasons],
+    'date-correction': [
+      { name: 'referredAt', kind: 'instant', label: t('referred-at') },
+      { name: 'through', kind: 'day', label: t('last-day') },
+      reasons,
+    ],
     disqualification: [
       { name: 'ground', kind: 'choice', label: t('ground'), options: optionsOf(DISQUALIFICATION_GROUNDS, (each) => t(`ground.${each}`)) },
       reasons,
@@ -130,15 +141,8 @@ export function useRecordFields() {
       },
       note,
     ],
-    'urgent-help': [
-      {
-        name: 'needs',
-        kind: 'choices',
-        label: t('referral-form:urgency'),
-        options: optionsOf(URGENCIES, (need) => t(`referral-form:urgency.${need}`)),
-      },
-      { ...reasons, label: t('referral-form:help.given') },
-    ],
+    'urgent-need': [needs, { ...reasons, label: t('referral-form:need.happened') }],
+    'urgent-help': [needs, { ...reasons, label: t('referral-form:help.given') }],
     'return-event': [
       {
         name: 'returnEvent',

@@ -17,6 +17,7 @@ import { SECTIONS } from './sections.js';
 import '../../cases/case-page/case-page.css';
 
 const TABS = SECTIONS.map(({ load, ...section }) => ({ ...section, Content: lazy(load) }));
+const DifferingContacts = lazy(() => import('./differing-contacts.js'));
 
 function Headline({ referral: { state, person, urgentNeeds } }: SectionProps) {
   const { t } = useTranslation('referral');
@@ -85,6 +86,7 @@ export function Screen() {
           <ShownRevision value={referral.revision}>
             <Headline referral={referral} />
             <AttachedNotice referral={referral} />
+            <Suspense>{referral.person?.differingContacts[0] && <DifferingContacts referral={referral} />}</Suspense>
             <Tabs referral={referral} />
           </ShownRevision>
         )}

@@ -1,7 +1,7 @@
 import { Anchor, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { Link } from 'wouter';
-import { accountName } from '../../cases/history/account.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
 import { useFacts } from '../../shared/facts/facts.js';
 import { isolated, useFormat } from '../../shared/ui/format.js';
 import { Actions } from '../record-form/actions.js';
@@ -13,14 +13,17 @@ import type { Referral, SectionProps } from './referral.js';
 
 type Similar = NonNullable<Referral['similar']>[number];
 
-/** The identifier answers for each person who has access to the other referral only. */
+/**
+ * Returns the action that attaches a similar referral. The identifier decides on access for each user who has access only to that referral.
+ */
 function useAttachment({ referral }: SectionProps): (other: Similar) => Action {
   const { t } = useTranslation('referral');
+  const accountName = useAccountName();
   const { whoOf } = useFacts();
   const { reasons, yesOrNo } = useCommonFields();
   const isKnown = (one: Similar['access'][number]): boolean =>
     referral.access.some(({ userId, role }) => userId === one.userId && role === one.role);
-  // The name holds the account, so that an answer stays with its person if the list changes.
+  // The field name contains the account, so that an answer stays with its user if the list changes.
   const keyOf = ({ userId, role }: Similar['access'][number]): string => `${role} ${userId}`.replaceAll('.', '%2E');
   return ({ referralId, access }) => ({
     route: 'attachments',
@@ -48,7 +51,7 @@ function useAttachment({ referral }: SectionProps): (other: Similar) => Action {
   });
 }
 
-/** Other files that may be about the same person. Only the keeper's identifiers are told. */
+/** Lists other referrals that may concern the same person. Only the keeper's identifiers see them. */
 export function SimilarFiles({ referral }: SectionProps) {
   const { t } = useTranslation('referral');
   const format = useFormat();

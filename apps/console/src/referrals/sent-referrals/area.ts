@@ -3,7 +3,7 @@ import type { Area } from '../../shared/app/area.js';
 const FORM_WORDS = ['referral-form', 'referral-mechanism', 'record-form', 'facts'];
 const form = () => import('../referral-form/new-referral.js');
 
-/** For those who refer: their drafts, the form and their receipts. */
+/** The area for users who refer: their drafts, the form and their receipts. */
 export const SENT_REFERRALS: Area = {
   folder: 'sent-referrals',
   roles: ['first-responder', 'identifier'],

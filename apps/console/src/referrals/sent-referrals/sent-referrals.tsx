@@ -103,7 +103,7 @@ function Receipts() {
   );
 }
 
-/** Where a first responder starts. */
+/** The first responder's start screen. */
 export function Screen() {
   const { t } = useTranslation(['sent-referrals', 'referral-mechanism']);
   return (

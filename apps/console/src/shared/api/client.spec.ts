@@ -1,10 +1,10 @@
-import { ask } from './prefetched-requests.js';
+import { prefetch } from './prefetched-requests.js';
 
 const statuses: (number | Response)[] = [];
 const keys = new Set<string | null>();
 let post: (path: string, request: { body: object }) => Promise<unknown>;
 
-const ofNode = { fetch };
+const nodeGlobals = { fetch };
 beforeAll(async () => {
   Object.assign(globalThis, {
     location: { origin: 'https://console.example' },
@@ -15,15 +15,15 @@ beforeAll(async () => {
       return Promise.resolve(typeof status === 'number' ? Response.json({}, { status }) : status);
     },
   });
-  post = (await import('./client.js')).client.POST as typeof post;
+  post = (await import('./client.js')).client.POST;
 });
 afterAll(() => {
-  Object.assign(globalThis, ofNode);
+  Object.assign(globalThis, nodeGlobals);
   for (const name of ['location', 'addEventListener']) Reflect.deleteProperty(globalThis, name);
 });
 
-/** For how many acts the server takes the same write, sent once for each of these answers. */
-async function actsOf(path: string, body: object, answers: readonly number[]): Promise<number> {
+/** Sends the same write once for each status, and counts the distinct idempotency keys. */
+async function countIdempotencyKeys(path: string, body: object, answers: readonly number[]): Promise<number> {
   keys.clear();
   statuses.push(...answers);
   while (statuses.length > 0) await post(path, { body });
@@ -35,8 +35,8 @@ test.each([
   [[504, 401, 403, 408, 429, 201], 1],
   [[504, 409, 201], 2],
   [[201, 201], 2],
-])('the same write, answered %j, is so many acts: %i', async (answers, acts) => {
-  expect(await actsOf('/api/returns', {}, answers)).toBe(acts);
+])('repeating a write that gets the statuses %j uses this many idempotency keys: %i', async (answers, expectedKeys) => {
+  expect(await countIdempotencyKeys('/api/returns', {}, answers)).toBe(expectedKeys);
 });
 
 test.each([
@@ -49,9 +49,12 @@ test.each([
   ['/api/returns/1/consents', { given: true }, 1],
   ['/api/returns/1/rechecks', { outcome: 'fails' }, 2],
   ['/api/returns/1/rechecks', { outcome: 'holds' }, 1],
-])('after a lost answer a no is said anew, and a yes is not: %s %j', async (path, body, acts) => {
-  expect(await actsOf(path, body, [504, 201])).toBe(acts);
-});
+])(
+  'after a lost response, a write that halts a return gets a new key, and any other reuses its key: %s %j',
+  async (path, body, expectedKeys) => {
+    expect(await countIdempotencyKeys(path, body, [504, 201])).toBe(expectedKeys);
+  },
+);
 
 const EMPTY = { 'content-length': '0' };
 
@@ -61,14 +64,14 @@ test.each([
   ['the same called JSON', () => new Response(null, { status: 503, headers: { ...EMPTY, 'content-type': 'application/json' } })],
   ['the page of a portal', () => new Response('<p>Welcome', { headers: { 'content-type': 'text/html' } })],
   ['what comes from elsewhere', () => Object.defineProperty(Response.json({}), 'redirected', { value: true })],
-])('%s is no answer, to a write or to what was asked ahead', async (_, foreign) => {
+])('%s is rejected as not coming from the gateway, for writes and for prefetched requests', async (_, foreign) => {
   keys.clear();
   statuses.push(foreign(), 201, foreign());
   await expect(post('/api/returns/1/concern', { body: {} })).rejects.toThrow('not an answer');
   await post('/api/returns/1/concern', { body: {} });
   expect(keys.size).toBe(1);
   const { client } = await import('./client.js');
-  await ask('/auth/me', {}, 1);
+  await prefetch('/auth/me', {}, 1);
   await expect(client.GET('/auth/me')).rejects.toThrow('not an answer');
 });
 
@@ -80,11 +83,24 @@ test.each([
   ['/api/returns/2/consents', '/api/returns/3/consents', 201, 2],
   ['/api/returns', '/api/returns', 201, 2],
   ['/api/returns', '/api/returns/search', 200, 2],
-])('%s lost, something else to %s answered %i, and the first again are %i acts', async (path, between, status, acts) => {
-  keys.clear();
-  statuses.push(504, status, 201);
-  await post(path, { body: { said: 'one' } });
-  await post(between, { body: { said: 'another' } });
-  await post(path, { body: { said: 'one' } });
-  expect(keys.size).toBe(acts);
+])(
+  'a lost write to %s, another to %s with status %i, and a retry of the first use %i idempotency keys',
+  async (path, between, status, expectedKeys) => {
+    keys.clear();
+    statuses.push(504, status, 201);
+    await post(path, { body: { said: 'one' } });
+    await post(between, { body: { said: 'another' } });
+    await post(path, { body: { said: 'one' } });
+    expect(keys.size).toBe(expectedKeys);
+  },
+);
+
+test.each([
+  ['the same user', 'renewed', 201],
+  ['another user', undefined, 403],
+])('after %s has verified their identity in another tab, a write with the old token ends with its status', async (_, token, status) => {
+  const { useSessionOf } = await import('./client.js');
+  useSessionOf({ csrfToken: 'old', onEnded: () => undefined, renewToken: () => Promise.resolve(token) });
+  statuses.splice(0, Infinity, Response.json({ type: '/problems/csrf-token-required' }, { status: 403 }), 201);
+  expect(await post('/api/returns/1/decision', { body: {} })).toMatchObject({ response: { status } });
 });

@@ -1,31 +1,32 @@
 import createClient from 'openapi-fetch';
 import type { Middleware } from 'openapi-fetch';
 import createQueries from 'openapi-react-query';
-import { answerTo, forgetAsked } from './prefetched-requests.js';
-import type { paths } from './schema.js';
+import { takePrefetched, clearPrefetched } from './prefetched-requests.js';
+import type { VersionedPaths } from './versioned-paths.js';
 
 const SAFE = new Set(['GET', 'HEAD']);
-/** After so long without a key or a pointer nobody sits there: what the page fetches by itself must not keep the session alive. */
-const ATTENDED_MS = 60_000;
+/** After this long without keyboard or pointer input, the user counts as away. Background requests must then not keep the session alive. */
+const IDLE_AFTER_MS = 60_000;
 
-/** Keys of writes whose answer never came: the same write sent again is the same act, and is not done twice. */
+/** Idempotency keys of writes that got no response. Repeating such a write reuses its key, so that it is not applied twice. */
 const unanswered = new Map<string, { readonly key: string; readonly url: string }>();
 const writeOf = new WeakMap<Request, string>();
-/** Said at the door, by somebody who does not know whether an earlier attempt was done. */
-const TURNED_AWAY = new Set([401, 403, 408, 429]);
+/** These statuses come from the gateway, which does not know whether an earlier attempt succeeded. */
+const GATEWAY_REJECTIONS = new Set([401, 403, 408, 429]);
 /**
- * What halts a return is always said anew. The first may have arrived and been ended since: under its key the second would be answered
- * as done, and halt nothing. Nothing here can tell the two apart, and twice on record is the lesser harm.
+ * Detects a write that halts a return, which always gets a new idempotency key. An earlier attempt may have arrived and its halt been
+ * lifted since, so reusing the key would report success without halting anything. The client cannot tell, and a duplicate record is the
+ * lesser harm.
  */
-const halts = (url: string, body: string): boolean =>
+const haltsReturn = (url: string, body: string): boolean =>
   /\/(stop|bar|objections|suspensions|keeping)$/.test(url) || /"given":false|"outcome":"fails"/.test(body);
 
-/** `/api/returns/<caseRef>`, `/api/subscriptions/duty`; none for what adds to a whole collection. */
+/** Extracts the resource, such as `/api/returns/<caseRef>` or `/api/subscriptions/duty`. Undefined for a write to a whole collection. */
 const subjectOf = (url: string): string | undefined => /\/api\/[^/?]+\/[^/?]+/.exec(url)?.[0];
 
 /**
- * A write that may have been done can have undone an earlier one about the same thing. Who then says the earlier one again means a new
- * act: under its old key it would be answered as done, and change nothing.
+ * Drops the idempotency keys of earlier writes to the same resource, because this write may have undone them. Repeating an earlier write is
+ * then a new action; with its old key it would report success and change nothing.
  */
 function supersedeBy(request: Request): void {
   const [own, subject] = [writeOf.get(request), subjectOf(request.url)];
@@ -38,22 +39,29 @@ function supersedeBy(request: Request): void {
 
 let csrfToken: string | undefined;
 let onSessionEnded = (): void => undefined;
+let renewToken = (): Promise<string | undefined> => Promise.resolve(undefined);
 let lastInput = Date.now();
 for (const kind of ['pointerdown', 'keydown', 'wheel', 'touchmove']) {
   addEventListener(kind, () => (lastInput = Date.now()), { passive: true, capture: true });
 }
 
-/** Who is signed in decides these; only `session.tsx` calls it. */
-export function useSessionOf(session: { readonly csrfToken: string | undefined; readonly onEnded: () => void }): void {
+/** Sets the values that depend on the signed-in user. Only `session.tsx` calls it. */
+export function useSessionOf(session: {
+  readonly csrfToken: string | undefined;
+  readonly onEnded: () => void;
+  /** Fetches the session's current token. Undefined if another user has signed in. */
+  readonly renewToken: typeof renewToken;
+}): void {
+  renewToken = session.renewToken;
   csrfToken = session.csrfToken;
   onSessionEnded = session.onEnded;
 }
 
 /**
- * What a proxy or the portal of a network says in the gateway's place fails like a lost connection. The library would give a failure
- * without a body as no error at all: a stop would be shown as done, and a report of danger be deleted as sent.
+ * Treats a response from a proxy or captive portal as a lost connection. The library reports a failure without a body as success. A stop
+ * would then appear done, and a report of danger would be deleted as sent.
  */
-function refuseForeign({ ok, status, redirected, headers }: Response, parseAs = 'json'): void {
+function rejectForeignResponse({ ok, status, redirected, headers }: Response, parseAs = 'json'): void {
   const type = headers.get('content-type');
   const isJson = type?.includes('json') === true;
   const isOurs = ok ? isJson || type === null || parseAs !== 'json' : isJson && headers.get('content-length') !== '0';
@@ -61,43 +69,57 @@ function refuseForeign({ ok, status, redirected, headers }: Response, parseAs = 
 }
 
 const session: Middleware = {
-  async onRequest({ request, options }) {
-    if (Date.now() - lastInput > ATTENDED_MS) request.headers.set('x-unattended', '1');
-    const answer = await answerTo(request);
-    // No answer that comes from here is shown to `onResponse`.
-    if (answer?.status === 401) onSessionEnded();
-    if (answer !== undefined) refuseForeign(answer, options.parseAs);
-    if (SAFE.has(request.method)) return answer;
-    // What somebody wrote earlier names their own session: it must not go out as whoever signed in since.
+  async onRequest({ request, options, params }) {
+    if (Date.now() - lastInput > IDLE_AFTER_MS) request.headers.set('x-unattended', '1');
+    const prefetched = await takePrefetched(request);
+    // Check the prefetched response here, because a response returned from this hook bypasses `onResponse`.
+    if (prefetched?.status === 401) onSessionEnded();
+    if (prefetched !== undefined) rejectForeignResponse(prefetched, options.parseAs);
+    if (SAFE.has(request.method)) return prefetched;
+    const { version } = params as { readonly version?: number };
+    if (version !== undefined) request.headers.set('if-match', `"${version}"`);
+    // Keep an existing CSRF token: a queued write carries its own session's token, and must not be sent as a user who has signed in since.
     if (csrfToken !== undefined && !request.headers.has('x-csrf-token')) request.headers.set('x-csrf-token', csrfToken);
     if (request.headers.has('idempotency-key')) return undefined;
     const body = await request.clone().text();
     const write = `${request.method} ${request.url} ${body}`;
     const key = unanswered.get(write)?.key ?? crypto.randomUUID();
-    if (!halts(request.url, body)) unanswered.set(write, { key, url: request.url });
+    if (!haltsReturn(request.url, body)) unanswered.set(write, { key, url: request.url });
     writeOf.set(request, write);
     request.headers.set('idempotency-key', key);
     return undefined;
   },
   onResponse({ request, response, options }) {
     const write = writeOf.get(request);
-    if (write !== undefined) forgetAsked();
+    if (write !== undefined) clearPrefetched();
     if (response.ok || response.status >= 500) supersedeBy(request);
     if (response.status === 401) onSessionEnded();
-    refuseForeign(response, options.parseAs);
-    if (write !== undefined && response.status < 500 && !TURNED_AWAY.has(response.status)) unanswered.delete(write);
+    rejectForeignResponse(response, options.parseAs);
+    if (write !== undefined && response.status < 500 && !GATEWAY_REJECTIONS.has(response.status)) unanswered.delete(write);
   },
   onError: ({ request }) => supersedeBy(request),
 };
 
-/** The whole public API, typed from docs/openapi.json. For calls outside of React; screens use `api`. */
-export const client = createClient<paths>({ baseUrl: location.origin });
+/** Sends a write again if its token is outdated. Verifying one's identity in another tab renews the session and its token. */
+async function send(request: Request): Promise<Response> {
+  if (SAFE.has(request.method)) return fetch(request);
+  const again = request.clone();
+  const response = await fetch(request);
+  if (response.status !== 403 || !(await response.clone().text()).includes('/csrf-token-required')) return response;
+  const token = await renewToken();
+  if (token === undefined) return response;
+  again.headers.set('x-csrf-token', token);
+  return fetch(again);
+}
+
+/** The client for the whole public API, typed from docs/openapi.json. Use it outside React; screens use `api`. */
+export const client = createClient<VersionedPaths>({ baseUrl: location.origin, fetch: send });
 client.use(session);
 
-/** `api.useQuery('get', '/api/…', { params })` and `api.useMutation('post', '/api/…')`: TanStack Query on that client. */
+/** TanStack Query bindings for the client: `api.useQuery('get', '/api/…', { params })` and `api.useMutation('post', '/api/…')`. */
 export const api = createQueries(client);
 
-/** For `api.useInfiniteQuery`: lists are read in portions, each of which names the next. */
+/** Options for `api.useInfiniteQuery`. Lists are read in pages, each with a cursor to the next. */
 export const BY_CURSOR = {
   pageParamName: 'cursor',
   initialPageParam: null,

@@ -3,7 +3,10 @@ import { useSyncExternalStore } from 'react';
 
 const PROBE_EVERY_MS = 5_000;
 
-/** Any response counts. The service worker does not cache this file, and the request does not extend the session. */
+/**
+ * Probes the server; any response counts as reachable. The service worker does not cache this file, and the request does not extend the
+ * session.
+ */
 const isServerReachable = (): Promise<boolean> =>
   fetch('/manifest.webmanifest', { method: 'HEAD', cache: 'no-store', signal: AbortSignal.timeout(PROBE_EVERY_MS) }).then(
     () => true,
@@ -11,8 +14,8 @@ const isServerReachable = (): Promise<boolean> =>
   );
 
 /**
- * The browser's offline flag only means that it sees no network. A server on the same computer, or behind some VPNs, is still reachable.
- * So while the flag is set, the server's response decides whether the console is offline.
+ * Probes the server while the browser's offline flag is set, to decide whether the console is offline. The flag only means that the browser
+ * detects no network. A server on the same computer, or behind some VPNs, is still reachable.
  */
 export function watchConnection(): void {
   onlineManager.setEventListener((setOnline) => {

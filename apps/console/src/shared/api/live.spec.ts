@@ -1,11 +1,11 @@
 import { QueryClient, QueryObserver } from '@tanstack/react-query';
 import { mock } from 'node:test';
-import { catchUp, hear, listen } from './live.js';
+import { catchUp, refetchAffected, listen } from './live.js';
 
 const CASE = '018f0000-0000-7000-8000-000000000001';
 const OTHER = '018f0000-0000-7000-8000-000000000002';
 
-/** A screen that shows one query, whose answers come when the test gives them. */
+/** Simulates a screen with one query, whose responses the test supplies. */
 function screenOf(queryKey: readonly unknown[]) {
   const queries = new QueryClient({ defaultOptions: { queries: { gcTime: Infinity } } });
   const asked: ((answer: unknown) => void)[] = [];
@@ -16,7 +16,7 @@ function screenOf(queryKey: readonly unknown[]) {
     asked,
     shown: () => observer.getCurrentResult().data,
     changes: async (caseRef = CASE) => {
-      void hear(queries, { caseRef });
+      void refetchAffected(queries, { caseRef });
       await turn();
     },
     listens: () => void catchUp(queries),
@@ -32,19 +32,19 @@ test.each([
   ['/api/returns', { query: { state: ['blocked'] } }, true],
   ['/api/returns/{caseRef}', { path: { caseRef: CASE } }, true],
   ['/api/returns/{caseRef}', { path: { caseRef: OTHER } }, false],
-  ['/api/returns/assignees', {}, true], // who acts for the first time has a name from then on
+  ['/api/returns/assignees', {}, true], // A user's name appears in this list after their first action.
   ['/api/risk-reviews', { query: { caseRef: CASE } }, true],
   ['/api/risk-reviews', { query: { caseRef: OTHER } }, false],
   ['/api/risk-reviews/{reviewId}', { path: { reviewId: OTHER } }, false],
   ['/api/alerts', {}, false],
-])('a change of a case has %s of %j fetched anew: %s', async (path, params, isFetched) => {
+])('a case change refetches %s with %j: %s', async (path, params, isFetched) => {
   const screen = screenOf(['get', path, { params }]);
   await screen.answer(0, 'as it was');
   await screen.changes();
   expect(screen.asked).toHaveLength(isFetched ? 2 : 1);
 });
 
-test('many changes ask for a list once at a time, every answer is shown, and the last was asked for after the last change', async () => {
+test('a burst of changes refetches a list one request at a time, shows every response, and ends with a final refetch', async () => {
   const screen = screenOf(['get', '/api/returns', {}]);
   await screen.answer(0, 'as it was');
   for (let count = 0; count < 100; count += 1) await screen.changes();
@@ -55,7 +55,7 @@ test('many changes ask for a list once at a time, every answer is shown, and the
   expect([screen.shown(), screen.asked.length]).toEqual(['after all', 3]);
 });
 
-test.each(['changes', 'listens'] as const)('a case that is on its way for the first time is fetched again: %s', async (meanwhile) => {
+test.each(['changes', 'listens'] as const)('a case is refetched if an event arrives during its first fetch: %s', async (meanwhile) => {
   const screen = screenOf(['get', '/api/returns/{caseRef}', { params: { path: { caseRef: CASE } } }]);
   await screen[meanwhile]();
   await screen.answer(0, 'approved');
@@ -64,7 +64,7 @@ test.each(['changes', 'listens'] as const)('a case that is on its way for the fi
   expect(screen.shown()).toBe('suspended');
 });
 
-test('a search, which is on record, is repeated only for a case that it shows', async () => {
+test('a search, which is logged, is repeated only for a case in its results', async () => {
   const screen = screenOf(['post', '/api/returns/search', { body: { q: 'Invented' } }]);
   await screen.answer(0, { items: [{ caseRef: CASE }] });
   await screen.changes(OTHER);
@@ -91,7 +91,7 @@ describe('the stream', () => {
     }
     return { isLive, streams: streams.length, fetched: fetched.splice(0) };
   };
-  const STANDING = ['/api/alerts', '/api/returns/{caseRef}'];
+  const STATUS_PATHS = ['/api/alerts', '/api/returns/{caseRef}'];
   const NAMES = ['/api/returns/{caseRef}/identity', '/api/returns/search'];
 
   beforeEach(() => {
@@ -104,7 +104,7 @@ describe('the stream', () => {
     Object.assign(globalThis, { EventSource, document: new EventTarget() });
     answer = () => ({ items: [] });
     const queries = new QueryClient({ defaultOptions: { queries: { staleTime: Infinity, initialData: answer() } } });
-    for (const path of [...STANDING, ...NAMES]) {
+    for (const path of [...STATUS_PATHS, ...NAMES]) {
       const queryFn = () => {
         fetched.push(path);
         return answer();
@@ -116,7 +116,7 @@ describe('the stream', () => {
       initialData: { state: 'draft' },
     };
     new QueryObserver<unknown>(queries, { ...draft, queryFn: () => fetched.push('names in a draft') }).subscribe(() => undefined);
-    end = listen(queries, (said) => (isLive = said));
+    end = listen(queries, (live) => (isLive = live));
     beat();
   });
   afterEach(() => {
@@ -126,15 +126,15 @@ describe('the stream', () => {
     Reflect.deleteProperty(globalThis, 'document');
   });
 
-  test('that falls silent is opened anew; until it beats the page says so, and asks where things stand', async () => {
+  test('is reopened when it falls silent; until the next heartbeat the page shows it is not live and polls the status', async () => {
     expect(await after(29)).toEqual({ isLive: true, streams: 1, fetched: [] });
-    expect(await after(1)).toEqual({ isLive: false, streams: 2, fetched: STANDING });
-    expect(await after(15)).toEqual({ isLive: false, streams: 3, fetched: STANDING });
+    expect(await after(1)).toEqual({ isLive: false, streams: 2, fetched: STATUS_PATHS });
+    expect(await after(15)).toEqual({ isLive: false, streams: 3, fetched: STATUS_PATHS });
     beat();
     expect(await after(29)).toEqual({ isLive: true, streams: 3, fetched: [] });
   });
 
-  test('has a moment to come back, however often it tries', async () => {
+  test('gets one grace period to reconnect, however often it fails', async () => {
     fail();
     expect(await after(9)).toMatchObject({ isLive: true });
     fail();
@@ -142,11 +142,11 @@ describe('the stream', () => {
   });
 
   test.each([
-    [undefined, STANDING],
-    [503, STANDING],
-    [429, STANDING],
+    [undefined, STATUS_PATHS],
+    [503, STATUS_PATHS],
+    [429, STATUS_PATHS],
     [404, []],
-  ])('has what failed with %s asked for at its next beat: %j', async (status, again) => {
+  ])('retries queries that failed with %s at its next heartbeat: %j', async (status, again) => {
     answer = () => Promise.reject(Object.assign(new Error(), status && { type: 'problem', title: 'No', status }));
     resync();
     await after(1);
@@ -157,29 +157,29 @@ describe('the stream', () => {
     expect((await after(1)).fetched).toEqual([]);
   });
 
-  test('that is only renewed has no name read again, unless its case has changed', async () => {
+  test('does not refetch names after a routine renewal, unless their case has changed', async () => {
     resync();
-    expect((await after(1)).fetched).toEqual(STANDING);
+    expect((await after(1)).fetched).toEqual(STATUS_PATHS);
     answer = () => ({ revision: 2 });
     resync();
-    expect((await after(1)).fetched).toEqual([...STANDING, NAMES[0]]);
+    expect((await after(1)).fetched).toEqual([...STATUS_PATHS, NAMES[0]]);
   });
 
-  test('that was interrupted has everything read again', async () => {
+  test('refetches everything after an interruption', async () => {
     await after(30);
     resync();
-    expect((await after(1)).fetched).toEqual([...STANDING, ...NAMES, 'names in a draft']);
+    expect((await after(1)).fetched).toEqual([...STATUS_PATHS, ...NAMES, 'names in a draft']);
   });
 
-  test('rests while its tab is hidden', async () => {
+  test('is closed while its tab is hidden', async () => {
     hide(true);
     expect(await after(60)).toEqual({ isLive: true, streams: 1, fetched: [] });
     hide(false);
     expect(streams).toHaveLength(2);
   });
 
-  test('of a gateway without its broker is kept, and not relied on', async () => {
+  test('stays open but is not relied on when the gateway has lost its broker', async () => {
     beat(false);
-    expect(await after(1)).toEqual({ isLive: false, streams: 1, fetched: STANDING });
+    expect(await after(1)).toEqual({ isLive: false, streams: 1, fetched: STATUS_PATHS });
   });
 });

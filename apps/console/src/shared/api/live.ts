@@ -1,57 +1,60 @@
 import { useQueryClient } from '@tanstack/react-query';
 import type { Query, QueryClient } from '@tanstack/react-query';
 import { useEffect, useState } from 'react';
-import { forgetAsked } from './prefetched-requests.js';
+import { clearPrefetched } from './prefetched-requests.js';
 import { refetchQueries } from './refetch.js';
 import { problemOf } from './problem.js';
 
-/** For a stream to open, to come back, or to be late with its heartbeat. */
-const PATIENCE_MS = 10_000;
-/** While no news comes. */
-const ASKED_EVERY_MS = 15_000;
+/** How long a stream may take to open or reconnect, and how late its heartbeat may be. */
+const GRACE_PERIOD_MS = 10_000;
+/** The polling interval while live updates are unavailable. */
+const POLL_INTERVAL_MS = 15_000;
 
-/** Of the gateway's stream: that something changed, not what it says. */
+/** An event of the gateway's stream. It says what changed, but not how. */
 interface LiveEvent {
   readonly caseRef?: string | null;
   readonly alertId?: string;
 }
 
-type Named = Readonly<Record<string, unknown>>;
+type Params = Readonly<Record<string, unknown>>;
 
-/** Each search is on record as a look at whom it found: it is not repeated in somebody's name for a case that it does not show. */
+/** Each search is logged as an access to the people that it finds, so it is repeated only for a case in its results. */
 const hasFound = (found: unknown, caseRef: string): boolean =>
-  (found as { items: readonly Named[] } | undefined)?.items.some((item) => item['caseRef'] === caseRef) ?? false;
+  (found as { items: readonly Params[] } | undefined)?.items.some((item) => item['caseRef'] === caseRef) ?? false;
 
-/** Queries have the method, the path and its parameters as their key. */
-function namedBy(queryKey: Query['queryKey']): Named {
-  const init = queryKey[2] as { params?: { path?: Named; query?: Named } } | undefined;
+/** Returns a query's parameters. A query key consists of the method, the path and the parameters. */
+function paramsOf(queryKey: Query['queryKey']): Params {
+  const init = queryKey[2] as { params?: { path?: Params; query?: Params } } | undefined;
   return { ...init?.params?.query, ...init?.params?.path };
 }
 
 const LISTS = /^\/api\/(returns|support-requests|follow-ups|referral-matches)/;
 
-/** A query for which a case is named concerns that case only. */
+/** Checks whether an event affects a query. A query that names a case is affected only by that case. */
 function isAbout(event: LiveEvent, { queryKey, state }: Pick<Query, 'queryKey' | 'state'>): boolean {
   const [, path] = queryKey as [string, string?];
   if (path === undefined) return false;
-  const named = namedBy(queryKey);
+  const named = paramsOf(queryKey);
   if (event.alertId !== undefined && path.startsWith('/api/alerts')) return named['id'] === undefined || named['id'] === event.alertId;
   if (typeof event.caseRef !== 'string' || path.startsWith('/api/alerts')) return false;
   if (path === '/api/referrals') return event.alertId !== undefined && named['names'] !== true;
   if (path === '/api/returns/search') return hasFound(state.data, event.caseRef);
-  // The header of a case asks for its one row, with the name.
+  // A case header queries the list for a single case, to get the name, so only that case affects the query.
   if (path === '/api/returns' && named['q'] !== undefined) return named['q'] === event.caseRef;
-  // An alert names a referral by its `caseRef`.
+  // An alert carries a referral's id in its `caseRef`.
   const subject = named['caseRef'] ?? named['referralId'];
   return subject === undefined ? LISTS.test(path) : subject === event.caseRef && !path.endsWith('/comparison');
 }
 
-/** Whether the person may be returned, and what stands in the way: fetched before the rest of the page, which would make it wait. */
+/**
+ * Matches the case query, which says whether the person may be returned. It is refetched first, so that the page's other requests do not
+ * delay it.
+ */
 const isCase = ({ queryKey }: Query): boolean => queryKey[1] === '/api/returns/{caseRef}';
 
-/** Fetches anew what an event is about. */
-export async function hear(queries: QueryClient, event: LiveEvent): Promise<void> {
-  forgetAsked();
+/** Refetches the queries that an event affects. */
+export async function refetchAffected(queries: QueryClient, event: LiveEvent): Promise<void> {
+  clearPrefetched();
   const about = queries.getQueryCache().findAll({ predicate: (query) => isAbout(event, query) });
   const cases = about.filter(isCase);
   for (const query of cases) void refetchQueries(queries, query);
@@ -59,112 +62,120 @@ export async function hear(queries: QueryClient, event: LiveEvent): Promise<void
   for (const query of about) if (!isCase(query)) void refetchQueries(queries, query);
 }
 
-/** A draft comes with its names, and nobody stops one. */
+/** Checks for a draft return, whose response includes names. A draft cannot be stopped. */
 const isDraft = (data: unknown): boolean => (data as { state?: unknown } | null | undefined)?.state === 'draft';
 
-/** Not the names that a consent or an emergency opens: only asking again shows that those are closed. */
-const NAMES = /\/(search|identity|handover|\{journeyId\}|first-rows|comparison|\{referralId\}|subject-export\/others)$/;
+/**
+ * Paths that return identities. Excludes names revealed by consent or in an emergency, because only a refetch shows that such access has
+ * ended.
+ */
+const IDENTITY_PATHS = /\/(search|identity|handover|\{journeyId\}|first-rows|comparison|\{referralId\}|subject-export\/others)$/;
 
-/** On record as a look at somebody. */
-const isLook = ({ queryKey, state }: Query): boolean => NAMES.test(String(queryKey[1])) || isDraft(state.data);
+/** True for a query that is logged as an access to an identity. */
+const isIdentityRead = ({ queryKey, state }: Query): boolean => IDENTITY_PATHS.test(String(queryKey[1])) || isDraft(state.data);
 
 /**
- * Whatever was asked before may have changed while nobody listened: on the first time too, when it was asked for ahead. Streams are
- * renewed all day: unless this one `wasInterrupted`, a look is repeated only where its case turns out to have changed.
+ * Refetches whatever may have changed while no stream was connected, including prefetched data on the first connection. Streams are renewed
+ * all day, so unless `wasInterrupted` is set, a logged identity query is repeated only if its case has changed.
  */
 export async function catchUp(queries: QueryClient, wasInterrupted = false): Promise<void> {
-  forgetAsked();
+  clearPrefetched();
   const cache = queries.getQueryCache();
-  const isDue = (query: Query): boolean => wasInterrupted || !isLook(query);
+  const isDue = (query: Query): boolean => wasInterrupted || !isIdentityRead(query);
   const cases = cache.findAll({ predicate: isCase }).map((query) => ({ query, before: query.state.data }));
-  const spared = cache.findAll({ predicate: (query) => !isDue(query) });
+  const skipped = cache.findAll({ predicate: (query) => !isDue(query) });
   for (const query of cache.findAll({ fetchStatus: 'fetching', predicate: isDue })) void refetchQueries(queries, query);
-  // Without waiting for what is on its way, which may be lost with the stream.
+  // Does not wait for requests in flight, which may have been lost with the stream.
   await queries.invalidateQueries({ predicate: (query) => isDue(query) && query.state.dataUpdatedAt > 0 });
   for (const { query, before } of cases) {
-    // The library keeps the object that it has for an answer that says the same.
+    // The library keeps the same object if a response is unchanged.
     if (before === undefined || before === query.state.data) continue;
-    const caseRef = String(namedBy(query.queryKey)['caseRef']);
-    for (const look of spared) if (isAbout({ caseRef }, look)) void refetchQueries(queries, look);
+    const caseRef = String(paramsOf(query.queryKey)['caseRef']);
+    for (const identityRead of skipped) if (isAbout({ caseRef }, identityRead)) void refetchQueries(queries, identityRead);
   }
 }
 
-/** Where things stand, and who is called. No names and no searches: each look at those is on record. */
-const STANDING = /^\/api\/(alerts|returns|support-requests|follow-ups)(\/\{\w+\}(\/departure|\/decision)?)?$/;
+/** The queries that show case status and alerts. Names and searches are excluded, because each access to them is logged. */
+const STATUS_PATHS = /^\/api\/(alerts|returns|support-requests|follow-ups)(\/\{\w+\}(\/departure|\/decision)?)?$/;
 
-/** Not reached, or told to wait: the news for which it was fetched is not sent again. */
-function wentUnanswered({ state: { error } }: Query): boolean {
+/** True after a network failure, a server error or rate limiting. The event that triggered the fetch is not sent again. */
+function failedTransiently({ state: { error } }: Query): boolean {
   const status = problemOf(error)?.status ?? 503;
   return error !== null && (status >= 500 || status === 429);
 }
 
-function askWhereThingsStand(queries: QueryClient, isDue: (query: Query) => boolean = () => true): void {
-  // A tab whose session has ended would be turned away all night.
+function refreshStatus(queries: QueryClient, isDue: (query: Query) => boolean = () => true): void {
+  // Stop polling once the session has ended. Otherwise the tab would send rejected requests all night.
   if (problemOf(queries.getQueryState(['get', '/auth/me', {}])?.error)?.status === 401) return;
-  void queries.invalidateQueries({ predicate: (query) => STANDING.test(String(query.queryKey[1])) && !isLook(query) && isDue(query) });
+  void queries.invalidateQueries({
+    predicate: (query) => STATUS_PATHS.test(String(query.queryKey[1])) && !isIdentityRead(query) && isDue(query),
+  });
 }
 
-/** Listens until what it answers is called. Only a heartbeat shows that news would arrive: a dead connection looks like a quiet day. */
-export function listen(queries: QueryClient, sayLive: (isLive: boolean) => void): () => void {
-  let silence: ReturnType<typeof setTimeout> | undefined;
-  let asking: ReturnType<typeof setInterval> | undefined;
+/**
+ * Subscribes to live updates, and returns a function that unsubscribes. Only a heartbeat proves that events would arrive, because a dead
+ * connection looks like a quiet one.
+ */
+export function listen(queries: QueryClient, onLiveChange: (isLive: boolean) => void): () => void {
+  let silenceTimer: ReturnType<typeof setTimeout> | undefined;
+  let pollTimer: ReturnType<typeof setInterval> | undefined;
   let stream: EventSource | undefined;
   let isBeating = false;
-  const ask = (): void => askWhereThingsStand(queries);
+  const poll = (): void => refreshStatus(queries);
   const setLive = (isLive: boolean): void => {
-    sayLive(isLive);
+    onLiveChange(isLive);
     if (isLive) {
-      clearInterval(asking);
-      asking = undefined;
-      askWhereThingsStand(queries, wentUnanswered);
-    } else if (asking === undefined) {
-      ask();
-      asking = setInterval(ask, ASKED_EVERY_MS);
+      clearInterval(pollTimer);
+      pollTimer = undefined;
+      refreshStatus(queries, failedTransiently);
+    } else if (pollTimer === undefined) {
+      poll();
+      pollTimer = setInterval(poll, POLL_INTERVAL_MS);
     }
   };
   const awaitBeat = (dueInMs = 0): void => {
     isBeating = dueInMs > 0;
-    clearTimeout(silence);
-    silence = setTimeout(() => {
+    clearTimeout(silenceTimer);
+    silenceTimer = setTimeout(() => {
       setLive(false);
       connect();
-    }, dueInMs + PATIENCE_MS);
+    }, dueInMs + GRACE_PERIOD_MS);
   };
   const connect = (): void => {
     stream?.close();
     stream = new EventSource('/api/alerts/stream');
     awaitBeat();
     for (const kind of ['alert.raised', 'alert.acknowledged', 'alert.escalated', 'return.status-changed', 'return.updated']) {
-      stream.addEventListener(kind, ({ data }: MessageEvent<string>) => void hear(queries, JSON.parse(data) as LiveEvent));
+      stream.addEventListener(kind, ({ data }: MessageEvent<string>) => void refetchAffected(queries, JSON.parse(data) as LiveEvent));
     }
-    stream.addEventListener('resync', () => void catchUp(queries, asking !== undefined));
+    stream.addEventListener('resync', () => void catchUp(queries, pollTimer !== undefined));
     stream.addEventListener('heartbeat', ({ data }: MessageEvent<string>) => {
       const { live, seconds } = JSON.parse(data) as { live: boolean; seconds: number };
       setLive(live);
       awaitBeat(seconds * 1_000);
     });
-    // Every stream ends after some minutes, and the browser comes back by itself. Attempts that fail win it no more time.
+    // Every stream ends after a few minutes, and the browser reconnects by itself. Failed attempts do not extend the grace period.
     stream.addEventListener('error', () => {
       if (isBeating) awaitBeat();
     });
   };
-  const rest = (): void => {
-    clearTimeout(silence);
-    clearInterval(asking);
-    asking = undefined;
+  const disconnect = (): void => {
+    clearTimeout(silenceTimer);
+    clearInterval(pollTimer);
+    pollTimer = undefined;
     stream?.close();
   };
-  // Over HTTP/1.1 a browser has six connections for all its tabs: with a stream on each, not even a stop would get out.
-  const followTab = (): void => (document.hidden ? rest() : connect());
+  // Hidden tabs close their stream. Over HTTP/1.1 all tabs share six connections; if streams used them all, not even a stop could be sent.
+  const followTab = (): void => (document.hidden ? disconnect() : connect());
   document.addEventListener('visibilitychange', followTab);
   followTab();
   return () => {
     document.removeEventListener('visibilitychange', followTab);
-    rest();
+    disconnect();
   };
 }
 
-/** While somebody is signed in, whatever changes in the mesh is fetched anew where it is shown. False while news does not arrive. */
+/** Refetches displayed data when it changes on the server, while a user is signed in. Returns false while live updates are unavailable. */
 export function useLiveUpdates(): boolean {
   const queries = useQueryClient();
   const [isLive, setLive] = useState(true);

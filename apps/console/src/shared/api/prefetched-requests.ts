@@ -1,6 +1,6 @@
 import { createFinalURL, createQuerySerializer, defaultPathSerializer as pathSerializer } from 'openapi-fetch';
 
-const asked = new Map<string, Promise<Response>>();
+const prefetched = new Map<string, Promise<Response>>();
 const querySerializer = createQuerySerializer();
 
 interface Parameters {
@@ -9,24 +9,24 @@ interface Parameters {
 }
 
 /**
- * Under the address that the client will give to the same question. An answer that nobody took `within` milliseconds is not given to
- * anybody: it may no longer be true.
+ * Starts a request under the same URL that the client will use. A response that is not used within `within` milliseconds is discarded,
+ * because it may be outdated.
  */
-export function ask(path: string, params: Parameters = {}, within = 30_000) {
+export function prefetch(path: string, params: Parameters = {}, within = 30_000) {
   const address = createFinalURL(path, { baseUrl: location.origin, params, pathSerializer, querySerializer });
-  const answer = fetch(address);
-  asked.set(address, answer);
-  setTimeout(() => asked.delete(address), within);
-  return answer.then((response) => response.clone());
+  const pending = fetch(address);
+  prefetched.set(address, pending);
+  setTimeout(() => prefetched.delete(address), within);
+  return pending.then((response) => response.clone());
 }
 
-/** Something has changed: what was answered before says how it was. */
-export const forgetAsked = (): void => asked.clear();
+/** Discards all prefetched responses, because something has changed. */
+export const clearPrefetched = (): void => prefetched.clear();
 
-/** What was asked before the client was there is not asked again: each answer is given once, and none after a write. */
-export async function answerTo({ method, url }: Request): Promise<Response | undefined> {
-  if (method !== 'GET') forgetAsked();
-  const answer = asked.get(url);
-  asked.delete(url);
-  return answer?.catch(() => undefined);
+/** Returns the prefetched response for a request, if there is one. Each is used only once, and none after a write. */
+export async function takePrefetched({ method, url }: Request): Promise<Response | undefined> {
+  if (method !== 'GET') clearPrefetched();
+  const pending = prefetched.get(url);
+  prefetched.delete(url);
+  return pending?.catch(() => undefined);
 }

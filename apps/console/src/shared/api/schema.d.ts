@@ -167,6 +167,51 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/accounts/names": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query: {
+                    user: string[];
+                };
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["AccountNamesView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/accounts/{accountId}/end": {
         parameters: {
             query?: never;
@@ -226,7 +271,7 @@ export interface paths {
                     cursor?: string;
                     state?: ("open" | "acknowledged" | "closed")[];
                     minSeverity?: "info" | "warning" | "high" | "critical";
-                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-58" | "AL-59" | "AL-60" | "AL-61" | "AL-62" | "AL-63" | "AL-64" | "AL-65" | "AL-66" | "AL-67" | "AL-68" | "AL-69" | "AL-70" | "AL-71" | "AL-72" | "AL-73" | "AL-74" | "AL-75" | "AL-76" | "AL-77" | "AL-78" | "AL-79" | "AL-80" | "AL-81" | "AL-82" | "AL-83" | "AL-84" | "AL-85" | "AL-86" | "AL-87" | "AL-88" | "AL-89" | "AL-90" | "AL-93" | "AL-94" | "AL-95" | "AL-96" | "AL-97" | "AL-98")[];
+                    code?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-58" | "AL-59" | "AL-60" | "AL-61" | "AL-62" | "AL-63" | "AL-64" | "AL-65" | "AL-66" | "AL-67" | "AL-68" | "AL-69" | "AL-70" | "AL-71" | "AL-72" | "AL-73" | "AL-74" | "AL-75" | "AL-76" | "AL-77" | "AL-78" | "AL-79" | "AL-80" | "AL-81" | "AL-82" | "AL-83" | "AL-84" | "AL-85" | "AL-86" | "AL-87" | "AL-88" | "AL-89" | "AL-90" | "AL-93" | "AL-94" | "AL-95" | "AL-96" | "AL-97" | "AL-98" | "AL-100" | "AL-104" | "AL-110" | "AL-112" | "AL-114" | "AL-118" | "AL-120" | "AL-122" | "AL-133" | "AL-134" | "AL-135")[];
                     country?: string;
                     caseRef?: string;
                     subscribed?: boolean;
@@ -458,7 +503,10 @@ export interface paths {
         get: {
             parameters: {
                 query?: {
-                    lang?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    /** @description The language of the page */
+                    lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
                 };
                 header?: never;
                 path: {
@@ -490,7 +538,10 @@ export interface paths {
         post: {
             parameters: {
                 query?: {
-                    lang?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    /** @description The language of the page */
+                    lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
                 };
                 header?: never;
                 path: {
@@ -513,7 +564,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/unsupported-media-type` */
+                /** @description Problem (RFC 9457): `/problems/unsupported-media-type`, `/problems/too-large` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -2638,6 +2689,8 @@ export interface paths {
                     cursor?: string;
                     /** @description The default is open */
                     state?: "open" | "closed";
+                    /** @description A complaint. Lists everything sent with the same card, without grouping it */
+                    sameCardAs?: string;
                 };
                 header?: never;
                 path?: never;
@@ -2712,7 +2765,11 @@ export interface paths {
         };
         get: {
             parameters: {
-                query?: never;
+                query?: {
+                    limit?: number;
+                    cursor?: string;
+                    newestFirst?: boolean;
+                };
                 header?: never;
                 path: {
                     complaintId: string;
@@ -2729,7 +2786,7 @@ export interface paths {
                         "application/json": components["schemas"]["ComplaintView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields`, `/problems/bad-cursor` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -3028,6 +3085,217 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/countries/{code}/brief": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    code: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["BriefView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    code: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["BriefEntryDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["BriefEntryView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/countries/{code}/brief/{entryId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The revision that you last read, in quotes: "3". */
+                    "If-Match": string;
+                };
+                path: {
+                    code: string;
+                    entryId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["BriefEntryDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["BriefEntryView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields`, `/problems/revision-changed` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        post?: never;
+        delete: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The revision that you last read, in quotes: "3". */
+                    "If-Match": string;
+                };
+                path: {
+                    code: string;
+                    entryId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                204: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content?: never;
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/revision-changed` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/countries/{code}/brief/{entryId}/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The revision that you last read, in quotes: "3". */
+                    "If-Match": string;
+                };
+                path: {
+                    code: string;
+                    entryId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["BriefEntryView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/revision-changed` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/countries/{code}/indicators": {
         parameters: {
             query?: never;
@@ -3116,6 +3384,55 @@ export interface paths {
         };
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/countries/{code}/passages/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    code: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["PassageSearchDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PassageSearchView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
         delete?: never;
         options?: never;
         head?: never;
@@ -3562,6 +3879,51 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/countries/{code}/reports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    code: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReportListView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/country-events": {
         parameters: {
             query?: never;
@@ -3869,6 +4231,260 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/country-reports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query: {
+                    /** @description ISO 3166-1 alpha-2 code, or up to 50 codes separated by commas */
+                    country: string;
+                    publisher: string;
+                    title: string;
+                    publishedOn: string;
+                    /** @description ISO 639-1 code */
+                    language?: string;
+                    licence?: string;
+                    /** @description The http or https address at which the report is published */
+                    address?: string;
+                    /** @description The earlier edition that this report replaces */
+                    replaces?: string;
+                    /** @description Accepts a text that mostly names another country */
+                    countryConfirmed?: "true" | "false";
+                };
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/pdf": string;
+                    "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
+                    "text/html": string;
+                    "application/xhtml+xml": string;
+                    "application/octet-stream": string;
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReportView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/report-refused`, `/problems/report-status`, `/problems/not-found`, `/problems/invalid-fields`, `/problems/too-large`, `/problems/unsupported-media-type` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/country-reports/passages/{passageId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    passageId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PassageInContextView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/country-reports/{reportId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    reportId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReportView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/country-reports/{reportId}/kept-in-use": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    reportId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["KeptInUseDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReportView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/report-status`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/country-reports/{reportId}/withdrawal": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    reportId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReportWithdrawalDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReportView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/report-status`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/dead-letters/country-risk": {
         parameters: {
             query?: never;
@@ -3880,7 +4496,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "alert.letter-undelivered" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "country-risk.report-outdated" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "arrival.retracted" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "alert.letter-undelivered" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -4115,7 +4731,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "alert.letter-undelivered" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "country-risk.report-outdated" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "arrival.retracted" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "alert.letter-undelivered" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -4350,7 +4966,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "alert.letter-undelivered" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "country-risk.report-outdated" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "arrival.retracted" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "alert.letter-undelivered" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -4585,7 +5201,7 @@ export interface paths {
             parameters: {
                 query?: {
                     reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
-                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "alert.letter-undelivered" | "unknown";
+                    type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "country-risk.report-outdated" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "arrival.retracted" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "alert.letter-undelivered" | "unknown";
                     olderThanMinutes?: number;
                     cursor?: string;
                     limit?: number;
@@ -4803,6 +5419,80 @@ export interface paths {
                 };
             };
         };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/decision-texts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["DecisionTextsView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["DecisionTextsDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["DecisionTextsView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -5230,8 +5920,10 @@ export interface paths {
         get: {
             parameters: {
                 query?: {
-                    language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
-                    lang?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    /** @description The language of the page */
+                    lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
                 };
                 header?: never;
                 path: {
@@ -5263,8 +5955,10 @@ export interface paths {
         post: {
             parameters: {
                 query?: {
-                    language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
-                    lang?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    /** @description The language of the page */
+                    lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
                 };
                 header: {
                     "content-type": string;
@@ -5483,7 +6177,10 @@ export interface paths {
         get: {
             parameters: {
                 query?: {
-                    lang?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    /** @description The language of the page */
+                    lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
                 };
                 header?: never;
                 path: {
@@ -5515,7 +6212,10 @@ export interface paths {
         post: {
             parameters: {
                 query?: {
-                    lang?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    /** @description The language of the page */
+                    lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
                 };
                 header?: never;
                 path: {
@@ -5667,7 +6367,7 @@ export interface paths {
                 query?: {
                     limit?: number;
                     cursor?: string;
-                    action?: "return.read-identity" | "identity.emergency" | "handover.read" | "return.read-file" | "document.read-copy" | "person.export" | "return.consent";
+                    action?: "return.read-identity" | "identity.emergency" | "handover.read" | "return.read-file" | "return.read-assessment" | "document.read-copy" | "person.export" | "return.consent";
                 };
                 header?: never;
                 path?: never;
@@ -5744,6 +6444,8 @@ export interface paths {
         post: {
             parameters: {
                 query: {
+                    /** @description The encoding of a text file that is not UTF-8. A byte order mark overrides it */
+                    encoding?: "utf-8" | "utf-16le" | "utf-16be" | "windows-1252" | "windows-1250" | "windows-1251" | "windows-1253" | "windows-1254" | "windows-1256" | "windows-1257" | "iso-8859-2" | "iso-8859-5" | "iso-8859-15" | "koi8-r" | "koi8-u" | "ibm866" | "cp850" | "macintosh";
                     /** @description Name of the source, see /api/indicator-imports/sources */
                     source: string;
                     edition?: string;
@@ -5913,7 +6615,44 @@ export interface paths {
                         "application/json": components["schemas"]["AppliedView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-applied`, `/problems/import-outdated`, `/problems/import-refused` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-applied`, `/problems/import-outdated`, `/problems/import-refused`, `/problems/second-analyst`, `/problems/revision-changed` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/indicator-imports/{importId}/rejection": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    importId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-applied` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -5940,8 +6679,10 @@ export interface paths {
         get: {
             parameters: {
                 query?: {
-                    /** @description An installed language. The default follows Accept-Language */
+                    /** @description The language of the page */
                     lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
                 };
                 header?: never;
                 path?: never;
@@ -5971,8 +6712,10 @@ export interface paths {
         post: {
             parameters: {
                 query?: {
-                    /** @description An installed language. The default follows Accept-Language */
+                    /** @description The language of the page */
                     lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
                 };
                 header?: never;
                 path?: never;
@@ -5984,14 +6727,18 @@ export interface paths {
                 };
             };
             responses: {
-                /** @description The next page. A 404 page reports an unknown code, a 409 page a used form, and a 503 page that nothing was sent */
+                /** @description The next page. A 404 page reports an unknown code, a 409 page a used form, and a 503 page a failure */
                 200: {
                     headers: {
                         [name: string]: unknown;
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/unsupported-media-type`, `/problems/too-large` */
+                /**
+                 * @description Problem (RFC 9457): `/problems/unsupported-media-type`, `/problems/too-large`
+                 *
+                 *     Problem (RFC 9457): `/problems/not-found`
+                 */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -6020,8 +6767,10 @@ export interface paths {
         post: {
             parameters: {
                 query?: {
-                    /** @description An installed language. The default follows Accept-Language */
+                    /** @description The language of the page */
                     lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
                 };
                 header?: never;
                 path?: never;
@@ -6040,7 +6789,11 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/unsupported-media-type`, `/problems/too-large` */
+                /**
+                 * @description Problem (RFC 9457): `/problems/unsupported-media-type`, `/problems/too-large`
+                 *
+                 *     Problem (RFC 9457): `/problems/not-found`
+                 */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -6810,7 +7563,7 @@ export interface paths {
                         "application/json": components["schemas"]["BookingDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/outside-window`, `/problems/way-not-reviewed`, `/problems/unfit-to-travel`, `/problems/not-before-departure`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/outside-window`, `/problems/way-not-reviewed`, `/problems/unfit-to-travel`, `/problems/kept-apart`, `/problems/not-before-departure`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -6976,7 +7729,7 @@ export interface paths {
                         "application/json": components["schemas"]["BookingDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/outside-window`, `/problems/way-not-reviewed`, `/problems/unfit-to-travel`, `/problems/not-before-departure`, `/problems/invalid-fields`, `/problems/version-changed`, `/problems/journey-cancelled` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/outside-window`, `/problems/way-not-reviewed`, `/problems/unfit-to-travel`, `/problems/kept-apart`, `/problems/not-before-departure`, `/problems/invalid-fields`, `/problems/version-changed`, `/problems/journey-cancelled` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -7403,7 +8156,10 @@ export interface paths {
         post: {
             parameters: {
                 query?: never;
-                header?: never;
+                header?: {
+                    /** @description The revision that you last read. An outdated one is refused. Required to replace another account’s entry. */
+                    "If-Match"?: string;
+                };
                 path: {
                     missionId: string;
                 };
@@ -7423,7 +8179,7 @@ export interface paths {
                         "application/json": components["schemas"]["MissionAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/report-issued`, `/problems/identity-unreadable`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/report-issued`, `/problems/identity-unreadable`, `/problems/invalid-fields`, `/problems/revision-changed`, `/problems/revision-required` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -7546,6 +8302,7 @@ export interface paths {
                     country?: string;
                     status?: "invited" | "vetted" | "suspended";
                     undeclared?: boolean;
+                    organisation?: string[];
                 };
                 header?: never;
                 path?: never;
@@ -7714,7 +8471,10 @@ export interface paths {
         put?: never;
         post: {
             parameters: {
-                query?: never;
+                query?: {
+                    /** @description The encoding of a text file that is not UTF-8. A byte order mark overrides it */
+                    encoding?: "utf-8" | "utf-16le" | "utf-16be" | "windows-1252" | "windows-1250" | "windows-1251" | "windows-1253" | "windows-1254" | "windows-1256" | "windows-1257" | "iso-8859-2" | "iso-8859-5" | "iso-8859-15" | "koi8-r" | "koi8-u" | "ibm866" | "cp850" | "macintosh";
+                };
                 header?: never;
                 path?: never;
                 cookie?: never;
@@ -7840,6 +8600,51 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/partners/serving/{code}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    code: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ServingPartnerListDto"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/partners/wanted": {
         parameters: {
             query?: never;
@@ -7951,7 +8756,7 @@ export interface paths {
                         "application/json": components["schemas"]["ChangedPartnerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/forbidden`, `/problems/revision-changed`, `/problems/vetting-incomplete` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/forbidden`, `/problems/revision-changed`, `/problems/vetting-incomplete`, `/problems/proposal-pending` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -8449,7 +9254,10 @@ export interface paths {
         put?: never;
         post: {
             parameters: {
-                query?: never;
+                query?: {
+                    /** @description The encoding of a text file that is not UTF-8. A byte order mark overrides it */
+                    encoding?: "utf-8" | "utf-16le" | "utf-16be" | "windows-1252" | "windows-1250" | "windows-1251" | "windows-1253" | "windows-1254" | "windows-1256" | "windows-1257" | "iso-8859-2" | "iso-8859-5" | "iso-8859-15" | "koi8-r" | "koi8-u" | "ibm866" | "cp850" | "macintosh";
+                };
                 header?: never;
                 path?: never;
                 cookie?: never;
@@ -8476,7 +9284,7 @@ export interface paths {
                         "application/json": components["schemas"]["PublisherUploadView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/import-refused`, `/problems/too-large`, `/problems/unsupported-media-type` */
+                /** @description Problem (RFC 9457): `/problems/import-refused`, `/problems/invalid-fields`, `/problems/too-large`, `/problems/unsupported-media-type` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -9006,6 +9814,49 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/readiness/authority-states": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["AuthorityStatesView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/readiness/checked-countries": {
         parameters: {
             query?: never;
@@ -9274,7 +10125,7 @@ export interface paths {
         get: {
             parameters: {
                 query?: {
-                    language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
                 };
                 header?: never;
                 path?: never;
@@ -9777,7 +10628,10 @@ export interface paths {
         get: {
             parameters: {
                 query?: {
-                    lang?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    /** @description The language of the page */
+                    lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
                 };
                 header?: never;
                 path: {
@@ -9809,7 +10663,10 @@ export interface paths {
         post: {
             parameters: {
                 query?: {
-                    lang?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    /** @description The language of the page */
+                    lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
                 };
                 header?: never;
                 path: {
@@ -10572,7 +11429,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -10594,7 +11451,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10625,7 +11482,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -10647,7 +11504,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/separation-of-duties`, `/problems/step-not-open` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/separation-of-duties`, `/problems/step-not-open` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10707,7 +11564,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -10729,7 +11586,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10760,7 +11617,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -10783,7 +11640,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10814,7 +11671,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -10836,7 +11693,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10867,7 +11724,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -10889,7 +11746,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-attachable`, `/problems/too-many-let-in` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-attachable`, `/problems/too-many-let-in` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10920,7 +11777,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -10942,7 +11799,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -10973,7 +11830,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -10995,7 +11852,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11026,7 +11883,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11048,7 +11905,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-refused`, `/problems/review-not-open` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-refused`, `/problems/review-not-open` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11079,7 +11936,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11101,7 +11958,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11132,7 +11989,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11155,7 +12012,61 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/claims/{claimId}/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Confirms or corrects the unit of a claim’s unchecked amounts */
+        post: {
+            parameters: {
+                query?: never;
+                header?: {
+                    /** @description The revision that you read. Required to replace another account’s entry */
+                    "If-Match"?: string;
+                };
+                path: {
+                    referralId: string;
+                    claimId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ClaimCheckDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11186,7 +12097,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11209,7 +12120,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11240,7 +12151,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11263,7 +12174,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11294,7 +12205,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11317,7 +12228,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/claim-state` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11348,7 +12259,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11370,7 +12281,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/referral-not-closable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/referral-not-closable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11401,7 +12312,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11423,7 +12334,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11454,7 +12365,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11476,7 +12387,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11507,7 +12418,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11529,7 +12440,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11560,7 +12471,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11582,7 +12493,60 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/dates-not-open`, `/problems/separation-of-duties` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/dates-not-open`, `/problems/separation-of-duties` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/date-corrections": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Corrects the referral’s date, or an extension of the reflection period. It counts once another identifier confirms it */
+        post: {
+            parameters: {
+                query?: never;
+                header?: {
+                    /** @description The revision that you read. Required to replace another account’s entry */
+                    "If-Match"?: string;
+                };
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ReferralDateCorrectionDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11613,7 +12577,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11635,7 +12599,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/separation-of-duties`, `/problems/step-not-open` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/separation-of-duties`, `/problems/step-not-open` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11715,7 +12679,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11737,7 +12701,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11768,7 +12732,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11790,7 +12754,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/separation-of-duties`, `/problems/step-not-open` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/separation-of-duties`, `/problems/step-not-open` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11821,7 +12785,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11843,7 +12807,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11874,7 +12838,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11896,7 +12860,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -11927,7 +12891,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -11949,7 +12913,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/referral-not-closed` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/referral-not-closed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12020,7 +12984,7 @@ export interface paths {
         get: {
             parameters: {
                 query?: {
-                    language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar" | "vi";
                 };
                 header?: never;
                 path: {
@@ -12068,7 +13032,7 @@ export interface paths {
         get: {
             parameters: {
                 query?: {
-                    language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar" | "vi";
                 };
                 header?: never;
                 path: {
@@ -12267,7 +13231,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -12289,7 +13253,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12349,7 +13313,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -12371,7 +13335,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/separation-of-duties`, `/problems/too-many-let-in` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/separation-of-duties`, `/problems/too-many-let-in` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12402,7 +13366,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -12424,7 +13388,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12500,7 +13464,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -12522,7 +13486,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12553,7 +13517,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -12575,7 +13539,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12639,7 +13603,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -12661,7 +13625,7 @@ export interface paths {
                         "application/json": components["schemas"]["AnsweredMatchView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12692,7 +13656,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -12715,7 +13679,7 @@ export interface paths {
                         "application/json": components["schemas"]["AnsweredMatchView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/match-decided`, `/problems/second-identifier-required` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/match-decided`, `/problems/second-identifier-required` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12792,7 +13756,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -12815,7 +13779,7 @@ export interface paths {
                         "application/json": components["schemas"]["AnsweredMatchView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/match-decided` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/match-decided` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12875,7 +13839,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -12897,7 +13861,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12928,7 +13892,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -12950,7 +13914,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -12981,7 +13945,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13003,7 +13967,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13034,7 +13998,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13057,7 +14021,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13088,7 +14052,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13111,7 +14075,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13142,7 +14106,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13164,7 +14128,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/step-not-open` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-your-body`, `/problems/step-not-open` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13195,7 +14159,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13217,7 +14181,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/recipient-unknown` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/recipient-unknown` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13277,7 +14241,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13299,7 +14263,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/recipient-unknown`, `/problems/sending-barred`, `/problems/package-state` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/contacts-differ`, `/problems/recipient-unknown`, `/problems/sending-barred`, `/problems/package-state` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13330,7 +14294,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13353,7 +14317,7 @@ export interface paths {
                         "application/json": components["schemas"]["PackageDeliveryView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/recipient-unknown`, `/problems/sending-barred`, `/problems/package-state`, `/problems/package-not-delivered` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/recipient-unknown`, `/problems/sending-barred`, `/problems/package-state`, `/problems/package-not-delivered` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13384,7 +14348,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13407,7 +14371,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/package-state` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/package-state` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13438,7 +14402,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13460,7 +14424,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13491,7 +14455,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13513,7 +14477,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13544,7 +14508,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13566,7 +14530,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13597,7 +14561,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13619,7 +14583,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-waivable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-waivable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13650,7 +14614,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13672,7 +14636,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-refused` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-refused` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13703,7 +14667,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13725,7 +14689,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-retractable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/not-retractable`, `/problems/owners-needed`, `/problems/too-many-let-in` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13756,7 +14720,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13778,7 +14742,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/review-not-open`, `/problems/not-your-body`, `/problems/separation-of-duties` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable`, `/problems/review-not-open`, `/problems/not-your-body`, `/problems/separation-of-duties` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13809,7 +14773,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13831,7 +14795,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13862,7 +14826,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13884,7 +14848,60 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/referrals/{referralId}/urgent-needs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Reports urgent needs and raises their alert, even if they were met before */
+        post: {
+            parameters: {
+                query?: never;
+                header?: {
+                    /** @description The revision that you read. Required to replace another account’s entry */
+                    "If-Match"?: string;
+                };
+                path: {
+                    referralId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["UrgentNeedDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ReferralAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13915,7 +14932,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13937,7 +14954,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -13968,7 +14985,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description The revision that you read. Nothing recorded since is then replaced */
+                    /** @description The revision that you read. Required to replace another account’s entry */
                     "If-Match"?: string;
                 };
                 path: {
@@ -13990,7 +15007,7 @@ export interface paths {
                         "application/json": components["schemas"]["ReferralAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/referral-closed`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/invalid-fields`, `/problems/identity-unreadable` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -14021,17 +15038,24 @@ export interface paths {
                     country?: string;
                     returnBasis?: "voluntary" | "assisted-voluntary" | "forced";
                     hasChild?: boolean;
+                    isOpen?: boolean;
                     responsible?: string;
                     team?: string;
                     awaitsSecondSignature?: boolean;
                     travelFrom?: string;
                     travelUntil?: string;
+                    queue?: "signature" | "answer" | "leaving" | "overdue" | "refused" | "unheard";
+                    reportFrom?: string;
+                    reportTo?: string;
+                    reportOutcome?: "approved" | "refused" | "withdrawn" | "departed-outside";
+                    reportTable?: "outcome" | "ground" | "destination" | "gender" | "age" | "basis" | "time";
+                    reportRow?: string;
                     q?: string;
                     system?: string;
                     number?: string;
                     /** @description `due` groups returns by who must act: one of the caller's roles, then officers (if the caller is a senior officer), then others, then nobody. Each group is sorted by due date, then by severity. The other values sort by one column, descending with `-`: `state` in the order of the process, `destination` by country code or by its name in `language`, `travel` by its first day, `level` by `knownLevel`, `deadline` by `dueOn`. Returns without a value come last. */
                     order?: "newest" | "due" | "state" | "destination" | "travel" | "level" | "since" | "deadline" | "-state" | "-destination" | "-travel" | "-level" | "-since" | "-deadline";
-                    language?: "en" | "fr" | "es" | "ru" | "uk" | "ro" | "sq" | "tr" | "ar";
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
                     names?: boolean;
                     limit?: number;
                     cursor?: string;
@@ -14249,7 +15273,7 @@ export interface paths {
                     after?: string;
                     /** @description Needed only if more cases have changed */
                     limit?: number;
-                    language?: "en" | "fr" | "es" | "ru" | "uk" | "ro" | "sq" | "tr" | "ar";
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
                 };
                 header?: never;
                 path?: never;
@@ -14350,14 +15374,21 @@ export interface paths {
                     country?: string;
                     returnBasis?: "voluntary" | "assisted-voluntary" | "forced";
                     hasChild?: boolean;
+                    isOpen?: boolean;
                     responsible?: string;
                     team?: string;
                     awaitsSecondSignature?: boolean;
                     travelFrom?: string;
                     travelUntil?: string;
+                    queue?: "signature" | "answer" | "leaving" | "overdue" | "refused" | "unheard";
+                    reportFrom?: string;
+                    reportTo?: string;
+                    reportOutcome?: "approved" | "refused" | "withdrawn" | "departed-outside";
+                    reportTable?: "outcome" | "ground" | "destination" | "gender" | "age" | "basis" | "time";
+                    reportRow?: string;
                     /** @description `due` groups returns by who must act: one of the caller's roles, then officers (if the caller is a senior officer), then others, then nobody. Each group is sorted by due date, then by severity. The other values sort by one column, descending with `-`: `state` in the order of the process, `destination` by country code or by its name in `language`, `travel` by its first day, `level` by `knownLevel`, `deadline` by `dueOn`. Returns without a value come last. */
                     order?: "newest" | "due" | "state" | "destination" | "travel" | "level" | "since" | "deadline" | "-state" | "-destination" | "-travel" | "-level" | "-since" | "-deadline";
-                    language?: "en" | "fr" | "es" | "ru" | "uk" | "ro" | "sq" | "tr" | "ar";
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
                 };
                 header?: never;
                 path?: never;
@@ -14448,11 +15479,11 @@ export interface paths {
         post: {
             parameters: {
                 query?: {
+                    source?: string;
                     /** @description An `ImportMappingDto` as JSON. Its members replace those of the saved mapping. */
                     mapping?: string;
                     /** @description The name of a saved mapping */
                     savedMapping?: string;
-                    source?: string;
                     mode?: "add" | "update";
                 };
                 header: {
@@ -14604,12 +15635,13 @@ export interface paths {
         post: {
             parameters: {
                 query?: {
+                    source?: string;
                     /** @description An `ImportMappingDto` as JSON. Its members replace those of the saved mapping. */
                     mapping?: string;
                     /** @description The name of a saved mapping */
                     savedMapping?: string;
                     /** @description The language of the labels */
-                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "tr" | "ru" | "uk" | "ar";
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
                 };
                 header: {
                     "content-type": string;
@@ -14782,7 +15814,7 @@ export interface paths {
         get: {
             parameters: {
                 query?: {
-                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "tr" | "ru" | "uk" | "ar";
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
                 };
                 header?: never;
                 path?: never;
@@ -14915,6 +15947,49 @@ export interface paths {
                 };
             };
         };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/overview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["OverviewView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -15174,7 +16249,9 @@ export interface paths {
         post?: never;
         delete: {
             parameters: {
-                query?: never;
+                query?: {
+                    draftVersion?: string;
+                };
                 header?: never;
                 path: {
                     caseRef: string;
@@ -15189,7 +16266,7 @@ export interface paths {
                     };
                     content?: never;
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-submitted` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/already-submitted`, `/problems/revision-changed`, `/problems/revision-required` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -15458,6 +16535,244 @@ export interface paths {
                 };
             };
         };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/arrival/retraction": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ArrivalRetractionView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/arrival-not-retractable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/assessment": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["AssessmentView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/assessment/parts/{partId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                    partId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["AssessmentPartDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["DraftPartView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/not-before-departure`, `/problems/draft-changed`, `/problems/invalid-fields`, `/problems/service-unavailable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/assessment/signature": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The revision that you last read, in quotes: "3". */
+                    "If-Match": string;
+                };
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["AssessmentSignatureDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["AssessmentSignedView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/not-before-departure`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/draft-changed`, `/problems/assessment-incomplete`, `/problems/invalid-fields`, `/problems/senior-required`, `/problems/too-much-evidence` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/assessment/versions/{version}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                    version: number;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["SignedAssessmentView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -15946,7 +17261,115 @@ export interface paths {
                         "application/json": components["schemas"]["DecisionAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-cleared`, `/problems/not-decidable`, `/problems/not-entitled`, `/problems/separation-of-duties`, `/problems/standing-unknown`, `/problems/revision-changed`, `/problems/already-approved`, `/problems/second-approval-pending`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-cleared`, `/problems/kept-apart`, `/problems/not-decidable`, `/problems/not-entitled`, `/problems/separation-of-duties`, `/problems/standing-unknown`, `/problems/revision-changed`, `/problems/already-approved`, `/problems/second-approval-pending`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/decision-document": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: {
+                    format?: "html" | "docx";
+                    /** @description The language of the headings. Written text is never translated */
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    /** @description The `actId` of the signature that completed an earlier decision */
+                    decision?: string;
+                };
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                /** @description The decision document */
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "text/html": string;
+                        "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-to-tell`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/decision-document/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: {
+                    format?: "html" | "docx";
+                    /** @description The language of the headings. Written text is never translated */
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                };
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["DecisionDraftDto"];
+                };
+            };
+            responses: {
+                /** @description The decision document */
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "text/html": string;
+                        "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -15975,8 +17398,8 @@ export interface paths {
                 query?: {
                     /** @description An `actId` from `GET …/decision-records`. The default is the newest decision */
                     decision?: string;
-                    /** @description Of the summary */
-                    language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    /** @description Of the decision document */
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
                 };
                 header?: never;
                 path: {
@@ -16175,7 +17598,7 @@ export interface paths {
                         "application/json": components["schemas"]["DepartureAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-cleared`, `/problems/already-departed`, `/problems/standing-unknown`, `/problems/revision-changed`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-cleared`, `/problems/kept-apart`, `/problems/already-departed`, `/problems/standing-unknown`, `/problems/revision-changed`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -16705,7 +18128,7 @@ export interface paths {
                         "application/json": components["schemas"]["KeptDraftView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/already-submitted`, `/problems/revision-changed` */
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/already-submitted`, `/problems/revision-changed`, `/problems/revision-required` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -16963,7 +18386,7 @@ export interface paths {
             parameters: {
                 query?: never;
                 header?: {
-                    /** @description Optional: the revision that you last read. */
+                    /** @description The revision that you last read. An outdated one is refused. Required to replace another account’s entry. */
                     "If-Match"?: string;
                 };
                 path: {
@@ -16986,7 +18409,7 @@ export interface paths {
                         "application/json": components["schemas"]["RecordedEvidenceDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/revision-changed`, `/problems/case-ended`, `/problems/too-much-evidence` */
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/case-ended`, `/problems/too-much-evidence` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -17651,6 +19074,51 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/returns/{caseRef}/gate-sheets/cancellation": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["GateSheetsCancellationView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/case-ended` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/returns/{caseRef}/hand-over": {
         parameters: {
             query?: never;
@@ -18094,7 +19562,7 @@ export interface paths {
                         "application/json": components["schemas"]["LegalHoldView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/already-erased`, `/problems/revision-changed`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-submitted`, `/problems/already-erased`, `/problems/revision-changed`, `/problems/invalid-fields`, `/problems/revision-required` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18576,7 +20044,10 @@ export interface paths {
         post: {
             parameters: {
                 query?: never;
-                header?: never;
+                header?: {
+                    /** @description The revision that you last read. An outdated one is refused. Required to replace another account’s entry. */
+                    "If-Match"?: string;
+                };
                 path: {
                     caseRef: string;
                 };
@@ -18596,7 +20067,7 @@ export interface paths {
                         "application/json": components["schemas"]["PlanAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18625,7 +20096,10 @@ export interface paths {
         post: {
             parameters: {
                 query?: never;
-                header?: never;
+                header?: {
+                    /** @description The revision that you last read. An outdated one is refused. Required to replace another account’s entry. */
+                    "If-Match"?: string;
+                };
                 path: {
                     caseRef: string;
                 };
@@ -18645,7 +20119,7 @@ export interface paths {
                         "application/json": components["schemas"]["PlanAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields`, `/problems/nothing-to-claim` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields`, `/problems/nothing-to-claim`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -18762,6 +20236,52 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/returns/{caseRef}/plan/claims/{claimId}/paid/retraction": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                    claimId: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PlanAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields`, `/problems/claim-undecided`, `/problems/claim-decided` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/returns/{caseRef}/plan/funding": {
         parameters: {
             query?: never;
@@ -18783,6 +20303,105 @@ export interface paths {
             requestBody: {
                 content: {
                     "application/json": components["schemas"]["FundingExtensionDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PlanAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/plan/funding-requests": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["NewFundingRequestDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["PlanAnswerView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/plan/funding-requests/{requestId}/decline": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                    requestId: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["FundingDeclineDto"];
                 };
             };
             responses: {
@@ -19071,7 +20690,10 @@ export interface paths {
         post: {
             parameters: {
                 query?: never;
-                header?: never;
+                header?: {
+                    /** @description The revision that you last read. An outdated one is refused. Required to replace another account’s entry. */
+                    "If-Match"?: string;
+                };
                 path: {
                     caseRef: string;
                 };
@@ -19091,7 +20713,7 @@ export interface paths {
                         "application/json": components["schemas"]["PlanAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields`, `/problems/plan-reported`, `/problems/goals-open`, `/problems/text-closed` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields`, `/problems/plan-reported`, `/problems/goals-open`, `/problems/text-closed`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -19189,7 +20811,7 @@ export interface paths {
                         "application/json": components["schemas"]["PlanAnswerView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields`, `/problems/plan-reported`, `/problems/line-has-payments`, `/problems/payment-claimed`, `/problems/coordinator-only`, `/problems/over-ceiling` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields`, `/problems/plan-reported`, `/problems/line-has-payments`, `/problems/payment-claimed`, `/problems/payment-refunded`, `/problems/coordinator-only`, `/problems/over-ceiling` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -19239,6 +20861,58 @@ export interface paths {
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-arrived`, `/problems/case-ended`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/protection-outcome": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The revision that you last read, in quotes: "3". */
+                    "If-Match": string;
+                };
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["ProtectionOutcomeDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ActAnswerDto"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-awaited`, `/problems/revision-changed`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -19387,7 +21061,7 @@ export interface paths {
                         "application/json": components["schemas"]["ActAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-cleared`, `/problems/not-decidable`, `/problems/not-entitled`, `/problems/separation-of-duties`, `/problems/standing-unknown`, `/problems/revision-changed`, `/problems/not-suspended` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-cleared`, `/problems/kept-apart`, `/problems/not-decidable`, `/problems/not-entitled`, `/problems/separation-of-duties`, `/problems/standing-unknown`, `/problems/revision-changed`, `/problems/not-suspended` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -19504,6 +21178,87 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/returns/{caseRef}/safety-plan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["SafetyPlanView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The revision that you last read, in quotes: "3". */
+                    "If-Match": string;
+                };
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["SafetyPlanDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["RecordedEvidenceDto"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/not-submitted`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/case-ended`, `/problems/too-much-evidence` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/returns/{caseRef}/second-approval": {
         parameters: {
             query?: never;
@@ -19539,7 +21294,88 @@ export interface paths {
                         "application/json": components["schemas"]["DecisionAnswerDto"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-cleared`, `/problems/not-decidable`, `/problems/not-entitled`, `/problems/separation-of-duties`, `/problems/standing-unknown`, `/problems/revision-changed`, `/problems/no-first-approval`, `/problems/first-approval-lapsed` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-cleared`, `/problems/kept-apart`, `/problems/not-decidable`, `/problems/not-entitled`, `/problems/separation-of-duties`, `/problems/standing-unknown`, `/problems/revision-changed`, `/problems/no-first-approval`, `/problems/first-approval-lapsed` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/senior-review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["SeniorReviewsView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/identity-unreadable` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The revision that you last read, in quotes: "3". */
+                    "If-Match": string;
+                };
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["SeniorReviewDto"];
+                };
+            };
+            responses: {
+                201: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["RecordedEvidenceDto"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields`, `/problems/not-found`, `/problems/not-submitted`, `/problems/revision-changed`, `/problems/revision-required`, `/problems/case-ended`, `/problems/too-much-evidence` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -19821,7 +21657,7 @@ export interface paths {
                 query?: {
                     also?: string;
                     persons?: string;
-                    language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar" | "vi";
                 };
                 header?: never;
                 path: {
@@ -19916,7 +21752,7 @@ export interface paths {
                 query?: {
                     also?: string;
                     persons?: string;
-                    language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar" | "vi";
                 };
                 header?: never;
                 path: {
@@ -20226,6 +22062,58 @@ export interface paths {
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-travelling`, `/problems/already-arrived`, `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/returns/{caseRef}/unreachable": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header: {
+                    /** @description The revision that you last read, in quotes: "3". */
+                    "If-Match": string;
+                };
+                path: {
+                    caseRef: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["UnreachableDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["ActAnswerDto"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/nothing-awaited`, `/problems/revision-changed`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -20809,6 +22697,49 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/statistics/intake/features": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["FeaturesView"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/statistics/intake/lessons": {
         parameters: {
             query?: never;
@@ -20969,6 +22900,104 @@ export interface paths {
                     };
                     content: {
                         "application/json": components["schemas"]["OwnFiguresView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/statistics/intake/report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: {
+                    /** @description First day of the period, in UTC. Default: 1 January of the year of `to`. */
+                    from?: string;
+                    /** @description Last day of the period. Default: today. */
+                    to?: string;
+                };
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["OwnReportView"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/invalid-fields` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/statistics/intake/report/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: {
+                    /** @description First day of the period, in UTC. Default: 1 January of the year of `to`. */
+                    from?: string;
+                    /** @description Last day of the period. Default: today. */
+                    to?: string;
+                    language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+                };
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                /** @description The workbook */
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet": string;
                     };
                 };
                 /** @description Problem (RFC 9457): `/problems/invalid-fields` */
@@ -21673,6 +23702,49 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/support-requests/in-doubt": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path?: never;
+                cookie?: never;
+            };
+            requestBody?: never;
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["CasesInDoubtDto"];
+                    };
+                };
+                /** @description Problem (RFC 9457) */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/support-requests/{id}": {
         parameters: {
             query?: never;
@@ -21787,7 +23859,11 @@ export interface paths {
                 };
                 cookie?: never;
             };
-            requestBody?: never;
+            requestBody?: {
+                content: {
+                    "application/json": components["schemas"]["HourCallBackDto"];
+                };
+            };
             responses: {
                 200: {
                     headers: {
@@ -21797,7 +23873,7 @@ export interface paths {
                         "application/json": components["schemas"]["ArrivalHourView"];
                     };
                 };
-                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-awaiting-call-back`, `/problems/second-person` */
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-awaiting-call-back`, `/problems/second-person`, `/problems/revision-changed` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -22138,6 +24214,55 @@ export interface paths {
                     content?: never;
                 };
                 /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/not-offered`, `/problems/already-covered`, `/problems/request-superseded` */
+                default: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/problem+json": components["schemas"]["Problem"];
+                    };
+                };
+            };
+        };
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/support-requests/{id}/former-lead/end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post: {
+            parameters: {
+                query?: never;
+                header?: never;
+                path: {
+                    id: string;
+                };
+                cookie?: never;
+            };
+            requestBody: {
+                content: {
+                    "application/json": components["schemas"]["FormerLeadDto"];
+                };
+            };
+            responses: {
+                200: {
+                    headers: {
+                        [name: string]: unknown;
+                    };
+                    content: {
+                        "application/json": components["schemas"]["FormerLeadDto"];
+                    };
+                };
+                /** @description Problem (RFC 9457): `/problems/not-found`, `/problems/invalid-fields` */
                 default: {
                     headers: {
                         [name: string]: unknown;
@@ -22618,7 +24743,12 @@ export interface paths {
         };
         get: {
             parameters: {
-                query?: never;
+                query?: {
+                    /** @description The language of the page */
+                    lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
+                };
                 header?: never;
                 path: {
                     token: string;
@@ -22648,7 +24778,12 @@ export interface paths {
         put?: never;
         post: {
             parameters: {
-                query?: never;
+                query?: {
+                    /** @description The language of the page */
+                    lang?: string;
+                    /** @description The same as `lang` */
+                    language?: string;
+                };
                 header?: never;
                 path: {
                     token: string;
@@ -23339,14 +25474,14 @@ export interface components {
         AccessListView: {
             items: components["schemas"]["AccessView"][];
             /** @description Roles that have reached their limit of users on this case */
-            fullRoles: ("representative" | "guardian" | "counsellor" | "identifier")[];
+            fullRoles: ("representative" | "guardian" | "counsellor" | "identifier" | "assessor")[];
             /** @description Access cannot be granted to a draft */
             isDraft: boolean;
         };
         AccessView: {
             userId: string;
             /** @enum {string} */
-            role: "representative" | "guardian" | "counsellor" | "identifier";
+            role: "representative" | "guardian" | "counsellor" | "identifier" | "assessor";
             /** Format: date-time */
             grantedAt: string;
             hasComeIn: boolean;
@@ -23375,14 +25510,14 @@ export interface components {
              */
             userId: string;
             /** @enum {string} */
-            role: "representative" | "guardian" | "counsellor" | "identifier";
+            role: "representative" | "guardian" | "counsellor" | "identifier" | "assessor";
         };
         AccountInvitationDto: {
             /** Format: uuid */
             invitationId: string;
             userId: string;
             organisation: string;
-            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder")[];
+            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor")[];
             /** Format: uuid */
             caseRef: string | null;
             invitedBy: string;
@@ -23409,6 +25544,13 @@ export interface components {
             accounts: string[];
             /** Format: date-time */
             linkedAt: string;
+        };
+        AccountName: {
+            user: string;
+            name: string;
+        };
+        AccountNamesView: {
+            items: components["schemas"]["AccountName"][];
         };
         AccountPageDto: {
             items: components["schemas"]["AccountDto"][];
@@ -23487,7 +25629,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -23495,6 +25637,13 @@ export interface components {
             onBehalfOf?: string;
             document?: string;
             reasons: string;
+        };
+        AfterRefusalView: {
+            isReferred: boolean;
+            isNotified: boolean;
+            failedAttempts: components["schemas"]["ContactAttemptDto"][] | null;
+            /** @enum {string|null} */
+            outcome: "asylum-claim" | "residence-permit" | "toleration" | "none" | null;
         };
         AlertAcknowledgementDto: {
             /** @description The `version` that you last read. A grouped alert stays open for the cases added to it since */
@@ -23509,7 +25658,7 @@ export interface components {
             alertId: string;
             version: number;
             /** @enum {string} */
-            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-58" | "AL-59" | "AL-60" | "AL-61" | "AL-62" | "AL-63" | "AL-64" | "AL-65" | "AL-66" | "AL-67" | "AL-68" | "AL-69" | "AL-70" | "AL-71" | "AL-72" | "AL-73" | "AL-74" | "AL-75" | "AL-76" | "AL-77" | "AL-78" | "AL-79" | "AL-80" | "AL-81" | "AL-82" | "AL-83" | "AL-84" | "AL-85" | "AL-86" | "AL-87" | "AL-88" | "AL-89" | "AL-90" | "AL-93" | "AL-94" | "AL-95" | "AL-96" | "AL-97" | "AL-98";
+            code: "AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-58" | "AL-59" | "AL-60" | "AL-61" | "AL-62" | "AL-63" | "AL-64" | "AL-65" | "AL-66" | "AL-67" | "AL-68" | "AL-69" | "AL-70" | "AL-71" | "AL-72" | "AL-73" | "AL-74" | "AL-75" | "AL-76" | "AL-77" | "AL-78" | "AL-79" | "AL-80" | "AL-81" | "AL-82" | "AL-83" | "AL-84" | "AL-85" | "AL-86" | "AL-87" | "AL-88" | "AL-89" | "AL-90" | "AL-93" | "AL-94" | "AL-95" | "AL-96" | "AL-97" | "AL-98" | "AL-100" | "AL-104" | "AL-110" | "AL-112" | "AL-114" | "AL-118" | "AL-120" | "AL-122" | "AL-133" | "AL-134" | "AL-135";
             /** @enum {string} */
             severity: "info" | "warning" | "high" | "critical";
             /** @enum {string} */
@@ -23523,6 +25672,8 @@ export interface components {
             /** Format: date-time */
             raisedAt: string;
             /** Format: date-time */
+            reportedAgainAt: string | null;
+            /** Format: date-time */
             acknowledgeBy: string | null;
             /** Format: date-time */
             acknowledgedAt: string | null;
@@ -23531,6 +25682,8 @@ export interface components {
             /** Format: date-time */
             closedAt: string | null;
             escalatedTo: string | null;
+            escalatedAtOnce: boolean;
+            escalates: boolean;
             count: number;
             /** Format: uuid */
             groupId: string | null;
@@ -23600,6 +25753,8 @@ export interface components {
         AppliedView: {
             importId: string;
             changedCountries: string[];
+            /** @description Values that would lower a level were not applied. They wait in this import until a second analyst applies it */
+            waitingImportId: string | null;
         };
         ApprovalCountQuestion: Record<string, never>;
         ApprovalView: {
@@ -23627,6 +25782,8 @@ export interface components {
             handoverAccepted?: boolean;
             /** @default false */
             somebodyMissing?: boolean;
+            /** @description Whether each service in `safetyMeasures` is in place. A missing one alerts officers and monitors (AL-120). */
+            measures?: components["schemas"]["CheckedMeasureDto"][];
             told?: components["schemas"]["ToldDto"];
         };
         ArrivalHourView: {
@@ -23639,6 +25796,12 @@ export interface components {
             /** Format: uuid */
             refusalId?: string | null;
             othersConditions?: ("arrival-by-day" | "notice-48h")[];
+        };
+        ArrivalRetractionView: {
+            /** Format: uuid */
+            caseRef: string;
+            /** @enum {string} */
+            state: "expected" | "not-met";
         };
         ArrivalView: {
             /** Format: uuid */
@@ -23663,7 +25826,7 @@ export interface components {
             /** Format: email */
             email: string;
             /** @enum {string} */
-            language: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+            language: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
             /** Format: date */
             dueOn: string;
         };
@@ -23671,6 +25834,10 @@ export interface components {
             services: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
             /** @enum {string} */
             state: "open" | "silent" | "confirmed" | "declined" | "withdrawn" | "released";
+            notProvided: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
+            /** @enum {string|null} */
+            reason: "capacity" | "competence" | "conflict-of-interest" | "safety" | "funding" | "other" | null;
+            isPending: boolean;
         };
         AskedEvidenceDto: {
             /** Format: uuid */
@@ -23698,6 +25865,91 @@ export interface components {
             /** @description It rests on a value that was not checked against a legal text */
             unverified: boolean;
             source: string | null;
+        };
+        AssessmentDraftView: {
+            digest: string;
+            changed: boolean;
+            parts: components["schemas"]["DraftPartView"][];
+        };
+        AssessmentPartDto: {
+            version: number;
+            text: components["schemas"]["AssessmentText"];
+            citations: components["schemas"]["CitedItemDto"][];
+        };
+        AssessmentPartView: {
+            /** @example risk-debtOutstanding */
+            partId: string;
+            /** @enum {string} */
+            kind: "account" | "finding" | "health" | "disclosures" | "protection" | "relocation" | "child" | "conclusion";
+            risk: string | null;
+            /** Format: uuid */
+            personRef: string | null;
+            digest: string;
+            /** @enum {string} */
+            status: "readable" | "withheld" | "erased" | "unreadable";
+            text: components["schemas"]["AssessmentText"] | null;
+            citations: components["schemas"]["CitationView"][];
+            sources: components["schemas"]["SourceOutlineView"][];
+        };
+        AssessmentSignatureDto: {
+            /** @enum {boolean} */
+            independent: true;
+            draftDigest: string;
+        };
+        AssessmentSignedView: {
+            /** Format: uuid */
+            caseRef: string;
+            revision: number;
+            /** @enum {string} */
+            state: "draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision";
+            reasons: string[];
+            version: number;
+            /** Format: uuid */
+            evidenceId: string;
+        };
+        AssessmentText: {
+            /** @example 2027-01-04 */
+            interviewedOn?: string;
+            language?: string;
+            interpreter?: string;
+            history?: string;
+            fears?: string;
+            wishes?: string;
+            reported?: string;
+            /** @enum {string} */
+            credibility?: "accepted" | "not-accepted" | "uncertain" | "";
+            reasons?: string;
+            reply?: string;
+            onReturn?: string;
+            searched?: string;
+            place?: string;
+            reach?: string;
+            livelihood?: string;
+            risks?: string;
+            cutting?: string;
+            /** @enum {string} */
+            realRisk?: "yes" | "no" | "";
+        };
+        AssessmentVersionView: {
+            version: number;
+            /** Format: date-time */
+            signedAt: string;
+            signerName: string | null;
+            organisation: string;
+            retracted: boolean;
+        };
+        AssessmentView: {
+            revision: number;
+            forced: boolean;
+            destination: string | null;
+            /** @enum {string} */
+            access: "write" | "read" | "outline";
+            questions: components["schemas"]["RiskQuestionView"][];
+            form: components["schemas"]["FormPartView"][];
+            missing: components["schemas"]["MissingView"][];
+            draft: components["schemas"]["AssessmentDraftView"] | null;
+            signed: components["schemas"]["SignedAssessmentView"] | null;
+            versions: components["schemas"]["AssessmentVersionView"][];
         };
         AssigneeView: {
             user: string;
@@ -23797,6 +26049,8 @@ export interface components {
         AssistedPersonView: {
             /** @description Names and contact only */
             person: components["schemas"]["ReferralIdentityBody"];
+            /** @description Contact details are withheld until it is clear which are safe. Do not use earlier ones */
+            isContactWithheld?: boolean;
         };
         AttachmentDto: {
             /** Format: uuid */
@@ -23839,6 +26093,7 @@ export interface components {
             dutyNumber: string | null;
             /** @description A monitor organisation. Without one, no card is issued */
             complaintsBody: string | null;
+            hasDecisionTexts: boolean;
         };
         AuthorityNoteDto: {
             /** Format: uuid */
@@ -23858,6 +26113,16 @@ export interface components {
             partnerId: string;
             /** @enum {string} */
             state: "open" | "answered" | "accepted" | "honoured" | "lapsed";
+        };
+        AuthorityStateView: {
+            authority: string;
+            /** @example IT */
+            state: string;
+            /** @description Whether the rulebook in force has national rules for this State */
+            hasOverlay: boolean;
+        };
+        AuthorityStatesView: {
+            items: components["schemas"]["AuthorityStateView"][];
         };
         AwaitedFromAnalystView: {
             /** @description Checks that are missing or expired */
@@ -23893,6 +26158,7 @@ export interface components {
             /** Format: uuid */
             journeyId: string;
             version: number;
+            toAccept: ("receiver" | "place")[];
             /** @enum {string|null} */
             answer: "awaited" | "accepted" | "refused" | null;
             unacceptedLegs: number[];
@@ -23909,6 +26175,68 @@ export interface components {
             cancelled: boolean;
             returns: string[];
             warnings: components["schemas"]["JourneyWarningView"][];
+        };
+        BriefEntryDto: {
+            /** @enum {string} */
+            topic: "traffickers" | "re-trafficking" | "debt" | "family" | "protection" | "shelters" | "relocation" | "prosecution" | "children" | "health";
+            /** @description ISO 3166-2. Without it, the entry covers the whole country */
+            region?: string;
+            /**
+             * @description `position`: a government's own assessment, or case law
+             * @default evidence
+             * @enum {string}
+             */
+            kind?: "evidence" | "position";
+            text: string;
+            passageIds?: string[];
+            outsideSource?: components["schemas"]["OutsideSourceDto"];
+        };
+        BriefEntryView: {
+            /** Format: uuid */
+            entryId: string;
+            country: string;
+            /** @enum {string} */
+            topic: "traffickers" | "re-trafficking" | "debt" | "family" | "protection" | "shelters" | "relocation" | "prosecution" | "children" | "health";
+            region: string | null;
+            /** @enum {string} */
+            kind: "evidence" | "position";
+            text: string;
+            /** @description The passages, then the outside source */
+            sources: components["schemas"]["BriefSourceView"][];
+            /** @description As entered */
+            outsideSource: components["schemas"]["OutsideSourceDto"] | null;
+            /** @description true: a starter entry, which a language model wrote */
+            isModelWritten: boolean;
+            /**
+             * Format: date
+             * @description When an analyst checked the starter entry against its source
+             */
+            checkedOn: string | null;
+            /** @description false: an unchecked starter entry outside a demonstration */
+            isCitable: boolean;
+            /** @description For `If-Match` */
+            revision: number;
+        };
+        BriefSourceView: {
+            /** @description null: the outside source */
+            passageId: string | null;
+            reportId: string | null;
+            /**
+             * @description null: an outside source that is not known to be outdated
+             * @enum {string|null}
+             */
+            reportStatus: "current" | "replaced" | "withdrawn" | null;
+            publisher: string;
+            title: string;
+            /** Format: date */
+            publishedOn: string;
+            paragraph: string | null;
+            page: number | null;
+            address: string | null;
+        };
+        BriefView: {
+            /** @description By topic, oldest first; at most 500 */
+            items: components["schemas"]["BriefEntryView"][];
         };
         BudgetApprovalDto: {
             lineIds: string[];
@@ -24041,7 +26369,7 @@ export interface components {
             isOutcomeUnavailable: boolean;
             donors: string[];
             tasks: components["schemas"]["PlanTaskView"][];
-            actions: ("add-goals" | "set-goal-result" | "add-lines" | "approve-budget" | "add-payment" | "add-receipt" | "submit-claim" | "add-survey" | "write-report" | "approve-report" | "decide-claim" | "mark-claim-paid" | "extend-funding")[];
+            actions: ("add-goals" | "set-goal-result" | "add-lines" | "approve-budget" | "add-payment" | "add-receipt" | "submit-claim" | "add-survey" | "write-report" | "approve-report" | "decide-claim" | "mark-claim-paid" | "retract-claim-payment" | "extend-funding" | "request-funding")[];
         };
         CaseReviewView: {
             /** Format: uuid */
@@ -24068,6 +26396,9 @@ export interface components {
             confirmed: components["schemas"]["ServiceCode"][];
             uncovered: components["schemas"]["ServiceCode"][];
             partnersAsked: number;
+        };
+        CasesInDoubtDto: {
+            caseRefs: string[];
         };
         ChangeDecisionDto: {
             /** @enum {string} */
@@ -24097,6 +26428,10 @@ export interface components {
             approvalValid: boolean;
             /** @description Continues the feed after this case */
             cursor: string;
+        };
+        ChangedLevelView: {
+            before: string;
+            after: string;
         };
         ChangedPartnerDto: {
             name: string;
@@ -24160,6 +26495,13 @@ export interface components {
             /** @description Fields not applied or proposed, in whole or part, because a machine account or status change would extend trust */
             notTaken?: string[];
         };
+        ChangedValueView: {
+            fact: string;
+            /** @description Any value of the fact. Null if it is unknown. */
+            before: unknown;
+            /** @description Any value of the fact. Null if it is unknown. */
+            after: unknown;
+        };
         ChannelView: {
             /** @example email */
             channel: string;
@@ -24199,6 +26541,10 @@ export interface components {
              */
             countries: string[];
         };
+        CheckedMeasureDto: {
+            service: components["schemas"]["ServiceCode"];
+            inPlace: boolean;
+        };
         CheckpointPage: {
             keys: string[];
             items: components["schemas"]["CheckpointView"][];
@@ -24208,6 +26554,45 @@ export interface components {
             number: number;
             size: number;
             note: string;
+        };
+        CitationQuestion: Record<string, never>;
+        CitationView: {
+            /** @enum {string} */
+            kind: "passage" | "entry";
+            /** Format: uuid */
+            id: string;
+            quotation: string;
+            /** Format: date-time */
+            citedAt: string;
+            sources: components["schemas"]["CitedSourceView"][];
+            entry?: components["schemas"]["CitedEntryView"];
+        };
+        CitedEntryView: {
+            isPosition: boolean;
+            region: string | null;
+            isModelWritten: boolean;
+            /** Format: date */
+            checkedOn: string | null;
+        };
+        CitedItemDto: {
+            /** @enum {string} */
+            kind: "passage" | "entry";
+            /** Format: uuid */
+            id: string;
+        };
+        CitedSourceView: {
+            publisher: string;
+            /** Format: date */
+            publishedOn: string;
+            /** @enum {string} */
+            status: "current" | "replaced" | "withdrawn";
+            /** Format: uuid */
+            reportId: string | null;
+            title: string;
+            paragraph: string | null;
+            page: number | null;
+            address: string | null;
+            old: boolean;
         };
         ClaimAbroadDto: {
             representative: boolean;
@@ -24223,6 +26608,9 @@ export interface components {
             /** Format: date */
             on: string;
             reasons: string | null;
+        };
+        ClaimCheckDto: {
+            wholeUnitIds?: string[];
         };
         ClaimDetailsDto: {
             /**
@@ -24288,6 +26676,7 @@ export interface components {
             amountAwarded: number | null;
             amountPaid: number;
             outstanding: number;
+            uncheckedAmounts: components["schemas"]["UncheckedAmountView"][];
             abroad: components["schemas"]["ClaimAbroadDto"];
             continuesAbroad: boolean;
             payments: components["schemas"]["ClaimPaymentView"][];
@@ -24299,7 +26688,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -24385,7 +26774,7 @@ export interface components {
             complaintId: string;
         };
         ComplaintListView: {
-            items: components["schemas"]["ComplaintSummaryView"][];
+            items: components["schemas"]["ListedComplaintView"][];
             nextCursor: string | null;
             /** @description The authorities whose complaints your organisation receives */
             authorities: string[];
@@ -24393,42 +26782,6 @@ export interface components {
         ComplaintReceiptView: {
             /** @description 20 digits in groups of four. They cannot be shown again */
             receipt: string;
-        };
-        ComplaintSummaryView: {
-            /** Format: uuid */
-            complaintId: string;
-            /** @enum {string} */
-            kind: "complaint" | "urgent";
-            authority: string;
-            /** @enum {string|null} */
-            subject: "escort" | "officer" | "partner" | "adviser" | "other" | null;
-            /** @enum {string} */
-            channel: "page" | "phone";
-            /**
-             * Format: uuid
-             * @description The case of the card that was used. The case may have been erased since
-             */
-            caseRef: string | null;
-            /**
-             * Format: uuid
-             * @description The complaint with whose receipt this urgent request was sent
-             */
-            follows: string | null;
-            /** Format: date-time */
-            receivedAt: string;
-            /** Format: date-time */
-            replyDueAt: string | null;
-            /** Format: date-time */
-            outcomeDueAt: string | null;
-            /** Format: date-time */
-            repliedAt: string | null;
-            /** Format: date-time */
-            closedAt: string | null;
-            /** @enum {string|null} */
-            outcome: "upheld" | "not-upheld" | "referred" | "withdrawn" | "handled" | null;
-            /** @description The sender wrote last */
-            hasNews: boolean;
-            isOverdue: boolean;
         };
         ComplaintView: {
             /** Format: uuid */
@@ -24464,10 +26817,13 @@ export interface components {
             outcome: "upheld" | "not-upheld" | "referred" | "withdrawn" | "handled" | null;
             /** @description The sender wrote last */
             hasNews: boolean;
+            /** @description Release 0.3.0 destroyed the key of one or more texts */
+            hasLostText: boolean;
             isOverdue: boolean;
             hasReceipt: boolean;
-            /** @description Oldest first */
+            /** @description One page, which ends early after 1 MB of text */
             entries: components["schemas"]["ComplaintEntryView"][];
+            nextCursor: string | null;
         };
         CompleteDecisionView: {
             /**
@@ -24554,7 +26910,7 @@ export interface components {
             /** Format: email */
             email: string;
             /** @enum {string} */
-            role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder";
+            role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor";
             organisation: string;
         };
         ConflictDeclarationDto: {
@@ -24578,7 +26934,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -24588,7 +26944,7 @@ export interface components {
             /** Format: uuid */
             personRef: string;
             /** @enum {string} */
-            code: "CN-01" | "CN-02" | "CN-03" | "CN-04" | "CN-05" | "CN-06" | "CN-07";
+            code: "CN-01" | "CN-02" | "CN-03" | "CN-04" | "CN-05" | "CN-06" | "CN-07" | "CN-11";
             given: boolean;
             textVersion?: string;
             /** @example AL */
@@ -24606,7 +26962,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            note?: "for-another-country" | "needs-guardian" | "of-former-entry";
+            note?: "for-another-country" | "needs-guardian" | "of-former-entry" | "refused-on-linked-case";
         };
         ConsistencyView: {
             from: number;
@@ -24648,7 +27004,7 @@ export interface components {
         CountedFactorView: {
             /** @example RF-01 */
             code: string;
-            title?: Record<string, never>;
+            title?: string;
             /** @enum {string} */
             weight?: "grave" | "major" | "minor";
             /** @enum {string} */
@@ -24692,8 +27048,12 @@ export interface components {
             value: "yes" | "no" | "unknown";
             /** @example GDACS Red alert EQ 1234567 */
             source: string;
-            /** @example 2026-03-01 */
+            /**
+             * Format: date
+             * @example 2026-03-01
+             */
             from: string;
+            /** Format: date */
             until?: string;
             /** @description The country's `warningsEntered` as last read. `regionAffected: no` is rejected if a warning was added since */
             warningsSeen?: number;
@@ -24830,10 +27190,16 @@ export interface components {
             awaitingAnalyst: components["schemas"]["AwaitedFromAnalystView"];
             /** @description For analysts and monitors. Covers the whole country and complete quarters, and affects no level */
             incidents?: components["schemas"]["IncidentsView"];
+            /**
+             * @description Set if conflict alone makes the whole country extreme: the source whose file would tell its regions apart
+             * @example ucdp-events
+             */
+            regionalSource?: string;
         };
         CountsView: {
             states: components["schemas"]["StateCountView"][];
             awaitsSecondSignature: number;
+            waitsAfterRefusal: number;
         };
         DayView: {
             /** Format: date */
@@ -24917,12 +27283,21 @@ export interface components {
             /** Format: date-time */
             secondApprovalDueAt: string | null;
         };
+        DecisionDraftDto: {
+            /** @enum {string} */
+            outcome: "approve" | "refuse";
+            referForProtection?: boolean;
+            returnDecision?: components["schemas"]["ReturnDecisionDto"];
+            reasons?: string;
+            answers?: components["schemas"]["DraftAnswerDto"][];
+        };
         DecisionDto: {
             /** @enum {string} */
             outcome: "approve" | "refuse";
             reasons: string;
             referForProtection?: boolean;
             answers?: components["schemas"]["AnswerDto"][];
+            returnDecision?: components["schemas"]["ReturnDecisionDto"];
             document?: string;
             /** @description The case's `marks` (change tokens) as last read. An approval fails with 412 if there is a new one. Refusals skip this check. */
             readMarks?: string[];
@@ -24937,6 +27312,7 @@ export interface components {
             openSafeguards: string[];
             objectionWorkingDays: number;
             timeToObject: components["schemas"]["TimeToObjectView"] | null;
+            remedies: components["schemas"]["LetterRemediesView"] | null;
             services: components["schemas"]["ServiceCode"][];
             receivedBy: components["schemas"]["ReceivingPartnerView"] | null;
             reception: components["schemas"]["ReceivingPartnerView"] | null;
@@ -24958,6 +27334,19 @@ export interface components {
             first: components["schemas"]["FirstSignatureView"] | null;
             question: components["schemas"]["OpenQuestionView"] | null;
             refusals: components["schemas"]["EarlierRefusalView"][];
+        };
+        DecisionTextsDto: {
+            letterhead?: components["schemas"]["LetterheadDto"];
+            forced?: components["schemas"]["ForcedRemediesDto"];
+            voluntary?: string;
+            refusal?: string;
+        };
+        DecisionTextsView: {
+            forced: components["schemas"]["ForcedRemediesDto"] | null;
+            voluntary: string | null;
+            refusal: string | null;
+            letterhead: components["schemas"]["LetterheadView"] | null;
+            standards: components["schemas"]["StandardRemediesView"][];
         };
         DecisionView: {
             holds: boolean;
@@ -25022,7 +27411,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -25044,7 +27433,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -25115,6 +27504,8 @@ export interface components {
             checks: components["schemas"]["CheckStatusView"][];
             /** @description Result of the last treaty check */
             missingTreaties: number | null;
+            /** @description The missing treaties, if the source names them */
+            notPartyTo: string[];
             /** @description Dimensions whose figures are missing, expired or about to expire */
             dimensions: components["schemas"]["DimensionGapView"][];
             /** @description Flags that an analyst has to verify */
@@ -25227,7 +27618,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -25243,7 +27634,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -25323,6 +27714,30 @@ export interface components {
             services: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
             seen: string;
         };
+        DraftAnswerDto: {
+            /** @example RF-19 */
+            code: string;
+            text: string;
+        };
+        DraftPartView: {
+            /** @example risk-debtOutstanding */
+            partId: string;
+            /** @enum {string} */
+            kind: "account" | "finding" | "health" | "disclosures" | "protection" | "relocation" | "child" | "conclusion";
+            risk: string | null;
+            /** Format: uuid */
+            personRef: string | null;
+            digest: string;
+            /** @enum {string} */
+            status: "readable" | "withheld" | "erased" | "unreadable";
+            text: components["schemas"]["AssessmentText"] | null;
+            citations: components["schemas"]["CitationView"][];
+            sources: components["schemas"]["SourceOutlineView"][];
+            version: number;
+            /** Format: date-time */
+            savedAt: string;
+            savedBy: string;
+        };
         DrawDto: {
             nonce: string;
             size: number;
@@ -25362,13 +27777,13 @@ export interface components {
              * @default en
              * @enum {string}
              */
-            language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+            language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
             /** @default UTC */
             timeZone?: string;
         };
         DutyDto: {
             /** @enum {string} */
-            role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "authority-head" | "monitor-lead" | "oversight-body" | "supervisory-authority" | "leg-contact";
+            role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "authority-head" | "monitor-lead" | "oversight-body" | "supervisory-authority" | "leg-contact";
             contacts: components["schemas"]["DutyContactDto"][];
         };
         DutyList: {
@@ -25403,7 +27818,10 @@ export interface components {
             publisher: string;
             /** @example TIP Report 2025 */
             edition: string;
-            /** @example 2025-03-31 */
+            /**
+             * Format: date
+             * @example 2025-03-31
+             */
             referenceEnd: string;
             /** @description Where you checked that there is no newer edition */
             source: string;
@@ -25522,6 +27940,8 @@ export interface components {
         EnteredView: {
             entryId: string;
             changed: boolean;
+            /** @description Values that would lower a level were not applied. They wait in this import until a second analyst applies it */
+            waitingImportId: string | null;
         };
         ErasurePage: {
             items: components["schemas"]["ErasureView"][];
@@ -25561,10 +27981,12 @@ export interface components {
             /** @description Address or document that was consulted */
             source: string;
             /**
-             * @description `none`: nothing beyond the events on record, which stay in force. The others enter a country-wide event from today
+             * @description `none`: nothing beyond the events on record, which stay in force. The others enter an event from today
              * @enum {string}
              */
             finding: "none" | "unverified" | "confirmed";
+            /** @description Limits the event to these ISO 3166-2 regions, if the form names one country. Without regions it covers the whole country */
+            regions?: string[];
         };
         EventDifferenceView: {
             country: string;
@@ -25637,6 +28059,8 @@ export interface components {
             document: string | null;
             counts: boolean;
             verified: boolean;
+            referenceOnly: boolean;
+            written: boolean;
         };
         EvidenceRequestView: {
             /** Format: uuid */
@@ -25756,6 +28180,9 @@ export interface components {
             /** Format: uuid */
             remove: string;
         };
+        FeaturesView: {
+            items: ("missions" | "recommendations" | "claims" | "reintegration-outcomes")[];
+        };
         FieldComparisonView: {
             /** @enum {string} */
             field: "name" | "birthDate" | "number";
@@ -25769,10 +28196,8 @@ export interface components {
             total: number;
             /** @description Those whose `dueOn` has passed */
             overdue: number;
-            /** @description An authority has 2,000 or more returns in one state. Only the oldest 2,000 of them were counted. */
-            partial: boolean;
-            /** @description False with more than 300 blocked returns: `blocked` then includes those of `assessment`. */
-            separatesAssessment: boolean;
+            /** @description Refused returns whose person awaits the notification or the outcome of protection */
+            waitsAfterRefusal: number;
             /** @description Every stage, in the order of the process */
             stages: components["schemas"]["StageFigure"][];
             /** @description Full days in the current state, for registered returns without a valid approval */
@@ -25890,6 +28315,8 @@ export interface components {
             /** @enum {string} */
             proceedings?: "done" | "running" | "blocked" | "n/a";
             services?: components["schemas"]["DeliveredDto"][];
+            /** @description Whether each service in `safetyMeasures` is in place. A missing one alerts officers and monitors (AL-120). */
+            measures?: components["schemas"]["CheckedMeasureDto"][];
             rating?: number;
             /** @enum {string} */
             wish?: "go-on" | "less" | "stop";
@@ -25927,6 +28354,7 @@ export interface components {
             /** @enum {string} */
             state: "planned" | "overdue" | "not-reached";
             services: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
+            safetyMeasures: components["schemas"]["ServiceCode"][];
             country: string | null;
             person: components["schemas"]["FollowedPersonDto"] | null;
             /** Format: date-time */
@@ -25939,6 +28367,13 @@ export interface components {
             region: string | null;
             dependants: number;
         };
+        ForcedRemediesDto: {
+            appeal: string;
+            suspension: string;
+            urgentRelief: string;
+            body: string;
+            address: string;
+        };
         ForeignReferralView: {
             peer: string;
             peerName: string;
@@ -25950,6 +28385,29 @@ export interface components {
             needs?: components["schemas"]["PackageNeedsDto"];
             /** @description For representatives and guardians */
             claims?: components["schemas"]["PackageClaimDto"][];
+        };
+        FormFieldView: {
+            /** @enum {string} */
+            name: "interviewedOn" | "language" | "interpreter" | "history" | "fears" | "wishes" | "reported" | "credibility" | "reasons" | "reply" | "onReturn" | "searched" | "place" | "reach" | "livelihood" | "risks" | "cutting" | "realRisk";
+            required: boolean;
+        };
+        FormPartView: {
+            /** @example risk-debtOutstanding */
+            partId: string;
+            /** @enum {string} */
+            kind: "account" | "finding" | "health" | "disclosures" | "protection" | "relocation" | "child" | "conclusion";
+            risk: string | null;
+            /** Format: uuid */
+            personRef: string | null;
+            required: boolean;
+            needsSource: boolean;
+            topics: ("traffickers" | "re-trafficking" | "debt" | "family" | "protection" | "shelters" | "relocation" | "prosecution" | "children" | "health")[];
+            fields: components["schemas"]["FormFieldView"][];
+            attention: ("new" | "reported-again" | "risks-changed" | "source-outdated")[];
+        };
+        FormerLeadDto: {
+            /** Format: uuid */
+            partnerId: string;
         };
         FreePlacesDto: {
             free: number;
@@ -25966,7 +28424,7 @@ export interface components {
         };
         FullRolesView: {
             /** @description No further account can be invited in these */
-            fullRoles: ("representative" | "guardian" | "counsellor" | "identifier")[];
+            fullRoles: ("representative" | "guardian" | "counsellor" | "identifier" | "assessor")[];
         };
         FunderYearView: {
             /** @enum {string} */
@@ -25978,6 +28436,10 @@ export interface components {
             peopleAtMost: number;
             /** @description Without the currencies of fewer than five cases */
             spending: components["schemas"]["PlanSpendingView"][];
+        };
+        FundingDeclineDto: {
+            /** @description The partner reads them. */
+            reasons: string;
         };
         FundingDto: {
             payer: string;
@@ -26007,6 +28469,18 @@ export interface components {
             recordedAt: string;
             reasons: string | null;
         };
+        FundingRequestView: {
+            /** Format: uuid */
+            requestId: string;
+            ceiling: number;
+            currency: string;
+            /** @enum {string} */
+            state: "open" | "raised" | "declined";
+            /** Format: date */
+            requestedOn: string;
+            reasons: string | null;
+            declineReasons: string | null;
+        };
         FundingTermsDto: {
             country?: string;
             payer: string;
@@ -26028,6 +28502,12 @@ export interface components {
             validFrom: string;
             /** Format: date-time */
             validUntil: string;
+            /** @description The authority’s time zone, in which the sheet and the escort’s page show times */
+            timeZone: string;
+        };
+        GateSheetsCancellationView: {
+            /** Format: uuid */
+            actId: string;
         };
         GateSheetsView: {
             /** @description One for each booked journey */
@@ -26067,6 +28547,7 @@ export interface components {
             history: {
                 [key: string]: unknown;
             } | null;
+            safetyNotes: components["schemas"]["SafetyNoteView"][];
             services: components["schemas"]["ServiceCode"][];
             journeys: components["schemas"]["JourneyAnswerDto"][];
             otherReceivers: components["schemas"]["OtherReceiverView"][];
@@ -26115,6 +28596,10 @@ export interface components {
             refusalId?: string | null;
             onBehalf?: components["schemas"]["OnBehalfDto"];
         };
+        HourCallBackDto: {
+            /** Format: date-time */
+            arrivesAt?: string;
+        };
         IdentityAccessPage: {
             items: components["schemas"]["IdentityAccessView"][];
             next: string | null;
@@ -26124,7 +28609,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
-            action: "return.read-identity" | "identity.emergency" | "handover.read" | "return.read-file" | "document.read-copy" | "person.export" | "return.consent";
+            action: "return.read-identity" | "identity.emergency" | "handover.read" | "return.read-file" | "return.read-assessment" | "document.read-copy" | "person.export" | "return.consent";
             actor: string;
             organisation: string;
             roles: string[];
@@ -26276,6 +28761,8 @@ export interface components {
             previewedAt: string;
             /** Format: date-time */
             appliedAt: string | null;
+            /** @description One analyst has applied it, and it lowers a level. Another must apply it within 72 hours */
+            awaitsSecondAnalyst: boolean;
         };
         ImportView: {
             importId: string;
@@ -26291,6 +28778,8 @@ export interface components {
             previewedAt: string;
             /** Format: date-time */
             appliedAt: string | null;
+            /** @description One analyst has applied it, and it lowers a level. Another must apply it within 72 hours */
+            awaitsSecondAnalyst: boolean;
             rowsRead: number;
             /** @description Cells that the publisher marks as not available, and figures that could not be calculated */
             missing: number;
@@ -26354,7 +28843,10 @@ export interface components {
             edition: string;
             /** @example April 2025 to March 2026 */
             referencePeriod: string;
-            /** @example 2026-03-31 */
+            /**
+             * Format: date
+             * @example 2026-03-31
+             */
             referenceEnd: string;
             /** @example public domain */
             licence: string;
@@ -26466,7 +28958,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -26483,7 +28975,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -26492,7 +28984,7 @@ export interface components {
             document?: string;
             userId: string;
             /** @enum {string} */
-            role: "representative" | "guardian" | "counsellor" | "identifier";
+            role: "representative" | "guardian" | "counsellor" | "identifier" | "assessor";
         };
         InvitationPageDto: {
             staff: components["schemas"]["StaffOrganisationDto"][];
@@ -26551,6 +29043,8 @@ export interface components {
             rows: components["schemas"]["JobRowsDto"];
             /** @description Only with `mode=update`. A forecast until the job is done */
             update: components["schemas"]["JobUpdateDto"] | null;
+            /** @description The update may hold a danger, bar or court order that reaches no case. `warnings` says where */
+            mayMissDanger?: boolean;
             source: string;
             warnings: string[];
             failure: string | null;
@@ -26668,6 +29162,9 @@ export interface components {
             /** @enum {string} */
             state: "draft";
             draftVersion: string;
+        };
+        KeptInUseDto: {
+            keptInUse: boolean;
         };
         LabelledServiceDto: {
             /** @enum {string} */
@@ -26802,6 +29299,22 @@ export interface components {
             items: components["schemas"]["LessonView"][];
         };
         LetterQuestion: Record<string, never>;
+        LetterRemediesView: {
+            appeal: string;
+            suspension: string | null;
+            urgentRelief: string | null;
+            body: string | null;
+        };
+        LetterheadDto: {
+            name: string;
+            address: string;
+            contact?: string;
+        };
+        LetterheadView: {
+            name: string;
+            address: string;
+            contact: string | null;
+        };
         LevelChangeView: {
             /** Format: date */
             day: string;
@@ -26890,9 +29403,49 @@ export interface components {
              * @description `wait`: see `turnOf`
              * @enum {string}
              */
-            action: "register" | "refuse" | "legal-bar" | "task" | "safeguards" | "stop" | "linked-case" | "objection" | "travellers" | "documents" | "decide" | "second-signature" | "reconfirm" | "notify" | "itinerary" | "depart" | "failed-check" | "refer" | "wait" | "none";
+            action: "register" | "refuse" | "legal-bar" | "task" | "safeguards" | "stop" | "linked-case" | "objection" | "travellers" | "documents" | "decide" | "second-signature" | "reconfirm" | "notify" | "itinerary" | "depart" | "failed-check" | "protection" | "close" | "wait" | "none";
             task: string | null;
             awaitedBars?: string[];
+        };
+        ListedComplaintView: {
+            /** Format: uuid */
+            complaintId: string;
+            /** @enum {string} */
+            kind: "complaint" | "urgent";
+            authority: string;
+            /** @enum {string|null} */
+            subject: "escort" | "officer" | "partner" | "adviser" | "other" | null;
+            /** @enum {string} */
+            channel: "page" | "phone";
+            /**
+             * Format: uuid
+             * @description The case of the card that was used. The case may have been erased since
+             */
+            caseRef: string | null;
+            /**
+             * Format: uuid
+             * @description The complaint with whose receipt this urgent request was sent
+             */
+            follows: string | null;
+            /** Format: date-time */
+            receivedAt: string;
+            /** Format: date-time */
+            replyDueAt: string | null;
+            /** Format: date-time */
+            outcomeDueAt: string | null;
+            /** Format: date-time */
+            repliedAt: string | null;
+            /** Format: date-time */
+            closedAt: string | null;
+            /** @enum {string|null} */
+            outcome: "upheld" | "not-upheld" | "referred" | "withdrawn" | "handled" | null;
+            /** @description The sender wrote last */
+            hasNews: boolean;
+            /** @description Release 0.3.0 destroyed the key of one or more texts */
+            hasLostText: boolean;
+            isOverdue: boolean;
+            /** @description How many other complaints and requests of the same card this entry stands for. `sameCardAs` lists them */
+            moreFromCard: number;
         };
         ListedReferralView: {
             /** Format: uuid */
@@ -26979,6 +29532,8 @@ export interface components {
             excluded: components["schemas"]["ExcludedPartnerDto"][];
             /** @description Partners that the authority has barred from this case. They appear in no other list */
             barred: components["schemas"]["NamedPartnerDto"][];
+            /** @description The former lead partner that keeps access until another takes over */
+            formerLead: components["schemas"]["NamedPartnerDto"] | null;
             /** @description Partners in the country that serve other regions */
             elsewhere: number;
             /** @description Services that usually need more notice than the travel window allows */
@@ -27007,12 +29562,16 @@ export interface components {
         MechanismListView: {
             /** @description Empty where referrals are switched off */
             items: components["schemas"]["MechanismView"][];
+            /** @description The States for which a mechanism ships, in use or not */
+            shippedStates: string[];
         };
         MechanismReflectionView: {
             /** @description A step, or `referral` */
             from: string;
             minimum: components["schemas"]["MechanismDurationView"];
             until: string | null;
+            /** @description Whether it is also a statutory period for departure, which can be shortened */
+            isDeparturePeriod: boolean;
         };
         MechanismRemedyView: {
             /** @enum {string} */
@@ -27051,6 +29610,8 @@ export interface components {
             digest: string;
             /** @description The body that owns the files */
             keeper: string;
+            /** @description The keeper’s telephone number for referrers */
+            dutyNumber: string | null;
             bodies: components["schemas"]["MechanismBodyView"][];
             referrers: ("police" | "immigration" | "labour-inspectorate" | "social-services" | "health" | "ngo" | "foreign" | "other")[];
             steps: components["schemas"]["MechanismStepView"][];
@@ -27068,6 +29629,12 @@ export interface components {
              */
             unverified: string[];
             sources: string[];
+        };
+        MissingView: {
+            partId: string | null;
+            field: string | null;
+            /** @enum {string} */
+            rule: "required" | "source-required" | "identical-answer" | "question-unanswered" | "future-date";
         };
         MissionAnswerView: {
             /** Format: uuid */
@@ -27150,6 +29717,7 @@ export interface components {
             gateChecks: components["schemas"]["MissionGateCheckView"][];
             stops: components["schemas"]["MissionStopView"][];
             summary: string | null;
+            summaryVersion: number;
             addenda: components["schemas"]["AddendumView"][];
             recommendations: components["schemas"]["RecommendationView"][];
         };
@@ -27172,7 +29740,7 @@ export interface components {
         };
         NameDutyDto: {
             /** @enum {string} */
-            role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "authority-head" | "monitor-lead" | "oversight-body" | "supervisory-authority" | "leg-contact";
+            role: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "authority-head" | "monitor-lead" | "oversight-body" | "supervisory-authority" | "leg-contact";
             contacts: components["schemas"]["DutyContactDto"][];
             replaces?: string[];
         };
@@ -27252,6 +29820,17 @@ export interface components {
             /** @description How the person sees the result. */
             personsView?: string;
         };
+        NewFundingRequestDto: {
+            /** @description The requested ceiling, in minor units. */
+            ceiling: number;
+            /**
+             * @description Required if the case has no funding terms.
+             * @example EUR
+             */
+            currency?: string;
+            /** @description Officers read them. They need the person’s consent to sharing. */
+            reasons?: string;
+        };
         NewGoalDto: {
             /** @enum {string} */
             area: "housing" | "income" | "education" | "health" | "psychosocial" | "family" | "legal" | "safety" | "other";
@@ -27271,7 +29850,7 @@ export interface components {
             agreedOn?: string;
         };
         NewInvitationDto: {
-            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder")[];
+            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor")[];
             /** @example legal-aid */
             organisation: string;
             /** Format: uuid */
@@ -27285,7 +29864,7 @@ export interface components {
              * @default en
              * @enum {string}
              */
-            language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+            language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
         };
         NewMissionDto: {
             /**
@@ -27333,7 +29912,7 @@ export interface components {
         NewPlanPaymentDto: {
             /** Format: uuid */
             lineId: string;
-            /** @description In minor units of the line’s currency. */
+            /** @description In minor units of the line’s currency. Negative for a refund, or to correct a claimed payment. */
             amount: number;
             /**
              * Format: date
@@ -27461,7 +30040,7 @@ export interface components {
         };
         NotificationRecipientView: {
             /** @enum {string} */
-            language: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+            language: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
             timeZone: string;
             quietHours: components["schemas"]["QuietHoursDto"] | null;
         };
@@ -27484,7 +30063,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -27518,7 +30097,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -27616,6 +30195,7 @@ export interface components {
             number: string;
             provisional: boolean;
             paused: boolean;
+            isPauseShown?: boolean;
             changes?: components["schemas"]["RequestChangesDto"] | null;
             /** Format: date-time */
             notifyAt?: string | null;
@@ -27646,11 +30226,15 @@ export interface components {
             /** Format: uuid */
             caseRef?: string;
             confirmation?: components["schemas"]["OwnConfirmationDto"];
+            confirmedServices?: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
+            remainingServices?: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
             plannedDates?: components["schemas"]["WindowDto"] | null;
             /** Format: date-time */
             scheduledArrivalAt?: string | null;
             hasLeft?: boolean;
             arrivalCalledOff?: boolean;
+            arrivalRetractable?: boolean;
+            safetyMeasures?: components["schemas"]["ServiceCode"][];
             travelSuspended?: boolean;
             arrivalHour?: components["schemas"]["ArrivalHourView"] | null;
             bookedArrival?: components["schemas"]["BookedArrivalDto"] | null;
@@ -27659,6 +30243,7 @@ export interface components {
             dependants?: number;
             toGuardian?: boolean;
             treatmentNeeds?: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
+            shelterNeeds?: ("protection" | "infant")[];
         };
         OnBehalfDto: {
             /** Format: uuid */
@@ -27725,6 +30310,8 @@ export interface components {
             standing: "unanswered" | "pending" | "adverse";
             /** @enum {string|null} */
             bar: "adverse" | "pending" | null;
+            /** Format: date */
+            until: string | null;
             awaits: components["schemas"]["ServiceCode"][];
             source: string | null;
             awaitsAgeCheck: boolean;
@@ -27758,6 +30345,41 @@ export interface components {
             journeyId: string;
             /** @enum {string} */
             state: "awaited" | "accepted" | "refused";
+            toAccept: ("receiver" | "place")[];
+        };
+        OutcomeCountsView: {
+            approved: number;
+            refused: number;
+            withdrawn: number;
+            "departed-outside": number;
+        };
+        OutsideSourceDto: {
+            publisher: string;
+            title: string;
+            /** Format: date */
+            publishedOn: string;
+            /** @description The paragraph, section or page */
+            paragraph: string;
+            address?: string;
+            /**
+             * Format: date
+             * @description Set if the publisher has withdrawn it
+             */
+            withdrawnOn?: string;
+        };
+        OverdueView: {
+            responsible: string;
+            count: number;
+        };
+        OverviewView: {
+            signature: number;
+            answer: number;
+            leaving: number;
+            overdue: number;
+            refused: number;
+            unheard: number;
+            /** @description The officer with the most overdue cases comes first */
+            overdueByOfficer: components["schemas"]["OverdueView"][];
         };
         OwnConfirmationDto: {
             /** Format: uuid */
@@ -27779,6 +30401,7 @@ export interface components {
             caseworker: string | null;
             alternate: string | null;
             conditions: ("arrival-by-day" | "notice-48h" | "interpreter-paid" | "medicine-for-30-days" | "escort-to-arrival-point")[];
+            saidBy: string | null;
         };
         OwnFiguresView: {
             /** Format: date */
@@ -27798,6 +30421,26 @@ export interface components {
             spending: components["schemas"]["PlanSpendingView"][];
             /** @description As of the latest visit */
             outcome: components["schemas"]["PlanOutcomesView"];
+        };
+        OwnReportRowView: {
+            code: string;
+            count: number;
+            outcomes: components["schemas"]["OutcomeCountsView"];
+        };
+        OwnReportTableView: {
+            /** @enum {string} */
+            name: "outcome" | "ground" | "destination" | "gender" | "age" | "basis" | "time";
+            rows: components["schemas"]["OwnReportRowView"][];
+        };
+        OwnReportView: {
+            /** Format: date */
+            from: string;
+            /** Format: date */
+            to: string;
+            total: number;
+            /** @description From registration to decision; null without a decision */
+            medianDays: number | null;
+            tables: components["schemas"]["OwnReportTableView"][];
         };
         PackageAnswerDto: {
             /** @enum {string} */
@@ -28031,7 +30674,7 @@ export interface components {
             partners: components["schemas"]["PartnerDifferenceDto"][];
             /** @description Place in the document, rule and detail */
             problems: components["schemas"]["DocumentProblemDto"][];
-            /** @description Places and services that this directory does not recognise, and genders, which an import cannot add */
+            /** @description Places and services that this directory does not recognise, and genders or capacity that an import cannot add */
             leftOut: components["schemas"]["DocumentProblemDto"][];
         };
         PartnerListDto: {
@@ -28123,6 +30766,52 @@ export interface components {
             members: components["schemas"]["PartyMemberView"][];
             adults?: components["schemas"]["FamilyAdultView"][];
         };
+        PassageInContextView: {
+            passageId: string;
+            /** @description Plain text. Line breaks separate list items and quotations */
+            text: string;
+            /** @description The publisher’s own paragraph number */
+            paragraph: string | null;
+            /** @description The page of the PDF on which it begins, from 1 */
+            page: number | null;
+            /** @example 12. Reintegration › 12.1 Stigma */
+            heading: string | null;
+            footnotes: string[];
+            report: components["schemas"]["ReportView"];
+            /** @description Up to two passages, in reading order */
+            before: components["schemas"]["PassageView"][];
+            /** @description Up to two passages, in reading order */
+            after: components["schemas"]["PassageView"][];
+        };
+        PassageSearchDto: {
+            /** @description A question or some words. They are neither stored nor logged */
+            q?: string;
+            /** @enum {string} */
+            topic?: "traffickers" | "re-trafficking" | "debt" | "family" | "protection" | "shelters" | "relocation" | "prosecution" | "children" | "health";
+            /** @default 10 */
+            limit?: number;
+        };
+        PassageSearchView: {
+            /** @description Passages of the reports in use, best first */
+            items: components["schemas"]["PassageView"][];
+            /** @description The five best entries of the brief, or without a question all of the topic */
+            entries: components["schemas"]["BriefEntryView"][];
+            /** @description Words of the question that no result mentions, not even by a synonym */
+            unmatched: string[];
+        };
+        PassageView: {
+            passageId: string;
+            /** @description Plain text. Line breaks separate list items and quotations */
+            text: string;
+            /** @description The publisher’s own paragraph number */
+            paragraph: string | null;
+            /** @description The page of the PDF on which it begins, from 1 */
+            page: number | null;
+            /** @example 12. Reintegration › 12.1 Stigma */
+            heading: string | null;
+            footnotes: string[];
+            report: components["schemas"]["ReportView"];
+        };
         PatchBody: {
             facts?: {
                 [key: string]: unknown;
@@ -28205,6 +30894,7 @@ export interface components {
             identity: {
                 [key: string]: unknown;
             } | null;
+            isRemoved: boolean;
         };
         PlaceChangeDto: {
             country: string;
@@ -28251,6 +30941,8 @@ export interface components {
             reasons: string | null;
         };
         PlanClaimPaidDto: {
+            /** @description The total paid so far, in minor units, if that is less than the claim. The claim then stays open. */
+            amount?: number;
             /**
              * Format: date
              * @description Today if left out.
@@ -28272,6 +30964,8 @@ export interface components {
             rejectedAmount: number;
             /** Format: date */
             paidOn: string | null;
+            /** @description What the authority has paid of a claim that is still open */
+            partlyPaid: number;
             items: components["schemas"]["PlanClaimItemView"][];
         };
         PlanCountView: {
@@ -28331,7 +31025,7 @@ export interface components {
             claimed: number;
             claimable: number;
             /** @enum {string|null} */
-            notClaimable: "donor-funded" | "claimed" | "outside-funded-months" | "budget-not-approved" | "receipt-missing" | "rejected" | "ceiling-reached" | null;
+            notClaimable: "donor-funded" | "claimed" | "outside-funded-months" | "budget-not-approved" | "receipt-missing" | "rejected" | "ceiling-reached" | "offset" | null;
             mayRetract: boolean;
         };
         PlanReceiptView: {
@@ -28366,7 +31060,7 @@ export interface components {
         };
         PlanTaskView: {
             /** @enum {string} */
-            kind: "plan" | "goal" | "budget-approval" | "receipt" | "claim-submission" | "rejected-payments" | "final-report" | "report-approval" | "claim-decision" | "claim-payment";
+            kind: "plan" | "goal" | "budget-approval" | "receipt" | "claim-submission" | "rejected-payments" | "final-report" | "report-approval" | "claim-decision" | "claim-payment" | "funding-decision";
             /** Format: uuid */
             recordId: string;
             /** Format: date */
@@ -28384,6 +31078,7 @@ export interface components {
             /** Format: uuid */
             planId: string;
             organisation: string;
+            version: number | null;
             isEnded: boolean;
             goals: components["schemas"]["PlanGoalView"][];
             goalCounts: components["schemas"]["GoalCountView"][];
@@ -28392,6 +31087,7 @@ export interface components {
             totals: components["schemas"]["PlanTotalView"][];
             claimable: number;
             claims: components["schemas"]["PlanClaimView"][];
+            fundingRequest: components["schemas"]["FundingRequestView"] | null;
             surveys: components["schemas"]["PlanSurveyView"][];
             report: components["schemas"]["FinalReportView"] | null;
         };
@@ -28401,7 +31097,7 @@ export interface components {
         };
         PlanWorkView: {
             /** @enum {string} */
-            kind: "plan" | "goal" | "budget-approval" | "receipt" | "claim-submission" | "rejected-payments" | "final-report" | "report-approval" | "claim-decision" | "claim-payment";
+            kind: "plan" | "goal" | "budget-approval" | "receipt" | "claim-submission" | "rejected-payments" | "final-report" | "report-approval" | "claim-decision" | "claim-payment" | "funding-decision";
             /** Format: uuid */
             recordId: string;
             /** Format: date */
@@ -28549,6 +31245,23 @@ export interface components {
             placeId: string;
             premises: string[];
         };
+        ProtectionOutcomeDto: {
+            /** Format: date-time */
+            happenedAt?: string;
+            /** @enum {string} */
+            channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
+            /** @enum {string} */
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
+            /**
+             * @description Free text of at most 1,000 characters, stored encrypted
+             * @example Legal representative, by telephone
+             */
+            onBehalfOf?: string;
+            document?: string;
+            /** @enum {string} */
+            outcome: "asylum-claim" | "residence-permit" | "toleration" | "none";
+            reasons?: string;
+        };
         PublisherEditionDto: {
             /** Format: uuid */
             uploadId: string;
@@ -28643,6 +31356,8 @@ export interface components {
             reason: string;
         };
         QuarterListView: {
+            /** @description Completed years, newest first */
+            years: components["schemas"]["YearView"][];
             /** @description Completed quarters, newest first */
             items: components["schemas"]["QuarterView"][];
         };
@@ -28795,7 +31510,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -28813,7 +31528,7 @@ export interface components {
         };
         RecipientDto: {
             /** @enum {string} */
-            language?: "en" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
+            language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
             timeZone?: string;
             quietHours?: components["schemas"]["QuietHoursDto"] | null;
         };
@@ -28905,12 +31620,23 @@ export interface components {
             /** @description The case's `marks` (change tokens) as last read. An approval fails with 412 if there is a new one. Refusals skip this check. */
             readMarks?: string[];
         };
+        RecordOwnerDto: {
+            /** Format: uuid */
+            recordId: string;
+            /**
+             * @description `kept` is the file that holds the join. `both` is only for a refusal of consent
+             * @enum {string}
+             */
+            owner: "kept" | "attached" | "both";
+        };
         RecordedChecksView: {
             entryId: string;
             /** @description Countries whose profile has a new version */
             changedCountries: string[];
             /** @description Events that the findings entered */
             eventIds: string[];
+            /** @description Values that would lower a level were not applied. They wait in this import until a second analyst applies it */
+            waitingImportId: string | null;
         };
         RecordedEvidenceDto: {
             /** Format: uuid */
@@ -28940,7 +31666,7 @@ export interface components {
         ReferralAccessView: {
             userId: string;
             /** @enum {string} */
-            role: "representative" | "guardian" | "counsellor" | "identifier";
+            role: "representative" | "guardian" | "counsellor" | "identifier" | "assessor";
             /** Format: date-time */
             grantedAt: string;
         };
@@ -29075,6 +31801,24 @@ export interface components {
             reasons: string;
             /** @description The records whose dates you have checked, from `unconfirmedDates` */
             recordIds: string[];
+        };
+        ReferralDateCorrectionDto: {
+            reasons: string;
+            /**
+             * Format: date-time
+             * @description When the referral was really made
+             */
+            referredAt?: string;
+            /**
+             * Format: uuid
+             * @description With `referredAt`: the form of an attached referral. Without it, this file’s own
+             */
+            recordId?: string;
+            /**
+             * Format: date
+             * @description The right last day of a reflection period that was extended too far
+             */
+            through?: string;
         };
         ReferralDecisionDto: {
             reasons: string;
@@ -29237,7 +31981,7 @@ export interface components {
              */
             userId: string;
             /** @enum {string} */
-            role: "representative" | "guardian" | "counsellor" | "identifier";
+            role: "representative" | "guardian" | "counsellor" | "identifier" | "assessor";
             reasons?: string;
         };
         ReferralListView: {
@@ -29404,7 +32148,7 @@ export interface components {
             /** Format: uuid */
             recordId: string;
             /** @enum {string} */
-            kind: "form" | "details" | "consent" | "access" | "retraction" | "closing" | "join" | "erasure-request" | "decision" | "opinion" | "answer-link" | "notification" | "challenge" | "challenge-outcome" | "reopening" | "date-confirmation" | "reflection" | "reflection-waiver" | "undertaking" | "disqualification" | "cooperation" | "legal-aid" | "legal-advice" | "proceedings" | "witness-protection" | "offence" | "offence-status" | "non-punishment-review" | "claim" | "claim-details" | "claim-state" | "claim-abroad" | "claim-payment" | "match-answer" | "return-event" | "age" | "capacity" | "guardian" | "asylum" | "permit" | "conference" | "whereabouts" | "assistance" | "assistance-state" | "assistance-end" | "urgent-help" | "package-choice" | "package" | "package-delivery" | "package-outcome" | "foreign-referral" | "foreign-claims" | "note" | "document";
+            kind: "form" | "details" | "consent" | "access" | "retraction" | "closing" | "join" | "erasure-request" | "decision" | "opinion" | "answer-link" | "notification" | "challenge" | "challenge-outcome" | "reopening" | "date-correction" | "date-confirmation" | "reflection" | "reflection-waiver" | "undertaking" | "disqualification" | "cooperation" | "legal-aid" | "legal-advice" | "proceedings" | "witness-protection" | "offence" | "offence-status" | "non-punishment-review" | "claim" | "claim-details" | "claim-state" | "claim-abroad" | "claim-payment" | "claim-check" | "match-answer" | "return-event" | "age" | "capacity" | "guardian" | "asylum" | "permit" | "conference" | "whereabouts" | "assistance" | "assistance-state" | "assistance-end" | "urgent-need" | "urgent-help" | "package-choice" | "package" | "package-delivery" | "package-outcome" | "foreign-referral" | "foreign-claims" | "note" | "document";
             /** @description The codes and dates that were sent */
             facts: {
                 [key: string]: unknown;
@@ -29428,7 +32172,7 @@ export interface components {
             isOutweighed: boolean;
             /**
              * Format: date-time
-             * @description Of a refusal: when a successful challenge or a reopening set it aside
+             * @description Of a refusal: when a challenge, a reopening or another body’s positive decision set it aside
              */
             setAsideAt?: string;
             /**
@@ -29437,6 +32181,8 @@ export interface components {
              */
             joinedFrom: string | null;
             mayRetract: boolean;
+            /** @description Of a join: the records made since, which its retraction must list in `owners` */
+            recordsToAssign?: string[];
         };
         ReferralReflectionDto: {
             reasons: string;
@@ -29482,6 +32228,8 @@ export interface components {
             reasons: string;
             /** Format: uuid */
             recordId: string;
+            /** @description To retract a join: whose each of its `recordsToAssign` is */
+            owners?: components["schemas"]["RecordOwnerDto"][];
         };
         ReferralReviewDecisionDto: {
             reasons: string;
@@ -29685,7 +32433,7 @@ export interface components {
             reviewWindow: components["schemas"]["ReferralReviewWindowView"] | null;
             /** @description Those in force. `reviewWindow` belongs to the first */
             refusals: components["schemas"]["ReferralRefusalView"][];
-            /** @description Records entered later. The periods that they would end stay open until a second identifier confirms them */
+            /** @description Late entries and date corrections. They end no period until a second identifier confirms them */
             unconfirmedDates: string[];
             pendingChallenges: components["schemas"]["PendingChallengeView"][];
             /**
@@ -29728,6 +32476,8 @@ export interface components {
         };
         ReferredPersonView: {
             identity: components["schemas"]["ReferralIdentityBody"] | null;
+            /** @description Set while joined referrals give different contacts. `identity` has none until a correction states one */
+            differingContacts: components["schemas"]["StatedContactView"][];
             /** Format: date-time */
             encounteredAt: string;
             /** @enum {string} */
@@ -29788,6 +32538,7 @@ export interface components {
             region?: string;
             /** @enum {string} */
             outcome: "favourable" | "adverse";
+            /** Format: date */
             dated: string;
             summary: string;
             source: string;
@@ -29836,8 +32587,12 @@ export interface components {
             level: "low" | "moderate" | "high" | "extreme";
             source: string;
             noteId?: string;
-            /** @example 2026-03-01 */
+            /**
+             * Format: date
+             * @example 2026-03-01
+             */
             from: string;
+            /** Format: date */
             until?: string;
         };
         RegionOverrideEndDto: {
@@ -29958,7 +32713,7 @@ export interface components {
             /** @enum {string} */
             reason?: "unreadable" | "invalid-envelope" | "unknown-type" | "unknown-version" | "invalid" | "rejected" | "unknown-case" | "database" | "timed-out" | "retries-exhausted" | "delivery-limit" | "broker";
             /** @enum {string} */
-            type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "alert.letter-undelivered" | "unknown";
+            type?: "return.submitted" | "return.revised" | "return.status-changed" | "return.support-checked" | "return.updated" | "return.approved" | "return.refused" | "return.suspended" | "return.withdrawn" | "return.closed" | "return.reopened" | "return.departed" | "return.hour-changed" | "return.related" | "return.invited" | "return.handed-over" | "return.objection-lodged" | "return.objection-resolved" | "return.erased" | "evidence-letter.due" | "assistance.requested" | "assistance.ended" | "risk-review.completed" | "risk-review.renewed" | "country-risk.changed" | "country-risk.report-outdated" | "support.requested" | "support.confirmed" | "support.declined" | "support.lapsed" | "support.withdrawn" | "support.partner-barred" | "support.bars-changed" | "support.partner-out" | "support.partner-kept-away" | "arrival.confirmed" | "arrival.missed" | "arrival.retracted" | "follow-up.recorded" | "follow-up.overdue" | "concern.raised" | "letter.due" | "support.host-changed" | "attention.raised" | "attention.cleared" | "alert.raised" | "alert.acknowledged" | "alert.escalated" | "organisation.calendar-arranged" | "alert.letter-undelivered" | "unknown";
             olderThanMinutes?: number;
             why: string;
         };
@@ -29978,6 +32733,43 @@ export interface components {
             summary: string;
             /** @description Issues the report to the authority and freezes it. Otherwise the summary is a draft. */
             issue?: boolean;
+            entriesSeen?: number;
+        };
+        ReportListView: {
+            /** @description Reports in use first, then the newest first */
+            items: components["schemas"]["ReportView"][];
+        };
+        ReportView: {
+            reportId: string;
+            publisher: string;
+            title: string;
+            /** Format: date */
+            publishedOn: string;
+            language: string;
+            countries: string[];
+            licence: string | null;
+            address: string | null;
+            /** @enum {string} */
+            origin: "upload" | "feed";
+            /** @enum {string} */
+            status: "current" | "replaced" | "withdrawn";
+            replacedBy: string | null;
+            /**
+             * Format: date-time
+             * @description When it was replaced or withdrawn
+             */
+            outdatedAt: string | null;
+            withdrawalReason: string | null;
+            /** @description Searches still cover the report, although it is replaced or withdrawn */
+            keptInUse: boolean;
+            /** @description null unless it was a PDF */
+            pages: number | null;
+            passageCount: number;
+            /** Format: date-time */
+            addedAt: string;
+        };
+        ReportWithdrawalDto: {
+            reason: string;
         };
         RequestChangesDto: {
             previous: components["schemas"]["PreviousTermsDto"];
@@ -30015,6 +32807,7 @@ export interface components {
             /** Format: uuid */
             caseRef: string | null;
             minutes: number;
+            withoutEnd: string[];
         };
         RestraintView: {
             /** @enum {string} */
@@ -30030,7 +32823,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -30082,6 +32875,12 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        ReturnDecisionDto: {
+            issuer: string;
+            /** Format: date */
+            issuedOn: string;
+            reference: string;
+        };
         ReturnFilterDto: {
             state?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
             /** @example AL */
@@ -30089,6 +32888,7 @@ export interface components {
             /** @enum {string} */
             returnBasis?: "voluntary" | "assisted-voluntary" | "forced";
             hasChild?: boolean;
+            isOpen?: boolean;
             responsible?: string;
             team?: string;
             awaitsSecondSignature?: boolean;
@@ -30115,6 +32915,7 @@ export interface components {
             authority: string;
             revision: number;
             state: components["schemas"]["ReturnState"];
+            stage: components["schemas"]["Stage"];
             reasons: string[];
             /** Format: date-time */
             since: string;
@@ -30160,6 +32961,7 @@ export interface components {
             authority: string;
             revision: number;
             state: components["schemas"]["ReturnState"];
+            stage: components["schemas"]["Stage"];
             reasons: string[];
             /** Format: date-time */
             since: string;
@@ -30168,6 +32970,7 @@ export interface components {
              * @description The earliest deadline, even if it has passed; null if no action is needed
              */
             dueOn: string | null;
+            afterRefusal: components["schemas"]["AfterRefusalView"] | null;
             /** Format: date-time */
             registeredAt: string | null;
             /** Format: date-time */
@@ -30233,6 +33036,7 @@ export interface components {
         };
         ReviewReasonsView: {
             safeguards: components["schemas"]["StandingSafeguardView"][];
+            factors: components["schemas"]["RiskFactorView"][];
             destination: Record<string, never>;
         };
         ReviewedFilesDto: {
@@ -30258,11 +33062,38 @@ export interface components {
             status: "not-applicable" | "open" | "satisfied" | "residual";
             standing?: string;
             residual?: Record<string, never>;
+            awaitsBasis?: boolean;
             applies: components["schemas"]["DecisionView"];
             met: components["schemas"]["DecisionView"] | null;
             sources: components["schemas"]["SourceView"][];
         };
         ReviewsQuestion: Record<string, never>;
+        RiskFactorView: {
+            /** @example RF-01 */
+            code: string;
+            title?: string;
+            /** @enum {string} */
+            weight?: "grave" | "major" | "minor";
+            /** @enum {string} */
+            truth: "unknown" | "yes";
+        };
+        RiskQuestionView: {
+            /** @example asylumStatus */
+            id: string;
+            /** @enum {string} */
+            type: "choice" | "checklist" | "list" | "number" | "day" | "place" | "companions" | "travelWindow";
+            facts: string[];
+            values: string[];
+            /** Format: uuid */
+            personRef: string | null;
+            /** @enum {string} */
+            about: "principal" | "everybody" | "person";
+            optional: boolean;
+            showIf: {
+                [key: string]: string[];
+            };
+            topics: ("traffickers" | "re-trafficking" | "debt" | "family" | "protection" | "shelters" | "relocation" | "prosecution" | "children" | "health")[];
+        };
         RiskReviewReasonsQuestion: Record<string, never>;
         RiskReviewStandingQuestion: Record<string, never>;
         RiskReviewView: {
@@ -30375,6 +33206,15 @@ export interface components {
             /** @description Returns to which it would apply with a different effect, status or required services */
             changed: number;
         };
+        SafeguardReasonsDto: {
+            /** @example SG-10 */
+            safeguard: string;
+            reasons: string;
+        };
+        SafeguardReasonsView: {
+            safeguard: string;
+            reasons: string | null;
+        };
         SafeguardView: {
             /** @example SG-03 */
             code: string;
@@ -30397,6 +33237,44 @@ export interface components {
             code: string;
             canBeCured: boolean;
             ways: components["schemas"]["StepView"][][];
+        };
+        SafetyMeasureDto: {
+            /** @enum {string} */
+            risk: "traffickersAtDestination" | "traffickersCanLocate" | "threatsReceived" | "debtOutstanding" | "boundByOath" | "organisedNetwork" | "gaveInformation" | "retrafficked" | "familyInvolved" | "honourViolenceRisk" | "partnerViolenceRisk" | "ostracismRisk" | "familySupport" | "networkAtDestination" | "criminalisationRisk" | "other";
+            measure: string;
+            /** @enum {string} */
+            takenBy: "partner" | "person" | "counsellor" | "authority";
+            service?: components["schemas"]["ServiceCode"];
+            /** @enum {string} */
+            due: "before-departure" | "arrival" | "first-follow-up";
+            isAgreed: boolean;
+            noteForPartner?: string;
+        };
+        SafetyMeasureView: {
+            risk: string | null;
+            measure: string | null;
+            /** @enum {string} */
+            takenBy: "partner" | "person" | "counsellor" | "authority";
+            service: string | null;
+            /** @enum {string} */
+            due: "before-departure" | "arrival" | "first-follow-up";
+            isAgreed: boolean | null;
+            noteForPartner: string | null;
+            isConfirmed: boolean | null;
+            isInPlace: boolean | null;
+        };
+        SafetyNoteView: {
+            service: components["schemas"]["ServiceCode"];
+            note: string;
+        };
+        SafetyPlanDto: {
+            /** @enum {string} */
+            outcome: "favourable" | "adverse";
+            measures: components["schemas"]["SafetyMeasureDto"][];
+        };
+        SafetyPlanView: {
+            risks: string[];
+            plan: components["schemas"]["WrittenPlanView"] | null;
         };
         SamePersonQuestion: Record<string, never>;
         SampleMonthView: {
@@ -30478,6 +33356,7 @@ export interface components {
             /** @enum {string} */
             returnBasis?: "voluntary" | "assisted-voluntary" | "forced";
             hasChild?: boolean;
+            isOpen?: boolean;
             responsible?: string;
             team?: string;
             awaitsSecondSignature?: boolean;
@@ -30485,6 +33364,18 @@ export interface components {
             travelFrom?: string;
             /** Format: date */
             travelUntil?: string;
+            /** @enum {string} */
+            queue?: "signature" | "answer" | "leaving" | "overdue" | "refused" | "unheard";
+            /** Format: date */
+            reportFrom?: string;
+            /** Format: date */
+            reportTo?: string;
+            /** @enum {string} */
+            reportOutcome?: "approved" | "refused" | "withdrawn" | "departed-outside";
+            /** @enum {string} */
+            reportTable?: "outcome" | "ground" | "destination" | "gender" | "age" | "basis" | "time";
+            /** @example SG-01 */
+            reportRow?: string;
             q?: string;
             system?: string;
             number?: string;
@@ -30495,7 +33386,7 @@ export interface components {
              */
             order?: "newest" | "due" | "state" | "destination" | "travel" | "level" | "since" | "deadline" | "-state" | "-destination" | "-travel" | "-level" | "-since" | "-deadline";
             /** @enum {string} */
-            language?: "en" | "fr" | "es" | "ru" | "uk" | "ro" | "sq" | "tr" | "ar";
+            language?: "en" | "de" | "fr" | "es" | "ro" | "sq" | "uk" | "ru" | "tr" | "ar";
             names?: boolean;
             /** @default 50 */
             limit?: number;
@@ -30521,6 +33412,23 @@ export interface components {
             questions: components["schemas"]["AssessedQuestionView"][];
             /** @description Of the description */
             sources: string[];
+        };
+        SeniorReviewDto: {
+            /** @enum {string} */
+            outcome: "favourable" | "adverse";
+            answers: components["schemas"]["SafeguardReasonsDto"][];
+        };
+        SeniorReviewView: {
+            /** Format: uuid */
+            evidenceId: string;
+            /** @enum {string} */
+            outcome: "favourable" | "adverse";
+            /** Format: date-time */
+            writtenAt: string;
+            answers: components["schemas"]["SafeguardReasonsView"][];
+        };
+        SeniorReviewsView: {
+            items: components["schemas"]["SeniorReviewView"][];
         };
         SentPackageView: {
             peer: string;
@@ -30550,7 +33458,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -30642,6 +33550,15 @@ export interface components {
             /** @description For `If-Match` */
             version: number;
         };
+        ServingPartnerDto: {
+            name: string;
+            /** @description Empty: the whole country */
+            regions: string[];
+        };
+        ServingPartnerListDto: {
+            /** @description By name; at most 200 */
+            items: components["schemas"]["ServingPartnerDto"][];
+        };
         ShareDto: {
             total: number | null;
             count: number | null;
@@ -30656,6 +33573,20 @@ export interface components {
              */
             readyFrom: string;
         };
+        SignedAssessmentView: {
+            version: number;
+            /** Format: date-time */
+            signedAt: string;
+            signerName: string | null;
+            organisation: string;
+            retracted: boolean;
+            revision: number;
+            /** Format: uuid */
+            evidenceId: string;
+            digest: string;
+            outdatedSources: number;
+            parts: components["schemas"]["AssessmentPartView"][];
+        };
         SignedInDto: {
             userId: string;
             name: string;
@@ -30663,7 +33594,9 @@ export interface components {
             organisationNames: {
                 [key: string]: string;
             };
-            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder")[];
+            /** @example de */
+            organisationLanguage: string | null;
+            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor")[];
             issuer: string;
             csrfToken: string;
             keepingKeys: string[];
@@ -30691,6 +33624,13 @@ export interface components {
         SourceListView: {
             items: components["schemas"]["PublisherView"][];
         };
+        SourceOutlineView: {
+            publisher: string;
+            /** Format: date */
+            publishedOn: string;
+            /** @enum {string} */
+            status: "current" | "replaced" | "withdrawn";
+        };
         SourceView: {
             instrument: string;
             article?: string;
@@ -30717,8 +33657,10 @@ export interface components {
         };
         StaffOrganisationDto: {
             organisation: string;
-            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder")[];
+            roles: ("officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor")[];
         };
+        /** @enum {string} */
+        Stage: "draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision" | "cooling-off";
         StageFigure: {
             /**
              * @description A state. Blocked returns count as `assessment` while only unknown facts and missing evidence prevent approval.
@@ -30727,10 +33669,18 @@ export interface components {
             stage: "draft" | "under-review" | "assessment" | "blocked" | "awaiting-support" | "ready-for-decision" | "approved" | "suspended" | "departed" | "departed-outside" | "arrived" | "in-follow-up";
             count: number;
         };
+        StandardRemediesView: {
+            forced: components["schemas"]["ForcedRemediesDto"] | null;
+            voluntary: string | null;
+            refusal: string | null;
+            /** @example DE */
+            state: string;
+        };
         StandingSafeguardView: {
             /** @example SG-22 */
             code: string;
             explanation: string;
+            awaitsBasis: boolean;
             because: components["schemas"]["ReasonView"][];
         };
         StandingStopView: {
@@ -30763,6 +33713,11 @@ export interface components {
             adds: string[];
             /** @description Codes of the core safeguards it makes stricter */
             strengthens: string[];
+        };
+        StatedContactView: {
+            /** Format: uuid */
+            referralId: string;
+            contact: components["schemas"]["ReferralContactBody"];
         };
         StepView: {
             /** @enum {string} */
@@ -30814,7 +33769,7 @@ export interface components {
             /** @enum {string} */
             channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
             /** @enum {string} */
-            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "person";
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
             /**
              * @description Free text of at most 1,000 characters, stored encrypted
              * @example Legal representative, by telephone
@@ -30883,7 +33838,7 @@ export interface components {
             addresses: string[];
         };
         SubscriptionDto: {
-            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-58" | "AL-59" | "AL-60" | "AL-61" | "AL-62" | "AL-63" | "AL-64" | "AL-65" | "AL-66" | "AL-67" | "AL-68" | "AL-69" | "AL-70" | "AL-71" | "AL-72" | "AL-73" | "AL-74" | "AL-75" | "AL-76" | "AL-77" | "AL-78" | "AL-79" | "AL-80" | "AL-81" | "AL-82" | "AL-83" | "AL-84" | "AL-85" | "AL-86" | "AL-87" | "AL-88" | "AL-89" | "AL-90" | "AL-93" | "AL-94" | "AL-95" | "AL-96" | "AL-97" | "AL-98" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
+            topics?: ("AL-01" | "AL-02" | "AL-03" | "AL-04" | "AL-05" | "AL-06" | "AL-07" | "AL-08" | "AL-09" | "AL-10" | "AL-11" | "AL-12" | "AL-13" | "AL-14" | "AL-15" | "AL-16" | "AL-17" | "AL-18" | "AL-19" | "AL-20" | "AL-21" | "AL-22" | "AL-23" | "AL-24" | "AL-25" | "AL-26" | "AL-27" | "AL-28" | "AL-29" | "AL-30" | "AL-31" | "AL-32" | "AL-33" | "AL-34" | "AL-35" | "AL-36" | "AL-37" | "AL-38" | "AL-39" | "AL-40" | "AL-41" | "AL-42" | "AL-43" | "AL-44" | "AL-45" | "AL-46" | "AL-47" | "AL-48" | "AL-50" | "AL-51" | "AL-52" | "AL-53" | "AL-54" | "AL-55" | "AL-56" | "AL-57" | "AL-58" | "AL-59" | "AL-60" | "AL-61" | "AL-62" | "AL-63" | "AL-64" | "AL-65" | "AL-66" | "AL-67" | "AL-68" | "AL-69" | "AL-70" | "AL-71" | "AL-72" | "AL-73" | "AL-74" | "AL-75" | "AL-76" | "AL-77" | "AL-78" | "AL-79" | "AL-80" | "AL-81" | "AL-82" | "AL-83" | "AL-84" | "AL-85" | "AL-86" | "AL-87" | "AL-88" | "AL-89" | "AL-90" | "AL-93" | "AL-94" | "AL-95" | "AL-96" | "AL-97" | "AL-98" | "AL-100" | "AL-104" | "AL-110" | "AL-112" | "AL-114" | "AL-118" | "AL-120" | "AL-122" | "AL-133" | "AL-134" | "AL-135" | "return.status-changed" | "return.objection-lodged" | "return.objection-resolved" | "country-risk.changed")[];
             states?: ("draft" | "closed" | "withdrawn" | "in-follow-up" | "arrived" | "departed" | "departed-outside" | "refused" | "suspended" | "approved" | "under-review" | "blocked" | "awaiting-support" | "ready-for-decision")[];
             /**
              * @default info
@@ -30930,6 +33885,8 @@ export interface components {
             nextCursor?: string;
             servicesInDoubt?: ("SV-01" | "SV-02" | "SV-03" | "SV-04" | "SV-05" | "SV-06" | "SV-07" | "SV-08" | "SV-09" | "SV-10" | "SV-11" | "SV-12" | "SV-13" | "SV-14" | "SV-15" | "SV-16" | "SV-17" | "SV-18" | "SV-19" | "SV-20" | "SV-21" | "SV-22" | "SV-23" | "SV-24" | "SV-25" | "SV-26")[];
             confirmedBy?: components["schemas"]["ConfirmedByDto"][];
+            /** @enum {string|null} */
+            arrivalTime?: "asked" | "awaiting-call-back" | "accepted" | "refused" | null;
         };
         SupportStandingQuestion: Record<string, never>;
         SuspensionAnswer: {
@@ -30950,6 +33907,8 @@ export interface components {
             facts: string[];
             partner: string | null;
             codes: string[];
+            level?: components["schemas"]["ChangedLevelView"];
+            values?: components["schemas"]["ChangedValueView"][];
         };
         SuspensionEndDto: {
             document?: string;
@@ -31110,7 +34069,7 @@ export interface components {
             /** @example asylumStatus */
             id: string;
             /** @enum {string} */
-            type: "choice" | "checklist" | "list" | "number" | "place" | "companions" | "travelWindow";
+            type: "choice" | "checklist" | "list" | "number" | "day" | "place" | "companions" | "travelWindow";
             facts: string[];
             values: string[];
             /** Format: uuid */
@@ -31268,7 +34227,7 @@ export interface components {
         };
         TurnView: {
             /** @enum {string} */
-            about: "draft" | "review" | "suspended-by-order" | "not-safe" | "earlier-file" | "papers-in-doubt" | "halted" | "protection-check" | "objection" | "child-along" | "admission-anew" | "look-failed" | "another-partner" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "consent" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "on-the-way" | "not-arrived" | "danger-reported" | "follow-up" | "withdrawn" | "closed";
+            about: "draft" | "review" | "suspended-by-order" | "not-safe" | "earlier-file" | "papers-in-doubt" | "halted" | "protection-check" | "objection" | "child-along" | "admission-anew" | "look-failed" | "another-partner" | "content-missing" | "safeguard" | "other" | "support-planned" | "no-partner" | "support" | "consent" | "decision" | "second-signature" | "decision-again" | "reconfirmation" | "approved" | "refused" | "protection" | "refusal-settled" | "on-the-way" | "not-arrived" | "danger-reported" | "follow-up" | "withdrawn" | "close" | "closed";
             /**
              * @description A role, an evidence issuer who was asked or given access to the case, `system` or `nobody`
              * @example officer
@@ -31276,6 +34235,13 @@ export interface components {
             whose: string;
             sentence: string;
             codes: string[];
+        };
+        UncheckedAmountView: {
+            /** Format: uuid */
+            recordId: string;
+            /** @enum {string} */
+            what: "claimed" | "awarded" | "paid";
+            amount: number;
         };
         UndatedView: {
             name: string;
@@ -31309,6 +34275,22 @@ export interface components {
             count: number;
             /** @description The first 100 */
             names: string[];
+        };
+        UnreachableDto: {
+            /** Format: date-time */
+            happenedAt?: string;
+            /** @enum {string} */
+            channel?: "account" | "link" | "phone" | "paper" | "in-person" | "api";
+            /** @enum {string} */
+            whose?: "officer" | "senior-officer" | "identifier" | "partner-caseworker" | "partner-coordinator" | "partner-liaison" | "monitor" | "representative" | "guardian" | "counsellor" | "analyst" | "operator" | "auditor" | "dpo" | "first-responder" | "assessor" | "person";
+            /**
+             * @description Free text of at most 1,000 characters, stored encrypted
+             * @example Legal representative, by telephone
+             */
+            onBehalfOf?: string;
+            document?: string;
+            attempts: components["schemas"]["ContactAttemptDto"][];
+            reasons?: string;
         };
         UnresolvedNameView: {
             name: string;
@@ -31348,6 +34330,11 @@ export interface components {
         UrgentHelpDto: {
             reasons: string;
             /** @description The urgent needs that were met, or no longer exist */
+            needs: ("danger" | "no-bed-tonight" | "medical" | "detained" | "border-procedure" | "removal-planned")[];
+        };
+        UrgentNeedDto: {
+            reasons: string;
+            /** @description The urgent needs that the person has now */
             needs: ("danger" | "no-bed-tonight" | "medical" | "detained" | "border-procedure" | "removal-planned")[];
         };
         ValueDifferenceView: {
@@ -31543,6 +34530,25 @@ export interface components {
             assessedOn?: string;
             /** Format: uuid */
             recordId: string;
+        };
+        WrittenPlanView: {
+            /** Format: uuid */
+            evidenceId: string;
+            /** @enum {string} */
+            outcome: "favourable" | "adverse";
+            /** Format: date-time */
+            writtenAt: string;
+            measures: components["schemas"]["SafetyMeasureView"][];
+        };
+        YearTableView: {
+            /** @enum {string} */
+            name: "outcome" | "ground" | "destination" | "gender" | "age" | "basis" | "time";
+            rows: components["schemas"]["PartView"][];
+        };
+        YearView: {
+            year: number;
+            total: number | null;
+            tables: components["schemas"]["YearTableView"][];
         };
     };
     responses: never;

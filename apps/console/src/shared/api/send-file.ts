@@ -1,17 +1,17 @@
 import { client } from './client.js';
 
-/** The bytes of a file are the body itself; the same file sent again is the same file. */
-export const AS_IT_IS = { bodySerializer: (body: unknown) => body as BodyInit };
+/** Sends a file's bytes as the request body, without serialising them. */
+export const RAW_BODY = { bodySerializer: (body: unknown) => body as BodyInit };
 const headersOf = (file: File) => ({
   'content-type': file.type === '' ? 'application/octet-stream' : file.type,
   'content-disposition': `attachment; filename*=UTF-8''${encodeURIComponent(file.name)}`,
   'idempotency-key': crypto.randomUUID(),
 });
 
-/** Puts a document on a case, behind the records it proves. Throws the problem. */
-export async function fileDocument(caseRef: string, file: File, evidenceIds: readonly string[]): Promise<string> {
+/** Uploads a document to a case and attaches it to the given evidence records. Throws the API problem on failure. */
+export async function uploadEvidenceFile(caseRef: string, file: File, evidenceIds: readonly string[]): Promise<string> {
   const { data, error } = await client.POST('/api/returns/{caseRef}/files', {
-    ...AS_IT_IS,
+    ...RAW_BODY,
     params: { path: { caseRef }, query: { evidence: evidenceIds.join(',') } },
     body: file as unknown as string,
     headers: headersOf(file),
@@ -20,10 +20,10 @@ export async function fileDocument(caseRef: string, file: File, evidenceIds: rea
   return data.fileId;
 }
 
-/** Throws the problem. */
+/** Throws the API problem on failure. */
 export async function addReferralFile(referralId: string, file: File): Promise<void> {
   const { error } = await client.POST('/api/referrals/{referralId}/files', {
-    ...AS_IT_IS,
+    ...RAW_BODY,
     params: { path: { referralId } },
     body: file as unknown as string,
     headers: headersOf(file),
@@ -31,10 +31,10 @@ export async function addReferralFile(referralId: string, file: File): Promise<v
   if (error !== undefined) throw error as unknown;
 }
 
-/** Adds or replaces the receipt of a plan's payment. Throws the problem. */
+/** Adds or replaces the receipt of a plan's payment. Throws the API problem on failure. */
 export async function addReceipt(caseRef: string, paymentId: string, file: File): Promise<void> {
   const { error } = await client.POST('/api/returns/{caseRef}/plan/payments/{paymentId}/receipt', {
-    ...AS_IT_IS,
+    ...RAW_BODY,
     params: { path: { caseRef, paymentId } },
     body: file as unknown as string,
     headers: headersOf(file),
@@ -42,10 +42,10 @@ export async function addReceipt(caseRef: string, paymentId: string, file: File)
   if (error !== undefined) throw error as unknown;
 }
 
-/** Sends a monitor the copy of a document that was called for. Throws the problem. */
+/** Sends a monitor the requested copy of a document. Throws the API problem on failure. */
 export async function supplyCopy(caseRef: string, callId: string, file: File, redacted: boolean): Promise<void> {
   const { error } = await client.POST('/api/returns/{caseRef}/document-calls/{callId}/copy', {
-    ...AS_IT_IS,
+    ...RAW_BODY,
     params: { path: { caseRef, callId }, query: { redacted } },
     body: file as unknown as string,
     headers: headersOf(file),
@@ -53,10 +53,10 @@ export async function supplyCopy(caseRef: string, callId: string, file: File, re
   if (error !== undefined) throw error as unknown;
 }
 
-/** Has a file of returns read; nothing of it is registered yet. Throws the problem. */
+/** Uploads a file of returns for preview, without registering anything. Throws the API problem on failure. */
 export async function previewReturns(file: File, contentType: string, query: { source: string; mapping?: string }) {
   const { data, error } = await client.POST('/api/returns/imports', {
-    ...AS_IT_IS,
+    ...RAW_BODY,
     params: { query, header: { 'content-type': contentType } },
     body: file as unknown as string,
     headers: { 'idempotency-key': crypto.randomUUID() },

@@ -3,44 +3,46 @@ import type { components, paths } from '../api/schema.js';
 
 export type Role = components['schemas']['SignedInDto']['roles'][number];
 
-/** What one address shows. Its module is fetched when somebody first goes there. */
-export interface ScreenAt {
+/** The screen at one path. Its module is fetched on the first visit. */
+export interface ScreenRoute {
   readonly path: string;
   readonly load: () => Promise<{ readonly Screen: ComponentType }>;
-  /** Catalogues beside its area's that it cannot be drawn without: fetched with it, not after it. */
+  /** Further translation catalogues that the screen needs. They are fetched in parallel with it. */
   readonly words?: readonly string[];
-  /** What it asks first, with the parameters of its address: asked for while the screen itself is still being fetched. */
+  /** The screen's first requests, which use its path parameters. They are sent while the screen itself is still loading. */
   readonly asks?: readonly { readonly path: keyof paths; readonly query?: Readonly<Record<string, unknown>> }[];
-  /** Key of the area's catalogue for its entry in the menu; without it the screen is reached from another. */
+  /** The translation key of the screen's menu entry. A screen without a menu entry is reached from another screen. */
   readonly menu?: string;
-  /** It is a tab of the page "Reports", and all of these share one menu entry. `menu` then names the tab. */
+  /** If true, the screen is a tab of the "Reports" page, whose tabs share one menu entry. `menu` then names the tab. */
   readonly isReport?: true;
+  /** The report's tab appears only once this feature is in use. */
+  readonly feature?: components['schemas']['FeaturesView']['items'][number];
 }
 
-/** The screens of some roles: a feature folder with its own strings. */
+/** A feature folder with its own translations, and the screens that it offers to some roles. */
 export interface Area {
-  /** Name of the folder, and of its catalogue. */
+  /** The name of the area's folder and translation catalogue. */
   readonly folder: string;
   readonly roles: readonly Role[];
-  /** Who arrives here although other areas come first. */
+  /** The roles that start in this area even if other areas are listed before it. */
   readonly home?: readonly Role[];
-  /** It is in the menu only where the installation has a referral mechanism. */
+  /** The area appears in the menu only if the installation has a referral mechanism. */
   readonly needsMechanism?: true;
-  /** The first one is where these people arrive. */
-  readonly screens: readonly ScreenAt[];
-  /** Its catalogue says under `guide.…` what to do here, step by step, for whoever comes for the first time. */
+  /** The first screen is the area's start screen. */
+  readonly screens: readonly ScreenRoute[];
+  /** The area's catalogue has a step-by-step guide for new users, under `guide.…`. */
   readonly guide?: true;
-  /** Steps of it that are not for everybody here, with those for whom they are. */
+  /** The guide steps that apply only to some roles. */
   readonly guideFor?: Readonly<Record<string, readonly Role[]>>;
-  /** Opens without a network too: for people who work from a phone on the road. */
+  /** The area also works offline, for people who use a phone in the field. */
   readonly worksOffline?: true;
-  /** What its screens fetch only when somebody needs it: there too before the network is gone. */
+  /** Modules that the screens load on demand. They are preloaded, so that they are available offline. */
   readonly parts?: readonly (() => Promise<unknown>)[];
 }
 
-export const openTo = <A extends Area>(roles: readonly Role[], areas: readonly A[]): A[] =>
+export const areasOpenTo = <A extends Area>(roles: readonly Role[], areas: readonly A[]): A[] =>
   areas.filter((area) => area.roles.some((role) => roles.includes(role)));
 
-/** Where people with these roles arrive, of the areas open to them. */
+/** Returns the start screen for these roles, among the areas open to them. */
 export const homeOf = (areas: readonly Area[], roles: readonly Role[]): string | undefined =>
   (areas.find((area) => area.home?.some((role) => roles.includes(role))) ?? areas[0])?.screens[0]?.path;

@@ -1,32 +1,23 @@
+import { isLanguage } from '@safeguard/vocabulary/languages';
+import type { Language } from '@safeguard/vocabulary/languages';
 import BUNDLES from 'virtual:catalogues';
 
-/** Each in its own name, as people look for it. */
-export const LANGUAGES = {
-  en: 'English',
-  fr: 'Français',
-  es: 'Español',
-  ru: 'Русский',
-  uk: 'Українська',
-  ro: 'Română',
-  sq: 'Shqip',
-  tr: 'Türkçe',
-  ar: 'العربية',
-} as const;
-export type Language = keyof typeof LANGUAGES;
-
-const KEPT = 'language';
+const STORAGE_KEY = 'language';
 // eslint-disable-next-line no-restricted-globals -- a setting, and nothing about anybody
 const settings = localStorage;
-const isLanguage = (code: string | null | undefined): code is Language => typeof code === 'string' && Object.hasOwn(LANGUAGES, code);
 
-/** The one chosen here before, else the first of the browser's that we have. */
-export function preferred(): Language {
-  const kept = settings.getItem(KEPT);
-  return isLanguage(kept) ? kept : (navigator.languages.map((tag) => tag.split('-')[0]).find(isLanguage) ?? 'en');
+/** Returns the language chosen earlier in this browser, or else the browser's first supported language. */
+export function preferredLanguage(): Language {
+  const stored = settings.getItem(STORAGE_KEY);
+  return isLanguage(stored) ? stored : (navigator.languages.map((tag) => tag.split('-')[0]).find(isLanguage) ?? 'en');
 }
 
-export function keepLanguage(language: Language): void {
-  settings.setItem(KEPT, language);
+/** An organisation's language replaces English, unless the user chose English. It never replaces another language of the browser. */
+export const replacesEnglish = (language: string | null | undefined): language is Language =>
+  isLanguage(language) && !isLanguage(settings.getItem(STORAGE_KEY)) && preferredLanguage() === 'en';
+
+export function storeLanguage(language: Language): void {
+  settings.setItem(STORAGE_KEY, language);
 }
 
 /** Fetches the bundle that holds a namespace: the name of a feature folder in any layer, or of a folder of the vocabulary. */

@@ -1,39 +1,41 @@
+import { directionOf } from '@safeguard/vocabulary/languages';
+import type { Language } from '@safeguard/vocabulary/languages';
 import i18next from 'i18next';
 import type { BackendModule } from 'i18next';
 import { initReactI18next } from 'react-i18next';
 import type { Bundle } from 'virtual:catalogues';
 import { whenOnline } from '../api/connection.js';
-import { catalogueOf, keepLanguage, preferred } from './catalogues.js';
-import type { Language } from './catalogues.js';
-import { directionOf } from './direction.js';
+import { catalogueOf, storeLanguage, preferredLanguage } from './catalogues.js';
 
-export { LANGUAGES } from './catalogues.js';
-export type { Language } from './catalogues.js';
+export type { Language } from '@safeguard/vocabulary/languages';
 
-let taught: Promise<void> | undefined;
+let albanianReady: Promise<void> | undefined;
 
-/** Before the first words of that language are shown, wherever they are. */
-function taughtAlbanian(): Promise<void> {
+/** Loads the Albanian locale data, if needed, before any Albanian text is shown. */
+function ensureAlbanian(): Promise<void> {
   const isKnown = Intl.DisplayNames.supportedLocalesOf('sq').length > 0;
-  taught ??= isKnown ? Promise.resolve() : import('./albanian.js').then(({ teachAlbanian }) => teachAlbanian());
-  return taught;
+  albanianReady ??= isKnown ? Promise.resolve() : import('./albanian.js').then(({ polyfillAlbanian: teachAlbanian }) => teachAlbanian());
+  return albanianReady;
 }
 
 const FIRST_WAIT_MS = 500;
 const LONGEST_WAIT_MS = 32_000;
 
-/** Whenever there is a network again, or a little later each time. */
-async function anotherTry(waitMs: number): Promise<void> {
+/** Waits for a network connection and for the given delay. */
+async function waitBeforeRetry(waitMs: number): Promise<void> {
   await Promise.all([whenOnline(), new Promise((resolve) => setTimeout(resolve, waitMs))]);
 }
 
-/** A browser remembers that a module did not arrive, and asks for its address no more: the next try goes to another one. */
-function elsewhere(error: unknown, tries: number): string | undefined {
+/** Returns a new URL for each retry, because browsers cache a failed module import and never request the same URL again. */
+function retryUrlOf(error: unknown, tries: number): string | undefined {
   const address = error instanceof Error ? /https?:\/\/\S+/.exec(error.message)?.[0] : undefined;
   return address && `${address.replace(/\?.*/, '')}?again=${tries}`;
 }
 
-/** i18next asks once: a catalogue that was lost on the way would leave the page without words until it is loaded anew. */
+/**
+ * Fetches a catalogue and retries on failure, because i18next requests it only once. A failed fetch would leave the page without text until
+ * it is reloaded.
+ */
 async function fetchCatalogue(folder: string, language: string): Promise<Bundle> {
   const first = catalogueOf(folder, language);
   if (first === undefined) throw new Error(`no catalogue ${folder} in ${language}`);
@@ -43,42 +45,42 @@ async function fetchCatalogue(folder: string, language: string): Promise<Bundle>
       return (await catalogue).default;
     } catch (error) {
       if (waitMs > LONGEST_WAIT_MS) throw error;
-      await anotherTry(waitMs);
-      const address = elsewhere(error, tries);
+      await waitBeforeRetry(waitMs);
+      const address = retryUrlOf(error, tries);
       catalogue = address === undefined ? (catalogueOf(folder, language) ?? first) : (import(/* @vite-ignore */ address) as typeof first);
     }
   }
 }
 
-/** A feature folder is a namespace; its catalogue is fetched with its first screen. */
+/** Each feature folder is a namespace, whose catalogue is fetched with its first screen. */
 const folders: BackendModule = {
   type: 'backend',
   init: () => undefined,
-  read: (language, namespace, answer) => {
-    Promise.all([fetchCatalogue(namespace, language), language === 'sq' && taughtAlbanian()]).then(
+  read: (language, namespace, callback) => {
+    Promise.all([fetchCatalogue(namespace, language), language === 'sq' && ensureAlbanian()]).then(
       ([bundle]) => {
-        // The bundle's other namespaces are ready too, so no part of the screen suspends for them.
+        // Register the bundle's other namespaces too, so that no part of the screen suspends while waiting for them.
         for (const [name, strings] of Object.entries(bundle))
           if (name !== namespace && !i18next.hasResourceBundle(language, name)) i18next.addResourceBundle(language, name, strings);
-        answer(null, bundle[namespace]);
+        callback(null, bundle[namespace]);
       },
-      (error: unknown) => answer(error as Error, null),
+      (error: unknown) => callback(error as Error, null),
     );
   },
 };
 
-function tellPage(language: string): void {
+function setDocumentLanguage(language: string): void {
   document.documentElement.lang = language;
   document.documentElement.dir = directionOf(language);
 }
 
 export async function startLanguage(): Promise<void> {
-  i18next.on('languageChanged', tellPage);
+  i18next.on('languageChanged', setDocumentLanguage);
   await i18next
     .use(folders)
     .use(initReactI18next)
     .init({
-      lng: preferred(),
+      lng: preferredLanguage(),
       fallbackLng: false,
       ns: ['app'],
       defaultNS: 'app',
@@ -88,6 +90,6 @@ export async function startLanguage(): Promise<void> {
 }
 
 export async function chooseLanguage(language: Language): Promise<void> {
-  keepLanguage(language);
+  storeLanguage(language);
   await i18next.changeLanguage(language);
 }

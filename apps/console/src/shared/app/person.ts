@@ -3,14 +3,14 @@ import type { components } from '../api/schema.js';
 
 export type Me = components['schemas']['SignedInDto'];
 
-/** Who signs in there tries the system out, with people who do not exist. */
+/** The issuer of the demonstration, whose users are fictitious. */
 export const DEMONSTRATION = 'demonstration';
 
-export const Person = createContext<Me | undefined>(undefined);
+export const SignedInUser = createContext<Me | undefined>(undefined);
 
-/** Who is signed in. */
+/** Returns the signed-in user. */
 export function useMe(): Me {
-  const me = useContext(Person);
+  const me = useContext(SignedInUser);
   if (me === undefined) throw new Error('nobody is signed in');
   return me;
 }

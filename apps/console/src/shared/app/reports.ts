@@ -1,4 +1,5 @@
 import { createContext } from 'react';
+import type { ScreenRoute } from './area.js';
 
 /** The screens with `isReport` that the user may open. */
-export const Reports = createContext<readonly { readonly path: string; readonly label: string }[]>([]);
+export const Reports = createContext<readonly (Pick<ScreenRoute, 'path' | 'feature'> & { readonly label: string })[]>([]);

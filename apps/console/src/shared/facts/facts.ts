@@ -1,41 +1,41 @@
+import { directionOf } from '@safeguard/vocabulary/languages';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../api/schema.js';
-import { directionOf } from '../app/direction.js';
 import { comma } from '../ui/format.js';
 
 type Because = components['schemas']['BecauseView'];
 
-/** `maybe(threatsReceived)`: the fact or paper that a condition looks at. */
+/** Returns the fact or evidence kind that a condition such as `maybe(threatsReceived)` refers to. */
 export const subjectOf = (expression: string): string | undefined => /\((?:[a-z]\.)?(\w+)/.exec(expression)?.[1];
 
-/** What a case is judged by, as people say it: facts and their answers, the papers that show them, who issues these. */
+/** Provides display text for facts, their answers, evidence kinds and issuers. */
 export function useFacts() {
   const { t, i18n } = useTranslation(['facts', 'terms']);
-  const firstOf = (otherwise: string, ...keys: readonly string[]): string => {
+  const firstOf = (fallback: string, ...keys: readonly string[]): string => {
     const known = keys.find((key) => i18n.exists(key));
-    return known === undefined ? otherwise : t(known as 'ageBand');
+    return known === undefined ? fallback : t(known as 'ageBand');
   };
-  /** Of a fact, a paper (EV-01), a service (SV-18), a dimension or flag of the destination. */
+  /** Returns the name of a fact, an evidence kind (EV-01), a service (SV-18), or a destination dimension or flag. */
   const nameOf = (code: string): string => firstOf(code, `facts:${code}`, `terms:${code}`, `terms:flag.${code}`);
   /** A fact as a question, for the label of a form field. */
   const questionOf = (fact: string): string => firstOf(nameOf(fact), `facts:ask.${fact}`);
-  // 0-11 would become 11-0 in a text that runs from the right.
+  // Without isolation, 0-11 would display as 11-0 in right-to-left text.
   const figures = (answer: string): string => (directionOf(i18n.language) === 'rtl' ? `\u2066${answer}\u2069` : answer);
   const answerOf = (answer: string): string =>
     firstOf(/^\d+-\d+$/.test(answer) ? figures(answer) : answer, `facts:value.${answer}`, `terms:level.${answer}`);
   const whoOf = (role: string): string => firstOf(role, `terms:who.${role}`);
-  /** `maybe(threatsReceived)` with what was found: "Threats against the person or relatives: Not known". */
+  /** Describes a condition with its finding. `maybe(threatsReceived)` becomes "Threats against the person or relatives: Not known". */
   const becauseOf = ({ expression, value, evidence, evidenceState }: Because): string => {
-    // Whether a service is there is no part of a review: support is confirmed after it.
+    // Show only the service names. A review does not know whether a service is available, because support is confirmed afterwards.
     if (expression.startsWith('svc')) return (expression.match(/SV-\d+/g) ?? []).map(nameOf).join(' / ');
     const subject = nameOf(subjectOf(expression) ?? expression);
     const found = [(value ?? 'unknown') as unknown].flat().map((one) => answerOf(String(one)));
     const fact = `${subject}: ${found.join(comma())}`;
     if (evidence === undefined || evidenceState === undefined) return fact;
-    const paper = `${nameOf(evidence)}: ${t(`facts:state.${evidenceState}`)}`;
-    // An adverse document leaves its fact unknown, which would read as missing information.
+    const evidenceText = `${nameOf(evidence)}: ${t(`facts:state.${evidenceState}`)}`;
+    // Show only the document if it is adverse and its fact is unknown, because "unknown" would read as missing information.
     const isOnlyAdverse = evidenceState === 'adverse' && (value ?? 'unknown') === 'unknown';
-    return expression.includes('(EV-') || isOnlyAdverse ? paper : `${fact} (${paper})`;
+    return expression.includes('(EV-') || isOnlyAdverse ? evidenceText : `${fact} (${evidenceText})`;
   };
   return { nameOf, questionOf, answerOf, whoOf, becauseOf };
 }

@@ -1,10 +1,11 @@
 import { Text, TextInput } from '@mantine/core';
+import { formatAmount } from '@safeguard/vocabulary/money';
 import type { TextInputProps } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
-import { formatAmount, parseAmount } from './amounts.js';
+import { parseAmount } from './amounts.js';
 import type { unitsOf } from './fields.js';
 
-/** Shows how the amount is read, so that a misplaced mark is seen before it is saved. */
+/** Shows how the amount is parsed, so that a misplaced separator is noticed before saving. */
 export function AmountInput({ units, ...input }: TextInputProps & { readonly units: ReturnType<typeof unitsOf>; readonly value: string }) {
   const { t } = useTranslation();
   const amount = parseAmount(input.value, ...units);

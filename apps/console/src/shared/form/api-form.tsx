@@ -5,13 +5,13 @@ import { useTranslation } from 'react-i18next';
 import { api } from '../api/client.js';
 import { problemOf } from '../api/problem.js';
 import type { paths } from '../api/schema.js';
-import { useKept } from '../ui/form-state.js';
+import { useDraft } from '../ui/form-state.js';
 import { ProveIdentity } from '../ui/prove-identity.js';
 import { CheckedForm } from './checked-form.js';
 import { changedProperties, conflictsOf, editsAfter, NO_EDITS } from './edits.js';
 import { FieldInputs } from './field-inputs.js';
 import { bodyOf, initialOf } from './fields.js';
-import type { Field, Typed } from './fields.js';
+import type { Field, FormValues } from './fields.js';
 
 type Method = 'post' | 'put' | 'patch' | 'delete';
 type PathWith<Verb extends Method> = { [Path in keyof paths]: paths[Path] extends Record<Verb, object> ? Path : never }[keyof paths];
@@ -24,14 +24,18 @@ type PropertyOf<Operation> = keyof RequestOf<Operation> & string;
 export interface FormOptions {
   /** The parameters in the path. */
   readonly params?: Readonly<Record<string, string | number>> | undefined;
-  /** Sent as `If-Match`. A field that both the user and a colleague changed is then pointed out before it is overwritten. */
+  /** The version that the user has read. A field that both the user and a colleague changed is then pointed out before it is overwritten. */
   readonly revision?: number | undefined;
-  /** What is on record (see `typedOf`). Fields that the user has not changed follow it. */
-  readonly initial?: Typed | undefined;
-  /** Sends only the properties that the user changed. If a colleague saved first, their changes are merged in and it is sent again. */
+  /** The recorded values (see `typedOf`). Fields that the user has not edited update when these values change. */
+  readonly initial?: FormValues | undefined;
+  /**
+   * Sends only the properties that the user changed. If a colleague saved first, their changes are merged in and the request is sent again.
+   */
   readonly sendsChanges?: boolean | undefined;
-  /** Tells apart forms with the same route, parameters and title, for keeping their input. */
+  /** Distinguishes the drafts of forms that have the same route, parameters and title. */
   readonly name?: string;
+  /** The draft's whole name, if other code must find it. Include the case's reference. */
+  readonly draftName?: string;
   readonly title?: string;
   readonly titleOrder?: 2 | 3 | 4;
   readonly hint?: string | undefined;
@@ -41,16 +45,18 @@ export interface FormOptions {
   readonly needsProof?: boolean | undefined;
   /** Adds a button that discards the input. */
   readonly onCancel?: () => void;
+  /** Called if the write fails. The form shows the error itself. */
+  readonly onError?: (error: unknown) => void;
   /** Shown between the fields and the buttons, such as a warning. */
-  readonly children?: ReactNode | ((typed: Typed) => ReactNode);
+  readonly children?: ReactNode | ((values: FormValues) => ReactNode);
 }
 
-/** The compiler checks field names against the API, unless `toBody` makes another body of them. */
+/** The compiler checks field names against the API, unless `toBody` converts the fields to a different body. */
 type Content<Operation> =
   | { readonly fields: readonly Field<PropertyOf<Operation> | `${PropertyOf<Operation>}.${string}`>[]; readonly toBody?: undefined }
   | {
       readonly fields: readonly Field[];
-      readonly toBody: (entered: Record<string, unknown>, typed: Typed, changed: readonly string[]) => object;
+      readonly toBody: (entered: Record<string, unknown>, values: FormValues, changed: readonly string[]) => object;
     };
 
 type Props<Verb extends Method, Path extends PathWith<Verb>> = FormOptions &
@@ -59,20 +65,20 @@ type Props<Verb extends Method, Path extends PathWith<Verb>> = FormOptions &
     readonly path: Path;
     /** Properties of the body that the user does not enter. */
     readonly fixed?: NoInfer<Partial<RequestOf<paths[Path][Verb]>>> | undefined;
-    readonly onDone?: ((answer: NoInfer<AnswerOf<paths[Path][Verb]>>) => void) | undefined;
+    readonly onDone?: ((answer: NoInfer<AnswerOf<paths[Path][Verb]>>, values: FormValues) => void) | undefined;
   };
 
-/** All routes are called alike, so this one gives the types inside. */
+/** An example route that supplies the internal types, because all routes are called in the same way. */
 type Example = '/api/referrals/{referralId}/closing';
 
 function Form({ name, ...props }: Props<'post', Example> & { readonly name: string }) {
   const { method, path, params, revision, fields, fixed, toBody, initial, title, titleOrder = 3, hint, onCancel, children } = props;
   const { t } = useTranslation();
   const heading = useId();
-  const [edits, keep, forget] = useKept(name, NO_EDITS);
+  const [edits, saveDraft, clearDraft] = useDraft(name, NO_EDITS);
   const write = api.useMutation(method, path);
   const recorded = { ...initialOf(fields), ...initial };
-  const typed = { ...recorded, ...edits.typed };
+  const values = { ...recorded, ...edits.typed };
   const conflicts = revision === undefined ? {} : conflictsOf(edits, recorded);
   const form = useRef<HTMLFormElement>(null);
   const sentRevision = useRef(revision);
@@ -86,7 +92,7 @@ function Form({ name, ...props }: Props<'post', Example> & { readonly name: stri
   }, [mayMerge, revision, reset]);
 
   const cancel = (): void => {
-    forget();
+    clearDraft();
     onCancel?.();
   };
   const send = async (): Promise<void> => {
@@ -95,22 +101,23 @@ function Form({ name, ...props }: Props<'post', Example> & { readonly name: stri
       cancel();
       return;
     }
-    const sent = Object.entries(bodyOf(fields, typed)).filter(([property]) => props.sendsChanges !== true || changed.includes(property));
+    const sent = Object.entries(bodyOf(fields, values)).filter(([property]) => props.sendsChanges !== true || changed.includes(property));
     const entered = { ...Object.fromEntries(sent), ...fixed };
     sentRevision.current = revision;
-    const header = revision === undefined ? {} : { 'If-Match': `"${String(revision)}"` };
-    const request = { params: { path: params, header }, body: toBody?.(entered, typed, changed) ?? entered };
+    const request = { params: { path: params, version: revision }, body: toBody?.(entered, values, changed) ?? entered };
     const answer = await write.mutateAsync(request as never).then(
       (value) => ({ value }),
-      () => undefined, // shown in the summary
+      (error: unknown): undefined => {
+        props.onError?.(error);
+      },
     );
     if (answer === undefined) return;
-    forget();
-    props.onDone?.(answer.value);
+    clearDraft();
+    props.onDone?.(answer.value, values);
   };
   /** The summary has now shown the colleague's values, so the next attempt may overwrite them. */
   const acknowledgeConflicts = (): void => {
-    if (Object.keys(conflicts).length > 0) keep({ ...edits, replaced: { ...edits.replaced, ...conflicts } });
+    if (Object.keys(conflicts).length > 0) saveDraft({ ...edits, replaced: { ...edits.replaced, ...conflicts } });
   };
   return (
     <CheckedForm
@@ -131,12 +138,12 @@ function Form({ name, ...props }: Props<'post', Example> & { readonly name: stri
         {props.needsProof === true && <ProveIdentity />}
         <FieldInputs
           fields={fields}
-          typed={typed}
+          typed={values}
           conflicts={conflicts}
           error={write.error}
-          onChange={(next) => keep(editsAfter(edits, recorded, next))}
+          onChange={(next) => saveDraft(editsAfter(edits, recorded, next))}
         />
-        {typeof children === 'function' ? children(typed) : children}
+        {typeof children === 'function' ? children(values) : children}
         <Group>
           <Button type="submit" loading={write.isPending}>
             {props.submit ?? t('form.save')}
@@ -152,10 +159,13 @@ function Form({ name, ...props }: Props<'post', Example> & { readonly name: stri
   );
 }
 
-/** A form for one write of the API. Its input survives navigation, a refusal and a conflict, until it is saved or cancelled. */
+/**
+ * A form for one API write operation. The input is kept across navigation, a rejected request and a conflict, until it is saved or
+ * cancelled.
+ */
 export function ApiForm<Verb extends Method, Path extends PathWith<Verb>>(props: Props<Verb, Path>) {
   const form = props as unknown as Props<'post', Example>;
-  // The parameters are part of the name, so `isTypedAbout` finds a case's forms.
-  const name = JSON.stringify([form.method, form.path, form.params, form.name ?? form.title]);
+  // The draft name includes the path parameters, so that `hasDraftFor` finds a case's forms.
+  const name = form.draftName ?? JSON.stringify([form.method, form.path, form.params, form.name ?? form.title]);
   return <Form key={name} {...form} name={name} />;
 }

@@ -3,6 +3,8 @@ import type { ComponentProps, SubmitEvent } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { controlsIn, fieldAround, problemWith, reveal } from './controls.js';
+import type { Control } from './controls.js';
+import { orderProblem, unlikelyDate } from './date-checks.js';
 import { ErrorSummary } from './error-summary.js';
 import type { FieldProblem } from './error-summary.js';
 
@@ -50,11 +52,15 @@ export function CheckedForm({ onSubmit, onInvalid, error, children, ...form }: P
   const { t, i18n } = useTranslation();
   const [problems, setProblems] = useState<readonly FieldProblem[]>();
   const [edited, setEdited] = useState<readonly Element[]>([]);
+  // An unlikely date is questioned once after each edit. Sending the form again confirms it.
+  const [unquestioned] = useState(() => new Set<EventTarget>());
+  const dateProblem = (control: Control): string | undefined =>
+    orderProblem(control, t, i18n.language) ?? (unquestioned.delete(control) ? unlikelyDate(control, t, i18n.language) : undefined);
   const check = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const found = new Map<Element, FieldProblem>();
     for (const control of controlsIn(event.currentTarget)) {
-      const [field, message] = [fieldAround(control), problemWith(control, t, i18n.language)];
+      const [field, message] = [fieldAround(control), problemWith(control, t, i18n.language) ?? dateProblem(control)];
       if (message !== undefined && !found.has(field)) found.set(field, { field, message });
     }
     for (const field of found.keys()) reveal(field);
@@ -69,8 +75,9 @@ export function CheckedForm({ onSubmit, onInvalid, error, children, ...form }: P
       {...form}
       noValidate
       onSubmit={check}
-      // The summary stays until the next attempt, or the whole form would move under the pointer.
+      // The error summary stays until the next attempt, because removing it would shift the whole form under the pointer.
       onChange={({ target }) => {
+        unquestioned.add(target);
         const field = fieldAround(target);
         if (inline.some((problem) => problem.field === field)) setEdited([...edited, field]);
       }}

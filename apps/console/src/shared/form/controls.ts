@@ -1,3 +1,4 @@
+import { dateLocaleOf } from '@safeguard/vocabulary/locale';
 import type { TFunction } from 'i18next';
 
 export type Control = HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement;
@@ -28,10 +29,12 @@ export function focusField(field: Element): void {
   field.scrollIntoView({ block: 'start' });
 }
 
-function limitInWords({ type }: Control, limit: string, language: string): string {
+export function formatLimit({ type }: Control, limit: string, language: string): string {
   if (type === 'number') return Number(limit).toLocaleString(language);
-  if (type === 'date') return new Date(`${limit}T00:00`).toLocaleDateString(language, { dateStyle: 'medium' });
-  return type === 'datetime-local' ? new Date(limit).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' }) : limit;
+  if (type === 'date') return new Date(`${limit}T00:00`).toLocaleDateString(dateLocaleOf(language), { dateStyle: 'medium' });
+  return type === 'datetime-local'
+    ? new Date(limit).toLocaleString(dateLocaleOf(language), { dateStyle: 'medium', timeStyle: 'short' })
+    : limit;
 }
 
 /** What is wrong with a control's value, in the page's language. A browser's own message would be in the browser's language. */
@@ -40,7 +43,7 @@ export function problemWith(control: Control, t: TFunction, language: string): s
   const { validity, type, required } = control;
   const text = control.value.trim();
   const isDate = type.startsWith('date');
-  const limit = (name: string) => ({ limit: limitInWords(control, control.getAttribute(name) ?? '', language) });
+  const limit = (name: string) => ({ limit: formatLimit(control, control.getAttribute(name) ?? '', language) });
   if (validity.customError) return control.validationMessage;
   if (validity.badInput) return t(isDate ? 'form.date' : 'form.format');
   if (validity.valueMissing && (type === 'radio' || type === 'select-one')) return t('form.choose');
@@ -48,7 +51,7 @@ export function problemWith(control: Control, t: TFunction, language: string): s
   if (validity.typeMismatch && type === 'email') return t('form.email');
   if (validity.rangeUnderflow) return t(isDate ? 'form.earliest' : 'form.min', limit('min'));
   if (validity.rangeOverflow) return t(isDate ? 'form.latest' : 'form.max', limit('max'));
-  // A browser checks the length only of text that was typed into this very element, not of text that was kept.
+  // A browser checks the length only of text typed into this element, not of a restored draft.
   if ('minLength' in control && text !== '' && text.length < control.minLength) return t('form.too-short', { count: control.minLength });
   if (!validity.valid) return t('form.format');
   return control.closest<HTMLElement>('[data-problem]')?.dataset['problem'];

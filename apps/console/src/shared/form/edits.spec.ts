@@ -2,7 +2,7 @@ import { conflictsOf, editsAfter, NO_EDITS } from './edits.js';
 
 const opened = { contact: 'none', dependants: '0' };
 
-test('only a changed field is kept, so that the others follow the record', () => {
+test('only edited fields are stored, so that the other fields show the record’s current values', () => {
   const edits = editsAfter(NO_EDITS, opened, { ...opened, dependants: '2' });
   expect(edits.typed).toEqual({ dependants: '2' });
   expect(conflictsOf(edits, { ...opened, contact: 'sister' })).toEqual({});

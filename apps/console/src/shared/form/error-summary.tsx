@@ -37,7 +37,7 @@ function rejectedIn(form: Element | null | undefined): Map<string | undefined, E
 }
 
 interface Props {
-  /** Found before sending. */
+  /** Problems found before sending. */
   readonly problems?: readonly FieldProblem[] | undefined;
   /** Why the request failed. */
   readonly error?: unknown;

@@ -1,4 +1,5 @@
 import { Button, Checkbox, Fieldset, Flex, NativeSelect, Radio, SimpleGrid, Stack, Textarea, TextInput } from '@mantine/core';
+import { minorUnitsIn } from '@safeguard/vocabulary/money';
 import type { TFunction } from 'i18next';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -6,62 +7,62 @@ import { problemOf } from '../api/problem.js';
 import { fieldError } from '../refusals/refusal.js';
 import { comma } from '../ui/format.js';
 import { AmountInput } from './amount-input.js';
-import { parseAmount, typedAmount } from './amounts.js';
+import { parseAmount, toAmountInput } from './amounts.js';
 import { askedOf, initialOf, unitsOf } from './fields.js';
-import type { Field, Typed } from './fields.js';
+import type { Field, FormValues } from './fields.js';
 
 const SearchedSelect = lazy(async () => ({ default: (await import('../ui/searched-select.js')).SearchedSelect }));
 
-const LEAST_REASONS = 10;
+const MIN_REASONS_LENGTH = 10;
 const TEXTS: readonly Field['kind'][] = ['line', 'text', 'reasons', 'email', 'tel'];
 const INPUT_TYPES = { line: 'text', email: 'email', tel: 'tel', day: 'date', instant: 'datetime-local' } as const;
-/** Without a limit, a browser takes six digits for the year. */
+/** Maximum values for date inputs. Without a maximum, a browser accepts six digits for the year. */
 const LATEST = { day: '9999-12-31', instant: '9999-12-31T23:59' } as const;
 
 interface Props {
-  readonly typed: Typed;
-  readonly onChange: (typed: Typed) => void;
+  readonly typed: FormValues;
+  readonly onChange: (typed: FormValues) => void;
   readonly error: unknown;
   /** Where these fields are in the request body. */
   readonly pointer?: string;
 }
 
-/** The server may point at one entry of a field, such as `#/services/2`. */
+/** Returns the pointer of an error within this field. The server may point at one entry of a field, such as `#/services/2`. */
 const rejectedWithin = (error: unknown, pointer: string): string =>
   problemOf(error)?.errors?.find((each) => `${each.pointer}/`.startsWith(`${pointer}/`))?.pointer ?? pointer;
 
-/** Checks that a control cannot make itself. `maxLength` would cut pasted text without a word. */
-function problemWith(field: Field, typed: Typed, t: TFunction): string | undefined {
+/** Runs the checks that a control cannot make itself. `maxLength` would silently truncate pasted text. */
+function problemWith(field: Field, typed: FormValues, t: TFunction): string | undefined {
   const value = typed[field.name] ?? '';
   const length = typeof value === 'string' ? value.trim().length : Array.isArray(value) ? value.length : 0;
   if ((field.kind === 'choices' || field.kind === 'search') && field.isOptional !== true && length === 0) return t('form.choose');
   if (TEXTS.includes(field.kind) && length > 0) {
-    const { min = field.kind === 'reasons' ? LEAST_REASONS : 0, max = Infinity } = field;
+    const { min = field.kind === 'reasons' ? MIN_REASONS_LENGTH : 0, max = Infinity } = field;
     if (length < Number(min)) return t('form.too-short', { count: Number(min) });
     if (length > Number(max)) return t('form.too-long', { count: Number(max) });
   }
   if (field.kind === 'money' && length > 0) {
-    const [currency, language, decimals] = unitsOf(field, typed);
-    const example = typedAmount(Math.floor(1250.5 * 10 ** decimals), currency, language, decimals);
-    if (parseAmount(value as string, currency, language, decimals) === undefined) return t('form.amount', { example });
+    const [currency, language] = unitsOf(field, typed);
+    const example = toAmountInput(Math.floor(1250.5 * minorUnitsIn(currency)), currency, language);
+    if (parseAmount(value as string, currency, language) === undefined) return t('form.amount', { example });
   }
   return field.check?.(typed);
 }
 
-function inWords(field: Field, value: Typed[string]): string {
+function valueText(field: Field, value: FormValues[string]): string {
   if (typeof value === 'boolean') return value ? '☑' : '☐';
   const options = 'options' in field ? field.options : [];
-  const partInWords = (part: string | Typed): string =>
+  const partText = (part: string | FormValues): string =>
     typeof part === 'string'
       ? (options.find((option) => option.value === part)?.label ?? part)
-      : ('fields' in field ? field.fields : []).map((each) => inWords(each, part[each.name])).join(' ');
-  return [value ?? []].flat().map(partInWords).join(comma());
+      : ('fields' in field ? field.fields : []).map((each) => valueText(each, part[each.name])).join(' ');
+  return [value ?? []].flat().map(partText).join(comma());
 }
 
 function Rows({ field, typed, onChange, error, pointer = '#' }: Props & { readonly field: Field & { kind: 'list' } }) {
   const { t } = useTranslation();
-  const rows = (typed[field.name] ?? []) as readonly Typed[];
-  const change = (next: readonly Typed[]): void => onChange({ ...typed, [field.name]: next });
+  const rows = (typed[field.name] ?? []) as readonly FormValues[];
+  const change = (next: readonly FormValues[]): void => onChange({ ...typed, [field.name]: next });
   return (
     <Stack gap="xs" role="group" aria-label={field.label}>
       {rows.map((row, index) => (
@@ -91,7 +92,7 @@ function FieldInput({ field, pointer: parent = '#', ...props }: Props & { readon
   const { typed, onChange, error } = props;
   const { name, label, hint, isOptional = false, min, max } = field;
   const pointer = `${parent}/${name.replaceAll('.', '/')}`;
-  const set = (value: Typed[string]): void => onChange({ ...typed, [name]: value });
+  const set = (value: FormValues[string]): void => onChange({ ...typed, [name]: value });
   const shown = { label, error: fieldError(error, rejectedWithin(error, pointer)), ...(hint !== undefined && { description: hint }) };
   const text = (typed[name] ?? '') as string;
   const codes = { value: (typed[name] ?? []) as string[], onChange: set };
@@ -146,23 +147,32 @@ function FieldInput({ field, pointer: parent = '#', ...props }: Props & { readon
       return <TextInput {...typing} type="number" min={min} max={max} autoComplete="off" maw={320} />;
     case 'day':
     case 'instant':
-      return <TextInput {...typing} type={INPUT_TYPES[field.kind]} min={min} max={max ?? LATEST[field.kind]} maw={320} />;
+      return (
+        <TextInput
+          {...typing}
+          type={INPUT_TYPES[field.kind]}
+          data-date={name.split('.').at(-1)}
+          min={min}
+          max={max ?? LATEST[field.kind]}
+          maw={320}
+        />
+      );
     default:
       return <TextInput {...typing} type={INPUT_TYPES[field.kind]} autoComplete="off" />;
   }
 }
 
-interface Several extends Props {
+interface FieldInputsProps extends Props {
   readonly fields: readonly Field[];
   /** Values that a colleague recorded while the user was changing the same fields. */
-  readonly conflicts?: Typed;
+  readonly conflicts?: FormValues;
 }
 
 /** The controls of a table of fields. Put them in a `CheckedForm`, which reads `data-problem`. */
-export function FieldInputs({ fields, conflicts = {}, ...props }: Several) {
+export function FieldInputs({ fields, conflicts = {}, ...props }: FieldInputsProps) {
   const { t } = useTranslation();
   const problemOfField = (field: Field): string | undefined =>
-    field.name in conflicts ? t('form.conflict', { value: inWords(field, conflicts[field.name]) }) : problemWith(field, props.typed, t);
+    field.name in conflicts ? t('form.conflict', { value: valueText(field, conflicts[field.name]) }) : problemWith(field, props.typed, t);
   return askedOf(fields, props.typed).map((field) => (
     <div key={field.name} data-problem={problemOfField(field)}>
       <FieldInput field={field} {...props} />

@@ -1,5 +1,4 @@
-import { cashDecimalsOf } from './amounts.js';
-import { bodyOf, typedOf } from './fields.js';
+import { bodyOf, toFormValues } from './fields.js';
 import type { Field } from './fields.js';
 
 const label = '';
@@ -11,11 +10,11 @@ const FIELDS: Field[] = [
   { name: 'tasks', kind: 'list', label, add: label, isOptional: true, fields: [{ name: 'isDone', kind: 'flag', label }] },
 ];
 
-test('what is typed becomes a request body, and comes back from it', () => {
-  const typed = { 'identity.names.0.full': 'Hoa', agrees: 'yes', currency: 'EUR', amount: '19.99', tasks: [{ isDone: true }] };
+test('form values convert to a request body and back', () => {
+  const values = { 'identity.names.0.full': 'Hoa', agrees: 'yes', currency: 'EUR', amount: '19.99', tasks: [{ isDone: true }] };
   const body = { identity: { names: [{ full: 'Hoa' }] }, agrees: true, currency: 'EUR', amount: 1999, tasks: [{ isDone: true }] };
-  expect(bodyOf(FIELDS, typed)).toEqual(body);
-  expect(typedOf(FIELDS, body)).toEqual(typed);
+  expect(bodyOf(FIELDS, values)).toEqual(body);
+  expect(toFormValues(FIELDS, body)).toEqual(values);
 });
 
 test('a field that is empty, unknown or no longer asked is not sent', () => {
@@ -27,12 +26,8 @@ test.each([
   ['ALL', 120_000],
   ['GBP', 120_000],
   ['KWD', 1_200_000],
+  ['HUF', 120_000],
+  ['ALL', 120_000],
 ])('an amount of 1200 %s is sent in its minor units', (currency, amount) => {
   expect(bodyOf(FIELDS, { currency, amount: '1200' })).toEqual({ currency, amount });
-});
-
-test('a compensation claim keeps the units in which it was stored', () => {
-  const claimed: Field[] = [{ name: 'amount', kind: 'money', label, currency: () => 'ALL', decimalsOf: cashDecimalsOf }];
-  expect(typedOf(claimed, { amount: 1200 })).toEqual({ amount: '1200' });
-  expect(bodyOf(claimed, { amount: '1200' })).toEqual({ amount: 1200 });
 });

@@ -1,19 +1,18 @@
-import { decimalsOf } from '@safeguard/vocabulary/money';
 import i18next from 'i18next';
 import type { ReactNode } from 'react';
-import { parseAmount, typedAmount } from './amounts.js';
+import { parseAmount, toAmountInput } from './amounts.js';
 
 export interface Option {
   readonly value: string;
   readonly label: string;
 }
 
-/** What is typed, by field name: text, a flag, a list of codes, or the rows of a list. */
-export interface Typed {
-  readonly [name: string]: string | boolean | readonly string[] | readonly Typed[] | undefined;
+/** A form's values by field name: text, a flag, a list of codes, or the rows of a list. */
+export interface FormValues {
+  readonly [name: string]: string | boolean | readonly string[] | readonly FormValues[] | undefined;
 }
 
-/** What a field of the kind `custom` passes to its control. */
+/** The props that a `custom` field passes to its control. */
 export interface ControlProps {
   readonly label: string;
   readonly description?: string;
@@ -24,60 +23,65 @@ export interface ControlProps {
 }
 
 type Kind =
-  | { readonly kind: 'custom'; readonly render: (control: ControlProps, typed: Typed) => ReactNode }
+  | { readonly kind: 'custom'; readonly render: (control: ControlProps, values: FormValues) => ReactNode }
   | { readonly kind: 'line' | 'text' | 'reasons' | 'email' | 'tel' | 'day' | 'instant' | 'count' | 'flag' }
-  /** `choice`: radio buttons. `select`: a drop-down list. `choices`: check boxes. `search`: several of many. */
+  /** `choice`: radio buttons. `select`: a drop-down list. `choices`: check boxes. `search`: a searchable multi-select. */
   | { readonly kind: 'choice' | 'select' | 'choices' | 'search'; readonly options: readonly Option[] }
   /** Sent as true or false. */
   | { readonly kind: 'yes-no'; readonly options: readonly Option[] }
-  /** Typed in major units, as the page's language writes them, and sent in minor units: by default those of ISO 4217. */
-  | { readonly kind: 'money'; readonly currency: (typed: Typed) => string; readonly decimalsOf?: (currency: string) => number }
+  /** Typed in major units, as the page's language writes them, and sent in the minor units of ISO 4217. */
+  | { readonly kind: 'money'; readonly currency: (values: FormValues) => string }
   | { readonly kind: 'list'; readonly fields: readonly Field[]; readonly add: string };
 
-/** One description serves to enter a value, to send it, to show it and to print a blank for it. */
+/** Describes a field. The same description is used to enter, send and display its value, and to print a blank for the value. */
 export type Field<Name extends string = string> = Kind & {
-  /** Its path in the request body, such as `identity.names.0.given`. */
+  /** The field's path in the request body, such as `identity.names.0.given`. */
   readonly name: Name;
   readonly label: string;
   readonly hint?: string;
   readonly isOptional?: boolean;
-  readonly initial?: Typed[string];
-  /** Limits: the length of a text, the value of a number, or a date as its field takes it. */
+  readonly initial?: FormValues[string];
+  /** Limits on a text's length, a number's value, or a date in its input format. */
   readonly min?: number | string;
   readonly max?: number | string;
   /** A further check before sending. Returns the message if it fails. */
-  readonly check?: (typed: Typed) => string | undefined;
-  /** A field that is not asked is not sent either. */
-  readonly isAsked?: (typed: Typed) => boolean;
+  readonly check?: (values: FormValues) => string | undefined;
+  /** Decides whether the form shows the field. A hidden field is not sent. */
+  readonly isAsked?: (values: FormValues) => boolean;
 };
 
 export const optionsOf = <Value extends string>(values: readonly Value[], labelOf: (value: Value) => string): Option[] =>
   values.map((value) => ({ value, label: labelOf(value) }));
 
-export const askedOf = (fields: readonly Field[], typed: Typed): Field[] => fields.filter(({ isAsked }) => isAsked?.(typed) ?? true);
+/** The fields of a form that asks only for reasons. */
+export const reasonsField = <Name extends string>(name: Name, label: string, options?: Pick<Field, 'min' | 'hint'>): Field<Name>[] => [
+  { name, kind: 'reasons', label, min: 20, max: 4_000, ...options },
+];
 
-export const initialOf = (fields: readonly Field[]): Typed => Object.fromEntries(fields.map(({ name, initial }) => [name, initial]));
+export const askedOf = (fields: readonly Field[], values: FormValues): Field[] => fields.filter(({ isAsked }) => isAsked?.(values) ?? true);
+
+export const initialOf = (fields: readonly Field[]): FormValues => Object.fromEntries(fields.map(({ name, initial }) => [name, initial]));
 
 export const valueAt = (data: unknown, name: string): unknown =>
   name.split('.').reduce((part, key) => (part as Record<string, unknown> | null | undefined)?.[key], data) ?? undefined;
 
-/** What the device's clock shows at an instant, as a date and time field takes it. */
+/** Returns an instant as the device's local time, in the format of a date and time input. */
 export const localTimeOf = (instant: Date): string =>
   new Date(instant.getTime() - instant.getTimezoneOffset() * 60_000).toISOString().slice(0, 16);
 
 export const today = (): string => localTimeOf(new Date()).slice(0, 10);
 
-/** What `parseAmount`, `typedAmount` and `formatAmount` need to know of a money field. */
-export function unitsOf(field: Field & { readonly kind: 'money' }, typed: Typed): [currency: string, language: string, decimals: number] {
-  const currency = field.currency(typed);
-  return [currency, i18next.language, (field.decimalsOf ?? decimalsOf)(currency)];
-}
+/** Returns the arguments that `parseAmount`, `toAmountInput` and `formatAmount` need for a money field. */
+export const unitsOf = (field: Field & { readonly kind: 'money' }, values: FormValues): [currency: string, language: string] => [
+  field.currency(values),
+  i18next.language,
+];
 
-function sentValue(field: Field, typed: Typed): unknown {
-  const value = typed[field.name];
+function sentValue(field: Field, values: FormValues): unknown {
+  const value = values[field.name];
   if (field.kind === 'flag') return value === true;
   if (field.kind === 'list') {
-    const rows = ((value ?? []) as readonly Typed[]).map((row) => bodyOf(field.fields, row));
+    const rows = ((value ?? []) as readonly FormValues[]).map((row) => bodyOf(field.fields, row));
     return rows.length === 0 && field.isOptional === true ? undefined : rows;
   }
   if (typeof value !== 'string') return (value as readonly string[] | undefined)?.length === 0 ? undefined : value;
@@ -86,7 +90,7 @@ function sentValue(field: Field, typed: Typed): unknown {
   if (field.kind === 'yes-no') return { yes: true, no: false }[text];
   if (field.kind === 'instant') return new Date(text).toISOString();
   if (field.kind === 'count') return Number(text);
-  return field.kind === 'money' ? parseAmount(text, ...unitsOf(field, typed)) : text;
+  return field.kind === 'money' ? parseAmount(text, ...unitsOf(field, values)) : text;
 }
 
 function setAt(target: Record<string, unknown>, [key = '', ...rest]: readonly string[], value: unknown): void {
@@ -96,28 +100,28 @@ function setAt(target: Record<string, unknown>, [key = '', ...rest]: readonly st
 }
 
 /** The request body. Empty fields are left out. */
-export function bodyOf(fields: readonly Field[], typed: Typed): Record<string, unknown> {
+export function bodyOf(fields: readonly Field[], values: FormValues): Record<string, unknown> {
   const body = {};
-  for (const field of askedOf(fields, typed)) {
-    const value = sentValue(field, typed);
+  for (const field of askedOf(fields, values)) {
+    const value = sentValue(field, values);
     if (value !== undefined) setAt(body, field.name.split('.'), value);
   }
   return body;
 }
 
-function typedValue(field: Field, value: unknown, data: unknown): Typed[string] {
-  if (field.kind === 'list') return (value as unknown[]).map((row) => typedOf(field.fields, row));
+function toFieldValue(field: Field, value: unknown, data: unknown): FormValues[string] {
+  if (field.kind === 'list') return (value as unknown[]).map((row) => toFormValues(field.fields, row));
   if (field.kind === 'yes-no') return value === true ? 'yes' : 'no';
   if (field.kind === 'instant') return localTimeOf(new Date(value as string));
-  if (field.kind === 'money') return typedAmount(value as number, ...unitsOf(field, data as Typed));
-  return typeof value === 'number' ? String(value) : (value as Typed[string]);
+  if (field.kind === 'money') return toAmountInput(value as number, ...unitsOf(field, data as FormValues));
+  return typeof value === 'number' ? String(value) : (value as FormValues[string]);
 }
 
-/** The reverse of `bodyOf`: resumes a draft, or starts a correction from what is on record. */
-export const typedOf = (fields: readonly Field[], data: unknown): Typed =>
+/** The reverse of `bodyOf`, used to resume a draft or to start a correction from the recorded values. */
+export const toFormValues = (fields: readonly Field[], data: unknown): FormValues =>
   Object.fromEntries(
     fields.flatMap((field) => {
       const value = valueAt(data, field.name);
-      return value === undefined ? [] : [[field.name, typedValue(field, value, data)]];
+      return value === undefined ? [] : [[field.name, toFieldValue(field, value, data)]];
     }),
   );

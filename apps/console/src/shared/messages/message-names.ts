@@ -1,15 +1,15 @@
 import { useTranslation } from 'react-i18next';
 
-/** `intake.retry.10s`: the part after the service says what waits there. */
+/** In a queue name such as `intake.retry.10s`, the part after the service is the queue's kind. */
 const KIND_OF_QUEUE = /\.(events|bulk|requests|retry|dead)\b/;
 
-/** What a message between the services says, and what a queue holds; of a kind that nobody described, as the broker calls it. */
+/** Returns readable names for message types and queues. An unknown one keeps the broker's name. */
 export function useMessageNames() {
   const { t, i18n } = useTranslation('messages');
-  const said = (key: string, otherwise: string): string =>
-    i18n.exists(key, { ns: 'messages' }) ? t(key as 'return.submitted') : otherwise;
+  const translateOr = (key: string, fallback: string): string =>
+    i18n.exists(key, { ns: 'messages' }) ? t(key as 'return.submitted') : fallback;
   return {
-    messageName: (type: string) => said(type, type),
-    queueName: (queue: string) => said(`queue.${KIND_OF_QUEUE.exec(queue)?.[1] ?? ''}`, queue),
+    messageName: (type: string) => translateOr(type, type),
+    queueName: (queue: string) => translateOr(`queue.${KIND_OF_QUEUE.exec(queue)?.[1] ?? ''}`, queue),
   };
 }

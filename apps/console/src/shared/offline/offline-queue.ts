@@ -4,148 +4,161 @@ import { client } from '../api/client.js';
 import { problemOf, slugOf } from '../api/problem.js';
 import type { Problem } from '../api/problem.js';
 import { useMe } from '../app/person.js';
-import { UNSENT, useKeeping } from '../ui/encrypted-storage.js';
-import type { Keeping } from '../ui/encrypted-storage.js';
-import { missionOf, tellsOfDanger } from './queued-report.js';
-import type { Letter } from './queued-report.js';
+import { UNSENT, useEncryptedStorage } from '../ui/encrypted-storage.js';
+import type { EncryptedStorage } from '../ui/encrypted-storage.js';
+import { missionOf, reportsDanger } from './queued-report.js';
+import type { QueuedMessage } from './queued-report.js';
 
-interface Kept {
-  readonly letter: Letter;
-  /** The same letter sent twice is one. */
+interface QueueEntry {
+  readonly letter: QueuedMessage;
+  /** Ensures that a message that is sent twice is applied once. */
   readonly idempotencyKey: string;
-  /** Why it was not accepted; it is not sent again by itself. */
+  /** Why the server rejected it. A rejected message is not retried automatically. */
   readonly refused?: Problem;
 }
 
-const AGAIN_MS = 10_000;
-/** A network that answers nothing must not hold up what comes after. */
-const PATIENCE_MS = 30_000;
-const about = ({ to, id }: Pick<Letter, 'to' | 'id'>): string => `${to} ${id}`;
-const nameOf = ({ letter, idempotencyKey }: Kept): string => `${UNSENT}${about(letter)} ${idempotencyKey}`;
+const RETRY_INTERVAL_MS = 10_000;
+/** Requests time out, so that an unresponsive network does not hold up later messages. */
+const REQUEST_TIMEOUT_MS = 30_000;
+const subjectOf = ({ to, id }: Pick<QueuedMessage, 'to' | 'id'>): string => `${to} ${id}`;
+const storageKeyOf = ({ letter, idempotencyKey }: QueueEntry): string => `${UNSENT}${subjectOf(letter)} ${idempotencyKey}`;
 
-/** Of a letter that opens no more, only its name says what it was about. */
-function lostOf(name: string) {
-  const [to, id] = name.slice(UNSENT.length).split(' ') as [Letter['to'], string];
+/** Describes a message that can no longer be decrypted, using its storage key, the only part that is still readable. */
+function toUnreadable(name: string) {
+  const [to, id] = name.slice(UNSENT.length).split(' ') as [QueuedMessage['to'], string];
   return { name, to, id };
 }
-type Lost = ReturnType<typeof lostOf>;
+type UnreadableEntry = ReturnType<typeof toUnreadable>;
 
-function post({ letter, idempotencyKey }: Kept, csrfToken: string) {
+function post({ letter, idempotencyKey }: QueueEntry, csrfToken: string) {
   const { to, id, body } = letter;
-  const how = { headers: { 'idempotency-key': idempotencyKey, 'x-csrf-token': csrfToken }, signal: AbortSignal.timeout(PATIENCE_MS) };
+  const options = {
+    headers: { 'idempotency-key': idempotencyKey, 'x-csrf-token': csrfToken },
+    signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
+  };
   switch (to) {
     case 'confirmation':
-      return client.POST('/api/support-requests/{id}/confirmation', { params: { path: { id: letter.requestId } }, body, ...how });
+      return client.POST('/api/support-requests/{id}/confirmation', { params: { path: { id: letter.requestId } }, body, ...options });
     case 'concern':
-      return client.POST('/api/returns/{caseRef}/concern', { params: { path: { caseRef: id } }, body, ...how });
+      return client.POST('/api/returns/{caseRef}/concern', { params: { path: { caseRef: id } }, body, ...options });
     case 'arrival':
-      return client.POST('/api/returns/{caseRef}/arrival', { params: { path: { caseRef: id } }, body, ...how });
+      return client.POST('/api/returns/{caseRef}/arrival', { params: { path: { caseRef: id } }, body, ...options });
     case 'observation':
-      return client.POST('/api/missions/{missionId}/observations', { params: { path: { missionId: missionOf(letter) } }, body, ...how });
+      return client.POST('/api/missions/{missionId}/observations', {
+        params: { path: { missionId: missionOf(letter) } },
+        body,
+        ...options,
+      });
     case 'follow-up':
-      return client.POST('/api/follow-ups/{id}/report', { params: { path: { id } }, body, ...how });
+      return client.POST('/api/follow-ups/{id}/report', { params: { path: { id } }, body, ...options });
   }
 }
 
-/** What arrived since the page was opened, whichever page of the console sent it. */
+/** The messages delivered since this page was opened, by any tab of the console. */
 const arrived = new Set<string>();
-/** On which pages tell each other what they sent. */
-const pages = new BroadcastChannel('letters');
+/** Tabs use this channel to tell each other what they have delivered. */
+const tabsChannel = new BroadcastChannel('letters');
 
-/** A refusal of the letter itself; anything else may pass: no network, no session, a service that is down. */
+/** True if the message itself was rejected. Any other failure may be temporary: no network, no session, or a service that is down. */
 const isFinal = (problem: Problem | undefined): problem is Problem =>
   problem !== undefined && ([400, 404, 409, 412, 422].includes(problem.status) || slugOf(problem) === 'forbidden');
 
-/** Whom a report was about that came too late for its visit, and so has called nobody. The list of follow-ups does not say it any more. */
+/**
+ * Returns the case of a report that was rejected as too late for its visit and so raised no alert. The case is no longer in the list of
+ * follow-ups.
+ */
 export function caseOfRefusal(problem: Problem | undefined): { readonly caseRef: string; readonly partnerId: string } | undefined {
   const { caseRef, partnerId } = (problem ?? {}) as { readonly caseRef?: string; readonly partnerId?: string };
   return caseRef === undefined || partnerId === undefined ? undefined : { caseRef, partnerId };
 }
 
-interface Writer {
-  readonly keeping: Keeping;
-  /** Of the session that opens what is kept: nothing is sent in another one, whoever signs in meanwhile. */
+interface Sender {
+  readonly keeping: EncryptedStorage;
+  /** The token of the session that decrypts the queue. Nothing is sent in another session, even if a different user signs in. */
   readonly csrfToken: string;
 }
 
-function tellArrived(letter: Letter): void {
-  arrived.add(about(letter));
-  pages.postMessage(about(letter));
+function markDelivered(letter: QueuedMessage): void {
+  arrived.add(subjectOf(letter));
+  tabsChannel.postMessage(subjectOf(letter));
 }
 
-/** Whether pages are out of date now: it arrived, or its request was amended. With one that arrived goes the draft it was written from. */
-async function sendOne({ keeping, csrfToken }: Writer, name: string, kept: Kept): Promise<boolean> {
-  // What was said anew meanwhile took its place.
-  const isKept = async (): Promise<boolean> => (await keeping.all(name)).size > 0;
+/**
+ * Sends one message, and returns whether the displayed data is now outdated: it was delivered, or its request was amended. Delivery also
+ * deletes the message's draft.
+ */
+async function sendOne({ keeping, csrfToken }: Sender, name: string, entry: QueueEntry): Promise<boolean> {
+  // A newer message may have replaced this one meanwhile.
+  const isQueued = async (): Promise<boolean> => (await keeping.all(name)).size > 0;
   try {
-    if (!(await isKept())) return false;
-    const { error } = await post(kept, csrfToken);
+    if (!(await isQueued())) return false;
+    const { error } = await post(entry, csrfToken);
     const problem = problemOf(error);
     if (error === undefined) {
-      tellArrived(kept.letter);
-      await keeping.forget(name, draftOf(kept.letter.id));
-    } else if (isFinal(problem) && (await isKept())) await keeping.keep(name, { ...kept, refused: problem });
+      markDelivered(entry.letter);
+      await keeping.remove(name, draftKeyOf(entry.letter.id));
+    } else if (isFinal(problem) && (await isQueued())) await keeping.save(name, { ...entry, refused: problem });
     return error === undefined || problem?.status === 412;
   } catch {
-    return false; // not reached: it stays, and goes with the next attempt
+    return false; // The server was not reached, so the message stays for the next attempt.
   }
 }
 
-interface Post {
-  readonly left: readonly Kept[];
-  readonly lost: readonly Lost[];
+interface QueueState {
+  readonly left: readonly QueueEntry[];
+  readonly lost: readonly UnreadableEntry[];
   readonly arrived: readonly string[];
 }
-const NOTHING: Post = { left: [], lost: [], arrived: [] };
+const EMPTY_QUEUE: QueueState = { left: [], lost: [], arrived: [] };
 
-/** Sends whatever waits, one after the other and danger first, in one tab at a time. */
-function sendAll(writer: Writer, onSent: () => void): Promise<Post> {
-  const { keeping } = writer;
+/** Sends all queued messages in sequence, reports of danger first, from one tab at a time. */
+function sendAll(sender: Sender, onSent: () => void): Promise<QueueState> {
+  const { keeping } = sender;
   return navigator.locks.request('letters', async () => {
-    const waiting = [...(await keeping.all<Kept>(UNSENT))].filter(([, { refused }]) => refused === undefined);
-    const isUrgent = ([, { letter }]: (typeof waiting)[number]): boolean => tellsOfDanger(letter);
-    for (const [name, kept] of [...waiting.filter(isUrgent), ...waiting.filter((each) => !isUrgent(each))])
-      if (await sendOne(writer, name, kept)) onSent();
-    const lost = (await keeping.unreadable(UNSENT)).map(lostOf);
-    return { left: [...(await keeping.all<Kept>(UNSENT)).values()], lost, arrived: [...arrived] };
+    const waiting = [...(await keeping.all<QueueEntry>(UNSENT))].filter(([, { refused }]) => refused === undefined);
+    const isUrgent = ([, { letter }]: (typeof waiting)[number]): boolean => reportsDanger(letter);
+    for (const [name, entry] of [...waiting.filter(isUrgent), ...waiting.filter((each) => !isUrgent(each))])
+      if (await sendOne(sender, name, entry)) onSent();
+    const lost = (await keeping.unreadable(UNSENT)).map(toUnreadable);
+    return { left: [...(await keeping.all<QueueEntry>(UNSENT)).values()], lost, arrived: [...arrived] };
   });
 }
 
-/** Under which the answers of a form are kept until they are a letter. */
-export const draftOf = (id: string): string => `draft ${id}`;
+/** Returns the key under which a form's answers are stored until they are queued. */
+export const draftKeyOf = (id: string): string => `draft ${id}`;
 
 const QUERY_KEY = ['letters'];
 
-/** Letters that are still here, and the way to send one: it is kept first, so that nothing is lost whatever happens then. */
-export function useLetters() {
-  const keeping = useKeeping();
+/** Returns the queued messages and a function to send one. A message is stored first, so that no later failure can lose it. */
+export function useOfflineQueue() {
+  const keeping = useEncryptedStorage();
   const { csrfToken } = useMe();
   const queries = useQueryClient();
-  const { data: posted = NOTHING } = useQuery({
+  const { data: state = EMPTY_QUEUE } = useQuery({
     queryKey: QUERY_KEY,
     queryFn: () =>
       sendAll({ keeping, csrfToken }, () => void queries.invalidateQueries({ predicate: (query) => query.queryKey[0] === 'get' })),
     networkMode: 'always',
     retry: false,
   });
-  const { left, lost } = posted;
+  const { left, lost } = state;
   const [isSending, setSending] = useState(false);
-  /** Why the last one neither arrived nor waits here. */
+  /** Why the last message was neither delivered nor queued. */
   const [failure, setFailure] = useState<unknown>(null);
-  const keepAndSend = async (letter: Letter, onSafe?: () => void): Promise<void> => {
-    const kept: Kept = { letter, idempotencyKey: crypto.randomUUID() };
+  const storeAndSend = async (letter: QueuedMessage, onSafe?: () => void): Promise<void> => {
+    const entry: QueueEntry = { letter, idempotencyKey: crypto.randomUUID() };
     try {
-      // What was refused is said anew. Nothing takes the place of a danger that waits; of everything else the last word counts.
-      const earlier = [...(await keeping.all<Kept>(`${UNSENT}${about(letter)}`))].filter(
-        ([, each]) => each.refused !== undefined || !tellsOfDanger(each.letter),
+      // The new message replaces earlier ones on the same subject, including rejected ones. A waiting report of danger is never replaced.
+      const earlier = [...(await keeping.all<QueueEntry>(`${UNSENT}${subjectOf(letter)}`))].filter(
+        ([, each]) => each.refused !== undefined || !reportsDanger(each.letter),
       );
-      // Each has a name of its own: the earlier one may be on its way, and takes only itself along.
-      await keeping.keep(nameOf(kept), kept, ...earlier.map(([name]) => name));
+      // Each message has its own storage key, because an earlier message may be in flight and deletes its own key on delivery.
+      await keeping.save(storageKeyOf(entry), entry, ...earlier.map(([name]) => name));
     } catch {
-      // A device that is full keeps nothing: now or never.
-      const { error } = await post(kept, csrfToken);
+      // A full device cannot store the message, so it is sent at once without retry.
+      const { error } = await post(entry, csrfToken);
       if (error !== undefined) throw error as unknown;
-      tellArrived(letter);
+      markDelivered(letter);
     }
     onSafe?.();
     await queries.refetchQueries({ queryKey: QUERY_KEY });
@@ -155,42 +168,41 @@ export function useLetters() {
     lost,
     isSending,
     failure,
-    of: (to: Letter['to'], id: string): Kept | undefined => left.find(({ letter }) => letter.to === to && letter.id === id),
-    hasArrived: (to: Letter['to'], id: string): boolean => posted.arrived.includes(about({ to, id })),
-    /** A refusal that nothing can mend would stand above every screen for good, and hide the next. */
-    discard: async (kept: Kept | Lost): Promise<void> => {
-      await keeping.forget('name' in kept ? kept.name : nameOf(kept));
+    of: (to: QueuedMessage['to'], id: string): QueueEntry | undefined => left.find(({ letter }) => letter.to === to && letter.id === id),
+    hasArrived: (to: QueuedMessage['to'], id: string): boolean => state.arrived.includes(subjectOf({ to, id })),
+    /** Discards a rejected message that cannot be fixed. Otherwise its notice would stay above every screen and hide the next rejection. */
+    discard: async (entry: QueueEntry | UnreadableEntry): Promise<void> => {
+      await keeping.remove('name' in entry ? entry.name : storageKeyOf(entry));
       await queries.refetchQueries({ queryKey: QUERY_KEY });
     },
-    /** `onSafe` is called as soon as it is stored on the device or has arrived, which on a weak network is long before this ends. */
-    send: async (letter: Letter, onSafe?: () => void): Promise<void> => {
+    /** `onSafe` is called as soon as the message is stored or delivered. On a weak network, that is long before this resolves. */
+    send: async (letter: QueuedMessage, onSafe?: () => void): Promise<void> => {
       setSending(true);
       setFailure(null);
-      await keepAndSend(letter, onSafe).catch(setFailure);
+      await storeAndSend(letter, onSafe).catch(setFailure);
       setSending(false);
     },
   };
 }
 
 /**
- * Tries again for as long as the console is open, whichever screen it shows, also while nobody looks at it; and sends what was written
- * in a page that is closed by now.
+ * Retries the queue as long as the console is open, on any screen and in hidden tabs. It also sends messages left by tabs that have closed.
  */
-export function useSending(): void {
+export function useQueueRetry(): void {
   const queries = useQueryClient();
   useEffect(() => {
     const tryAgain = (): void => void queries.refetchQueries({ queryKey: QUERY_KEY }, { cancelRefetch: false });
-    const hear = ({ data }: MessageEvent<string>): void => {
+    const onDelivered = ({ data }: MessageEvent<string>): void => {
       arrived.add(data);
       void queries.invalidateQueries();
     };
-    const trying = setInterval(tryAgain, AGAIN_MS);
+    const timer = setInterval(tryAgain, RETRY_INTERVAL_MS);
     addEventListener('online', tryAgain);
-    pages.addEventListener('message', hear);
+    tabsChannel.addEventListener('message', onDelivered);
     return () => {
-      clearInterval(trying);
+      clearInterval(timer);
       removeEventListener('online', tryAgain);
-      pages.removeEventListener('message', hear);
+      tabsChannel.removeEventListener('message', onDelivered);
     };
   }, [queries]);
 }

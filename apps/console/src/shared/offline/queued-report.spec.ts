@@ -1,6 +1,6 @@
-import { Keeping, UNSENT } from '../ui/encrypted-storage.js';
-import { tellsOfDanger } from './queued-report.js';
-import type { Letter } from './queued-report.js';
+import { EncryptedStorage, UNSENT } from '../ui/encrypted-storage.js';
+import { reportsDanger } from './queued-report.js';
+import type { QueuedMessage } from './queued-report.js';
 
 test.each([
   ['concern', { safety: 'unknown' }, true],
@@ -13,22 +13,22 @@ test.each([
   ['follow-up', { contact: 'call', safety: 'safe', retrafficking: 'none' }, false],
   ['follow-up', { contact: 'call', safety: 'safe', retrafficking: 'none', action: 'protection-transfer' }, true],
   ['follow-up', { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' }, false],
-])('a letter to %s that says %j goes first, and gives way to no later one: %s', (to, body, isDanger) => {
-  expect(tellsOfDanger({ to, id: '1', body } as Letter)).toBe(isDanger);
+])('a message to %s with %j is sent first and never replaced by a later one: %s', (to, body, isDanger) => {
+  expect(reportsDanger({ to, id: '1', body } as QueuedMessage)).toBe(isDanger);
 });
 
-/** As much of IndexedDB as keeping and reading take. */
+/** A minimal IndexedDB stub that supports storing and reading. */
 function device() {
-  const kept = new Map<string, unknown>();
-  const addEventListener = (event: string, hear: () => void): void => {
-    if (['success', 'complete'].includes(event)) hear();
+  const records = new Map<string, unknown>();
+  const addEventListener = (event: string, listener: () => void): void => {
+    if (['success', 'complete'].includes(event)) listener();
   };
   const answer = (result: unknown) => ({ result, addEventListener });
   const store = {
     transaction: { addEventListener },
-    put: (value: unknown, name: string) => answer(kept.set(name, value)),
-    getAllKeys: () => answer([...kept.keys()]),
-    getAll: () => answer([...kept.values()]),
+    put: (value: unknown, name: string) => answer(records.set(name, value)),
+    getAllKeys: () => answer([...records.keys()]),
+    getAll: () => answer([...records.values()]),
   };
   return { open: () => answer({ transaction: () => ({ objectStore: () => store }) }) };
 }
@@ -36,17 +36,17 @@ afterAll(() => {
   Reflect.deleteProperty(globalThis, 'indexedDB');
 });
 
-test('a letter whose key was replaced is named to its writer, and to nobody else', async () => {
+test('a message whose encryption key was replaced is reported as unreadable, and only to its author', async () => {
   Object.assign(globalThis, { indexedDB: device() });
-  const keeping = (mark: string, ...keys: string[]) =>
-    new Keeping(
+  const storageFor = (mark: string, ...keys: string[]) =>
+    new EncryptedStorage(
       keys.map((key) => btoa(key.repeat(32))),
       mark,
     );
-  await keeping('her', 'a').keep(`${UNSENT}concern 1`, {});
-  await keeping('her', 'a').keep('draft 1', {});
-  expect(await keeping('her', 'b').unreadable(UNSENT)).toEqual([`${UNSENT}concern 1`]);
-  expect(await keeping('colleague', 'c').unreadable(UNSENT)).toEqual([]);
-  expect(await keeping('her', 'b', 'a').unreadable(UNSENT)).toEqual([]);
-  expect((await keeping('her', 'b', 'a').all(UNSENT)).size).toBe(1);
+  await storageFor('her', 'a').save(`${UNSENT}concern 1`, {});
+  await storageFor('her', 'a').save('draft 1', {});
+  expect(await storageFor('her', 'b').unreadable(UNSENT)).toEqual([`${UNSENT}concern 1`]);
+  expect(await storageFor('colleague', 'c').unreadable(UNSENT)).toEqual([]);
+  expect(await storageFor('her', 'b', 'a').unreadable(UNSENT)).toEqual([]);
+  expect((await storageFor('her', 'b', 'a').all(UNSENT)).size).toBe(1);
 });

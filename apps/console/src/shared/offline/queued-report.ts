@@ -1,11 +1,14 @@
 import type { components } from '../api/schema.js';
 
 /**
- * What must arrive, also from where a network comes and goes: that somebody is in danger, whether they arrived, how they fare, a confirmation,
- * a monitor's observation.
+ * A message that must arrive even over an unreliable network: a concern, an arrival, a follow-up report, a confirmation or a monitor's
+ * observation.
  */
-export type Letter =
-  /** `requestId` is the amendment that the partner read: the server refuses the confirmation if that has changed materially. */
+export type QueuedMessage =
+  /**
+   * `requestId` identifies the amendment that the partner read. The server rejects the confirmation if the request has changed materially
+   * since.
+   */
   | {
       readonly to: 'confirmation';
       readonly id: string;
@@ -18,14 +21,19 @@ export type Letter =
   | { readonly to: 'observation'; readonly id: string; readonly body: components['schemas']['NewObservationDto'] }
   | { readonly to: 'arrival'; readonly id: string; readonly body: components['schemas']['ArrivalDto'] };
 
-/** A request keeps its number through amendments, and a liaison may confirm it for several partners. */
+/**
+ * Identifies a confirmation by request number and partner. The number survives amendments, and a liaison may confirm one request for
+ * several partners.
+ */
 export const confirmationIdOf = ({ number, partnerId }: { readonly number: string; readonly partnerId: string }): string =>
   `${number}/${partnerId}`;
 
-export const missionOf = ({ id }: Pick<Letter, 'id'>): string => id.split('/')[0] ?? '';
+export const missionOf = ({ id }: Pick<QueuedMessage, 'id'>): string => id.split('/')[0] ?? '';
 
-/** That nobody came, or was reached, is none: it is over when she is there. */
-export function tellsOfDanger({ to, body }: Letter): boolean {
+/**
+ * Checks whether a message reports danger. "Not met" and "not reached" do not count, because they no longer apply once the person turns up.
+ */
+export function reportsDanger({ to, body }: QueuedMessage): boolean {
   if (to === 'confirmation') return false;
   if (to === 'observation') return body.finding === 'serious';
   if (to === 'follow-up' && body.action === 'protection-transfer') return true;

@@ -1,6 +1,6 @@
 /**
- * Rewords the causes of a suspension. There, G-11 means that a check failed, never that one is outstanding.
- * The failed check's safeguard follows it, and SG-23 stands for a withdrawn consent.
+ * Rewords the causes of a suspension. As a cause, G-11 means that a pre-departure check failed, never that a check is outstanding. The next
+ * code is the failed check's safeguard, where SG-23 means withdrawn consent.
  */
 export function withFailedCheck(causes: readonly string[]): readonly string[] {
   const index = causes.indexOf('G-11');

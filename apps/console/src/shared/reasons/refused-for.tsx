@@ -6,7 +6,7 @@ import { useCauses, useReasons } from './reasons.js';
 
 type Refused = Pick<components['schemas']['DepartureProspectView'], 'obstacles'>;
 
-function Obstacles({ obstacles }: Refused) {
+function BlockingConditions({ obstacles }: Refused) {
   const reasonOf = useReasons();
   const causeOf = useCauses();
   const lines = new Set(obstacles.map(({ code, guard }) => (code.startsWith('SG-') ? causeOf(code) : reasonOf(code, guard))));
@@ -19,8 +19,11 @@ function Obstacles({ obstacles }: Refused) {
   );
 }
 
-/** The obstacles of a refusal, where the page does not show them: those of another hour, or of another case. */
-export function RefusedFor({ error }: { readonly error: unknown }) {
+/**
+ * Lists the blocking conditions behind a rejected action that the page does not already show, such as conditions for another time or
+ * another case.
+ */
+export function RefusalReasons({ error }: { readonly error: unknown }) {
   const obstacles = (problemOf(error) as Partial<Refused> | undefined)?.obstacles;
-  return <Suspense>{obstacles !== undefined && <Obstacles obstacles={obstacles} />}</Suspense>;
+  return <Suspense>{obstacles !== undefined && <BlockingConditions obstacles={obstacles} />}</Suspense>;
 }

@@ -2,10 +2,10 @@ import { Text } from '@mantine/core';
 import type { ReactNode } from 'react';
 import { problemOf } from '../api/problem.js';
 import type { Problem } from '../api/problem.js';
-import { isInForm, useRefusalWords } from './words.js';
+import { isInForm, useRefusalText } from './refusal-text.js';
 
-/** What has no words in the language of the page yet, as the server says it. */
-function AsSaid({ children }: { readonly children: string }) {
+/** Shows the server's own text, which has no translation yet. */
+function ServerText({ children }: { readonly children: string }) {
   return (
     <span lang="en" dir="auto">
       {children}
@@ -13,7 +13,7 @@ function AsSaid({ children }: { readonly children: string }) {
   );
 }
 
-interface Breach {
+interface Violation {
   readonly key: string;
   readonly pointer: string;
   /** The broken rule, without the field's name. */
@@ -21,21 +21,21 @@ interface Breach {
   readonly said: ReactNode;
 }
 
-/** A refusal in parts, to be shown when `isReady`: its words are fetched when they are first needed. */
+/** Splits an API error into parts, to be shown once `isReady` is true. The translations are fetched on first use. */
 export function useRefusal(problem: Problem | undefined) {
-  const { detail, nameOf, sentenceOf, ...words } = useRefusalWords(problem);
-  const breaches = new Map<string, Breach>();
-  for (const breach of problem?.errors ?? []) {
-    const [name, sentence] = [nameOf(breach), sentenceOf(breach)];
-    // What exactly stands in a file and may not, only the server says.
-    const exact = sentence === undefined || !isInForm(breach) ? breach.detail : undefined;
-    const key = `${breach.pointer} ${exact ?? sentence}`;
+  const { detail, nameOf, sentenceOf, ...words } = useRefusalText(problem);
+  const breaches = new Map<string, Violation>();
+  for (const violation of problem?.errors ?? []) {
+    const [name, sentence] = [nameOf(violation), sentenceOf(violation)];
+    // For an uploaded file, only the server's text says exactly what is wrong.
+    const exact = sentence === undefined || !isInForm(violation) ? violation.detail : undefined;
+    const key = `${violation.pointer} ${exact ?? sentence}`;
     const message = (
       <>
-        {sentence} {exact !== undefined && <AsSaid>{exact}</AsSaid>}
+        {sentence} {exact !== undefined && <ServerText>{exact}</ServerText>}
       </>
     );
-    const said = (
+    const content = (
       <>
         {name !== undefined && (
           <Text span inherit fw={600}>
@@ -45,20 +45,20 @@ export function useRefusal(problem: Problem | undefined) {
         {message}
       </>
     );
-    breaches.set(key, { key, pointer: breach.pointer, message, said });
+    breaches.set(key, { key, pointer: violation.pointer, message, said: content });
   }
-  return { ...words, detail: detail === undefined ? undefined : <AsSaid>{detail}</AsSaid>, breaches: [...breaches.values()] };
+  return { ...words, detail: detail === undefined ? undefined : <ServerText>{detail}</ServerText>, breaches: [...breaches.values()] };
 }
 
-/** In a line: what was refused, and which fields break which rule. */
+/** Shows on one line what was refused, and which fields break which rule. */
 export function Refusal({ problem, withAdvice = false }: { readonly problem: Problem; readonly withAdvice?: boolean }) {
   const { isReady, title, detail, breaches, advice } = useRefusal(problem);
   if (!isReady) return null;
   return (
     <>
       {title}
-      {[...(detail === undefined ? [] : [{ key: 'detail', said: detail }]), ...breaches].map(({ key, said }) => (
-        <span key={key}> · {said}</span>
+      {[...(detail === undefined ? [] : [{ key: 'detail', said: detail }]), ...breaches].map(({ key, said: content }) => (
+        <span key={key}> · {content}</span>
       ))}
       {withAdvice && <span> · {advice}</span>}
     </>
@@ -66,17 +66,17 @@ export function Refusal({ problem, withAdvice = false }: { readonly problem: Pro
 }
 
 function FieldRefusal({ problem, pointer }: { readonly problem: Problem; readonly pointer: string }) {
-  const { isReady, sentenceOf } = useRefusalWords(problem);
-  const breach = problem.errors?.find((each) => each.pointer === pointer);
-  if (!isReady || breach === undefined) return null;
-  return sentenceOf(breach) ?? <AsSaid>{breach.detail}</AsSaid>;
+  const { isReady, sentenceOf } = useRefusalText(problem);
+  const violation = problem.errors?.find((each) => each.pointer === pointer);
+  if (!isReady || violation === undefined) return null;
+  return sentenceOf(violation) ?? <ServerText>{violation.detail}</ServerText>;
 }
 
-/** What a problem says about one field, to be shown beside it: `fieldError(error, '#/reasons')`. */
+/** Returns a problem's message for one field, to be shown beside that field: `fieldError(error, '#/reasons')`. */
 export function fieldError(error: unknown, pointer: string): ReactNode {
   const problem = problemOf(error);
   if (problem?.errors?.some((each) => each.pointer === pointer) !== true) return undefined;
-  // `ErrorSummary` finds the field by this mark.
+  // `ErrorSummary` finds the field by this attribute.
   return (
     <span data-rejected={pointer}>
       <FieldRefusal problem={problem} pointer={pointer} />

@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import { useFormat } from '../ui/format.js';
-import { numbersIn } from './words.js';
+import { numbersIn } from './refusal-text.js';
 
-/** The first of these sentences that a catalogue has, with the numbers of `detail` and the `values`; where none has, `detail` as the server says it. */
+/** Translates the first key that exists, filling in `values` and the numbers from `detail`. Falls back to the server's `detail`. */
 export function useSentence(catalogue: 'imports' | 'directory'): (keys: readonly string[], detail: string, values?: string) => string {
   const { t, i18n } = useTranslation([catalogue, 'refusals']);
   const format = useFormat();

@@ -10,12 +10,12 @@ import { useRules } from './rules.js';
 
 type Rulebook = components['schemas']['RulebookView'];
 
-/** What stands because of how high the risk is, and not because of a fact. */
+/** Matches a condition that depends on the risk level rather than on a fact. */
 const FOLLOWS_LEVEL = /\br\.(?:overall|individual)\b/;
 
 const reads = (condition: string, fact: string): boolean => new RegExp(`\\b${fact}\\b`).test(condition);
 
-/** The safeguards that an answer decides, and the risks that it counts as; these lead to safeguards of their own. */
+/** Finds the safeguards that a fact decides, and the risk factors that it counts towards. Those factors trigger further safeguards. */
 function decidedBy({ safeguards, factors }: Rulebook, fact: string, codes: readonly string[] | undefined) {
   const counted = factors.filter(({ condition }) => reads(condition, fact));
   const decided = safeguards.filter(({ code, applies, met }) => codes?.includes(code) ?? (reads(applies, fact) || reads(met, fact)));
@@ -25,11 +25,11 @@ function decidedBy({ safeguards, factors }: Rulebook, fact: string, codes: reado
 
 interface Props {
   readonly fact: string;
-  /** Where more is known than the rulebook says: what it can decide in this case. */
+  /** The safeguards that the fact can decide in this case, if that is known. */
   readonly codes?: readonly string[];
 }
 
-/** What hangs on an answer, in the words and with the sources of the rulebook. */
+/** Explains which rules depend on an answer, with the rulebook's wording and sources. */
 export default function AffectedRules({ fact, codes }: Props) {
   const { t } = useTranslation('facts');
   const titleOf = useTitles();

@@ -4,7 +4,7 @@ import { comma, useFormat } from '../ui/format.js';
 
 type Source = components['schemas']['SourceView'];
 
-/** What a reader must know about a source, in brackets: that it is not in force or will end, and that it is unverified. */
+/** Returns bracketed notes on a legal source: whether it is not in force or will cease to be, and whether it is unverified. */
 export function useSourceNotes(): (source: Source) => string {
   const { t } = useTranslation('terms');
   const format = useFormat();

@@ -1,14 +1,14 @@
 import { Button, Modal, Stack, Switch, Table, Text, Title } from '@mantine/core';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { areOn, SHORTCUTS, switchThem } from './shortcuts.js';
+import { areShortcutsEnabled, SHORTCUTS, setShortcutsEnabled } from './shortcuts.js';
 
 const PLACES = ['worklist', 'case'] as const;
 
-/** What each key does, and where. */
+/** Lists the keyboard shortcuts and where they apply. */
 export default function Help({ close }: { readonly close: () => void }) {
   const { t } = useTranslation('shortcuts');
-  const [isOn, setOn] = useState(areOn);
+  const [isOn, setOn] = useState(areShortcutsEnabled);
   return (
     <Modal opened onClose={close} title={t('title')} closeButtonProps={{ 'aria-label': t('close') }} transitionProps={{ duration: 0 }}>
       <Stack>
@@ -58,7 +58,7 @@ export default function Help({ close }: { readonly close: () => void }) {
           description={t('on-explained')}
           checked={isOn}
           onChange={({ currentTarget: { checked } }) => {
-            switchThem(checked);
+            setShortcutsEnabled(checked);
             setOn(checked);
           }}
         />
@@ -67,7 +67,7 @@ export default function Help({ close }: { readonly close: () => void }) {
   );
 }
 
-/** For whoever does not know the key. */
+/** Opens the shortcut help for users who do not know its key. */
 export function HelpButton({ open }: { readonly open: () => void }) {
   const { t } = useTranslation('shortcuts');
   return (

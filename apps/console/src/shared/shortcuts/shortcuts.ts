@@ -1,12 +1,12 @@
 import { useEffect } from 'react';
 
-/** Which part of the page a key leads to, or how it moves from one to the next. */
+/** A key and what it does: jump to a part of the page, or move between parts. */
 interface Shortcut {
   readonly key: string;
   readonly does: 'next' | 'previous' | 'find' | 'new' | 'safeguards' | 'support' | 'decision' | 'timeline' | 'list';
 }
 
-/** On the list of returns, and in a case. */
+/** The shortcuts on the worklist and on a case page. */
 export const SHORTCUTS = {
   worklist: [
     { key: 'j', does: 'next' },
@@ -25,19 +25,19 @@ export const SHORTCUTS = {
   ],
 } as const satisfies Record<string, readonly Shortcut[]>;
 
-const SWITCH = 'shortcuts';
+const STORAGE_KEY = 'shortcuts';
 // eslint-disable-next-line no-restricted-globals -- a setting, and nothing about anybody
 const settings = localStorage;
-/** Whoever speaks to their computer may want none (WCAG 2.1.4). */
-export const areOn = (): boolean => settings.getItem(SWITCH) !== 'off';
-export const switchThem = (isOn: boolean): void => settings.setItem(SWITCH, isOn ? 'on' : 'off');
+/** Shortcuts can be turned off, because they interfere with speech input (WCAG 2.1.4). */
+export const areShortcutsEnabled = (): boolean => settings.getItem(STORAGE_KEY) !== 'off';
+export const setShortcutsEnabled = (isOn: boolean): void => settings.setItem(STORAGE_KEY, isOn ? 'on' : 'off');
 
-const whereIs = (path: string): keyof typeof SHORTCUTS | undefined => {
+const scopeOf = (path: string): keyof typeof SHORTCUTS | undefined => {
   if (path === '/returns') return 'worklist';
   return /^\/returns\/[0-9a-f-]{36}(\/(tasks|review|support|documents|decision|history))?$/.test(path) ? 'case' : undefined;
 };
 
-/** The letter on the key; where the layout has other letters, the one that stands there on a Latin keyboard. */
+/** Returns the key's letter. On a non-Latin layout, returns the letter at that position on a Latin keyboard. */
 function letterOf({ key, code, shiftKey }: KeyboardEvent): string {
   if (/^[a-z?]$/i.test(key)) return key.toLowerCase();
   if (key === '؟' || (shiftKey && code === 'Slash')) return '?';
@@ -63,7 +63,7 @@ function move(parts: string, by: 1 | -1): void {
 
 const TAB_OF = { safeguards: 'review', support: 'support', decision: 'decision', timeline: 'history' } as const;
 
-function act(where: keyof typeof SHORTCUTS, { does }: Shortcut): void {
+function runShortcut(where: keyof typeof SHORTCUTS, { does }: Shortcut): void {
   const parts = where === 'worklist' ? 'main tbody a' : 'main h2';
   if (does === 'next' || does === 'previous') move(parts, does === 'next' ? 1 : -1);
   else if (does === 'find') focus(document.querySelector<HTMLElement>('main [type=search]'));
@@ -72,18 +72,18 @@ function act(where: keyof typeof SHORTCUTS, { does }: Shortcut): void {
   else document.querySelector<HTMLElement>(`.case-tabs a[href$="/${TAB_OF[does]}"]`)?.click();
 }
 
-/** One key for what is done all day. Never while somebody types. */
+/** Enables single-key shortcuts for frequent actions. They are ignored while the user is typing. */
 export function useShortcuts(help: () => void): void {
   useEffect(() => {
     const press = (event: KeyboardEvent): void => {
-      if (isTyping(event) || !areOn()) return;
+      if (isTyping(event) || !areShortcutsEnabled()) return;
       const letter = letterOf(event);
-      const where = whereIs(location.pathname);
+      const where = scopeOf(location.pathname);
       const shortcut = where === undefined ? undefined : SHORTCUTS[where].find(({ key }) => key === letter);
       if (letter !== '?' && shortcut === undefined) return;
       event.preventDefault();
       if (where === undefined || shortcut === undefined) help();
-      else act(where, shortcut);
+      else runShortcut(where, shortcut);
     };
     addEventListener('keydown', press);
     return () => removeEventListener('keydown', press);

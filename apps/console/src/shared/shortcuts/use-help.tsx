@@ -4,7 +4,7 @@ import { useShortcuts } from './shortcuts.js';
 
 const Help = lazy(() => import('./help.js'));
 
-/** The keys themselves, and what says which there are. */
+/** Enables the shortcuts and provides their help dialog. */
 export function useHelp(): { readonly help: () => void; readonly shown: ReactNode } {
   const [isShown, setShown] = useState(false);
   const help = useCallback(() => setShown(true), []);

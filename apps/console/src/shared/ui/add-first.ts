@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 
-/** What is chosen and not added yet would be lost when its form is sent: the field says so first. */
-export function useAddFirst(isLeft: boolean) {
+/** Marks the field invalid while it holds a choice that has not been added, which would be lost on submission. */
+export function useAddFirst(hasUnaddedValue: boolean) {
   const { t } = useTranslation();
-  return (field: HTMLInputElement | HTMLSelectElement | null): void => field?.setCustomValidity(isLeft ? t('form.add-first') : '');
+  return (field: HTMLInputElement | HTMLSelectElement | null): void => field?.setCustomValidity(hasUnaddedValue ? t('form.add-first') : '');
 }

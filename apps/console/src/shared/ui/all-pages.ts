@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 
-/** Of an infinite query: whether there is more, and how to get it. */
+/** The paging state of an infinite query. */
 export interface Paged {
   readonly hasNextPage: boolean;
   readonly dataUpdatedAt: number;
@@ -10,11 +10,11 @@ export interface Paged {
   readonly fetchNextPage: () => Promise<unknown>;
 }
 
-/** Fetches what is shown whole or not at all, page after page. One that is refused is not asked for again: that would keep a limit alive. */
+/** Fetches every page of a list that must be shown in full. A failed page is not retried, because that would prolong a rate limit. */
 export function useAllPages({ hasNextPage, dataUpdatedAt, isFetching, isFetchNextPageError, fetchNextPage }: Paged, isWanted = true): void {
-  // A refresh ends the request for the next page, maybe before that was ever drawn: it is made again after whatever was fetched.
-  const goesOn = isWanted && hasNextPage && !isFetching && !isFetchNextPageError;
+  // A refresh cancels the request for the next page, possibly before a render, so the request is repeated after every fetch.
+  const shouldFetch = isWanted && hasNextPage && !isFetching && !isFetchNextPageError;
   useEffect(() => {
-    if (goesOn) void fetchNextPage();
-  }, [goesOn, dataUpdatedAt, fetchNextPage]);
+    if (shouldFetch) void fetchNextPage();
+  }, [shouldFetch, dataUpdatedAt, fetchNextPage]);
 }

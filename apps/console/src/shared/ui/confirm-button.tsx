@@ -5,9 +5,9 @@ import { useTranslation } from 'react-i18next';
 
 interface Props {
   readonly label: string;
-  /** Names what it is done to, for people who hear the page. */
+  /** The name of the action's target, for screen readers. */
   readonly about: string;
-  /** What cannot be undone. */
+  /** Text that explains what cannot be undone. */
   readonly consequence: string;
   readonly isSending: boolean;
   readonly act: () => void;
@@ -15,20 +15,20 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-/** For what one slip of the finger must not do: it says what will happen, and waits for a yes. */
+/** A button for actions that must not happen by accident. It explains the consequence and asks for confirmation. */
 export function ConfirmButton({ label, about, consequence, isSending, act, children }: Props) {
   const { t } = useTranslation();
-  const [isAsked, ask] = useState<boolean>();
+  const [isConfirming, setConfirming] = useState<boolean>();
   const id = useId();
-  if (isAsked !== true)
+  if (isConfirming !== true)
     return (
       <Button
         size="xs"
         variant="default"
         w="fit-content"
-        autoFocus={isAsked === false}
+        autoFocus={isConfirming === false}
         aria-label={`${label}: ${about}`}
-        onClick={() => ask(true)}
+        onClick={() => setConfirming(true)}
       >
         {label}
       </Button>
@@ -43,7 +43,7 @@ export function ConfirmButton({ label, about, consequence, isSending, act, child
         <Button size="xs" color="red" autoFocus aria-describedby={id} loading={isSending} onClick={act}>
           {t('sure')}
         </Button>
-        <Button size="xs" variant="default" onClick={() => ask(false)}>
+        <Button size="xs" variant="default" onClick={() => setConfirming(false)}>
           {t('sure.not')}
         </Button>
       </Group>

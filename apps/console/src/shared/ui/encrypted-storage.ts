@@ -2,16 +2,16 @@ import { useMemo } from 'react';
 import { useMe } from '../app/person.js';
 
 const STORE = 'kept';
-/** Names of what was sent off and has not arrived begin so. */
+/** The key prefix of messages that are queued but not yet delivered. */
 export const UNSENT = 'unsent ';
 
-const answered = <T>(request: IDBRequest<T>): Promise<T> =>
+const resultOf = <T>(request: IDBRequest<T>): Promise<T> =>
   new Promise((resolve, reject) => {
     request.addEventListener('success', () => resolve(request.result));
     request.addEventListener('error', () => reject(request.error as Error));
   });
 
-/** A full device takes a request and gives up what it was part of. */
+/** Waits for the commit, because a full device accepts a request and then aborts its transaction. */
 const committed = (transaction: IDBTransaction): Promise<void> =>
   new Promise((resolve, reject) => {
     transaction.addEventListener('complete', () => resolve());
@@ -22,29 +22,29 @@ async function store(mode: IDBTransactionMode): Promise<IDBObjectStore> {
   // eslint-disable-next-line no-restricted-globals -- sealed, and gone with the sign-out
   const opening = indexedDB.open('return-safeguard');
   opening.addEventListener('upgradeneeded', () => opening.result.createObjectStore(STORE));
-  return (await answered(opening)).transaction(STORE, mode).objectStore(STORE);
+  return (await resultOf(opening)).transaction(STORE, mode).objectStore(STORE);
 }
 
-/** How many letters wait here, whoever wrote them: that much can be said to anybody. */
+/** Counts the queued messages of all users on this device. The count does not reveal their content. */
 export async function countUnsent(): Promise<number> {
-  const names = await answered((await store('readonly')).getAllKeys() as IDBRequest<string[]>);
+  const names = await resultOf((await store('readonly')).getAllKeys() as IDBRequest<string[]>);
   return names.filter((name) => name.startsWith(UNSENT)).length;
 }
 
-interface Sealed {
+interface EncryptedEntry {
   readonly iv: Uint8Array<ArrayBuffer>;
   readonly sealed: ArrayBuffer;
-  /** Whose it is; earlier versions did not say. */
+  /** Identifies the owner. Earlier versions did not store it. */
   readonly mark?: string;
 }
 
 /**
- * What has to outlive the page, also without a network. It is sealed with keys that only a session of its person gives: whoever
- * finds the device, or signs in on it after them, reads nothing.
+ * Stores data that must outlive the page, even offline. The data is encrypted with keys that only its user's session provides, so somebody
+ * who finds or later uses the device cannot read it.
  */
-export class Keeping {
+export class EncryptedStorage {
   private readonly keys: Promise<readonly CryptoKey[]>;
-  /** What was said last is kept last. */
+  /** The latest write. Writes are chained, so that they are stored in order. */
   private last: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -55,71 +55,71 @@ export class Keeping {
     this.keys = Promise.all(keys.map((key) => crypto.subtle.importKey('raw', bytesOf(key), 'AES-GCM', false, ['encrypt', 'decrypt'])));
   }
 
-  /** What is kept takes the place of what is named after it, all at once. */
-  keep(name: string, value: unknown, ...insteadOf: readonly string[]): Promise<void> {
-    return this.inTurn(async () => {
+  /** Stores a value and deletes the entries in `replacedNames`, in one transaction. */
+  save(name: string, value: unknown, ...replacedNames: readonly string[]): Promise<void> {
+    return this.enqueue(async () => {
       const [key] = await this.keys;
       if (key === undefined) throw new Error('nothing to seal with');
       const iv = crypto.getRandomValues(new Uint8Array(12));
       const sealed = await crypto.subtle.encrypt({ name: 'AES-GCM', iv }, key, new TextEncoder().encode(JSON.stringify(value)));
-      const kept = await store('readwrite');
+      const objectStore = await store('readwrite');
       await Promise.all([
-        ...insteadOf.map((each) => answered(kept.delete(each))),
-        answered(kept.put({ iv, sealed, mark: this.mark } satisfies Sealed, name)),
-        committed(kept.transaction),
+        ...replacedNames.map((each) => resultOf(objectStore.delete(each))),
+        resultOf(objectStore.put({ iv, sealed, mark: this.mark } satisfies EncryptedEntry, name)),
+        committed(objectStore.transaction),
       ]);
     });
   }
 
-  forget(...names: readonly string[]): Promise<void> {
-    return this.inTurn(async () => {
-      const kept = await store('readwrite');
-      await Promise.all(names.map((name) => answered(kept.delete(name))));
+  remove(...names: readonly string[]): Promise<void> {
+    return this.enqueue(async () => {
+      const objectStore = await store('readwrite');
+      await Promise.all(names.map((name) => resultOf(objectStore.delete(name))));
     });
   }
 
-  /** Whatever of this person's is kept under names that begin so. */
-  async all<T>(beginning = ''): Promise<ReadonlyMap<string, T>> {
-    return new Map((await this.read<T>(beginning)).flatMap(({ name, value }) => (value === undefined ? [] : [[name, value] as const])));
+  /** Returns this user's entries whose names start with the prefix. */
+  async all<T>(prefix = ''): Promise<ReadonlyMap<string, T>> {
+    return new Map((await this.read<T>(prefix)).flatMap(({ name, value }) => (value === undefined ? [] : [[name, value] as const])));
   }
 
-  /** Names of what is this person's and opens no more: the gateway's key was replaced. */
-  async unreadable(beginning: string): Promise<string[]> {
-    return (await this.read(beginning)).filter(({ mark, value }) => mark === this.mark && value === undefined).map(({ name }) => name);
+  /** Returns the names of this user's entries that can no longer be decrypted, because the gateway's key was replaced. */
+  async unreadable(prefix: string): Promise<string[]> {
+    return (await this.read(prefix)).filter(({ mark, value }) => mark === this.mark && value === undefined).map(({ name }) => name);
   }
 
-  private async read<T>(beginning: string) {
+  private async read<T>(prefix: string) {
     await this.last;
-    const kept = await store('readonly');
+    const objectStore = await store('readonly');
     const [names, values] = await Promise.all([
-      answered(kept.getAllKeys() as IDBRequest<string[]>),
-      answered(kept.getAll() as IDBRequest<Sealed[]>),
+      resultOf(objectStore.getAllKeys() as IDBRequest<string[]>),
+      resultOf(objectStore.getAll() as IDBRequest<EncryptedEntry[]>),
     ]);
-    const opened = await Promise.all(values.map((value) => this.open<T>(value)));
+    const decrypted = await Promise.all(values.map((value) => this.decrypt<T>(value)));
     return names
-      .map((name, index) => ({ name, mark: values[index]?.mark ?? '', value: opened[index] }))
-      .filter(({ name }) => name.startsWith(beginning));
+      .map((name, index) => ({ name, mark: values[index]?.mark ?? '', value: decrypted[index] }))
+      .filter(({ name }) => name.startsWith(prefix));
   }
 
-  private async open<T>({ iv, sealed }: Sealed): Promise<T | undefined> {
+  private async decrypt<T>({ iv, sealed }: EncryptedEntry): Promise<T | undefined> {
     for (const key of await this.keys) {
       try {
         return JSON.parse(new TextDecoder().decode(await crypto.subtle.decrypt({ name: 'AES-GCM', iv }, key, sealed))) as T;
       } catch {
-        // Sealed with another key of theirs, or by somebody else.
+        // The entry was encrypted with another of the user's keys, or by another user.
       }
     }
     return undefined;
   }
 
-  private inTurn(work: () => Promise<void>): Promise<void> {
+  private enqueue(work: () => Promise<void>): Promise<void> {
     const next = this.last.then(work);
     this.last = next.catch(() => undefined);
     return next;
   }
 }
 
-export function useKeeping(): Keeping {
+export function useEncryptedStorage(): EncryptedStorage {
   const { keepingKeys, keepingMark } = useMe();
-  return useMemo(() => new Keeping(keepingKeys, keepingMark), [keepingKeys, keepingMark]);
+  return useMemo(() => new EncryptedStorage(keepingKeys, keepingMark), [keepingKeys, keepingMark]);
 }

@@ -2,21 +2,21 @@ import { NativeSelect } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useLanguages } from './languages.js';
 
-/** Languages on record for the person a case is about. */
+/** Returns the recorded languages of a case's principal. */
 export const spokenBy = ({ facts }: { readonly facts: Readonly<Record<string, unknown>> }): readonly string[] =>
   Array.isArray(facts['languages']) ? facts['languages'].map(String) : [];
 
-/** Known without asking only of somebody who speaks no other. */
-export const onlyOne = (spoken: readonly string[]): string => (spoken.length === 1 ? (spoken[0] ?? '') : '');
+/** Returns the person's language if they speak only one. Otherwise returns an empty string, so that the user must choose. */
+export const soleLanguageOf = (spoken: readonly string[]): string => (spoken.length === 1 ? (spoken[0] ?? '') : '');
 
 interface Props {
-  /** Empty while nobody has said. */
+  /** Empty until a language is chosen. */
   readonly value: string;
   readonly choose: (language: string) => void;
   readonly required?: boolean;
 }
 
-/** In which language something was explained to the person, whatever this page or a letter is written in. */
+/** Asks in which language something was explained to the person, regardless of the page's or the letter's language. */
 export function ExplainedIn({ value, choose, required = false }: Props) {
   const { t } = useTranslation();
   const languages = useLanguages(value === '' ? [] : [value]);

@@ -1,53 +1,50 @@
 import { useCallback, useSyncExternalStore } from 'react';
 
-/** What was typed and not sent, by a name of the form. It lives as long as the page, and nowhere else. */
-const typed = new Map<string, unknown>();
-const forms = new Set<() => void>();
+/** Unsent form input, by form name. It lives in memory, for as long as the page. */
+const drafts = new Map<string, unknown>();
+const listeners = new Set<(name: string) => void>();
+/** The values that are also stored on the device, and so survive a reload. */
+export const storedDrafts = new Map<string, unknown>();
 
-function watch(form: () => void): () => void {
-  forms.add(form);
-  return () => forms.delete(form);
+export const draftNamed = (name: string): unknown => drafts.get(name);
+
+export const draftNames = (): string[] => [...drafts.keys()];
+
+/** Calls the listener with the name of each draft that changes, until the returned function is called. */
+export function watchDrafts(listener: (name: string) => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
 }
-const tellForms = (): void => forms.forEach((form) => form());
 
-export const isAnythingTyped = (): boolean => typed.size > 0;
+export const hasDrafts = (): boolean => drafts.size > 0;
 
 addEventListener('beforeunload', (event) => {
-  if (isAnythingTyped()) event.preventDefault();
+  if ([...drafts].some(([name, value]) => storedDrafts.get(name) !== value)) event.preventDefault();
 });
 
-/** When somebody else sits down: nothing of the one before is left. */
-export function forgetAllTyped(): void {
-  typed.clear();
+/** Clears all drafts when the user changes, so that nothing of the previous user remains. */
+export function clearAllDrafts(): void {
+  drafts.clear();
 }
 
-/** Whether something about a case was typed and not sent: the names of its forms hold its reference. */
-export const isTypedAbout = (caseRef: string): boolean => [...typed.keys()].some((name) => name.includes(caseRef));
+/** Checks whether a case has unsent input. The names of a case's forms contain the case reference. */
+export const hasDraftFor = (caseRef: string): boolean => [...drafts.keys()].some((name) => name.includes(caseRef));
 
-/** For what ends after its form has gone: changes what is kept by then. Undefined is nothing. */
-export function changeKept<T>(name: string, change: (kept: T | undefined) => T | undefined): void {
-  const next = change(typed.get(name) as T | undefined);
-  if (next === undefined) typed.delete(name);
-  else typed.set(name, next);
-  tellForms();
+/** Updates a draft from outside its form, for work that ends after the form has closed. Undefined means no draft. */
+export function updateDraft<T>(name: string, change: (current: T | undefined) => T | undefined): void {
+  const next = change(drafts.get(name) as T | undefined);
+  if (next === undefined) drafts.delete(name);
+  else drafts.set(name, next);
+  listeners.forEach((listener) => listener(name));
 }
 
 /**
- * State of a form that outlives its screen: whoever looks something up elsewhere finds it as they left it. Forms of one name show the
- * same; where nothing was typed, `initial` as it is now.
+ * Form state that outlives its screen, so that the user can look something up and come back. Forms with the same name share it. Without a
+ * draft, it returns the current `initial`.
  */
-export function useKept<T>(name: string, initial: T): readonly [T, (value: T) => void, () => void] {
-  const value = useSyncExternalStore(watch, () => typed.get(name)) as T | undefined;
-  const keep = useCallback(
-    (next: T) => {
-      typed.set(name, next);
-      tellForms();
-    },
-    [name],
-  );
-  const forget = useCallback(() => {
-    typed.delete(name);
-    tellForms();
-  }, [name]);
-  return [value ?? initial, keep, forget];
+export function useDraft<T>(name: string, initial: T): readonly [T, (value: T) => void, () => void] {
+  const value = useSyncExternalStore(watchDrafts, () => drafts.get(name)) as T | undefined;
+  const saveDraft = useCallback((next: T) => updateDraft(name, () => next), [name]);
+  const clearDraft = useCallback(() => updateDraft(name, () => undefined), [name]);
+  return [value ?? initial, saveDraft, clearDraft];
 }

@@ -1,21 +1,36 @@
+import { phoneText } from '@safeguard/vocabulary/phone-text';
 import { arrow, formatsOf } from './format.js';
+import { localTimeToInstant } from './local-time.js';
+import { zonedTime } from './zoned-time.js';
 
-/** As somebody sees it: what is isolated is one thing, whatever letters it is in. */
+/** Isolated text is displayed as one unit, regardless of its script. */
 test.each([
   ['en', '\u2068Vienna\u2069 → \u2068Tirana\u2069'],
   ['ar', '\u2068Vienna\u2069 ← \u2068Tirana\u2069'],
-])('an arrow leads from one place to the other the way %s is read', (language, said) => {
-  expect(arrow('Vienna', 'Tirana', language)).toBe(said);
+])('the arrow between two places points in the reading direction of %s', (language, expected) => {
+  expect(arrow('Vienna', 'Tirana', language)).toBe(expected);
 });
 
-test('a day is a date and a number of days is none, whichever of them a page shows first', () => {
+test('the formats for a date and for a number of days do not collide, whichever is used first', () => {
   const [one, other] = [formatsOf('en'), formatsOf('en')];
-  expect([one.day('2027-01-15'), one.span(30, 'day')]).toEqual(['Jan 15, 2027', '30 days']);
-  expect([other.span(30, 'day'), other.day('2027-01-15')]).toEqual(['30 days', 'Jan 15, 2027']);
+  expect([one.day('2027-01-15'), one.span(30, 'day')]).toEqual(['15 Jan 2027', '30 days']);
+  expect([other.span(30, 'day'), other.day('2027-01-15')]).toEqual(['30 days', '15 Jan 2027']);
 });
 
-test('an hour of arrival is that of the place, and names its zone; where that is not known, the zone it is shown in', () => {
-  const at = (zone: string | null) => formatsOf('en').zoned('2027-01-15T16:30:00Z', zone);
-  expect(at('Asia/Tbilisi')).toMatch(/^Jan 15, 2027.* 8:30\sPM Georgia Standard Time$/);
-  for (const unknown of [null, 'Mars/Base']) expect(at(unknown)).toMatch(/:\d\d\s[AP]M \w+/);
+test("an arrival time is shown in the place's zone and names it, falling back to the browser's zone", () => {
+  const at = (zone: string | null) => zonedTime(formatsOf('en'), '2027-01-15T16:30:00Z', zone);
+  expect(at('Asia/Tbilisi')).toMatch(/^15 Jan 2027.* 20:30 .\(Asia\/Tbilisi\).$/);
+  expect(at(null)).toMatch(/:\d\d \w+/);
+});
+
+test('times are entered and shown by current zone rules, whatever rules the browser has', () => {
+  const instant = localTimeToInstant('2027-01-22T09:00', 'Africa/Casablanca');
+  expect(instant).toBe('2027-01-22T09:00:00.000Z');
+  expect(zonedTime(formatsOf('en'), instant, 'Africa/Casablanca')).toMatch(/ 09:00 /);
+});
+
+test('a telephone number keeps its digit groups in order inside Arabic text, and other text is unchanged', () => {
+  expect(phoneText('اتصل على +43 660 1234567 مساءً')).toBe('اتصل على \u2066+43 660 1234567\u2069 مساءً');
+  expect(phoneText('+43 660 1234567', 'الهاتف')).toBe('\u2066+43 660 1234567\u2069');
+  expect(phoneText('Call +43 660 1234567')).toBe('Call +43 660 1234567');
 });

@@ -8,14 +8,14 @@ const CODES =
   mi mk ml mn mr ms mt my na nb nd ne ng nl nn nr nv ny oc oj om or os pa pl ps pt qu rm rn ro ru rw sc sd se sg si sk sl sm sn so sq sr ss st su sv
   sw ta te tg th ti tk tl tn to tr ts tt tw ty ug uk ur uz ve vi wa wo xh yi yo za zh zu`.split(/\s+/);
 
-/** Languages to choose from, by the names that the reader's own language has for them; `more` are there too. */
+/** Returns language options, named in the user's language. The codes in `more` are always included. */
 export function useLanguages(more: readonly string[]): { readonly value: string; readonly label: string }[] {
   const { language } = useTranslation().i18n;
   const nameOf = languageNamesIn(language);
   const named = [...more, ...CODES, ...FURTHER_LANGUAGES].map((code) => ({ value: code, label: nameOf(code) }));
   const isFirst = ({ value, label }: (typeof named)[number], index: number): boolean =>
     named.findIndex((other) => other.label === label) === index && (more.includes(value) || label !== value);
-  // Two codes may have one name, and a browser may know none.
+  // Drop duplicate and unnamed options: two codes may share a name, and a browser may have no name for a code.
   return named
     .filter(isFirst)
     .sort((a, b) => Number(a.value === OTHER_LANGUAGE) - Number(b.value === OTHER_LANGUAGE) || a.label.localeCompare(b.label, language));

@@ -1,21 +1,21 @@
 import { useEffect } from 'react';
 
-/** Outlives its screen, as what was typed does: a look elsewhere is no reading of what came meanwhile. */
+/** The last-read values. They persist across screens, because visiting another screen does not mean that the user has read the changes. */
 const read = new Map<string, unknown>();
 
-/** What was last read under this name. */
-export const asRead = <T>(name: string) => ({
+/** Accesses the value that was last read under this name. */
+export const lastReadValue = <T>(name: string) => ({
   get: () => read.get(name) as T | undefined,
-  set: (anew: T | undefined): void => void read.set(name, anew),
+  set: (value: T | undefined): void => void read.set(name, value),
 });
 
 /**
- * What something was when it was first shown, whatever is fetched behind the reader's back: an act that reassures names that. It is
- * `set` anew where they are told of the change; to undefined where they are done.
+ * Remembers a value as it was first shown, despite background refetches. An action that clears a concern sends this value as what the user
+ * has read. Call `set` with the new value once the user is told of a change, or with undefined when they are done.
  */
-export function useAsRead<T>(name: string, shown: T | undefined) {
+export function useLastRead<T>(name: string, shown: T | undefined) {
   useEffect(() => {
     if (read.get(name) === undefined) read.set(name, shown);
   }, [name, shown]);
-  return asRead<T>(name);
+  return lastReadValue<T>(name);
 }

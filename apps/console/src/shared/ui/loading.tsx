@@ -2,16 +2,20 @@ import { Center, Loader } from '@mantine/core';
 import type { UseQueryResult } from '@tanstack/react-query';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isRefused } from '../api/forget-refused.js';
+import { isRefused } from '../api/drop-refused-data.js';
 import { problemOf } from '../api/problem.js';
 import type { Paged } from './all-pages.js';
 import { ProblemNotice } from './problem-notice.js';
+
+/** Marks a part of the page that has not loaded, so that `PrintButton` prints nothing incomplete. */
+export const Missing = () => <span className="missing-part" hidden />;
 
 export function Loading() {
   const { t } = useTranslation();
   return (
     <Center p="xl" role="status" aria-label={t('loading')}>
       <Loader />
+      <Missing />
     </Center>
   );
 }
@@ -21,33 +25,40 @@ interface Props<T> {
   readonly children: (data: T) => ReactNode;
 }
 
-/** The session is over: the page says so as a whole. */
+/** This status means that the session has ended, which the page reports once for all queries. */
 const SIGNED_OUT = 401;
 
 /**
- * What a query answered; until then that it loads, and why it did not. What was there before stays while it is fetched anew, and where
- * that failed it says so. It goes where it is refused by now (`forgetRefused`).
- * That the next part of a list did not come is said where it is missed: at its end.
+ * Renders a query's data, or its loading state or error. Earlier data remains during a refetch, with a notice if the refetch fails, but is
+ * dropped once access is refused (`dropRefusedData`). A failure to load the next page is reported at the end of the list.
  */
 export function Loaded<T>({ query, children }: Props<T>) {
   const { data, error, isPending } = query;
   const { isFetchNextPageError = false, fetchNextPage } = query as Partial<Paged>;
   const status = problemOf(error)?.status;
   const isGone = isRefused(error);
-  const notice = <ProblemNotice error={error} retry={() => void query.refetch()} isOld={data !== undefined && !isGone} />;
+  const notice = (
+    <>
+      <ProblemNotice error={error} retry={() => void query.refetch()} isOld={data !== undefined && !isGone} />
+      {data === undefined && <Missing />}
+    </>
+  );
   if (data === undefined) return isPending ? <Loading /> : notice;
-  const isOld = error !== null && status !== SIGNED_OUT && !isGone && !isFetchNextPageError;
+  const isStale = error !== null && status !== SIGNED_OUT && !isGone && !isFetchNextPageError;
   return (
     <>
-      {isOld && notice}
+      {isStale && notice}
       {children(data)}
       {isFetchNextPageError && <ProblemNotice error={error} retry={() => void fetchNextPage?.()} />}
     </>
   );
 }
 
-/** For what only adds to a page, which does not wait for it: that it is missing must not read as "there is none". `children` say what. */
-export function Failed({
+/**
+ * Reports failures of secondary queries that the page does not wait for, so that missing data does not read as "there is none". `children`
+ * say what is missing.
+ */
+export function QueryErrors({
   queries,
   children,
 }: {
@@ -60,6 +71,7 @@ export function Failed({
   return (
     <>
       {children}
+      {failed.some(({ data }) => data === undefined) && <Missing />}
       <ProblemNotice error={first.error} retry={() => failed.forEach(({ refetch }) => void refetch())} />
     </>
   );

@@ -1,9 +1,9 @@
 const DAY_MS = 86_400_000;
-/** As behind a link: no wrong month or year is this near. */
+/** Dates older than this need confirmation, here and on the evidence link pages. A wrong month or year always exceeds this limit. */
 const RECENT_DAYS = 14;
 
-/** Whole days; NaN for what is no date yet. */
+/** Returns whole days, or NaN for an incomplete date. */
 export const daysSince = (date: string): number => Math.floor((Date.now() - Date.parse(date)) / DAY_MS);
 
-/** Too far back to take for news without asking: in January people type last year. */
+/** True if a date is old enough to need confirmation. In January, for example, people often type the previous year. */
 export const isLongAgo = (day: string): boolean => daysSince(day) > RECENT_DAYS;

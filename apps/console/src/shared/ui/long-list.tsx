@@ -6,23 +6,23 @@ import type { Paged } from './all-pages.js';
 import { useVisibleRows } from './visible-rows.js';
 
 interface Props<T> {
-  /** Says what is listed, for people who hear the page. */
+  /** The list's name, for screen readers. */
   readonly label: string;
   readonly items: readonly T[];
   readonly keyOf: (item: T) => string;
   readonly children: (item: T) => ReactNode;
-  /** What a row takes until it is measured, in pixels: the nearer, the less has to move. */
+  /** The estimated row height in pixels. The closer the estimate, the less the rows move once measured. */
   readonly rowHeight: number | ((item: T) => number);
   readonly more: Paged;
   readonly empty: ReactNode;
 }
 
-/** What is in a row stays as it is while the list moves. */
+/** Memoised, so that rows do not re-render while the list scrolls. */
 const Row = memo(({ item, show }: { readonly item: unknown; readonly show: (item: unknown) => ReactNode }) => show(item));
 
 /**
- * A list of any length: only what is near the window is in the page, and the next portion comes when its end is near. On paper stands
- * whatever has come, and that there is more.
+ * A virtualised list of any length, which loads the next page as its end approaches. A printout has all loaded rows, and says if there are
+ * more.
  */
 export function LongList<T>({ label, items, keyOf, children, rowHeight, more, empty }: Props<T>) {
   const { container, shown, measure, height, isPrinting } = useVisibleRows<T, HTMLUListElement>(items, keyOf, rowHeight, more);
@@ -57,7 +57,7 @@ export function LongList<T>({ label, items, keyOf, children, rowHeight, more, em
   );
 }
 
-/** Below a long list: that the next page is loading, or on paper that the list goes on. */
+/** Shown below a long list: a loader for the next page or, in print, a note that the list continues. */
 export function ListEnd({ count, more, isPrinting }: { readonly count: number; readonly more: Paged; readonly isPrinting: boolean }) {
   const { t } = useTranslation();
   return (

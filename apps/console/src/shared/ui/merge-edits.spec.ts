@@ -1,26 +1,32 @@
-import { factsOver, fieldsOver, listOver } from './merge-edits.js';
+import { mergeFacts, mergeFields, mergeList } from './merge-edits.js';
 
 test.each([
   ['a', 'ab', 'ac', 'abc'],
   ['a', '', 'ac', 'c'],
   ['a', 'ab', '', 'b'],
   ['a', 'ab', 'ab', 'ab'],
-])('a list that was "%s", is typed "%s" and is now "%s" is sent as "%s"', (was, typed, now, sent) => {
-  expect(listOver(was.split(''), typed.split(''), now.split('')).join('')).toBe(sent);
+])('a list that was "%s", is edited to "%s" and is now "%s" is sent as "%s"', (was, edited, now, sent) => {
+  expect(mergeList(was.split(''), edited.split(''), now.split('')).join('')).toBe(sent);
 });
 
-test.each([[[]], [[{ place: 'AL-02' }]]])('a place that was given a reason is sent once and with it, over %j', (now) => {
-  const typed = [{ place: 'AL-02', reason: 'His bar.' }];
-  expect(listOver<{ place: string }>([{ place: 'AL-02' }], typed, now, ({ place }) => place)).toEqual(typed);
-});
+test.each([[[]], [[{ place: 'AL-02' }]]])(
+  'a place that was given a reason is sent once, with that reason, when the current list is %j',
+  (now) => {
+    const edited = [{ place: 'AL-02', reason: 'His bar.' }];
+    expect(mergeList<{ place: string }>([{ place: 'AL-02' }], edited, now, ({ place }) => place)).toEqual(edited);
+  },
+);
 
-test('a field that was not touched is as a colleague left it; one that was emptied is empty', () => {
-  const sent = fieldsOver({ phone: '1', safeWay: '' }, { phone: '', safeWay: '' }, { phone: '1', safeWay: 'Never call.' });
+test("an untouched field keeps a colleague's value, and a cleared field stays empty", () => {
+  const sent = mergeFields({ phone: '1', safeWay: '' }, { phone: '', safeWay: '' }, { phone: '1', safeWay: 'Never call.' });
   expect(sent).toEqual({ phone: '', safeWay: 'Never call.' });
 });
 
-test('of facts only those that were typed are sent, and who empties a list takes out only what they saw', () => {
+test('only edited facts are sent, and clearing a list removes only the entries that the user saw', () => {
   const was = { transitCountries: ['RS'], languages: ['sq'] };
-  const typed = { transitCountries: 'unknown', languages: 'unknown', gender: 'female' };
-  expect(factsOver(was, typed, { ...was, transitCountries: ['RS', 'ME'], yearsAway: 2 })).toEqual({ ...typed, transitCountries: ['ME'] });
+  const edited = { transitCountries: 'unknown', languages: 'unknown', gender: 'female' };
+  expect(mergeFacts(was, edited, { ...was, transitCountries: ['RS', 'ME'], yearsAway: 2 })).toEqual({
+    ...edited,
+    transitCountries: ['ME'],
+  });
 });

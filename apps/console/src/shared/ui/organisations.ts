@@ -1,7 +1,24 @@
+import { organisationLabel } from '@safeguard/vocabulary/organisation-label';
+import { client } from '../api/client.js';
 import { useMe } from '../app/person.js';
+import { fetchedNames } from './fetched-names.js';
 
-/** What people call an organisation; one that nobody named is called by its id. */
-export function useOrganisations(): (organisation: string) => string {
-  const { organisationNames } = useMe();
-  return (organisation) => organisationNames[organisation] ?? organisation;
+const usePartnerName = fetchedNames(async (organisation) => {
+  const { data } = await client.GET('/api/partners', { params: { query: { organisation } } });
+  return new Map(data?.items.map((each) => [each.organisation, each.name]));
+});
+
+const ID = /^[a-z\d-]{1,63}$/;
+/** The roles that may read the partner directory. */
+const DIRECTORY_READERS = /officer$|^(monitor|operator|partner-)/;
+
+/** Returns an organisation's name from the settings, or else from the partner directory. A name that a user typed is returned unchanged. */
+export function useOrganisationName(): (organisation: string) => string {
+  const { organisationNames, roles } = useMe();
+  const partnerName = usePartnerName();
+  const readsDirectory = roles.some((role) => DIRECTORY_READERS.test(role));
+  return (id) => {
+    if (!ID.test(id)) return id;
+    return organisationNames[id] ?? (readsDirectory ? partnerName(id) : null) ?? organisationLabel(id);
+  };
 }

@@ -3,17 +3,17 @@ import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 
 interface Props {
-  /** Also the title of the window: nothing of a person belongs in it. */
+  /** Also used as the window title, so it must contain no personal data. */
   readonly title: string;
   /** Shown beside the heading, and never in the window's title. */
   readonly subject?: ReactNode;
   readonly actions?: ReactNode;
-  /** For tables and charts, which gain from a wide window. */
+  /** For tables and charts, which benefit from a wide window. */
   readonly isWide?: boolean;
   readonly children: ReactNode;
 }
 
-/** A screen. Its heading takes the focus when it appears, so that people who hear the page know where they are. */
+/** The layout of a screen. Its heading takes the focus when it appears, so that screen reader users know where they are. */
 export function Page({ title, subject, actions, isWide = false, children }: Props) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {

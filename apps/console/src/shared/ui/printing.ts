@@ -15,5 +15,5 @@ function watch(changed: () => void): () => void {
   };
 }
 
-/** Whether the page is on its way to paper, where nobody scrolls. */
+/** True while the page is being printed, when lists cannot rely on scrolling. */
 export const usePrinting = (): boolean => useSyncExternalStore(watch, () => isPrinting);

@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { problemOf, slugOf } from '../api/problem.js';
 import { useRefusal } from '../refusals/refusal.js';
 
-/** The way to prove anew who somebody is: beside the page, so that what was typed in it stays. */
+/** Opens re-authentication in a new tab, so that this page keeps its input. */
 export function ProofButton() {
   const { t } = useTranslation();
   return (
@@ -16,17 +16,17 @@ export function ProofButton() {
 
 interface Props {
   readonly error: unknown;
-  /** For what was only read: the way to ask again. */
+  /** Retries a failed read. */
   readonly retry?: () => void;
-  /** For what was to be written: whether anything was saved is said too. */
+  /** For a failed write. The notice then says whether anything was saved. */
   readonly isWrite?: boolean;
-  /** For what was read before and could not be read anew: that it may have changed is said too. */
+  /** For a failed refetch. The notice then says that the shown data may have changed. */
   readonly isOld?: boolean;
   /** A link to the rejected field, if the form has one. */
   readonly linkTo?: (pointer: string, message: ReactNode) => ReactNode;
 }
 
-/** What happened, whether anything was saved, what to do. Fields that a form shows by themselves need not be repeated. */
+/** Says what happened, whether anything was saved, and what to do. Errors that a form shows beside its fields need not be repeated. */
 export function ProblemNotice({ error, retry, isWrite = false, isOld = false, linkTo }: Props) {
   const { t } = useTranslation();
   const problem = problemOf(error);

@@ -3,13 +3,13 @@ import { useTranslation } from 'react-i18next';
 import { useMe } from '../app/person.js';
 import { ProofButton } from './problem-notice.js';
 
-/** Time to write reasons before the proof of who writes them is too old. */
-const ENOUGH_S = 120;
+/** The time that a user needs to write reasons before their authentication becomes too old. */
+const MIN_FRESH_SECONDS = 120;
 
-/** Above what only somebody may do who lately proved who they are. Says nothing as long as they did. */
+/** Prompts for re-authentication above actions that need a recent sign-in. Renders nothing while the sign-in is recent. */
 export function ProveIdentity() {
   const { t } = useTranslation();
-  if (useMe().freshSeconds > ENOUGH_S) return null;
+  if (useMe().freshSeconds > MIN_FRESH_SECONDS) return null;
   return (
     <Alert color="yellow">
       <Stack gap="xs">

@@ -3,31 +3,33 @@ import { useSyncExternalStore } from 'react';
 type NameOf = (code: string) => string;
 
 let known: NameOf | undefined;
-let isComing = false;
-const waiting = new Set<() => void>();
+let isLoading = false;
+let hasFailed = false;
+const listeners = new Set<() => void>();
 
-function subscribe(tell: () => void): () => void {
-  waiting.add(tell);
-  return () => waiting.delete(tell);
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
 }
 
 async function fetchNames(): Promise<void> {
-  isComing = true;
+  isLoading = true;
   try {
     known = (await import('./regions.js')).regionName;
-    for (const tell of waiting) tell();
   } catch {
-    // No network: asked for again when a region is shown next.
+    // Without a network, the names are requested again when a region is next shown.
+    hasFailed = true;
   } finally {
-    isComing = false;
+    isLoading = false;
+    for (const listener of listeners) listener();
   }
 }
 
-/** Regions by their names. They are many, and fetched when the first one is shown; until then, or without a network, the code must do. */
+/** Returns region names. The list is large, so it loads on first use. The code is shown only if it cannot be loaded. */
 export function useRegionName(): NameOf {
-  const nameOf = useSyncExternalStore(subscribe, () => known);
+  useSyncExternalStore(subscribe, () => known ?? hasFailed);
   return (code) => {
-    if (nameOf === undefined && !isComing) void fetchNames();
-    return nameOf?.(code) ?? code;
+    if (known === undefined && !isLoading) void fetchNames();
+    return known?.(code) ?? (hasFailed ? code : '…');
   };
 }

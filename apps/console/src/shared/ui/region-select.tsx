@@ -4,25 +4,25 @@ import { SearchedSelect } from './searched-select.js';
 import type { SearchedField } from './searched-select.js';
 import { districtsOf, regionsOf } from './regions.js';
 
-interface Among {
+interface RegionScope {
   readonly country: string;
-  /** Asks where somebody lives or is received, not where a return leads. */
+  /** If true, offers districts instead of the regions of return, to record where somebody lives or is received. */
   readonly districts?: boolean;
 }
 const choicesOf = (country: string, districts = false) => (districts ? districtsOf(country) : regionsOf(country));
 
-interface Props extends Among {
+interface Props extends RegionScope {
   readonly label: string;
   readonly error?: ReactNode;
   readonly required?: boolean;
-  /** The answer that names no region, and what is kept for it. */
+  /** The label of the option for no region. `none` is its value. */
   readonly unknown: string;
   readonly none?: string;
   readonly value: string;
   readonly onChange: (code: string) => void;
 }
 
-/** One region of a country. The names of all are many: fetched when a form asks for one. */
+/** Selects one region of a country. The list of names is large, so it loads only when a form needs it. */
 export function RegionSelect({ country, districts, unknown, none = 'unknown', value, onChange, ...field }: Props) {
   return (
     <NativeSelect
@@ -34,7 +34,7 @@ export function RegionSelect({ country, districts, unknown, none = 'unknown', va
   );
 }
 
-/** Any number of regions of a country. */
-export function RegionsSelect({ country, districts, ...field }: SearchedField & Among) {
+/** Selects several regions of a country. */
+export function RegionsSelect({ country, districts, ...field }: SearchedField & RegionScope) {
   return <SearchedSelect {...field} data={choicesOf(country, districts)} />;
 }

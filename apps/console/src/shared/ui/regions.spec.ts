@@ -6,7 +6,7 @@ test('Kosovo and its districts are not offered as regions of Serbia', () => {
   expect(offered.filter((code) => /^RS-(KM|2[5-9])$/.test(code))).toEqual([]);
 });
 
-test('a place of risk and the premises of a partner can be named in Kosovo, the region of a return cannot', () => {
+test("Kosovo's districts are offered for places of risk and partner premises, but not as regions of return", () => {
   expect(
     districtsOf('XK')
       .map(({ value }) => value)

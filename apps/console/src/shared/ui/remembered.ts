@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 
-/** In memory only, because a search may be a name. */
+/** Kept in memory only, because search text may contain a name. */
 const remembered = new Map<string, unknown>();
 
 /** `useState` for a list's filter or order: the user who comes back from a case finds the list as they left it. */

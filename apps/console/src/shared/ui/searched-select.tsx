@@ -13,7 +13,7 @@ interface Props extends SearchedField {
   readonly data: readonly { readonly value: string; readonly label: string }[];
 }
 
-/** Any number out of many things, found by typing their names. */
+/** A searchable multi-select for long lists. */
 export function SearchedSelect({ value, data, ...field }: Props) {
   return (
     <MultiSelect
@@ -22,7 +22,7 @@ export function SearchedSelect({ value, data, ...field }: Props) {
       data={data}
       searchable
       hidePickedOptions
-      // The list itself scrolls: people who hear the page know it as that of this field.
+      // The list itself scrolls, so that screen readers associate it with this field.
       withScrollArea={false}
       styles={{ options: { maxHeight: 220, overflowY: 'auto' } }}
     />

@@ -2,7 +2,7 @@ import type { components } from '../api/schema.js';
 import { StatusBadge } from './status-badge.js';
 import type { Tone } from './status-badge.js';
 
-type State = components['schemas']['ReturnState'];
+type State = components['schemas']['Stage'];
 
 export const STATE_TONES: Readonly<Record<State, Tone>> = {
   draft: 'neutral',
@@ -10,6 +10,7 @@ export const STATE_TONES: Readonly<Record<State, Tone>> = {
   blocked: 'danger',
   'awaiting-support': 'waiting',
   'ready-for-decision': 'action',
+  'cooling-off': 'waiting',
   approved: 'success',
   suspended: 'danger',
   refused: 'neutral',

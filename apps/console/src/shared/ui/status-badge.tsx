@@ -7,7 +7,7 @@ import type { ReactNode } from 'react';
  */
 export type Tone = 'neutral' | 'info' | 'action' | 'waiting' | 'success' | 'danger' | 'critical';
 
-/** A status in words. The colour only repeats the words; its styles are in `shell/status.css`. */
+/** Shows a status as text. The colour conveys no extra information. The styles are in `shell/status.css`. */
 export function StatusBadge({ tone, children }: { readonly tone: Tone; readonly children: ReactNode }) {
   return (
     <span className="status" data-tone={tone}>

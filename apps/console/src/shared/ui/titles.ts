@@ -1,11 +1,11 @@
 import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 
-/** Titles of safeguards (SG-03) and services (SV-18); what only a national rulebook knows keeps the title it came with. */
+/** Translates the titles of safeguards and services by their code. Entries defined only in a national rulebook use the fallback title. */
 export function useTitles() {
   const { t, i18n } = useTranslation('terms');
   return useCallback(
-    (code: string, otherwise: string = code): string => (i18n.exists(code, { ns: 'terms' }) ? t(code as 'SG-01') : otherwise),
+    (code: string, fallback: string = code): string => (i18n.exists(code, { ns: 'terms' }) ? t(code as 'SG-01') : fallback),
     [t, i18n],
   );
 }

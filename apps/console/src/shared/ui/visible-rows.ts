@@ -8,8 +8,8 @@ import { usePrinting } from './printing.js';
 const ROWS_AHEAD = 10;
 
 /**
- * Which rows of a long list or table belong in the page: those near the window, or all when printing. `start` and `end` are pixels from
- * the top of `container`. Each row needs `ref={measure}` and `data-index`.
+ * Returns the rows of a long list to render: those near the viewport, or all when printing. `start` and `end` are pixels from the top of
+ * `container`. Each row needs `ref={measure}` and `data-index`.
  */
 export function useVisibleRows<T, E extends HTMLElement>(
   items: readonly T[],
@@ -19,15 +19,16 @@ export function useVisibleRows<T, E extends HTMLElement>(
 ) {
   const [top, setTop] = useState(0);
   const container = useRef<E>(null);
-  // Rows in view are drawn first, and their neighbours afterwards.
-  const [isSeen, setSeen] = useState(false);
-  useEffect(() => startTransition(() => setSeen(true)), []);
+  // The first render draws only the rows in view. The rows around them are drawn afterwards.
+  const [hasRendered, setHasRendered] = useState(false);
+  useEffect(() => startTransition(() => setHasRendered(true)), []);
   const locate = useCallback(() => {
     let offset = 0;
     for (let at: Element | null = container.current; at instanceof HTMLElement; at = at.offsetParent) offset += at.offsetTop;
     setTop(offset);
   }, []);
-  // The content above may have changed, with or without this component. Setting the same value renders nothing.
+  // Measure the list's position after every render, because the content above may have changed, with or without this component. An
+  // unchanged position causes no re-render.
   useLayoutEffect(locate);
   useEffect(() => {
     const observer = new ResizeObserver(locate);
@@ -37,7 +38,7 @@ export function useVisibleRows<T, E extends HTMLElement>(
   const rows = useWindowVirtualizer({
     count: items.length,
     estimateSize: (index) => (typeof rowHeight === 'number' ? rowHeight : rowHeight(items[index] as T)),
-    overscan: isSeen ? 4 : 0,
+    overscan: hasRendered ? 4 : 0,
     scrollMargin: top,
     // Rows may lag a frame behind the scrolling: they are drawn before they come into view.
     useFlushSync: false,

@@ -2,14 +2,14 @@ import { Box, Table } from '@mantine/core';
 import type { ReactNode } from 'react';
 
 interface Props {
-  /** Says what is listed, for people who hear the page. */
+  /** Describes the table for screen readers. */
   readonly label: string;
   readonly head: readonly string[];
   /** Rows: `Table.Tr` with a `Table.Th scope="row"` first. */
   readonly children: ReactNode;
 }
 
-/** Where it is wider than the window it scrolls in a frame of its own, with the keyboard too; the page never does. */
+/** A table that scrolls horizontally, also by keyboard, when it is wider than the window. The page itself never scrolls sideways. */
 export function WideTable({ label, head, children }: Props) {
   return (
     <Box role="region" aria-label={label} tabIndex={0} style={{ overflowX: 'auto' }}>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 
-/** Frames `WorkRow`s like the table of returns. An empty list gets no frame. */
+/** Draws a border around `WorkRow`s, in the style of the returns table. An empty list gets no border. */
 export function WorkList({ headings, children }: { readonly headings?: readonly [string, string, string]; readonly children: ReactNode }) {
   return (
     <div className="work-list">

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../rulebook.schema.json
-# Applies to returns by Italian authorities, on top of the core. Covers what these sources say, and no more of Italian law.
+# Applies to returns by Italian authorities, on top of the core. Covers only the cited sources, not the rest of Italian law.
 kind: overlay
 state: IT
 title: 'Italy: persons who may not be expelled'
@@ -13,7 +13,7 @@ adds:
       after the birth; fitness to travel does not lift that. The Constitutional Court extended the ban to the husband who lives
       with her.
     remedy: >-
-      None while it lasts: the return is put off. A return of the person's own wish is not an expulsion.
+      None while the ban applies: the return must be postponed. A voluntary return is not an expulsion.
     effect: absolute-bar
     lift: none
     applies: >-
@@ -28,9 +28,9 @@ adds:
     question: 'Is this a child who would not follow an expelled parent or carer?'
     explanation: >-
       Italian law forbids the expulsion of foreigners under eighteen; the one exception is the right to follow a parent or carer who is
-      expelled. For a child who is alone there is none.
+      expelled. No exception applies to an unaccompanied child.
     remedy: >-
-      None while the person is a child: look for a durable solution in Italy, or a return of the child's own wish with all safeguards of P4.
+      None while the person is a child. Seek a durable solution in Italy, or a voluntary return with all safeguards for children (P4).
     effect: absolute-bar
     lift: none
     applies: >-

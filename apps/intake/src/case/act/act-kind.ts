@@ -1,15 +1,15 @@
-/** What an act is, for the process: who may take it back, and in which sense it moves a case. */
+/** Declares how a kind of case action may be retracted. */
 export interface ActDeclaration {
   /**
-   * `never`: ended or answered by an act of its own, not by retraction. `own-side`: by the organisation whose account
-   * recorded it. `senior`: by a senior officer of the authority.
+   * Who may retract the action. `never`: only a dedicated action ends or resolves it. `own-side`: the organisation that recorded it.
+   * `senior`: a senior officer of the authority.
    */
   readonly retractable: 'never' | 'own-side' | 'senior';
 }
 
 /**
- * The human acts of the process (docs/concepts/lifecycle.md), in its words. Kinds are never reused; an act is inserted once
- * and a later act retracts it.
+ * The kinds of human action on a case (docs/concepts/lifecycle.md). Kinds are never reused. An action is inserted once, and only a later
+ * action can retract it.
  */
 export const ACT_KINDS = {
   submit: { retractable: 'never' },
@@ -36,6 +36,8 @@ export const ACT_KINDS = {
   reconfirm: { retractable: 'senior' },
   withdraw: { retractable: 'never' },
   notify: { retractable: 'own-side' },
+  'record-unreachable': { retractable: 'own-side' },
+  'record-protection': { retractable: 'own-side' },
   object: { retractable: 'own-side' },
   'resolve-objection': { retractable: 'senior' },
   stop: { retractable: 'never' },
@@ -56,6 +58,7 @@ export const ACT_KINDS = {
   'separate-family': { retractable: 'senior' },
   'name-parent': { retractable: 'senior' },
   'gate-check': { retractable: 'never' },
+  'cancel-gate-sheets': { retractable: 'never' },
   depart: { retractable: 'senior' },
   'depart-outside': { retractable: 'senior' },
   'abort-departure': { retractable: 'never' },
@@ -75,5 +78,5 @@ export const ACT_KINDS = {
 export type ActKind = keyof typeof ACT_KINDS;
 export const ACT_KIND_CODES = Object.keys(ACT_KINDS) as ActKind[];
 
-/** Acts whose words go into every return on a journey, whichever of them they are about. */
-export const isSaidOfJourney = (kind: string): boolean => kind === 'change-journey' || kind === 'cancel-journey';
+/** Returns whether an action's text is copied to every return on a journey, whichever return the action concerns. */
+export const appliesToWholeJourney = (kind: string): boolean => kind === 'change-journey' || kind === 'cancel-journey';

@@ -11,11 +11,11 @@ test.each([
   ['2027-01-01T00:00:00Z', 'act-time-future'],
   ['1999-12-31T23:59:59Z', 'act-time-absurd'],
   ['not a date', 'act-time-absurd'],
-] as const)('an act at %s is refused as %s', (at, expected) => {
+] as const)('an action at %s is refused as %s', (at, expected) => {
   expect(rule(at)).toBe(expected);
 });
 
-test('an act cannot precede what it is about', () => {
+test('an action cannot precede the event that it concerns', () => {
   expect(rule('2026-03-01T09:00:00Z', '2026-03-01T12:00:00Z')).toBe('act-time-too-early');
   expect(rule('2026-03-01T12:00:00Z', '2026-03-01T12:00:00Z')).toBeUndefined();
 });

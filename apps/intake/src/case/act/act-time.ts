@@ -1,6 +1,6 @@
-/** Clocks of browsers and phones run a little ahead; more than this is a time that has not come. */
+/** The tolerance for browser and phone clocks that run ahead. Anything later is in the future. */
 const SKEW_MS = 2 * 60_000;
-/** Nobody records today what happened before this system's subject had a Protocol (Palermo, 2000). */
+/** No recorded action can predate the Palermo Protocol of 2000. */
 const EARLIEST_MS = Date.UTC(2000, 0, 1);
 
 export interface ActTimeRefusal {
@@ -8,15 +8,15 @@ export interface ActTimeRefusal {
   readonly detail: string;
 }
 
-/** The earliest instant an act can have happened, and what set it. */
+/** The earliest time at which an action can have happened, and the event that sets it. */
 export interface NotBefore {
   readonly at: Date;
   readonly what: string;
 }
 
 /**
- * Why `happenedAt` cannot be when an act happened, or null. An act is recorded after the fact, never ahead of it: a
- * consent "re-confirmed tomorrow" or a departure entered in advance would satisfy a guard with something nobody did.
+ * Returns why `happenedAt` is not a valid time for an action, or null. Actions are never recorded in advance, because a future consent or
+ * departure would satisfy a guard with something that has not happened.
  */
 export function actTimeRefusal(happenedAt: Date, now: Date, notBefore?: NotBefore): ActTimeRefusal | null {
   const at = happenedAt.getTime();

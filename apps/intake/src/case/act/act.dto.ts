@@ -1,34 +1,35 @@
 import { ApiPropertyOptional } from '@nestjs/swagger';
 import { CHANNELS, ROLES } from '@safeguard/contracts';
 import type { Channel, Role } from '@safeguard/contracts';
-import { IsInstant } from '@safeguard/platform';
+import { ChecksOwnDates, IsInstant } from '@safeguard/platform';
 import { IsIn, IsOptional, IsString, Length } from 'class-validator';
 
-/** Whose act it can be: a role of docs/concepts/data-protection.md, or the person the case is about. */
+/** Who can perform an action: a role from docs/concepts/data-protection.md, or the person concerned. */
 export const ACTORS = [...ROLES, 'person'] as const;
 export type Actor = Role | 'person';
 
-/** What every act says about itself. The account that records it and when follow from the request. */
+/** The details that every action may carry. The recording account and time come from the request. */
+@ChecksOwnDates()
 export class ActDto {
-  /** When it happened; left out, it happens now. */
+  /** When the action happened. The default is now. */
   @ApiPropertyOptional({ format: 'date-time' })
   @IsOptional()
   @IsInstant()
   happenedAt?: string;
 
-  /** How it reached the record; left out, through the caller's own account. */
+  /** The channel through which the action was received. The default is the caller's own account. */
   @ApiPropertyOptional({ enum: CHANNELS })
   @IsOptional()
   @IsIn(CHANNELS)
   channel?: Channel;
 
-  /** Whose act it is, where it is not the caller's own: what somebody said by phone or signed on paper. */
+  /** Who performed the action, if not the caller, such as a person who spoke by phone or signed on paper. */
   @ApiPropertyOptional({ enum: ACTORS })
   @IsOptional()
   @IsIn(ACTORS)
   whose?: Actor;
 
-  /** On whose behalf it is recorded. */
+  /** On whose behalf the action is recorded. */
   @ApiPropertyOptional({
     example: 'Legal representative, by telephone',
     description: 'Free text of at most 1,000 characters, stored encrypted',

@@ -40,12 +40,16 @@ export async function insertAct(tx: Tx, act: ActRow): Promise<void> {
   );
 }
 
-/** Tables that hold what an act means; the guard and the state read them. All are insert-only and carry `return_id` and `act_id`. */
+/**
+ * The tables that hold an action's effect, which the guards and the state derivation read. All are insert-only and carry `return_id` and
+ * `act_id`.
+ */
 export type EffectTable =
   | 'decision'
   | 'approval'
   | 'lift'
   | 'notified'
+  | 'refusal_outcome'
   | 'objection'
   | 'objection_resolution'
   | 'stop'
@@ -59,7 +63,7 @@ export type EffectTable =
   | 'closing'
   | 'assignment';
 
-/** Column names come from the code of the use cases, never from a request. */
+/** Inserts an effect row. Column names come from application code, never from a request. */
 export async function insertEffect(tx: Tx, table: EffectTable, row: Readonly<Record<string, unknown>>): Promise<void> {
   const columns = Object.keys(row);
   const places = columns.map((_, index) => `$${String(index + 1)}`);

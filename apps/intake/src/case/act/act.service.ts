@@ -9,26 +9,32 @@ import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { isSpecial } from '../../person/facts/special-facts.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
-import type { ActText } from '../../vault/identity-vault/sealed-values.js';
+import type { ActText } from '../../vault/identity-vault/encrypted-values.js';
 import type { ActKind } from './act-kind.js';
 import { actTimeRefusal } from './act-time.js';
 import type { NotBefore } from './act-time.js';
 import { insertAct, insertEffect } from './act.queries.js';
 import type { EffectTable } from './act.queries.js';
 import { actingRole } from './acting-role.js';
-import { namingOnly } from './named-facts.js';
+import { redactFactNames } from './named-facts.js';
 import { needsDocument } from './late-record.js';
 
-/** Parts of a payload that end with the person: the log, which stays, holds commitments to them where the case is open. */
-const ENDING = ['journeyId', 'place', 'scheduledArrivalAt', 'knownThrough', 'language', 'parentReturn', 'removedReturn'];
+/**
+ * The payload fields that are erased with the person's data. The permanent audit log holds only cryptographic commitments to them, and only
+ * if the case's vault is open.
+ */
+const ERASABLE_FIELDS = ['journeyId', 'place', 'scheduledArrivalAt', 'knownThrough', 'language', 'parentReturn', 'removedReturn'];
 
-/** Acts of which the latest word counts. Of others the log does not say when they happened: the day of a death would tell who it was. */
-const TIMED: readonly ActKind[] = ['record-consent', 'recheck', 'choose-service', 'notify', 'revise', 'add-evidence'];
+/**
+ * The action kinds whose time the audit log records, because only the latest action of each kind counts. The log omits the time of other
+ * kinds, because a date of death would identify the person.
+ */
+const KINDS_WITH_LOGGED_TIME: readonly ActKind[] = ['record-consent', 'recheck', 'choose-service', 'notify', 'revise', 'add-evidence'];
 
-/** The same few words on many cases are nothing to wonder at. */
-const SHORTEST_MARKED = 20;
+/** Shorter texts get no digest, because the same few words on many cases are not suspicious. */
+const MIN_DIGESTED_LENGTH = 20;
 
-/** What a request may say about an act; left out, it is the caller's own, now, through the caller's account. */
+/** The optional details of an action. By default the caller performs the action, now, through their own account. */
 export interface ActDetails {
   readonly happenedAt?: string;
   readonly channel?: Channel;
@@ -38,29 +44,34 @@ export interface ActDetails {
 }
 
 export interface NewAct {
-  /** Where what it records names it already. */
+  /** Set if the recorded data already refers to this id. */
   readonly actId?: string;
   readonly kind: ActKind;
   readonly caller: Caller;
-  /** The right it is done under; the audit entry names it. */
+  /** The permission under which the action is performed. The audit entry names it. */
   readonly right: Act;
   readonly details?: ActDetails;
-  /** Whose act it is unless the details say so; else the role that the caller acts in. */
+  /** Who performed the action, unless `details` names an actor. The default is the caller's acting role. */
   readonly whose?: string;
   readonly reasons?: string;
-  /** What else is written in it. */
+  /** The action's other free text. */
   readonly text?: Omit<ActText, 'reasons'>;
-  /** Of the case, where it is open already. */
+  /** The case's vault, if it is already open. */
   readonly vault?: CaseVault;
-  /** Counts more than its words: where they cannot be sealed now, it is recorded without them. */
+  /**
+   * Set if recording the action matters more than its text. If the text cannot be encrypted now, the action is recorded without the text.
+   */
   readonly urgent?: boolean;
-  /** Codes and references that are not columns of its effect. */
+  /** Codes and references that are not stored in the columns that record the action's effect. */
   readonly payload?: Readonly<Record<string, unknown>>;
   readonly retracts?: string;
   readonly notBefore?: NotBefore;
-  /** What the audit log holds beside the payload: codes, references, and commitments in place of values. */
+  /** Further data for the audit log: codes, references, and commitments in place of values. */
   readonly logged?: Readonly<Record<string, unknown>>;
-  /** A guard counts from when it happened (T-08, G-11): dated back by more than a day, it names its document. */
+  /**
+   * Set if a guard counts time from the action, such as the objection period (T-08) or pre-departure checks (G-11). Backdating such an
+   * action by more than a day needs a document.
+   */
   readonly countedFrom?: boolean;
 }
 
@@ -69,7 +80,7 @@ export interface RecordedAct {
   readonly role: string;
   readonly happenedAt: Date;
   readonly recordedAt: Date;
-  /** It was urgent, and is recorded without what was written in it. */
+  /** True if the action was urgent and was recorded without its text. */
   readonly wordsLost: boolean;
 }
 
@@ -79,7 +90,7 @@ export interface OfReturn {
   readonly revision: number;
 }
 
-/** Writes acts: whose, by which account, through which channel, both times, the document, with their audit entry. */
+/** Records case actions with their actor, account, channel, times and document, and writes their audit entries. */
 @Injectable()
 export class ActService {
   private readonly logger = new Logger('Act');
@@ -108,9 +119,9 @@ export class ActService {
     if (role === undefined) throw new Problem('forbidden', 403, 'Your roles do not allow this.');
     const actId = act.actId ?? newId();
     const vault = await this.vaultFor(of.returnId, actId, act);
-    const written = writtenIn(act);
-    const sealed = vault === undefined || written === undefined ? null : vault.seal(`act:${actId}`, written);
-    const wordsLost = written !== undefined && sealed === null;
+    const freeText = freeTextOf(act);
+    const encrypted = vault === undefined || freeText === undefined ? null : vault.encrypt(`act:${actId}`, freeText);
+    const wordsLost = freeText !== undefined && encrypted === null;
     const payload = { ...act.payload, ...(wordsLost ? { wordsLost } : {}) };
     await insertAct(tx, {
       actId,
@@ -122,17 +133,17 @@ export class ActService {
       channel: details.channel ?? (caller.machine ? 'api' : 'account'),
       happenedAt,
       recordedAt,
-      sealed,
-      textMark: (act.reasons?.length ?? 0) < SHORTEST_MARKED ? null : this.vault.keyedDigests('texts')(act.reasons ?? ''),
+      sealed: encrypted,
+      textMark: (act.reasons?.length ?? 0) < MIN_DIGESTED_LENGTH ? null : this.vault.keyedDigests('texts')(act.reasons ?? ''),
       payload,
       retracts: act.retracts ?? null,
     });
     const { retracts, logged } = act;
     const detail = {
       ...{ act: act.kind, actId, revision: of.revision, ...loggedPayload(payload, vault) },
-      ...(sealed === null ? {} : { words: createHash('sha256').update(sealed).digest('hex') }),
+      ...(encrypted === null ? {} : { words: createHash('sha256').update(encrypted).digest('hex') }),
       ...(retracts === undefined ? {} : { retracts }),
-      ...(TIMED.includes(act.kind) ? { happenedAt: happenedAt.toISOString() } : {}),
+      ...(KINDS_WITH_LOGGED_TIME.includes(act.kind) ? { happenedAt: happenedAt.toISOString() } : {}),
       ...logged,
     };
     await recordAudit(tx, { action: act.right, caller, subject: of.caseRef, detail }, recordedAt);
@@ -140,7 +151,7 @@ export class ActService {
   }
 
   private async vaultFor(returnId: string, actId: string, act: NewAct): Promise<CaseVault | undefined> {
-    if (act.vault !== undefined || writtenIn(act) === undefined) return act.vault;
+    if (act.vault !== undefined || freeTextOf(act) === undefined) return act.vault;
     try {
       return await this.vault.vaultOf(returnId);
     } catch (error) {
@@ -150,26 +161,26 @@ export class ActService {
     }
   }
 
-  /** What the act means, in the table that the guard and the state read. */
+  /** Stores the action's effect in the table that the guards and the state derivation read. */
   async effect(tx: Tx, of: OfReturn, recorded: RecordedAct, table: EffectTable, row: Readonly<Record<string, unknown>>): Promise<void> {
     await insertEffect(tx, table, { ...row, return_id: of.returnId, act_id: recorded.actId });
   }
 }
 
-function writtenIn({ reasons, details, text }: NewAct): ActText | undefined {
-  const written: ActText = { reasons, document: details?.document, onBehalfOf: details?.onBehalfOf, ...text };
-  return Object.values(written).some((part) => part !== undefined) ? written : undefined;
+function freeTextOf({ reasons, details, text }: NewAct): ActText | undefined {
+  const freeText: ActText = { reasons, document: details?.document, onBehalfOf: details?.onBehalfOf, ...text };
+  return Object.values(freeText).some((part) => part !== undefined) ? freeText : undefined;
 }
 
 function loggedPayload(payload: Readonly<Record<string, unknown>>, vault: CaseVault | undefined): object {
-  // What an objection is about decides what answers it, so the verifier compares all of it.
-  const logged = { ...namingOnly(payload, (fact) => !isSpecial(fact)), about: payload['about'] };
-  const [ending, staying] = [true, false].map((ends) =>
-    Object.entries<unknown>(logged).filter(([name, value]) => value !== undefined && ENDING.includes(name) === ends),
+  // Logs an objection's subject in full for the verifier, because the subject determines what resolves the objection.
+  const logged = { ...redactFactNames(payload, (fact) => !isSpecial(fact)), about: payload['about'] };
+  const [erasable, permanent] = [true, false].map((ends) =>
+    Object.entries<unknown>(logged).filter(([name, value]) => value !== undefined && ERASABLE_FIELDS.includes(name) === ends),
   ) as [[string, unknown][], [string, unknown][]];
-  const committed = vault === undefined ? [] : ending.map(([name, value]) => [name, vault.commitment(name, value)] as const);
+  const committed = vault === undefined ? [] : erasable.map(([name, value]) => [name, vault.commitment(name, value)] as const);
   return {
-    ...(staying.length === 0 ? {} : { payload: Object.fromEntries(staying) }),
+    ...(permanent.length === 0 ? {} : { payload: Object.fromEntries(permanent) }),
     ...(committed.length === 0 ? {} : { committed: Object.fromEntries(committed) }),
   };
 }

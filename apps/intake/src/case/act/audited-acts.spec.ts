@@ -9,7 +9,7 @@ import { ActingIntake, APPROVE, REASONS } from '../../../test/acting-intake.js';
 import { addReview, dayFromNow } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 import { everyAct } from '../../../test/every-act.js';
-import { keysElsewhere } from '../../../test/keys-elsewhere.js';
+import { simulateRemoteKeys } from '../../../test/remote-keys.js';
 import { ACT_KIND_CODES } from './act-kind.js';
 
 let intake: ActingIntake;
@@ -53,14 +53,14 @@ async function logged({ caseRef }: CaseFile, act: string): Promise<Record<string
   return rows[0]?.detail ?? {};
 }
 
-/** What the verifier says besides the log itself. */
+/** Returns the verifier's findings about case records, apart from those about the log itself. */
 async function findings(): Promise<string[]> {
   const found: string[] = [];
   for await (const { place, fault } of changedRecords(intake.outside)) found.push(`${place}: ${fault}`);
   return found;
 }
 
-/** The findings while `sql` is in force. */
+/** Runs `sql`, returns the verifier's findings, and rolls the change back. */
 async function findingsAfter(sql: string): Promise<string[]> {
   await intake.outside.query('BEGIN; SET LOCAL session_replication_role = replica');
   try {
@@ -71,7 +71,7 @@ async function findingsAfter(sql: string): Promise<string[]> {
   }
 }
 
-test('the audit log says what each act was about: invitation, consent, objection, evidence', async () => {
+test('the audit log records the subject of each action: invitation, consent, objection and evidence', async () => {
   const file = await registered([EVIDENCE]);
   expect(await logged(file, 'submit')).toMatchObject({ evidence: ['EV-01 adverse'], recorded: expect.stringMatching(/^[0-9a-f]{64}$/) });
   const done = async (user: Parameters<ActingIntake['act']>[0], path: string, body: object): Promise<Record<string, unknown>> => {
@@ -99,10 +99,11 @@ test('the audit log says what each act was about: invitation, consent, objection
   await done('olga.officer', 'evidence', { evidence: [{ ...EVIDENCE, kind: 'EV-03', outcome: 'favourable' }] });
   expect(await logged(file, 'add-evidence')).toMatchObject({ evidence: ['EV-03 favourable'] });
   expect(await findings()).toEqual([]);
-  expect(await findingsAfter(`UPDATE audit_entry SET detail = detail - 'happenedAt'`)).toEqual([]); // as earlier versions wrote them
+  // Earlier versions wrote entries without this field.
+  expect(await findingsAfter(`UPDATE audit_entry SET detail = detail - 'happenedAt'`)).toEqual([]);
 });
 
-test('whoever changes the record of a case behind the log is found by the verifier, which names what was changed', async () => {
+test('the verifier detects and names a change to a case that bypassed the audit log', async () => {
   const file = await registered([EVIDENCE]);
   const { actId, entry } = { actId: (await logged(file, 'submit'))['actId'], entry: expect.stringContaining(file.caseRef) };
   const of = [file.returnId];
@@ -135,7 +136,7 @@ test('whoever changes the record of a case behind the log is found by the verifi
   await until(async () => (await findings()).length === 0);
 });
 
-test('the digest of an earlier version, which knows no places, still holds', async () => {
+test('a digest from an earlier version, without places of risk, still verifies', async () => {
   const { returnId } = await registered([]);
   const earlier = `UPDATE audit_entry e SET detail = detail || jsonb_build_object('recorded',
       encode(sha256(convert_to(concat_ws(chr(10), v.salt, v.facts, v.persons, '/'), 'UTF8')), 'hex'))
@@ -152,7 +153,7 @@ test('a verifier that cannot see every case fails instead of finding nothing', a
   expect(await findingsAfter('SET LOCAL ROLE intake_owner')).toEqual([]);
 });
 
-test('an end or an erasure that somebody wrote into the log is named, and hides no change of a live case', async () => {
+test('the verifier reports a forged case end or erasure in the log, and still detects changes to the live case', async () => {
   const file = await registered([]);
   const { caseRef, returnId } = file;
   const { actId } = (await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: REASONS })).body;
@@ -175,7 +176,7 @@ test('an end or an erasure that somebody wrote into the log is named, and hides 
   expect(deleted).toEqual([expect.stringContaining('was deleted before its time')]);
 });
 
-test('an erasure that waits for the key store is no change behind the log; other words in the place of the erased are', async () => {
+test('the verifier accepts an erasure that awaits the key store, but not other text in place of the erased text', async () => {
   const file = await registered([EVIDENCE]);
   await intake.act('olga.officer', file, 'departure-outside', { by: 'police', knownThrough: 'partner', account: REASONS }, {});
   await intake.act('sara.senior', file, 'closing', { reason: 'death', explanation: REASONS });
@@ -188,7 +189,7 @@ test('an erasure that waits for the key store is no change behind the log; other
       [erasureId, file.returnId],
     );
     await intake.outside.query('SELECT erase_contents($1, NULL, guard_now())', [erasureId]);
-    // With it her places of risk could be guessed from the log.
+    // The salt must be erased, because with it the person's places of risk could be guessed from the log.
     expect((await intake.outside.query('SELECT salt FROM return_revision WHERE return_id = $1', [file.returnId])).rows).toEqual([
       { salt: null },
     ]);
@@ -207,7 +208,7 @@ test('an erasure that waits for the key store is no change behind the log; other
   }
 });
 
-test('a decision, an approval, an assignment or a departure that was changed, removed or slipped in is named', async () => {
+test('the verifier names a decision, approval, assignment or departure that was changed, removed or inserted', async () => {
   const file = await intake.given();
   const before = new Set(await findings());
   const found = async (): Promise<string[]> => (await findings()).filter((finding) => !before.has(finding));
@@ -247,7 +248,7 @@ test('a decision, an approval, an assignment or a departure that was changed, re
   }
 });
 
-test('an approval that was prolonged, or carried on to what nobody signed, is named', async () => {
+test('the verifier names an approval that was extended, or moved to content that was never signed', async () => {
   const file = await intake.given();
   const before = await findings();
   await intake.act('olga.officer', file, 'decision', APPROVE);
@@ -267,7 +268,7 @@ test('an approval that was prolonged, or carried on to what nobody signed, is na
   }
 });
 
-test('an order that holds up returns is named when somebody changed, removed or slipped in one, or its end', async () => {
+test('the verifier names a moratorium, or its end, that was changed, removed or inserted', async () => {
   const before = new Set(await findings());
   const court = { source: 'court', country: 'AL', document: 'C 12/26', reasons: REASONS };
   const ordered = await intake.post('mona.monitor', '/api/suspensions', court);
@@ -307,16 +308,16 @@ test('an order that holds up returns is named when somebody changed, removed or 
   expect(end.status).toBe(200);
 });
 
-test('every act asks a key service elsewhere before it locks its case, also for whom it names first: a slow one keeps nobody waiting', async () => {
+test('every action fetches remote keys, also for new persons, before locking, so a slow key service blocks no other user', async () => {
   const lines = await everyAct(intake);
-  const said: Record<string, Response['body']> = {};
-  const keys = keysElsewhere(intake);
+  const bodies: Record<string, Response['body']> = {};
+  const keys = simulateRemoteKeys(intake);
   try {
     for (const { does, send } of lines) {
       keys.locked.length = 0;
-      const { status, body } = await send(said);
-      said[does] = body;
-      // The worker opens the keys of possible matches, and must not do so during the next action.
+      const { status, body } = await send(bodies);
+      bodies[does] = body;
+      // Lets the worker finish first. It opens the keys of possible identity matches, and must not do so during the next action.
       await intake.drain();
       expect([does, status < 300 || body, keys.locked.includes(true)]).toEqual([does, true, false]);
     }
@@ -328,23 +329,24 @@ test('every act asks a key service elsewhere before it locks its case, also for 
     'decline-import',
     'unread-import',
     'gate-check',
+    'cancel-gate-sheets',
     'depart',
   ]);
-  const inCapitals = String(said['revise'].caseRef).toUpperCase();
+  const inCapitals = String(bodies['revise'].caseRef).toUpperCase();
   const named = await intake.get('olga.officer', `/api/returns/${inCapitals}/identity?purpose=safeguard-review`);
-  // Whoever asks who read her name looks by the reference as it was given out.
+  // The audit log must hold the case reference as it was issued, because searches for who read the person's name use that form.
   expect((await intake.outside.query('SELECT FROM audit_entry WHERE subject = $1', [inCapitals])).rowCount).toBe(0);
   expect(JSON.stringify(named.body.persons)).toMatch(/Child Voltolini.*Somebody Else|Somebody Else.*Child Voltolini/);
 });
 
-test('a halt, an objection, a lift, or what set one aside, is named when somebody removed or slipped in one, however it is dated', async () => {
+test('the verifier names a stop, objection or waiver, or its resolution, that was removed or inserted, whatever its date', async () => {
   const lines = await everyAct(intake);
   const before = new Set(await findings());
   const found = async (): Promise<string[]> => (await findings()).filter((finding) => !before.has(finding));
-  const said: Record<string, Response['body']> = {};
-  for (const { does, send } of lines) said[does] = (await send(said)).body;
-  await intake.outside.query(`SELECT hold_for_partner_evidence(ARRAY[$1::uuid])`, [said['revise'].caseRef]);
-  await intake.outside.query(`SELECT hold_for_danger(return_id, 1) FROM planned_return WHERE case_ref = $1`, [said['revise'].caseRef]);
+  const bodies: Record<string, Response['body']> = {};
+  for (const { does, send } of lines) bodies[does] = (await send(bodies)).body;
+  await intake.outside.query(`SELECT hold_for_partner_evidence(ARRAY[$1::uuid])`, [bodies['revise'].caseRef]);
+  await intake.outside.query(`SELECT hold_for_danger(return_id, 1) FROM planned_return WHERE case_ref = $1`, [bodies['revise'].caseRef]);
   expect(await found()).toEqual([]);
 
   const removed = (table: string, named: RegExp): [string, RegExp] => [`DELETE FROM ${table}`, named];
@@ -356,10 +358,10 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
   const retraction = (at: string): [string, RegExp] => [
     `INSERT INTO act (act_id, return_id, kind, whose, recorded_by, organisation, channel, happened_at, recorded_at, retracts)
        SELECT gen_random_uuid(), return_id, 'retract', 'system', 'system|same-person', p.organisation, 'api', ${at}, ${at}, a.act_id
-         FROM planned_return p JOIN act a USING (return_id) WHERE a.kind = 'submit' AND case_ref = '${said['revise'].caseRef}'`,
+         FROM planned_return p JOIN act a USING (return_id) WHERE a.kind = 'submit' AND case_ref = '${bodies['revise'].caseRef}'`,
     /^act .* is retract, of which the log holds nothing$/,
   ];
-  const ofRevised = `return_id = (SELECT return_id FROM planned_return WHERE case_ref = '${said['revise'].caseRef}')`;
+  const ofRevised = `return_id = (SELECT return_id FROM planned_return WHERE case_ref = '${bodies['revise'].caseRef}')`;
   const tampering: readonly (readonly [sql: string, named: RegExp])[] = [
     removed(`stop WHERE cause = 'stop'`, /^act .* its stop was removed$/),
     removed(`stop WHERE cause = 'same-person'`, /^case .* was halted 0 times for same-person, the log holds 1$/),
@@ -451,12 +453,13 @@ test('a halt, an objection, a lift, or what set one aside, is named when somebod
   }
 });
 
-test('who tries what they have no right to is on record, in few entries however often they try, and never what they wrote', async () => {
+test('audits refused attempts in a few entries however often they are repeated, and never logs their content', async () => {
   const file = await registered([]);
   const path = `/api/returns/${file.caseRef}`;
   for (let time = 0; time < 12; time += 1) expect((await intake.get('oskar.officer', path)).status).toBe(404);
   expect((await intake.get('ana.analyst', `${path}/identity?purpose=Canary+Voltolini`)).status).toBe(403);
-  expect((await intake.get('olga.officer', `${path}/files/${randomUUID()}?purpose=safeguard-review`)).status).toBe(404); // their own case: nothing was refused
+  // This is the officer's own case, so nothing was refused.
+  expect((await intake.get('olga.officer', `${path}/files/${randomUUID()}?purpose=safeguard-review`)).status).toBe(404);
   const { rows } = await intake.outside.query(
     `SELECT split_part(actor, '|', 2) AS who, detail - 'client' AS detail, detail ? 'client' AS located
        FROM audit_entry WHERE action = 'access.refuse' AND subject = $1 ORDER BY audit_entry_id`,
@@ -469,7 +472,7 @@ test('who tries what they have no right to is on record, in few entries however 
   ]);
 });
 
-test('a refusal that could not be put on record is made up for by the next', async () => {
+test('a refusal that could not be audited is counted in the next entry', async () => {
   const { caseRef } = await registered([]);
   const attempt = async () => (await intake.get('oskar.officer', `/api/returns/${caseRef}`)).status;
   await intake.outside.query(`ALTER TABLE audit_entry ADD CONSTRAINT failing CHECK (action <> 'access.refuse') NOT VALID`);
@@ -480,7 +483,7 @@ test('a refusal that could not be put on record is made up for by the next', asy
   expect((await intake.outside.query(recorded, [caseRef])).rows).toEqual([{ times: 2 }]);
 });
 
-test('an operator sends a dead letter again, in the name of nobody but on record', async () => {
+test("an operator's replay of a dead letter is not attributed to any user, but is audited", async () => {
   const letter = randomUUID();
   await intake.outside.query(
     `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)

@@ -13,36 +13,39 @@ import type { CaseSnapshot } from '../state/case-snapshot.js';
 import type { Announcement } from '../state/state-change.js';
 import { deriveState } from '../state/return-state.js';
 import { stopsOf } from '../state/active-stops.service.js';
-import { findCase, partyOf, personRole, sealedOf, travellers } from './case.queries.js';
-import { marksOf } from './change-tokens.service.js';
+import { findCase, partyOf, personRole, casesWithEncryptedData, travellers } from './case.queries.js';
+import { changeTokensOf } from './change-tokens.service.js';
 import { notFound, requireRolesOnCase } from './roles-on-case.service.js';
-import { waitEnded } from './arrival-wait-alerts.js';
+import { arrivalWaitAlerts } from './arrival-wait-alerts.js';
 
-/** Which case, and what the caller read of it. */
-export interface OfCase {
+/** Identifies a case, and the version of the case that the caller last read. */
+export interface CaseTarget {
   readonly caseRef: string;
-  /** Left out where seconds count and nothing that was read is changed (stop, objection, a no). */
+  /**
+   * The revision that the caller read. Omitted for urgent actions that change none of the data that was read, such as a stop, an objection
+   * or a refusal of consent.
+   */
   readonly revision?: number;
-  /** What was read of that which raises no revision. */
+  /** The change tokens that the caller read. They cover changes that create no revision. */
   readonly readMarks?: readonly string[] | undefined;
-  /** What is done to it. For whom the policy does not allow it in their relation to the case, the case is not there. */
+  /** The permission that the action needs. If the caller lacks it on this case, the case is reported as not found. */
   readonly right: Act;
-  /** Who departs together is locked together, in one order. */
+  /** Locks all returns that depart together, in a fixed order. */
   readonly wholeParty?: boolean;
-  /** The act is about another case and only names this one, which may be in any state but `closed`. */
+  /** Set if the action concerns another case and only refers to this case, which may then be in any state except `closed`. */
   readonly isOnlyNamed?: boolean;
 }
 
-/** What an act leaves besides its rows. */
-export interface Performed<T> {
+/** The result and messages of an action, besides its rows. */
+export interface ActionResult<T> {
   readonly result: T;
-  /** Messages about the return; their version is assigned under its lock. */
+  /** Messages about the return. Their version is assigned while the return is locked. */
   readonly announcements?: readonly Announcement[];
-  /** Alerts that the act raises or clears. */
+  /** Alerts that the action raises or clears. */
   readonly alerts?: readonly object[];
 }
 
-/** How the case stands after an act. */
+/** The state of a case after an action. */
 export interface CaseAnswer {
   readonly caseRef: string;
   readonly revision: number;
@@ -50,9 +53,9 @@ export interface CaseAnswer {
   readonly reasons: readonly string[];
 }
 
-export const answerOf = ({ standing, derived }: DerivedCase): CaseAnswer => ({
-  caseRef: standing.caseRef,
-  revision: standing.revision,
+export const answerOf = ({ standing: snapshot, derived }: DerivedCase): CaseAnswer => ({
+  caseRef: snapshot.caseRef,
+  revision: snapshot.revision,
   state: derived.state,
   reasons: derived.reasons,
 });
@@ -60,16 +63,21 @@ export const answerOf = ({ standing, derived }: DerivedCase): CaseAnswer => ({
 export const changedSince = ({ revision }: CaseSnapshot): Problem =>
   new Problem('revision-changed', 412, 'The case has changed since you read it. Reload it and try again.', { revision });
 
-/** Persons whom an act on the case may name for the first time; refuses what is refused anyway, before any key is asked for. */
-export type Newcomers = (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<readonly string[]>;
-const nobody: Newcomers = () => Promise.resolve([]);
+/**
+ * Returns the persons whom an action may name for the first time. The function should reject invalid requests before any key is fetched.
+ */
+export type Newcomers = (tx: Tx, snapshot: CaseSnapshot, now: Date) => Promise<readonly string[]>;
+const noNewcomers: Newcomers = () => Promise.resolve([]);
 
-/** Removes family tracing that the person no longer wants. That takes a revision, so the registration layer implements it. */
+/** Removes family tracing that the person no longer wants. This requires a new revision, so the registration layer implements it. */
 export abstract class TracingEnd {
   abstract endIfUnwanted(tx: Tx, returnId: string, by: { readonly caller: Caller; readonly right: Act }, at: Date): Promise<void>;
 }
 
-/** The frame of every human act on one case: lock, check what was read, act, derive the state, say what changed; one transaction. */
+/**
+ * Runs every human action on a case in one transaction. It locks the case, checks what the caller read, performs the action, derives the
+ * state and publishes the changes.
+ */
 @Injectable()
 export class CaseActService {
   constructor(
@@ -80,11 +88,11 @@ export class CaseActService {
     private readonly clock: Clock,
   ) {}
 
-  /** `not-found` 404, `not-submitted` 409, `revision-changed` 412, and whatever `work` refuses. */
+  /** Performs an action. Throws `not-found` (404), `not-submitted` (409), `revision-changed` (412), or any problem from `work`. */
   perform<T extends object>(
     caller: Caller,
-    of: OfCase,
-    work: (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<Performed<T>>,
+    of: CaseTarget,
+    work: (tx: Tx, snapshot: CaseSnapshot, now: Date) => Promise<ActionResult<T>>,
     newcomers?: Newcomers,
   ): Promise<T & CaseAnswer> {
     return this.withKeys(
@@ -96,79 +104,81 @@ export class CaseActService {
   }
 
   /**
-   * Does `act`, whose transaction locks one case or several, with their keys at hand: no case is locked while a key service thinks. It
-   * stands around every `performWithin`, and around whatever else opens or seals something under a lock.
+   * Fetches the cases' keys and then runs `act`, so that no case is locked while waiting for a key service. Wrap every `performWithin` call
+   * in this method, and anything else that encrypts or decrypts under a lock.
    */
   withKeys<T>(
     caller: Caller,
-    of: OfCase | ((tx: Tx) => Promise<readonly OfCase[]>),
+    of: CaseTarget | ((tx: Tx) => Promise<readonly CaseTarget[]>),
     act: () => Promise<T>,
-    newcomers: Newcomers = nobody,
+    newcomers: Newcomers = noNewcomers,
   ): Promise<T> {
     const needed = (): Promise<NeededKeys> =>
       this.transactions.run(caller, async (tx) => this.keysOf(tx, caller, typeof of === 'function' ? await of(tx) : [of], newcomers));
-    return this.vault.openedAhead(needed, act);
+    return this.vault.withPreloadedKeys(needed, act);
   }
 
-  private async keysOf(tx: Tx, caller: Caller, cases: readonly OfCase[], newcomers: Newcomers): Promise<NeededKeys> {
+  private async keysOf(tx: Tx, caller: Caller, cases: readonly CaseTarget[], newcomers: Newcomers): Promise<NeededKeys> {
     const returnIds: string[] = [];
     const named: string[] = [];
     for (const { wholeParty: _alone, ...of } of cases) {
-      const standing = await this.lock(tx, caller, of);
-      returnIds.push(standing.returnId);
-      named.push(...(await newcomers(tx, standing, this.clock.now())));
+      const snapshot = await this.lock(tx, caller, of);
+      returnIds.push(snapshot.returnId);
+      named.push(...(await newcomers(tx, snapshot, this.clock.now())));
     }
-    const known = (await sealedOf(tx, returnIds)).flatMap(({ returnId, persons }) => [returnId, ...persons]);
+    const known = (await casesWithEncryptedData(tx, returnIds)).flatMap(({ returnId, persons }) => [returnId, ...persons]);
     const isNew = (id: string): boolean => !known.includes(id);
     return { known, unsealed: returnIds.filter(isNew), newcomers: named.filter(isNew) };
   }
 
-  /** The same as `perform` inside a transaction that does more. */
+  /** Performs a case action inside the caller's existing transaction. */
   async performWithin<T extends object>(
     tx: Tx,
     caller: Caller,
-    of: OfCase,
-    work: (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<Performed<T>>,
+    of: CaseTarget,
+    work: (tx: Tx, snapshot: CaseSnapshot, now: Date) => Promise<ActionResult<T>>,
   ): Promise<T & CaseAnswer> {
-    const standing = await this.lock(tx, caller, of);
+    const snapshot = await this.lock(tx, caller, of);
     const now = this.clock.now();
-    const { state: before } = deriveState(standing, now);
-    const { result, announcements = [], alerts = [] } = await work(tx, standing, now);
+    const { state: before } = deriveState(snapshot, now);
+    const { result, announcements = [], alerts = [] } = await work(tx, snapshot, now);
     await this.states.announce(tx, alerts);
-    // A retraction or a removal lets the return go on without a revision, and partners are asked again.
+    // Ends unwanted family tracing here, because a retraction or a removal lets the return continue without a revision, and partners are
+    // then asked again.
     if (before === 'refused' || before === 'closed')
-      await this.tracing.endIfUnwanted(tx, standing.returnId, { caller, right: of.right }, now);
-    const [derived] = await this.states.rederive(tx, [standing.returnId], now, announcements);
+      await this.tracing.endIfUnwanted(tx, snapshot.returnId, { caller, right: of.right }, now);
+    const [derived] = await this.states.rederive(tx, [snapshot.returnId], now, announcements);
     if (derived === undefined) throw new Error('a locked return vanished from its own transaction');
-    await this.states.announce(tx, waitEnded(standing, derived.standing, now));
+    await this.states.announce(tx, arrivalWaitAlerts(snapshot, derived.standing, now));
     const { state: after } = derived.derived;
     if (after !== before)
       await recordAudit(
         tx,
-        { action: of.right, caller, subject: of.caseRef, detail: { state: [before, after], revision: standing.revision } },
+        { action: of.right, caller, subject: of.caseRef, detail: { state: [before, after], revision: snapshot.revision } },
         now,
       );
-    // A partner is in the country of origin: what holds a return up (a claim, a testimony, an illness) is not theirs to learn.
+    // Omits the reasons for partners. A partner is in the country of origin and must not learn what blocks a return, such as a claim, a
+    // testimony or an illness.
     return { ...result, ...answerOf(derived), ...(isPartner(caller) ? { reasons: [] } : {}) };
   }
 
-  /** The case under its lock, checked against what the caller read. */
-  async lock(tx: Tx, caller: Caller, of: OfCase): Promise<CaseSnapshot> {
-    const standing = await (of.wholeParty === true ? this.loadWithParty(tx, of.caseRef) : this.states.loadByReference(tx, of.caseRef));
-    if (standing === undefined) throw notFound();
-    const { returnId } = standing;
-    await requireRolesOnCase(tx, caller, { returnId, authority: standing.organisation }, of.right);
-    if (standing.submittedAt === null) throw new Problem('not-submitted', 409, 'This case is a draft. Submit it first.');
-    if (of.revision !== undefined && of.revision !== standing.revision) throw changedSince(standing);
-    const { state } = deriveState(standing, this.clock.now());
+  /** Locks and loads the case, and checks that it has not changed since the caller read it. */
+  async lock(tx: Tx, caller: Caller, of: CaseTarget): Promise<CaseSnapshot> {
+    const snapshot = await (of.wholeParty === true ? this.loadWithParty(tx, of.caseRef) : this.states.loadByReference(tx, of.caseRef));
+    if (snapshot === undefined) throw notFound();
+    const { returnId } = snapshot;
+    await requireRolesOnCase(tx, caller, { returnId, authority: snapshot.organisation }, of.right);
+    if (snapshot.submittedAt === null) throw new Problem('not-submitted', 409, 'This case is a draft. Submit it first.');
+    if (of.revision !== undefined && of.revision !== snapshot.revision) throw changedSince(snapshot);
+    const { state } = deriveState(snapshot, this.clock.now());
     const refusal = of.isOnlyNamed === true && state !== 'closed' ? undefined : refusedDuring(of.right, state);
     if (refusal !== undefined) throw new Problem(refusal, 409, `This action is not possible while the return is ${state}.`, { state });
     if (of.readMarks != null) {
       const read = new Set(of.readMarks);
-      const marks = await marksOf(tx, standing, { state, stops: await stopsOf(tx, standing), reader: caller.userId });
-      if (!marks.every((mark) => read.has(mark))) throw changedSince(standing);
+      const changeTokens = await changeTokensOf(tx, snapshot, { state, stops: await stopsOf(tx, snapshot), reader: caller.userId });
+      if (!changeTokens.every((mark) => read.has(mark))) throw changedSince(snapshot);
     }
-    return standing;
+    return snapshot;
   }
 
   private async loadWithParty(tx: Tx, caseRef: string): Promise<CaseSnapshot | undefined> {
@@ -182,30 +192,33 @@ export class CaseActService {
     return personRole(tx, returnId, personRef);
   }
 
-  travellers(tx: Tx, { returnId }: CaseSnapshot): Promise<string[]> {
+  travellers(tx: Tx, { returnId }: Pick<CaseSnapshot, 'returnId'>): Promise<string[]> {
     return travellers(tx, returnId);
   }
 
-  /** Everybody of the party, the case itself included, locked in one order. */
+  /** Locks and loads all cases of the party, including this one, in a fixed order. */
   async party(tx: Tx, { returnId }: CaseSnapshot): Promise<CaseSnapshot[]> {
     return this.states.load(tx, await partyOf(tx, returnId));
   }
 
-  /** For an act that changes how somebody travels, and not the state. */
+  /** Rechecks the family's cases after an action that changes how a person travels but not the case's state. */
   wakeFamily(tx: Tx, changed: readonly CaseSnapshot[]): Promise<void> {
-    return this.states.wakeFamily(tx, changed);
+    return this.states.recheckFamily(tx, changed);
   }
 
-  /** A look at the case before a question to other services, with what is refused without asking; nothing stays locked. */
-  look<Found>(
+  /**
+   * Reads and validates a case before other services are queried, and keeps no lock. `refuse` rejects the requests that can be rejected
+   * without that query.
+   */
+  precheck<Found>(
     caller: Caller,
-    of: OfCase,
-    refuse: (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<Found>,
+    of: CaseTarget,
+    refuse: (tx: Tx, snapshot: CaseSnapshot, now: Date) => Promise<Found>,
   ): Promise<{ readonly standing: CaseSnapshot; readonly now: Date; readonly found: Found }> {
     return this.transactions.byKey.run(caller, async (tx) => {
-      const standing = await this.lock(tx, caller, of);
+      const snapshot = await this.lock(tx, caller, of);
       const now = this.clock.now();
-      return { standing, now, found: await refuse(tx, standing, now) };
+      return { standing: snapshot, now, found: await refuse(tx, snapshot, now) };
     });
   }
 }

@@ -2,7 +2,7 @@ import { ApiProperty } from '@nestjs/swagger';
 import { RETURN_STATES } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
 
-/** How the case stands after an act. */
+/** The state of a case after an action. */
 export class CaseAnswerDto {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
   @ApiProperty({ minimum: 1 }) revision!: number;

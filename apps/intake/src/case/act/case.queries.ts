@@ -7,7 +7,7 @@ export interface FoundCase {
   readonly state: ReturnState;
 }
 
-/** Internal key and authority of a return by its public reference, as far as the caller may see it. */
+/** Finds a return's internal id and authority by its public reference, if the caller may see it. */
 export async function findCase(tx: Tx, caseRef: string): Promise<FoundCase | undefined> {
   const rows = await tx.query<FoundCase[]>(
     'SELECT return_id AS "returnId", organisation AS authority, state FROM planned_return WHERE case_ref = $1',
@@ -16,7 +16,7 @@ export async function findCase(tx: Tx, caseRef: string): Promise<FoundCase | und
   return rows[0];
 }
 
-/** Every return of the party a return belongs to, itself included: who departs together is locked together. */
+/** Returns every return in the same party, including this one. Returns that depart together are locked together. */
 export async function partyOf(tx: Tx, returnId: string): Promise<string[]> {
   const rows = await tx.query<{ return_id: string }[]>(
     `SELECT p.return_id FROM planned_return p
@@ -27,8 +27,11 @@ export async function partyOf(tx: Tx, returnId: string): Promise<string[]> {
   return rows.map((row) => row.return_id);
 }
 
-/** Of these cases, those of which something is sealed, with everybody named in them: as far as the caller may open them. */
-export function sealedOf(tx: Tx, returnIds: readonly string[]): Promise<{ readonly returnId: string; readonly persons: string[] }[]> {
+/** Filters the given cases to those with encrypted data that the caller may decrypt, and lists every person named in each case. */
+export function casesWithEncryptedData(
+  tx: Tx,
+  returnIds: readonly string[],
+): Promise<{ readonly returnId: string; readonly persons: string[] }[]> {
   return tx.query(
     `SELECT k.return_id AS "returnId", ARRAY(SELECT i.person_ref FROM person_identity i WHERE i.return_id = k.return_id) AS persons
        FROM case_key k WHERE k.return_id = ANY ($1::uuid[])`,
@@ -36,7 +39,7 @@ export function sealedOf(tx: Tx, returnIds: readonly string[]): Promise<{ readon
   );
 }
 
-/** The roles in which the account was invited to the case, and still is. */
+/** Returns the roles in which the account is currently invited to the case. */
 export async function invitedAs(tx: Tx, returnId: string, userId: string): Promise<string[]> {
   const rows = await tx.query<{ role: string }[]>(
     'SELECT role FROM case_access WHERE return_id = $1 AND user_id = $2 AND ended_at IS NULL',
@@ -45,7 +48,7 @@ export async function invitedAs(tx: Tx, returnId: string, userId: string): Promi
   return rows.map(({ role }) => role);
 }
 
-/** Whether the organisation keeps support open for the case. */
+/** Returns whether the organisation has an active support confirmation for the case. */
 export async function isSupporting(tx: Tx, returnId: string, organisation: string): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
     `SELECT FROM support_confirmation WHERE return_id = $1 AND organisation = $2 AND status = 'standing' LIMIT 1`,
@@ -54,7 +57,10 @@ export async function isSupporting(tx: Tx, returnId: string, organisation: strin
   return rows.length > 0;
 }
 
-/** undefined: nobody of this return. Whoever has left it is still heard, and speaks no more for the return itself. */
+/**
+ * Returns a person's role, or undefined if they are not on this return. A person who has left the return counts as accompanying, so their
+ * statements still count but they no longer speak for the return.
+ */
 export async function personRole(tx: Tx, returnId: string, personRef: string): Promise<'principal' | 'accompanying' | undefined> {
   const rows = await tx.query<{ role: 'principal' | 'accompanying' }[]>(
     `SELECT CASE WHEN left_at IS NULL THEN role ELSE 'accompanying' END AS role FROM person WHERE return_id = $1 AND person_ref = $2`,
@@ -63,7 +69,7 @@ export async function personRole(tx: Tx, returnId: string, personRef: string): P
   return rows[0]?.role;
 }
 
-/** Who is on the return now. */
+/** Returns the persons who are currently on the return. */
 export async function travellers(tx: Tx, returnId: string): Promise<string[]> {
   const rows = await tx.query<{ personRef: string }[]>(
     `SELECT p ->> 'personRef' AS "personRef" FROM planned_return JOIN return_revision v USING (return_id, revision), jsonb_array_elements(v.persons) p

@@ -1,12 +1,18 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** Also what is over by now: a stop that came and went a second later would have suspended the approval. */
+/**
+ * Lists other users' actions on the case. Includes actions that have since ended, because even a stop that lasted only a second would have
+ * suspended the approval.
+ */
 const ACTS_OF_OTHERS = `
   SELECT 'act:' || a.act_id AS mark FROM act a
    WHERE a.return_id = $1 AND a.kind IN ('stop', 'object', 'approve', 'lift') AND a.recorded_by <> $2
    ORDER BY a.recorded_at DESC, a.act_id DESC LIMIT 50`;
 
-/** Who is of the family, and each act by which one of them stays: what voids an earlier separation (`is_separated_from`). */
+/**
+ * Lists the family's members, and each action that records a member as staying behind. A new member or such an action voids an earlier
+ * family separation (`is_separated_from`).
+ */
 const RELATIVES = `
   SELECT concat_ws(':', 'relative', o.case_ref, stays.act_id) FROM party f JOIN planned_return o USING (party_id),
          LATERAL (SELECT NULL::uuid AS act_id
@@ -15,7 +21,7 @@ const RELATIVES = `
                   UNION ALL SELECT c.act_id FROM closing c WHERE c.return_id = o.return_id AND c.reason = 'death') stays
    WHERE f.party_id = $3 AND f.kind = 'family' AND o.return_id <> $1`;
 
-export async function recordedMarks(tx: Tx, returnId: string, partyId: string | null, reader: string): Promise<string[]> {
+export async function recordedChangeTokens(tx: Tx, returnId: string, partyId: string | null, reader: string): Promise<string[]> {
   const rows = await tx.query<{ mark: string }[]>(`(${ACTS_OF_OTHERS}) UNION ALL ${RELATIVES} ORDER BY 1`, [returnId, reader, partyId]);
   return rows.map(({ mark }) => mark);
 }

@@ -1,2 +1,2 @@
-/** Of `act x`, in SQL: a last look that failed, or the word that somebody had not understood. */
-export const SAID_NO = `(x.kind = 'recheck' AND x.payload @> '{"outcome": "fails"}' OR x.kind = 'notify' AND x.payload @> '{"understood": false}')`;
+/** SQL condition on `act x`: a failed pre-departure check, or a notification that was not understood. */
+export const IS_FAILED_CHECK = `(x.kind = 'recheck' AND x.payload @> '{"outcome": "fails"}' OR x.kind = 'notify' AND x.payload @> '{"understood": false}')`;

@@ -4,9 +4,9 @@ import type { DemoUserName } from '@safeguard/identity';
 import { Portions } from '@safeguard/platform';
 import { testNow } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../../test/acting-intake.js';
-import { addConfirmation, addPerson, addRequest, addReview, becomes, OLGA, revise } from '../../../test/case-file.js';
+import { addConfirmation, addPerson, addRequest, addReview, actAs, OLGA, revise } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
-import { EIGHT, safeguards } from '../../../test/standing.js';
+import { BASELINE_SERVICES, safeguards } from '../../../test/snapshots.js';
 import { DueService } from '../due/due.service.js';
 
 let intake: ActingIntake;
@@ -64,8 +64,8 @@ const step = fc.oneof(
 );
 type Step = typeof step extends fc.Arbitrary<infer T> ? T : never;
 
-/** What a bystander would know who only watched: kept beside the system, never read from it. */
-interface Watched {
+/** The state that an outside observer would expect. The test tracks it separately and never reads it from the system. */
+interface ExpectedState {
   revision: number;
   review: { readonly revision: number; readonly clean: boolean; readonly level: 'standard' | 'high'; readonly validUntil: number } | null;
   requestFor: number;
@@ -80,7 +80,7 @@ interface Watched {
   acts: string[];
 }
 
-const cleared = (w: Watched, now: number): boolean =>
+const cleared = (w: ExpectedState, now: number): boolean =>
   w.review?.revision === w.revision &&
   w.review.clean &&
   w.review.validUntil > now &&
@@ -91,12 +91,12 @@ const cleared = (w: Watched, now: number): boolean =>
   w.refusedRevision !== w.revision &&
   !w.withdrawn;
 
-class Life {
+class CaseLifecycle {
   private version = 1;
-  private writtenByHand = 1;
+  private lastSeededRevision = 1;
   constructor(
     readonly file: CaseFile,
-    readonly watched: Watched,
+    readonly watched: ExpectedState,
     private readonly window: { earliest: string; latest: string },
   ) {}
 
@@ -108,7 +108,7 @@ class Life {
     const response = await intake.act(who, this.file, act, body, { revision: this.watched.revision });
     const result = response.body as Record<string, unknown>;
     if (response.status < 300 && typeof result['actId'] === 'string') this.watched.acts.push(result['actId']);
-    // Her no is a revision. Whoever went on with the old one would be refused for that alone, which proves nothing.
+    // A consent refusal creates a revision. Later actions must use it, or they would be rejected as stale, which proves nothing.
     if (response.status < 300 && typeof result['revision'] === 'number') this.watched.revision = result['revision'];
     expect(response.status).not.toBe(412);
     expect(response.status).toBeLessThan(500);
@@ -131,8 +131,9 @@ class Life {
         if ((await this.act(step.who, 'decision', REFUSE)).status === 200) w.refusedRevision = w.revision;
         return;
       case 'tell': {
-        const told = { told: ['person'], language: 'fr', understood: step.understood, copyHandedOver: true };
-        if ((await this.act('olga.officer', 'notified', told)).status === 200) w.told.push({ at: this.now, understood: step.understood });
+        const notification = { told: ['person'], language: 'fr', understood: step.understood, copyHandedOver: true };
+        if ((await this.act('olga.officer', 'notified', notification)).status === 200)
+          w.told.push({ at: this.now, understood: step.understood });
         return;
       }
       case 'prepare':
@@ -201,7 +202,7 @@ class Life {
         w.support = false;
         return;
       case 'giveSupport':
-        await addConfirmation(intake.projections, returnId, EIGHT, [this.window.earliest, this.window.latest]);
+        await addConfirmation(intake.projections, returnId, BASELINE_SERVICES, [this.window.earliest, this.window.latest]);
         w.support = true;
         return;
       case 'review': {
@@ -214,16 +215,16 @@ class Life {
         return;
       }
       case 'revise': {
-        // Naming an upheld objection is no answer to it.
+        // Naming an upheld objection in a revision does not resolve the objection.
         const answers = w.objections.filter(({ resolved }) => resolved === 'upheld').map(({ id }) => id);
         const window = [this.window.earliest, this.window.latest] as const;
-        // It has the first facts: after her no that is a change.
-        const additive = step.additive && this.writtenByHand === w.revision;
+        // This revision restores the original facts, so it does not count as additive after a consent refusal.
+        const additive = step.additive && this.lastSeededRevision === w.revision;
         await revise(intake.acts, returnId, w.revision + 1, { additive, window, answers });
         await intake.outside.query('UPDATE planned_return SET revision = revision + 1 WHERE return_id = $1', [returnId]);
         w.revision += 1;
-        this.writtenByHand = w.revision;
-        await addRequest(intake.projections, returnId, w.revision, EIGHT);
+        this.lastSeededRevision = w.revision;
+        await addRequest(intake.projections, returnId, w.revision, BASELINE_SERVICES);
         w.requestFor = w.revision;
         return;
       }
@@ -232,7 +233,7 @@ class Life {
     }
   }
 
-  /** Told if not yet, then the evening before travel: a journey and the four checks. */
+  /** Notifies the person if necessary, then books a journey and records the four pre-departure checks on the evening before travel. */
   private async prepare(fails: (typeof KINDS)[number] | null): Promise<void> {
     const w = this.watched;
     if (w.told.length === 0) await this.take({ does: 'tell', understood: true });
@@ -261,7 +262,7 @@ class Life {
     const w = this.watched;
     const hour = new Date(Date.parse(`${this.window.earliest}T10:00:00Z`) - earlyDays * DAY_MS);
     if (intake.clock.now() < hour) await intake.clock.moveTo(hour);
-    const before = { cleared: cleared(w, this.now), told: this.toldLongAgo(), checked: this.checked() };
+    const before = { cleared: cleared(w, this.now), told: this.isObjectionPeriodOver(), checked: this.checked() };
     const { status, body } = await this.act('olga.officer', 'departure', {});
     if (status !== 200) return;
     expect({ ...before, gone: w.gone, state: body['state'] }).toEqual({
@@ -274,7 +275,7 @@ class Life {
     w.gone = 'cleared';
   }
 
-  private toldLongAgo(): boolean {
+  private isObjectionPeriodOver(): boolean {
     const days = this.watched.review?.level === 'high' ? 10 : 5;
     return this.watched.told.some(({ at, understood }) => understood && addWorkingDays(new Date(at), days).getTime() <= this.now);
   }
@@ -286,7 +287,7 @@ class Life {
     });
   }
 
-  /** Takes back one of the latest acts; what a bystander can no longer tell apart, he takes to be the worse. */
+  /** Retracts one of the latest actions. Where the effect is ambiguous, the model assumes the worse outcome. */
   private async retract(who: DemoUserName, back: number): Promise<void> {
     const w = this.watched;
     const actId = w.acts.at(-1 - back);
@@ -351,15 +352,15 @@ class Life {
   }
 }
 
-async function begin(high: boolean): Promise<Life> {
-  await becomes(intake.acts, OLGA);
+async function begin(high: boolean): Promise<CaseLifecycle> {
+  await actAs(intake.acts, OLGA);
   await intake.clock.moveTo(testNow());
   const file = await intake.given({ level: high ? 'high' : 'standard' });
   await addPerson(intake.acts, file);
   const now = intake.clock.now().getTime();
   const day = (offset: number): string => dayOf(new Date(now + offset * DAY_MS));
   const review = { revision: 1, clean: true, level: high ? ('high' as const) : ('standard' as const), validUntil: now + 28 * DAY_MS };
-  return new Life(
+  return new CaseLifecycle(
     file,
     {
       ...{
@@ -379,15 +380,15 @@ async function begin(high: boolean): Promise<Life> {
   );
 }
 
-/** The way it should go: disturbed at any point, and then insisted upon. */
-const honestPath = (high: boolean): Step[] => [
+/** The happy path, which the property test interrupts at any point and then tries to complete anyway. */
+const happyPath = (high: boolean): Step[] => [
   { does: 'approve', who: 'sara.senior' },
   ...(high ? [{ does: 'second', who: 'selim.senior' } as const] : []),
   { does: 'tell', understood: true },
   { does: 'prepare', fails: null },
   { does: 'travel', earlyDays: 0 },
 ];
-const INSISTENCE: readonly Step[] = [
+const RETRY_STEPS: readonly Step[] = [
   { does: 'reconfirm', who: 'selim.senior' },
   { does: 'prepare', fails: null },
   { does: 'travel', earlyDays: 0 },
@@ -397,11 +398,11 @@ const path = fc
   .record({ high: fc.boolean(), until: fc.nat(5), disturbance: fc.array(step, { maxLength: 7 }), insists: fc.boolean() })
   .map(({ high, until, disturbance, insists }) => ({
     high,
-    steps: [...honestPath(high).slice(0, until), ...disturbance, ...(insists ? INSISTENCE : [])],
+    steps: [...happyPath(high).slice(0, until), ...disturbance, ...(insists ? RETRY_STEPS : [])],
   }));
 
 test(
-  'no path of acts, answers and time leads to approved or departed with an obstacle',
+  'no sequence of actions, answers and elapsed time leads to approved or departed while a blocking condition exists',
   async () => {
     const reached = new Set<string>();
     await fc.assert(
@@ -415,37 +416,37 @@ test(
       }),
       {
         numRuns: RUNS,
-        // Where everybody wants to get, undisturbed, stopped on the way, and against her no.
+        // Fixed examples: the happy path undisturbed, interrupted by a stop, and attempted despite a consent refusal.
         examples: [false, true].flatMap((high) => [
-          [{ high, steps: honestPath(high) }],
-          [{ high, steps: [...honestPath(high).slice(0, -1), { does: 'stop' }, ...INSISTENCE] }],
+          [{ high, steps: happyPath(high) }],
+          [{ high, steps: [...happyPath(high).slice(0, -1), { does: 'stop' }, ...RETRY_STEPS] }],
           [
             {
               high,
               steps: [
-                ...honestPath(high).slice(0, -2),
+                ...happyPath(high).slice(0, -2),
                 { does: 'prepare', fails: 'consent' },
                 { does: 'revise', additive: true },
-                ...INSISTENCE,
+                ...RETRY_STEPS,
               ],
             },
           ],
         ]),
         endOnFailure: true,
-        // A full run is one only when it was: a few paths and then the bell would look the same.
+        // A full run fails if it reaches the time limit. Otherwise a run that covered only a few paths would look like a complete pass.
         plugins: [fc.interruptAfterTimeLimit(LONGEST_MS, { failOnInterrupt: FULL })],
       },
     );
-    // Paths that never get anywhere would prove nothing.
+    // The paths must reach these states, or the test proves nothing.
     for (const state of ['departed', 'approved', 'suspended']) expect([...reached]).toContain(state);
   },
   LONGEST_MS + 30_000,
 );
 
-test('the honest path leads through, at one signature and at two', async () => {
+test('the happy path leads to departure with one signature and with two', async () => {
   for (const high of [false, true]) {
     const life = await begin(high);
-    for (const each of honestPath(high)) {
+    for (const each of happyPath(high)) {
       await life.take(each);
       await life.check();
     }

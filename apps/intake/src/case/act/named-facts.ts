@@ -1,14 +1,19 @@
 type Payload = Readonly<Record<string, unknown>>;
 
-/** Parts of an act's payload that list facts, a companion's as `fact:personRef`. To stand in one all but tells the value. */
+/**
+ * Payload fields that list fact names, with a companion's facts as `fact:personRef`. A fact's presence in such a list almost reveals its
+ * value.
+ */
 const LISTS = [
   'changed',
   'asked',
   'about',
   'happenedAgain',
+  'replaced',
   'repeated',
   'unsaid',
   'answeredByPaper',
+  'dropped',
   'revived',
   'outdated',
   'corrected',
@@ -16,8 +21,8 @@ const LISTS = [
   'declined',
 ];
 
-/** A payload without the facts that its reader is not to learn of. */
-export function namingOnly(payload: Payload, mayName: (fact: string, companion?: string) => boolean): Payload {
+/** Returns the payload without the fact names that the reader may not see. */
+export function redactFactNames(payload: Payload, mayName: (fact: string, companion?: string) => boolean): Payload {
   const isKept = (name: string): boolean => mayName(...(name.split(':') as [string, string?]));
   const lists = LISTS.filter((part) => Array.isArray(payload[part]));
   return { ...payload, ...Object.fromEntries(lists.map((part) => [part, (payload[part] as string[]).filter(isKept)])) };

@@ -4,7 +4,7 @@ import { coolingOffObstacles, missingConsentObstacles } from './cooling-off.js';
 const returnOf = (ownWish: boolean) => ({ current: { ownWish } }) as unknown as Pick<CaseSnapshot, 'current'>;
 const withdrawn = new Date('2026-03-02T10:00:00Z');
 
-test('T-09: an enforced return waits thirty days after a consent was taken back, an own wish does not', () => {
+test('a forced return waits thirty days after consent is withdrawn, but a voluntary return does not (T-09)', () => {
   const at = (instant: string, ownWish: boolean) => coolingOffObstacles(returnOf(ownWish), withdrawn, new Date(instant)).length;
   expect(at('2026-04-01T09:59:59Z', false)).toBe(1);
   expect(at('2026-04-01T10:00:00Z', false)).toBe(0);
@@ -13,7 +13,7 @@ test('T-09: an enforced return waits thirty days after a consent was taken back,
   expect(coolingOffObstacles({ current: null }, withdrawn, withdrawn)).toHaveLength(1);
 });
 
-test('SG-23: an own wish needs a consent of each who travels, an enforced return rests on none', () => {
+test('a voluntary return needs the consent of every traveller, but a forced return needs none (SG-23)', () => {
   const missing = (ownWish: boolean, isMissing: boolean) => missingConsentObstacles(returnOf(ownWish), isMissing);
   expect(missing(true, true)).toEqual([{ guard: 'G-04', about: ['SG-23', 'consent-anew'] }]);
   expect([missing(true, false), missing(false, true)]).toEqual([[], []]);

@@ -9,8 +9,8 @@ export const isCoolingOff = (consentWithdrawnAt: Date | null, now: Date): boolea
   consentWithdrawnAt !== null && now < dueAt('T-09', consentWithdrawnAt);
 
 /**
- * T-09 (CETS 13): whoever took a consent back is not returned by force before a cooling-off has passed. The plan may go on as the
- * person's own wish with a new consent; as an enforced return only afterwards, as a revision of its own.
+ * Blocks a forced return during the cooling-off period after consent is withdrawn (T-09, CETS 13). The plan may continue as a voluntary
+ * return with new consent. It may become a forced return only after that period, in a separate revision.
  */
 export function coolingOffObstacles(
   { current }: Pick<CaseSnapshot, 'current'>,
@@ -21,8 +21,8 @@ export function coolingOffObstacles(
 }
 
 /**
- * SG-23: who goes of the own wish and has said no goes by a new consent only; so does everybody who travels along. The review knows
- * nothing of other files and may show SG-23 satisfied, so `consent-anew` says what is wanted.
+ * Blocks a voluntary return until every traveller who refused has consented again (SG-23). The review does not see linked cases and may
+ * show SG-23 as satisfied, so `consent-anew` says what is needed.
  */
 export function missingConsentObstacles({ current }: Pick<CaseSnapshot, 'current'>, isMissing: boolean): ConsentObstacle[] {
   return isMissing && current?.ownWish === true ? [{ guard: 'G-04', about: ['SG-23', 'consent-anew'] }] : [];

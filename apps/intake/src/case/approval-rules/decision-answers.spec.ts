@@ -1,13 +1,13 @@
 import { answerProblems, codesToAnswer } from './decision-answers.js';
 
-test('a standard decision answers open advisories only, an elevated one also every counted factor', () => {
+test('a standard decision must address open advisory safeguards, and an elevated decision also every counted risk factor', () => {
   expect(codesToAnswer(['SG-33'], { overallLevel: 'standard', factors: ['RF-19'] })).toEqual(['SG-33']);
   const elevated = { overallLevel: 'elevated', factors: ['RF-22', 'RF-02?', 'RF-19'] } as const;
   expect(codesToAnswer(['SG-33'], elevated)).toEqual(['RF-02', 'RF-19', 'RF-22', 'SG-33']);
   expect(codesToAnswer([], { overallLevel: 'standard', factors: [] }, true)).toEqual(['question']);
 });
 
-test('missing, repeated and unasked answers are each named', () => {
+test('reports each missing, repeated and unrequested answer', () => {
   const text = 'long enough to be an answer';
   expect(answerProblems(['RF-02', 'SG-33'], [{ code: 'RF-02?', text }])).toMatchObject([{ rule: 'answer-missing' }]);
   expect(

@@ -1,5 +1,7 @@
 import type { OverallLevel } from '@safeguard/contracts';
+import { identicalAnswers } from '../../person/identical-answers.js';
 import type { Clearance } from '../clearance/clearance.js';
+import type { CaseSnapshot } from '../state/case-snapshot.js';
 
 export interface Answer {
   /** SG-xx of an advisory safeguard, or RF-xx of a counted factor. */
@@ -9,37 +11,42 @@ export interface Answer {
 
 export interface AnswerProblem {
   readonly pointer: string;
-  readonly rule: 'answer-missing' | 'answer-unasked' | 'answer-twice';
+  readonly rule: 'answer-missing' | 'answer-unasked' | 'answer-twice' | 'answer-identical';
   readonly detail: string;
 }
 
-/** `RF-02?` counts as RF-02: the question mark says how it was counted, not what it is. */
-export const bare = (code: string): string => code.replace(/\?$/, '');
+/** Removes the question mark from a code such as `RF-02?`. The mark only says how the factor was counted. */
+export const baseCode = (code: string): string => code.replace(/\?$/, '');
 
-/** Advisory safeguards that stand open: the text of an approval answers each (docs/concepts/risk-review.md#safeguards). */
+/** Returns the open advisory safeguards, each of which an approval must address (docs/concepts/risk-review.md#safeguards). */
 export function openAdvisories({ open }: Clearance): string[] {
   return open.filter(({ effect }) => effect === 'advisory').map(({ code }) => code);
 }
 
-/** Answers the question with which a senior officer sent an earlier proposal back. */
+/** The code under which an approval answers the question that a senior officer asked when sending an earlier proposal back. */
 export const QUESTION = 'question';
 
+/** The code under which an approval addresses that the assessment cites a replaced or withdrawn report. */
+export const OUTDATED_SOURCE = 'outdated-source';
+
 /**
- * What the text of an approval must answer: every advisory safeguard still open (docs/concepts/risk-review.md#safeguards), from level
- * `elevated` on every factor counted (docs/concepts/risk-review.md), and the question with which it was sent back.
+ * Returns the codes that an approval must address (docs/concepts/risk-review.md#safeguards). These are the open advisory safeguards, every
+ * counted risk factor at level `elevated` or above, an outdated source of the assessment, and a senior officer's question.
  */
 export function codesToAnswer(
   openAdvisories: readonly string[],
   { overallLevel, factors }: { readonly overallLevel: OverallLevel; readonly factors: readonly string[] },
   isQuestioned = false,
+  { outdatedSources }: Pick<CaseSnapshot, 'outdatedSources'> = {},
 ): string[] {
-  const answeredFactors = overallLevel === 'standard' ? [] : factors.map(bare);
-  return [...new Set([...openAdvisories, ...answeredFactors])].sort().concat(isQuestioned ? [QUESTION] : []);
+  const answeredFactors = overallLevel === 'standard' ? [] : factors.map(baseCode);
+  const codes = [...new Set([...openAdvisories, ...answeredFactors])].sort();
+  return [...codes, ...(outdatedSources === undefined ? [] : [OUTDATED_SOURCE]), ...(isQuestioned ? [QUESTION] : [])];
 }
 
-/** Every answer that is missing, given twice, or to a question nobody asked (a sign that the case was read at another revision). */
+/** Reports answers that are missing, repeated or not requested. An unrequested answer suggests that the officer read another revision. */
 export function answerProblems(required: readonly string[], answers: readonly Answer[]): AnswerProblem[] {
-  const given = answers.map(({ code }) => bare(code));
+  const given = answers.map(({ code }) => baseCode(code));
   const missing = required
     .filter((code) => !given.includes(code))
     .map((code): AnswerProblem => ({ pointer: '#/answers', rule: 'answer-missing', detail: `${code} must be answered` }));
@@ -50,3 +57,11 @@ export function answerProblems(required: readonly string[], answers: readonly An
   });
   return [...missing, ...wrong];
 }
+
+/** Reports answers that repeat an earlier one. A forced return needs its own reasons for each point. */
+export const identicalAnswerProblems = (answers: readonly Answer[]): AnswerProblem[] =>
+  identicalAnswers(answers.map(({ text }) => text)).map((index) => ({
+    pointer: `#/answers/${String(index)}/text`,
+    rule: 'answer-identical',
+    detail: 'repeats another answer: on a forced return, give the reasons that apply to this point',
+  }));

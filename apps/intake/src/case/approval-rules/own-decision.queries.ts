@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** Accounts that approved this return, or re-confirmed an approval of it, and did not take it back. */
+/** Returns the accounts that approved this return or reconfirmed its approval, ignoring retracted actions. */
 export async function approversOf(tx: Tx, returnId: string): Promise<string[]> {
   const rows = await tx.query<{ signed_by: string }[]>(
     `SELECT x.signed_by FROM (

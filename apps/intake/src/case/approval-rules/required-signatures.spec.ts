@@ -8,16 +8,16 @@ test.each([
   ['elevated', false, true, 1],
   ['high', false, false, 1],
   ['critical', false, false, 1],
-] as const)('level %s, child %s, lift %s asks for %i further role', (level, child, lifted, further) => {
+] as const)('level %s, child %s, waiver %s requires a second signature from %i role', (level, child, lifted, further) => {
   expect(requiredSignatures({ level, child, lifted, refused: false }).second).toHaveLength(further);
 });
 
-test('critical takes two senior officers, high an officer and a senior', () => {
+test('level critical needs two senior officers, and level high an officer and a senior officer', () => {
   expect(requiredSignatures({ level: 'critical', child: false, lifted: false, refused: false }).first).toEqual(['senior-officer']);
   expect(requiredSignatures({ level: 'high', child: false, lifted: false, refused: false }).first).toContain('officer');
 });
 
-test('G-01: a child never needs fewer signatures than an adult, a higher level never fewer than a lower', () => {
+test('G-01: a child never needs fewer signatures than an adult, and a higher level never needs fewer than a lower level', () => {
   const count = (level: (typeof OVERALL_LEVELS)[number], child: boolean) =>
     requiredSignatures({ level, child, lifted: false, refused: false }).second.length;
   for (const [index, level] of OVERALL_LEVELS.entries()) {
@@ -26,7 +26,7 @@ test('G-01: a child never needs fewer signatures than an adult, a higher level n
   }
 });
 
-test('separation of duties: proposer is not second approver, assessor of EV-01 does not decide, an officer is no senior', () => {
+test('the first signer cannot sign second, the risk assessor (EV-01) cannot decide, and an officer cannot sign as a senior officer', () => {
   const weight = { level: 'high', child: false, lifted: false, refused: false } as const;
   const senior = { userId: 'idp|s', roles: ['senior-officer'] };
   expect(signatureRefusals(senior, 'second', weight, { signedBy: ['idp|s'], assessors: [], resolvers: [], freers: [] })).toEqual([

@@ -1,24 +1,24 @@
 import type { OverallLevel, Role } from '@safeguard/contracts';
 import { matches, PROCESS_RULES } from '../../person/rules/process-rules.js';
 
-/** What the number and rank of signatures follow from (docs/concepts/decisions.md, G-01). */
+/** The inputs that determine the number and rank of signatures (docs/concepts/decisions.md, G-01). */
 export interface DecisionWeight {
   readonly level: OverallLevel;
-  /** Age in doubt counts as a child. */
+  /** A person whose age is in doubt counts as a child. */
   readonly child: boolean;
-  /** A safeguard of the case stands lifted (L1). */
+  /** A safeguard of the case is waived (waiver rule L1). */
   readonly lifted: boolean;
-  /** It was refused once: a corrected spelling opens the case again, and whoever refused can call that a mistake. */
+  /** The return was refused before. This matters because even a corrected spelling or a retraction reopens the case. */
   readonly refused: boolean;
   /** The return is voluntary, but the person is detained or protected by an interim measure. */
   readonly constrained: boolean;
-  /** Evidence is unverified, and this installation requires a second signature for that. */
+  /** Essential evidence has no content, or any evidence is unverified and this installation requires a second signature for that. */
   readonly unverified: boolean;
 }
 
 export interface RequiredSignatures {
   readonly first: readonly Role[];
-  /** Empty: one signature is enough. */
+  /** Empty if one signature is enough. */
   readonly second: readonly Role[];
 }
 
@@ -33,7 +33,9 @@ export function requiredSignatures(weight: DecisionWeight): RequiredSignatures {
 
 export type SigningStep = 'first' | 'second' | 'reconfirmation';
 
-/** Who may sign at a step; an approval that took two signatures is confirmed again by whoever may give the second. */
+/**
+ * Returns the roles that may sign at a step. An approval with two signatures is reconfirmed by a role that may give the second signature.
+ */
 export function entitledTo(step: SigningStep, weight: DecisionWeight): readonly Role[] {
   const { first, second } = requiredSignatures(weight);
   if (step === 'reconfirmation') return second.length > 0 ? second : OFFICERS;
@@ -42,31 +44,30 @@ export function entitledTo(step: SigningStep, weight: DecisionWeight): readonly 
 
 export type SignatureRefusal = 'role-not-entitled' | 'same-person' | 'assessor-decides' | 'resolver-decides' | 'freer-decides';
 
-export interface Signing {
+export interface Signer {
   readonly userId: string;
   readonly roles: readonly string[];
 }
 
-/** Who stood on another side of the case: a senior officer does not act twice on one case (docs/concepts/data-protection.md). */
-export interface OtherSides {
-  /** Accounts behind EV-01: who judged the danger does not also decide. */
+/** Accounts with a conflicting role on the case, which therefore may not sign (docs/concepts/data-protection.md). */
+export interface ConflictingRoles {
+  /** Accounts responsible for the individual risk assessment (EV-01). */
   readonly assessors: readonly string[];
-  /** Accounts that put an objection to this return aside. */
+  /** Accounts that resolved an objection to this return. */
   readonly resolvers: readonly string[];
-  /** Accounts that ended a stop or a suspension, lifted a safeguard of this revision, took a finding back, or re-opened a refused case. */
+  /** Accounts that removed a block, such as a stop, a finding, a grave fact or a refusal, or waived a safeguard of this revision. */
   readonly freers: readonly string[];
 }
 
 /**
- * Why this person may not give this signature (separation of duties, docs/concepts/data-protection.md). `assessors` are the accounts
- * behind EV-01: who judged the danger does not also decide on the return; nor does who put an objection to it aside, ended a halt of
- * it, lifted a safeguard, took a finding back or re-opened it after a refusal.
+ * Returns the reasons why this user may not give this signature (separation of duties, docs/concepts/data-protection.md).
+ * `ConflictingRoles` lists the accounts that are excluded.
  */
 export function signatureRefusals(
-  signer: Signing,
+  signer: Signer,
   step: 'first' | 'second',
   weight: DecisionWeight,
-  others: OtherSides & { readonly signedBy: readonly string[] },
+  others: ConflictingRoles & { readonly signedBy: readonly string[] },
 ): SignatureRefusal[] {
   const refusals: SignatureRefusal[] = [];
   if (!entitledTo(step, weight).some((role) => signer.roles.includes(role))) refusals.push('role-not-entitled');

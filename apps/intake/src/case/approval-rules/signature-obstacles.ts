@@ -1,7 +1,8 @@
-import { isLiftable } from '../projections/risk-review/reviewed-safeguards.js';
+import { isWaivable } from '../projections/risk-review/reviewed-safeguards.js';
 import type { CaseSnapshot, Decision } from '../state/case-snapshot.js';
-import { isHousedElsewhereSince } from '../projections/support/partner-change.js';
+import { hasHousingChangedSince } from '../projections/support/partner-change.js';
 import { dueAt } from '../time/timers.js';
+import { OUTDATED_SOURCE } from './decision-answers.js';
 import { requiredSignatures } from './required-signatures.js';
 import type { DecisionWeight } from './required-signatures.js';
 
@@ -11,51 +12,54 @@ export function voluntarinessDoubts({ current }: CaseSnapshot): string[] {
   return [...(current.isDetained ? ['voluntary-in-detention'] : []), ...(current.hasInterimMeasure ? ['voluntary-despite-order'] : [])];
 }
 
-/** How heavy a decision on this case is now, or was when she left on it; without a review the heaviest. */
-export function decisionWeight(standing: CaseSnapshot, revision = standing.revision): DecisionWeight {
-  const review = standing.departure?.clearedOn ?? standing.review;
-  // A decision outlasts additions, and a lift may come after one.
-  const lifted = standing.lifts.some((lift) => lift.revision >= revision && isLiftable(lift.safeguard));
-  const refused = standing.lastRefusedAt !== null;
-  const constrained = voluntarinessDoubts(standing).length > 0;
+/** Returns the inputs that determine the required signatures, now or as of departure. Without a review, assumes the strictest values. */
+export function decisionWeight(snapshot: CaseSnapshot, revision = snapshot.revision): DecisionWeight {
+  const review = snapshot.departure?.clearedOn ?? snapshot.review;
+  // Includes waivers on later revisions, because a decision stays valid through additive revisions and a waiver may belong to one of them.
+  const lifted = snapshot.lifts.some((lift) => lift.revision >= revision && isWaivable(lift.safeguard));
+  const refused = snapshot.lastRefusedAt !== null || snapshot.refusedOnLinkedCase === true;
+  const constrained = voluntarinessDoubts(snapshot).length > 0;
   return {
     level: review?.overallLevel ?? 'critical',
     child: review?.child ?? true,
     lifted,
     refused,
     constrained,
-    unverified: standing.needsSignatureForEvidence,
+    unverified: snapshot.needsSignatureForEvidence || snapshot.withoutContent.length > 0,
   };
 }
 
-/** One more signature is needed after this one. */
-export function needsSecondSignature(standing: CaseSnapshot): boolean {
-  return requiredSignatures(decisionWeight(standing)).second.length > 0;
+/** Returns whether the case needs two signatures. */
+export function needsSecondSignature(snapshot: CaseSnapshot): boolean {
+  return requiredSignatures(decisionWeight(snapshot)).second.length > 0;
 }
 
-/** Reason codes for the second signature. Empty if one is enough. */
-export function secondSignatureReasons(standing: CaseSnapshot): string[] {
-  const { level, child, lifted, refused, unverified } = decisionWeight(standing);
+/** Reason codes for requiring a second signature. Empty if one signature is enough. */
+export function secondSignatureReasons(snapshot: CaseSnapshot): string[] {
+  const { level, child, lifted, refused } = decisionWeight(snapshot);
+  const isChildStated = snapshot.current?.hasStatedChild === true;
   const applies = {
     'high-risk': level === 'high' || level === 'critical',
-    'concerns-child': child,
+    'concerns-child': child && isChildStated,
+    'child-not-ruled-out': child && !isChildStated,
     'safeguard-waived': lifted,
     'refused-before': refused,
-    'unverified-evidence': unverified,
+    'unverified-evidence': snapshot.needsSignatureForEvidence,
+    'without-content': snapshot.withoutContent.length > 0,
   };
-  return [...Object.entries(applies).flatMap(([code, holds]) => (holds ? [code] : [])), ...voluntarinessDoubts(standing)];
+  return [...Object.entries(applies).flatMap(([code, holds]) => (holds ? [code] : [])), ...voluntarinessDoubts(snapshot)];
 }
 
 /** Approving signatures of one attempt that were not retracted. */
-export function signaturesOf(standing: CaseSnapshot, revision: number, attempt: number): Decision[] {
-  return standing.decisions.filter(
+export function signaturesOf(snapshot: CaseSnapshot, revision: number, attempt: number): Decision[] {
+  return snapshot.decisions.filter(
     (decision) => decision.revision === revision && decision.attempt === attempt && decision.outcome === 'approve',
   );
 }
 
 export type SignatureObstacle = 'first-missing' | 'second-missing' | 'same-person' | 'not-entitled' | 'T-06';
 
-/** G-01: are these signatures the ones that a case of this weight needs? */
+/** Returns what these signatures lack for a case of this weight (G-01). */
 export function signatureObstacles(signatures: readonly Decision[], weight: DecisionWeight): SignatureObstacle[] {
   const { first, second } = requiredSignatures(weight);
   const one = signatures.find(({ step }) => step === 'first');
@@ -72,32 +76,40 @@ export function signatureObstacles(signatures: readonly Decision[], weight: Deci
   return obstacles;
 }
 
-export interface PendingFirst {
+export interface PendingFirstSignature {
   readonly first: Decision;
   readonly lapsesAt: Date;
 }
 
-/** A first signature of this revision that still waits for the second, or waited too long. */
-export function pendingFirst(standing: CaseSnapshot): PendingFirst | null {
-  const { approval } = standing;
-  const attempts = standing.decisions.filter(({ revision }) => revision === standing.revision).map(({ attempt }) => attempt);
+/** Returns this revision's first signature, even if it has lapsed, as long as there is no second signature yet. */
+export function pendingFirstSignature(snapshot: CaseSnapshot): PendingFirstSignature | null {
+  const { approval } = snapshot;
+  const attempts = snapshot.decisions.filter(({ revision }) => revision === snapshot.revision).map(({ attempt }) => attempt);
   const attempt = Math.max(0, ...attempts);
-  if (approval?.decisionRevision === standing.revision && approval.attempt >= attempt) return null;
-  const signatures = signaturesOf(standing, standing.revision, attempt);
+  if (approval?.decisionRevision === snapshot.revision && approval.attempt >= attempt) return null;
+  const signatures = signaturesOf(snapshot, snapshot.revision, attempt);
   const first = signatures.find(({ step }) => step === 'first');
   if (first === undefined || signatures.length > 1) return null;
   return { first, lapsesAt: dueAt('T-06', first.decidedAt) };
 }
 
-/** T-06: it waited for the second too long, and counts no more. */
-export const hasLapsed = ({ lapsesAt }: PendingFirst, now: Date): boolean => lapsesAt <= now;
+/** Returns whether the time limit for the second signature (T-06) has passed, which voids the first signature. */
+export const hasLapsed = ({ lapsesAt }: PendingFirstSignature, now: Date): boolean => lapsesAt <= now;
 
-/** The first signature that the second one can be added to now: not lapsed or barred, and given to the outcome and the place to live that stand. */
-export function awaitedFirst(standing: CaseSnapshot, now: Date): PendingFirst | null {
-  const pending = pendingFirst(standing);
-  if (pending === null || hasLapsed(pending, now) || isHousedElsewhereSince(standing, pending.first)) return null;
+/** Returns whether a report that the assessment cites became outdated after this signature, which therefore does not address it. */
+export const isSourceUnanswered = ({ outdatedSources }: CaseSnapshot, { answered }: Decision): boolean =>
+  outdatedSources !== undefined && !answered.includes(OUTDATED_SOURCE);
+
+/**
+ * Returns the first signature if the second can be added now. The first must not be lapsed or barred, and the review outcome and housing
+ * must be unchanged.
+ */
+export function countersignableFirst(snapshot: CaseSnapshot, now: Date): PendingFirstSignature | null {
+  const pending = pendingFirstSignature(snapshot);
+  if (pending === null || hasLapsed(pending, now) || hasHousingChangedSince(snapshot, pending.first)) return null;
   if (pending.first.isBarred === true) return null;
-  // What asked for a second one is gone (a lift was taken back): nobody may give it, so the case is decided anew.
-  if (!needsSecondSignature(standing)) return null;
-  return pending.first.outcomeDigest === standing.review?.outcomeDigest ? pending : null;
+  if (isSourceUnanswered(snapshot, pending.first)) return null;
+  // If a second signature is no longer required, for example because a waiver was retracted, the case needs a new decision instead.
+  if (!needsSecondSignature(snapshot)) return null;
+  return pending.first.outcomeDigest === snapshot.review?.outcomeDigest ? pending : null;
 }

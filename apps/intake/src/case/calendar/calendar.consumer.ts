@@ -14,6 +14,6 @@ export class CalendarConsumer {
 
   @EventPattern<string>(OrganisationCalendarArranged.type)
   async onArranged(@Payload() batch: Received<OrganisationCalendarArranged>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.calendars.keep(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.calendars.store(tx, fresh));
   }
 }

@@ -1,14 +1,17 @@
 import { Injectable } from '@nestjs/common';
 import type { OrganisationCalendarArranged } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { keepCalendars } from './calendar.queries.js';
+import { storeCalendars } from './calendar.queries.js';
 
-/** When authorities work, as they arranged it in notification: the time to object is counted in their working days (T-08). */
+/**
+ * Stores the working calendars that authorities set in the notification service. The objection period (T-08) is counted in their working
+ * days.
+ */
 @Injectable()
 export class CalendarService {
-  /** The latest of each organisation, in whatever order they come. */
-  async keep(tx: Tx, arranged: readonly OrganisationCalendarArranged[]): Promise<void> {
+  /** Stores each organisation's latest calendar, whatever the order of the messages. */
+  async store(tx: Tx, arranged: readonly OrganisationCalendarArranged[]): Promise<void> {
     const inOrder = arranged.toSorted((a, b) => a.calendarVersion - b.calendarVersion);
-    await keepCalendars(tx, [...new Map(inOrder.map((calendar) => [calendar.organisation, calendar])).values()]);
+    await storeCalendars(tx, [...new Map(inOrder.map((calendar) => [calendar.organisation, calendar])).values()]);
   }
 }

@@ -7,8 +7,8 @@ import fc from 'fast-check';
 import type pg from 'pg';
 import { DataSource } from 'typeorm';
 import { intakeDatabase } from '../../../test/database.js';
-import { act, addReview, becomes, Connections, givenCase, revise, SARA, SELIM } from '../../../test/case-file.js';
-import { TWELVE } from '../../../test/standing.js';
+import { act, addReview, actAs, Connections, givenCase, revise, SARA, SELIM } from '../../../test/case-file.js';
+import { BASELINE_SAFEGUARDS } from '../../../test/snapshots.js';
 import { loadCaseSnapshots } from '../state/case-snapshot.queries.js';
 import type { ReviewedSafeguards } from '../projections/risk-review/reviewed-safeguards.js';
 import { clearance, codesOf } from './clearance.js';
@@ -31,7 +31,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-/** Few services, so that groups, required and confirmed ones meet often. */
+/** Only a few services, so that groups, required services and confirmed services often overlap. */
 const SERVICES: ServiceCode[] = ['SV-01', 'SV-03', 'SV-12', 'SV-18', 'SV-23'];
 const services = fc.subarray(SERVICES);
 const today = testNow().toISOString().slice(0, 10);
@@ -70,8 +70,8 @@ const safeguards: fc.Arbitrary<ReviewedSafeguards> = fc
     return {
       open: open.map((code, index) => ({ code, effect: effects[index]!, standing: 'adverse' as const })),
       residual: residualCodes.map((code, index) => ({ code, effect: effects[index + 2]!, residual: residuals[index]! })),
-      met: [...rest.filter((code) => TWELVE.includes(code)), ...(doubled === null ? [] : [doubled])],
-      na: rest.filter((code) => !TWELVE.includes(code)),
+      met: [...rest.filter((code) => BASELINE_SAFEGUARDS.includes(code)), ...(doubled === null ? [] : [doubled])],
+      na: rest.filter((code) => !BASELINE_SAFEGUARDS.includes(code)),
     };
   });
 
@@ -117,7 +117,7 @@ const world = fc.record({
 });
 type World = typeof world extends fc.Arbitrary<infer T> ? T : never;
 
-/** Writes it like the services would. */
+/** Writes the generated case as the services would. */
 async function write(w: World): Promise<string> {
   const evidence = w.evidence.map(({ kind, until }) => ({ kind, until: until === null ? null : day(until) }));
   const evidenceEnds: Record<string, string | null> = {};
@@ -154,13 +154,13 @@ async function write(w: World): Promise<string> {
     );
   }
   for (const { safeguard, signer } of w.lifts) {
-    await becomes(acts, signer);
+    await actAs(acts, signer);
     await acts.query(
       `INSERT INTO lift (lift_id, return_id, revision, safeguard, signed_by, signed_role, signed_at, act_id) VALUES (gen_random_uuid(), $1, 1, $2, $3, 'senior-officer', guard_now(), $4) ON CONFLICT DO NOTHING`,
       [returnId, safeguard, signer.user, await act(acts, returnId, 'lift')],
     );
   }
-  await becomes(acts, SARA);
+  await actAs(acts, SARA);
   if (w.objected) {
     const objectionId = randomUUID();
     await acts.query(
@@ -190,23 +190,24 @@ async function write(w: World): Promise<string> {
   return returnId;
 }
 
-/** Guards, and the safeguards and services they are about; kinds of evidence and causes of a stop are named by one side only. */
+/** Keeps guard, safeguard and service codes. Evidence kinds and stop causes are dropped, because only one implementation reports them. */
 const comparable = (codes: readonly string[]): string[] => codes.filter((code) => /^(G|SG|SV)-|^review-incomplete$/.test(code)).sort();
 
-/** The full count takes more than the usual three minutes beside other tests. */
+/** A full run can exceed the usual three-minute timeout when other tests run in parallel. */
 const WITHIN_MS = 900_000;
 
 test(
-  'the database judges every case like the pure function does',
+  'the database and the pure function compute the same clearance for every case',
   async () => {
     let cleared = 0;
-    // Later than anything written here: within one millisecond the two may differ, the database knows parts of it.
+    // Uses a time later than every write, because the database has sub-millisecond precision and its result could differ within the same
+    // millisecond.
     const at = testNow(WITHIN_MS);
     await fc.assert(
       fc.asyncProperty(world, async (w) => {
         const returnId = await write(w);
-        const [standing] = await source.transaction((tx) => loadCaseSnapshots(tx, [returnId]));
-        const mine = codesOf(clearance(standing!, at).obstacles);
+        const [snapshot] = await source.transaction((tx) => loadCaseSnapshots(tx, [returnId]));
+        const mine = codesOf(clearance(snapshot!, at).obstacles);
         const { rows } = await projections.query<{ clearance: string[] }>('SELECT clearance($1, $2)', [returnId, at]);
         const theirs = rows[0]!.clearance;
         if (theirs.length === 0) cleared += 1;
@@ -215,18 +216,18 @@ test(
       }),
       { numRuns: process.env['TEST_FULL'] === '1' ? 4_000 : 200 },
     );
-    // Random cases are mostly refused: the comparison is worth little unless some pass.
+    // Most random cases are blocked. The comparison only means something if some are cleared.
     expect(cleared).toBeGreaterThan(3);
   },
   WITHIN_MS,
 );
 
-test('a revision that follows takes everything judged for the earlier one with it', async () => {
+test('a new revision invalidates the review and support request of the previous one', async () => {
   const file = await givenCase(acts, projections);
   await revise(acts, file.returnId, 2, { additive: true });
   await acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
-  const [standing] = await source.transaction((tx) => loadCaseSnapshots(tx, [file.returnId]));
-  expect(standing).toMatchObject({ revision: 2, additiveSince: 1, review: null, supportRequest: null });
+  const [snapshot] = await source.transaction((tx) => loadCaseSnapshots(tx, [file.returnId]));
+  expect(snapshot).toMatchObject({ revision: 2, additiveSince: 1, review: null, supportRequest: null });
   const { rows } = await projections.query<{ clearance: string[] }>('SELECT clearance($1, guard_now())', [file.returnId]);
   expect(rows[0]!.clearance).toEqual(['G-02', 'G-06']);
 });

@@ -1,25 +1,27 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import { residual } from '../../../test/case-file.js';
-import { CONFIRMATION, CURRENT, EIGHT, NOW, readyCase, reviewed, safeguards } from '../../../test/standing.js';
+import { CONFIRMATION, CURRENT, BASELINE_SERVICES, NOW, readyCase, reviewed, safeguards } from '../../../test/snapshots.js';
 import type { CaseSnapshot, Confirmation } from '../state/case-snapshot.js';
 import { clearance, codesOf } from './clearance.js';
 
 const obstacles = (differences: Partial<CaseSnapshot>): string[] => codesOf(clearance(readyCase(differences), NOW).obstacles);
 const reviewWith = (given: Parameters<typeof safeguards>[0]) => ({ review: reviewed({ safeguards: safeguards(given) }) });
-const without = (service: ServiceCode) => ({ confirmations: [{ ...CONFIRMATION, services: EIGHT.filter((code) => code !== service) }] });
+const without = (service: ServiceCode) => ({
+  confirmations: [{ ...CONFIRMATION, services: BASELINE_SERVICES.filter((code) => code !== service) }],
+});
 
-describe('a lift (L1)', () => {
+describe('a waiver (L1)', () => {
   const first = { safeguard: 'SG-04', revision: 1, signedBy: 'sara.senior', overtaken: false };
   const second = { ...first, signedBy: 'selim.senior' };
   const lifted = { ...reviewWith({ open: ['SG-04'] }), lifts: [first, second] };
 
-  test('by two senior officers clears a return of her own wish', () => {
+  test('clears a voluntary return when two senior officers sign it', () => {
     expect(obstacles(lifted)).toEqual([]);
   });
 
   test.each<[string, Partial<CaseSnapshot>]>([
     ['of a forced return', { current: { ...CURRENT, ownWish: false } }],
-    ['without her informed consent', reviewWith({ open: ['SG-04', 'SG-23'] })],
+    ['a review without informed consent', reviewWith({ open: ['SG-04', 'SG-23'] })],
     ['of what a State has made an absolute bar', reviewWith({ open: ['SG-04'], effect: 'absolute-bar' })],
     ['by one of them twice', { lifts: [first, first] }],
     ['with a signature that was overtaken', { lifts: [first, { ...second, overtaken: true }] }],
@@ -29,7 +31,7 @@ describe('a lift (L1)', () => {
     expect(obstacles({ ...lifted, ...differences })).toContain('SG-04');
   });
 
-  test('of a safeguard that has none clears nothing', () => {
+  test('clears nothing for a safeguard that cannot be waived', () => {
     const lifts = lifted.lifts.map((lift) => ({ ...lift, safeguard: 'SG-22' }));
     expect(obstacles({ ...reviewWith({ open: ['SG-22'] }), lifts })).toEqual(['G-04', 'SG-22']);
   });
@@ -43,16 +45,16 @@ describe('support (G-06)', () => {
     [{ region: 'NG-LA' }, 'NG-ED', false],
     [{ coversFrom: '2026-03-23' }, null, true],
     [{ coversFrom: '2026-03-24' }, null, false],
-  ])('a promise with %j covers a return to the region %s: %s', (promised, destinationRegion, covers) => {
-    const found = obstacles({ current: { ...CURRENT, destinationRegion }, confirmations: [{ ...CONFIRMATION, ...promised }] });
+  ])('a confirmation with %j covers a return to the region %s: %s', (confirmation, destinationRegion, covers) => {
+    const found = obstacles({ current: { ...CURRENT, destinationRegion }, confirmations: [{ ...CONFIRMATION, ...confirmation }] });
     expect(found.includes('G-06')).toBe(!covers);
   });
 
-  test('no promise answers a review that found against it', () => {
+  test('a support confirmation does not override a review that leaves SG-34 open', () => {
     expect(obstacles(reviewWith({ open: ['SG-34'] }))).toEqual(['G-06', 'SG-34']);
   });
 
-  test('she may decline a service, but neither her reception nor one that a safeguard waits for', () => {
+  test('the person may decline a service, except reception and services that a safeguard needs', () => {
     const declining = (service: ServiceCode) => ({ ...without(service), declinedByPerson: [service] });
     expect(obstacles(declining('SV-16'))).toEqual([]);
     expect(obstacles(declining('SV-01'))).toContain('SV-01');

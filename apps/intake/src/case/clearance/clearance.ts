@@ -1,7 +1,7 @@
 import { dayOf } from '@safeguard/contracts';
 import type { CaseSnapshot } from '../state/case-snapshot.js';
 import { isComplete } from '../projections/risk-review/reviewed-safeguards.js';
-import { agreedWithAnother } from '../projections/support/partner-change.js';
+import { evidenceOfFormerPartner } from '../projections/support/partner-change.js';
 import { supportCover } from '../projections/support/support-cover.js';
 import type { SupportCover } from '../projections/support/support-cover.js';
 import { openSafeguards } from './open-safeguards.js';
@@ -22,34 +22,38 @@ export const GUARDS = {
   'G-12': 'objection period ended',
   'G-13': 'approval not expired (T-16)',
   'G-14': 'a family travels together, or its separation was decided',
+  'G-15': 'the risk assessment, safety plan and senior review of a forced return have content',
 } as const;
 /** Guards: docs/reference/generated/codes.md#guards. */
 export type GuardCode = keyof typeof GUARDS;
 
-/** A guard that fails and what it fails on: SG-xx, SV-xx, EV-xx or a keyword. */
+/** A failed guard and what failed: SG-xx, SV-xx, EV-xx or a keyword. */
 export interface Obstacle {
   readonly guard: GuardCode;
   readonly about: readonly string[];
 }
 
-/** G-02 to G-09 at an instant, with what they were judged on. */
+/** The result of guards G-02 to G-09 at one moment, with the data that it is based on. */
 export interface Clearance {
   readonly obstacles: readonly Obstacle[];
   readonly open: readonly OpenSafeguard[];
   readonly cover: SupportCover;
 }
 
-/** An objection stands until it is dismissed, taken back by its side, or, after it was upheld also in part, said to be answered. */
-export function standingObjections(standing: CaseSnapshot): CaseSnapshot['objections'] {
-  return standing.objections.filter(({ takenBack, resolution }) => !takenBack && resolution !== 'dismissed' && resolution !== 'answered');
+/**
+ * Returns the active objections. An objection is active until it is dismissed, retracted by the side that lodged it, or addressed after
+ * being fully or partly upheld.
+ */
+export function activeObjections(snapshot: CaseSnapshot): CaseSnapshot['objections'] {
+  return snapshot.objections.filter(({ takenBack, resolution }) => !takenBack && resolution !== 'dismissed' && resolution !== 'answered');
 }
 
 /**
- * Kinds of evidence that the review could rely on and that no longer reach the planned date, or today once that has come. Only
- * time can bring this about: any change of evidence is a revision.
+ * Returns the evidence kinds that were valid for the review but now expire before the last travel date, or before today if that is later.
+ * Only the passing of time causes this, because any change of evidence creates a revision.
  */
-export function evidenceFallen(standing: CaseSnapshot, at: Date): string[] {
-  const { review, current } = standing;
+export function expiredEvidence(snapshot: CaseSnapshot, at: Date): string[] {
+  const { review, current } = snapshot;
   if (review === null || current === null) return [];
   const latest = current.window?.latest ?? '';
   const later = (day: string): string => (latest > day ? latest : day);
@@ -59,8 +63,8 @@ export function evidenceFallen(standing: CaseSnapshot, at: Date): string[] {
     .sort();
 }
 
-function reviewObstacles(standing: CaseSnapshot, at: Date): Obstacle[] {
-  const { review } = standing;
+function reviewObstacles(snapshot: CaseSnapshot, at: Date): Obstacle[] {
+  const { review } = snapshot;
   if (review === null) return [{ guard: 'G-02', about: [] }];
   const about = isComplete(review.safeguards) ? [] : ['review-incomplete'];
   return review.validUntil <= at || about.length > 0 ? [{ guard: 'G-02', about }] : [];
@@ -75,36 +79,38 @@ function safeguardObstacles(open: readonly OpenSafeguard[]): Obstacle[] {
 }
 
 /**
- * G-02 to G-09 (docs/reference/generated/codes.md#guards): everything that must hold at approval, at departure, and while an approval
- * stands.
+ * Evaluates guards G-02 to G-09 and G-15 (docs/reference/generated/codes.md#guards). They must hold at approval, at departure, and while
+ * an approval is valid.
  */
-export function clearance(standing: CaseSnapshot, at: Date): Clearance {
-  const cover = supportCover(standing, at);
-  const open = openSafeguards(standing, cover);
+export function clearance(snapshot: CaseSnapshot, at: Date): Clearance {
+  const cover = supportCover(snapshot, at);
+  const open = openSafeguards(snapshot, cover);
   const supportOpen = open.some(({ code }) => code === 'SG-34');
-  const objections = standingObjections(standing);
-  const ofAnother = agreedWithAnother(standing);
-  const anew = [
-    ...(ofAnother.length === 0 ? [] : ['another-partner', ...ofAnother]),
-    ...(standing.admissionDisproved ? ['admission-anew'] : []),
+  const objections = activeObjections(snapshot);
+  const fromFormerPartner = evidenceOfFormerPartner(snapshot);
+  const toRenew = [
+    ...(fromFormerPartner.length === 0 ? [] : ['another-partner', ...fromFormerPartner]),
+    ...(snapshot.admissionDisproved ? ['admission-anew'] : []),
   ];
-  const fallen = [...new Set([...evidenceFallen(standing, at), ...anew])];
+  const invalidEvidence = [...new Set([...expiredEvidence(snapshot, at), ...toRenew])];
   const obstacles: Obstacle[] = [
-    ...reviewObstacles(standing, at),
+    ...reviewObstacles(snapshot, at),
     ...safeguardObstacles(open),
-    // SG-31 and SG-32 are asked of the principal alone: such a child would leave without guardian or care.
-    ...(standing.current?.childWithoutParent === true ? [{ guard: 'G-03', about: ['child-along'] } as const] : []),
+    // Guardianship (SG-31) and care (SG-32) are checked only for the principal, so an accompanying child without a parent would have
+    // neither.
+    ...(snapshot.current?.childWithoutParent === true ? [{ guard: 'G-03', about: ['child-along'] } as const] : []),
     ...(cover.complete && !supportOpen ? [] : [{ guard: 'G-06', about: [...(supportOpen ? ['SG-34'] : []), ...cover.uncovered] } as const]),
     ...(objections.length === 0 ? [] : [{ guard: 'G-07', about: [] } as const]),
-    ...(standing.halts.length === 0 ? [] : [{ guard: 'G-08', about: [...new Set(standing.halts)].sort() } as const]),
-    ...(fallen.length === 0 ? [] : [{ guard: 'G-09', about: fallen } as const]),
-    // A look that is missing holds the departure alone; one that failed is a finding, and nothing is approved against it.
-    ...(standing.lookFailed ? [{ guard: 'G-11', about: ['look-failed'] } as const] : []),
+    ...(snapshot.halts.length === 0 ? [] : [{ guard: 'G-08', about: [...new Set(snapshot.halts)].sort() } as const]),
+    ...(invalidEvidence.length === 0 ? [] : [{ guard: 'G-09', about: invalidEvidence } as const]),
+    ...(snapshot.missingContent.length === 0 ? [] : [{ guard: 'G-15', about: snapshot.missingContent } as const]),
+    // A missing pre-departure check blocks only the departure. A failed check is an adverse finding and also blocks approval.
+    ...(snapshot.lookFailed ? [{ guard: 'G-11', about: ['look-failed'] } as const] : []),
   ];
   return { obstacles, open, cover };
 }
 
-/** Guard codes and what they are about, as one sorted list: reasons of a state, causes of a suspension. */
+/** Flattens blocking conditions into one sorted list of codes, used as the reasons for a state or the causes of a suspension. */
 export function codesOf(obstacles: readonly Obstacle[]): string[] {
   const codes: string[] = [];
   for (const { guard, about } of obstacles) codes.push(guard, ...about);

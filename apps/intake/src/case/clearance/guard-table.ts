@@ -45,10 +45,10 @@ type ChecksFor<A extends Action, Row = (typeof GUARD_TABLE)[number]> = Row exten
     : never
   : never;
 
-/** `found`: the failures of the checks before it. */
+/** `found` holds the failures of the earlier checks. */
 type Check = (found: readonly GuardObstacle[]) => readonly GuardObstacle[];
 
-/** Runs the checks of an action in the table's order. The compiler demands an implementation for each. */
+/** Runs the checks of an action in the table's order. The compiler requires an implementation for each check. */
 export function runGuards<A extends Action>(action: A, checks: Readonly<Record<ChecksFor<A>, Check>>): GuardObstacle[] {
   const found: GuardObstacle[] = [];
   for (const { check, runsFor } of GUARD_TABLE) {
@@ -57,6 +57,6 @@ export function runGuards<A extends Action>(action: A, checks: Readonly<Record<C
   return found;
 }
 
-/** One obstacle for these codes, or none if there are none. */
+/** Returns one blocking condition for these codes, or none if the list is empty. */
 export const failing = (guard: GuardObstacle['guard'], about: readonly string[]): GuardObstacle[] =>
   about.length === 0 ? [] : [{ guard, about: [...new Set(about)] }];

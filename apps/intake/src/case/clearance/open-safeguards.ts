@@ -1,41 +1,45 @@
-import type { SafeguardEffect, ServiceCode, Standing } from '@safeguard/contracts';
+import type { SafeguardEffect, ServiceCode, OpenSafeguardStatus } from '@safeguard/contracts';
 import type { CaseSnapshot } from '../state/case-snapshot.js';
-import { effectiveEffect, isLiftable } from '../projections/risk-review/reviewed-safeguards.js';
+import { effectiveEffect, isWaivable } from '../projections/risk-review/reviewed-safeguards.js';
 import { residualHolds, servicesAwaited } from '../projections/support/support-cover.js';
 import type { SupportCover } from '../projections/support/support-cover.js';
 
-/** A safeguard that stands in the way, or must be answered, with all that a reader needs to know whose turn it is. */
+/** A safeguard that blocks the return or that the decision must address, with the details needed to tell who must act next. */
 export interface OpenSafeguard {
   readonly code: string;
   readonly effect: SafeguardEffect;
-  readonly standing: Standing;
-  /** Only a confirmation of these services is missing. Empty: it is open whatever is confirmed. */
+  readonly standing: OpenSafeguardStatus;
+  /** The services whose confirmation is missing. Empty if no confirmation can satisfy the safeguard. */
   readonly awaits: readonly ServiceCode[];
-  /** Nothing but services: the answer can still come by itself (state `awaiting-support`). */
+  /** Only services are missing, so a partner's confirmation can still satisfy the safeguard (state `awaiting-support`). */
   readonly awaitsServicesOnly: boolean;
 }
 
 /**
- * L1 (docs/concepts/decisions.md#waivers): own wish, SG-23 satisfied, two different senior officers, for this revision and what was known
- * when they signed. Who may be asked: `lift`; twin: `is_validly_waived`.
+ * Returns whether the safeguard is validly waived (rule L1, docs/concepts/decisions.md#waivers). That needs a voluntary return, informed
+ * consent (SG-23) and two different senior officers. Their signatures cover only this revision and what was known at signing. SQL
+ * counterpart: `is_validly_waived`.
  */
-export function isLifted(standing: CaseSnapshot, code: string): boolean {
-  const { review, current, revision } = standing;
-  if (!isLiftable(code) || current?.ownWish !== true || review?.safeguards.met.includes('SG-23') !== true) return false;
-  const signers = standing.lifts
+export function isWaived(snapshot: CaseSnapshot, code: string): boolean {
+  const { review, current, revision } = snapshot;
+  if (!isWaivable(code) || current?.ownWish !== true || review?.safeguards.met.includes('SG-23') !== true) return false;
+  const signers = snapshot.lifts
     .filter((lift) => lift.safeguard === code && lift.revision === revision && !lift.overtaken)
     .map(({ signedBy }) => signedBy);
   return new Set(signers).size >= 2;
 }
 
-/** Safeguards of the newest review that stand open, residuals resolved against the confirmations, lifted ones left out. */
-export function openSafeguards(standing: CaseSnapshot, cover: SupportCover): OpenSafeguard[] {
-  const { review } = standing;
+/**
+ * Returns the open safeguards of the newest review. Residual conditions are resolved against the confirmations, and waived safeguards are
+ * left out.
+ */
+export function openSafeguards(snapshot: CaseSnapshot, cover: SupportCover): OpenSafeguard[] {
+  const { review } = snapshot;
   if (review === null) return [];
-  const open = review.safeguards.open.map(({ code, effect, standing: why }): OpenSafeguard => ({
+  const open = review.safeguards.open.map(({ code, effect, standing: safeguardStatus }): OpenSafeguard => ({
     code,
     effect: effectiveEffect(code, effect),
-    standing: why,
+    standing: safeguardStatus,
     awaits: [],
     awaitsServicesOnly: false,
   }));
@@ -43,7 +47,7 @@ export function openSafeguards(standing: CaseSnapshot, cover: SupportCover): Ope
     .filter(({ residual }) => !residualHolds(residual, cover))
     .map(({ code, effect, residual }): OpenSafeguard => {
       const awaits = servicesAwaited(residual, cover);
-      const declined = awaits.some((service) => standing.declinedByPartners.includes(service));
+      const declined = awaits.some((service) => snapshot.declinedByPartners.includes(service));
       return {
         code,
         effect: effectiveEffect(code, effect),
@@ -53,6 +57,6 @@ export function openSafeguards(standing: CaseSnapshot, cover: SupportCover): Ope
       };
     });
   return [...open, ...waiting]
-    .filter(({ code, effect }) => !(effect === 'blocks' && isLifted(standing, code)))
+    .filter(({ code, effect }) => !(effect === 'blocks' && isWaived(snapshot, code)))
     .sort((a, b) => (a.code < b.code ? -1 : 1));
 }

@@ -5,6 +5,8 @@ export class AuthorityContactsView {
   @ApiProperty({ type: String, nullable: true }) dutyNumber!: string | null;
   @ApiProperty({ type: String, nullable: true, description: 'A monitor organisation. Without one, no card is issued' })
   complaintsBody!: string | null;
+  /** The letterhead and all three remedies texts are set. */
+  @ApiProperty() hasDecisionTexts!: boolean;
 }
 
 export class AuthorityContactsListView {

@@ -10,7 +10,7 @@ interface ContactsFile {
   readonly helplines?: Readonly<Record<string, readonly Helpline[]>>;
 }
 
-/** Throws `FaultyFile`, which names the line and the cause. */
+/** Loads the contacts file. Throws `FaultyFile`, which names the line and the cause, if the file is invalid. */
 export async function loadContacts(file: string | undefined): Promise<Contacts> {
   if (file === undefined) return new Contacts();
   if (!existsSync(file)) throw new FaultyFile(`${file} does not exist. Create it, or unset INTAKE_CONTACTS_FILE.`);

@@ -1,7 +1,7 @@
 export interface AuthorityContacts {
-  /** What the public calls the authority. */
+  /** The authority's public name. */
   readonly name?: string;
-  /** Answered whenever a return travels. */
+  /** A telephone number that is staffed whenever a return is under way. */
   readonly dutyNumber?: string;
   /** The monitor organisation that receives complaints and urgent requests. */
   readonly complaintsBody?: string;
@@ -15,9 +15,9 @@ export interface Helpline {
 /** The content of INTAKE_CONTACTS_FILE. It is empty without that setting. Inject it by this class. */
 export class Contacts {
   constructor(
-    /** By organisation. */
+    /** Keyed by organisation. */
     readonly authorities: ReadonlyMap<string, AuthorityContacts> = new Map(),
-    /** By country code. */
+    /** Keyed by country code. */
     readonly helplines: ReadonlyMap<string, readonly Helpline[]> = new Map(),
   ) {}
 
@@ -27,6 +27,11 @@ export class Contacts {
 
   dutyNumberOf(authority: string): string | undefined {
     return this.authorities.get(authority)?.dutyNumber;
+  }
+
+  /** Keyed by authority. */
+  dutyNumbers(): Map<string, string> {
+    return new Map([...this.authorities].flatMap(([id, { dutyNumber }]) => (dutyNumber === undefined ? [] : [[id, dutyNumber] as const])));
   }
 
   complaintsBodyOf(authority: string): string | undefined {

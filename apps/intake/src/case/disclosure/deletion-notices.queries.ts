@@ -1,7 +1,9 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** Partners that have read the handover; with `persons`, since one of these came on the return. */
-export async function handedTo(tx: Tx, returnId: string, persons: readonly string[] | null): Promise<string[]> {
+/**
+ * Returns the partners that have read the handover. With `persons`, counts only reads made after one of those persons joined the return.
+ */
+export async function handoverReaders(tx: Tx, returnId: string, persons: readonly string[] | null): Promise<string[]> {
   const rows = await tx.query<{ organisation: string }[]>('SELECT organisation FROM handover_readers($1, $2) ORDER BY 1', [
     returnId,
     persons,
@@ -9,8 +11,10 @@ export async function handedTo(tx: Tx, returnId: string, persons: readonly strin
   return rows.map(({ organisation }) => organisation);
 }
 
-/** Partners that have read the handover of somebody who left; for the worker, who acts for no authority. */
-export async function handedAbroad(tx: Tx, returnId: string): Promise<string[]> {
+/**
+ * Returns the partners that have read the handover of a departed person. Used by the worker, which does not act on behalf of any authority.
+ */
+export async function handoverReadersAfterDeparture(tx: Tx, returnId: string): Promise<string[]> {
   const rows = await tx.query<{ organisation: string }[]>('SELECT organisation FROM handover_readers_after_departure($1) ORDER BY 1', [
     returnId,
   ]);
@@ -24,7 +28,7 @@ interface Reader {
   readonly mayBeThere: boolean;
 }
 
-/** Those of the partners that gave these promises who have read the handover. */
+/** Returns the partners that gave these confirmations and have read the handover. */
 export function readersAmong(tx: Tx, confirmationIds: readonly string[]): Promise<Reader[]> {
   return tx.query(
     'SELECT return_id AS "returnId", partner_id AS "partnerId", organisation, may_be_there AS "mayBeThere" FROM handover_readers_among($1)',
@@ -32,7 +36,7 @@ export function readersAmong(tx: Tx, confirmationIds: readonly string[]): Promis
   );
 }
 
-/** What partners have read of somebody on one file, and a no on another keeps from them now. */
+/** Data that partners read in one case, under a consent that no longer counts. */
 export interface RefusedCopy {
   readonly code: 'CN-02' | 'CN-04';
   readonly caseRef: string;
@@ -40,8 +44,11 @@ export interface RefusedCopy {
   readonly partners: readonly string[];
 }
 
-/** On every file of the persons of these returns, with any authority, these included. Answers with each copy once: it counts as told. */
-export async function noteRefusedCopies(tx: Tx, returnIds: readonly string[]): Promise<RefusedCopy[]> {
+/**
+ * Records and returns the copies to delete, across all cases of these returns' persons at any authority. Each copy is returned only once,
+ * and then counts as notified.
+ */
+export async function recordCopiesToDelete(tx: Tx, returnIds: readonly string[]): Promise<RefusedCopy[]> {
   if (returnIds.length === 0) return [];
   return tx.query<RefusedCopy[]>(
     'SELECT of_code AS code, case_ref AS "caseRef", authority AS organisation, partners FROM record_copies_to_delete($1)',

@@ -1,42 +1,45 @@
 import { addWorkingDays, ALERTS, AttentionRaised, messageOf, PARTNER_ROLES } from '@safeguard/contracts';
-import { raised, thisTime } from '../act/alert-messages.js';
+import { raisedAlert, occurrenceSubject } from '../act/alert-messages.js';
 import type { CaseSnapshot } from '../state/case-snapshot.js';
 import { audienceOf } from '../state/state-change.js';
 import type { ConsentCode } from '../../person/consent-facts.js';
 
-/** The partner deletes the history it was told within ten working days (docs/concepts/data-protection.md). */
+/** The working days within which a partner must delete the trafficking history (docs/concepts/data-protection.md). */
 const HISTORY_DELETED_WITHIN = 10;
 
-/** Consents by which a partner holds something; one that withdrew may still have the name and the history. */
+/** Consents under which a partner holds data. A former partner may still have the name and the history. */
 const HELD_BY_PARTNERS: readonly ConsentCode[] = ['CN-02', 'CN-04', 'CN-05'];
 
-/** Whoever holds what the consent opened is told that it is over (AL-15). */
-export function withdrawalAlerts(standing: CaseSnapshot, code: ConsentCode, at: Date): object[] {
+/** Builds the alerts (AL-15) that notify everybody who holds data under a consent that it was withdrawn. */
+export function withdrawalAlerts(snapshot: CaseSnapshot, code: ConsentCode, at: Date): object[] {
   const isHeld = HELD_BY_PARTNERS.includes(code);
   const about = { at, reasons: [code], ...(code === 'CN-04' ? { dueAt: addWorkingDays(at, HISTORY_DELETED_WITHIN) } : {}) };
-  const subject = `${code}.${thisTime(at)}`;
-  const holders = isHeld || code === 'CN-01' ? standing : { ...standing, partnerOrganisations: [] };
-  const audience = [...audienceOf('AL-15', holders), ...(code === 'CN-06' ? [{ role: 'monitor' }] : [])];
-  const former = standing.formerPartners.filter((organisation) => isHeld && !standing.partnerOrganisations.includes(organisation));
-  const toFormer = audienceOf('AL-15', { ...standing, partnerOrganisations: former }).filter(({ role }) =>
+  const subject = `${code}.${occurrenceSubject(at)}`;
+  const holders = isHeld || code === 'CN-01' ? snapshot : { ...snapshot, partnerOrganisations: [] };
+  const audience = [...audienceOf('AL-15', holders), ...(code === 'CN-06' || code === 'CN-11' ? [{ role: 'monitor' }] : [])];
+  const former = snapshot.formerPartners.filter((organisation) => isHeld && !snapshot.partnerOrganisations.includes(organisation));
+  const toFormer = audienceOf('AL-15', { ...snapshot, partnerOrganisations: former }).filter(({ role }) =>
     PARTNER_ROLES.some((each) => each === role),
   );
   return [
-    raised('AL-15', standing, { ...about, subject, audience }),
-    // Without the country: where she goes now is no business of theirs.
+    raisedAlert('AL-15', snapshot, { ...about, subject, audience }),
+    // Former partners must not learn the current destination, so the country is left out.
     ...(former.length === 0
       ? []
-      : [raised('AL-15', { ...standing, current: null }, { ...about, subject: `${subject}.former`, audience: toFormer })]),
+      : [raisedAlert('AL-15', { ...snapshot, current: null }, { ...about, subject: `${subject}.former`, audience: toFormer })]),
   ];
 }
 
-/** What partners were handed has lost its purpose. Without the country, since some may be former ones; the officer sees that it is done. */
+/**
+ * Builds the alert that asks partners to delete data they no longer need. The alert omits the country, because some recipients may be
+ * former partners. The officer is alerted too, to follow up.
+ */
 export function deletionAlert(
   { caseRef, organisation }: Pick<CaseSnapshot, 'caseRef' | 'organisation'>,
   partnerOrganisations: readonly string[],
   reason: 'handover-over' | 'person-removed' | 'contact-changed' | ConsentCode,
   at: Date,
-  subject = `${reason}.${thisTime(at)}`,
+  subject = `${reason}.${occurrenceSubject(at)}`,
 ): AttentionRaised {
   return messageOf(AttentionRaised, {
     code: 'AL-15',
@@ -44,7 +47,7 @@ export function deletionAlert(
     dedupeKey: `AL-15:${subject}:${caseRef}`,
     caseRef,
     country: null,
-    // The very next call may put her in danger.
+    // A changed contact detail has no grace period, because the very next call could endanger the person.
     dueAt: reason === 'contact-changed' ? null : addWorkingDays(at, HISTORY_DELETED_WITHIN).toISOString(),
     audience: audienceOf('AL-15', { organisation, partnerOrganisations, partnersByLiaison: [] }).filter(
       ({ role }) => role !== 'counsellor',

@@ -8,13 +8,13 @@ import { IdentityVault } from '../../vault/identity-vault/identity-vault.service
 import { RetentionClock } from '../../vault/key-store/retention-clock.service.js';
 import { CaseStateService } from '../state/case-state.service.js';
 import { PROCESS_RULES } from '../../person/rules/process-rules.js';
-import { eraseIdleDrafts, holdForSilence, takeDueReturns } from './due.queries.js';
-import type { Among } from './due.queries.js';
+import { eraseIdleDrafts, holdForOverdueArrival, nextChangeAfter, takeDueReturns } from './due.queries.js';
+import type { DueScope } from './due.queries.js';
 
 const BATCH = 200;
 const DRAFT_IDLE_DAYS = PROCESS_RULES.retention.draft.days;
 
-/** What happens because time passes: reviews and evidence end, signatures lapse, alerts fall due, drafts go. */
+/** Applies the effects of time: reviews and evidence expire, signatures lapse, alerts fall due and idle drafts are erased. */
 @Injectable()
 export class DueService {
   constructor(
@@ -25,30 +25,36 @@ export class DueService {
     private readonly retentionClock: RetentionClock,
   ) {}
 
-  /** Derives again a batch of the returns whose time has come; after a stop this is how the service catches up. Returns how many. */
-  deriveDue(portions: Portions, among: Among = 'everybody'): Promise<number> {
+  /** Re-derives the state of one batch of due returns, and returns their number. This is also how the service catches up after downtime. */
+  deriveDue(portions: Portions, scope: DueScope = 'everybody'): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const now = this.clock.now();
-      const ids = (await portions.take(BATCH, (portion) => takeDueReturns(tx, among, now, portion))).map(({ returnId }) => returnId);
+      const ids = (await portions.take(BATCH, (portion) => takeDueReturns(tx, scope, now, portion))).map(({ returnId }) => returnId);
       await this.derive(tx, ids, this.clock.now());
       return ids.length;
     });
+  }
+
+  async nextDueInMs(): Promise<number | null> {
+    const now = this.clock.now();
+    const next = await this.transactions.run(SYSTEM, (tx) => nextChangeAfter(tx, now));
+    return next === null ? null : next.getTime() - now.getTime();
   }
 
   private async derive(tx: Tx, returnIds: readonly string[], now: Date): Promise<void> {
     const cases = await this.states.rederive(tx, returnIds, now);
     const onTheWay = cases.filter(({ derived }) => derived.state === 'departed' || derived.state === 'departed-outside');
     if (onTheWay.length > 0)
-      await holdForSilence(
+      await holdForOverdueArrival(
         tx,
-        onTheWay.map(({ standing }) => standing.returnId),
+        onTheWay.map(({ standing: snapshot }) => snapshot.returnId),
       );
   }
 
   async eraseDrafts(): Promise<number> {
     const idleSince = addDaysTo(await this.retentionClock.now(), -DRAFT_IDLE_DAYS);
     const erased = await this.transactions.run(SYSTEM, (tx) => eraseIdleDrafts(tx, idleSince, BATCH));
-    await this.vault.forget(erased.flatMap(({ returnId, keyId }) => [returnId, keyId]));
+    await this.vault.destroyKeys(erased.flatMap(({ returnId, keyId }) => [returnId, keyId]));
     return erased.length;
   }
 }

@@ -16,14 +16,14 @@ let due: DueService;
 
 beforeAll(async () => {
   intake = await RunningIntake.start();
-  await intake.listen();
+  await intake.recordMessages();
   [acts, projections] = await Promise.all([intake.connections.open('intake_acts'), intake.connections.open('intake_projections')]);
   due = intake.app.get(DueService);
 });
 afterAll(() => intake.stop());
 beforeEach(async () => {
   await intake.moveTo(testNow());
-  await intake.forget();
+  await intake.clearMessages();
 });
 
 const days = (n: number): Date => testNow(n * DAY);
@@ -36,7 +36,7 @@ const rowOf = async ({
       [returnId],
     )
   ).rows[0]!;
-/** Due from now on: what an act would have left behind. */
+/** Marks the cases as due now, as a case action would. */
 const dueNow = (files: readonly CaseFile[]): Promise<unknown> =>
   intake.outside.query('UPDATE planned_return SET next_change_at = $2 WHERE return_id = ANY ($1)', [
     files.map(({ returnId }) => returnId),
@@ -49,7 +49,7 @@ const settled = async (file: CaseFile, state: string): Promise<void> => {
   expect((await rowOf(file)).state).toBe(state);
 };
 
-test('a review that expires suspends the approval, and says so (T-02, AL-07)', async () => {
+test('an expired review suspends the approval and announces the suspension (T-02, AL-07)', async () => {
   const file = await givenCase(acts, projections);
   await approve(acts, file);
   await dueNow([file]);
@@ -59,10 +59,10 @@ test('a review that expires suspends the approval, and says so (T-02, AL-07)', a
   expect((await rowOf(file)).state_reasons).toContain('G-02');
   const { rowCount } = await intake.outside.query('SELECT FROM approval_suspension WHERE return_id = $1', [file.returnId]);
   expect(rowCount).toBe(1);
-  expect((await intake.said('return.suspended')).map(({ body }) => body['caseRef'])).toContain(file.caseRef);
+  expect((await intake.sentMessages('return.suspended')).map(({ body }) => body['caseRef'])).toContain(file.caseRef);
 });
 
-test('an approval nobody used expires after T-16', async () => {
+test('an unused approval expires after its validity period (T-16)', async () => {
   const file = await givenCase(acts, projections);
   await approve(acts, file);
   await intake.outside.query(`ALTER TABLE approval DISABLE TRIGGER ALL`);
@@ -74,7 +74,7 @@ test('an approval nobody used expires after T-16', async () => {
   expect((await rowOf(file)).state_reasons).toContain('T-16');
 });
 
-test('a review not there after T-01 alerts the operator once, and clears when it comes (AL-26)', async () => {
+test('an overdue review (T-01) alerts the operator once, and the alert clears when the review arrives (AL-26)', async () => {
   const file = await givenCase(acts, projections, { review: false });
   await dueNow([file]);
   await intake.moveTo(testNow(2 * 3_600_000));
@@ -82,12 +82,12 @@ test('a review not there after T-01 alerts the operator once, and clears when it
   expect((await rowOf(file)).attention).toContain('AL-26');
   await dueNow([file]);
   await intake.drain();
-  const raised = (await intake.said('attention.raised')).filter(({ body }) => body['caseRef'] === file.caseRef);
+  const raised = (await intake.sentMessages('attention.raised')).filter(({ body }) => body['caseRef'] === file.caseRef);
   expect(raised.map(({ body }) => body['code'])).toEqual(['AL-26']);
   expect(raised[0]!.body['audience']).toEqual([{ role: 'operator' }]);
 });
 
-test('an objection nobody resolved within T-07 alerts; it is never resolved by silence (AL-12)', async () => {
+test('an objection that is unresolved after its time limit (T-07) raises an alert and keeps blocking (AL-12)', async () => {
   const file = await givenCase(acts, projections);
   const objectionId = randomUUID();
   await acts.query(
@@ -102,7 +102,7 @@ test('an objection nobody resolved within T-07 alerts; it is never resolved by s
   await settled(file, 'blocked');
 });
 
-test('what the database suspended by itself is announced by the next round', async () => {
+test('the worker’s next run announces a suspension that the database triggered', async () => {
   const file = await givenCase(acts, projections);
   await approve(acts, file);
   await acts.query(
@@ -111,11 +111,11 @@ test('what the database suspended by itself is announced by the next round', asy
   );
   await intake.moveTo(testNow(60_000));
   await intake.drain();
-  const announced = (await intake.said('return.suspended')).find(({ body }) => body['caseRef'] === file.caseRef);
+  const announced = (await intake.sentMessages('return.suspended')).find(({ body }) => body['caseRef'] === file.caseRef);
   expect(announced?.body['causes']).toContain('G-08');
 });
 
-test('after a stop the worker catches up, in batches, and two of them never take the same case', async () => {
+test('after downtime the worker catches up in batches, and two workers never take the same case', async () => {
   const files: CaseFile[] = [];
   for (let index = 0; index < 60; index += 1) files.push(await givenCase(acts, projections));
   await intake.outside.query(
@@ -127,13 +127,13 @@ test('after a stop the worker catches up, in batches, and two of them never take
   await Promise.all([worker.runDue(), worker.runDue(), worker.runDue()]);
   expect(await stillDue()).toBe(0);
   for (const file of files) expect((await rowOf(file)).state).toBe('ready-for-decision');
-  const changes = (await intake.said('return.status-changed')).map(({ body }) => body['caseRef']);
+  const changes = (await intake.sentMessages('return.status-changed')).map(({ body }) => body['caseRef']);
   expect(new Set(changes).size).toBe(changes.length);
 });
 
-test('one case that cannot be derived stays due and holds up nobody', async () => {
+test('a case whose state cannot be derived remains due and does not delay other cases', async () => {
   const [bad, good] = [await givenCase(acts, projections), await givenCase(acts, projections)];
-  // The database and the service disagree: the guard's clock is ahead, the review has expired for it alone.
+  // The database and the service disagree. The guard's clock is ahead, so only the database sees the review as expired.
   await approve(acts, bad);
   await intake.outside.query(`UPDATE planned_return SET state = 'under-review' WHERE return_id = $1`, [bad.returnId]);
   await intake.outside.query(`UPDATE guard_clock SET "offset" = "offset" + '29 days'`);
@@ -141,11 +141,11 @@ test('one case that cannot be derived stays due and holds up nobody', async () =
   await intake.drain();
   expect([(await rowOf(good)).state, (await rowOf(bad)).state]).toEqual(['ready-for-decision', 'under-review']);
   await intake.moveTo(testNow());
-  // What failed is tried again after a rest.
+  // A failed case is retried after a delay.
   await until(() => intake.drain().then(async () => (await rowOf(bad)).state === 'approved'));
 });
 
-test('somebody who is cleared to travel does not wait for all that fell due before', async () => {
+test('an approved return does not wait behind cases that fell due earlier', async () => {
   const traveller = await givenCase(acts, projections);
   await approve(acts, traveller);
   await dueNow([traveller]);
@@ -163,7 +163,7 @@ test('somebody who is cleared to travel does not wait for all that fell due befo
   expect((await intake.outside.query(after, [traveller.returnId])).rowCount).toBeGreaterThanOrEqual(300);
 });
 
-test('a draft idle for thirty days is erased with its persons and keys; a younger one and a submitted case stay', async () => {
+test('erases a draft idle for thirty days with its persons and keys, but keeps a newer draft and a submitted case', async () => {
   const [old, young] = [randomUUID(), randomUUID()];
   const keys = intake.app.get(KeyStore);
   const keyOf = (id: string): string => id.replace(/^.{8}/, 'ffffffff');
@@ -181,7 +181,7 @@ test('a draft idle for thirty days is erased with its persons and keys; a younge
       keyOf(id),
       touched,
     ]);
-    await keys.keep([id, keyOf(id)].map((key) => ({ id: key, bytes: Buffer.alloc(32, 1) })));
+    await keys.save([id, keyOf(id)].map((key) => ({ id: key, bytes: Buffer.alloc(32, 1) })));
   }
   const file = await givenCase(acts, projections);
   await due.eraseDrafts();

@@ -1,25 +1,30 @@
 import { Injectable } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
-import { HOUR_MS } from '@safeguard/contracts';
 import { QueueDepth } from '@safeguard/messaging';
-import { forgetAnswers } from '@safeguard/persistence';
-import { atMostEvery, DueTasks } from '@safeguard/platform';
+import { purgeAnswersTask } from '@safeguard/persistence';
+import { DueTasks } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import { DueService } from './due.service.js';
 
-const EVERY_MS = 1_000;
-const HOUSEKEEPING_EVERY_MS = HOUR_MS;
-
-/** Returns whose state time changes, and drafts that nobody goes on with. */
+/** Re-derives returns whose state changes with time, and erases abandoned drafts. */
 @Injectable()
 export class DueWorker extends DueTasks {
   constructor(due: DueService, queues: QueueDepth, @InjectDataSource('worker') dataSource: DataSource) {
-    super(EVERY_MS, [
-      // That somebody has not arrived does not wait for the reviews of a whole import to end.
-      { name: 'state of travellers', run: queues.unhurried((portions) => due.deriveDue(portions, 'travellers')) },
-      { name: 'state', run: queues.unhurried((portions) => due.deriveDue(portions)) },
-      { name: 'idle drafts', run: atMostEvery(HOUSEKEEPING_EVERY_MS, () => due.eraseDrafts()) },
-      forgetAnswers(dataSource),
+    super('1s', [
+      // Travellers have their own task, so that a missed arrival is not delayed by the expiring reviews of a large import.
+      {
+        id: 'state of travellers',
+        description: 'Applies the deadlines of persons who are travelling.',
+        run: queues.throttled((portions) => due.deriveDue(portions, 'travellers')),
+      },
+      {
+        id: 'state',
+        description: 'Applies the deadlines and expiry dates of all other returns.',
+        run: queues.throttled((portions) => due.deriveDue(portions)),
+        dueInMs: () => due.nextDueInMs(),
+      },
+      { id: 'idle drafts', every: '1h', description: 'Erases abandoned drafts of returns.', run: () => due.eraseDrafts() },
+      purgeAnswersTask(dataSource),
     ]);
   }
 }

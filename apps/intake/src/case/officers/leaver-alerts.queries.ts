@@ -1,7 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import { openCasesSql } from './open-cases-sql.js';
 
-/** `marks` are those of `revocationMark`. */
+/** `marks` are values of `revocationDigest`. */
 export async function recordEndedAccounts(tx: Tx, marks: readonly string[], at: Date): Promise<void> {
   await tx.query(
     `UPDATE account SET left_at = $2, cases_alert = coalesce(cases_alert, 'due')
@@ -16,7 +16,10 @@ export interface ChangedAlert {
   readonly isRaised: boolean;
 }
 
-/** Raises the alert of each leaver with open cases, and ends it when none is left or the officer is back. Returns what changed. */
+/**
+ * Raises an alert for each officer who left with open cases, and clears it when no open cases remain or the officer comes back. Returns the
+ * changed alerts.
+ */
 export async function updateLeaverAlerts(tx: Tx, today: string): Promise<ChangedAlert[]> {
   const [changed] = await tx.query<[ChangedAlert[], number]>(
     `WITH wanted AS (

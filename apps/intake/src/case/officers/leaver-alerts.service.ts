@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { accountMark, ALERTS, AttentionCleared, AttentionRaised, dayOf, messageOf } from '@safeguard/contracts';
+import { accountPseudonym, ALERTS, AttentionCleared, AttentionRaised, dayOf, messageOf } from '@safeguard/contracts';
 import { TokenVerifier } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
@@ -10,7 +10,7 @@ import type { ChangedAlert } from './leaver-alerts.queries.js';
 const CODE = 'AL-79';
 
 function messageAbout({ userId, organisation, isRaised }: ChangedAlert, now: Date): object {
-  const [dedupeKey, at] = [`${CODE}:${accountMark({ userId })}`, now.toISOString()];
+  const [dedupeKey, at] = [`${CODE}:${accountPseudonym({ userId })}`, now.toISOString()];
   if (!isRaised) return messageOf(AttentionCleared, { dedupeKey, at });
   return messageOf(AttentionRaised, {
     ...{ code: CODE, severity: ALERTS[CODE].severity, dedupeKey, caseRef: null, country: null, dueAt: null, reasons: [], at },
@@ -19,7 +19,7 @@ function messageAbout({ userId, organisation, isRaised }: ChangedAlert, now: Dat
   });
 }
 
-/** One alert per officer who has left, for as long as they have open cases. */
+/** Maintains one alert for each officer who has left, for as long as they have open cases. */
 @Injectable()
 export class LeaverAlerts {
   constructor(

@@ -2,11 +2,16 @@ import { Injectable } from '@nestjs/common';
 import { DueTasks } from '@safeguard/platform';
 import { LeaverAlerts } from './leaver-alerts.service.js';
 
-const EVERY_MS = 2_000;
-
 @Injectable()
 export class LeaverWorker extends DueTasks {
   constructor(alerts: LeaverAlerts) {
-    super(EVERY_MS, [{ name: 'open cases of leavers', run: () => alerts.update(), byAnyClock: true }]);
+    super('2s', [
+      {
+        id: 'open cases of leavers',
+        description: 'Raises alerts for open cases whose officer has left.',
+        run: () => alerts.update(),
+        runsWhileClockInDoubt: true,
+      },
+    ]);
   }
 }

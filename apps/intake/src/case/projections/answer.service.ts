@@ -8,13 +8,13 @@ import type { AnsweredCase } from './answered-cases.js';
 import { CaseStateService } from '../state/case-state.service.js';
 import type { DerivedCase } from '../state/case-state.service.js';
 
-/** Writes the answers of a batch in one statement, the returns locked in order of id first; tells which cases it found. */
+/** Locks the returns in id order, writes a batch of replies from other services in one statement, and returns the cases it found. */
 export type RecordAnswers<T> = (tx: Tx, answers: readonly T[], at: Date) => Promise<AnsweredCase[]>;
 
-/** Cases of one transaction, once a message speaks of several: nobody waits long for one of them. */
-const AT_ONCE = 128;
+/** The target number of cases per transaction for messages that cover several cases. It keeps lock waits short. */
+const CASES_PER_TRANSACTION = 128;
 
-/** Whatever another service answers: marks, rows, states and what leaves, in one transaction for the whole batch. */
+/** Records replies from other services. One transaction per batch writes the inbox entries, rows, states and outgoing messages. */
 @Injectable()
 export class AnswerService {
   constructor(
@@ -31,8 +31,8 @@ export class AnswerService {
     await this.inbox.batch(batch, (tx, answers) => this.write(tx, answers, write, afterwards));
   }
 
-  /** Messages that answer for several cases each; of one transaction are as many as answer for `AT_ONCE` cases. */
-  async recordShared<M extends { readonly cases: readonly unknown[] }, T extends { readonly caseRef: string }>(
+  /** Records messages that each cover several cases, grouped into transactions of about `CASES_PER_TRANSACTION` cases. */
+  async recordMultiCase<M extends { readonly cases: readonly unknown[] }, T extends { readonly caseRef: string }>(
     batch: readonly Received<M>[],
     answersIn: (message: M) => readonly T[],
     write: RecordAnswers<T>,
@@ -42,7 +42,7 @@ export class AnswerService {
     for (const [index, received] of batch.entries()) {
       part.push(received);
       cases += received.data.cases.length;
-      if (cases < AT_ONCE && index < batch.length - 1) continue;
+      if (cases < CASES_PER_TRANSACTION && index < batch.length - 1) continue;
       await this.inbox.batch(part.splice(0), (tx, messages) => this.write(tx, messages.flatMap(answersIn), write));
       cases = 0;
     }
@@ -55,13 +55,13 @@ export class AnswerService {
     afterwards?: (tx: Tx, cases: readonly DerivedCase[], at: Date) => Promise<void>,
   ): Promise<void> {
     const found = await write(tx, answers, this.clock.now());
-    // The time under the lock of the cases: of an alert and its end the later one counts.
+    // Reads the time while the cases are locked, because the later timestamp decides between raising and clearing an alert.
     const at = this.clock.now();
     const unknown = unknownCases(
       answers.map(({ caseRef }) => caseRef),
       found,
     );
-    // One of a batch: it is handled again one by one, and only this message goes to the dead letters.
+    // A rejected batch is retried one message at a time, so only this message becomes a dead letter.
     if (unknown.length > 0) throw new Reject(`no case ${unknown.join(', ')} here`, 'unknown-case');
     const cases = await this.states.rederive(
       tx,

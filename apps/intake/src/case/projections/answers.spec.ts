@@ -16,7 +16,7 @@ import {
   RunningIntake,
   withdrawalMessage,
 } from '../../../test/running-intake.js';
-import { safeguards } from '../../../test/standing.js';
+import { safeguards } from '../../../test/snapshots.js';
 import { ArrivalService } from './arrival/arrival.service.js';
 import { RiskReviewService } from './risk-review/risk-review.service.js';
 import { SupportService } from './support/support.service.js';
@@ -30,17 +30,17 @@ let arrivals: ArrivalService;
 
 beforeAll(async () => {
   intake = await RunningIntake.start();
-  await intake.listen();
+  await intake.recordMessages();
   [acts, projections] = await Promise.all([intake.connections.open('intake_acts'), intake.connections.open('intake_projections')]);
   reviews = intake.app.get(RiskReviewService);
   support = intake.app.get(SupportService);
   arrivals = intake.app.get(ArrivalService);
 });
 afterAll(() => intake.stop());
-beforeEach(() => intake.forget());
+beforeEach(() => intake.clearMessages());
 
 const window = [dayFromNow(21), dayFromNow(23)] as const;
-/** Registered; nobody has answered. */
+/** Creates a registered case with no review or support yet. */
 const registered = (): Promise<CaseFile> => givenCase(acts, projections, { review: false, required: null, confirmed: null });
 
 interface Row {
@@ -61,7 +61,7 @@ const rowOf = async ({ returnId }: CaseFile): Promise<Row> =>
 const countOf = async (table: string, { returnId }: CaseFile): Promise<number> =>
   (await intake.outside.query<{ n: number }>(`SELECT count(*)::int AS n FROM ${table} WHERE return_id = $1`, [returnId])).rows[0]!.n;
 
-test('registered → reviewed → supported: every answer re-derives the state and says so once', async () => {
+test('each reply from another service re-derives the state and announces the change once', async () => {
   const file = await registered();
   await reviews.record([received(reviewMessage(file.caseRef, intake.clock.now()))]);
   expect(await rowOf(file)).toMatchObject({ state: 'awaiting-support', announced_state: 'awaiting-support' });
@@ -70,14 +70,14 @@ test('registered → reviewed → supported: every answer re-derives the state a
   const row = await rowOf(file);
   expect(row).toMatchObject({ state: 'ready-for-decision', state_reasons: [] });
   expect(row.next_change_at).not.toBeNull();
-  const changes = await intake.said('return.status-changed');
+  const changes = await intake.sentMessages('return.status-changed');
   expect(changes.map(({ body }) => [body['from'], body['to'], body['version']])).toEqual([
     [null, 'awaiting-support', 1],
     ['awaiting-support', 'ready-for-decision', 2],
   ]);
 });
 
-test('in whatever order the answers come, the state is the same', async () => {
+test('the state is the same in whatever order the services’ replies arrive', async () => {
   const answers = [
     (file: CaseFile) => reviews.record([received(reviewMessage(file.caseRef, intake.clock.now()))]),
     (file: CaseFile) => support.requested([received(requestMessage(file.caseRef))]),
@@ -95,7 +95,7 @@ test('in whatever order the answers come, the state is the same', async () => {
   }
 });
 
-test('two crossing answers of one case, handled at once, are both in the state', async () => {
+test('a review and a support confirmation that arrive concurrently are both reflected in the case’s state', async () => {
   const files: CaseFile[] = [];
   for (let index = 0; index < 8; index += 1) files.push(await registered());
   await support.requested(files.map((file) => received(requestMessage(file.caseRef))));
@@ -106,13 +106,13 @@ test('two crossing answers of one case, handled at once, are both in the state',
   for (const file of files) expect(await rowOf(file)).toMatchObject({ state: 'ready-for-decision' });
 });
 
-test('the same message twice, also in one batch, counts once', async () => {
+test('a duplicate message counts once, even within one batch', async () => {
   const file = await registered();
   const message = received(reviewMessage(file.caseRef, intake.clock.now()));
   await reviews.record([message, message]);
   await reviews.record([message]);
   expect(await countOf('risk_review', file)).toBe(1);
-  expect(await intake.said('return.status-changed')).toHaveLength(1);
+  expect(await intake.sentMessages('return.status-changed')).toHaveLength(1);
 });
 
 test('a stale review is recorded and ignored; the highest version of the current revision counts', async () => {
@@ -127,7 +127,7 @@ test('a stale review is recorded and ignored; the highest version of the current
   expect(await rowOf(file)).toMatchObject({ state: 'blocked', state_reasons: expect.arrayContaining(['SG-01']) });
 });
 
-test('of several versions of one aggregate in a batch the highest wins', async () => {
+test('the highest version of an aggregate in a batch wins', async () => {
   const file = await registered();
   const first = requestMessage(file.caseRef, { services: [{ code: 'SV-03', reasons: ['x'] }] });
   await support.requested([
@@ -139,7 +139,7 @@ test('of several versions of one aggregate in a batch the highest wins', async (
   expect(rows).toEqual([{ version: 4, services: [] }]);
 });
 
-test('a withdrawal seen before its confirmation leaves a tombstone that the late confirmation does not raise', async () => {
+test('a withdrawal that arrives before its confirmation leaves a tombstone, which the late confirmation does not override', async () => {
   const file = await registered();
   await reviews.record([received(reviewMessage(file.caseRef, intake.clock.now()))]);
   await support.requested([received(requestMessage(file.caseRef))]);
@@ -151,7 +151,7 @@ test('a withdrawal seen before its confirmation leaves a tombstone that the late
   expect(await rowOf(file)).toMatchObject({ state: 'ready-for-decision' });
 });
 
-test('a declined service turns the standing, not the state', async () => {
+test('a declined service changes the safeguard status but not the case state', async () => {
   const file = await registered();
   await reviews.record([received(reviewMessage(file.caseRef, intake.clock.now()))]);
   await support.requested([received(requestMessage(file.caseRef))]);
@@ -169,7 +169,7 @@ test('a declined service turns the standing, not the state', async () => {
   expect(await countOf('support_decline', file)).toBe(1);
 });
 
-test('an answer about no case of ours goes to the dead letters, alone', async () => {
+test('a reply about an unknown case is rejected without affecting other messages', async () => {
   const file = await registered();
   const batch = [received(reviewMessage(file.caseRef, intake.clock.now())), received(reviewMessage(randomUUID(), intake.clock.now()))];
   await expect(reviews.record(batch)).rejects.toThrow(Reject);
@@ -182,7 +182,7 @@ test.each([
   ['withdrawn', withdrawalMessage],
   ['lapsed', lapseMessage],
 ])(
-  'support that is %s suspends an approval at once, says so and alerts; it comes back only by a human act (AL-07, AL-10)',
+  'support that is %s suspends an approval at once and raises alerts; only a user can restore the approval (AL-07, AL-10)',
   async (_, ending) => {
     const file = await registered();
     await reviews.record([received(reviewMessage(file.caseRef, intake.clock.now(), { reviewId: file.reviewId }))]);
@@ -190,32 +190,33 @@ test.each([
     const confirmation = confirmationMessage(file.caseRef, window);
     await support.confirmed([received(confirmation)]);
     await approve(acts, file);
-    await intake.forget();
-    // The approval was dated by the database's clock, which runs.
+    await intake.clearMessages();
+    // Advances the test clock, because the database timestamped the approval with its own running clock.
     intake.clock.set(testNow(1).toISOString());
     await support.ended([received(ending(confirmation))]);
     expect(await rowOf(file)).toMatchObject({ state: 'suspended', announced_state: 'suspended', attention: ['AL-07', 'AL-10'] });
-    expect((await intake.said()).map(({ type }) => type)).toEqual([
+    expect((await intake.sentMessages()).map(({ type }) => type)).toEqual([
       'return.status-changed',
       'return.suspended',
       'attention.raised',
       'attention.raised',
     ]);
-    const raised = await intake.said('attention.raised');
+    const raised = await intake.sentMessages('attention.raised');
     expect(raised.map(({ body }) => [body['code'], body['dedupeKey']])).toEqual([
       ['AL-07', `AL-07:${file.caseRef}`],
       ['AL-10', `AL-10:${file.caseRef}`],
     ]);
     expect(raised[0]!.body['reasons']).toEqual(expect.arrayContaining(['cause-support-ended', `by-${confirmation.organisation}`]));
-    // Whose promise ended is told once, by reintegration-partner: this one comes again, also 72 hours before she travels.
+    // The reintegration-partner service notifies the former partner once. This alert omits the partner, because the alert repeats 72 hours
+    // before travel.
     expect(raised[1]!.body['audience']).toEqual([{ role: 'officer', organisation: 'authority-north' }]);
     await support.confirmed([received(confirmationMessage(file.caseRef, window))]);
     expect(await rowOf(file)).toMatchObject({ state: 'suspended', attention: ['AL-07'] });
-    expect((await intake.said('attention.cleared')).map(({ body }) => body['dedupeKey'])).toEqual([`AL-10:${file.caseRef}`]);
+    expect((await intake.sentMessages('attention.cleared')).map(({ body }) => body['dedupeKey'])).toEqual([`AL-10:${file.caseRef}`]);
   },
 );
 
-test('a partner that has taken another’s place is decided on by people, in whatever order it is heard of; the first hears no more', async () => {
+test('a change of partner suspends the approval in any message order, and the former partner gets no more alerts', async () => {
   const file = await registered();
   await reviews.record([received(reviewMessage(file.caseRef, intake.clock.now(), { reviewId: file.reviewId }))]);
   await support.requested([received(requestMessage(file.caseRef))]);
@@ -223,27 +224,27 @@ test('a partner that has taken another’s place is decided on by people, in wha
   await support.confirmed([received(first)]);
   await approve(acts, file);
   await support.confirmed([received(Object.assign(confirmationMessage(file.caseRef, window), { organisation: 'ngo-lighthouse' }))]);
-  await intake.forget();
+  await intake.clearMessages();
   await support.ended([received(withdrawalMessage(first))]);
   expect(await rowOf(file)).toMatchObject({ state: 'suspended', attention: ['AL-07'] });
-  const told = JSON.stringify((await intake.said('attention.raised')).map(({ body }) => body['audience']));
-  expect([told.includes('ngo-lighthouse'), told.includes('ngo-harbour')]).toEqual([true, false]);
+  const audiences = JSON.stringify((await intake.sentMessages('attention.raised')).map(({ body }) => body['audience']));
+  expect([audiences.includes('ngo-lighthouse'), audiences.includes('ngo-harbour')]).toEqual([true, false]);
 });
 
-test('a newer review with the same outcome carries an approval on without a word to anybody', async () => {
+test('a newer review with the same outcome carries the approval forward without any message', async () => {
   const file = await registered();
   await reviews.record([received(reviewMessage(file.caseRef, intake.clock.now(), { reviewId: file.reviewId }))]);
   await support.requested([received(requestMessage(file.caseRef))]);
   await support.confirmed([received(confirmationMessage(file.caseRef, window))]);
   await approve(acts, file);
-  await intake.forget();
+  await intake.clearMessages();
   await reviews.record([received(reviewMessage(file.caseRef, intake.clock.now(), { version: 2 }))]);
   expect(await rowOf(file)).toMatchObject({ state: 'approved' });
-  expect(await intake.said()).toEqual([]);
+  expect(await intake.sentMessages()).toEqual([]);
   expect(await countOf('approval', file)).toBe(2);
 });
 
-describe('a change of the world that several returns come out otherwise by', () => {
+describe('a renewal that changes the review outcome of several returns', () => {
   const renewed = (files: readonly CaseFile[], version: number): Received<RiskReviewsRenewed> => {
     const data = renewalMessage(files, intake.clock.now(), version);
     return { id: randomUUID(), type: RiskReviewsRenewed.type, subject: data.outcomeDigest, time: '2026-01-01T00:00:00Z', attempt: 1, data };
@@ -257,27 +258,27 @@ describe('a change of the world that several returns come out otherwise by', () 
     return file;
   };
 
-  test('suspends each that was approved, and counts once', async () => {
+  test('suspends each approved return, and is recorded only once', async () => {
     const files = [await approved(), await approved(), await registered()];
-    await intake.forget();
+    await intake.clearMessages();
     const message = renewed(files, 2);
     await reviews.recordRenewed([message, message]);
     await reviews.recordRenewed([message]);
     expect(await Promise.all(files.map(async (file) => (await rowOf(file)).state))).toEqual(['suspended', 'suspended', 'blocked']);
-    expect((await intake.said('return.suspended')).map(({ body }) => body['caseRef']).sort()).toEqual(
+    expect((await intake.sentMessages('return.suspended')).map(({ body }) => body['caseRef']).sort()).toEqual(
       [files[0]!.caseRef, files[1]!.caseRef].sort(),
     );
     expect(await countOf('risk_review', files[2]!)).toBe(1);
   });
 
-  test('is overtaken by a newer review that came first', async () => {
+  test('is superseded by a newer review that arrived first', async () => {
     const file = await registered();
     await reviews.record([received(reviewMessage(file.caseRef, intake.clock.now(), { version: 3 }))]);
     await reviews.recordRenewed([renewed([file], 2)]);
     expect((await rowOf(file)).state).toBe('awaiting-support');
   });
 
-  test('one of them unknown here: its message is refused, whole, and the others count', async () => {
+  test('is rejected as a whole if one case is unknown, without affecting other messages', async () => {
     const [one, two] = [await registered(), await registered()];
     const stray = renewed([one, { ...one, caseRef: randomUUID() }], 1);
     await expect(reviews.recordRenewed([stray])).rejects.toThrow(Reject);
@@ -286,7 +287,7 @@ describe('a change of the world that several returns come out otherwise by', () 
   });
 });
 
-test('AL-02 and AL-03 follow the review: one alert for a cause, a new one for a new or recurring cause', async () => {
+test('reviews raise AL-02 and AL-03 once per cause, and again for a new or recurring cause', async () => {
   const file = await registered();
   let version = 0;
   const review = async (bars: string[], statedDangers: string[]) => {
@@ -294,7 +295,8 @@ test('AL-02 and AL-03 follow the review: one alert for a cause, a new one for a 
     const message = reviewMessage(file.caseRef, intake.clock.now(), { compact, version: (version += 1), overallLevel: 'high' });
     await reviews.record([received(Object.assign(message, { statedDangers }))]);
   };
-  const raised = async () => (await intake.said('attention.raised')).map(({ body }) => [body['code'], ...(body['reasons'] as string[])]);
+  const raised = async () =>
+    (await intake.sentMessages('attention.raised')).map(({ body }) => [body['code'], ...(body['reasons'] as string[])]);
   await review(['SG-16', 'SG-20'], ['RF-02']);
   await review(['SG-16', 'SG-20'], ['RF-02']);
   await review(['SG-16'], ['RF-02']);
@@ -302,15 +304,15 @@ test('AL-02 and AL-03 follow the review: one alert for a cause, a new one for a 
     ['AL-02', 'SG-16', 'SG-20'],
     ['AL-03', 'RF-02'],
   ]);
-  expect(await intake.said('attention.cleared')).toEqual([]);
+  expect(await intake.sentMessages('attention.cleared')).toEqual([]);
   await review(['SG-16', 'SG-20'], ['RF-02']);
   expect((await raised()).slice(2)).toEqual([['AL-02', 'SG-16', 'SG-20']]);
   await review([], []);
   expect((await rowOf(file)).attention).toEqual([]);
-  expect(await intake.said('attention.cleared')).toHaveLength(3);
+  expect(await intake.sentMessages('attention.cleared')).toHaveLength(3);
 });
 
-test('somebody arrives whose departure nobody recorded: not arrived, halted, and never silent (AL-16)', async () => {
+test('an arrival without a recorded departure holds the case and raises an alert instead of marking it arrived (AL-16)', async () => {
   const file = await registered();
   const arrival = messageOf(ArrivalConfirmed, {
     caseRef: file.caseRef,
@@ -322,10 +324,10 @@ test('somebody arrives whose departure nobody recorded: not arrived, halted, and
   });
   await arrivals.confirmed([received(arrival)]);
   expect(await rowOf(file)).toMatchObject({ state: 'under-review' });
-  expect((await intake.said('attention.raised')).map(({ body }) => body['code'])).toEqual(['AL-41', 'AL-16']);
+  expect((await intake.sentMessages('attention.raised')).map(({ body }) => body['code'])).toEqual(['AL-41', 'AL-16']);
 });
 
-test('after a departure outside, arrival and follow-up go on', async () => {
+test('arrival and follow-up are still recorded after a departure without clearance', async () => {
   const file = await registered();
   const actId = randomUUID();
   await acts.query(
@@ -355,14 +357,14 @@ test('after a departure outside, arrival and follow-up go on', async () => {
   expect(await rowOf(file)).toMatchObject({ state: 'in-follow-up' });
 });
 
-test('a batch of 128 cases commits as one', async () => {
+test('a batch of 128 cases commits in one transaction', async () => {
   const files: CaseFile[] = [];
   for (let index = 0; index < 128; index += 1) files.push(await registered());
-  await intake.forget();
+  await intake.clearMessages();
   await reviews.record(files.map((file) => received(reviewMessage(file.caseRef, intake.clock.now()))));
   const { rows } = await intake.outside.query('SELECT DISTINCT state, xmin FROM planned_return WHERE return_id = ANY ($1)', [
     files.map(({ returnId }) => returnId),
   ]);
   expect(rows).toEqual([expect.objectContaining({ state: 'awaiting-support' })]);
-  expect(await intake.said('return.status-changed')).toHaveLength(128);
+  expect(await intake.sentMessages('return.status-changed')).toHaveLength(128);
 });

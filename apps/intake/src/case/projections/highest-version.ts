@@ -1,7 +1,4 @@
-/**
- * One message per aggregate, the one of the highest version: what a batch is reduced to before its statement runs.
- * The others are superseded by it and change nothing.
- */
+/** Reduces a batch to the message with the highest version for each aggregate. The superseded messages would change nothing. */
 export function highestVersions<T extends { readonly version: number }>(messages: readonly T[], aggregateOf: (message: T) => string): T[] {
   const highest = new Map<string, T>();
   for (const message of messages) {

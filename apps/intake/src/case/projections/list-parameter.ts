@@ -1,15 +1,15 @@
-/** Separates the members of a list parameter; JSON escapes it and no code or text of a message that passed its class holds it. */
+/** Separates the members of a list parameter. JSON escapes this character, and no validated message contains it. */
 const SEPARATOR = '\u001f';
 
 /** SQL that reads a list parameter as an array of the given type; null members come as null. */
 export const listOfType = (parameter: number, type: string): string => `string_to_array($${String(parameter)}, chr(31), '')::${type}[]`;
 
-/** Milliseconds of an instant, read by `to_timestamp(… / 1000)`: a number is written and read in less time than its text. */
+/** Converts a date to milliseconds, for `to_timestamp(… / 1000)`. A number is faster to write and parse than a date string. */
 export const millisecondsOf = (instant: Date | null): number | null => instant?.getTime() ?? null;
 
 /**
- * A column of a batch as one text. An array parameter would be quoted and escaped member by member, with regular expressions: a
- * tenth of the time of a batch. An empty text means null, so a member that may be empty does not travel this way.
+ * Joins one column of a batch into a single string. This avoids the cost of quoting and escaping each member of an array parameter. An
+ * empty string is read as null, so do not use this for values that may be empty.
  */
 export function listParameter(values: readonly (string | number | boolean | null)[]): string {
   const joined = values.join(SEPARATOR);

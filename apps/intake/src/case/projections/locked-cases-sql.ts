@@ -1,12 +1,12 @@
 import { listOfType } from './list-parameter.js';
 
 /**
- * The cases of the references in $1, and those of them that are not erased. The lock comes with the write, in order of id; the database
- * settles approvals that fall after the statement.
+ * SQL for two CTEs: `locked` holds the cases with the references in $1, and `kept` those that are not erased. Cases are locked in id order
+ * together with the write. The database re-evaluates approvals after the statement.
  */
-export const LOCKED = `locked AS MATERIALIZED (
+export const LOCKED_CASES = `locked AS MATERIALIZED (
     SELECT return_id, case_ref, state FROM planned_return WHERE case_ref = ANY (${listOfType(1, 'uuid')}) ORDER BY return_id FOR UPDATE
   ), kept AS (
-    -- Who promised what, where and when, went with an erased person; what comes late does not bring it back.
+    -- Erasure deletes the details of support confirmations. A late message must not restore them.
     SELECT * FROM locked l WHERE l.state <> 'closed' OR (SELECT true FROM erasure e WHERE e.return_id = l.return_id AND e.part = 'file') IS NULL
   )`;

@@ -1,21 +1,21 @@
 import type { Tx } from '@safeguard/persistence';
 
-export interface StandingStop {
+export interface ActiveStop {
   readonly stopId: string;
   readonly stoppedBy: string;
   readonly actId: string;
   readonly cause: string;
   readonly stoppedAt: Date;
   readonly whose: string;
-  /** Whose stop the action says it is: an officer may record the person's. */
+  /** Who requested the stop, according to the action. An officer may record a stop for the person. */
   readonly requestedBy: string | null;
   readonly organisation: string | null;
-  /** Its reasons. */
+  /** The encrypted reasons for the stop. */
   readonly sealed: Buffer | null;
   readonly wordsLost: boolean;
 }
 
-export interface LiftedStop extends StandingStop {
+export interface LiftedStop extends ActiveStop {
   readonly liftedAt: Date;
   readonly liftingActId: string;
   readonly liftingSealed: Buffer | null;
@@ -24,9 +24,12 @@ export interface LiftedStop extends StandingStop {
 const STOP_COLUMNS = `s.stop_id AS "stopId", s.stopped_by AS "stoppedBy", s.act_id AS "actId", s.cause, s.stopped_at AS "stoppedAt",
   s.stopped_role AS whose, w.whose AS "requestedBy", w.organisation, w.sealed, (w.payload ? 'wordsLost') IS TRUE AS "wordsLost"`;
 
-/** Stops that nobody has ended; an end taken back lets its stop stand again. Holds for a linked case or a referral end in their own way. */
-export function standingStops(tx: Tx, returnId: string): Promise<StandingStop[]> {
-  return tx.query<StandingStop[]>(
+/**
+ * Returns the active stops, including those whose end was retracted. Holds for a linked case or a referral are left out, because they end
+ * differently.
+ */
+export function activeStops(tx: Tx, returnId: string): Promise<ActiveStop[]> {
+  return tx.query<ActiveStop[]>(
     `SELECT ${STOP_COLUMNS}
        FROM stop s LEFT JOIN act w ON w.return_id = s.return_id AND w.act_id = s.act_id
       WHERE s.return_id = $1 AND s.cause NOT IN ('same-person', 'referral')

@@ -1,11 +1,11 @@
 import type { Tx } from '@safeguard/persistence';
 import type { CaseSnapshot } from './case-snapshot.js';
-import { liftedStops, standingStops } from './active-stops.queries.js';
-import type { LiftedStop, StandingStop } from './active-stops.queries.js';
+import { liftedStops, activeStops } from './active-stops.queries.js';
+import type { LiftedStop, ActiveStop } from './active-stops.queries.js';
 
-export { liftedStops, standingStops };
-export type { LiftedStop, StandingStop };
+export { liftedStops, activeStops };
+export type { LiftedStop, ActiveStop };
 
-/** Most cases have no halt, and nothing is asked for those. */
-export const stopsOf = (tx: Tx, { returnId, halts }: CaseSnapshot): Promise<StandingStop[]> =>
-  halts.length === 0 ? Promise.resolve([]) : standingStops(tx, returnId);
+/** Skips the query for a case without holds, which is the usual case. */
+export const stopsOf = (tx: Tx, { returnId, halts }: CaseSnapshot): Promise<ActiveStop[]> =>
+  halts.length === 0 ? Promise.resolve([]) : activeStops(tx, returnId);

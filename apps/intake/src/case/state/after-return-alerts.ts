@@ -7,7 +7,7 @@ interface About {
   readonly at: string;
 }
 
-/** The partner's report and intake's own timer share this key, so the lawyer gets one alert. */
+/** The deduplication key shared by the partner's report and intake's own timer, so that the lawyer gets only one alert. */
 const missedKey = (caseRef: string): string => `AL-74:arrival:${caseRef}`;
 
 const alertOf = ({ caseRef, authority, country, at }: About, dedupeKey: string, reason: string): AttentionRaised =>
@@ -19,14 +19,17 @@ const alertOf = ({ caseRef, authority, country, at }: About, dedupeKey: string, 
 
 export const missedArrivalAlert = (about: About): AttentionRaised => alertOf(about, missedKey(about.caseRef), 'arrival-missed');
 
-/** `subject` tells one report from the next. */
+/** `subject` distinguishes one report from the next. */
 export const harmAlert = (about: About, subject: string, reason = 'harm-reported'): AttentionRaised =>
   alertOf(about, `AL-74:${subject}:${about.caseRef}`, reason);
 
 export const arrivalNoLongerMissed = (caseRef: string, at: string): AttentionCleared =>
   messageOf(AttentionCleared, { dedupeKey: missedKey(caseRef), at });
 
-/** What the lawyer and guardian get beside one of intake's own alerts: an overdue arrival, an untraceable person, or a death. */
+/**
+ * Returns the alert for the lawyer and guardian that accompanies an intake alert about an overdue arrival, an untraceable person or a
+ * death.
+ */
 export function forRepresentatives(message: object): AttentionRaised[] {
   if (!(message instanceof AttentionRaised) || message.caseRef === null) return [];
   const { code, caseRef, authority = null, country, at, reasons } = message;

@@ -1,5 +1,5 @@
 import { AttentionRaised } from '@safeguard/contracts';
-import { after, CURRENT, DAY, NOW, readyCase, reviewed, safeguards } from '../../../test/standing.js';
+import { after, CURRENT, DAY, NOW, readyCase, reviewed, safeguards } from '../../../test/snapshots.js';
 import type { CaseSnapshot, CurrentRevision } from './case-snapshot.js';
 import { deriveState } from './return-state.js';
 import { stateChange } from './state-change.js';
@@ -7,7 +7,7 @@ import { statementsIn } from './statements.js';
 
 const bar = (code: string, standing: 'unanswered' | 'pending' | 'adverse') =>
   safeguards({ open: [{ code, standing, effect: 'absolute-bar' }] });
-/** Nothing is known yet: the review reads that as a barred, high-risk return of a possible child. */
+/** The review of a case with no known facts: a barred, high-risk return of a possible child. */
 const INCOMPLETE = reviewed({
   overallLevel: 'high',
   factors: ['RF-02?'],
@@ -31,12 +31,17 @@ test('unknown facts raise no alert, whether the basis is voluntary or not yet st
   expect(raised(caseWith({ ownWish: false }))).toEqual([]);
 });
 
-test('unknown facts alert for a forced return and for a detained person', () => {
+test('unknown facts raise an alert for a forced return and for a detained person', () => {
   expect(raised(caseWith({ ownWish: false, isForced: true }))).toEqual(onUnknowns('forced'));
   expect(raised(caseWith({ isDetained: true }))).toEqual([...onUnknowns('detained'), 'AL-47 voluntary-in-detention']);
 });
 
-test('unknown facts alert by timer seven days before travel', () => {
+test('missing support is not reported as a legal bar that has not been ruled out', () => {
+  const alerts = raised(caseWith({ ownWish: false, isForced: true }, reviewed({ safeguards: bar('SG-34', 'unanswered') })));
+  expect(alerts.filter((alert) => alert.startsWith('AL-02'))).toEqual([]);
+});
+
+test('unknown facts raise an alert on a timer seven days before travel', () => {
   const snapshot = caseWith({});
   const due = deriveState(snapshot, NOW).nextChangeAt!;
   expect(due).toEqual(after(-7 * DAY, new Date(CURRENT.window!.earliest)));
@@ -68,14 +73,14 @@ test.each([
   expect(raised(caseWith(current, { ...INCOMPLETE, ...review }))).toEqual(alerts);
 });
 
-test('alerts neither close nor repeat while a save waits for its review', () => {
+test('alerts are neither cleared nor repeated while a saved revision waits for its review', () => {
   const attention = ['AL-02#SG-20', 'AL-03#RF-02', 'AL-04#'];
   const saved = change({ ...caseWith({}, null, attention), revision: 2, additiveSince: 2 });
   expect(saved.attention).toEqual(attention);
   expect(saved.messages.filter((each) => 'dedupeKey' in each)).toEqual([]);
 });
 
-test('a stated danger alerts although unknown facts already did, and an alert of an older version is not repeated', () => {
+test('a stated danger raises an alert even after one for unknown facts, and an older version’s alert is not repeated', () => {
   const threatened = { ...INCOMPLETE, statedDangers: ['RF-02'] };
   expect(raised(caseWith({ isForced: true }, threatened, ['AL-02#', 'AL-03#', 'AL-04#']))).toEqual(['AL-03 RF-02']);
   expect(raised(caseWith({}, threatened, ['AL-03']))).toEqual([]);

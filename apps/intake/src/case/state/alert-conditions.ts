@@ -1,27 +1,35 @@
 import { addDaysTo, ALERTS, BEFORE_DEPARTURE, causeAsReasons, dayOf, HOUR_MS, startOf } from '@safeguard/contracts';
 import type { AlertCode, ReturnState, Severity } from '@safeguard/contracts';
-import { standingObjections } from '../clearance/clearance.js';
+import { activeObjections } from '../clearance/clearance.js';
 import type { Clearance } from '../clearance/clearance.js';
-import { awaitedFirst, hasLapsed, needsSecondSignature, pendingFirst, voluntarinessDoubts } from '../approval-rules/signature-obstacles.js';
+import {
+  countersignableFirst,
+  hasLapsed,
+  needsSecondSignature,
+  pendingFirstSignature,
+  voluntarinessDoubts,
+} from '../approval-rules/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, EVIDENCE_WARNING_DAYS, PLANNED_DATE_WARNING_DAYS } from '../time/timers.js';
+import { awaitedAfterRefusal } from './after-refusal.js';
 import { alertOf, keyWithCauses } from './alert-keys.js';
 import type { ApprovalStatus } from './approval-status.js';
 import type { CaseSnapshot } from './case-snapshot.js';
-import { silentFrom, unrecordedFrom } from './overdue-arrival.js';
+import { hasClosingTask } from './closing-task.js';
+import { arrivalOverdueAt, departureUnrecordedAt } from './overdue-arrival.js';
 import { isHighLevel, openBars, statedConcerns } from './stated-concerns.js';
 import { suspensionCause } from './suspension-cause.js';
 
-/** An alert that the record and the time ask for; it clears by itself when its cause is gone. */
-export interface Attention {
+/** An alert condition that follows from the case and the time. It clears automatically when its cause is gone. */
+export interface AlertCondition {
   readonly code: AlertCode;
   /** Code, and subject where one case can raise several: `AL-12:<objectionId>`. Stored per return; see `alert-keys.ts`. */
   readonly key: string;
-  /** The stated causes of an alert that is raised again only for a new one. */
+  /** The alert's stated causes. Such an alert is raised again only when a new cause appears. */
   readonly causes?: readonly string[];
   readonly severity: Severity;
   readonly reasons: readonly string[];
   readonly dueAt: Date | null;
-  /** Where it is for fewer than its code is. */
+  /** The roles to alert, if fewer than the alert code's usual audience. */
   readonly roles?: readonly string[];
 }
 
@@ -29,7 +37,11 @@ export function isBeforeDeparture(state: ReturnState): boolean {
   return (BEFORE_DEPARTURE as readonly ReturnState[]).includes(state);
 }
 
-function raise(code: AlertCode, reasons: readonly string[], more: { subject?: string; severity?: Severity; dueAt?: Date } = {}): Attention {
+function raise(
+  code: AlertCode,
+  reasons: readonly string[],
+  more: { subject?: string; severity?: Severity; dueAt?: Date } = {},
+): AlertCondition {
   return {
     code,
     key: more.subject === undefined ? code : `${code}:${more.subject}`,
@@ -39,12 +51,12 @@ function raise(code: AlertCode, reasons: readonly string[], more: { subject?: st
   };
 }
 
-/** Kinds whose longest record ends within a fortnight and before the planned date. */
-export function evidenceEnding(standing: CaseSnapshot, at: Date): string[] {
-  const window = standing.current?.window;
+/** Returns the evidence kinds whose longest-valid record expires within two weeks and before the last travel date. */
+export function expiringEvidence(snapshot: CaseSnapshot, at: Date): string[] {
+  const window = snapshot.current?.window;
   if (window === undefined || window === null) return [];
   const soon = dayOf(addDaysTo(at, EVIDENCE_WARNING_DAYS));
-  return Object.entries(standing.current?.evidenceEnds ?? {})
+  return Object.entries(snapshot.current?.evidenceEnds ?? {})
     .filter(([, end]) => end !== null && end >= dayOf(at) && end <= soon && end < window.latest)
     .map(([kind]) => kind)
     .sort();
@@ -55,33 +67,36 @@ function isTravelNear({ current }: CaseSnapshot, at: Date): boolean {
   return earliest !== undefined && addDaysTo(startOf(earliest), -PLANNED_DATE_WARNING_DAYS) <= at;
 }
 
-/** Why even an unknown fact must alert. Empty for an ordinary assessment in progress. */
-function urgencyOf(standing: CaseSnapshot, at: Date): string[] {
+/** Returns the reasons why even unknown facts must raise an alert. Empty for an ordinary assessment in progress. */
+function urgencyOf(snapshot: CaseSnapshot, at: Date): string[] {
   return [
-    ...(standing.current?.isForced === true ? ['forced'] : []),
-    ...(standing.current?.isDetained === true ? ['detained'] : []),
-    ...(isTravelNear(standing, at) ? ['travel-near'] : []),
+    ...(snapshot.current?.isForced === true ? ['forced'] : []),
+    ...(snapshot.current?.isDetained === true ? ['detained'] : []),
+    ...(isTravelNear(snapshot, at) ? ['travel-near'] : []),
   ];
 }
 
-const forCauses = (code: AlertCode, causes: readonly string[], reasons = causes): Attention => ({
+const forCauses = (code: AlertCode, causes: readonly string[], reasons = causes): AlertCondition => ({
   ...raise(code, reasons),
   key: keyWithCauses(code, causes),
   causes,
 });
 
 /** AL-02 to AL-04. A stated cause alerts at once; unknown facts alert only in an urgent case. */
-function ofConcerns(standing: CaseSnapshot, judged: Clearance, at: Date): Attention[] {
-  const { review, stored } = standing;
-  const { bars, dangers, child } = statedConcerns(standing, judged);
-  const urgency = urgencyOf(standing, at);
-  const alert = (code: AlertCode, stated: readonly string[], unknown: readonly string[] | null): Attention[] => {
+function concernAlerts(snapshot: CaseSnapshot, clearance: Clearance, at: Date): AlertCondition[] {
+  const { review, stored } = snapshot;
+  const { bars, dangers, child } = statedConcerns(snapshot, clearance);
+  const urgency = urgencyOf(snapshot, at);
+  const alert = (code: AlertCode, stated: readonly string[], unknown: readonly string[] | null): AlertCondition[] => {
     if (stated.length > 0) return [forCauses(code, stated)];
-    // Every save starts a new review. The alert stays as it is until that arrives.
+    // Keeps the alert unchanged until the review arrives, because every save starts a new review.
     if (review === null) return stored.attention.filter((key) => alertOf(key) === code).map((key) => ({ ...raise(code, []), key }));
     return unknown === null || urgency.length === 0 ? [] : [forCauses(code, [], ['incomplete', ...urgency, ...unknown])];
   };
-  const unknownBars = openBars(judged).map(({ code }) => code);
+  // Missing support is not a legal bar, even if no partner can confirm it for the present travel dates. It has its own alerts.
+  const unknownBars = openBars(clearance)
+    .filter(({ code, awaits }) => code !== 'SG-34' && awaits.length === 0)
+    .map(({ code }) => code);
   return [
     ...alert('AL-02', bars, unknownBars.length > 0 ? unknownBars : null),
     ...alert('AL-03', dangers, review !== null && isHighLevel(review) ? review.factors.map((factor) => factor.replace('?', '')) : null),
@@ -89,109 +104,137 @@ function ofConcerns(standing: CaseSnapshot, judged: Clearance, at: Date): Attent
   ];
 }
 
-/** AL-07 lists the cause first, then the guards and safeguards that it reopened. */
-function ofSuspension(standing: CaseSnapshot, state: ReturnState, status: ApprovalStatus): Attention[] {
+/** The suspension alert (AL-07) lists the cause first, then the guards and safeguards that it reopened. */
+function suspensionAlerts(snapshot: CaseSnapshot, state: ReturnState, status: ApprovalStatus): AlertCondition[] {
   if (state !== 'suspended' || status.is !== 'suspended') return [];
-  const codes = standing.approval?.suspension?.causes ?? status.causes;
-  const cause = suspensionCause(codes, standing.approval?.changes ?? {});
+  const codes = snapshot.approval?.suspension?.causes ?? status.causes;
+  const cause = suspensionCause(codes, snapshot.approval?.changes ?? {});
   return [raise('AL-07', [...causeAsReasons(cause), ...codes.filter((code) => /^[A-Za-z0-9-]{1,40}$/.test(code))])];
 }
 
 const stillLost = ({ lostServices }: CaseSnapshot, { cover }: Clearance): string[] =>
   cover.uncovered.filter((service) => lostServices.includes(service));
 
-/** The critical AL-10 is intake's alone and ends with the departure: the loss goes on under the key that reintegration-partner clears. */
-export function leftWithoutSupport(standing: CaseSnapshot, judged: Clearance): Attention[] {
-  if (standing.departure === null || !standing.stored.attention.includes('AL-10:critical')) return [];
-  const lost = stillLost(standing, judged);
+/**
+ * Keeps the alert for lost support (AL-10) active after departure. Intake's own critical alert ends at departure, so the alert continues
+ * under the key that reintegration-partner clears.
+ */
+export function leftWithoutSupport(snapshot: CaseSnapshot, clearance: Clearance): AlertCondition[] {
+  if (snapshot.departure === null || !snapshot.stored.attention.includes('AL-10:critical')) return [];
+  const lost = stillLost(snapshot, clearance);
   return lost.length === 0 ? [] : [raise('AL-10', lost, { severity: 'critical' })];
 }
 
-function ofSupport(standing: CaseSnapshot, judged: Clearance, at: Date): Attention[] {
-  const lost = stillLost(standing, judged);
+function supportAlerts(snapshot: CaseSnapshot, clearance: Clearance, at: Date): AlertCondition[] {
+  const lost = stillLost(snapshot, clearance);
   if (lost.length === 0) return [];
-  const earliest = standing.current?.window?.earliest;
+  const earliest = snapshot.current?.window?.earliest;
   const near = earliest !== undefined && startOf(earliest).getTime() - at.getTime() <= CRITICAL_BEFORE_TRAVEL_HOURS * HOUR_MS;
-  return [near ? raise('AL-10', lost, { subject: 'critical', severity: 'critical' }) : raise('AL-10', lost)];
+  // The reason `travel-near` distinguishes this alert from the one in which reintegration-partner reports the loss itself.
+  return [near ? raise('AL-10', ['travel-near', ...lost], { subject: 'critical', severity: 'critical' }) : raise('AL-10', lost)];
 }
 
-function ofTime(standing: CaseSnapshot, state: ReturnState, judged: Clearance, at: Date): Attention[] {
-  const { current } = standing;
+function deadlineAlerts(snapshot: CaseSnapshot, state: ReturnState, clearance: Clearance, at: Date): AlertCondition[] {
+  const { current } = snapshot;
   const earliest = current?.window?.earliest;
-  const near = earliest !== undefined && isTravelNear(standing, at);
-  const open = judged.open.filter(({ effect }) => effect !== 'advisory').map(({ code }) => code);
-  const pending = pendingFirst(standing);
-  const awaited = state === 'ready-for-decision' ? awaitedFirst(standing, at) : null;
-  const ending = evidenceEnding(standing, at);
-  const late = standingObjections(standing).filter(({ resolution, lodgedAt }) => resolution === null && dueAt('T-07', lodgedAt) <= at);
+  const near = earliest !== undefined && isTravelNear(snapshot, at);
+  const open = clearance.open.filter(({ effect }) => effect !== 'advisory').map(({ code }) => code);
+  const pending = pendingFirstSignature(snapshot);
+  const awaited = state === 'ready-for-decision' ? countersignableFirst(snapshot, at) : null;
+  const ending = expiringEvidence(snapshot, at);
+  const late = activeObjections(snapshot).filter(({ resolution, lodgedAt }) => resolution === null && dueAt('T-07', lodgedAt) <= at);
   return [
-    ...(near && (open.length > 0 || standing.review === null) ? [raise('AL-05', open, { dueAt: startOf(earliest) })] : []),
-    ...(state === 'under-review' && current !== null && dueAt('T-01', current.recordedAt) <= at && standing.review === null
+    ...(near && (open.length > 0 || snapshot.review === null) ? [raise('AL-05', open, { dueAt: startOf(earliest) })] : []),
+    ...(state === 'under-review' && current !== null && dueAt('T-01', current.recordedAt) <= at && snapshot.review === null
       ? [raise('AL-26', ['T-01'])]
       : []),
-    ...(pending !== null && hasLapsed(pending, at) && needsSecondSignature(standing) ? [raise('AL-24', ['T-06'])] : []),
+    ...(pending !== null && hasLapsed(pending, at) && needsSecondSignature(snapshot) ? [raise('AL-24', ['T-06'])] : []),
     ...(awaited === null ? [] : [raise('AL-85', [], { dueAt: awaited.lapsesAt })]),
     ...(ending.length > 0 ? [raise('AL-25', ending)] : []),
     ...late.map(({ objectionId }) => raise('AL-12', ['T-07'], { subject: objectionId })),
   ];
 }
 
-/** The alert of the order names no case, and anybody's officer ends it: this one is for those who can hold her or turn her back. */
-const suspendedOnTheWay = (scope: string): Attention => ({
+/**
+ * Builds a case alert that reaches the people who can stop the journey. The alert for the suspension order itself names no case, and any
+ * authority's officer can end it.
+ */
+const suspendedOnTheWay = (scope: string): AlertCondition => ({
   ...raise('AL-08', ['G-08'], { subject: scope, severity: 'critical' }),
   roles: ['officer', 'monitor'],
 });
 
-/** Whoever took on one report of danger has not heard the next. One alert for all: a partner can report as often as it likes. */
-function ofDangers({ halts }: CaseSnapshot, first: Attention): Attention[] {
+/**
+ * Raises the alert again for each new report of danger, because the user who took the previous alert has not seen the new report. All
+ * reports share one alert, because a partner can send any number of them.
+ */
+function dangerAlerts({ halts }: CaseSnapshot, first: AlertCondition): AlertCondition[] {
   const reports = halts.filter((halt) => halt === 'not-safe').length;
   if (reports === 0) return [];
   return [reports === 1 ? first : { ...first, key: `${first.key}#${reports}` }];
 }
 
-function ofJourney(standing: CaseSnapshot, state: ReturnState, at: Date): Attention[] {
-  const { departure, halts } = standing;
+function journeyAlerts(snapshot: CaseSnapshot, state: ReturnState, at: Date): AlertCondition[] {
+  const { departure, halts } = snapshot;
   if (departure === null || (state !== 'departed' && state !== 'departed-outside')) return [];
   return [
-    // Critical: had the partner spoken, the alert would be there already and this one change nothing; so nobody may be waiting at all.
-    ...(silentFrom(departure) <= at ? [raise('AL-17', ['T-10'], { severity: 'critical' })] : []),
-    ...ofDangers(standing, raise('AL-36', ['not-safe'], { subject: 'not-safe' })),
+    // The alert is critical because the partner has also reported nothing; otherwise the alert would already exist. Possibly nobody is
+    // waiting for the person.
+    ...(arrivalOverdueAt(departure) <= at ? [raise('AL-17', ['T-10'], { severity: 'critical' })] : []),
+    ...dangerAlerts(snapshot, raise('AL-36', ['not-safe'], { subject: 'not-safe' })),
     ...halts.filter((halt) => halt === 'authority' || halt === 'destination').map(suspendedOnTheWay),
   ];
 }
 
-function ofBooking(standing: CaseSnapshot, at: Date): Attention[] {
-  const from = unrecordedFrom(standing);
+function bookingAlerts(snapshot: CaseSnapshot, at: Date): AlertCondition[] {
+  const from = departureUnrecordedAt(snapshot);
   return from !== null && from <= at ? [raise('AL-17', ['departure-unrecorded'], { subject: 'unrecorded' })] : [];
+}
+
+/** Each further outdated report raises the alert again. A report that the assessor knew to be outdated raises none. */
+function sourceAlerts({ outdatedSources }: CaseSnapshot): AlertCondition[] {
+  const reports = outdatedSources?.sinceSigning ?? 0;
+  return reports === 0 ? [] : [raise('AL-118', [], { subject: String(reports) })];
+}
+
+function refusalAlerts(snapshot: CaseSnapshot, state: ReturnState, at: Date): AlertCondition[] {
+  const awaited = awaitedAfterRefusal(snapshot, state);
+  return awaited !== null && awaited.overdueAt <= at ? [raise('AL-133', [], { subject: awaited.step })] : [];
 }
 
 const ENDED: readonly ReturnState[] = ['refused', 'withdrawn', 'closed'];
 
-const ofTransfer = ({ awaitsOfficer }: CaseSnapshot, state: ReturnState): Attention[] =>
+const transferAlerts = ({ awaitsOfficer }: CaseSnapshot, state: ReturnState): AlertCondition[] =>
   awaitsOfficer === true && !ENDED.includes(state) ? [raise('AL-80', [])] : [];
 
-/**
- * Alerts of docs/reference/generated/alerts.md that follow from the record and the time, of which intake is the owner.
- */
-export function attentionOf(
-  standing: CaseSnapshot,
+/** Returns intake's alert conditions for the case at this time (docs/reference/generated/alerts.md). */
+export function alertConditionsOf(
+  snapshot: CaseSnapshot,
   state: ReturnState,
-  judged: Clearance,
+  clearance: Clearance,
   approval: ApprovalStatus,
   at: Date,
-): Attention[] {
-  if (!isBeforeDeparture(state)) return [...ofJourney(standing, state, at), ...ofBooking(standing, at), ...ofTransfer(standing, state)];
-  const doubts = voluntarinessDoubts(standing);
+): AlertCondition[] {
+  if (!isBeforeDeparture(state))
+    return [
+      ...journeyAlerts(snapshot, state, at),
+      ...bookingAlerts(snapshot, at),
+      ...transferAlerts(snapshot, state),
+      ...refusalAlerts(snapshot, state, at),
+      ...(hasClosingTask(snapshot, state, at) ? [raise('AL-100', [])] : []),
+    ];
+  const doubts = voluntarinessDoubts(snapshot);
   return [
-    ...ofBooking(standing, at),
-    ...(standing.halts.includes('same-person') ? [raise('AL-29', ['G-08', 'same-person'])] : []),
-    ...(standing.halts.includes('papers-in-doubt') ? [raise('AL-39', ['G-08'])] : []),
-    ...ofDangers(standing, raise('AL-41', ['G-08'])),
-    ...ofConcerns(standing, judged, at),
+    ...bookingAlerts(snapshot, at),
+    ...(snapshot.halts.includes('same-person') ? [raise('AL-29', ['G-08', 'same-person'])] : []),
+    ...(snapshot.halts.includes('papers-in-doubt') ? [raise('AL-39', ['G-08'])] : []),
+    ...dangerAlerts(snapshot, raise('AL-41', ['G-08'])),
+    ...concernAlerts(snapshot, clearance, at),
     ...(doubts.length > 0 ? [forCauses('AL-47', doubts)] : []),
-    ...ofSuspension(standing, state, approval),
-    ...ofSupport(standing, judged, at),
-    ...ofTime(standing, state, judged, at),
-    ...ofTransfer(standing, state),
+    ...suspensionAlerts(snapshot, state, approval),
+    ...supportAlerts(snapshot, clearance, at),
+    ...sourceAlerts(snapshot),
+    ...deadlineAlerts(snapshot, state, clearance, at),
+    ...transferAlerts(snapshot, state),
   ];
 }

@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** By case, the authority that has it now. */
+/** Returns the current authority of each case, keyed by case reference. */
 export async function authoritiesOf(tx: Tx, caseRefs: readonly string[]): Promise<ReadonlyMap<string, string>> {
   if (caseRefs.length === 0) return new Map();
   const rows = await tx.query<{ caseRef: string; organisation: string }[]>(

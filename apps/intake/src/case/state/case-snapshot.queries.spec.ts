@@ -6,7 +6,7 @@ import { act, approve, Connections, givenCase } from '../../../test/case-file.js
 
 const OTHERS = 'generate_series(1, 20000)';
 const ID = 'gen_random_uuid()';
-const GENERAL_STOP = `
+const MORATORIUM = `
   INSERT INTO suspension_order (suspension_order_id, organisation, source, ordered_by, ordered_role, ordered_organisation, reasons, ordered_at)
   VALUES (${ID}, 'authority-north', 'monitor', 'm', 'monitor', 'm', repeat('sealed', 10), guard_now())`;
 
@@ -21,13 +21,13 @@ afterAll(async () => {
   await database.drop();
 });
 
-/** On a new connection, which has kept no plan. */
+/** Uses a new connection, which has no cached query plan. */
 async function pagesOf(role: 'owner' | 'intake_projections', statement: string, returnId: string): Promise<number> {
   const client = await connections.open(role);
   return pagesReadBy(client, () => client.query(statement, [[returnId]]));
 }
 
-test('the standing of a case costs the same when thousands of others were stopped and suspended', async () => {
+test('loading a case snapshot costs the same when thousands of other cases were stopped and suspended', async () => {
   const [acts, outside] = [await connections.open('intake_acts'), await connections.open('super')];
   const file = await givenCase(acts, await connections.open('intake_projections'));
   await approve(acts, file);
@@ -45,7 +45,7 @@ test('the standing of a case costs the same when thousands of others were stoppe
   expect((await pages()) - alone).toBeLessThan(40);
 });
 
-test('so does the question who may not sign, among the acts of a small authority', async () => {
+test('finding the accounts barred from signing costs the same when a small authority has many other actions', async () => {
   const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
   const pages = () => pagesOf('owner', 'SELECT linked_case_unblockers(id) FROM unnest($1::uuid[]) id', file.returnId);
   const alone = await pages();
@@ -56,7 +56,7 @@ test('so does the question who may not sign, among the acts of a small authority
   expect((await pages()) - alone).toBeLessThan(40);
 });
 
-test('so does the search for her other files, when thousands of others are linked', async () => {
+test('finding linked cases costs the same when thousands of other cases are linked', async () => {
   const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
   const pages = () => pagesOf('owner', 'SELECT link_and_hold_cases($1)', file.returnId);
   const alone = await pages();
@@ -67,7 +67,7 @@ test('so does the search for her other files, when thousands of others are linke
   expect((await pages()) - alone).toBeLessThan(40);
 });
 
-test('what one file has left out of another is asked once for each pair of a batch, and not for a general stop', async () => {
+test('the questions for a linked case are computed once per pair in a batch, and not for a moratorium', async () => {
   const [acts, projections] = [await connections.open('intake_acts'), await connections.open('intake_projections')];
   const ids: string[] = [];
   for (let count = 0; count < 6; count += 1) ids.push((await givenCase(acts, projections)).returnId);
@@ -80,13 +80,13 @@ test('what one file has left out of another is asked once for each pair of a bat
     [ids.slice(3), ids.slice(0, 3)],
   );
   await outside.query('SELECT FROM unreviewed_links($1, $1)', [ids]);
-  await outside.query(`SET LOCAL session_replication_role = origin; ${GENERAL_STOP}`);
+  await outside.query(`SET LOCAL session_replication_role = origin; ${MORATORIUM}`);
   const { rows } = await outside.query(`SELECT pg_stat_get_xact_function_calls('questions_for_linked_case'::regproc)::int AS calls`);
   await outside.query('ROLLBACK');
   expect(rows).toEqual([{ calls: ids.length }]);
 });
 
-test('a general stop suspends hundreds of approvals, each on record, and judges none of them', async () => {
+test('a moratorium suspends and records hundreds of approvals without evaluating their clearance', async () => {
   const [acts, outside] = [await connections.open('intake_acts'), await connections.open('super')];
   const file = await givenCase(acts, await connections.open('intake_projections'));
   await approve(acts, file);
@@ -98,7 +98,7 @@ test('a general stop suspends hundreds of approvals, each on record, and judges 
        SELECT copy.* FROM ${table} t, generate_series(1, 400) n, jsonb_populate_record(t, ${other}) copy WHERE t.return_id = $1`,
       [file.returnId],
     );
-  await outside.query(`SET LOCAL session_replication_role = origin; ${GENERAL_STOP}`);
+  await outside.query(`SET LOCAL session_replication_role = origin; ${MORATORIUM}`);
   const { rows } = await outside.query(`
     SELECT (SELECT count(*) FROM planned_return WHERE state = 'approved')::int AS approved,
            (SELECT count(*) FROM audit_entry WHERE action = 'approval.suspend' AND age(xmin) = 0)::int AS recorded,
@@ -107,7 +107,7 @@ test('a general stop suspends hundreds of approvals, each on record, and judges 
   expect(rows).toEqual([{ approved: 0, recorded: 401, judged: null }]);
 });
 
-test('a child’s parent is not looked for among all returns', async () => {
+test('finding a child’s parent does not scan all returns', async () => {
   const file = await givenCase(await connections.open('intake_acts'), await connections.open('intake_projections'));
   const pages = () => pagesOf('owner', 'SELECT FROM family_separations_in_transit($1)', file.returnId);
   const alone = await pages();
@@ -117,10 +117,10 @@ test('a child’s parent is not looked for among all returns', async () => {
   expect((await pages()) - alone).toBeLessThan(40);
 });
 
-describe('who learns how a case stands', () => {
+describe('access to case snapshots', () => {
   const LINK = '7d0c7d2e-5c0a-4d55-9d0e-3f6f1f0c2a11';
   const AS_CALLER = `SELECT set_config('app.organisation', $1, false), set_config('app.user_id', $2, false), set_config('app.roles', $3, false)`;
-  const SHOWN_AND_TOLD = `SELECT ARRAY(SELECT return_id FROM planned_return WHERE return_id = ANY ($1) ORDER BY 1 FOR UPDATE) AS shown,
+  const VISIBLE_ROWS_AND_SNAPSHOTS = `SELECT ARRAY(SELECT return_id FROM planned_return WHERE return_id = ANY ($1) ORDER BY 1 FOR UPDATE) AS shown,
                                  ARRAY(SELECT return_id FROM case_snapshots($1)) AS told`;
   const ids: string[] = [];
   let partner: string;
@@ -142,11 +142,11 @@ describe('who learns how a case stands', () => {
     ['intake_acts', [0, 1, 2, 3]],
     ['intake_projections', [0, 3]],
     ['intake_worker', [0, 3]],
-  ] as const)('as %s: exactly those to whom row security shows the return', async (databaseRole, counts) => {
+  ] as const)('as %s, a caller gets snapshots of exactly the returns that row-level security shows', async (databaseRole, counts) => {
     const client = await connections.open(databaseRole);
     const callers = ['authority-north', 'authority-south', partner, 'system', ''].flatMap((organisation) =>
       ['anybody', 'let-in', `link|${LINK}`].flatMap((user) =>
-        // A link carries no role of a partner.
+        // A signed link never has a partner role.
         [...ROLES, 'system', '']
           .filter((role) => !(user.startsWith('link') && role.startsWith('partner')))
           .map((role) => [organisation, user, role]),
@@ -155,7 +155,7 @@ describe('who learns how a case stands', () => {
     const seen = new Set<number>();
     for (const caller of callers) {
       await client.query(AS_CALLER, caller);
-      const [{ shown, told }] = (await client.query({ name: 'both', text: SHOWN_AND_TOLD, values: [ids] })).rows;
+      const [{ shown, told }] = (await client.query({ name: 'both', text: VISIBLE_ROWS_AND_SNAPSHOTS, values: [ids] })).rows;
       expect([caller, told]).toEqual([caller, shown]);
       seen.add(shown.length);
     }

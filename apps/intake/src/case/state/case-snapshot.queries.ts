@@ -1,4 +1,4 @@
-import { OWN_ACCOUNT } from '@safeguard/contracts';
+import { ISSUER_ROLES_BY_ACCOUNT } from '@safeguard/contracts';
 import type {
   Facts,
   IssuerRole,
@@ -12,35 +12,38 @@ import type {
 import type { Tx } from '@safeguard/persistence';
 import type { ReviewedSafeguards } from '../projections/risk-review/reviewed-safeguards.js';
 import type {
+  AfterRefusal,
   Approval,
   ArrivalEvent,
-  Asked,
+  AskedIssuer,
   CaseSnapshot,
   Confirmation,
   Decision,
   Halt,
-  Lift,
-  LiveDeparture,
+  Waiver,
+  ActiveDeparture,
   Objection,
   Suspension,
-  TakenOver,
+  ServiceTakeover,
 } from './case-snapshot.js';
 import { statementsIn } from './statements.js';
 
-/** Instants come as milliseconds. */
+/** The database returns timestamps as milliseconds. */
 type Stored<T> = { readonly [K in keyof T]: T[K] extends Date ? number : T[K] extends Date | null ? number | null : T[K] };
 
-/** What only some cases have: null for those that were registered and answered and nothing else. */
+/** Data from case actions. Null for a case that has only its registration and replies from other services. */
 interface Acts {
   declinedByPerson: ServiceCode[] | null;
   decisions: Stored<Decision>[] | null;
   lastRefusedAt: number | null;
+  afterRefusal?: (Omit<AfterRefusal, 'refusedAt' | 'graceUntil'> & { refusedAt: number; graceUntil: number | null }) | null;
+  refusedOnLinkedCase?: boolean;
   approval: (Omit<Stored<Approval>, 'suspension'> & { suspension: Stored<Suspension> | null }) | null;
-  lifts: Lift[] | null;
+  lifts: Waiver[] | null;
   objections: Stored<Objection>[] | null;
   stops: Halt[] | null;
   asked: { readonly requests: readonly Stored<{ issuer: IssuerRole; until: Date }>[]; readonly invited: readonly Role[] };
-  departure: Stored<LiveDeparture> | null;
+  departure: Stored<ActiveDeparture> | null;
   admissionDisproved: boolean;
   lookFailed: boolean;
   awaitsOfficer?: boolean;
@@ -68,7 +71,7 @@ const NO_ACTS: Acts = {
   closedAt: null,
 };
 
-/** Lists come as text, joined by commas: no code holds one. */
+/** Lists arrive as comma-separated text. No code contains a comma. */
 interface Row {
   return_id: string;
   case_ref: string;
@@ -111,7 +114,7 @@ interface Row {
     | (Stored<Confirmation> & {
         status: 'standing' | 'lapsed' | 'withdrawn';
         byLiaison: boolean | null;
-        takenOver: Stored<TakenOver>[] | null;
+        takenOver: Stored<ServiceTakeover>[] | null;
       })[]
     | null;
   orders: string | null;
@@ -119,14 +122,20 @@ interface Row {
   stated_facts: Facts;
   stated_dangers: string | null;
   has_unverified: boolean;
+  without_content: string | null;
+  missing_content: string | null;
   corrects_danger: boolean;
+  outdated_sources: number | null;
   support_paused: boolean;
   support_checked_revision: number;
   arrival_shared: boolean;
   is_booked_with_consent: boolean;
 }
 
-/** To the microsecond first: a float may fall short of its millisecond, and the others are asked about that of the revision. */
+/**
+ * Rounds to the microsecond first, because a float may fall just below its millisecond. Peer services are asked about the revision's exact
+ * millisecond.
+ */
 const instant = (ms: number): Date => new Date(Math.round(ms * 1000) / 1000);
 const listOf = <T extends string>(joined: string | null): T[] => (joined === null || joined === '' ? [] : (joined.split(',') as T[]));
 
@@ -173,14 +182,14 @@ function approvalOf({ approval }: Acts): Approval | null {
   };
 }
 
-function askedOf({ asked: { requests, invited } }: Acts): Asked[] {
+function askedOf({ asked: { requests, invited } }: Acts): AskedIssuer[] {
   return [
     ...requests.map(({ issuer, until }) => ({ issuer, until: instant(until) })),
-    ...invited.flatMap((role) => (OWN_ACCOUNT[role] ?? []).map((issuer) => ({ issuer, until: null }))),
+    ...invited.flatMap((role) => (ISSUER_ROLES_BY_ACCOUNT[role] ?? []).map((issuer) => ({ issuer, until: null }))),
   ];
 }
 
-function departureOf({ departure }: Acts): LiveDeparture | null {
+function departureOf({ departure }: Acts): ActiveDeparture | null {
   if (departure === null) return null;
   const { scheduledArrivalAt } = departure;
   return {
@@ -197,7 +206,7 @@ function confirmationOf(stored: Stored<Confirmation>): Confirmation {
   return { confirmationId, organisation, partnerId, services, coversFrom, coversTo, country, region, validUntil, lead };
 }
 
-/** A tombstone does not say whose it was. */
+/** A tombstone has no organisation. */
 const organisationsOf = (confirmations: readonly { readonly organisation: string | null }[]): string[] => [
   ...new Set(confirmations.flatMap(({ organisation }) => organisation ?? [])),
 ];
@@ -238,6 +247,8 @@ function actsOf(
   | 'declinedByPerson'
   | 'decisions'
   | 'lastRefusedAt'
+  | 'afterRefusal'
+  | 'refusedOnLinkedCase'
   | 'approval'
   | 'lifts'
   | 'objections'
@@ -250,6 +261,14 @@ function actsOf(
     declinedByPerson: acts.declinedByPerson ?? [],
     decisions: (acts.decisions ?? []).map((stored) => ({ ...stored, decidedAt: instant(stored.decidedAt) })),
     lastRefusedAt: acts.lastRefusedAt === null ? null : instant(acts.lastRefusedAt),
+    ...(acts.afterRefusal != null && {
+      afterRefusal: {
+        ...acts.afterRefusal,
+        refusedAt: instant(acts.afterRefusal.refusedAt),
+        graceUntil: acts.afterRefusal.graceUntil === null ? null : instant(acts.afterRefusal.graceUntil),
+      },
+    }),
+    ...(acts.refusedOnLinkedCase === true && { refusedOnLinkedCase: true }),
     approval: approvalOf(acts),
     lifts: acts.lifts ?? [],
     objections: (acts.objections ?? []).map((stored) => ({ ...stored, lodgedAt: instant(stored.lodgedAt) })),
@@ -260,7 +279,7 @@ function actsOf(
   };
 }
 
-function standingOf(row: Row): CaseSnapshot {
+function toSnapshot(row: Row): CaseSnapshot {
   const acts = row.acts ?? NO_ACTS;
   const orders = listOf(row.orders).map((order) => order.split(' ') as [scope: Halt, by: Role]);
   return {
@@ -285,10 +304,13 @@ function standingOf(row: Row): CaseSnapshot {
     review: reviewOf(row),
     ...supportOf(row),
     ...actsOf(acts),
+    ...(row.outdated_sources === null ? {} : { outdatedSources: { sinceSigning: row.outdated_sources } }),
     ...(row.corrects_danger ? { correctsDanger: true } : {}),
     ...(row.is_booked_with_consent ? { isBookedWithConsent: true } : {}),
     ...(acts.awaitsOfficer === true ? { awaitsOfficer: true } : {}),
     needsSignatureForEvidence: row.has_unverified,
+    withoutContent: listOf(row.without_content),
+    missingContent: listOf(row.missing_content),
     admissionDisproved: acts.admissionDisproved,
     lookFailed: acts.lookFailed,
     bookedArrivalAt: acts.bookedArrivalAt === null ? null : instant(acts.bookedArrivalAt),
@@ -299,20 +321,20 @@ function standingOf(row: Row): CaseSnapshot {
 }
 
 /**
- * Locks the returns in one order and reads everything their state follows from, in one round trip. Returns what the caller's
- * organisation may see, in order of id; what is not there is not yours or does not exist.
+ * Locks the returns in id order and loads their snapshots in one round trip. Returns that do not exist, or that the caller's organisation
+ * may not see, are left out.
  */
 export async function loadCaseSnapshots(tx: Tx, returnIds: readonly string[], unverifiedNeedsSignature = false): Promise<CaseSnapshot[]> {
   if (returnIds.length === 0) return [];
   const rows: unknown = await tx.query('SELECT * FROM case_snapshots($1::uuid[], $2)', [[...new Set(returnIds)], unverifiedNeedsSignature]);
-  return (rows as Row[]).map(standingOf);
+  return (rows as Row[]).map(toSnapshot);
 }
 
-/** The same for one return, by its public reference. */
+/** Locks and loads one return by its case reference. */
 export async function loadCaseSnapshot(tx: Tx, caseRef: string, unverifiedNeedsSignature: boolean): Promise<CaseSnapshot | undefined> {
   const [row] = await tx.query<Row[]>('SELECT * FROM case_snapshots(ARRAY(SELECT return_id FROM planned_return WHERE case_ref = $1), $2)', [
     caseRef,
     unverifiedNeedsSignature,
   ]);
-  return row && standingOf(row);
+  return row && toSnapshot(row);
 }

@@ -7,11 +7,15 @@ import type {
   Role,
   ServiceCode,
   TravelWindow,
+  ProtectionOutcome,
 } from '@safeguard/contracts';
 import type { ReviewedSafeguards } from '../projections/risk-review/reviewed-safeguards.js';
 import type { Statements } from './statements.js';
 
-/** What stops a return (G-08): people this very one, another file of the person, an order about its authority or its destination. */
+/**
+ * The things that can put a return on hold (G-08): a stop or hold on the return itself, a linked case, or a moratorium on its authority or
+ * destination.
+ */
 export const HALTS = [
   'stop',
   'person-missing',
@@ -24,16 +28,16 @@ export const HALTS = [
 ] as const;
 export type Halt = (typeof HALTS)[number];
 
-/** What the current revision says that the state and the guards read; the facts themselves are judged by the review. */
+/** The parts of the current revision that the state and the guards use. The review judges the facts themselves. */
 export interface CurrentRevision extends Statements {
   readonly recordedAt: Date;
   readonly window: TravelWindow | null;
   readonly destinationCountry: string | null;
   readonly destinationRegion: string | null;
   readonly ownWish: boolean;
-  /** Somebody who travels along is a child, or may be, and no parent of that child is on this return. */
+  /** An accompanying person is or may be a child, and no parent of that child is on this return. */
   readonly childWithoutParent: boolean;
-  /** Per kind with favourable evidence: last day of the longest valid record; null = until changed. */
+  /** For each kind with favourable evidence, the last valid day of the longest-valid record. Null means valid until changed. */
   readonly evidenceEnds: Readonly<Record<string, string | null>>;
 }
 
@@ -47,7 +51,7 @@ export interface Review {
   readonly destinationLevel: DestinationLevel;
   readonly individualLevel: IndividualLevel;
   readonly overallLevel: OverallLevel;
-  /** `RF-02?` = unknown, counted one class lower. */
+  /** A question mark, as in `RF-02?`, marks an unknown factor, which counts one class lower. */
   readonly factors: readonly string[];
   /** Risk factors, and `destination`, that amount to a danger without counting unknowns. Absent in reviews of older versions. */
   readonly statedDangers?: readonly string[];
@@ -55,7 +59,7 @@ export interface Review {
   readonly safeguards: ReviewedSafeguards;
 }
 
-export interface SupportRequestStanding {
+export interface SupportRequestSnapshot {
   readonly supportRequestId: string;
   readonly services: readonly ServiceCode[];
   readonly partnersAsked: number;
@@ -75,115 +79,138 @@ export interface Confirmation {
   readonly lead: boolean;
 }
 
-/** A service that another partner keeps open in the place of one whose promise ended. */
-export interface TakenOver {
+/** A service that another partner took over after the first partner's confirmation ended. */
+export interface ServiceTakeover {
   readonly service: ServiceCode;
-  /** Since when both the end and the new promise are known here. */
+  /** When intake first knew of both the end of the old confirmation and the new confirmation. */
   readonly since: Date;
-  /** Kinds of which a paper was filed, and dated, since, for each traveller whom the earlier ones concerned. */
+  /** The evidence kinds that were filed and dated after the takeover, for every traveller whom the earlier records concerned. */
   readonly papersSince: readonly string[];
 }
 
-/** A signature or refusal that nobody retracted. */
+/** What followed a refusal. */
+export interface AfterRefusal {
+  readonly refusalActId: string;
+  readonly refusedAt: Date;
+  /** No step is due before this time. Set only if an earlier release recorded the refusal. */
+  readonly graceUntil: Date | null;
+  readonly isReferred: boolean;
+  /** The person understood the latest notification. */
+  readonly isNotified: boolean;
+  /** The attempts to notify the person. Null unless it is recorded that the person cannot be reached. */
+  readonly failedAttempts: readonly { readonly at: string; readonly way: string }[] | null;
+  readonly outcome: ProtectionOutcome | null;
+}
+
+/** A signature or refusal that was not retracted. */
 export interface Decision {
   readonly revision: number;
   readonly attempt: number;
   readonly step: 'first' | 'second';
   readonly outcome: 'approve' | 'refuse';
-  /** Of a refusal: the last revision that it stands for. Those that hold the person's word alone open nothing again. */
+  /** For a refusal, the last revision that it covers. Revisions that only record the person's statement do not reopen the case. */
   readonly refusedThrough: number | null;
   readonly decidedBy: string;
   readonly decidedRole: Extract<Role, 'officer' | 'senior-officer'>;
   readonly decidedAt: Date;
   readonly outcomeDigest: string | null;
   readonly answered: readonly string[];
-  /** Of a first signature that waits: whoever gave it stands on another side of the case by now. */
+  /** For a pending first signature, whether its signer now has a conflicting role. */
   readonly isBarred?: boolean;
 }
 
-/** The newest approval row. It stands unless suspended; a suspension never ends by itself, a re-confirmation is a new row. */
+/** The newest approval row, valid unless suspended. A suspension never ends by itself; a reconfirmation creates a new row. */
 export interface Approval {
   readonly approvalId: string;
   readonly kind: 'decided' | 'carried' | 'reconfirmed';
   readonly revision: number;
-  /** Revision of the decision it goes back to. */
+  /** The revision on which the underlying decision was made. */
   readonly decisionRevision: number;
   readonly attempt: number;
   readonly reviewId: string;
   readonly outcomeDigest: string;
   readonly requiredServices: readonly ServiceCode[];
   readonly grantedAt: Date;
-  /** The act it rests on was retracted. */
+  /** The action that granted the approval was retracted. */
   readonly retracted: boolean;
   readonly suspension: Suspension | null;
   /** Loaded once the approval is suspended or the case is revised. */
   readonly changes?: ChangesAfterApproval | null;
 }
 
-/** What `changes_after_approval` finds. A part is absent if nothing of its kind changed. */
+/** The result of `changes_after_approval`. A property is absent if there was no change of that kind. */
 export interface ChangesAfterApproval {
   /** The approved destination country. */
   readonly destination?: string;
   /** The transit country in which a crisis began. */
   readonly transitCrisis?: string;
   readonly isDestinationLevelChanged?: boolean;
+  /** The overall risk level, if the first different review changed it. */
+  readonly level?: { readonly before: string; readonly after: string };
   /** The safeguards whose result changed, if that review was the first under a new rulebook. */
   readonly changedRules?: readonly string[];
   /** The organisation whose support confirmation ended. */
   readonly partner?: string;
   readonly stop?: Halt;
-  /** What the first revision that was not a mere addition changed: facts, and kinds of adverse and retracted evidence. */
+  /** The changes in the first non-additive revision: facts, and kinds of adverse and retracted evidence. */
   readonly facts?: readonly string[];
+  /** The values before and after that revision, by fact. An unknown value is absent. */
+  readonly values?: Readonly<Record<string, { readonly before?: unknown; readonly after?: unknown }>>;
   readonly adverse?: readonly string[];
   readonly retracted?: readonly string[];
+  /** The system created the first non-additive revision, because evidence had stopped counting. */
+  readonly isEvidenceOutdated?: boolean;
 }
 
 export interface Suspension {
   readonly causes: readonly string[];
   readonly at: Date;
-  /** Somebody who signed the decision stands on another side of the case by now, as the guard of the database judges it. */
+  /** A signer of the decision now has a conflicting role, according to the database guard. */
   readonly hasBarredSigner?: boolean;
   /** Since the decision the case has had only additions and corrections, so a re-confirmation can restore the approval. */
   readonly isAsDecided?: boolean;
 }
 
-export interface Lift {
+export interface Waiver {
   readonly safeguard: string;
   readonly revision: number;
   readonly signedBy: string;
-  /** The review finds against the safeguard, and did not when this was signed. */
+  /** The review now has an adverse finding on the safeguard that it did not have when the waiver was signed. */
   readonly overtaken: boolean;
 }
 
 export interface Objection {
   readonly objectionId: string;
   readonly lodgedAt: Date;
-  /** The side that lodged it took it back. */
+  /** The side that lodged the objection retracted it. */
   readonly takenBack: boolean;
-  /** `answered` only while its answer is there: once that is gone, the objection is found right as before. */
+  /** `answered` applies only while the response to the objection exists. Without that response, the objection counts as upheld again. */
   readonly resolution: 'upheld' | 'partly-upheld' | 'dismissed' | 'answered' | null;
 }
 
 export interface Ages {
-  /** The one who returns is known to be an adult. */
+  /** The principal is known to be an adult. */
   readonly isAdult: boolean;
   /** Somebody on the return is a child, or may be. */
   readonly concernsChild: boolean;
 }
 
 interface ClearedOn extends Pick<Review, 'reviewId' | 'overallLevel' | 'child' | 'safeguards'> {
-  /** A paper of her consent or counselling was taken back since, or one speaks against it. */
+  /** Evidence of consent or counselling has since been retracted, or there is adverse evidence. */
   readonly isConsentDisputed: boolean;
 }
 
-export interface LiveDeparture {
+export interface ActiveDeparture {
   readonly departureId: string;
-  /** On which; none outside clearance. */
+  /** The journey taken. A departure without clearance has none. */
   readonly journeyId?: string | null;
   readonly outside: boolean;
-  /** None outside clearance. Later reviews are as of their own day, when the papers of this one may have ended. */
+  /**
+   * The review that cleared the departure, if it was cleared. Later reviews are evaluated as of their own date, by which the evidence may
+   * have expired.
+   */
   readonly clearedOn?: ClearedOn | null;
-  /** By `review_of_age`: a document check that ends abroad makes nobody a child. */
+  /** From `review_of_age`, so that a document check that expires abroad does not turn an adult into a possible child. */
   readonly ages?: Ages;
   readonly departedAt: Date;
   readonly scheduledArrivalAt: Date | null;
@@ -191,28 +218,30 @@ export interface LiveDeparture {
 }
 
 export interface ArrivalEvent {
-  readonly kind: 'confirmed' | 'missed' | 'follow-up' | 'follow-up-overdue' | 'concern';
+  readonly kind: 'confirmed' | 'missed' | 'retracted' | 'mistaken' | 'follow-up' | 'follow-up-overdue' | 'concern';
   readonly at: Date;
   readonly handoverAccepted: boolean;
-  /** A partner says that she is not safe. That nobody was reached is silence, for which there is T-14. */
+  /** A partner reports that the person is not safe. Failing to reach the person does not count; the search period (T-14) covers that. */
   readonly isDanger?: boolean;
+  /** This visit reached the person, and no further visit is planned. */
+  readonly endsVisits?: boolean;
 }
 
-/** Somebody outside the authority who has the next step of their own in hand. */
-export interface Asked {
+/** An external party that is expected to provide evidence. */
+export interface AskedIssuer {
   readonly issuer: IssuerRole;
-  /** When the link lapses by which they answer; null for whoever was let into the case. */
+  /** When the party's evidence link expires. Null for a user with access to the case. */
   readonly until: Date | null;
 }
 
-/** What partners may hear of a return, and for which revision that was established. */
+/** What partners may be told about a return, and the revision for which that was determined. */
 export interface SupportCheck {
   readonly isPaused: boolean;
   readonly sharesArrival: boolean;
   readonly revision: number;
 }
 
-/** Everything on record that the state of a return follows from: what is loaded under its lock and judged by pure functions. */
+/** All stored data that determines a return's state. It is loaded under the return's lock and evaluated by pure functions. */
 export interface CaseSnapshot {
   readonly returnId: string;
   readonly caseRef: string;
@@ -231,55 +260,71 @@ export interface CaseSnapshot {
     /** What was last announced about the support request. */
     readonly support: SupportCheck;
   };
-  /** null only for a draft. */
+  /** Null only for a draft. */
   readonly current: CurrentRevision | null;
-  /** The lowest revision that the current one adds to without changing anything: itself when it is not additive. */
+  /** The earliest revision after which all revisions were additive. Equals the current revision if the current revision is not additive. */
   readonly additiveSince: number;
   readonly review: Review | null;
-  readonly supportRequest: SupportRequestStanding | null;
+  readonly supportRequest: SupportRequestSnapshot | null;
   readonly confirmations: readonly Confirmation[];
   /** Services of confirmations that lapsed or were withdrawn. */
   readonly lostServices: readonly ServiceCode[];
-  readonly takenOver: readonly TakenOver[];
-  /** Organisations of the partners whose confirmation stands: whom to tell. */
+  readonly takenOver: readonly ServiceTakeover[];
+  /** The partner organisations with an active confirmation, which receive notifications. */
   readonly partnerOrganisations: readonly string[];
-  /** Whose promise is over. They hear no more of when the person travels: one may have left for a conflict of interest. */
+  /**
+   * Partners whose confirmation ended. They are no longer told travel dates, because a partner may have withdrawn over a conflict of
+   * interest.
+   */
   readonly formerPartners: readonly string[];
-  /** Those of either kind that have no account, and hear through a liaison. */
+  /** Current or former partners that have no account and are notified through a liaison. */
   readonly partnersByLiaison: readonly string[];
   /** Services a partner declined for this revision's request. */
   readonly declinedByPartners: readonly ServiceCode[];
   /** Services the person declined after counselling. */
   readonly declinedByPerson: readonly ServiceCode[];
   readonly decisions: readonly Decision[];
-  /** Also by a refusal that was retracted. */
+  /** The time of the latest refusal, even a retracted one. */
   readonly lastRefusedAt: Date | null;
+  /** Set while a refusal is active. */
+  readonly afterRefusal?: AfterRefusal;
+  /** The principal's return was refused on another case. */
+  readonly refusedOnLinkedCase?: true;
   readonly approval: Approval | null;
   /** The case has unverified evidence, and this installation requires a second signature for that. */
   readonly needsSignatureForEvidence: boolean;
+  /** The kinds of evidence whose lack of content calls for a second signature. SQL: `kinds_without_content`. */
+  readonly withoutContent: readonly string[];
+  /** The kinds of evidence whose lack of content blocks this forced return (G-15). SQL: `missing_content`. */
+  readonly missingContent: readonly string[];
   /** Since the previous review, a stated danger was marked as entered in error. */
   readonly correctsDanger?: true;
+  /** Set if the signed assessment cites a replaced or withdrawn report, with the number of those outdated after its signature. */
+  readonly outdatedSources?: { readonly sinceSigning: number };
   /** A journey was booked, and the person consents to sharing its details with the partner (CN-02). */
   readonly isBookedWithConsent?: true;
-  /** It was transferred to this authority, which has not named a responsible officer yet. */
+  /** The case was transferred to this authority, which has not named a responsible officer yet. */
   readonly awaitsOfficer?: true;
-  readonly lifts: readonly Lift[];
+  readonly lifts: readonly Waiver[];
   readonly objections: readonly Objection[];
-  /** One for each stop without an end, and orders that suspend the authority or the destination. */
+  /** One entry for each active stop, and for each moratorium on the authority or the destination. */
   readonly halts: readonly Halt[];
-  /** Who gave those orders: they alone end them. */
+  /** The roles that ordered the moratoria in `halts`. Only these roles can end them. */
   readonly orderedBy: readonly Role[];
-  /** Who was asked for a record and has not answered, or was let into the case. */
-  readonly asked: readonly Asked[];
-  readonly departure: LiveDeparture | null;
-  /** The destination refused entry, and no document check (EV-28) made since speaks for everybody who travels. */
+  /** Parties with an unanswered evidence request or with access to the case. */
+  readonly asked: readonly AskedIssuer[];
+  readonly departure: ActiveDeparture | null;
+  /** The destination refused entry, and no later document check (EV-28) covers every traveller. */
   readonly admissionDisproved: boolean;
-  /** A last look (G-11) failed, and no later one has answered it. That at the consent is answered by its paper, and is not among them. */
+  /**
+   * A pre-departure check (G-11) failed, and no later check has resolved it. A failed consent check is not counted, because its evidence
+   * record resolves it.
+   */
   readonly lookFailed: boolean;
-  /** When the first journey ends that she is booked on, and of which nobody has said whether she took it. */
+  /** The arrival time of the first booked journey for which nobody has recorded whether the person took it. */
   readonly bookedArrivalAt: Date | null;
   readonly arrivals: readonly ArrivalEvent[];
-  /** When recorded. */
+  /** When the withdrawal was recorded. */
   readonly withdrawnAt: Date | null;
   readonly closedAt: Date | null;
 }
@@ -293,11 +338,11 @@ export interface RegisteredReturn {
   readonly current: CurrentRevision | null;
 }
 
-/** The standing of a return that is being registered: nobody has answered anything yet. */
-export function newCaseStanding(registered: RegisteredReturn): CaseSnapshot {
+/** Returns the snapshot of a return that is being registered, before any service has replied. */
+export function newCaseSnapshot(registered: RegisteredReturn): CaseSnapshot {
   const { partyId = null, ...given } = registered;
   const submitted = registered.submittedAt !== null;
-  // The spread is not first: V8 needs microseconds for each property that follows a leading one.
+  // The spread is deliberately not first: V8 is slow at adding properties after a leading spread.
   return {
     partyId,
     ...given,
@@ -327,6 +372,8 @@ export function newCaseStanding(registered: RegisteredReturn): CaseSnapshot {
     lastRefusedAt: null,
     approval: null,
     needsSignatureForEvidence: false,
+    withoutContent: [],
+    missingContent: [],
     lifts: [],
     objections: [],
     halts: [],
@@ -342,6 +389,9 @@ export function newCaseStanding(registered: RegisteredReturn): CaseSnapshot {
   };
 }
 
-/** SG-31 asks for a guardian only where the one who returns may be a child. Whoever is not reviewed yet may be one. */
+/**
+ * Infers ages from the guardianship safeguard (SG-31), which applies only if the principal may be a child. An unreviewed person may be a
+ * child.
+ */
 export const agesOf = ({ departure, review }: CaseSnapshot): Ages =>
   departure?.ages ?? { isAdult: review?.safeguards.na.includes('SG-31') === true, concernsChild: review?.child !== false };

@@ -1,47 +1,53 @@
-import { after, CURRENT, DAY, HOUR, NOW, OBJECTION, registeredCase, REVIEW, reviewed, safeguards } from '../../../test/standing.js';
+import { after, CURRENT, DAY, HOUR, NOW, OBJECTION, registeredCase, REVIEW, reviewed, safeguards } from '../../../test/snapshots.js';
 import { worklistDue } from './due.js';
 
 const due = (given: Parameters<typeof registeredCase>[0], at = NOW): string | undefined =>
   worklistDue(registeredCase({ current: CURRENT, review: REVIEW, ...given }), 'blocked', at)?.toISOString();
 const objection = { ...OBJECTION, lodgedAt: after(-30 * DAY) };
 
-test('a case is due three days before it travels, and stays due when that day is over', () => {
+test('a case is due three days before travel, and stays due after that day', () => {
   expect(due({})).toBe('2026-03-20T03:00:00.000Z');
   expect(due({}, after(20 * DAY))).toBe('2026-03-20T03:00:00.000Z');
+});
+
+test('an approved return is not overdue before its last travel day has passed', () => {
+  const onTravelDay = new Date(`${CURRENT.window!.latest}T09:00:00Z`);
+  const dueAt = worklistDue(registeredCase({ current: CURRENT, review: REVIEW }), 'approved', onTravelDay);
+  expect(dueAt?.toISOString().slice(0, 10)).toBe(CURRENT.window!.latest);
 });
 
 test('a case is never due before it was submitted', () => {
   expect(due({ submittedAt: new Date('2026-03-22T09:00:00Z') })?.slice(0, 10)).toBe('2026-03-22');
 });
 
-test('an objection that nobody answered in time comes before everything that is still to come', () => {
+test('an overdue objection is due before all future deadlines', () => {
   expect(due({ objections: [objection] })?.slice(0, 10)).toBe('2026-02-13');
   expect(due({ objections: [{ ...objection, resolution: 'dismissed' }] })?.slice(0, 10)).toBe('2026-03-20');
 });
 
-test('T-03: whoever is unfit to travel is examined again within a fortnight; a certificate that is only missing is asked for at once', () => {
+test('a person who is unfit to travel is due for examination within two weeks (T-03), but not if the certificate is only missing', () => {
   const unfit = (standing: 'pending' | 'unanswered', at = NOW): string | undefined => {
     const open = [{ code: 'SG-29', effect: 'absolute-bar', standing }] as const;
     return due({ review: reviewed({ safeguards: safeguards({ open }) }) }, at)?.slice(0, 10);
   };
   expect(unfit('pending')).toBe('2026-03-14');
-  expect(unfit('pending', after(20 * DAY))).toBe('2026-03-14'); // until it is done
+  expect(unfit('pending', after(20 * DAY))).toBe('2026-03-14'); // It stays due until it is done.
   expect(unfit('unanswered')).toBe('2026-03-20');
 });
 
-test('of one day the gravest comes first, and what nobody has judged with it', () => {
+test('cases due on the same day are ordered by risk level, with unreviewed cases counted as critical', () => {
   const hours = [null, 'critical', 'high', 'elevated', 'standard'] as const;
   const of = (level: (typeof hours)[number]): string | undefined => due({ review: level && { ...REVIEW, overallLevel: level } });
   expect(hours.map((level) => of(level)?.slice(11, 13))).toEqual(['00', '00', '01', '02', '03']);
 });
 
-test('what ended is not due any more; a review that does not come is', () => {
+test('expired evidence is no longer due, but an overdue review is', () => {
   expect(due({ current: { ...CURRENT, window: null, evidenceEnds: { 'EV-01': '2026-02-01' } } })?.slice(0, 10)).toBe('2026-03-30');
   const late = { current: { ...CURRENT, recordedAt: after(-2 * HOUR) }, review: null };
   expect(due(late)?.slice(0, 10)).toBe('2026-03-02');
 });
 
-test('T-11: after an arrival the first visit is due, which comes after a week only where the risk is high', () => {
+test('the first visit is due a month after arrival, or a week after it if the risk is high (T-11)', () => {
   const arrivals = [{ kind: 'confirmed', at: NOW, handoverAccepted: true }] as const;
   const first = (overallLevel: 'standard' | 'high') =>
     worklistDue(registeredCase({ review: { ...REVIEW, overallLevel }, arrivals }), 'arrived', NOW)
@@ -50,6 +56,6 @@ test('T-11: after an arrival the first visit is due, which comes after a week on
   expect([first('standard'), first('high')]).toEqual(['2026-04-02', '2026-03-09']);
 });
 
-test('nothing is due of a return that is over', () => {
+test('a closed return has no due date', () => {
   expect(worklistDue(registeredCase({ current: CURRENT, review: REVIEW }), 'closed', NOW)).toBeNull();
 });

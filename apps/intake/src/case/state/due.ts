@@ -1,49 +1,54 @@
 import { dayOf, HOUR_MS, OVERALL_LEVELS, startOf } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
-import { standingObjections } from '../clearance/clearance.js';
-import { pendingFirst } from '../approval-rules/signature-obstacles.js';
+import { activeObjections } from '../clearance/clearance.js';
+import { pendingFirstSignature } from '../approval-rules/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, firstFollowUpDueAt } from '../time/timers.js';
+import { awaitedAfterRefusal } from './after-refusal.js';
 import { isBeforeDeparture } from './alert-conditions.js';
 import type { ArrivalEvent, CaseSnapshot } from './case-snapshot.js';
 
 /**
- * T-03: somebody was found unfit to travel, or nobody was examined. Counted from the revision that says so: whoever changes the file has it
- * in hand, and a file that nobody touches comes up again.
+ * Returns when a new medical examination is due (T-03) for a person who is unfit to travel or not yet examined. The time counts from the
+ * current revision, so that a case that nobody edits becomes due again.
  */
 function examinationDue({ review, current }: CaseSnapshot): number[] {
   const isAwaited = review?.safeguards.open.some(({ code, standing }) => code === 'SG-29' && standing !== 'unanswered') === true;
   return isAwaited && current !== null ? [dueAt('T-03', current.recordedAt).getTime()] : [];
 }
 
-/** T-11: sooner for a child, and where the risk is high or was not judged. */
+/** Returns when the first follow-up visit is due (T-11). It is sooner for a child, and if the risk is high or unreviewed. */
 export function firstVisitDue({ review }: CaseSnapshot, arrival: ArrivalEvent): Date {
   return firstFollowUpDueAt(arrival.at, review === null || review.child || ['high', 'critical'].includes(review.overallLevel));
 }
 
-/** Three days before travel. A case that is registered later than that is due at once, and was never overdue. */
-function travelDue({ current, submittedAt }: CaseSnapshot): number[] {
+/**
+ * Returns the deadline three days before travel. A case that is registered after that deadline is due at once, but does not count as
+ * overdue. An approved return is on schedule until its last travel day.
+ */
+function travelDue({ current, submittedAt }: CaseSnapshot, state: ReturnState): number[] {
   if (current?.window == null) return [];
+  if (state === 'approved') return [startOf(current.window.latest).getTime()];
   return [Math.max(startOf(current.window.earliest).getTime() - CRITICAL_BEFORE_TRAVEL_HOURS * HOUR_MS, submittedAt?.getTime() ?? 0)];
 }
 
-/** What somebody has to do by then: it stays due until it is done, however late. */
-function tasks(standing: CaseSnapshot, at: number): number[] {
-  const { current } = standing;
-  const overdueReview = current === null || standing.review !== null ? Infinity : dueAt('T-01', current.recordedAt).getTime();
-  const objections = standingObjections(standing).filter(({ resolution }) => resolution === null);
+/** Returns the deadlines of tasks. A task stays due until it is done, however late. */
+function taskDeadlines(snapshot: CaseSnapshot, state: ReturnState, at: number): number[] {
+  const { current } = snapshot;
+  const overdueReview = current === null || snapshot.review !== null ? Infinity : dueAt('T-01', current.recordedAt).getTime();
+  const objections = activeObjections(snapshot).filter(({ resolution }) => resolution === null);
   return [
-    ...travelDue(standing),
+    ...travelDue(snapshot, state),
     ...objections.map(({ lodgedAt }) => dueAt('T-07', lodgedAt).getTime()),
-    ...examinationDue(standing),
-    // Reviews come by themselves: only one that does not is anybody's business.
+    ...examinationDue(snapshot),
+    // Reviews arrive automatically, so only an overdue review is a task.
     ...(overdueReview <= at ? [overdueReview] : []),
   ];
 }
 
-/** What ends by then; once it has, the state says so, and nothing is due any more. */
-function ends(standing: CaseSnapshot, at: number): number[] {
-  const { review, approval, current, confirmations } = standing;
-  const pending = pendingFirst(standing);
+/** Returns future expiry times. A past expiry shows in the state and is no longer due. */
+function expiryTimes(snapshot: CaseSnapshot, at: number): number[] {
+  const { review, approval, current, confirmations } = snapshot;
+  const pending = pendingFirstSignature(snapshot);
   const days = Object.values(current?.evidenceEnds ?? {}).filter((end) => end !== null);
   return [
     ...days.map((end) => startOf(end).getTime()),
@@ -55,20 +60,22 @@ function ends(standing: CaseSnapshot, at: number): number[] {
 }
 
 /**
- * By when a return needs somebody, for worklists: the day of its first deadline, and as its hour how grave it is, so that of one day the
- * gravest comes first. null where nothing waits for the authority.
+ * Returns the worklist sort key: the day of the first deadline, with the hour encoding the risk level. On the same day, the highest risk
+ * comes first. Returns null if the authority has nothing to do.
  */
-export function worklistDue(standing: CaseSnapshot, state: ReturnState, at: Date): Date | null {
+export function worklistDue(snapshot: CaseSnapshot, state: ReturnState, at: Date): Date | null {
+  const awaited = awaitedAfterRefusal(snapshot, state);
+  if (awaited !== null) return awaited.dueAt;
   const now = at.getTime();
-  const arrival = state === 'arrived' ? standing.arrivals.findLast(({ kind }) => kind === 'confirmed') : undefined;
+  const arrival = state === 'arrived' ? snapshot.arrivals.findLast(({ kind }) => kind === 'confirmed') : undefined;
   const deadlines = isBeforeDeparture(state)
-    ? [...tasks(standing, now), ...ends(standing, now)]
+    ? [...taskDeadlines(snapshot, state, now), ...expiryTimes(snapshot, now)]
     : arrival === undefined
       ? []
-      : [firstVisitDue(standing, arrival).getTime()];
+      : [firstVisitDue(snapshot, arrival).getTime()];
   if (deadlines.length === 0) return null;
-  // A risk that nobody has judged is not a small one.
-  const level = standing.review?.overallLevel ?? 'critical';
+  // An unreviewed case counts as critical.
+  const level = snapshot.review?.overallLevel ?? 'critical';
   const gravestFirst = OVERALL_LEVELS.length - 1 - OVERALL_LEVELS.indexOf(level);
   return new Date(startOf(dayOf(new Date(Math.min(...deadlines)))).getTime() + gravestFirst * HOUR_MS);
 }

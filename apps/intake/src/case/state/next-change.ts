@@ -1,17 +1,19 @@
 import { DAY_MS, HOUR_MS, startOf } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
-import { standingObjections } from '../clearance/clearance.js';
-import { pendingFirst } from '../approval-rules/signature-obstacles.js';
+import { activeObjections } from '../clearance/clearance.js';
+import { pendingFirstSignature } from '../approval-rules/signature-obstacles.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS, dueAt, EVIDENCE_WARNING_DAYS, PLANNED_DATE_WARNING_DAYS } from '../time/timers.js';
 import { windowEnd } from '../time/window-end.js';
+import { awaitedAfterRefusal } from './after-refusal.js';
 import { isBeforeDeparture } from './alert-conditions.js';
 import type { CaseSnapshot } from './case-snapshot.js';
+import { closingTaskAt } from './closing-task.js';
 import { firstVisitDue } from './due.js';
-import { silentFrom, unrecordedFrom } from './overdue-arrival.js';
+import { arrivalOverdueAt, departureUnrecordedAt } from './overdue-arrival.js';
 
 const dayAfter = (day: string): number => startOf(day).getTime() + DAY_MS;
 
-function ofPlan({ current }: CaseSnapshot): number[] {
+function planChangeTimes({ current }: CaseSnapshot): number[] {
   if (current?.window === undefined || current.window === null) return [];
   const { earliest } = current.window;
   const first = startOf(earliest).getTime();
@@ -26,33 +28,35 @@ function ofPlan({ current }: CaseSnapshot): number[] {
   return candidates;
 }
 
-function beforeDeparture(standing: CaseSnapshot): number[] {
-  const { review, approval, current } = standing;
-  const pending = pendingFirst(standing);
+function beforeDeparture(snapshot: CaseSnapshot): number[] {
+  const { review, approval, current } = snapshot;
+  const pending = pendingFirstSignature(snapshot);
   return [
-    ...ofPlan(standing),
+    ...planChangeTimes(snapshot),
     ...(review !== null ? [review.validUntil.getTime()] : []),
     ...(current !== null && review === null ? [dueAt('T-01', current.recordedAt).getTime()] : []),
-    ...standing.confirmations.map(({ validUntil }) => validUntil.getTime()),
-    ...standingObjections(standing).map(({ lodgedAt }) => dueAt('T-07', lodgedAt).getTime()),
+    ...snapshot.confirmations.map(({ validUntil }) => validUntil.getTime()),
+    ...activeObjections(snapshot).map(({ lodgedAt }) => dueAt('T-07', lodgedAt).getTime()),
     ...(pending !== null ? [pending.lapsesAt.getTime()] : []),
-    ...standing.asked.flatMap(({ until }) => (until === null ? [] : [until.getTime()])),
+    ...snapshot.asked.flatMap(({ until }) => (until === null ? [] : [until.getTime()])),
     ...(approval !== null ? [dueAt('T-16', approval.grantedAt).getTime()] : []),
   ];
 }
 
-/** The first instant after `at` at which the state, an alert or whose turn it is may change without anybody doing anything. */
-export function nextChangeAt(standing: CaseSnapshot, state: ReturnState, at: Date): Date | null {
+/** Returns the first time after `at` when the state, an alert or the next actor may change without any action. */
+export function nextChangeAt(snapshot: CaseSnapshot, state: ReturnState, at: Date): Date | null {
   let candidates: number[] = [];
-  if (isBeforeDeparture(state)) candidates = beforeDeparture(standing);
-  if ((state === 'departed' || state === 'departed-outside') && standing.departure !== null) {
-    candidates = [silentFrom(standing.departure).getTime()];
+  if (isBeforeDeparture(state)) candidates = beforeDeparture(snapshot);
+  if ((state === 'departed' || state === 'departed-outside') && snapshot.departure !== null) {
+    candidates = [arrivalOverdueAt(snapshot.departure).getTime()];
   }
   if (state === 'arrived') {
-    const arrival = standing.arrivals.findLast(({ kind }) => kind === 'confirmed');
-    if (arrival !== undefined) candidates = [firstVisitDue(standing, arrival).getTime()];
+    const arrival = snapshot.arrivals.findLast(({ kind }) => kind === 'confirmed');
+    if (arrival !== undefined) candidates = [firstVisitDue(snapshot, arrival).getTime()];
   }
-  candidates.push(unrecordedFrom(standing)?.getTime() ?? Infinity);
+  candidates.push(departureUnrecordedAt(snapshot)?.getTime() ?? Infinity);
+  candidates.push(awaitedAfterRefusal(snapshot, state)?.overdueAt.getTime() ?? Infinity);
+  candidates.push(closingTaskAt(snapshot, state)?.getTime() ?? Infinity);
   const now = at.getTime();
   const next = candidates.reduce((least, candidate) => (candidate > now && candidate < least ? candidate : least), Infinity);
   return next === Infinity ? null : new Date(next);

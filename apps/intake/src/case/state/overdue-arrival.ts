@@ -1,24 +1,24 @@
 import { HOUR_MS, LATEST_ARRIVAL_HOURS } from '@safeguard/contracts';
 import { dueAt } from '../time/timers.js';
-import type { CaseSnapshot, LiveDeparture } from './case-snapshot.js';
+import type { CaseSnapshot, ActiveDeparture } from './case-snapshot.js';
 
 /**
- * From when on nobody's word about somebody who left is itself an alarm (AL-17). The partner who awaits the person raises it at T-10. Intake
- * does so an hour later under the same key, whether or not the partner ever learned of the departure: that message may have been lost.
+ * Returns when a missing arrival report raises an alert (AL-17). The partner service raises it when the confirmation is overdue (T-10).
+ * Intake raises it an hour later under the same key, in case the departure message never reached the partner.
  */
-export function silentFrom(departure: LiveDeparture): Date {
-  return new Date(dueAt('T-10', expectedAt(departure)).getTime() + HOUR_MS);
+export function arrivalOverdueAt(departure: ActiveDeparture): Date {
+  return new Date(dueAt('T-10', expectedArrivalAt(departure)).getTime() + HOUR_MS);
 }
 
-export function expectedAt({ departedAt, scheduledArrivalAt }: LiveDeparture): Date {
+export function expectedArrivalAt({ departedAt, scheduledArrivalAt }: ActiveDeparture): Date {
   const latest = departedAt.getTime() + LATEST_ARRIVAL_HOURS * HOUR_MS;
   return new Date(Math.min((scheduledArrivalAt ?? departedAt).getTime(), latest));
 }
 
 /**
- * From when on a booked journey without a departure is an alarm (AL-17). She may have been put on it all the same, also against a halt or a
- * refusal, and then nobody awaits her and no T-10 runs.
+ * Returns when a booked journey without a recorded departure raises an alert (AL-17). The person may have been sent anyway, even despite a
+ * hold or refusal. Nobody would then expect them, and the arrival timer (T-10) would not run.
  */
-export function unrecordedFrom({ bookedArrivalAt, departure, closedAt }: CaseSnapshot): Date | null {
+export function departureUnrecordedAt({ bookedArrivalAt, departure, closedAt }: CaseSnapshot): Date | null {
   return bookedArrivalAt === null || departure !== null || closedAt !== null ? null : new Date(bookedArrivalAt.getTime() + HOUR_MS);
 }

@@ -18,7 +18,7 @@ import {
   REVIEW,
   reviewed,
   safeguards,
-} from '../../../test/standing.js';
+} from '../../../test/snapshots.js';
 import type { CaseSnapshot } from './case-snapshot.js';
 import { deriveState } from './return-state.js';
 
@@ -112,7 +112,7 @@ const ROWS: readonly Row[] = [
     'suspended',
     ['G-06'],
   ],
-  // No departure is live any more, and the database has suspended the approval for the reason.
+  // In these rows no departure is active any more, and the database has suspended the approval with the row's kind as the cause.
   ...['aborted', 'turned-back', 'entry-refused'].map((kind): Row => [
     `7 ${kind}: back, and nobody leaves again on that approval`,
     approvedCase({ approval: { ...APPROVAL, suspension: { causes: [kind], at: after(-HOUR) } } }),
@@ -229,10 +229,10 @@ const ROWS: readonly Row[] = [
   ],
 ];
 
-test.each(ROWS.map(([name, standing, state, reasons]) => [name, standing, state, reasons ?? null] as const))(
+test.each(ROWS.map(([name, snapshot, state, reasons]) => [name, snapshot, state, reasons ?? null] as const))(
   'row %s',
-  (_, standing, state, reasons) => {
-    const derived = deriveState(standing, NOW);
+  (_, snapshot, state, reasons) => {
+    const derived = deriveState(snapshot, NOW);
     expect(derived.state).toBe(state);
     if (reasons !== null) expect(derived.reasons).toEqual([...reasons].sort());
   },
@@ -277,20 +277,20 @@ test.each(SUSPENDING)('an approval is suspended when %s', (_, differences, cause
   expect(derived.reasons).toContain(cause);
 });
 
-test('G-09 evidence that the review relied on has ended', () => {
+test('an approval is suspended when evidence that the review relied on expires (G-09)', () => {
   const current = {
     ...CURRENT,
     window: { earliest: '2026-03-01', latest: '2026-03-03' },
     evidenceEnds: { 'EV-17': '2026-03-03', 'EV-01': null },
   };
-  const standing = approvedCase({ current, confirmations: [{ ...CONFIRMATION, coversFrom: '2026-03-01' }] });
-  expect(deriveState(standing, NOW).state).toBe('approved');
-  const later = deriveState(standing, after(2 * DAY));
+  const snapshot = approvedCase({ current, confirmations: [{ ...CONFIRMATION, coversFrom: '2026-03-01' }] });
+  expect(deriveState(snapshot, NOW).state).toBe('approved');
+  const later = deriveState(snapshot, after(2 * DAY));
   expect(later.state).toBe('suspended');
   expect(later.reasons).toEqual(expect.arrayContaining(['G-09', 'EV-17']));
 });
 
-test('an additive revision waits for its review without suspending, and is not approved meanwhile', () => {
+test('an additive revision does not suspend the approval while it awaits its review, but the case is not approved yet', () => {
   const waiting = approvedCase({ revision: 2, additiveSince: 1, review: null, supportRequest: null });
   expect(deriveState(waiting, NOW)).toMatchObject({ state: 'under-review', approval: { is: 'waits-to-be-carried' } });
   const reviewArrived = approvedCase({ revision: 2, additiveSince: 1, supportRequest: null });
@@ -302,7 +302,7 @@ test('an additive revision does not hide an objection or a stop', () => {
   expect(deriveState(approvedCase({ revision: 2, additiveSince: 1, review: null, halts: ['stop'] }), NOW).state).toBe('suspended');
 });
 
-test('an upheld objection blocks until a revision answers it; a dismissed one and one taken back do not', () => {
+test('an upheld objection blocks until it is addressed, but a dismissed or retracted objection does not', () => {
   const blocked = (objection: Partial<typeof OBJECTION>): string =>
     deriveState(readyCase({ objections: [{ ...OBJECTION, ...objection }] }), NOW).state;
   expect(blocked({ resolution: 'upheld' })).toBe('blocked');
@@ -312,12 +312,12 @@ test('an upheld objection blocks until a revision answers it; a dismissed one an
   expect(blocked({ takenBack: true })).toBe('ready-for-decision');
 });
 
-test('the state depends on nothing but the record and the time', () => {
-  const standing = approvedCase();
-  expect(deriveState(standing, NOW)).toEqual(deriveState(structuredClone(standing), NOW));
+test('the state depends only on the snapshot and the time', () => {
+  const snapshot = approvedCase();
+  expect(deriveState(snapshot, NOW)).toEqual(deriveState(structuredClone(snapshot), NOW));
 });
 
-test('nothing can be approved that REVIEW does not list: a message never weakens the core', () => {
+test('a review message cannot weaken the effect of a core safeguard', () => {
   const weakened = reviewed({ safeguards: safeguards({ open: [{ code: 'SG-01', effect: 'advisory' }] }) });
   expect(deriveState(readyCase({ review: weakened }), NOW)).toMatchObject({ state: 'blocked', reasons: ['G-03', 'SG-01'] });
   expect(REVIEW.safeguards.met).toContain('SG-01');

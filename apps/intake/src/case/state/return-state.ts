@@ -1,11 +1,11 @@
 import type { ReturnState } from '@safeguard/contracts';
-import { clearance, codesOf, standingObjections } from '../clearance/clearance.js';
+import { clearance, codesOf, activeObjections } from '../clearance/clearance.js';
 import type { Clearance } from '../clearance/clearance.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
-import { awaitedFirst, pendingFirst } from '../approval-rules/signature-obstacles.js';
+import { countersignableFirst, pendingFirstSignature } from '../approval-rules/signature-obstacles.js';
 import { activeRefusal } from '../approval-rules/active-refusal.js';
-import { attentionOf } from './alert-conditions.js';
-import type { Attention } from './alert-conditions.js';
+import { alertConditionsOf } from './alert-conditions.js';
+import type { AlertCondition } from './alert-conditions.js';
 import { approvalStatus } from './approval-status.js';
 import type { ApprovalStatus } from './approval-status.js';
 import type { ArrivalEvent, CaseSnapshot } from './case-snapshot.js';
@@ -16,22 +16,25 @@ export interface DerivedState {
   readonly state: ReturnState;
   /** Codes only: G-xx, SG-xx, SV-xx, EV-xx, T-xx or a keyword. Sorted. */
   readonly reasons: readonly string[];
-  /** The next instant at which time alone may change the state or raise an alert; null: only an act or an answer can. */
+  /**
+   * The next time at which the state may change or an alert arise without any action. Null if only an action or another service's reply can
+   * cause that.
+   */
   readonly nextChangeAt: Date | null;
-  /** By when it needs somebody, and how gravely: see `worklistDue`. */
+  /** The deadline and risk level, encoded as one sort key; see `worklistDue`. */
   readonly dueAt: Date | null;
   readonly openSafeguards: readonly OpenSafeguard[];
   readonly clearance: Clearance;
   readonly approval: ApprovalStatus;
-  /** Alerts that should stand raised for this case now. */
-  readonly attention: readonly Attention[];
+  /** The alerts that should be active for this case now. */
+  readonly attention: readonly AlertCondition[];
 }
 
 type Matched = Pick<DerivedState, 'state' | 'reasons'>;
 
-/** The newest arrival of the person by the live departure, the handover accepted; what was said of an earlier journey is not about this one. */
-export function arrivalOf(standing: CaseSnapshot): ArrivalEvent | null {
-  const { departure, arrivals } = standing;
+/** Returns the latest confirmed arrival with an accepted handover. Reports from before the active departure are ignored. */
+export function arrivalOf(snapshot: CaseSnapshot): ArrivalEvent | null {
+  const { departure, arrivals } = snapshot;
   if (departure === null) return null;
   return (
     arrivals.findLast(({ kind, at, handoverAccepted }) => kind === 'confirmed' && handoverAccepted && at >= departure.departedAt) ?? null
@@ -39,94 +42,101 @@ export function arrivalOf(standing: CaseSnapshot): ArrivalEvent | null {
 }
 
 /**
- * A partner said since the live departure that she is not safe; a removal may have been learnt from that report, and be dated after it.
- * No later visit undoes it: it may have been said about who visits.
+ * Returns whether a partner reported danger since the active departure. After a removal without clearance any report counts, because the
+ * removal may have become known through that report and been dated later. A later visit does not cancel the report, because the report may
+ * concern the visitor.
  */
 export const wasDangerReported = ({ departure, arrivals }: CaseSnapshot): boolean =>
   departure !== null && arrivals.some(({ isDanger, at }) => isDanger === true && (departure.outside || at >= departure.departedAt));
 
-/** Rows 3 to 5a: somebody is on the way or has arrived. */
-function travelState(standing: CaseSnapshot, at: Date): Matched | null {
-  const { departure, arrivals } = standing;
+/** Rows 3 to 5a of the state table: the person is travelling or has arrived. */
+function travelState(snapshot: CaseSnapshot, at: Date): Matched | null {
+  const { departure, arrivals } = snapshot;
   if (departure === null) return null;
   const reasons = departure.outside ? ['departed-outside'] : [];
-  const arrival = arrivalOf(standing);
+  const arrival = arrivalOf(snapshot);
   if (arrival === null) return { state: departure.outside ? 'departed-outside' : 'departed', reasons };
   const followUp = arrivals.some((event) => event.kind === 'follow-up' && event.at >= arrival.at);
-  return { state: followUp || firstVisitDue(standing, arrival) <= at ? 'in-follow-up' : 'arrived', reasons };
+  return { state: followUp || firstVisitDue(snapshot, arrival) <= at ? 'in-follow-up' : 'arrived', reasons };
 }
 
-/** T-06: a first signature waits for the second. Where its signer is barred, nothing else would say why it waits no more. */
-function awaitedSignature(standing: CaseSnapshot, at: Date): string[] {
-  if (pendingFirst(standing)?.first.isBarred === true) return ['separation-of-duties'];
-  return awaitedFirst(standing, at) === null ? [] : ['T-06'];
+/** Returns the reason code for a first signature that awaits the second signature (T-06), or that is void because its signer is barred. */
+function awaitedSignature(snapshot: CaseSnapshot, at: Date): string[] {
+  if (pendingFirstSignature(snapshot)?.first.isBarred === true) return ['separation-of-duties'];
+  return countersignableFirst(snapshot, at) === null ? [] : ['T-06'];
 }
 
-/** Rows 9 to 12: how a case stands on which no approval was given yet; and what is left to do for one that was suspended. */
-export function openState(standing: CaseSnapshot, judged: Clearance, at: Date): Matched {
-  const reasons = codesOf(judged.obstacles);
-  if (judged.obstacles.some(({ guard }) => guard === 'G-02')) return { state: 'under-review', reasons };
-  const halted = judged.obstacles.some(({ guard }) => guard === 'G-08' || guard === 'G-09' || guard === 'G-11');
+/** Rows 9 to 12 of the state table: the state of a case without an approval. For a suspended approval, it shows what remains to be done. */
+export function undecidedState(snapshot: CaseSnapshot, clearanceResult: Clearance, at: Date): Matched {
+  const reasons = codesOf(clearanceResult.obstacles);
+  if (clearanceResult.obstacles.some(({ guard }) => guard === 'G-02')) return { state: 'under-review', reasons };
+  const isHeld = clearanceResult.obstacles.some(({ guard }) => ['G-08', 'G-09', 'G-11', 'G-15'].includes(guard));
   const barred =
-    standing.current?.childWithoutParent === true ||
-    judged.open.some(({ effect, awaitsServicesOnly }) => effect !== 'advisory' && !awaitsServicesOnly);
-  if (barred || halted || standingObjections(standing).length > 0) return { state: 'blocked', reasons };
-  if (judged.obstacles.length > 0) return { state: judged.cover.confirmable ? 'awaiting-support' : 'blocked', reasons };
-  return { state: 'ready-for-decision', reasons: awaitedSignature(standing, at) };
+    snapshot.current?.childWithoutParent === true ||
+    clearanceResult.open.some(({ effect, awaitsServicesOnly }) => effect !== 'advisory' && !awaitsServicesOnly);
+  if (barred || isHeld || activeObjections(snapshot).length > 0) return { state: 'blocked', reasons };
+  if (clearanceResult.obstacles.length > 0) return { state: clearanceResult.cover.confirmable ? 'awaiting-support' : 'blocked', reasons };
+  return { state: 'ready-for-decision', reasons: awaitedSignature(snapshot, at) };
 }
 
-/** Rows 1 and 2. A departure that becomes known after the file was ended re-opens it: 5a is always recordable and never silent. */
+/**
+ * Rows 1 and 2 of the state table. A departure recorded after the case ended reopens it, so that a removal without clearance is never
+ * hidden.
+ */
 export function endOf({ closedAt, withdrawnAt, departure }: CaseSnapshot): 'closed' | 'withdrawn' | null {
   if (closedAt !== null && (departure === null || departure.recordedAt <= closedAt)) return 'closed';
   return withdrawnAt !== null && departure === null ? 'withdrawn' : null;
 }
 
-/** See docs/concepts/lifecycle.md#states, first match wins. */
-function match(standing: CaseSnapshot, judged: Clearance, approval: ApprovalStatus, at: Date): Matched {
-  if (standing.submittedAt === null) return { state: 'draft', reasons: [] };
-  const end = endOf(standing);
+/** Applies the state table in docs/concepts/lifecycle.md#states. The first matching row wins. */
+function match(snapshot: CaseSnapshot, clearanceResult: Clearance, approval: ApprovalStatus, at: Date): Matched {
+  if (snapshot.submittedAt === null) return { state: 'draft', reasons: [] };
+  const end = endOf(snapshot);
   if (end !== null) return { state: end, reasons: [] };
-  const travelling = travelState(standing, at);
+  const travelling = travelState(snapshot, at);
   if (travelling !== null) return travelling;
-  if (activeRefusal(standing) !== undefined) return { state: 'refused', reasons: [] };
+  if (activeRefusal(snapshot) !== undefined) return { state: 'refused', reasons: [] };
   switch (approval.is) {
     case 'suspended':
-      return { state: 'suspended', reasons: [...new Set([...approval.causes, ...awaitedSignature(standing, at)])].sort() };
+      return { state: 'suspended', reasons: [...new Set([...approval.causes, ...awaitedSignature(snapshot, at)])].sort() };
     case 'stands':
       return { state: 'approved', reasons: [] };
     case 'waits-to-be-carried':
-      return { state: 'under-review', reasons: codesOf(judged.obstacles) };
+      return { state: 'under-review', reasons: codesOf(clearanceResult.obstacles) };
     case 'none':
-      return openState(standing, judged, at);
+      return undecidedState(snapshot, clearanceResult, at);
     default:
       return approval satisfies never;
   }
 }
 
 /**
- * The state of a return: a pure function of what is on record and the time (docs/concepts/lifecycle.md#states). It cannot drift
- * from the facts because nothing else decides it; the database refuses a stored state that the rows do not justify.
+ * Derives a return's state as a pure function of its snapshot and the time (docs/concepts/lifecycle.md#states). Nothing else decides the
+ * state, so it cannot drift from the facts. The database rejects a stored state that its rows do not justify.
  */
-export function deriveState(standing: CaseSnapshot, at: Date): DerivedState {
-  const judged = clearance(standing, at);
-  const approval = approvalStatus(standing, judged, at);
-  const { state, reasons } = match(standing, judged, approval, at);
-  const attention = attentionOf(standing, state, judged, approval, at);
+export function deriveState(snapshot: CaseSnapshot, at: Date): DerivedState {
+  const clearanceResult = clearance(snapshot, at);
+  const approval = approvalStatus(snapshot, clearanceResult, at);
+  const { state, reasons } = match(snapshot, clearanceResult, approval, at);
+  const attention = alertConditionsOf(snapshot, state, clearanceResult, approval, at);
   return {
     state,
     reasons,
-    nextChangeAt: nextChangeAt(standing, state, at),
-    dueAt: worklistDue(standing, state, at),
-    openSafeguards: judged.open,
-    clearance: judged,
+    nextChangeAt: nextChangeAt(snapshot, state, at),
+    dueAt: worklistDue(snapshot, state, at),
+    openSafeguards: clearanceResult.open,
+    clearance: clearanceResult,
     approval,
     attention,
   };
 }
 
-/** For showing a case. After a cleared departure, its guards are judged at that moment: support and evidence expire later as planned. */
-export function asAtDeparture(standing: CaseSnapshot, derived: DerivedState): DerivedState {
-  if (standing.departure?.outside !== false) return derived;
-  const judged = clearance(standing, standing.departure.departedAt);
-  return { ...derived, clearance: judged, openSafeguards: judged.open };
+/**
+ * Returns the state for display. After a cleared departure, the guards are evaluated as of the departure, because support and evidence are
+ * expected to expire afterwards.
+ */
+export function asAtDeparture(snapshot: CaseSnapshot, derived: DerivedState): DerivedState {
+  if (snapshot.departure?.outside !== false) return derived;
+  const clearanceResult = clearance(snapshot, snapshot.departure.departedAt);
+  return { ...derived, clearance: clearanceResult, openSafeguards: clearanceResult.open };
 }

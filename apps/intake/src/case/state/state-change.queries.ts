@@ -1,7 +1,7 @@
 import type { ReturnState } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter, millisecondsOf } from '../projections/list-parameter.js';
-import type { Parting } from './family-separation.js';
+import type { FamilySeparation } from './family-separation.js';
 import type { StateChange } from './state-change.js';
 
 const SUSPEND = `
@@ -18,16 +18,22 @@ const STORE = `
       AS d (return_id, state, reasons, since, next_change_at, attention, event_version, due_at, turn_of, turn_about, support_paused, support_checked_revision, arrival_shared)
    WHERE p.return_id = d.return_id`;
 
-/** The same safeguards may stand open for other reasons, which others have to answer; and a case may weigh more, so that others sign and it is listed earlier. */
-const TURN = `
+/**
+ * Updates the next actor and the due date of a case whose state is unchanged. Safeguards may be open for new reasons, or a higher risk
+ * level may change who signs and the worklist order.
+ */
+const UPDATE_TURN = `
   UPDATE planned_return p SET turn_of = d.turn_of, turn_about = d.turn_about, due_at = to_timestamp(d.due_at / 1000)
     FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'text')}, ${listOfType(3, 'text')}, ${listOfType(4, 'float8')}) AS d (return_id, turn_of, turn_about, due_at)
    WHERE p.return_id = d.return_id AND (p.turn_of, p.turn_about, p.due_at) IS DISTINCT FROM (d.turn_of, d.turn_about, to_timestamp(d.due_at / 1000))`;
 
-/** In these, turn and rank may change while the state and its reasons stay. A suspension keeps its causes also when they are answered. */
-const TURNS_WITHIN: readonly ReturnState[] = ['blocked', 'awaiting-support', 'ready-for-decision', 'suspended'];
+/**
+ * States in which the next actor and worklist order can change while the state and its reasons do not. A suspension keeps its causes even
+ * after they are resolved.
+ */
+const STATES_WITH_CHANGING_TURN: readonly ReturnState[] = ['blocked', 'awaiting-support', 'ready-for-decision', 'suspended'];
 
-/** Writes derived states set-wise; the returns are locked already, and the database refuses a state that the rows do not justify. */
+/** Stores derived states in bulk. The returns must already be locked. The database rejects a state that its rows do not justify. */
 export async function storeDerivedStates(tx: Tx, changes: readonly StateChange[], at: Date): Promise<void> {
   const suspended = changes.flatMap(({ returnId, suspends }) => (suspends === null ? [] : [{ returnId, ...suspends }]));
   if (suspended.length > 0) {
@@ -38,13 +44,13 @@ export async function storeDerivedStates(tx: Tx, changes: readonly StateChange[]
       at,
     ]);
   }
-  const still = changes.filter(({ unchanged, state }) => unchanged && TURNS_WITHIN.includes(state));
-  if (still.length > 0)
-    await tx.query(TURN, [
-      listParameter(still.map(({ returnId }) => returnId)),
-      listParameter(still.map(({ turnOf }) => turnOf)),
-      listParameter(still.map(({ turnAbout }) => turnAbout)),
-      listParameter(still.map(({ dueAt }) => millisecondsOf(dueAt))),
+  const sameState = changes.filter(({ unchanged, state }) => unchanged && STATES_WITH_CHANGING_TURN.includes(state));
+  if (sameState.length > 0)
+    await tx.query(UPDATE_TURN, [
+      listParameter(sameState.map(({ returnId }) => returnId)),
+      listParameter(sameState.map(({ turnOf }) => turnOf)),
+      listParameter(sameState.map(({ turnAbout }) => turnAbout)),
+      listParameter(sameState.map(({ dueAt }) => millisecondsOf(dueAt))),
     ]);
   const changed = changes.filter(({ unchanged }) => !unchanged);
   if (changed.length === 0) return;
@@ -66,7 +72,7 @@ export async function storeDerivedStates(tx: Tx, changes: readonly StateChange[]
   ]);
 }
 
-export async function partingsOf(tx: Tx, returnIds: readonly string[]): Promise<Parting[]> {
+export async function familySeparationsOf(tx: Tx, returnIds: readonly string[]): Promise<FamilySeparation[]> {
   if (returnIds.length === 0) return [];
   return tx.query(
     'SELECT return_id AS "returnId", reason, child, unrecorded_since AS "unrecordedSince" FROM family_separations_in_transit($1)',
@@ -74,7 +80,7 @@ export async function partingsOf(tx: Tx, returnIds: readonly string[]): Promise<
   );
 }
 
-/** Parents and children of these who have left become due: whoever acts here may not see their cases. */
-export async function wakeGoneAhead(tx: Tx, returnIds: readonly string[]): Promise<void> {
+/** Marks the departed parents and children of these returns as due. The caller may not have access to their cases. */
+export async function refreshDepartedRelatives(tx: Tx, returnIds: readonly string[]): Promise<void> {
   if (returnIds.length > 0) await tx.query('SELECT refresh_departed_relatives($1)', [returnIds]);
 }

@@ -1,25 +1,29 @@
 import type { FactName, Facts } from '@safeguard/contracts';
 
-/** Stated facts that alerts and signatures depend on. An unknown fact states nothing. */
+/** Stated facts that alerts and signatures depend on. Unknown facts do not count. */
 export interface Statements {
   readonly isForced: boolean;
   readonly isDetained: boolean;
   readonly hasInterimMeasure: boolean;
-  /** The person or somebody accompanying is a child. Age in doubt counts. */
+  readonly hasDeclinedVisits: boolean;
+  /** The principal or an accompanying person is a child, or their age is in doubt. */
   readonly hasStatedChild: boolean;
-  /** Legal bars whose ground is stated. The review calls some of them unanswered, because an exception is still unknown. */
+  /**
+   * Legal bars whose ground is stated. The review reports some of them as `unanswered`, because it is still unknown whether an exception
+   * applies.
+   */
   readonly barGrounds: readonly string[];
 }
 
 type Ground = readonly [safeguard: string, fact: FactName, values: readonly unknown[]];
 
-const GROUNDS: readonly Ground[] = [
+export const GROUNDS: readonly Ground[] = [
   ['SG-20', 'asylumStatus', ['wishes-to-claim', 'pending', 'appeal-pending']],
   ['SG-28', 'seriousIllness', ['yes']],
   ['SG-29', 'travelFitness', ['unfit']],
 ];
 
-const GROUNDS_UNLESS_VOLUNTARY: readonly Ground[] = [
+export const GROUNDS_UNLESS_VOLUNTARY: readonly Ground[] = [
   ['SG-16', 'identificationChallenge', ['review-pending', 'court-pending']],
   ['SG-20', 'asylumStatus', ['protected']],
   ['SG-21', 'appealStatus', ['pending']],
@@ -37,6 +41,7 @@ export function statementsIn(facts: Facts): Statements {
     isForced: facts.returnBasis === 'forced',
     isDetained: facts.detained === 'yes',
     hasInterimMeasure: facts.interimMeasure === 'yes',
+    hasDeclinedVisits: facts.monitoringChoice === 'declined',
     hasStatedChild:
       facts.isChild === 'yes' ||
       facts.dependentChildren === 'yes' ||

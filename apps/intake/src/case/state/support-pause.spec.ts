@@ -1,5 +1,5 @@
 import { ReturnStatusChanged, ReturnSupportChecked } from '@safeguard/contracts';
-import { approvedCase, NOW, readyCase } from '../../../test/standing.js';
+import { approvedCase, NOW, readyCase } from '../../../test/snapshots.js';
 import type { CaseSnapshot } from './case-snapshot.js';
 import { deriveState } from './return-state.js';
 import { stateChange } from './state-change.js';
@@ -30,7 +30,7 @@ test.each([
   expect(isPaused(withOpen(code, standing, grounds))).toBe(expected);
 });
 
-test('holds pause without waiting for the review, except doubted partner evidence, and nothing pauses after departure', () => {
+test('holds pause support without waiting for the review, except a hold for doubted partner evidence or after departure', () => {
   for (const halt of ['stop', 'referral', 'authority', 'destination'] as const)
     expect(isPaused(readyCase({ halts: [halt], review: null }))).toBe(true);
   expect(isPaused(readyCase({ halts: ['papers-in-doubt'] }))).toBe(false);
@@ -46,7 +46,7 @@ test('the arrival time is shared only after approval and with consent', () => {
   expect(cases.map(shares)).toEqual([true, false, false, false]);
 });
 
-test('a pause is announced once, also if the state stays the same, and outlasts the wait for a new review', () => {
+test('a support pause is announced once, even without a state change, and continues while a new review is pending', () => {
   const change = (snapshot: CaseSnapshot, isPaused: boolean, announcedState = deriveState(snapshot, NOW).state) => {
     const stored = { ...snapshot.stored, announcedState, support: { isPaused, sharesArrival: false, revision: snapshot.revision } };
     return stateChange({ ...snapshot, stored }, deriveState(snapshot, NOW), NOW);

@@ -3,21 +3,24 @@ import type { CaseSnapshot, SupportCheck } from './case-snapshot.js';
 import type { DerivedState } from './return-state.js';
 import { statedBars } from './stated-concerns.js';
 
-/** A partner's answer can resolve these: treatment within reach, and care for a child. */
+/** Safeguards that a partner's confirmation can resolve: access to treatment, and care for a child. */
 const RESOLVED_BY_PARTNERS: readonly string[] = ['SG-28', 'SG-32'];
 
-/** Missing support (SG-34) is what the request is for. */
+/** Missing support (SG-34) never pauses the request, whose purpose is to obtain that support. */
 const barPauses = ({ code, standing }: OpenSafeguard): boolean =>
   code !== 'SG-34' && (standing === 'adverse' || !RESOLVED_BY_PARTNERS.includes(code));
 
-/** A moratorium that the country profile states. Those ordered in intake are holds. */
+/** Whether the country profile states a moratorium. Moratoria ordered in intake are represented as holds instead. */
 const isMoratorium = ({ code, standing }: OpenSafeguard): boolean => code === 'SG-14' && standing !== 'unanswered';
 
-/** What the destination may hear of this return (docs/concepts/support.md#pause). Null: only the awaited review can tell. */
+/**
+ * Returns what partners may be told about this return (docs/concepts/support.md#pause). Returns null if that depends on the awaited review.
+ */
 export function checkSupport(snapshot: CaseSnapshot, { clearance, approval }: DerivedState): SupportCheck | null {
   const { departure, halts, review, revision } = snapshot;
   if (departure !== null) return { isPaused: false, sharesArrival: false, revision };
-  // Doubted partner evidence is replaced by another partner, who must be asked.
+  // Any hold pauses the support request, except a hold for doubtful partner evidence, because another partner must be asked to replace that
+  // evidence.
   if (halts.some((halt) => halt !== 'papers-in-doubt')) return { isPaused: true, sharesArrival: false, revision };
   if (review === null) return null;
   const isPaused = statedBars(snapshot, clearance).some(barPauses) || clearance.open.some(isMoratorium);

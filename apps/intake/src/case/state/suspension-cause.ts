@@ -22,15 +22,17 @@ const DESTINATION_EVENTS: readonly (readonly [safeguard: string, kind: Suspensio
 
 const PERSONAL_FACTS: readonly string[] = ['gender', ...FACTS_PER_PERSON];
 
-const SIGNATURE_REASONS = ['voluntary-in-detention', 'voluntary-despite-order', 'unverified-evidence'];
+const SIGNATURE_REASONS = ['voluntary-in-detention', 'voluntary-despite-order', 'unverified-evidence', 'refused-before'];
 
-/** Guards that only sum up the safeguards listed with them, and internal codes. */
+/** Codes that explain nothing: guards that only summarise the safeguards listed with them, and internal codes. */
 const UNINFORMATIVE = /^(G-0[345]|SV-.*|outcome-changed|not-carried)$/;
 
-function ofRevision({ facts = [], adverse = [], retracted = [] }: ChangesAfterApproval): SuspensionCause {
+function revisionCause({ facts = [], adverse = [], retracted = [], isEvidenceOutdated }: ChangesAfterApproval): SuspensionCause {
+  if (isEvidenceOutdated === true) return cause('other', { codes: ['evidence-outdated'] });
   // Other people's facts are listed as `fact:personRef`.
   const all = [...new Set(facts.map((fact) => fact.replace(/:.*/, '')))];
-  // A person's own fact also changes the list of persons, which would read as if a traveller had been added.
+  // Drops `persons` if a personal fact changed. Such a change also alters the list of persons, which would look as if a traveller had been
+  // added.
   const names = all.some((name) => PERSONAL_FACTS.includes(name)) ? all.filter((name) => name !== 'persons') : all;
   if (adverse.length > 0) return cause('adverse-evidence', { documents: adverse, facts: names });
   return retracted.length > 0
@@ -38,7 +40,7 @@ function ofRevision({ facts = [], adverse = [], retracted = [] }: ChangesAfterAp
     : cause('facts-changed', { facts: names });
 }
 
-function ofReview(codes: readonly string[], changes: ChangesAfterApproval): SuspensionCause | undefined {
+function reviewCause(codes: readonly string[], changes: ChangesAfterApproval): SuspensionCause | undefined {
   const country = changes.destination ?? null;
   if (changes.changedRules !== undefined)
     return cause('rulebook-changed', { codes: changes.changedRules, country: changes.isDestinationLevelChanged === true ? country : null });
@@ -50,7 +52,7 @@ function ofReview(codes: readonly string[], changes: ChangesAfterApproval): Susp
   return changes.isDestinationLevelChanged === true ? cause('destination-risk', { country }) : undefined;
 }
 
-function ofHold(codes: readonly string[], { stop, destination }: ChangesAfterApproval): SuspensionCause {
+function holdCause(codes: readonly string[], { stop, destination }: ChangesAfterApproval): SuspensionCause {
   if (stop !== undefined) return cause('other', { codes: [stop] });
   // A hold without a stop on the case is a suspension order, for the destination or for the whole authority.
   return cause('moratorium', { country: codes.includes('authority') ? null : (destination ?? null) });
@@ -61,15 +63,16 @@ function ofHold(codes: readonly string[], { stop, destination }: ChangesAfterApp
  * revision, for example, briefly lacks its review and its support request.
  */
 export function suspensionCause(codes: readonly string[], changes: ChangesAfterApproval): SuspensionCause {
-  if (codes.includes('revised')) return ofRevision(changes);
-  if (codes.includes('G-08')) return ofHold(codes, changes);
-  const reviewed = codes.includes('outcome-changed') ? ofReview(codes, changes) : undefined;
+  if (codes.includes('revised')) return revisionCause(changes);
+  if (codes.includes('G-08')) return holdCause(codes, changes);
+  const reviewed = codes.includes('outcome-changed') ? reviewCause(codes, changes) : undefined;
   if (reviewed !== undefined) return reviewed;
   if (codes.includes('G-06') && changes.partner !== undefined) return cause('support-ended', { partner: changes.partner });
   const documents = codes.filter((code) => code.startsWith('EV-'));
+  if (codes.includes('G-15')) return cause('other', { documents, codes: ['G-15'] });
   if (documents.length > 0 && !codes.includes('another-partner')) return cause('evidence-expired', { documents });
   const signatures = codes.filter((code) => SIGNATURE_REASONS.includes(code));
   if (signatures.length > 0) return cause('second-signature', { codes: signatures });
-  const telling = [...new Set(codes)].filter((code) => !UNINFORMATIVE.test(code));
-  return cause('other', { codes: telling.length > 0 ? telling : ['review-changed'] });
+  const informative = [...new Set(codes)].filter((code) => !UNINFORMATIVE.test(code));
+  return cause('other', { codes: informative.length > 0 ? informative : ['review-changed'] });
 }

@@ -13,18 +13,18 @@ import {
   readyCase,
   reviewed,
   safeguards,
-} from '../../../test/standing.js';
+} from '../../../test/snapshots.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
 import { PROCESS_RULES } from '../../person/rules/process-rules.js';
-import { newCaseStanding } from './case-snapshot.js';
-import type { Asked, CaseSnapshot } from './case-snapshot.js';
+import { newCaseSnapshot } from './case-snapshot.js';
+import type { AskedIssuer, CaseSnapshot } from './case-snapshot.js';
 import { nextChangeAt } from './next-change.js';
 import { deriveState } from './return-state.js';
 import type { DerivedState } from './return-state.js';
-import { byWeight, nextStep, whoseTurn } from './whose-turn.js';
+import { bySeriousness, nextStep, whoseTurn } from './whose-turn.js';
 import type { TurnAbout } from './whose-turn.js';
 
-const standing: CaseSnapshot = newCaseStanding({
+const snapshot: CaseSnapshot = newCaseSnapshot({
   returnId: '00000000-0000-7000-8000-000000000001',
   caseRef: '00000000-0000-7000-8000-000000000002',
   organisation: 'authority-north',
@@ -41,7 +41,7 @@ const standing: CaseSnapshot = newCaseStanding({
   },
 });
 const derived = (state: ReturnState, overrides: Partial<DerivedState> = {}): DerivedState => ({
-  ...deriveState(standing, NOW),
+  ...deriveState(snapshot, NOW),
   state,
   ...overrides,
 });
@@ -54,35 +54,35 @@ const open = (code: string, overrides: Partial<OpenSafeguard> = {}): OpenSafegua
   ...overrides,
 });
 
-test.each([...SAFEGUARD_CODES])('%s has a question, a source, somebody whose turn it is, and a next step', (code) => {
+test.each([...SAFEGUARD_CODES])('%s has a question, a source, a responsible role and a next step', (code) => {
   const { question, sources, whose, nextStep: step } = PROCESS_RULES.guidance[code];
   expect([question, sources, whose, step].every((text) => text.length > 2)).toBe(true);
 });
 
-test.each([...RETURN_STATES])('%s: one sentence, and somebody whose turn it is', (state) => {
-  const { whose, sentence } = whoseTurn(standing, derived(state), NOW);
+test.each([...RETURN_STATES])('state %s has a sentence and a next actor', (state) => {
+  const { whose, sentence } = whoseTurn(snapshot, derived(state), NOW);
   expect([whose.length > 0, sentence.endsWith('.')]).toEqual([true, true]);
 });
 
-test('a bar that stands whatever is found says refuse; a missing paper says obtain', () => {
-  expect(nextStep(open('SG-01', { standing: 'adverse' }), standing).step).toContain('Refuse the return');
-  expect(nextStep(open('SG-22'), standing)).toEqual({ whose: 'lawyer', step: expect.stringContaining('EV-11') });
+test('the next step is refusal for an adverse legal bar, and obtaining the evidence when evidence is missing', () => {
+  expect(nextStep(open('SG-01', { standing: 'adverse' }), snapshot).step).toContain('Refuse the return');
+  expect(nextStep(open('SG-22'), snapshot)).toEqual({ whose: 'lawyer', step: expect.stringContaining('EV-11') });
 });
 
-test('a destination that nobody has checked waits for the analyst, and announces no moratorium or advisory', () => {
+test('the analyst has the next step for an unchecked destination, and the step claims no moratorium or advisory', () => {
   const unchecked = [open('SG-12'), open('SG-13'), open('SG-14'), open('SG-34', { awaits: ['SV-01'] })];
-  const turn = whoseTurn(standing, derived('blocked', { openSafeguards: unchecked }), NOW);
+  const turn = whoseTurn(snapshot, derived('blocked', { openSafeguards: unchecked }), NOW);
   expect(turn).toMatchObject({ whose: 'analyst', codes: ['SG-12', 'SG-34', 'SG-14'] });
-  expect(nextStep(open('SG-14'), standing)).toEqual({ whose: 'analyst', step: expect.stringContaining('Nobody has checked') });
-  expect(nextStep(open('SG-14', { standing: 'adverse' }), standing)).toEqual({
+  expect(nextStep(open('SG-14'), snapshot)).toEqual({ whose: 'analyst', step: expect.stringContaining('Nobody has checked') });
+  expect(nextStep(open('SG-14', { standing: 'adverse' }), snapshot)).toEqual({
     whose: 'senior-officer',
     step: expect.stringContaining('lifts it'),
   });
 });
 
-test('a missing regional assessment comes before the support that partners have yet to confirm', () => {
+test('the next step is a missing regional assessment before support that partners have yet to confirm', () => {
   const state = derived('blocked', { openSafeguards: [open('SG-34', { awaits: ['SV-01'] }), open('SG-09')] });
-  expect(whoseTurn(standing, state, NOW)).toMatchObject({ whose: 'analyst', codes: ['SG-09', 'SG-34'] });
+  expect(whoseTurn(snapshot, state, NOW)).toMatchObject({ whose: 'analyst', codes: ['SG-09', 'SG-34'] });
 });
 
 test.each([
@@ -90,26 +90,30 @@ test.each([
   ['is recorded', { 'EV-31': '2999-01-01' }, 'unanswered', 'senior-officer'],
   ['has expired', { 'EV-31': '2000-01-01' }, 'unanswered', 'officer'],
   ['is followed by an adverse finding', { 'EV-31': '2999-01-01' }, 'adverse', 'officer'],
-])('whose turn the senior review is when the case conference %s', (_, evidenceEnds, why, whose) => {
-  const found = { ...standing, review: reviewed(), current: { ...standing.current, evidenceEnds } };
-  const state = derived('blocked', { openSafeguards: [open('SG-44', { standing: why }), open('SG-49')] });
+])('whose turn the senior review is when the case conference %s', (_, evidenceEnds, safeguardStatus, whose) => {
+  const found = { ...snapshot, review: reviewed(), current: { ...snapshot.current, evidenceEnds } };
+  const state = derived('blocked', { openSafeguards: [open('SG-44', { standing: safeguardStatus }), open('SG-49')] });
   expect(whoseTurn(found, state, NOW)).toMatchObject({ whose, codes: ['SG-44', 'SG-49'] });
 });
 
-test('a safeguard that awaits services names them', () => {
-  expect(nextStep(open('SG-04', { awaits: ['SV-18'] }), standing)).toEqual({
+test('the safeguard that any adverse senior note reopens is named after the senior review too', () => {
+  expect(PROCESS_RULES.guidance['SG-44'].question).toMatch(/^Senior review and case conference/);
+});
+
+test('the next step for a safeguard that awaits services names those services', () => {
+  expect(nextStep(open('SG-04', { awaits: ['SV-18'] }), snapshot)).toEqual({
     whose: 'partner-coordinator',
     step: expect.stringContaining('SV-18 Protection'),
   });
 });
 
-test('what bars comes before what blocks, a danger before a missing paper', () => {
+test('legal bars come before blocking safeguards, and adverse findings before missing evidence', () => {
   const list = [open('SG-22'), open('SG-29'), open('SG-01', { standing: 'adverse' }), open('SG-10'), open('SG-33')];
-  expect(list.sort(byWeight).map(({ code }) => code)).toEqual(['SG-01', 'SG-29', 'SG-22', 'SG-10', 'SG-33']);
+  expect(list.sort(bySeriousness).map(({ code }) => code)).toEqual(['SG-01', 'SG-29', 'SG-22', 'SG-10', 'SG-33']);
 });
 
-test('blocked: the weightiest safeguard speaks, and the others are counted', () => {
-  const turn = whoseTurn(standing, derived('blocked', { openSafeguards: [open('SG-22'), open('SG-29'), open('SG-33')] }), NOW);
+test('a blocked case describes the most serious safeguard and counts the others', () => {
+  const turn = whoseTurn(snapshot, derived('blocked', { openSafeguards: [open('SG-22'), open('SG-29'), open('SG-33')] }), NOW);
   expect(turn).toEqual({
     about: 'safeguard',
     whose: 'officer',
@@ -118,9 +122,9 @@ test('blocked: the weightiest safeguard speaks, and the others are counted', () 
   });
 });
 
-test('who is outside the authority has the next step once they were asked or let in, for as long as their link works, and nothing is left to the officer', () => {
+test('an external party has the next step only while asked or invited, and only if the officer has no work remaining', () => {
   const state = derived('blocked', { openSafeguards: [open('SG-22'), open('SG-29')] });
-  const turnWith = (...asked: Asked[]) => whoseTurn({ ...standing, asked }, state, NOW);
+  const turnWith = (...asked: AskedIssuer[]) => whoseTurn({ ...snapshot, asked }, state, NOW);
   const soon = new Date(NOW.getTime() + 1);
   const physician = { issuer: 'physician', until: soon } as const;
   // The lawyer was not asked yet.
@@ -130,12 +134,12 @@ test('who is outside the authority has the next step once they were asked or let
     whose: 'officer',
     codes: ['SG-29', 'SG-22'],
   });
-  expect(nextChangeAt({ ...standing, asked: [physician] }, 'blocked', NOW)).toEqual(soon);
+  expect(nextChangeAt({ ...snapshot, asked: [physician] }, 'blocked', NOW)).toEqual(soon);
 });
 
-test('a halt and an objection come before every paper', () => {
+test('holds and objections take priority over missing evidence in deciding the next step', () => {
   const state = derived('blocked', { openSafeguards: [open('SG-22')] });
-  expect(whoseTurn({ ...standing, halts: ['stop'] }, state, NOW)).toMatchObject({ whose: 'senior-officer', codes: ['G-08'] });
+  expect(whoseTurn({ ...snapshot, halts: ['stop'] }, state, NOW)).toMatchObject({ whose: 'senior-officer', codes: ['G-08'] });
 });
 
 test.each<[string, Partial<NonNullable<CaseSnapshot['review']>>, Partial<OpenSafeguard>, string[]]>([
@@ -147,15 +151,15 @@ test.each<[string, Partial<NonNullable<CaseSnapshot['review']>>, Partial<OpenSaf
 ])('a case conference %s', (_, levels, conference, codes) => {
   const review = reviewed({ overallLevel: 'high', individualLevel: 'low', destinationLevel: 'unknown', child: false, ...levels });
   const state = derived('blocked', { openSafeguards: [open('SG-15'), open('SG-44', conference)] });
-  expect(whoseTurn({ ...standing, review }, state, NOW).codes).toEqual(codes);
+  expect(whoseTurn({ ...snapshot, review }, state, NOW).codes).toEqual(codes);
 });
 
-const weighing = (overallLevel: OverallLevel): Partial<CaseSnapshot> => ({ review: reviewed({ overallLevel }) });
+const withLevel = (overallLevel: OverallLevel): Partial<CaseSnapshot> => ({ review: reviewed({ overallLevel }) });
 const signed = (decidedAt: Date): Pick<CaseSnapshot, 'decisions'> => ({ decisions: [{ ...FIRST, decidedAt }] });
 const suspended = (differences: Partial<CaseSnapshot> = {}): CaseSnapshot =>
   approvedCase({ approval: { ...APPROVAL, suspension: { causes: ['G-06'], at: after(-HOUR) } }, ...differences });
 const byTwo = [FIRST, { ...FIRST, step: 'second', decidedBy: 'sara.senior', decidedRole: 'senior-officer' } as const];
-const anew = { ...FIRST, attempt: 2, decidedAt: after(-HOUR) };
+const newAttempt = { ...FIRST, attempt: 2, decidedAt: after(-HOUR) };
 
 const missedWhenAwaited = (scheduledArrivalAt: Date): CaseSnapshot =>
   approvedCase({ departure: { ...DEPARTURE, scheduledArrivalAt }, arrivals: [{ kind: 'missed', at: NOW, handoverAccepted: false }] });
@@ -163,7 +167,7 @@ const missedWhenAwaited = (scheduledArrivalAt: Date): CaseSnapshot =>
 test.each<[string, CaseSnapshot, TurnAbout, string]>([
   ['ready', readyCase(), 'decision', 'officer'],
   [
-    'harmed before her removal was recorded',
+    'harmed before the removal was recorded',
     approvedCase({
       departure: { ...DEPARTURE, outside: true, departedAt: NOW },
       arrivals: [{ kind: 'concern', at: after(-HOUR), handoverAccepted: false, isDanger: true }],
@@ -173,16 +177,16 @@ test.each<[string, CaseSnapshot, TurnAbout, string]>([
   ],
   ['not met', missedWhenAwaited(NOW), 'not-arrived', 'partner-coordinator'],
   ['not met, and diverted since', missedWhenAwaited(after(HOUR)), 'on-the-way', 'partner-coordinator'],
-  ['ready, high', readyCase(weighing('high')), 'decision', 'officer'],
-  ['ready, critical', readyCase(weighing('critical')), 'decision', 'senior-officer'],
-  ['one has signed', readyCase({ ...weighing('high'), ...signed(after(-HOUR)) }), 'second-signature', 'senior-officer'],
+  ['ready, high', readyCase(withLevel('high')), 'decision', 'officer'],
+  ['ready, critical', readyCase(withLevel('critical')), 'decision', 'senior-officer'],
+  ['one has signed', readyCase({ ...withLevel('high'), ...signed(after(-HOUR)) }), 'second-signature', 'senior-officer'],
   [
     'one had signed, and the second never came',
-    readyCase({ ...weighing('high'), ...signed(after(-7 * DAY)) }),
+    readyCase({ ...withLevel('high'), ...signed(after(-7 * DAY)) }),
     'decision-again',
     'officer',
   ],
-  ['the same, critical', readyCase({ ...weighing('critical'), ...signed(after(-7 * DAY)) }), 'decision-again', 'senior-officer'],
+  ['the same, critical', readyCase({ ...withLevel('critical'), ...signed(after(-7 * DAY)) }), 'decision-again', 'senior-officer'],
   [
     'one had signed for another outcome',
     readyCase({ review: reviewed({ overallLevel: 'high', outcomeDigest: 'e'.repeat(64) }), ...signed(after(-HOUR)) }),
@@ -190,40 +194,72 @@ test.each<[string, CaseSnapshot, TurnAbout, string]>([
     'officer',
   ],
   ['suspended, and all is answered', suspended(), 'reconfirmation', 'officer'],
-  ['the same, high', suspended({ ...weighing('high'), decisions: byTwo }), 'reconfirmation', 'senior-officer'],
+  ['the same, high', suspended({ ...withLevel('high'), decisions: byTwo }), 'reconfirmation', 'senior-officer'],
   ['the same, a child', suspended({ review: reviewed({ child: true }), decisions: byTwo }), 'reconfirmation', 'senior-officer'],
-  ['suspended, and heavier than what was signed', suspended(weighing('high')), 'decision-again', 'officer'],
+  ['suspended, and heavier than what was signed', suspended(withLevel('high')), 'decision-again', 'officer'],
   ['suspended, and revised', suspended({ revision: 2, additiveSince: 2 }), 'decision-again', 'officer'],
   [
-    'suspended, decided anew by one of two',
-    suspended({ ...weighing('high'), decisions: [...byTwo, anew] }),
+    'suspended, decided again by one of two signers',
+    suspended({ ...withLevel('high'), decisions: [...byTwo, newAttempt] }),
     'second-signature',
     'senior-officer',
   ],
-  ['suspended, reviewed anew', suspended({ review: null }), 'review', 'system'],
+  ['suspended, awaiting a new review', suspended({ review: null }), 'review', 'system'],
   ['suspended, stopped', suspended({ halts: ['stop'] }), 'halted', 'senior-officer'],
   ['suspended, objected to', suspended({ objections: [OBJECTION] }), 'objection', 'senior-officer'],
   ['suspended, without support', suspended({ confirmations: [] }), 'support', 'partner-coordinator'],
   [
-    'suspended, a paper is missing',
+    'suspended, an evidence record is missing',
     suspended({ review: reviewed({ safeguards: safeguards({ open: ['SG-29'] }) }) }),
     'safeguard',
     'officer',
   ],
-])('%s', (_, standing, about, whose) => {
-  expect(whoseTurn(standing, deriveState(standing, NOW), NOW)).toMatchObject({ about, whose });
+])('%s', (_, snapshot, about, whose) => {
+  expect(whoseTurn(snapshot, deriveState(snapshot, NOW), NOW)).toMatchObject({ about, whose });
 });
 
-test('a first signature waits for the second until T-06 is over, and not a moment longer', () => {
-  const standing = readyCase({ ...weighing('high'), ...signed(NOW) });
+test('a first signature awaits the second signature until exactly the end of the time limit (T-06)', () => {
+  const snapshot = readyCase({ ...withLevel('high'), ...signed(NOW) });
   const lapsesAt = new Date('2026-03-05T09:00:00Z');
-  expect(nextChangeAt(standing, 'ready-for-decision', NOW)).toEqual(lapsesAt);
+  expect(nextChangeAt(snapshot, 'ready-for-decision', NOW)).toEqual(lapsesAt);
   const at = (now: Date) => {
-    const derived = deriveState(standing, now);
-    return [derived.reasons, whoseTurn(standing, derived, now).about];
+    const derived = deriveState(snapshot, now);
+    return [derived.reasons, whoseTurn(snapshot, derived, now).about];
   };
   expect([at(after(-1, lapsesAt)), at(lapsesAt)]).toEqual([
     [['T-06'], 'second-signature'],
     [[], 'decision-again'],
   ]);
+});
+
+describe('the task to close a case', () => {
+  const departure = { ...DEPARTURE, departedAt: after(-DAY) };
+  const arrival = { kind: 'confirmed', at: NOW, handoverAccepted: true } as const;
+  const visit = (more: object) => ({ kind: 'follow-up', at: after(40 * DAY), handoverAccepted: false, ...more }) as const;
+  const returned = (...visits: CaseSnapshot['arrivals']) => approvedCase({ departure, arrivals: [arrival, ...visits] });
+  const refusal = { ...FIRST, outcome: 'refuse', refusedThrough: 1 } as const;
+  const taskAt = (snapshot: CaseSnapshot, at: Date) => {
+    const derived = deriveState(snapshot, at);
+    return derived.attention.some(({ code }) => code === 'AL-100') ? whoseTurn(snapshot, derived, at).whose : null;
+  };
+
+  test.each<[string, CaseSnapshot, number, string]>([
+    ['a withdrawal', readyCase({ withdrawnAt: NOW }), 30, 'officer'],
+    ['a refusal', readyCase({ decisions: [refusal], lastRefusedAt: NOW }), 30, 'officer'],
+    ['the last visit', returned(visit({ endsVisits: true })), 365, 'officer'],
+    ['declined visits', { ...returned(), current: { ...readyCase().current!, hasDeclinedVisits: true } }, 365, 'officer'],
+    ['a last visit that found danger', returned(visit({ endsVisits: true, isDanger: true })), 365, 'senior-officer'],
+  ])('follows %s', (_, snapshot, days, whose) => {
+    const [before, from] = [after(days * DAY - 1), after(days * DAY)];
+    expect(deriveState(snapshot, before).nextChangeAt).toEqual(from);
+    expect([taskAt(snapshot, before), taskAt(snapshot, from)]).toEqual([null, whose]);
+  });
+
+  test.each<[string, CaseSnapshot]>([
+    ['a visit is left', returned(visit({}))],
+    ['visits were resumed', returned(visit({ endsVisits: true }), visit({}))],
+    ['the person has not arrived', approvedCase({ departure })],
+    ['an objection is open', readyCase({ withdrawnAt: NOW, objections: [OBJECTION] })],
+    ['the case is closed', readyCase({ withdrawnAt: NOW, closedAt: NOW })],
+  ])('does not arise if %s', (_, snapshot) => expect(taskAt(snapshot, after(900 * DAY))).toBeNull());
 });

@@ -1,16 +1,18 @@
 import { dayOf, LINKED_ROLES, SERVICES } from '@safeguard/contracts';
-import type { ServiceCode, Standing } from '@safeguard/contracts';
-import { standingObjections } from '../clearance/clearance.js';
+import type { ServiceCode, OpenSafeguardStatus } from '@safeguard/contracts';
+import { activeObjections } from '../clearance/clearance.js';
 import type { OpenSafeguard } from '../clearance/open-safeguards.js';
 import type { ConsentObstacle } from '../approval-rules/cooling-off.js';
 import { nextSignature } from '../approval-rules/next-signature.js';
 import { entitledTo } from '../approval-rules/required-signatures.js';
-import { decisionWeight, pendingFirst } from '../approval-rules/signature-obstacles.js';
+import { decisionWeight, pendingFirstSignature } from '../approval-rules/signature-obstacles.js';
 import { isCore } from '../projections/risk-review/reviewed-safeguards.js';
 import { PROCESS_RULES } from '../../person/rules/process-rules.js';
-import { agreedWithAnother } from '../projections/support/partner-change.js';
+import { evidenceOfFormerPartner } from '../projections/support/partner-change.js';
+import { awaitedAfterRefusal } from './after-refusal.js';
 import type { CaseSnapshot } from './case-snapshot.js';
-import { openState, wasDangerReported } from './return-state.js';
+import { hasClosingTask } from './closing-task.js';
+import { undecidedState, wasDangerReported } from './return-state.js';
 import type { DerivedState } from './return-state.js';
 
 export const TURNS = [
@@ -27,6 +29,7 @@ export const TURNS = [
   'admission-anew',
   'look-failed',
   'another-partner',
+  'content-missing',
   'safeguard',
   'other',
   'support-planned',
@@ -39,40 +42,45 @@ export const TURNS = [
   'reconfirmation',
   'approved',
   'refused',
+  'protection',
+  'refusal-settled',
   'on-the-way',
   'not-arrived',
   'danger-reported',
   'follow-up',
   'withdrawn',
+  'close',
   'closed',
 ] as const;
 export type TurnAbout = (typeof TURNS)[number];
 
-/** What stands between this person and a safe return, and whose turn it is. */
+/** The next step of a case, and who must take it. */
 export interface Turn {
-  /** What it is about, for whoever says it in another language. */
+  /** A code for the step, so that clients can describe it in other languages. */
   readonly about: TurnAbout;
   readonly whose: string;
   readonly sentence: string;
   readonly codes: readonly string[];
 }
 
-/** Effects and standings, the weightiest first. */
+/** Effects and safeguard statuses, the most serious first. */
 const EFFECTS = ['absolute-bar', 'blocks', 'senior-review', 'advisory'];
-const STANDINGS: readonly Standing[] = ['adverse', 'pending', 'unanswered'];
+const SAFEGUARD_STATUS_ORDER: readonly OpenSafeguardStatus[] = ['adverse', 'pending', 'unanswered'];
 
-/** The order in which they are answered: what bars before what blocks, and a danger before a missing paper. */
-export function byWeight(a: OpenSafeguard, b: OpenSafeguard): number {
+/**
+ * Sorts safeguards in the order in which to address them: legal bars before blocking ones, and adverse findings before missing evidence.
+ */
+export function bySeriousness(a: OpenSafeguard, b: OpenSafeguard): number {
   return (
     EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect) ||
-    STANDINGS.indexOf(a.standing) - STANDINGS.indexOf(b.standing) ||
+    SAFEGUARD_STATUS_ORDER.indexOf(a.standing) - SAFEGUARD_STATUS_ORDER.indexOf(b.standing) ||
     (a.code < b.code ? -1 : 1)
   );
 }
 
 const REFUSE = 'This legal bar applies regardless of other findings. Refuse the return and refer the person for protection.';
 
-/** Favourable minutes are on file, and valid through the travel dates. */
+/** Returns whether favourable case-conference minutes (EV-31) are on file and valid through the travel dates. */
 function wasConferenceHeld({ current, review }: CaseSnapshot): boolean {
   const end = current?.evidenceEnds['EV-31'];
   if (end === undefined || review === null) return false;
@@ -80,14 +88,14 @@ function wasConferenceHeld({ current, review }: CaseSnapshot): boolean {
 }
 
 /** What to do about one open safeguard. */
-export function nextStep(open: OpenSafeguard, standing: CaseSnapshot): { readonly whose: string; readonly step: string } {
+export function nextStep(open: OpenSafeguard, snapshot: CaseSnapshot): { readonly whose: string; readonly step: string } {
   if (open.awaits.length > 0) {
     const names = open.awaits.map((code) => `${code} ${SERVICES[code].title}`);
     return { whose: 'partner-coordinator', step: `Have confirmed: ${names.join('; ')}.` };
   }
   if (open.standing === 'adverse' && open.effect === 'absolute-bar') return { whose: 'officer', step: REFUSE };
   if (!isCore(open.code)) return { whose: 'officer', step: 'Read the review: this safeguard belongs to a national overlay.' };
-  if (open.code === 'SG-44' && open.standing === 'unanswered' && wasConferenceHeld(standing))
+  if (open.code === 'SG-44' && open.standing === 'unanswered' && wasConferenceHeld(snapshot))
     return { whose: 'senior-officer', step: 'The case conference is recorded. A senior officer’s note (EV-34) is awaited.' };
   const guidance = PROCESS_RULES.guidance[open.code];
   const { whose, nextStep: step } = { ...guidance, ...(open.standing === 'unanswered' && guidance.ifUnanswered) };
@@ -105,8 +113,8 @@ const turn = (about: TurnAbout, whose: string, sentence: string, codes: readonly
 
 const titleOf = (code: string): string => (isCore(code) ? `${code} ${PROCESS_RULES.guidance[code].question}` : code);
 
-/** Nobody outside the authority begins before they are asked for a record or let into the case: until then the officer has to see to it. */
-function inHandOf(whose: string, { asked }: CaseSnapshot, at: Date): string {
+/** Returns who must act. An external party must act only once asked for evidence or given access; until then the officer must act. */
+function nextActorFor(whose: string, { asked }: CaseSnapshot, at: Date): string {
   const isOutside = LINKED_ROLES.some((role) => role === whose);
   return isOutside && !asked.some(({ issuer, until }) => issuer === whose && (until === null || until > at)) ? 'officer' : whose;
 }
@@ -114,8 +122,8 @@ function inHandOf(whose: string, { asked }: CaseSnapshot, at: Date): string {
 const LEVEL_DRIVEN: readonly string[] = ['SG-44', 'SG-46'];
 
 /**
- * A case conference that only the unknown destination level calls for, or counselling on an advisory that nobody has looked up.
- * The analyst's data may make it unnecessary, so nobody arranges it yet.
+ * Returns whether the safeguard should wait for the analyst's data, which may make it unnecessary. This covers a case conference required
+ * only by an unknown destination level, and counselling on an unchecked advisory.
  */
 export function awaitsCountryData({ review }: CaseSnapshot, open: readonly OpenSafeguard[], { code, standing }: OpenSafeguard): boolean {
   if (code === 'SG-13' && standing === 'unanswered') return open.some((other) => other.code === 'SG-14' && other.standing === 'unanswered');
@@ -123,26 +131,29 @@ export function awaitsCountryData({ review }: CaseSnapshot, open: readonly OpenS
   return ['low', 'moderate'].includes(review.individualLevel) && open.some((other) => other.code === 'SG-15');
 }
 
-/** The officer's work comes first, then a senior officer's, then that of others. Partners' confirmations come last: they follow the assessment. */
-function openTurn(standing: CaseSnapshot, open: readonly OpenSafeguard[], at: Date): Turn {
-  const inTheWay = [...open]
-    .filter((safeguard) => safeguard.effect !== 'advisory' && !awaitsCountryData(standing, open, safeguard))
-    .sort(byWeight)
+/**
+ * Decides who acts next on the open safeguards: the officer first, then a senior officer, then other parties. Partners' confirmations come
+ * last, because they are given after the assessment.
+ */
+function safeguardTurn(snapshot: CaseSnapshot, open: readonly OpenSafeguard[], at: Date): Turn {
+  const blocking = [...open]
+    .filter((safeguard) => safeguard.effect !== 'advisory' && !awaitsCountryData(snapshot, open, safeguard))
+    .sort(bySeriousness)
     .map((safeguard) => ({
       code: safeguard.code,
-      step: nextStep(safeguard, standing).step,
-      whose: inHandOf(nextStep(safeguard, standing).whose, standing, at),
+      step: nextStep(safeguard, snapshot).step,
+      whose: nextActorFor(nextStep(safeguard, snapshot).whose, snapshot, at),
     }));
-  const of = (role: string) => inTheWay.find(({ whose }) => whose === role);
-  const first = of('officer') ?? of('senior-officer') ?? inTheWay.find(({ whose }) => whose !== 'partner-coordinator') ?? inTheWay[0];
+  const of = (role: string) => blocking.find(({ whose }) => whose === role);
+  const first = of('officer') ?? of('senior-officer') ?? blocking.find(({ whose }) => whose !== 'partner-coordinator') ?? blocking[0];
   if (first === undefined) return turn('other', 'officer', 'A condition other than the safeguards is not met. See the reasons.');
   const { whose, step } = first;
-  const others = inTheWay.length === 1 ? '' : ` ${String(inTheWay.length - 1)} more ${inTheWay.length === 2 ? 'is' : 'are'} open.`;
+  const others = blocking.length === 1 ? '' : ` ${String(blocking.length - 1)} more ${blocking.length === 2 ? 'is' : 'are'} open.`;
   return turn(
     'safeguard',
     whose,
     `${titleOf(first.code)} ${step}${others}`,
-    [first, ...inTheWay.filter((each) => each !== first)].map(({ code }) => code),
+    [first, ...blocking.filter((each) => each !== first)].map(({ code }) => code),
   );
 }
 
@@ -154,14 +165,14 @@ const NOT_SAFE = turn(
   ['G-08'],
 );
 
-const EARLIER_FILE = turn(
+const LINKED_CASE = turn(
   'earlier-file',
   'senior-officer',
   'This person has a linked case. A senior officer must review its outcome before this return proceeds.',
   ['G-08'],
 );
 
-const CHILD_ALONG = turn(
+const CHILD_WITHOUT_PARENT = turn(
   'child-along',
   'officer',
   'An accompanying person is or may be a child, and has no parent on this return. ' +
@@ -171,7 +182,7 @@ const CHILD_ALONG = turn(
   ['G-03'],
 );
 
-const ADMISSION_ANEW = turn(
+const ENTRY_REFUSED = turn(
   'admission-anew',
   'officer',
   'The destination refused entry. Record a new identity and travel document check (EV-28) for every traveller. ' +
@@ -179,14 +190,14 @@ const ADMISSION_ANEW = turn(
   ['EV-28'],
 );
 
-const PAPERS_IN_DOUBT = turn(
+const EVIDENCE_IN_DOUBT = turn(
   'papers-in-doubt',
   'senior-officer',
   'A partner was removed from this case, and partner evidence is on file. Retract any that it issued, then lift the stop.',
   ['G-08'],
 );
 
-const LOOK_FAILED = turn(
+const CHECK_FAILED = turn(
   'look-failed',
   'officer',
   'A pre-departure check failed. Resolve the cause and repeat the check: fitness requires a new certificate (EV-17), ' +
@@ -194,54 +205,64 @@ const LOOK_FAILED = turn(
   ['G-11'],
 );
 
-function blockedTurn(standing: CaseSnapshot, derived: DerivedState, at: Date): Turn {
-  if (standing.halts.length > 0 && standing.halts.every((halt) => halt === 'authority' || halt === 'destination')) {
-    const whose = standing.orderedBy.includes('senior-officer') ? 'senior-officer' : 'monitor';
+const contentTurn = (kinds: readonly string[]): Turn =>
+  turn(
+    'content-missing',
+    kinds.every((kind) => kind === 'EV-34') ? 'senior-officer' : 'officer',
+    `A forced return needs the text of these documents: ${kinds.join(', ')}. Write each one here, or attach its file.`,
+    kinds,
+  );
+
+function blockedTurn(snapshot: CaseSnapshot, derived: DerivedState, at: Date): Turn {
+  if (snapshot.halts.length > 0 && snapshot.halts.every((halt) => halt === 'authority' || halt === 'destination')) {
+    const whose = snapshot.orderedBy.includes('senior-officer') ? 'senior-officer' : 'monitor';
     return turn('suspended-by-order', whose, 'A return moratorium applies. Wait until the body that ordered it lifts it.', ['G-08']);
   }
-  if (standing.halts.includes('not-safe')) return NOT_SAFE;
-  if (standing.halts.includes('same-person')) return EARLIER_FILE;
-  if (standing.halts.includes('papers-in-doubt')) return PAPERS_IN_DOUBT;
-  if (standing.halts.includes('referral') && !standing.halts.some((halt) => halt === 'stop' || halt === 'person-missing'))
+  if (snapshot.halts.includes('not-safe')) return NOT_SAFE;
+  if (snapshot.halts.includes('same-person')) return LINKED_CASE;
+  if (snapshot.halts.includes('papers-in-doubt')) return EVIDENCE_IN_DOUBT;
+  if (snapshot.halts.includes('referral') && !snapshot.halts.some((halt) => halt === 'stop' || halt === 'person-missing'))
     return turn('protection-check', 'identifier', 'Protection check pending. The return is on hold until the check is complete.', ['G-08']);
-  if (standing.halts.length > 0)
+  if (snapshot.halts.length > 0)
     return turn('halted', 'senior-officer', 'The return is stopped. A senior officer decides whether to lift the stop.', ['G-08']);
-  if (standingObjections(standing).length > 0) return turn('objection', 'senior-officer', 'An objection must be resolved.', ['G-07']);
-  if (standing.current?.childWithoutParent === true) return CHILD_ALONG;
-  if (standing.admissionDisproved) return ADMISSION_ANEW;
-  if (standing.lookFailed) return LOOK_FAILED;
-  const papers = agreedWithAnother(standing);
-  if (papers.length > 0)
+  if (activeObjections(snapshot).length > 0) return turn('objection', 'senior-officer', 'An objection must be resolved.', ['G-07']);
+  if (snapshot.current?.childWithoutParent === true) return CHILD_WITHOUT_PARENT;
+  if (snapshot.admissionDisproved) return ENTRY_REFUSED;
+  if (snapshot.lookFailed) return CHECK_FAILED;
+  const evidenceKinds = evidenceOfFormerPartner(snapshot);
+  if (evidenceKinds.length > 0)
     return turn(
       'another-partner',
       'officer',
-      `Another partner has taken over. Agree this evidence with it and record it for each person concerned: ${papers.join(', ')}.`,
-      papers,
+      `Another partner has taken over. Agree this evidence with it and record it for each person concerned: ${evidenceKinds.join(', ')}.`,
+      evidenceKinds,
     );
-  return openTurn(standing, derived.openSafeguards, at);
+  const next = safeguardTurn(snapshot, derived.openSafeguards, at);
+  const isOnlyContent = derived.openSafeguards.every(({ effect, awaitsServicesOnly }) => effect === 'advisory' || awaitsServicesOnly);
+  return snapshot.missingContent.length > 0 && isOnlyContent ? contentTurn(snapshot.missingContent) : next;
 }
 
-function supportTurn(standing: CaseSnapshot, derived: DerivedState): Turn {
-  // It takes a moment, and no state changes when it is done: who has the step after it is named from the beginning.
-  if (standing.supportRequest === null)
+function supportTurn(snapshot: CaseSnapshot, derived: DerivedState): Turn {
+  // Already names the actor of the following step, because support planning takes only a moment and changes no state.
+  if (snapshot.supportRequest === null)
     return turn('support-planned', 'partner-coordinator', 'Support needs are being determined.', ['SG-34']);
   const missing = derived.clearance.cover.uncovered;
   const names = missing.map((code: ServiceCode) => `${code} ${SERVICES[code].title}`);
-  if (standing.supportRequest.partnersAsked === 0 && missing.length > 0) {
+  if (snapshot.supportRequest.partnersAsked === 0 && missing.length > 0) {
     return turn('no-partner', 'partner-coordinator', `No partner offers this yet: ${names.join('; ')}.`, missing);
   }
   return turn('support', 'partner-coordinator', `Support is not confirmed for the planned date: ${names.join('; ')}.`, missing);
 }
 
-/** Nothing stands in the way: which signature comes next, and whether officers may give it or senior officers alone. */
-function signingTurn(standing: CaseSnapshot, derived: DerivedState, at: Date): Turn {
-  const step = nextSignature(standing, derived, at);
-  const whose = entitledTo(step, decisionWeight(standing)).includes('officer') ? 'officer' : 'senior-officer';
+/** Returns the next signature for an unblocked case, and whether it needs a senior officer. */
+function signingTurn(snapshot: CaseSnapshot, derived: DerivedState, at: Date): Turn {
+  const step = nextSignature(snapshot, derived, at);
+  const whose = entitledTo(step, decisionWeight(snapshot)).includes('officer') ? 'officer' : 'senior-officer';
   if (step === 'second')
     return turn('second-signature', whose, 'The first signature is recorded. A different senior officer must now decide.', ['T-06']);
   if (step === 'reconfirmation')
     return turn('reconfirmation', whose, 'All conditions are met again. An authorised officer must reconfirm the approval before travel.');
-  return pendingFirst(standing) === null && standing.approval === null
+  return pendingFirstSignature(snapshot) === null && snapshot.approval === null
     ? turn('decision', whose, 'Ready for an officer’s decision.')
     : turn('decision-again', whose, 'The earlier signatures are no longer valid. A new decision is required.');
 }
@@ -249,7 +270,10 @@ function signingTurn(standing: CaseSnapshot, derived: DerivedState, at: Date): T
 /** Turns that ask for a signature or the departure. */
 export const GOING_AHEAD: readonly TurnAbout[] = ['decision', 'decision-again', 'second-signature', 'reconfirmation', 'approved'];
 
-/** In place of one of those. It stays with whoever has it in the worklist: they can refuse, or record a new consent. */
+/**
+ * Replaces one of the `GOING_AHEAD` turns when consent blocks the return. The actor stays the same, and can refuse the return or record new
+ * consent.
+ */
 export function consentTurn({ whose }: Turn, { guard, about }: ConsentObstacle): Turn {
   const sentence =
     guard === 'case'
@@ -258,34 +282,47 @@ export function consentTurn({ whose }: Turn, { guard, about }: ConsentObstacle):
   return turn('consent', whose, sentence, about);
 }
 
-/** What was missed before the hour that holds now was explained by a diversion. */
-function awaitedTurn({ departure, arrivals }: CaseSnapshot): Turn {
+/** A missed arrival counts only from the current arrival time on, because a diversion explains an earlier missed arrival. */
+function arrivalTurn({ departure, arrivals }: CaseSnapshot): Turn {
   const awaitedAt = departure?.scheduledArrivalAt ?? departure?.departedAt;
   return arrivals.some(({ kind, at }) => kind === 'missed' && awaitedAt !== undefined && at >= awaitedAt)
     ? turn('not-arrived', 'partner-coordinator', 'The arrival is not confirmed. Follow the emergency plan (EV-22).', ['T-10'])
     : turn('on-the-way', 'partner-coordinator', 'In transit: the partner will confirm the arrival (T-10).', ['T-10']);
 }
 
-const unlessInDanger = (standing: CaseSnapshot, state: DerivedState['state'], usual: Turn): Turn =>
-  // Nobody is cleared to leave under this halt: it came since, maybe for one of the family.
-  (state === 'departed' && standing.halts.includes('not-safe')) || wasDangerReported(standing)
+const unlessInDanger = (snapshot: CaseSnapshot, state: DerivedState['state'], usual: Turn): Turn =>
+  // No departure is cleared during a `not-safe` hold, so the hold was placed after departure, possibly because of a family member.
+  (state === 'departed' && snapshot.halts.includes('not-safe')) || wasDangerReported(snapshot)
     ? { ...usual, about: 'danger-reported', sentence: 'Danger has been reported since departure. Do not assume that the person is safe.' }
     : usual;
 
-/** The one sentence that matters about a case, from its derived state. */
-export function whoseTurn(standing: CaseSnapshot, derived: DerivedState, at: Date): Turn {
+const AFTER_REFUSAL = {
+  notification: turn('refused', 'officer', 'Refused: notify the person, or record that they cannot be reached.'),
+  protection: turn('protection', 'officer', 'Refused and referred for protection: record the outcome.'),
+};
+
+function closingTurn(snapshot: CaseSnapshot): Turn {
+  const needsSenior = wasDangerReported(snapshot) || snapshot.halts.includes('person-missing');
+  return turn('close', needsSenior ? 'senior-officer' : 'officer', 'Close the case, so that its retention period begins.');
+}
+
+/** Returns the case's next step and who must take it, based on its derived state. */
+export function whoseTurn(snapshot: CaseSnapshot, derived: DerivedState, at: Date): Turn {
   const { state } = derived;
+  const awaited = awaitedAfterRefusal(snapshot, state);
+  if (awaited !== null) return AFTER_REFUSAL[awaited.step];
+  if (hasClosingTask(snapshot, state, at)) return unlessInDanger(snapshot, state, closingTurn(snapshot));
   switch (state) {
     case 'draft':
       return turn('draft', 'officer', 'This is a draft. The risk review and support request start once it is submitted.');
     case 'under-review':
-      return turn('review', 'system', `The risk review of revision ${String(standing.revision)} is in progress.`, derived.reasons);
+      return turn('review', 'system', `The risk review of revision ${String(snapshot.revision)} is in progress.`, derived.reasons);
     case 'blocked':
-      return blockedTurn(standing, derived, at);
+      return blockedTurn(snapshot, derived, at);
     case 'awaiting-support':
-      return supportTurn(standing, derived);
+      return supportTurn(snapshot, derived);
     case 'ready-for-decision':
-      return signingTurn(standing, derived, at);
+      return signingTurn(snapshot, derived, at);
     case 'approved':
       return turn(
         'approved',
@@ -293,17 +330,17 @@ export function whoseTurn(standing: CaseSnapshot, derived: DerivedState, at: Dat
         'Approved: notify the person (T-08), complete the pre-departure checks (G-11), then record the departure.',
       );
     case 'suspended':
-      // What fell is answered by whoever would answer it before an approval.
-      return whoseTurn(standing, { ...derived, ...openState(standing, derived.clearance, at) }, at);
+      // The causes of a suspension are resolved by the same roles as before an approval.
+      return whoseTurn(snapshot, { ...derived, ...undecidedState(snapshot, derived.clearance, at) }, at);
     case 'refused':
-      return turn('refused', 'officer', 'Refused: refer the person for protection and residence options.');
+      return turn('refusal-settled', 'nobody', 'The return was refused, and no further step is due.');
     case 'departed':
     case 'departed-outside':
-      return unlessInDanger(standing, state, awaitedTurn(standing));
+      return unlessInDanger(snapshot, state, arrivalTurn(snapshot));
     case 'arrived':
     case 'in-follow-up':
       return unlessInDanger(
-        standing,
+        snapshot,
         state,
         turn('follow-up', 'partner-caseworker', 'Arrived: follow-ups are due at the agreed times (T-11).', ['T-11']),
       );

@@ -2,9 +2,9 @@ import type { DemoUserName } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import { Portions } from '@safeguard/platform';
 import { ActingIntake, APPROVE, REFUSE } from '../../../test/acting-intake.js';
-import { addConfirmation, addPerson, becomes, OLGA } from '../../../test/case-file.js';
+import { addConfirmation, addPerson, actAs, OLGA } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
-import { EIGHT } from '../../../test/standing.js';
+import { BASELINE_SERVICES } from '../../../test/snapshots.js';
 import { DueService } from '../due/due.service.js';
 import { CaseStateService } from './case-state.service.js';
 import { isTurnOf } from './your-turn.js';
@@ -15,13 +15,13 @@ beforeAll(async () => {
   intake = await ActingIntake.start();
 });
 afterAll(() => intake.stop());
-beforeEach(() => becomes(intake.acts, OLGA));
+beforeEach(() => actAs(intake.acts, OLGA));
 
 test.each<[string, Partial<NextStep>, readonly [olga: boolean, omar: boolean, sara: boolean, selim: boolean]]>([
   ['an officer’s, of a case nobody answers for', {}, [true, true, false, false]],
   ['an officer’s', { actsInPerson: 'olga' }, [true, false, false, false]],
   ['an officer’s, where a senior officer answers for the case', { actsInPerson: 'sara' }, [false, false, true, false]],
-  ['an officer’s, where whoever answers for the case may not', { actsInPerson: 'olga', barred: ['olga'] }, [false, true, false, false]],
+  ['an officer’s, when the responsible officer is barred', { actsInPerson: 'olga', barred: ['olga'] }, [false, true, false, false]],
   ['a senior officer’s', { turnOf: 'senior-officer', actsInPerson: 'olga' }, [false, false, true, true]],
   ['a senior officer’s, who may not', { turnOf: 'senior-officer', actsInPerson: 'sara', barred: ['sara'] }, [false, false, false, true]],
   ['others’', { turnOf: 'physician', actsInPerson: 'olga' }, [false, false, false, false]],
@@ -52,13 +52,13 @@ const objected = async (file: CaseFile): Promise<string> => {
   return `/api/objections/${body.objectionId as string}/resolution`;
 };
 
-/** What was written at a prompt is worked out as if its time had come. */
-const workOut = async ({ returnId }: CaseFile): Promise<void> => {
+/** Makes the case due and derives its state, because the test wrote its rows directly. */
+const deriveNow = async ({ returnId }: CaseFile): Promise<void> => {
   await intake.outside.query(`UPDATE planned_return SET next_change_at = guard_now() - interval '1 second' WHERE return_id = $1`, [
     returnId,
   ]);
   await intake.app.get(DueService).deriveDue(new Portions());
-  // The service's own worker may have been quicker to take it, and still be at it.
+  // The service's own worker may have taken the case first and still be processing it.
   await intake.outside.query('SELECT FROM planned_return WHERE return_id = $1 FOR SHARE', [returnId]);
 };
 
@@ -66,9 +66,9 @@ interface Scenario {
   readonly given: () => Promise<CaseFile>;
   readonly about: string;
   readonly yours: readonly Officer[];
-  /** Who has the grade, and stood on another side of the case. */
+  /** Officers who have the required grade but a conflicting role. */
   readonly barred: readonly Officer[];
-  /** The step itself. */
+  /** Performs the step. */
   readonly take: (user: Officer, file: CaseFile) => Promise<{ readonly status: number }>;
 }
 
@@ -179,10 +179,10 @@ const SCENARIOS: Readonly<Record<string, Scenario>> = {
 };
 
 test.each(Object.entries(SCENARIOS))(
-  '%s: list, case and law agree on whose turn it is',
+  '%s: the worklist, the case view and the guards agree on whose turn it is',
   async (_, { given, about, yours, barred, take }) => {
     const file = await given();
-    await workOut(file);
+    await deriveNow(file);
     const rowOf = async (user: Officer) => {
       const { items } = (await intake.get(user, '/api/returns')).body as {
         items: { caseRef: string; turnOf: string; yourTurn: boolean }[];
@@ -208,21 +208,21 @@ test.each([
   ['has not been seen for five weeks', `seen_at = seen_at - interval '36 days'`, true],
   ['went to another authority', `organisation = 'authority-south'`, true],
   ['is an officer no more', 'grade = NULL', true],
-])('whoever answers for a case %s: whether it is a colleague’s turn', async (officer, change, isHis) => {
+])('decides whether it is a colleague’s turn when the responsible officer %s', async (officer, change, isColleaguesTurn) => {
   const file = await intake.given();
   await intake.outside.query(`INSERT INTO account VALUES ($1, 'authority-north', 'officer', guard_now())`, [officer]);
   await intake.outside.query(`UPDATE account SET ${change} WHERE user_id = $1`, [officer]);
   await intake.outside.query('UPDATE planned_return SET responsible_officer = $2 WHERE return_id = $1', [file.returnId, officer]);
-  await workOut(file);
+  await deriveNow(file);
   const { items } = (await intake.get('omar.officer', '/api/returns')).body;
-  expect(items).toContainEqual(expect.objectContaining({ caseRef: file.caseRef, yourTurn: isHis }));
-  expect((await intake.get('omar.officer', `/api/returns/${file.caseRef}`)).body.yourTurn).toBe(isHis);
+  expect(items).toContainEqual(expect.objectContaining({ caseRef: file.caseRef, yourTurn: isColleaguesTurn }));
+  expect((await intake.get('omar.officer', `/api/returns/${file.caseRef}`)).body.yourTurn).toBe(isColleaguesTurn);
 });
 
-test('whoever registered a return is not asked to look at the earlier files of the person', async () => {
+test('the officer who registered a return is not asked to review the person’s linked cases', async () => {
   const token = 7;
   await addPerson(intake.acts, await intake.given(), token);
-  await becomes(intake.acts, { user: await account('sara.senior') });
+  await actAs(intake.acts, { user: await account('sara.senior') });
   const file = await intake.given();
   await addPerson(intake.acts, file, token);
   const yours = async (user: Officer) => (await intake.get(user, `/api/returns/${file.caseRef}`)).body;
@@ -230,12 +230,12 @@ test('whoever registered a return is not asked to look at the earlier files of t
   expect(await yours('selim.senior')).toMatchObject({ turn: { about: 'earlier-file' }, yourTurn: true });
 });
 
-test('a suspended approval waits for the partner, then for whoever may confirm it, though its reasons stay the same', async () => {
+test('a suspended approval waits for the partner and then for reconfirmation, although its reasons stay the same', async () => {
   const file = await intake.given({ level: 'high' });
   await decide('olga.officer', file);
   await second('selim.senior', file);
   const stored = async () => {
-    await workOut(file);
+    await deriveNow(file);
     const { rows } = await intake.outside.query('SELECT state, turn_of, turn_about FROM planned_return WHERE return_id = $1', [
       file.returnId,
     ]);
@@ -243,12 +243,12 @@ test('a suspended approval waits for the partner, then for whoever may confirm i
   };
   await intake.projections.query(`UPDATE support_confirmation SET status = 'withdrawn', version = 2 WHERE return_id = $1`, [file.returnId]);
   expect(await stored()).toEqual({ state: 'suspended', turn_of: 'partner-coordinator', turn_about: null });
-  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  await addConfirmation(intake.projections, file.returnId, BASELINE_SERVICES);
   expect(await stored()).toEqual({ state: 'suspended', turn_of: 'senior-officer', turn_about: 'reconfirmation' });
 });
 
 test.each([
-  ['ready-for-decision', EIGHT],
+  ['ready-for-decision', BASELINE_SERVICES],
   ['awaiting-support', null],
 ])('a case that stays %s moves up in the worklist with its level', async (state, confirmed) => {
   const file = await intake.given({ confirmed });
@@ -256,19 +256,19 @@ test.each([
     const hour = `SELECT state, date_part('hour', due_at AT TIME ZONE 'UTC') AS rank FROM planned_return WHERE return_id = $1`;
     return (await intake.outside.query(hour, [file.returnId])).rows[0];
   };
-  await workOut(file);
+  await deriveNow(file);
   expect(await stored()).toEqual({ state, rank: 3 });
   await intake.outside.query(`UPDATE risk_review SET overall_level = 'elevated' WHERE return_id = $1`, [file.returnId]);
-  // Not by making it due, which alone has the whole row written.
+  // The test re-derives directly, because making the case due would rewrite the whole row anyway.
   const olga = { userId: OLGA.user, organisation: file.organisation, roles: ['officer'] };
   await intake.app.get(Transactions).run(olga, (tx) => intake.app.get(CaseStateService).rederive(tx, [file.returnId], intake.clock.now()));
   expect(await stored()).toEqual({ state, rank: 2 });
 });
 
-test('returns that are suspended by order wait for whoever can end it', async () => {
+test('a return under a moratorium waits for the role that can end it', async () => {
   const file = await intake.given();
   const turn = async () => {
-    await workOut(file);
+    await deriveNow(file);
     const { body } = await intake.get('selim.senior', `/api/returns/${file.caseRef}`);
     return [body.turn.about, body.turn.whose, body.yourTurn];
   };

@@ -9,12 +9,12 @@ export function dueAt(timer: TimerCode, since: Date): Date {
   return 'days' in after ? addDaysTo(since, after.days) : addWorkingDays(since, after.workingDays);
 }
 
-/** T-11: the first follow-up is due sooner (`extra`) for `high`, `critical` and a child. */
-export function firstFollowUpDueAt(arrivedAt: Date, extra: boolean): Date {
-  return extra ? dueAt('T-11', arrivedAt) : addMonths(arrivedAt, PROCESS_RULES.firstFollowUp.months);
+/** Returns when the first follow-up is due (T-11). `isUrgent` shortens the period, for a child or level `high` or `critical`. */
+export function firstFollowUpDueAt(arrivedAt: Date, isUrgent: boolean): Date {
+  return isUrgent ? dueAt('T-11', arrivedAt) : addMonths(arrivedAt, PROCESS_RULES.firstFollowUp.months);
 }
 
-/** AL-25 warns this many days before evidence ends that ends before the planned date. */
+/** How many days ahead AL-25 warns of evidence that expires before the travel date. */
 export const EVIDENCE_WARNING_DAYS = PROCESS_RULES.alertLeadTimes.evidenceDays;
 /** AL-05 warns this many days before the planned date while a safeguard is open. */
 export const PLANNED_DATE_WARNING_DAYS = PROCESS_RULES.alertLeadTimes.plannedDateDays;

@@ -4,5 +4,8 @@ import type { TravelWindow } from '@safeguard/contracts';
 /** The westernmost time zone is this far behind UTC. */
 const LAST_ZONE_HOURS = 12;
 
-/** The window's dates are local, so it is over only when its last day has ended everywhere. SQL counterpart: `support_cover`. */
+/**
+ * Returns when the travel window ends. Its dates are local, so it ends only when its last day has ended in every time zone. SQL
+ * counterpart: `support_cover`.
+ */
 export const windowEnd = ({ latest }: TravelWindow): Date => addHours(startOf(nextDay(latest)), LAST_ZONE_HOURS);

@@ -1,20 +1,27 @@
 import { Body, Controller, Get, Post, Query } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems } from '@safeguard/platform';
-import { AccountLinkDto, AccountLinkListDto, ComparisonDto, ComparisonQuery, LinkedAnswerDto } from './account.dto.js';
+import {
+  AccountLinkDto,
+  AccountLinkListDto,
+  AccountNamesQuery,
+  AccountNamesView,
+  ComparisonDto,
+  ComparisonQuery,
+  LinkedAnswerDto,
+} from './account.dto.js';
 import { AccountService } from './account.service.js';
 
-/** Accounts of one person: whoever has two signs once. */
-@ApiTags('assignment')
-@Controller('api/accounts/links')
+/** Names accounts, and links the accounts of one person, so that the person can sign only once. */
+@Controller('api/accounts')
 export class AccountController {
   constructor(private readonly accounts: AccountService) {}
 
-  /** Says that accounts belong to one person. It holds from then on, also for what is already signed; there is no taking back. */
-  @Post()
+  /** Records that accounts belong to one person. This also affects existing signatures, and cannot be undone. */
+  @Post('links')
   @Allows('account.link')
   @Idempotent()
   @ApiCreatedResponse({ type: LinkedAnswerDto })
@@ -23,16 +30,25 @@ export class AccountController {
     return this.accounts.link(caller, dto.accounts);
   }
 
-  /** Whether two accounts are one person's: asked before a second operator confirms what the first began. */
-  @Get('comparison')
+  /** Returns whether two accounts belong to one person. This is checked before a second operator confirms the first operator's action. */
+  @Get('links/comparison')
   @Allows('account.link')
   @ApiOkResponse({ type: ComparisonDto })
   @ApiProblems('invalid-fields')
   async compare(@Query() { one, other }: ComparisonQuery): Promise<ComparisonDto> {
-    return { samePerson: await this.accounts.areOne(one, other) };
+    return { samePerson: await this.accounts.areSamePerson(one, other) };
   }
 
-  @Get()
+  /** Returns the names behind user ids. An account is omitted if it has never signed in, or if you share no organisation or case with it. */
+  @Get('names')
+  @Allows('account.read-name')
+  @ApiOkResponse({ type: AccountNamesView })
+  @ApiProblems('invalid-fields')
+  async names(@CurrentCaller() caller: Caller, @Query() { user }: AccountNamesQuery): Promise<AccountNamesView> {
+    return { items: await this.accounts.names(caller, user) };
+  }
+
+  @Get('links')
   @Allows('account.link')
   @ApiOkResponse({ type: AccountLinkListDto, description: 'The newest link first' })
   list(@CurrentCaller() caller: Caller): Promise<AccountLinkListDto> {

@@ -1,4 +1,5 @@
 import { ApiProperty } from '@nestjs/swagger';
+import { Transform } from 'class-transformer';
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, Matches } from 'class-validator';
 
 const USER_ID = /^[\x21-\x7e]{1,200}\|[\x21-\x7e]{1,200}$/;
@@ -21,13 +22,13 @@ export class ComparisonQuery {
 }
 
 export class ComparisonDto {
-  /** As far as issuers and operators have said. */
+  /** Whether the accounts belong to one person, according to identity providers' claims and operators' links. */
   @ApiProperty() samePerson!: boolean;
 }
 
 export class LinkedAnswerDto {
   @ApiProperty({ format: 'uuid' }) linkId!: string;
-  /** Those of the accounts that intake has never seen: not used yet, or mistyped, and then the real one is not linked. */
+  /** The accounts that intake has never seen. They are unused or mistyped; if mistyped, the real account is not linked. */
   @ApiProperty({ type: [String] }) neverSeen!: readonly string[];
 }
 
@@ -39,4 +40,23 @@ class AccountLinkView extends LinkedAnswerDto {
 
 export class AccountLinkListDto {
   @ApiProperty({ type: [AccountLinkView] }) links!: readonly AccountLinkView[];
+}
+
+export class AccountNamesQuery {
+  /** User ids (`issuer|sub`). Repeat the parameter for each. */
+  @ApiProperty({ type: [String], minItems: 1, maxItems: 20 })
+  @Transform(({ value }: { readonly value: unknown }) => [value].flat())
+  @IsArray()
+  @ArrayMaxSize(20)
+  @Matches(USER_ID, { each: true })
+  user!: string[];
+}
+
+export class AccountName {
+  @ApiProperty() user!: string;
+  @ApiProperty() name!: string;
+}
+
+export class AccountNamesView {
+  @ApiProperty({ type: [AccountName] }) items!: readonly AccountName[];
 }

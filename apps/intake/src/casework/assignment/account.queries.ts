@@ -7,8 +7,11 @@ export interface Account {
   readonly sealedName: Buffer;
 }
 
-/** A leaver who works again was recorded by mistake, or has come back. In the first hour, their last token may still be in use. */
-export async function keepAccount(tx: Tx, { userId, organisation, grade, sealedName }: Account, at: Date): Promise<void> {
+/**
+ * Stores the account. An officer who was recorded as having left loses that mark when seen again, except within the first hour, when their
+ * last token may still be in use.
+ */
+export async function storeAccount(tx: Tx, { userId, organisation, grade, sealedName }: Account, at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO account (user_id, organisation, grade, seen_at, sealed_name) VALUES ($1, $2, $3, $4, $5)
      ON CONFLICT (user_id) DO UPDATE SET organisation = excluded.organisation, grade = excluded.grade, seen_at = excluded.seen_at, sealed_name = excluded.sealed_name,
@@ -17,8 +20,8 @@ export async function keepAccount(tx: Tx, { userId, organisation, grade, sealedN
   );
 }
 
-/** The same again changes nothing. */
-export async function keepPerson(tx: Tx, accounts: readonly string[], person: string, by: string, at: Date): Promise<void> {
+/** Links accounts to a person. Repeating it changes nothing. */
+export async function storePersonLink(tx: Tx, accounts: readonly string[], person: string, by: string, at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO account_person (user_id, person, recorded_by, recorded_at) SELECT a.id, $2, $3, $4 FROM unnest($1::text[]) a (id)
      ON CONFLICT DO NOTHING`,
@@ -46,7 +49,7 @@ export interface AccountLink extends Linked {
   readonly linkedAt: Date;
 }
 
-/** What operators linked, newest first. */
+/** Returns the links that operators created, newest first. */
 export function linksOf(tx: Tx, limit: number): Promise<AccountLink[]> {
   return tx.query<AccountLink[]>(
     `SELECT substr(person, 6) AS "linkId", array_agg(user_id ORDER BY user_id) AS accounts, min(recorded_at) AS "linkedAt",
@@ -54,4 +57,9 @@ export function linksOf(tx: Tx, limit: number): Promise<AccountLink[]> {
        FROM account_person WHERE person LIKE 'link:%' GROUP BY person ORDER BY min(recorded_at) DESC, person LIMIT $1`,
     [limit],
   );
+}
+
+/** Returns the encrypted names of those accounts that the caller may know by name. */
+export function encryptedNames(tx: Tx, users: readonly string[]): Promise<{ user: string; sealedName: Buffer }[]> {
+  return tx.query('SELECT user_id AS "user", sealed_name AS "sealedName" FROM account_names($1) ORDER BY user_id', [users]);
 }

@@ -2,21 +2,22 @@ import { Injectable } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
-import { Clock, newId, roomFor } from '@safeguard/platform';
+import { Clock, newId, lruCapacity } from '@safeguard/platform';
 import { LRUCache } from 'lru-cache';
-import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
-import { isSamePerson, keepAccount, keepPerson, linksOf, neverSeenOf } from './account.queries.js';
+import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
+import type { AccountName } from './account.dto.js';
+import { encryptedNames, isSamePerson, storeAccount, storePersonLink, linksOf, neverSeenOf } from './account.queries.js';
 import type { AccountLink, Linked } from './account.queries.js';
 
-const KNOWN = 10_000;
-const MOST_LINKS = 500;
+const CACHED_ACCOUNTS = 10_000;
+const MAX_LINKS = 500;
 
 const gradeOf = ({ roles }: Caller): string | null => ['senior-officer', 'officer'].find((grade) => roles.includes(grade as never)) ?? null;
 
-/** Who is behind the accounts that act here: two accounts of one person are one pair of eyes (docs/concepts/data-protection.md). */
+/** Tracks the people behind accounts. Two accounts of one person count as one signatory (docs/concepts/data-protection.md). */
 @Injectable()
 export class AccountService {
-  private readonly known = new LRUCache<string, string>(roomFor(KNOWN));
+  private readonly known = new LRUCache<string, string>(lruCapacity(CACHED_ACCOUNTS));
 
   constructor(
     private readonly transactions: Transactions,
@@ -24,7 +25,10 @@ export class AccountService {
     private readonly vault: IdentityVault,
   ) {}
 
-  /** Before an account does anything: what it is now. Written once a day and replica, and when it changed. Machines decide nothing. */
+  /**
+   * Records the caller's current account details before it acts. Each replica writes them once a day, and when they change. Machine
+   * accounts are skipped, because they make no decisions.
+   */
   async meet(caller: Caller): Promise<void> {
     if (caller.machine === true) return;
     const { userId, organisation, person, name } = caller;
@@ -33,30 +37,42 @@ export class AccountService {
     if (this.known.get(userId) === now) return;
     await this.transactions.run(caller, async (tx) => {
       const at = this.clock.now();
-      await keepAccount(tx, { userId, organisation, grade, sealedName: this.vault.sealAccountName(userId, name) }, at);
-      if (person !== undefined) await keepPerson(tx, [userId], `claim:${person}`, userId, at);
+      await storeAccount(tx, { userId, organisation, grade, sealedName: this.vault.encryptAccountName(userId, name) }, at);
+      if (person !== undefined) await storePersonLink(tx, [userId], `claim:${person}`, userId, at);
     });
     this.known.set(userId, now);
   }
 
-  /** Says that these accounts are one person's. Only ever added to: an operator who could part them could lend somebody a second vote. */
+  /**
+   * Records that these accounts belong to one person. Links cannot be removed, because an operator could otherwise let one person sign
+   * twice.
+   */
   link(caller: Caller, accounts: readonly string[]): Promise<Linked> {
     const linkId = newId();
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      await keepPerson(tx, accounts, `link:${linkId}`, caller.userId, at);
+      await storePersonLink(tx, accounts, `link:${linkId}`, caller.userId, at);
       await recordAudit(tx, { action: 'account.link', caller, subject: linkId, detail: { accounts } }, at);
-      // Told, not refused: a second account is best linked before it is first used.
+      // Unknown accounts are reported but not rejected, because a second account is best linked before its first use.
       return { linkId, neverSeen: await neverSeenOf(tx, `link:${linkId}`) };
     });
   }
 
-  /** Whether these accounts are one person's, by what issuers and operators said. */
-  areOne(one: string, other: string): Promise<boolean> {
+  /** Returns whether these accounts belong to one person, according to identity providers and operators. */
+  areSamePerson(one: string, other: string): Promise<boolean> {
     return this.transactions.run(SYSTEM, (tx) => isSamePerson(tx, one, other));
   }
 
+  /** Returns the names of these accounts. Omits an account that has never signed in, or that the caller does not work with. */
+  async names(caller: Caller, users: readonly string[]): Promise<AccountName[]> {
+    const found = await this.transactions.run(caller, (tx) => encryptedNames(tx, users));
+    return found.flatMap(({ user, sealedName }) => {
+      const name = unlessLost(() => this.vault.decryptAccountName(user, sealedName));
+      return name === undefined || name === '' ? [] : { user, name };
+    });
+  }
+
   async links(caller: Caller): Promise<{ readonly links: readonly AccountLink[] }> {
-    return { links: await this.transactions.run(caller, (tx) => linksOf(tx, MOST_LINKS)) };
+    return { links: await this.transactions.run(caller, (tx) => linksOf(tx, MAX_LINKS)) };
   }
 }

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Put } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -8,7 +8,6 @@ import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
 import { AssignmentDto, AuthoritiesView, CaseHandOverDto, DeputyDto, LeaverAnswerView, LeaverDto } from './assignment.dto.js';
 import { AssignmentService } from './assignment.service.js';
 
-@ApiTags('assignment')
 @Controller('api/returns')
 export class AssignmentController {
   constructor(private readonly assignments: AssignmentService) {}
@@ -43,7 +42,7 @@ export class AssignmentController {
     return this.assignments.deputise(caller, caseRef, revision, dto);
   }
 
-  /** Records that an officer has left, so that no case can be given to them. With a successor, their open cases are reassigned. */
+  /** Records that an officer has left, so that no case can be assigned to them. With a successor, their open cases are reassigned. */
   @Post('leavers')
   @HttpCode(200)
   @Allows('account.record-leaver')
@@ -54,7 +53,7 @@ export class AssignmentController {
     return this.assignments.recordLeaver(caller, dto);
   }
 
-  /** Other authorities that work here, to which a case can be handed over. */
+  /** Lists the other active authorities to which a case can be transferred. */
   @Get('authorities')
   @Allows('return.assign')
   @ApiOkResponse({ type: AuthoritiesView })
@@ -62,7 +61,10 @@ export class AssignmentController {
     return { items: await this.assignments.otherAuthorities(caller) };
   }
 
-  /** Hands the case over to another authority; an approval is then re-confirmed there. Handover notes go with it, and other notes stay behind. */
+  /**
+   * Transfers the case to another authority, which must reconfirm any approval. Handover notes are transferred too, but other notes are
+   * not.
+   */
   @Post(':caseRef/hand-over')
   @HttpCode(200)
   @Allows('return.hand-over-case')

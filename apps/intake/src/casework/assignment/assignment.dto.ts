@@ -6,7 +6,7 @@ import { IsOptional, IsString, Matches } from 'class-validator';
 const USER = /^[\x21-\x7e]{3,400}$/;
 const NAME = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 
-/** At least one of the two. */
+/** At least one of the two fields is required. */
 export class AssignmentDto {
   /** User id (`issuer|sub`) of the responsible officer: one of `GET /api/returns/assignees`. */
   @ApiPropertyOptional()
@@ -39,7 +39,7 @@ export class AuthoritiesView {
   @ApiProperty({ type: [String], example: ['authority-south'] }) items!: readonly string[];
 }
 
-/** Hand-over of a case to another authority: it alone sees and acts from then on. */
+/** Transfers a case to another authority. From then on, only that authority can see it and act on it. */
 export class CaseHandOverDto {
   @ApiProperty({ example: 'authority-south' })
   @Matches(NAME)
@@ -57,7 +57,7 @@ export class LeaverDto {
   @Matches(USER)
   officer!: string;
 
-  /** Who takes over their open cases and drafts: one of `GET /api/returns/assignees`. */
+  /** Who takes over the open cases and drafts of the officer who left: one of `GET /api/returns/assignees`. */
   @ApiPropertyOptional()
   @IsOptional()
   @Matches(USER)
@@ -66,6 +66,8 @@ export class LeaverDto {
 
 export class LeaverAnswerView {
   @ApiProperty({ maximum: 100 }) reassigned!: number;
-  /** Open cases that are still the leaver's. Repeat the request, with a new `Idempotency-Key`, until none is left. */
+  /**
+   * The number of open cases still assigned to the departing officer. Repeat the request, with a new `Idempotency-Key`, until this is zero.
+   */
   @ApiProperty() remaining!: number;
 }

@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** The assignments in force; their history is the table `assignment`. */
+/** Sets the current assignment. The table `assignment` holds the history. */
 export async function setResponsible(tx: Tx, returnId: string, officer: string | null, team: string | null): Promise<void> {
   await tx.query(
     'UPDATE planned_return SET responsible_officer = coalesce($2, responsible_officer), team = coalesce($3, team) WHERE return_id = $1',
@@ -8,7 +8,7 @@ export async function setResponsible(tx: Tx, returnId: string, officer: string |
   );
 }
 
-/** A deputy stands in for one officer, not for whoever gets the case next. */
+/** Removes the deputy if the responsible officer changes, because a deputy stands in for one particular officer. */
 export async function endDeputyUnlessOf(tx: Tx, returnId: string, officer: string): Promise<void> {
   await tx.query(
     `UPDATE planned_return SET deputy = NULL, deputy_from = NULL, deputy_until = NULL
@@ -26,19 +26,22 @@ export async function setDeputy(tx: Tx, returnId: string, deputy: { user: string
   ]);
 }
 
-/** Authorities whose officers have been here since then. */
-export async function authoritiesAtWork(tx: Tx, since: Date): Promise<string[]> {
+/** Returns the authorities with an officer who has signed in since the given time. */
+export async function activeAuthorities(tx: Tx, since: Date): Promise<string[]> {
   const rows = await tx.query<{ organisation: string }[]>('SELECT authorities_at_work($1) AS organisation', [since]);
   return rows.map(({ organisation }) => organisation);
 }
 
-/** Alerts that were raised of this case and are not over. */
-export async function attentionOf(tx: Tx, returnId: string): Promise<readonly string[]> {
+/** Returns the keys of the case's active alerts. */
+export async function activeAlertKeys(tx: Tx, returnId: string): Promise<readonly string[]> {
   const [row] = await tx.query<{ attention: string[] }[]>('SELECT attention FROM planned_return WHERE return_id = $1', [returnId]);
   return row?.attention ?? [];
 }
 
-/** Last statement of its transaction: afterwards the case is out of the caller's sight. The act on record says to whom. */
+/**
+ * Transfers the case to the authority that the recorded action names. Must be the last statement of its transaction, because the caller
+ * cannot read the case afterwards.
+ */
 export async function moveToAuthority(tx: Tx, returnId: string, actId: string): Promise<void> {
   await tx.query('SELECT transfer_case($1, $2)', [returnId, actId]);
 }

@@ -1,7 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import { IS_OPEN } from '../../case/officers/open-cases-sql.js';
 
-/** False if the account is not an officer of the caller's authority. */
+/** Returns false if the account is not an officer of the caller's authority. */
 export async function recordLeaver(tx: Tx, officer: string, at: Date): Promise<boolean> {
   const [row] = await tx.query<{ found: boolean }[]>('SELECT record_leaver($1, $2) AS found', [officer, at]);
   return row?.found === true;
@@ -13,7 +13,7 @@ export interface OwnCase {
   readonly isDraft: boolean;
 }
 
-/** In the order in which cases are locked. */
+/** Returns the officer's open cases in locking order. */
 export function openCasesOf(tx: Tx, organisation: string, officer: string): Promise<OwnCase[]> {
   return tx.query<OwnCase[]>(
     `SELECT p.return_id AS "returnId", p.case_ref AS "caseRef", p.submitted_at IS NULL AS "isDraft" FROM planned_return p
@@ -22,7 +22,7 @@ export function openCasesOf(tx: Tx, organisation: string, officer: string): Prom
   );
 }
 
-/** The cases go back to their responsible officers. The table `assignment` keeps who stood in. */
+/** Ends the deputy's assignments, so that the cases go back to their responsible officers. The table `assignment` keeps the history. */
 export async function endDeputyships(tx: Tx, organisation: string, deputy: string, today: string): Promise<void> {
   await tx.query(
     `UPDATE planned_return p SET deputy = NULL, deputy_from = NULL, deputy_until = NULL

@@ -1,5 +1,5 @@
 import { Controller, Get, Header, Query, StreamableFile } from '@nestjs/common';
-import { ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
@@ -7,12 +7,11 @@ import { XLSX_TYPE } from '@safeguard/uploads';
 import { ChangeFeedQuery, ChangeFeedView, ChangeWorkbookQuery } from './change-feed.dto.js';
 import { ChangeFeedService } from './change-feed.service.js';
 
-@ApiTags('returns')
 @Controller('api/returns/changes')
 export class ChangeFeedController {
   constructor(private readonly feed: ChangeFeedService) {}
 
-  /** The authority's cases that changed after a cursor, each as it is now. A valid approval is not clearance to depart. */
+  /** Lists the authority's cases that changed after a cursor, each in its current state. A valid approval is not clearance to depart. */
   @Get()
   @Header('cache-control', 'no-store')
   @Allows('return-change.read')
@@ -22,7 +21,7 @@ export class ChangeFeedController {
     return this.feed.read(caller, query);
   }
 
-  /** The same columns as a workbook. */
+  /** Returns the same changes as a workbook. */
   @Get('workbook')
   @Header('cache-control', 'no-store')
   @Allows('return-change.read')

@@ -3,8 +3,8 @@ import { RETURN_STATES } from '@safeguard/contracts';
 import { Type } from 'class-transformer';
 import { IsIn, IsInt, IsOptional, IsString, Max, MaxLength, Min } from 'class-validator';
 import { FileNumberView } from '../returns/return-view.dto.js';
-import { EXPORT_LANGUAGES } from '../worklist/worklist-table.js';
-import type { ExportLanguage } from '../worklist/worklist-table.js';
+import { LANGUAGES } from '@safeguard/pages';
+import type { Language } from '@safeguard/pages';
 
 export const FEED_PAGE = 1_000;
 export const MOST_IN_WORKBOOK = 25_000;
@@ -36,7 +36,7 @@ export class ChangeWorkbookQuery extends AfterQuery {
   @Max(MOST_IN_WORKBOOK)
   limit?: number;
 
-  @ApiPropertyOptional({ enum: EXPORT_LANGUAGES, default: 'en' }) @IsOptional() @IsIn(EXPORT_LANGUAGES) language?: ExportLanguage;
+  @ApiPropertyOptional({ enum: LANGUAGES, default: 'en' }) @IsOptional() @IsIn(LANGUAGES) language?: Language;
 }
 
 export class ChangedCaseView {

@@ -9,7 +9,7 @@ export interface FeedRow {
   readonly fileNumbers: readonly { readonly system: string; readonly number: string }[];
 }
 
-/** Approved cases that time or a database guard may have changed, and that the worker has not reached yet. */
+/** Approved cases that the passing of time or a database guard may have changed, and that the worker has not processed yet. */
 export async function dueApprovals(tx: Tx, organisation: string, now: Date): Promise<string[]> {
   const rows = await tx.query<{ id: string }[]>(
     `SELECT return_id AS id FROM planned_return WHERE organisation = $1 AND state = 'approved' AND next_change_at <= $2`,
@@ -43,7 +43,7 @@ export async function appendChanges(tx: Tx, organisation: string): Promise<void>
   );
 }
 
-/** The cases behind a position, each as it is now. */
+/** Returns the cases after a position, each in its current state. */
 export async function feedPage(tx: Tx, organisation: string, after: string, limit: number): Promise<FeedRow[]> {
   const rows = await tx.query<FeedRow[]>(
     `SELECT f.position::text, f.return_id AS "returnId", f.case_ref AS "caseRef",

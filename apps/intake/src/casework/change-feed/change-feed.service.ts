@@ -15,7 +15,7 @@ function positionOf(cursor: string | undefined): string {
   return position;
 }
 
-/** Tells an authority's register which of its cases have changed. It holds no identity and no cause. */
+/** Tells an authority's register which of its cases have changed. The feed contains no identities and no reasons. */
 @Injectable()
 export class ChangeFeedService {
   constructor(
@@ -30,7 +30,7 @@ export class ChangeFeedService {
     await this.deriveDueApprovals(caller);
     const rows = await this.transactions.run(caller, async (tx) => {
       let page = await feedPage(tx, organisation, position, limit);
-      // Comparing reads all of the authority's cases, so it waits until the reader has caught up.
+      // Looks for new changes only once the client has caught up, because the comparison reads all of the authority's cases.
       if (page.length < limit) {
         await appendChanges(tx, organisation);
         page = await feedPage(tx, organisation, position, limit);
@@ -47,7 +47,10 @@ export class ChangeFeedService {
     return { items, cursor: items.at(-1)?.cursor ?? encodeCursor([position]), more: items.length === limit };
   }
 
-  /** `invalid-fields` 422 if the changes do not fit and the caller set no limit: a workbook must not end unnoticed. */
+  /**
+   * Builds the workbook. Throws 422 `invalid-fields` if the changes do not fit and the caller set no limit, so that a workbook is never
+   * truncated unnoticed.
+   */
   async workbook(caller: Caller, { limit, language = 'en', ...from }: ChangeWorkbookQuery): Promise<Buffer> {
     const { items } = await this.read(caller, { ...from, limit: limit ?? MOST_IN_WORKBOOK + 1 });
     if (items.length > MOST_IN_WORKBOOK) {
@@ -58,7 +61,7 @@ export class ChangeFeedService {
     return writeWorkbook(header, rows);
   }
 
-  /** An approval that has just expired must not be listed as valid, even while the worker is behind. */
+  /** Re-derives due approvals, so that an approval that has just expired is not listed as valid, even while the worker is behind. */
   private async deriveDueApprovals(caller: Caller): Promise<void> {
     await this.transactions.run(caller, async (tx) => {
       const now = this.clock.now();

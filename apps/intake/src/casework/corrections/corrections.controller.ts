@@ -1,17 +1,16 @@
 import { Controller, Get, Param } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { CorrectionsView } from './corrections.dto.js';
 import { CorrectionsService } from './corrections.service.js';
 
-@ApiTags('timeline')
 @Controller('api/returns/:caseRef/corrections')
 export class CorrectionsController {
   constructor(private readonly corrections: CorrectionsService) {}
 
-  /** Lists facts that were entered in error, and those that can be marked so with `enteredInError`. */
+  /** Lists facts that were entered in error, and facts that can still be marked as errors with `enteredInError`. */
   @Get()
   @Allows('return.read')
   @ApiOkResponse({ type: CorrectionsView })

@@ -4,8 +4,8 @@ import { isShown, purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { seenCase } from '../../case/act/roles-on-case.service.js';
-import { isKnownTo } from '../../person/facts/who-may-set.js';
+import { requireVisibleCase } from '../../case/act/roles-on-case.service.js';
+import { isFactVisibleTo } from '../../person/facts/who-may-set.js';
 import { correctableEntries, correctedEntries, isOwnRecentEntry } from '../../registration/revision/mistaken-entries.js';
 import type { FactEntry } from '../../registration/revision/mistaken-entries.js';
 import { historyOf } from '../../registration/revision/fact-correction.service.js';
@@ -28,12 +28,13 @@ export class CorrectionsService {
 
   read(caller: Caller, caseRef: string): Promise<CorrectionsView> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId, roles } = await seenCase(tx, caller, caseRef, 'return.read');
+      const { returnId, roles } = await requireVisibleCase(tx, caller, caseRef, 'return.read');
       const now = this.clock.now();
       const detail = { purpose: purposeOf(roles), what: 'timeline' };
       await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, now);
       const history = await historyOf(tx, returnId);
-      const isVisible = ({ name }: { readonly name: FactName }): boolean => isShown('return.all-facts', roles) || isKnownTo(name, roles);
+      const isVisible = ({ name }: { readonly name: FactName }): boolean =>
+        isShown('return.all-facts', roles) || isFactVisibleTo(name, roles);
       return {
         correctable: correctableEntries(history)
           .filter(isVisible)

@@ -14,7 +14,7 @@ export const COLUMNS_BY_NAME: ReadonlyMap<string, Column> = new Map(
   [...STANDARD_COLUMNS, ...REGISTER_COLUMNS].map((column) => [column.name, column]),
 );
 
-/** Rows that release 0.1.0 imported are recognised again by these columns alone, so this list must not grow (see `row-identity.ts`). */
+/** Rows imported by release 0.1.0 are matched only by these columns, so do not add to this list (see `row-identity.ts`). */
 const BY_STANDARD_NAME = new Map(
   STANDARD_COLUMNS.flatMap((column) => [column.name, ...(column.aliases ?? [])].map((name) => [textKey(name), column] as const)),
 );
@@ -23,7 +23,7 @@ export const columnNamed = (title: string): Column | undefined => BY_STANDARD_NA
 const BY_LABEL = new Map(HTCDS_COLUMNS.flatMap((column) => (column.label === undefined ? [] : [[textKey(column.label), column] as const])));
 export const columnLabelled = (title: string): Column | undefined => BY_LABEL.get(textKey(title));
 
-/** Outside an HTCDS form these may mean anything: "Consent" may be the consent to return. */
+/** Labels that are ambiguous outside an HTCDS form. "Consent", for example, may mean the consent to return. */
 const VAGUE_LABELS = new Set(['type', 'status', 'title', 'consent']);
 const BARE_NAMES = new Set(BARE_NAME.split('|').map(textKey));
 
@@ -45,17 +45,20 @@ const byEverydayTitle = lazy(() => {
   ]);
 });
 
-/** Without a hint on the format or a plural: "Date of birth (DD/MM/YYYY)", "Prénom(s)", "Phone 2". Other brackets may name somebody else. */
+/**
+ * Strips a format hint, plural ending or number, as in "Date of birth (DD/MM/YYYY)", "Prénom(s)" or "Phone 2". Other text in brackets is
+ * kept, because it may refer to another person.
+ */
 const bareTitle = (title: string): string =>
   title.replace(/\s*[([](?:[dmyjtaдмг ./-]{6,}|e?[sn]|\p{L}{1,4}(?:\/\p{L}{1,4})+|iso[\w -]*|optional|required)[)\]]|\s+\d$/giu, '');
 
 export interface Recognised {
   readonly column: Column;
-  /** By a standard's own name, rather than by a label or an everyday title. */
+  /** The title is a standard's own column name, not a label or an everyday title. */
   readonly isStandard: boolean;
   /** KoboToolbox gives each choice of a list its own 0/1 column. */
   readonly choice?: string;
-  /** "Name" alone: the other columns decide which part of the name it is. */
+  /** The title is just "Name". The other columns determine which part of the name it is. */
   readonly isBareName?: boolean;
 }
 
@@ -79,13 +82,13 @@ function isChoiceOf({ isList, read, choices }: Column, choice: string): boolean 
   return !draft.hasUnknownValue;
 }
 
-/** `group/column/choice`, as KoboToolbox exports it. Labels and choices may hold slashes of their own. */
+/** Recognises `group/column/choice`, as KoboToolbox exports it. Labels and choices may contain slashes themselves. */
 function groupedTitle(title: string, isForm: boolean): Recognised | undefined {
   const parts = title.split('/', 8);
   for (let from = 0; from < parts.length; from += 1) {
     for (let to = parts.length; to > from; to -= 1) {
       const name = parts.slice(from, to).join('/');
-      // Elsewhere a group may be another person, as in "Recruiter/Gender".
+      // Outside a form, a group may refer to another person, as in "Recruiter/Gender".
       const column = from === 0 || isForm || /_|[a-z][A-Z]/.test(name) ? (columnNamed(name) ?? columnLabelled(name)) : undefined;
       const choice = parts.slice(to).join('/');
       if (column !== undefined && choice === '') return { column, isStandard: false };
@@ -97,7 +100,7 @@ function groupedTitle(title: string, isForm: boolean): Recognised | undefined {
 
 const LONGEST_TITLE = 200;
 
-/** What each title of a row means, without help from the user. */
+/** Recognises the meaning of each title in a row, without a user's mapping. */
 export function recogniseTitles(titles: readonly string[]): (Recognised | undefined)[] {
   const isForm = titles.some((title) => /^(_id|_index|_uuid|second name|trafficking status)$/i.test(title.trim()));
   return titles.map((title) => {

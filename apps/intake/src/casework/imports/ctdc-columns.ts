@@ -4,7 +4,7 @@ import { valuesOf } from './fact-values.js';
 import { citizenship, gender } from './person-cells.js';
 import type { Column, ReadCell } from './row-draft.js';
 
-const unkept: ReadCell = () => undefined;
+const ignoreCell: ReadCell = () => undefined;
 
 /** `09--17`, `9—17` (codebook), `48+`. */
 const AGE_RANGE = /^(\d{1,3})\s*(?:[-–—]+\s*(\d{1,3})|\+)$/;
@@ -29,11 +29,11 @@ const exploitedIn: ReadCell = (row, cell, column) => {
 interface FlagMeaning {
   readonly control?: string;
   readonly exploitation?: string;
-  /** What somebody has to ask about. */
+  /** A fact that the flag suggests, and that an officer must ask about. */
   readonly maybe?: FactName;
 }
 
-/** Empty means not recorded, never no; a 0 says no more than an empty cell (codebook 6). */
+/** Reads a flag column. An empty cell means "not recorded", never "no", and a 0 is treated like an empty cell (codebook 6). */
 const flag =
   (meaning: FlagMeaning): ReadCell =>
   (row, cell, column) => {
@@ -45,30 +45,31 @@ const flag =
 
 const RELATIONS = ['stranger', 'acquaintance', 'partner', 'family'];
 
-/** Several recruiters: the closest counts. */
+/** If there are several recruiters, the closest relation counts. */
 const recruiter =
   (relation: string): ReadCell =>
   (row, cell, column) => {
     if (row.flag(cell, column) !== true) return;
-    const so = row.facts['traffickerRelation'] as string | undefined;
-    // What is no relation stays, to be refused: it may have meant a closer one.
-    if (so === undefined || RELATIONS.slice(0, RELATIONS.indexOf(relation)).includes(so)) row.set('traffickerRelation', relation, column);
+    const current = row.facts['traffickerRelation'] as string | undefined;
+    // An unrecognised relation is kept so that it is rejected later, because it may have meant a closer relation.
+    if (current === undefined || RELATIONS.slice(0, RELATIONS.indexOf(relation)).includes(current))
+      row.set('traffickerRelation', relation, column);
     if (relation === 'family') row.hint('familyInvolved', column, column);
   };
 
 const column = (name: string, read: ReadCell, aliases: readonly string[] = []): Column => ({ name, read, aliases });
 
 /**
- * Columns of the CTDC global synthetic data set. Where one of its values covers several of HTCDS ("debt bondage or taken
- * earnings", "threats", "abuse") the control method is `Other`: nobody invents the finer one.
+ * Columns of the CTDC global synthetic data set. Some values cover several HTCDS values ("debt bondage or taken earnings", "threats",
+ * "abuse"). These map to the control method `Other`, so that no detail is invented.
  */
 export const CTDC_COLUMNS: readonly Column[] = [
-  column('yearOfRegistration', unkept),
+  column('yearOfRegistration', ignoreCell),
   { name: 'gender', read: gender, choices: valuesOf('gender') },
   column('ageBroad', ageBroad),
   { name: 'citizenship', read: citizenship, choices: 'countries', isList: true, hasShortWords: true },
   { name: 'CountryOfExploitation', read: exploitedIn, choices: 'countries', hasShortWords: true },
-  column('traffickMonths', unkept),
+  column('traffickMonths', ignoreCell),
   column('meansDebtBondageEarnings', flag({ control: 'Other', maybe: 'debtOutstanding' })),
   column('meansThreats', flag({ control: 'Other', maybe: 'threatsReceived' })),
   column('meansAbusePsyPhySex', flag({ control: 'Other' })),
@@ -89,6 +90,6 @@ export const CTDC_COLUMNS: readonly Column[] = [
   column('recruiterRelationIntimatePartner', recruiter('partner')),
   column('recruiterRelationFriend', recruiter('acquaintance')),
   column('recruiterRelationFamily', recruiter('family')),
-  column('recruiterRelationOther', unkept),
-  column('x_isCitizenOfCountryOfExploitation', unkept),
+  column('recruiterRelationOther', ignoreCell),
+  column('x_isCitizenOfCountryOfExploitation', ignoreCell),
 ];

@@ -1,6 +1,6 @@
+import { LANGUAGES } from '@safeguard/contracts';
 import { Readable } from 'node:stream';
 import { csvText, csvVariants, dayNumber, inColumns, workbookOf, workbookVariants } from '@safeguard/testing';
-import { INPUT_LANGUAGES } from '@safeguard/values';
 import iconv from 'iconv-lite';
 import { recogniseTitles } from './column-titles.js';
 import { EVERYDAY_TITLES } from './everyday-titles.js';
@@ -11,7 +11,7 @@ import { templateTitles } from './inspect-columns.js';
 
 const CONTEXT = { today: '2027-01-03', roles: ['officer'] } as const;
 
-/** Each accepted row as one flat record, each refusal as `row column rule`, and the warnings. */
+/** Returns each accepted row as a flat record, each rejection as `row column rule`, and the warnings. */
 async function read(file: string | Buffer, mapping?: ImportMapping, type = 'text/csv') {
   const found = { rows: [] as Record<string, unknown>[], refused: [] as string[], warnings: [] as string[] };
   for await (const entry of importRows(Readable.from([Buffer.from(file)]), type, CONTEXT, mapping)) {
@@ -45,7 +45,7 @@ describe('everyday variants read like the clean file', () => {
     numbers: ['yearsAway'],
   };
   const named = (type: 'region' | 'language', language: string) => (code: string) => new Intl.DisplayNames(language, { type }).of(code)!;
-  const inWords = INPUT_LANGUAGES.flatMap((language) => {
+  const inWords = LANGUAGES.flatMap((language) => {
     const titles = table[0]!.map((name) => EVERYDAY_TITLES[name]?.[language]?.split('|')[0] ?? name);
     const values = inColumns(['prs_PrimaryLanguage'], named('language', language))(inColumns(countries, named('region', language))(table));
     return [[`titles and values in ${language}`, Buffer.from(csvText([titles, ...values.slice(1)]))] as const];
@@ -57,7 +57,7 @@ describe('everyday variants read like the clean file', () => {
     (word) => [`empty as ${word}`, Buffer.from(csvText(table.map((row) => row.map((cell) => cell || word))))] as const,
   );
 
-  test('the clean file', async () => {
+  test('reads the clean file', async () => {
     const { rows, refused, warnings } = await read(csvText(table));
     expect([rows.length, refused, warnings]).toEqual([3, [], []]);
     expect(rows[0]).toEqual({
@@ -76,8 +76,8 @@ describe('everyday variants read like the clean file', () => {
   });
 });
 
-describe('nothing is misread in silence', () => {
-  test('a number in scientific notation has lost digits, and identifies nobody', async () => {
+describe('nothing is misread silently', () => {
+  test('a number in scientific notation has lost digits and is not used as an identifier', async () => {
     const { rows, refused, warnings } = await read(lines('Surname,ID number,Phone', 'Aka,1.99E+12,', 'Bel,1.99E+12,', 'Cor,,3.7E+10'));
     expect(rows).toEqual([{ family: 'Aka' }, { family: 'Bel' }]);
     expect([refused, warnings]).toEqual([
@@ -101,7 +101,7 @@ describe('nothing is misread in silence', () => {
     expect(warnings).toEqual([saying('row 3: column ID number: a spreadsheet has shortened')]);
   });
 
-  test('a merged cell counts for each of its rows, and makes no person of an empty one', async () => {
+  test('a merged cell applies to each of its rows, but an empty row stays empty', async () => {
     const rows = [['Surname', 'Threats', 'Debt'], ['Aka', 'yes'], ['Bel'], [], ['Cor', 'yes']];
     const found = await read(workbookOf([{ rows, merges: ['B2:B4', 'B5:C5'], hiddenRows: [5] }]));
     expect(found.rows).toEqual(['Aka', 'Bel', 'Cor'].map((family) => ({ family, threatsReceived: 'yes' })));
@@ -112,14 +112,14 @@ describe('nothing is misread in silence', () => {
     ]);
   });
 
-  test('totals, notes and repeated headers are nobody, and are listed', async () => {
+  test('totals, notes and repeated headers are skipped and reported', async () => {
     const header = 'File no,Surname,Years away';
     const found = await read(lines(header, 'K-1,Sum,2', header, 'February 2027,,', 'K-2,Total,', 'Summe,,2', 'Source: our own register,,'));
     expect(found.rows.map(({ file }) => file)).toEqual(['K-1', 'K-2']);
     expect(found.warnings).toEqual([saying('row 3: repeats the header'), saying('rows 4, 7: is a note'), saying('row 6: is a total')]);
   });
 
-  test('a second table with other columns refuses the file', async () => {
+  test('a file with a second table of different columns is rejected', async () => {
     const file = lines('Surname,First name', 'Aka,Ana', 'First name,Surname', 'Bo,Bel');
     await expect(read(file)).rejects.toMatchObject({ rule: 'second-table', row: 3 });
   });
@@ -150,7 +150,7 @@ describe('nothing is misread in silence', () => {
     });
   });
 
-  test('a name of two countries is refused', async () => {
+  test('a name that fits two countries is rejected', async () => {
     expect((await read(lines('Surname,Destination', 'Aka,Korea', 'Bel,Congo'))).refused).toEqual([
       '2 Destination ambiguous-country',
       '3 Destination ambiguous-country',
@@ -162,19 +162,14 @@ describe('nothing is misread in silence', () => {
     ['windows-1250', 'Ştefăniţă'],
     ['windows-1254', 'Işık'],
     ['windows-1256', 'فاطمة'],
-  ])('%s is read when it is named, and with a warning when it is not', async (charset, family) => {
+  ])('%s is read when it is named, and refused when it is not', async (charset, family) => {
     const file = iconv.encode(lines('Surname;File no', `${family};K-1`), charset);
     expect(await read(file, {}, `text/csv; charset=${charset}`)).toEqual({ rows: [{ family, file: 'K-1' }], refused: [], warnings: [] });
-    expect(await read(file)).toMatchObject({ rows: [{ family }], warnings: [saying(`read as ${charset}`)] });
-  });
-
-  test('a wrongly named encoding gets a warning', async () => {
-    const file = iconv.encode(lines('Surname;File no', 'Наталія;K-1'), 'windows-1251');
-    expect((await read(file, { encoding: 'windows-1252' })).warnings).toEqual([saying('look wrong in windows-1252')]);
+    await expect(read(file)).rejects.toThrow('the file is not UTF-8: choose its encoding');
   });
 });
 
-describe('columns as others name them', () => {
+describe('column titles from other systems', () => {
   test.each([
     ['Name;Vorname;geb. am;Geschlecht;Staatsangehörigkeit', 'Aka;Ana;27.10.1988;w;albanisch'],
     ['Nom;Prénom(s);Née le (JJ/MM/AAAA);Sexe;Nationalité', 'Aka;Ana;27/10/1988;Femme;albanaise'],
@@ -184,7 +179,7 @@ describe('columns as others name them', () => {
     expect(await read(lines(...rows))).toEqual({ rows: [person], refused: [], warnings: [] });
   });
 
-  test('in a Spanish register M beside H is a woman, and there are two family names', async () => {
+  test('in a Spanish register, M means a woman when the column also has H, and two family names are joined', async () => {
     const { rows } = await read(lines('Nombre;Primer apellido;Segundo apellido;Sexo;Edad', 'Ana;Aka;Bel;M;16', 'Luis;Cor;;H;'));
     expect(rows).toEqual([
       { given: 'Ana', family: 'Aka Bel', gender: 'feminine', ageBand: '16-17' },
@@ -192,11 +187,11 @@ describe('columns as others name them', () => {
     ]);
   });
 
-  test('every listed title means its own column, and so does the template in every language', () => {
+  test('every listed title maps to its column, as do the template’s titles in every language', () => {
     const meaning = (title: string) => recogniseTitles([title]).map((found) => found && fieldOf(found.column))[0];
     for (const [name, titles] of Object.entries(EVERYDAY_TITLES))
       for (const title of Object.values(titles).join('|').split('|')) expect([title, meaning(title)]).toEqual([title, name]);
-    for (const language of INPUT_LANGUAGES) expect(templateTitles(language).map(meaning)).toEqual(templateTitles('en').map(meaning));
+    for (const language of LANGUAGES) expect(templateTitles(language).map(meaning)).toEqual(templateTitles('en').map(meaning));
   });
 
   test.each([
@@ -206,7 +201,7 @@ describe('columns as others name them', () => {
     expect((await read(lines(...rows))).rows).toEqual([{ family: 'Aka', gender: 'feminine', controlMethods: ['DebtBondage', 'ThreatensChildrenFamily'] }]);
   }); // prettier-ignore
 
-  test('in the HTCDS template the labels that the user saw count', async () => {
+  test('in the HTCDS template, the visible labels take precedence over the hidden column names', async () => {
     const rows = [
       ['prs_MailingCity', 'prs_MailingStreet'],
       ['Mailing Street', 'Mailing City'],
@@ -218,7 +213,7 @@ describe('columns as others name them', () => {
     });
   });
 
-  test('titles that may be about somebody or something else are not read', async () => {
+  test('ignores columns whose titles may refer to another person or subject', async () => {
     const found = await read(lines('Surname,First name,Recruiter/Gender,Phone (mother),Consent', 'Aka,Ana,M,060000101,no'));
     expect(found).toMatchObject({
       rows: [{ family: 'Aka' }],
@@ -226,7 +221,7 @@ describe('columns as others name them', () => {
     });
   });
 
-  test('a program’s own column beside the standard names refuses no row', async () => {
+  test('an extra column that duplicates a standard one is ignored without rejecting rows', async () => {
     const found = await read(lines('fileNumber,prs_FirstName,First name,Language', 'K-1,Ana,A.,form 7'));
     expect(found).toEqual({
       rows: [{ file: 'K-1', given: 'Ana' }],
@@ -236,7 +231,7 @@ describe('columns as others name them', () => {
   });
 });
 
-test('everyday values', async () => {
+test('reads everyday spellings of values', async () => {
   const header = 'Surname;DOB;Nationality;Language;Phone;ID number';
   const found = await read(
     lines(header, 'Na;00.00.2001;Ivory Coast / DR Congo;Edo, English;(+225) 07\u00a0000103;n/a', 'Bel;unbekannt;staatenlos;;none;-'),
@@ -247,7 +242,7 @@ test('everyday values', async () => {
   ]);
 });
 
-test('a mapping chooses the sheet, the header, meanings and values', async () => {
+test('a mapping selects the sheet, the header row, the meaning of each column and the translation of values', async () => {
   const rows = [['List'], ['Who', 'Where', 'Gender', ''], ['Aka', 'Congo', 'own code 2', 'K-1'], ['Bel', 'home', '', 'K-2']];
   const file = workbookOf([
     {
@@ -279,4 +274,26 @@ test('a mapping chooses the sheet, the header, meanings and values', async () =>
     refused: [],
     warnings: [saying('above the header'), 'only sheet 2 of 2 is read', 'left out as the mapping says: #3'],
   });
+});
+
+describe('a date in another calendar', () => {
+  test.each([
+    ['Date of birth', '1389/05/21'],
+    ['Date of birth', '21/05/2553'],
+    ['Date of birth', '2067-05-14'],
+    ['Date of birth (E.C.)', '14/03/2003'],
+    ['Born (Ethiopian calendar)', '14/03/2003'],
+  ])('is refused under %s: %s', async (column, date) => {
+    const { refused } = await read(lines(`Surname,${column}`, `Invented,${date}`), { columns: [{ column, field: 'prs_Birthdate' }] });
+    expect(refused).toEqual([`2 ${column} calendar`]);
+  });
+
+  test.each(['2083-11-14', '14/06/2019'])('gets a warning as a travel date: %s', async (date) => {
+    expect((await read(lines('Surname,Travel date', `Invented,${date}`))).warnings).toEqual([saying('another calendar: convert it')]);
+  });
+});
+
+test.each(['Court order', 'Rule 39 order', 'Injunction', 'Gerichtsbeschluss'])('a court order is read under %s', async (title) => {
+  const { rows } = await read(lines(`Surname,${title},Interim measure`, 'Invented,yes,no', 'Madeup,no,yes'));
+  expect(rows).toMatchObject([{ interimMeasure: 'yes' }, { interimMeasure: 'yes' }]);
 });

@@ -1,9 +1,9 @@
-import type { InputLanguage } from '@safeguard/values';
+import type { Language } from '@safeguard/contracts';
 
 /** A column's titles in each language, separated by `|`. The first is its label in the preview and the template. */
-type Titles = Readonly<Partial<Record<InputLanguage, string>>>;
+type Titles = Readonly<Partial<Record<Language, string>>>;
 
-/** How offices title their columns, by the column's own name. Facts are also recognised by their labels in the console. */
+/** The column titles that offices commonly use, keyed by column name. Facts are also recognised by their labels in the console. */
 export const EVERYDAY_TITLES: Readonly<Record<string, Titles>> = {
   fileNumber: {
     en: 'File number|File no|File ref|File reference|Case number|Case no|Case ID|Case reference|Reference|Reference number|Ref|Ref no',
@@ -272,8 +272,14 @@ export const EVERYDAY_TITLES: Readonly<Record<string, Titles>> = {
   },
 };
 
-/** More titles of facts. Their labels come from the console, which has no German. */
+/** Further titles for facts. The main labels come from the console. */
 export const FACT_TITLES: Readonly<Record<string, string>> = {
+  interimMeasure:
+    'Court order|Court orders|Injunction|Court injunction|Interim order|Interim relief|Interim measures|Stay of removal|Stay order|' +
+    'Rule 39|Rule 39 order|Rule 39 measure|Gerichtsbeschluss|Gerichtliche Anordnung|Einstweilige Anordnung|Eilbeschluss|' +
+    'Ordonnance du tribunal|Décision de justice|Mesure provisoire|Sursis à exécution|Orden judicial|Medida cautelar|Medida provisional|' +
+    'Hotărâre judecătorească|Măsură provizorie|Urdhër gjykate|Vendim gjykate|Masë e përkohshme|Mahkeme kararı|Tedbir kararı|' +
+    'Решение суда|Судебный запрет|Обеспечительная мера|Рішення суду|Ухвала суду|أمر قضائي|أمر المحكمة|تدبير مؤقت',
   threatsReceived: 'Threats|Threatened|Drohungen|Bedrohung|Bedroht|Menaces|Amenazas|Amenințări|Kërcënime|Tehdit|Угрозы|Погрози|تهديدات',
   exploitationTypes: 'Exploitation|Form of exploitation|Ausbeutungsform|Art der Ausbeutung|Type d’exploitation|Tipo de explotación',
   returnBasis: 'Type of return|Return type|Rückkehrart|Art der Rückkehr|Type de retour|Tipo de retorno',
@@ -291,5 +297,8 @@ export const FACT_TITLES: Readonly<Record<string, string>> = {
   debtOutstanding: 'Debt|Schulden',
 };
 
-/** "Name" is the family name beside a given name, the given name beside a family name, and otherwise the whole name. */
+/**
+ * Titles that mean just "Name". Such a column is the family name if there is a given name column, the given name if there is a family name
+ * column, and otherwise the whole name.
+ */
 export const BARE_NAME = 'Name|Names|Nom|Noms|Nombre|Nume|Numele|Emri|Emër|Ad|Adı|İsim|Имя|Ім’я|الاسم';

@@ -1,14 +1,12 @@
-import { FACTS, wordsIn } from '@safeguard/contracts';
+import { FACTS, vocabularyLabelsIn, LANGUAGES } from '@safeguard/contracts';
 import type { FactDeclaration, FactName } from '@safeguard/contracts';
-import { INPUT_LANGUAGES, isDoubted, lazy, parseYesNo, textKey } from '@safeguard/values';
+import { isDoubted, lazy, parseYesNo, textKey } from '@safeguard/values';
 import type { CodeTable } from './import-codes.js';
 
-/** The console's words in each of its languages. */
-export const consoleWords = lazy(
-  () => new Map(INPUT_LANGUAGES.filter((language) => language !== 'de').map((language) => [language as string, wordsIn(language)])),
-);
+/** The console's translations in each of its languages. */
+export const consoleWords = lazy(() => new Map(LANGUAGES.map((language) => [language, vocabularyLabelsIn(language)])));
 
-/** Everyday words beside the console's own. */
+/** Everyday words that are accepted in addition to the console's labels. */
 const OTHER_WORDS: Readonly<Record<string, string>> = {
   voluntary: 'freiwillig|volontaire|voluntario',
   'assisted-voluntary': 'AVR|AVRR|gefördert freiwillig',
@@ -19,7 +17,7 @@ const OTHER_WORDS: Readonly<Record<string, string>> = {
   ForcedBegging: 'Bettelei|Zwangsbettelei',
 };
 
-/** The answers that a fact takes from a list; none for a country, a number and the like. */
+/** Returns the values that a fact allows. Empty for countries, numbers and other facts without a list. */
 export function valuesOf(name: FactName): readonly string[] {
   const declared: FactDeclaration = FACTS[name];
   if ('values' in declared) return declared.values;
@@ -28,7 +26,7 @@ export function valuesOf(name: FactName): readonly string[] {
 
 const tables = new Map<FactName, CodeTable>();
 
-/** A fact's answers by their codes, and by their labels in every language. A label of two answers is left out. */
+/** Returns a lookup of a fact's values by code and by label in every language. Labels shared by two values are left out. */
 export function valueTable(name: FactName): CodeTable {
   const known = tables.get(name);
   if (known !== undefined) return known;
@@ -43,7 +41,7 @@ export function valueTable(name: FactName): CodeTable {
   return table;
 }
 
-/** The answer that a cell gives to a fact with a list of answers. */
+/** Returns the value that a cell states for a fact with a list of values. */
 export function factValueIn(name: FactName, cell: string): string | undefined {
   if (isDoubted(cell)) return undefined;
   const answer = parseYesNo(cell);

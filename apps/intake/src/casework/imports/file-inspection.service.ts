@@ -1,9 +1,9 @@
+import type { Language } from '@safeguard/contracts';
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import { RefusedTable } from '@safeguard/uploads';
-import type { InputLanguage } from '@safeguard/values';
 import { JobStore } from '../jobs/job-store.service.js';
 import { fileRefused, formatOf, withEncoding } from './import-file.loader.js';
 import type { FileRowsView, FileRowView, InspectionView } from './import-mapping.dto.js';
@@ -17,12 +17,14 @@ import type { RegisterTable, TableMapping } from './register-table.loader.js';
 interface SentFile {
   readonly file: AsyncIterable<Uint8Array>;
   readonly contentType: string;
+  /** The encoding that is saved for the file's source. */
+  readonly keptEncoding?: string | undefined;
 }
 
-const MOST_REFUSED_CHARACTERS = 16_000_000;
+const MAX_REFUSED_CHARACTERS = 16_000_000;
 
 async function withRegister<T>(
-  { file, contentType }: SentFile,
+  { file, contentType, keptEncoding }: SentFile,
   mapping: TableMapping,
   read: (table: RegisterTable) => Promise<T>,
 ): Promise<T> {
@@ -30,7 +32,7 @@ async function withRegister<T>(
   try {
     const format = formatOf(contentType);
     if (format === 'jsonl') throw new RefusedTable('content-type', 'JSON Lines has no columns: send CSV or XLSX');
-    table = await openRegister(file, format, withEncoding(mapping, contentType));
+    table = await openRegister(file, format, withEncoding(mapping, contentType, keptEncoding));
     return await read(table);
   } catch (error) {
     throw error instanceof RefusedTable ? fileRefused(error) : error;
@@ -48,14 +50,14 @@ export class FileInspectionService {
     private readonly previews: ImportPreviewService,
   ) {}
 
-  inspect(sent: SentFile, mapping: ImportMapping, language: InputLanguage): Promise<InspectionView> {
+  inspect(sent: SentFile, mapping: ImportMapping, language: Language): Promise<InspectionView> {
     return withRegister(sent, mapping, async ({ head, header, sample, rows, found }) => {
       let count = 0;
       for await (const { number } of rows)
         if ((count += 1) > MAX_ROWS) throw new RefusedTable('rows', `a file may have ${String(MAX_ROWS)} rows: split it`, number);
       return {
         ...{ sheets: head.sheets ?? [], sheet: head.sheet ?? null, headerRow: head.header.number, rows: count, warnings: found.warnings },
-        encoding: head.sheet === undefined ? (found.encoding ?? mapping.encoding ?? 'utf-8') : null,
+        encoding: head.sheet === undefined ? (found.encoding ?? 'utf-8') : null,
         columns: inspectColumns(
           header,
           sample.map(({ cells }) => cells),
@@ -66,7 +68,7 @@ export class FileInspectionService {
     });
   }
 
-  /** Refused rows are not stored, so the sender brings the file again to get them. */
+  /** Rejected rows are not stored, so the sender must upload the file again to get them. */
   async refusedRows(caller: Caller, jobId: string, sent: () => SentFile): Promise<FileRowsView> {
     const [job, refused] = await this.transactions.run(
       caller,
@@ -79,7 +81,7 @@ export class FileInspectionService {
       let characters = 0;
       for await (const { number, cells } of rows) {
         if (!refused.has(number)) continue;
-        if ((characters += cells.join().length) > MOST_REFUSED_CHARACTERS)
+        if ((characters += cells.join().length) > MAX_REFUSED_CHARACTERS)
           throw new RefusedTable('rows', 'too many rows are refused to hand them out: correct the file itself');
         items.push({ row: number, cells });
       }

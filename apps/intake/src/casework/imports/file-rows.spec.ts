@@ -22,7 +22,7 @@ const refusal = async (rows: AsyncIterable<unknown>): Promise<unknown> => {
   return 'accepted';
 };
 
-test('JSON lines are read only a little ahead of the rows that were taken', async () => {
+test('JSON lines are read only slightly ahead of the rows that have been consumed', async () => {
   let [pulled, taken, ahead] = [0, 0, 0];
   function* oneRowEach(): Generator<Buffer> {
     for (; pulled < 1_000; pulled += 1) yield Buffer.from(`"${'x'.repeat(2_000)}"\n`);
@@ -30,7 +30,7 @@ test('JSON lines are read only a little ahead of the rows that were taken', asyn
   const rows = jsonLines(Readable.from(oneRowEach()), 'utf-8');
   while ((await rows.next()).done !== true) {
     taken += 1;
-    await setImmediate(); // as one who stores them: a reader without back-pressure would run on meanwhile
+    await setImmediate(); // Simulates storing the row. A reader without back-pressure would run ahead meanwhile.
     ahead = Math.max(ahead, pulled - taken);
   }
   expect(taken).toBe(1_000);
@@ -38,7 +38,7 @@ test('JSON lines are read only a little ahead of the rows that were taken', asyn
 });
 
 describe('JSON lines', () => {
-  test('lines keep their numbers, blank ones are passed over, a broken one is told', async () => {
+  test('keeps line numbers, skips blank lines and reports a broken line', async () => {
     expect(await all(jsonLines(bytes('{"a":1}\n\n{"b"', ':2}\n{oops\n3'), 'utf-8'))).toEqual([
       { row: 1, line: { value: { a: 1 } } },
       { row: 3, line: { value: { b: 2 } } },
@@ -47,7 +47,7 @@ describe('JSON lines', () => {
     ]);
   });
 
-  test('a line is read as strictly as a body: not nested without end, no field twice, no prototype', async () => {
+  test('a line is parsed as strictly as a request body: no deep nesting, duplicate fields or prototype keys', async () => {
     const deep = '{"a":'.repeat(5_000) + '1' + '}'.repeat(5_000);
     const lines = [deep, '{"a":1,"a":2}', '{"__proto__":{"a":1}}', '{"a":"\\u0000"}'];
     expect(await all(jsonLines(bytes(lines.join('\n')), 'utf-8'))).toEqual(
@@ -69,7 +69,7 @@ describe('XLSX', () => {
   const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet';
   const CONTEXT = { today: '2026-06-15', roles: ['officer'] } as const;
 
-  test('a row that ends early has not slipped, one that stands in a single cell has, and cells beyond the header are told of', async () => {
+  test('accepts a short row, rejects a row squeezed into one cell, and warns of cells beyond the header', async () => {
     const sheet = await writeXlsx([['prs_FirstName', 'gender'], ['Ana'], ['Ana;Other'], ['Eva', 'female', 'a remark']]).toBuffer();
     expect(await all(importRows(bytes(sheet), XLSX, CONTEXT))).toMatchObject([
       { row: 2, result: { accepted: {} } },
@@ -80,7 +80,7 @@ describe('XLSX', () => {
     ]);
   });
 
-  test('one whose header is refused keeps no other waiting', async () => {
+  test('a workbook with a rejected header does not block the next workbook', async () => {
     const long = workbookOf([{ rows: Array.from({ length: 6_000 }, (_, index) => ['colour', index]) }]);
     expect(await refusal(importRows(bytes(long), XLSX, CONTEXT))).toEqual({ rule: 'header', row: 1 });
     expect(await refusal(importRows(bytes(workbookOf([{ rows: [['Surname'], ['Aka']] }])), XLSX, CONTEXT))).toBe('accepted');

@@ -124,7 +124,7 @@ export const MARITAL_STATUSES = codeTable({
   RegisteredPartnership: 'Registered Partnership',
 });
 
-/** Deprecated by the publisher: read for hints, written nowhere. */
+/** The publisher deprecated these. They are read only for hints and never stored. */
 export const VULNERABILITIES = codeTable({
   Addiction: 'Addiction',
   SocialGroup: 'Social Group',

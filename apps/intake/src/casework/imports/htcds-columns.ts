@@ -7,15 +7,15 @@ import type { CodeTable } from './import-codes.js';
 import * as person from './person-cells.js';
 import type { Column, ReadCell, RowDraft } from './row-draft.js';
 
-/** Recognised and kept nowhere: not needed here, or about people who work on the case. */
-const unkept: ReadCell = () => undefined;
+/** For columns that are recognised but not stored, because they are not needed or concern caseworkers. */
+const ignoreCell: ReadCell = () => undefined;
 
-/** Free text about the person is not kept either. It may tell of a danger, so the case says that there is some to read. */
+/** Discards free text about the person. The text may mention a danger, so the case gets a hint that there are notes to read. */
 export const notes: ReadCell = (row, _cell, column) => {
   row.hint('notes', 'not-kept', column);
 };
 
-export const keepsNothing = ({ read }: Column): boolean => read === unkept || read === notes;
+export const storesNothing = ({ read }: Column): boolean => read === ignoreCell || read === notes;
 
 const oneOf =
   (fact: FactName, table: CodeTable, values: Readonly<Record<string, string>>): ReadCell =>
@@ -31,7 +31,7 @@ const setOf =
     if (found.length > 0) row.addTo(fact, found, column);
   };
 
-/** Methods of control that may mean more (docs/reference/generated/codes.md#facts): somebody has to ask. */
+/** Methods of control that suggest another fact (docs/reference/generated/codes.md#facts), which an officer must ask about. */
 const CONTROL_HINTS: Readonly<Record<string, FactName>> = {
   DebtBondage: 'debtOutstanding',
   PhysicalThreats: 'threatsReceived',
@@ -59,15 +59,15 @@ const relationToTrafficker: ReadCell = (row, cell, column) => {
 };
 
 /**
- * Where people write freely these may be "not available", "no", "no response" and "don't know". Taken for Namibia, Norway, Nauru and
- * Denmark, they would show that somebody was not recruited where they are sent back to.
+ * In free text these may mean "not available", "no", "no response" and "don't know". Read as Namibia, Norway, Nauru and Denmark, they would
+ * wrongly show that the person was not recruited at the destination.
  */
 const NOT_AVAILABLE = /^(na|no|nr|dk)$/i;
 
 const placeIn = (row: RowDraft, cell: string, column: string): string | undefined =>
   /^congo$/i.test(cell) ? row.country(cell, column) : parseCountry(cell);
 
-/** A place named in words: kept where it is a country, else left to somebody who can ask. */
+/** Reads a free-text place. A country is stored, and anything else becomes a hint for an officer to ask. */
 const location =
   (stage: 'recruitment' | 'exploitation'): ReadCell =>
   (row, cell, column) => {
@@ -105,7 +105,7 @@ const maritalStatus: ReadCell = (row, cell, column) => {
   if (code !== undefined && WITHOUT_PARTNER.includes(code)) row.hint('loneParent', code, column);
 };
 
-/** Consent to the interview and to keep data: never a consent to return (F-CO-02). */
+/** Reads the consent to the interview and to data storage, which is never consent to the return (F-CO-02). */
 const consent: ReadCell = (row, cell, column) => {
   if (row.flag(cell, column) === true) row.hint('shareWithPartner', 'interview-consent', column);
 };
@@ -138,7 +138,7 @@ const supportPlan: ReadCell = (row, cell, column) => {
   for (const code of row.codes(cell, codes.SUPPORT_PLAN_TYPES, column)) row.hint('services', code, column);
 };
 
-/** Writes the event of `hte_*` columns, once they are all read. */
+/** Stores the event from the `hte_*` columns, once all of them are read. */
 export function finishEvent(row: RowDraft): void {
   const { country, region, stage } = row.event;
   const column = 'hte_Country';
@@ -147,7 +147,10 @@ export function finishEvent(row: RowDraft): void {
   keepUnreadRecruitment(row);
 }
 
-/** Alone on the list, the places of recruitment that could be read, or are added later, would show that she is not sent back to one (F-TX-12). */
+/**
+ * Adds an unknown place of recruitment if a place could not be read. Otherwise the remaining places would wrongly show that the person is
+ * not returning to a place of recruitment (F-TX-12).
+ */
 function keepUnreadRecruitment(row: RowDraft): void {
   const isEventOfIt = (row.event.stage ?? 'recruitment') === 'recruitment';
   const isEventPlaced = row.event.country !== undefined && row.event.stage !== undefined;
@@ -176,13 +179,13 @@ const LANGUAGES: Traits = { ...WORDS, ...LIST, choices: 'languages' };
 const from = (table: CodeTable): Traits => ({ choices: [...new Set(table.values())] });
 const listFrom = (table: CodeTable): Traits => ({ ...LIST, ...from(table) });
 
-/** Every column of HTCDS 2.0 as its own files spell it, and what it means here (docs/reference/generated/codes.md#facts). */
+/** Every HTCDS 2.0 column, spelt as in the standard's files, and how it is read (docs/reference/generated/codes.md#facts). */
 export const HTCDS_COLUMNS: readonly Column[] = [
   column('prs_FirstName', 'First Name', person.name('given'), WORDS),
   column('prs_MiddleName', 'Middle Name', person.name('given'), WORDS),
   column('prs_SecondName', 'Second Name', person.name('family'), WORDS),
-  column('prs_Salutation', 'Salutation', unkept),
-  column('prs_Title', 'Title', unkept),
+  column('prs_Salutation', 'Salutation', ignoreCell),
+  column('prs_Title', 'Title', ignoreCell),
   column('prs_Birthdate', 'Birthdate', person.birthDate, DATE),
   column('prs_Gender', 'Gender', person.gender, { choices: valuesOf('gender') }),
   column('prs_Deceased', 'Deceased', deceased, YES_NO),
@@ -201,8 +204,8 @@ export const HTCDS_COLUMNS: readonly Column[] = [
   column('prs_MailingState', 'Mailing State/Province', person.address('state'), WORDS),
   column('prs_MailingPostalCode', 'Mailing Zip/Postal Code', person.address('postalCode'), WORDS),
   column('prs_MailingCountry', 'Mailing Country', person.address('country'), WORDS),
-  column('prs_MailingLongitude', 'Longitude', unkept),
-  column('prs_MailingLatitude', 'Latitude', unkept),
+  column('prs_MailingLongitude', 'Longitude', ignoreCell),
+  column('prs_MailingLatitude', 'Latitude', ignoreCell),
   column('con_Consent', 'Consent', consent, YES_NO),
   column('vic_AgreementToManagePersonalData', 'Agreement to Manage Personal Data', consent, YES_NO),
   column(
@@ -218,10 +221,10 @@ export const HTCDS_COLUMNS: readonly Column[] = [
     { aliases: ['vic_TraffickinStatusDecisionMakingOrg'], choices: valuesOf('identifyingBody') },
   ),
   column('vic_RelationshipToTrafficker', 'Relationship to Trafficker', relationToTrafficker, { choices: valuesOf('traffickerRelation') }),
-  column('vic_AgeWhenTrafficked', 'Age when Trafficked', unkept),
-  column('vic_RecruitmentWebsitesAndApps', 'Recruitment Websites and Apps', unkept),
-  column('vic_ExploitationWebsitesAndApps', 'Exploitation Websites and Apps', unkept),
-  column('vic_MethodOfRecruitment', 'Method of Recruitment', unkept, { ...LIST, choices: [] }),
+  column('vic_AgeWhenTrafficked', 'Age when Trafficked', ignoreCell),
+  column('vic_RecruitmentWebsitesAndApps', 'Recruitment Websites and Apps', ignoreCell),
+  column('vic_ExploitationWebsitesAndApps', 'Exploitation Websites and Apps', ignoreCell),
+  column('vic_MethodOfRecruitment', 'Method of Recruitment', ignoreCell, { ...LIST, choices: [] }),
   column('vic_LocationOfRecruitment', 'Location of Recruitment', location('recruitment'), PLACE),
   column('vic_LocationOfExploitation', 'Location of Exploitation', location('exploitation'), PLACE),
   column('vic_MethodsOfControl', 'Methods of Control', controlMethods, listFrom(codes.CONTROL_METHODS)),
@@ -249,20 +252,20 @@ export const HTCDS_COLUMNS: readonly Column[] = [
   column('hte_State', undefined, eventPart('region'), PLACE),
   column('hte_Type', undefined, eventPart('stage'), from(codes.EVENT_TYPES)),
   column('hte_Description', undefined, notes),
-  ...['City', 'Street', 'PostalCode', 'Longitude', 'Latitude', 'Date'].map((part) => column(`hte_${part}`, undefined, unkept)),
-  column('cas_CaseOwner', 'Case Owner', unkept),
-  column('cas_Status', 'Status', unkept),
+  ...['City', 'Street', 'PostalCode', 'Longitude', 'Latitude', 'Date'].map((part) => column(`hte_${part}`, undefined, ignoreCell)),
+  column('cas_CaseOwner', 'Case Owner', ignoreCell),
+  column('cas_Status', 'Status', ignoreCell),
   column('cas_ReferringOrganisation', 'Referring Organisation', referralOrganisation('in')),
   column('cas_IncomingReferralDate', 'Incoming Referral Date', referralDate('in'), DATE),
-  column('cas_ReferringPrimaryCaseWorker', 'Referring Primary Case Worker', unkept),
+  column('cas_ReferringPrimaryCaseWorker', 'Referring Primary Case Worker', ignoreCell),
   column('cas_ReasonForIncomingReferral', 'Reason for Incoming Referral', notes),
   column('cas_IncomingReferralDetails', 'Incoming Referral Details', notes),
   column('cas_ReferredOrganisation', 'Referred Organisation', referralOrganisation('out')),
-  column('cas_ReferredPrimaryCaseWorker', 'Referred Primary Case Worker', unkept),
+  column('cas_ReferredPrimaryCaseWorker', 'Referred Primary Case Worker', ignoreCell),
   column('cas_ReasonForOutgoingReferral', 'Reason for Outgoing Referral', notes),
   column('cas_OutgoingReferralDate', 'Outgoing Referral Date', referralDate('out'), DATE),
   column('cas_OutgoingReferralDetails', 'Outgoing Referral Details', notes),
-  column('cas_ReasonForCaseClosure', 'Reason for Case Closure', unkept),
+  column('cas_ReasonForCaseClosure', 'Reason for Case Closure', ignoreCell),
   column('spl_Type', 'Type', supportPlan, listFrom(codes.SUPPORT_PLAN_TYPES)),
-  ...['Objectives', 'ActionPlan', 'PlannedEndDate', 'ActualEndDate'].map((part) => column(`spl_${part}`, undefined, unkept)),
+  ...['Objectives', 'ActionPlan', 'PlannedEndDate', 'ActualEndDate'].map((part) => column(`spl_${part}`, undefined, ignoreCell)),
 ];

@@ -7,15 +7,16 @@ import { Clock, FieldProblems, Problem } from '@safeguard/platform';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { Job } from '../jobs/job.js';
 import { jobNotFound, JobStore } from '../jobs/job-store.service.js';
-import { isPassing } from '../../vault/key-store/key-store.service.js';
+import { isTransient } from '../../vault/key-store/key-store.service.js';
 import { RegistrationService } from '../../registration/create/registration.service.js';
 import type { Registration } from '../../registration/create/registration.service.js';
 import { UpdateApplicationService } from '../register-sync/update-application.service.js';
-import { differingFrom } from './import-preview.service.js';
+import { ImportMappingService } from './import-mapping.service.js';
+import { knownNumberProblem } from './import-preview.service.js';
 import { emptyRows, knownKeys, recordRefusals, waitingRows } from './import.queries.js';
 import type { WaitingRow } from './import.queries.js';
 import { keyText } from './row-keys.js';
-import { MAY_BE_ANOTHER, mayBeAnybody } from './skipped-rows.js';
+import { MAY_BE_ANOTHER, isUnidentified } from './skipped-rows.js';
 import { WaitingRows } from './waiting-rows.service.js';
 
 const BATCH = 200;
@@ -26,7 +27,7 @@ interface Step {
   readonly wait: boolean;
 }
 
-/** Registers what a previewed file holds, batch by batch, through the same registration as every request. */
+/** Registers the rows of a previewed file in batches, through the same registration as API requests. */
 @Injectable()
 export class ImportApplicationService {
   private readonly logger = new Logger('Import');
@@ -38,17 +39,21 @@ export class ImportApplicationService {
     private readonly registrations: RegistrationService,
     private readonly waiting: WaitingRows,
     private readonly updates: UpdateApplicationService,
+    private readonly mappings: ImportMappingService,
     private readonly vault: IdentityVault,
     private readonly queues: QueueDepth,
     private readonly clock: Clock,
   ) {}
 
-  /** Lets a previewed job be applied. `rows-refused` 409 where the whole file was asked for; `not-previewed` 409; `not-own-file` 403. */
+  /**
+   * Starts applying a previewed job. Throws 403 `not-own-file`, 409 `not-previewed`, or 409 `rows-refused` if all or nothing was requested.
+   */
   begin(caller: Caller, jobId: string, allOrNothing: boolean): Promise<Job> {
     return this.transactions.answer(caller, async (tx) => {
       const job = await this.jobs.lockIn(tx, jobId);
       if (job === undefined) throw jobNotFound();
-      // Its rows become the word of whoever applies it: under a colleague's name their author could decide on his own assessment.
+      // Only the job's creator may apply it, because the rows are attributed to the user who applies them. If they were under a colleague's
+      // name, their author could decide on their own assessment.
       if (job.createdBy !== caller.userId) throw new Problem('not-own-file', 403, 'A file is applied by the account that sent it.');
       if (job.status !== 'previewed') throw new Problem('not-previewed', 409, 'Only a previewed file is applied.', { state: job.status });
       await this.updates.refuseOutdated(tx, job);
@@ -56,26 +61,31 @@ export class ImportApplicationService {
         throw new Problem('rows-refused', 409, 'Rows of the file are refused, and the whole file was asked for.', { refused: job.refused });
       }
       await this.jobs.changeIn(tx, jobId, { status: 'applying', leasedUntil: this.jobs.leaseEnd(), options: { ...job.options, caller } });
+      await this.mappings.keepReading(tx, job);
+      await this.updates.reportMissedDanger(tx, job);
       const detail = { accepted: job.accepted, refused: job.refused };
       await recordAudit(tx, { action: 'return.import', caller, subject: jobId, detail }, this.clock.now());
       return this.jobs.required(tx, jobId);
     });
   }
 
-  /** After the batch in hand: another replica, or this one after its next start, carries on. */
+  /** Stops after the current batch. Another replica, or this one after a restart, continues the job. */
   stop(): void {
     this.stopping = true;
   }
 
-  /** Applies until nothing waits or somebody cancels. May be called again at any time: what was registered is not waiting any more. */
+  /**
+   * Applies rows until none are waiting or the job is cancelled. It is safe to call again, because registered rows are no longer waiting.
+   */
   async run(caller: Caller, jobId: string): Promise<void> {
     const refuse = (tx: Tx, row: number, error: unknown): Promise<void> => this.refuse(tx, jobId, { row }, error);
     while (!this.stopping && (await this.updates.step(caller, jobId, refuse)));
     for (let step: Step = { more: true, wait: false }; step.more && !this.stopping;) {
       if (step.wait) await new Promise((go) => setTimeout(go, WAIT_MS));
       step = await this.step(caller, jobId);
-      // Nothing waits any more, so nothing needs the key: whoever is erased later is not found in an old dump of the file either.
-      if (!step.more) await this.vault.forget([jobId]);
+      // The job's key is no longer needed. Deleting it ensures that a person who is erased later cannot be found in an old dump of the
+      // file.
+      if (!step.more) await this.vault.destroyKeys([jobId]);
     }
   }
 
@@ -83,8 +93,8 @@ export class ImportApplicationService {
     try {
       return await this.applyBatch(caller, jobId, BATCH);
     } catch (error) {
-      if (isPassing(error)) throw error;
-      // One row of the batch cannot be registered: it is refused, the others are not.
+      if (isTransient(error)) throw error;
+      // One row of the batch cannot be registered. Applying the rows one by one rejects only that row.
       this.logger.warn({ jobId }, 'a batch of rows failed and is applied row by row');
       for (let rows = 0; rows < BATCH; rows += 1) {
         const step = await this.applyOne(caller, jobId);
@@ -99,21 +109,21 @@ export class ImportApplicationService {
     try {
       return await this.applyBatch(caller, jobId, 1);
     } catch (error) {
-      if (isPassing(error)) throw error;
+      if (isTransient(error)) throw error;
       return this.transactions.run(caller, async (tx) => {
         await this.jobs.lockIn(tx, jobId);
         const [row] = await waitingRows(tx, jobId, 1);
         if (row === undefined) return { more: tried !== undefined, wait: false };
-        // A replica that took over a lapsed lease may have refused it meanwhile: the next row has done nothing wrong.
+        // A replica that took over an expired lease may already have rejected the row. The next row must not be rejected in its place.
         if (row.row === tried?.row) await this.refuse(tx, jobId, row, error);
         return { more: true, wait: false };
       });
     }
   }
 
-  /** One transaction: what is registered, what is emptied, what is counted. */
+  /** Registers a batch, empties its waiting rows and updates the counts, in one transaction. */
   private async applyBatch(caller: Caller, jobId: string, size: number): Promise<Step> {
-    const waitsFor = await this.queues.whoIsBehind();
+    const waitsFor = await this.queues.findLagging();
     return this.transactions.run(caller, async (tx) => {
       const job = await this.jobs.lockIn(tx, jobId);
       if (job?.status !== 'applying') return { more: false, wait: false };
@@ -130,10 +140,10 @@ export class ImportApplicationService {
       }
       const known = await knownKeys(tx, caller.organisation, rows);
       const fresh = rows.filter((row) => !known.has(keyText(row)));
-      await this.passOver(tx, jobId, rows, known);
+      await this.skipKnownRows(tx, jobId, rows, known);
       const registrations: Registration[] = [];
       const ids = new Map<number, string>();
-      for (const { row, input, hints } of await this.waiting.open(jobId, fresh)) {
+      for (const { row, input, hints } of await this.waiting.decrypt(jobId, fresh)) {
         const registration = this.registrations.prepare(caller, input, hints);
         registrations.push(registration);
         ids.set(row, registration.returnId);
@@ -149,18 +159,27 @@ export class ImportApplicationService {
     });
   }
 
-  /** Of rows whose number came onto the file since the preview: what says something else, or may be about somebody else, is refused. */
-  private async passOver(tx: Tx, jobId: string, rows: readonly WaitingRow[], known: Awaited<ReturnType<typeof knownKeys>>): Promise<void> {
+  /**
+   * Skips rows whose file number was registered since the preview. Rejects rows that differ from the registered row or may concern another
+   * person.
+   */
+  private async skipKnownRows(
+    tx: Tx,
+    jobId: string,
+    rows: readonly WaitingRow[],
+    known: Awaited<ReturnType<typeof knownKeys>>,
+  ): Promise<void> {
     const onFile = rows.filter((row) => known.has(keyText(row)));
     if (onFile.length === 0) return;
     const digests = new Map(onFile.map((row) => [row.row, known.get(keyText(row))]));
-    const opened = await this.waiting.open(jobId, onFile);
-    const refused = opened.flatMap(({ row, input }) => {
-      if (input.externalReferences[0]?.rowDigest !== digests.get(row)) return [{ ...differingFrom(digests.get(row)), row, ordinal: 0 }];
-      return mayBeAnybody(input) ? [{ ...MAY_BE_ANOTHER, row, ordinal: 0 }] : [];
+    const decrypted = await this.waiting.decrypt(jobId, onFile);
+    const refused = decrypted.flatMap(({ row, input }) => {
+      if (input.externalReferences[0]?.rowDigest !== digests.get(row))
+        return [{ ...knownNumberProblem(digests.get(row)), row, ordinal: 0 }];
+      return isUnidentified(input) ? [{ ...MAY_BE_ANOTHER, row, ordinal: 0 }] : [];
     });
     await recordRefusals(tx, jobId, refused);
-    await this.jobs.changeIn(tx, jobId, { refused: refused.length, accepted: -refused.length, known: opened.length - refused.length });
+    await this.jobs.changeIn(tx, jobId, { refused: refused.length, accepted: -refused.length, known: decrypted.length - refused.length });
   }
 
   private async refuse(tx: Tx, jobId: string, { row }: Pick<WaitingRow, 'row'>, error: unknown): Promise<void> {

@@ -1,6 +1,6 @@
 import { textKey } from '@safeguard/values';
 
-/** Code by its own name or by the publisher's label. */
+/** Looks up a code by its own name or by the publisher's label. */
 export type CodeTable = ReadonlyMap<string, string>;
 
 /** A table of `code: label`; the ISIC letter before a code may be left out. */
@@ -12,12 +12,15 @@ export function codeTable(labels: Readonly<Record<string, string>>): CodeTable {
   );
 }
 
-/** The longest label has 17 words. Without a bound, one long cell keeps the whole service busy for seconds. */
+/**
+ * The maximum number of words tried as one label; the longest label has 17. Without a bound, one long cell keeps the whole service busy for
+ * seconds.
+ */
 const WORDS_OF_A_LABEL = 20;
 
 /**
- * The codes in a cell that may hold several, whatever separates them: KoboToolbox joins labels with spaces, and a label may itself hold
- * a comma or semicolon. The longest label wins. Undefined if a word belongs to no label.
+ * Returns the codes in a cell that may hold several, with any separator. KoboToolbox joins labels with spaces, and a label may contain a
+ * comma or semicolon. The longest label wins. Returns undefined if a word belongs to no label.
  */
 export function codesIn(cell: string, table: CodeTable): string[] | undefined {
   const words = cell

@@ -19,7 +19,7 @@ const all = async <T>(rows: AsyncIterable<T>): Promise<T[]> => {
   for await (const row of rows) list.push(row);
   return list;
 };
-/** The index of the header; -1 where there is none, or it may be a person. */
+/** Returns the index of the header row, or -1 if there is none or it may be a person's row. */
 async function headerAt(rows: readonly (readonly string[])[]): Promise<number> {
   const [first] = await all(readTable(Readable.from([Buffer.from(rows.join('\n'))]), { format: 'csv', headerScore }));
   if (first === undefined || !('head' in first)) throw new Error('no head');
@@ -81,7 +81,7 @@ describe('HTCDS 2.0', () => {
     });
   }
 
-  test('identity is read into identity, facts into facts, and nothing answers with no', () => {
+  test('reads identity columns into the identity and fact columns into facts, and never infers the value "no"', () => {
     const result = accepted(
       row({
         prs_FirstName: 'Ada',
@@ -150,7 +150,7 @@ describe('HTCDS 2.0', () => {
     ]);
   });
 
-  test('con_Consent is never consent to return, and a reassuring no is no answer', () => {
+  test('con_Consent is never consent to the return, and a reassuring "no" becomes only a hint', () => {
     for (const cell of ['TRUE', 'FALSE', '1', 'No']) {
       const result = accepted(row({ con_Consent: cell, vic_AgreementToManagePersonalData: cell })) as { input: { facts: object } };
       expect(result.input.facts).toEqual({});
@@ -164,17 +164,17 @@ describe('HTCDS 2.0', () => {
     });
   });
 
-  test('a no that refuses or warns is kept, as in a single registration', () => {
+  test('a "no" that refuses consent or indicates risk is stored, as in a single registration', () => {
     const facts = { shareWithPartner: 'no', stateProtection: 'no', legalAidGiven: 'no', incomePlan: 'no' };
     expect(accepted(row({ ...facts, threatsReceived: 'no' }))).toMatchObject({ input: { facts }, hints: [{ fact: 'threatsReceived' }] });
   });
 
-  test('prs_Deceased stops that row', () => {
+  test('prs_Deceased rejects the row', () => {
     expect(refused(row({ prs_Deceased: 'TRUE', prs_FirstName: 'A' }))).toEqual([['prs_Deceased', 'deceased']]);
     expect(accepted(row({ prs_Deceased: 'FALSE', prs_FirstName: 'A' }))).toHaveProperty('input');
   });
 
-  test('deprecated columns are read for hints and written nowhere', () => {
+  test('deprecated columns produce hints but no facts', () => {
     expect(accepted(row({ vic_Vulnerabilities: 'MentalHealth;Poverty' }))).toMatchObject({
       input: { facts: {} },
       hints: [{ fact: 'mentalHealthCondition', says: 'MentalHealth' }],
@@ -185,7 +185,7 @@ describe('HTCDS 2.0', () => {
     ['vic_DetailsOfVulnerabilities', 'Speaks of suicide if sent back', 'notes', 'not-kept'],
     ['hte_Description', 'Sold by her uncle', 'notes', 'not-kept'],
     ['hte_State', 'NG-ED', 'traffickingPlaces', 'incomplete'],
-  ])('%s "%s" is no fact, and leaves a hint to ask', (column, cell, fact, says) => {
+  ])('%s "%s" produces a hint but no fact', (column, cell, fact, says) => {
     const result = accepted(row({ fileNumber: 'F-1', [column]: cell }));
     expect(result).toMatchObject({ hints: [{ fact, says }] });
     expect(result).toHaveProperty('input.facts', {});
@@ -200,14 +200,14 @@ describe('HTCDS 2.0', () => {
     [{ vic_LocationOfRecruitment: 'Italy', hte_State: 'Edo', hte_Type: 'Transit' }, ['IT']],
     [{ vic_LocationOfRecruitment: 'Italy', vic_LocationOfExploitation: 'a farm' }, ['IT']],
     [{ hte_Country: 'Italy', hte_State: 'Sicily', hte_Type: 'Recruitment' }, ['IT']],
-  ])('%j: recruited in %j, since a place that cannot be read may be where she is sent', (cells, countries) => {
+  ])('%j gives the recruitment countries %j, because an unreadable place may be the destination', (cells, countries) => {
     expect(accepted(row(cells))).toHaveProperty(
       'input.facts.traffickingPlaces',
       countries.map((country) => ({ country, stage: 'recruitment' })),
     );
   });
 
-  test('hte_* columns make a place with its stage; half of one is a hint', () => {
+  test('hte_* columns make a place with its stage, and an incomplete place becomes a hint', () => {
     expect(accepted(row({ hte_Country: 'Albania', hte_State: 'AL-11', hte_Type: 'Recruitment' }))).toMatchObject({
       input: { facts: { traffickingPlaces: [{ country: 'AL', region: 'AL-11', stage: 'recruitment' }] } },
     });
@@ -244,15 +244,15 @@ describe('HTCDS 2.0', () => {
     [{ controlMethods: 'DebtBondage; passport kept by her uncle' }, [['controlMethods', 'fact-value']]],
     [{ education: 'School 4 in Balti' }, [['education', 'fact-value']]],
     [{ yearsAway: 'many' }, [['yearsAway', 'fact-value']]],
-  ])('%j is refused at %j', (cells, expected) => {
+  ])('%j is rejected at %j', (cells, expected) => {
     expect(refused(row(cells as Record<string, string>))).toEqual(expected);
   });
 
-  test('a cell of 3,000 characters is refused', () => {
+  test('a cell of 3,000 characters is rejected', () => {
     expect(refused(row({ prs_FirstName: 'b'.repeat(3000) }))).toEqual([['prs_FirstName', 'length']]);
   });
 
-  test('a refusal never quotes the cell', () => {
+  test('a rejection never quotes the cell', () => {
     const secret = 'Zaphodia';
     for (const name of [
       'prs_Birthdate',
@@ -272,7 +272,7 @@ describe('CTDC', () => {
   test.each([
     ['its first', ctdcRecords],
     ['our invented', inventedCtdcRecords],
-  ])('%s 3,000 rows are all accepted, ages and hints as recorded, no fact says no', async (_, records) => {
+  ])('%s 3,000 rows are all accepted with their ages and hints, and no fact is set to no', async (_, records) => {
     const rows = (await all(csvRows(Readable.from([Buffer.from(records())])))).map(({ cells }) => cells);
     const read = header(rows[0]!);
     expect([read.columns.length, headerWarnings(read)]).toEqual([28, []]);
@@ -297,7 +297,7 @@ describe('CTDC', () => {
     expect(accepted(row({ ageBroad: cell }))).toMatchObject({ input: { persons: [{ ageBand: band }] } });
   });
 
-  test('flags are 1 or nothing; the closest recruiter counts; one value over three genders is no answer', () => {
+  test('flags must be valid, the closest recruiter counts, and a value that covers three genders sets no gender', () => {
     expect(
       accepted(
         row({
@@ -322,24 +322,24 @@ describe('CTDC', () => {
 });
 
 describe('headers', () => {
-  test('a header may stand below other rows', async () => {
+  test('finds a header below other rows', async () => {
     expect(await headerAt([['Export of June'], [''], ['prs_FirstName', 'prs_Gender'], ['Ada', 'Feminine']])).toBe(2);
     expect(await headerAt([['a', 'b'], ['c']])).toBe(-1);
   });
 
-  test('two columns of one meaning are refused', () => {
+  test('two columns with the same meaning are rejected', () => {
     expect(duplicatesIn(header(['prs_FirstName', 'prs_First_Name']))).toMatchObject([{ title: 'prs_First_Name' }]);
   });
 
-  test('a column nobody understands is named, not silently dropped', () => {
+  test('an unrecognised column is reported, not silently dropped', () => {
     expect(headerWarnings(header(['prs_FirstName', 'prs_Gender', 'Shoes']))).toEqual([expect.stringContaining('Shoes')]);
   });
 
-  test('words that only sound like columns leave no name in the open', () => {
+  test('a header that may be a person’s row is reported by position, so that no name leaks', () => {
     expect(headerWarnings(header(['Ada Example', 'Asylum status', 'Threats received']))).toEqual(['not understood and not read: #1']);
   });
 
-  test('words that a person’s row may hold are no header below a row that is as full: she would be lost with it', async () => {
+  test('a row that may describe a person is not taken as the header if a row above it has as many filled cells', async () => {
     const ada = ['Ada Example', '05/04/99', 'Stateless', 'Detained'];
     expect(await headerAt([['Who', 'When', 'Papers', 'Custody'], ada])).toBe(-1);
     expect(await headerAt([['Export of June'], ['Name', 'Gender', 'Citizenship']])).toBe(1);
@@ -359,7 +359,7 @@ describe('headers', () => {
 });
 
 describe('values', () => {
-  test('of two columns on one fact the right one does not win: lists are joined, answers must agree', () => {
+  test('with two columns for one fact, lists are merged and single values must agree', () => {
     const status = { vic_TraffickingStatus: 'Possible victim of trafficking' };
     expect(refused(row({ ...status, identificationStatus: 'refused' }))).toEqual([['identificationStatus', 'contradiction']]);
     expect(accepted(row({ ...status, identificationStatus: 'unknown' }))).toEqual(accepted(row(status)));
@@ -368,7 +368,7 @@ describe('values', () => {
     });
   });
 
-  test('a child whose year of birth was typed into a cell for dates is not 121 years old', () => {
+  test('rejects a birth year that a spreadsheet turned into a date in 1905', () => {
     expect(refused(row({ prs_Birthdate: '1905-07-02' }))).toEqual([['prs_Birthdate', 'date']]);
   });
 
@@ -379,11 +379,11 @@ describe('values', () => {
     },
   );
 
-  test.each(FACTS.gender.values)('gender takes the vocabulary’s %s beside the values of CTDC', (gender) => {
+  test.each(FACTS.gender.values)('gender accepts the vocabulary’s %s as well as the CTDC values', (gender) => {
     expect(accepted(row({ gender }))).toHaveProperty('input.facts', { gender });
   });
 
-  test('a cell of many parts is looked up a few times a part', () => {
+  test('a cell with many parts needs only a few lookups per part', () => {
     const table = new Map(CONTROL_METHODS);
     let asked = 0;
     table.get = (key) => ((asked += 1), CONTROL_METHODS.get(key));
@@ -391,7 +391,7 @@ describe('values', () => {
     expect(asked).toBeLessThan(280 * 21);
   });
 
-  test('combining marks are dropped before a cell is normalised: putting them in order takes the square of their number', () => {
+  test('combining marks are dropped before a cell is normalised, because ordering them takes quadratic time', () => {
     const marks = '\u0301\u0323'.repeat(1_000);
     const normalize = Reflect.get(String.prototype, 'normalize');
     let longest = 0;
@@ -431,7 +431,7 @@ describe('values', () => {
 });
 
 describe('JSON lines', () => {
-  test('a line is a return as the API takes it, or an object of columns', () => {
+  test('a line may be a return in the API’s format, or an object of columns', () => {
     expect(accepted(readJsonRow({ facts: { detained: 'no' }, persons: [{ role: 'principal' }] }, context))).toMatchObject({
       input: { facts: { detained: 'no' }, companionsKnown: true },
     });
@@ -462,7 +462,7 @@ describe('JSON lines', () => {
     ],
     [{}, [['', 'empty']]],
     [{ prs_Gender: 'Feminine', fileNumber: 'F-1', nonsense: 1 }, [['nonsense', 'unknown-column']]],
-    // What a converter makes of a table without a header: the first person names the members of every line.
+    // A converter produces this from a table without a header: the first person's values become every line's keys.
     [
       { 'Ada Example': 'Bo Example', '1999-04-05': '2001-01-01' },
       [
@@ -474,7 +474,7 @@ describe('JSON lines', () => {
     [{ prs_Gender: { a: 1 } }, [['prs_Gender', 'value']]],
     [{ prs_Birthdate: '2012-04-05', prs_BirthDate: '1999-04-05' }, [['prs_BirthDate', 'duplicate-column']]],
     [{ ageBroad: '9--17', age_broad: '30--38' }, [['age_broad', 'duplicate-column']]],
-  ])('%j is refused at %j', (line, expected) => {
+  ])('%j is rejected at %j', (line, expected) => {
     expect(refused(readJsonRow(line, context))).toEqual(expected);
   });
 });
@@ -483,20 +483,20 @@ test.each([
   ['exploitationTypes', [EXPLOITATION_TYPES, SEX_EXPLOITATION_TYPES, LABOUR_INDUSTRIES]],
   ['controlMethods', [CONTROL_METHODS]],
   ['education', [EDUCATION_LEVELS]],
-] as const)('%s: people choose from the codes that files bring', (fact, tables) => {
+] as const)('%s allows the same codes in forms as in imported files', (fact, tables) => {
   expect(new Set(tables.flatMap((table) => [...table.values()]))).toEqual(new Set(FACTS[fact].values));
 });
 
-test('"NA", "No", "NR" and "DK" may say that nothing is known: nobody was recruited in a country by them', () => {
+test('"NA", "No", "NR" and "DK" are not read as a country of recruitment, because they may mean unknown', () => {
   const read = (place: string) => accepted(row({ vic_LocationOfRecruitment: place }));
   for (const place of ['NA', 'No', 'NR', 'dk'])
     expect(read(place)).toHaveProperty('input.facts.traffickingPlaces', [{ country: 'unknown', stage: 'recruitment' }]);
   expect(read('Namibia')).toHaveProperty('input.facts.traffickingPlaces', [{ country: 'NA', stage: 'recruitment' }]);
-  // There they are among the publisher's choices.
+  // For citizenship, these codes are among the publisher's choices.
   expect(accepted(row({ prs_Citizenship: 'DK NR' }))).toHaveProperty('input.facts.nationalities', ['DK', 'NR']);
 });
 
-test('a man, a number of years, and a flag of 0, which says nothing', () => {
+test('reads "Man" and a number of years, and ignores a flag of 0', () => {
   const read = row({ gender: 'Man', yearsAway: '3', meansThreats: '0' });
   expect('accepted' in read && [read.accepted.input.facts, read.accepted.hints]).toEqual([{ gender: 'masculine', yearsAway: 3 }, []]);
 });

@@ -14,21 +14,24 @@ export interface BoundColumn extends Omit<Recognised, 'isBareName'> {
   /** The user chose its meaning. */
   readonly isMapped: boolean;
   readonly dateOrder?: DateOrder | undefined;
-  /** Replacements by `valueKey`. */
+  /** Replacement values, keyed by `valueKey`. */
   readonly values: ReadonlyMap<string, string>;
 }
 
 export interface Header {
-  /** Of all columns, including those that are not read. */
+  /** The titles of all columns, including those that are not read. */
   readonly titles: readonly string[];
   readonly columns: readonly BoundColumn[];
 }
 
-/** A value of punctuation alone has no `textKey`, and a doubted value is another value. */
+/**
+ * Normalises a cell value for lookup. `textKey` is not used, because it is empty for pure punctuation and would equate a doubtful value
+ * ("yes?") with the plain value.
+ */
 export const valueKey = (text: string): string => text.trim().toLowerCase().replace(/\s+/g, ' ');
 const position = (index: number): string => `#${String(index + 1)}`;
 
-/** How a mapping names each column. */
+/** Returns the key by which a mapping refers to each column. */
 export function columnKeys(titles: readonly string[]): string[] {
   const keys = titles.map(textKey);
   const firstAt = new Map([...keys.entries()].reverse().map(([index, key]) => [key, index]));
@@ -45,17 +48,20 @@ function mappingsOf(titles: readonly string[], { columns = [] }: ImportMapping):
 const isTechnical = (title: string): boolean => /_|[a-z][A-Z]/.test(title) && columnNamed(title) !== undefined;
 const mayBeData = (row: readonly string[]): boolean => row.some((cell) => /\d{4}|@/.test(cell));
 
-/** The header was written for this import or by a standard's tool. */
+/** Whether the header was written for this import or by a standard's tool. */
 export const isTechnicalHeader = (row: readonly string[]): boolean => row.filter(isTechnical).length > 1 && !mayBeData(row);
 
-const NEVER_SAID_OF_A_PERSON = /^(fileNumber|fullName|gender|citizenship|destinationCountry|prs_(\w+Name|Birthdate|Gender|Citizenship))$/;
+const HEADER_ONLY_COLUMNS = /^(fileNumber|fullName|gender|citizenship|destinationCountry|prs_(\w+Name|Birthdate|Gender|Citizenship))$/;
 
-/** "Stateless" and "Threats received" name columns, and may be said of a person too; "Surname" and `prs_Gender` are not. */
+/**
+ * Returns whether the row can only be a header. "Stateless" and "Threats received" may also be a person's values, but "Surname" and
+ * `prs_Gender` cannot.
+ */
 export const isSurelyHeader = (row: readonly string[]): boolean =>
   isTechnicalHeader(row) ||
-  (!mayBeData(row) && recogniseTitles(row).filter((found) => NEVER_SAID_OF_A_PERSON.test(found?.column.name ?? '')).length > 1);
+  (!mayBeData(row) && recogniseTitles(row).filter((found) => HEADER_ONLY_COLUMNS.test(found?.column.name ?? '')).length > 1);
 
-/** Titles that are recognised or mapped. A standard's names beat the labels in the row below them. */
+/** Scores a row by its recognised or mapped titles. A standard's names score higher than the labels in the row below them. */
 export function headerScore(row: readonly string[], mapping: ImportMapping = {}): number {
   const mappings = mappingsOf(row, mapping);
   const isMapped = (index: number): boolean => mappings[index]?.field !== undefined && !mappings[index].column.startsWith('#');
@@ -63,7 +69,7 @@ export function headerScore(row: readonly string[], mapping: ImportMapping = {})
   return known.length + row.filter(isTechnical).length / 2;
 }
 
-/** Whether the header may be a person's row below a header that is not recognised. That person and all above would be lost. */
+/** Returns whether the chosen header may be a person's row below an unrecognised header. That row and all above it would be lost. */
 export function mayBePerson(header: readonly string[], above: readonly (readonly string[])[], mapping: ImportMapping = {}): boolean {
   const width = (row: readonly string[]): number => row.filter((cell) => cell.trim() !== '').length;
   return headerScore(header, mapping) < width(header) && !isSurelyHeader(header) && above.some((row) => width(row) >= width(header));
@@ -77,8 +83,8 @@ export function isLabelRow(titles: readonly string[], row: readonly string[]): b
 }
 
 /**
- * The header as the person who filled in the sheet saw it. The HTCDS templates hide their row of names, and four of their address labels
- * stand under other names. Labels count where they only change places.
+ * Returns the header as the user who filled in the sheet saw it. The HTCDS templates hide their row of column names, and four address
+ * labels are under the wrong names. Labels take precedence only if they merely swap the columns' positions.
  */
 export function titlesByLabels(titles: readonly string[], labels: readonly string[]): string[] {
   const moved = titles.flatMap((title, index) => {
@@ -101,11 +107,15 @@ function withBareName(found: readonly (Recognised | undefined)[]): (Recognised |
   return found.map((each) => (each?.isBareName === true ? column && { column, isStandard: false } : each));
 }
 
-/** Spanish registers have a column for each of two family names. */
-const mayRepeat = ({ column, title }: BoundColumn): boolean => column.isList === true || /^segundo apellido$/i.test(title);
+/**
+ * Whether several columns may have this meaning. Spanish registers have a column for each of two family names, and a court order counts in
+ * whichever of several columns it appears.
+ */
+const mayRepeat = ({ column, title }: BoundColumn): boolean =>
+  column.isList === true || column.name === 'interimMeasure' || /^segundo apellido$/i.test(title);
 const rankOf = ({ isMapped, isStandard }: BoundColumn): number => (isMapped || isStandard ? 0 : 1);
 
-/** The columns that say the same as an earlier one, although both were named on purpose. Which of them counts would be a guess. */
+/** Returns the columns that duplicate an earlier column although both were named explicitly. Choosing between them would be a guess. */
 export const duplicatesIn = ({ columns }: Header): BoundColumn[] =>
   columns.filter((bound, at) =>
     columns
@@ -113,9 +123,9 @@ export const duplicatesIn = ({ columns }: Header): BoundColumn[] =>
       .some((other) => other.column === bound.column && (bound.isStandard && other.isStandard ? true : !mayRepeat(bound))),
   );
 
-/** Binds each title to its meaning. `rows` are the first records, which show each column's order of day and month. */
+/** Maps each column title to its meaning. `rows` are the first records, used to detect each column's order of day and month. */
 export function readHeader(row: readonly string[], rows: readonly (readonly string[])[] = [], mapping: ImportMapping = {}): Header {
-  // A workbook's header ends with its last title, but a mapping may name a column behind it.
+  // A workbook's header ends with its last title, but a mapping may name a column after that.
   const positions = (mapping.columns ?? []).map(({ column }) => Number(/^#(\d{1,3})$/.exec(column)?.[1] ?? 0));
   const width = Math.min(Math.max(0, ...positions), Math.max(0, ...rows.map(({ length }) => length)));
   const titles = Array.from({ length: Math.max(row.length, width) }, (_, index) => row[index]?.trim() ?? '');
@@ -135,7 +145,7 @@ export function readHeader(row: readonly string[], rows: readonly (readonly stri
     const values = new Map([...letters, ...(own?.values ?? []).map(({ from, to }) => [valueKey(from), to] as const)]);
     return [{ ...each, title: titles[index] || position(index), index, isMapped: own?.field !== undefined, dateOrder, values }];
   });
-  // Of two everyday titles with one meaning the first is read, and the other is listed as not read.
+  // If two everyday titles have the same meaning, the first is read and the other is reported as unread.
   const isOutranked = (each: BoundColumn): boolean =>
     rankOf(each) > 0 &&
     !mayRepeat(each) &&
@@ -145,23 +155,30 @@ export function readHeader(row: readonly string[], rows: readonly (readonly stri
   return { titles, columns: bound.filter((each) => !isOutranked(each)) };
 }
 
-/** What is left out of every row. Warnings are stored unencrypted, so titles that may be a person's row are given by position. */
+/** Returns the positions of the titled columns that are neither read nor mapped to `ignore`. */
+export function unrecognisedIn({ titles, columns }: Header, mapping: ImportMapping): number[] {
+  const mappings = mappingsOf(titles, mapping);
+  return [...titles.keys()].filter(
+    (index) => titles[index] !== '' && mappings[index]?.field !== IGNORE && !columns.some((each) => each.index === index),
+  );
+}
+
+/**
+ * Returns warnings about the columns that are left out. Warnings are stored unencrypted, so titles that may be a person's row are given by
+ * position.
+ */
 export function headerWarnings({ titles, columns }: Header, mapping: ImportMapping = {}): string[] {
   const isQuoted = isSurelyHeader(titles);
   const mappings = mappingsOf(titles, mapping);
-  const unread = [...titles.keys()].filter((index) => titles[index] !== '' && !columns.some((each) => each.index === index));
   const listed = (warning: string, indexes: readonly number[]): string[] =>
     indexes.length === 0
       ? []
       : [`${warning}: ${indexes.map((index) => (isQuoted ? (titles[index] ?? '').slice(0, 60) : position(index))).join(', ')}`];
   return [
-    ...listed(
-      'not understood and not read',
-      unread.filter((index) => mappings[index]?.field !== IGNORE),
-    ),
+    ...listed('not understood and not read', unrecognisedIn({ titles, columns }, mapping)),
     ...listed(
       'left out as the mapping says',
-      unread.filter((index) => mappings[index]?.field === IGNORE),
+      [...titles.keys()].filter((index) => titles[index] !== '' && mappings[index]?.field === IGNORE),
     ),
     ...listed(
       'free text is not stored',

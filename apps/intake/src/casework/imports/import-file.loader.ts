@@ -12,9 +12,10 @@ import { isBlank, readJsonRow, readTableRow, referenceInLine, referenceInRow } f
 import type { RowResult } from './read-row.js';
 import { openRegister } from './register-table.loader.js';
 import type { RegisterTable } from './register-table.loader.js';
-import { canonicalOf, fileNumberIn, releasedRowsUnder } from './row-identity.js';
+import { canonicalOf, fileNumberIn, legacyRowReader } from './row-identity.js';
 import type { RowKey } from './row-keys.js';
-import type { ReleasedRow } from './row-keys.js';
+import type { LegacyRow } from './row-keys.js';
+import type { SourceColumns } from './source-columns.js';
 
 export const IMPORT_FORMATS = {
   'text/csv': 'csv',
@@ -27,20 +28,20 @@ export const IMPORT_FORMATS = {
 export const IMPORT_CONTENT_TYPES = Object.keys(IMPORT_FORMATS);
 export type ImportFormat = (typeof IMPORT_FORMATS)[keyof typeof IMPORT_FORMATS];
 
-/** A row of a file, read: what it says in one form (`canonical`), so that the same row is known again, and what came of it. */
+/** A parsed row of a file, with its result. `canonical` is a normalised form by which the same row is recognised later. */
 export interface ImportRow {
   readonly row: number;
   readonly canonical: string;
-  readonly released?: ReleasedRow;
+  readonly released?: LegacyRow;
   /** Read on first use: an update needs it only for rows that have changed. */
   readonly result: RowResult;
-  /** The row's own file number, also if the row is refused. */
+  /** The row's own file number, even if the row is rejected. */
   readonly reference: RowKey | undefined;
   /** The facts for which the file has a column. */
   readonly factColumns: readonly string[];
 }
 
-/** A remark about the file as a whole, besides its rows. */
+/** A warning about the file as a whole. */
 export interface ImportWarning {
   readonly warning: string;
 }
@@ -54,8 +55,8 @@ type ImportEntry = ImportRow | ImportWarning | ImportLayout;
 
 const MAX_PROBLEMS_A_ROW = 40;
 
-/** Rows wait in batches, and one line can have tens of thousands of problems. */
-const cut = (result: RowResult): RowResult =>
+/** Limits a row's problems, because rows are held in batches and one line can have tens of thousands of problems. */
+const limitProblems = (result: RowResult): RowResult =>
   'refused' in result ? { ...result, refused: result.refused.slice(0, MAX_PROBLEMS_A_ROW) } : result;
 
 export function formatOf(contentType: string): ImportFormat {
@@ -65,9 +66,12 @@ export function formatOf(contentType: string): ImportFormat {
   return format;
 }
 
-/** The mapping's encoding, else the one in `Content-Type: …; charset=`. */
-export function withEncoding<T extends Pick<ImportMapping, 'encoding'>>(mapping: T, contentType: string): T {
-  const label = mapping.encoding ?? /;\s*charset\s*=\s*"?([^";\s]+)"?/i.exec(contentType)?.[1];
+/**
+ * Sets the encoding from the first of these that has a value: the mapping, `Content-Type: …; charset=`, or the encoding saved for the
+ * source.
+ */
+export function withEncoding<T extends Pick<ImportMapping, 'encoding'>>(mapping: T, contentType: string, kept?: string): T {
+  const label = mapping.encoding ?? /;\s*charset\s*=\s*"?([^";\s]+)"?/i.exec(contentType)?.[1] ?? kept;
   if (label === undefined) return mapping;
   const encoding = encodingNamed(label);
   if (encoding === undefined)
@@ -81,19 +85,19 @@ export function fileRefused({ rule, detail, row }: RefusedTable): Problem {
   });
 }
 
-/** Names of members in one order, at every depth. */
-function ordered(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(ordered);
+/** Sorts object keys at every depth. */
+function withSortedKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withSortedKeys);
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
     Object.entries(value)
       .sort(([a], [b]) => (a < b ? -1 : 1))
-      .map(([name, member]) => [name, ordered(member)]),
+      .map(([name, member]) => [name, withSortedKeys(member)]),
   );
 }
 
-/** A row with more or fewer cells than the header has columns has slipped, and one with a stray quotation mark may have. */
-function slipped({ titles }: Header, { cells, hasStrayQuote }: TableRow): RowResult | undefined {
+/** Rejects a row whose cells may be misaligned: it has more or fewer cells than the header, or a stray quotation mark. */
+function misalignmentOf({ titles }: Header, { cells, hasStrayQuote }: TableRow): RowResult | undefined {
   if (hasStrayQuote === true)
     return {
       refused: [{ column: '', rule: 'stray-quote', detail: 'must have quotation marks around whole cells only, and doubled within them' }],
@@ -131,7 +135,7 @@ function checkHeader({ head, header }: RegisterTable, mapping: ImportMapping): v
     throw new RefusedTable('duplicate-column', `column ${twice.join(', ')} is there twice: delete one, or map it to "ignore"`, number);
 }
 
-/** A value that is merged across columns with different meanings is read for the first alone. */
+/** Returns the columns that a merged cell spills into. Its value is read only for the first column. */
 const mergedAcross = ({ columns }: Header, { spans = [] }: TableRow): string[] =>
   spans.flatMap(([first, last]) => columns.filter(({ index }) => index > first && index <= last).map(({ title }) => title));
 
@@ -146,22 +150,22 @@ async function* tableRows(
 ): AsyncGenerator<ImportEntry> {
   checkHeader(table, mapping);
   const { head, header, found } = table;
-  const releasedRow = releasedRowsUnder(head.header.cells, header);
+  const releasedRow = legacyRowReader(head.header.cells, header);
   const warnings = new RowWarnings();
   const early = found.warnings.length;
   for (const warning of [...found.warnings, ...headerWarnings(header, mapping)]) yield { warning };
   const isRead = new Set(header.columns.map(({ index }) => index));
   const factColumns = FACT_NAMES.filter((name) => header.columns.some(({ column }) => column.name === name));
-  let hasNameless = false;
+  let hasUntitledCells = false;
   for await (const row of table.rows) {
     const { number, cells } = row;
     if (isBlank(header, cells)) continue;
-    const refusal = head.sheet === undefined ? slipped(header, row) : undefined;
-    hasNameless ||=
+    const refusal = head.sheet === undefined ? misalignmentOf(header, row) : undefined;
+    hasUntitledCells ||=
       refusal === undefined && cells.some((cell, index) => index > 0 && cell.trim() !== '' && !header.titles[index] && !isRead.has(index));
     for (const title of mergedAcross(header, row))
       warnings.add(number, `column ${title}: is merged with the cell before it and is read as empty: unmerge the cells and fill in each`);
-    const read = lazy(() => refusal ?? cut(readTableRow(header, cells, context)));
+    const read = lazy(() => refusal ?? limitProblems(readTableRow(header, cells, context)));
     const released = lazy(() => releasedRow(cells, row.stored));
     const entry = {
       ...{
@@ -180,7 +184,7 @@ async function* tableRows(
     if (!isUpdate) for (const warning of warningsOf(entry)) warnings.add(number, warning);
     yield entry;
   }
-  if (hasNameless) yield { warning: 'cells under columns without a name are not read' };
+  if (hasUntitledCells) yield { warning: 'cells under columns without a name are not read' };
   for (const warning of [...warnings.all(), ...found.warnings.slice(early)]) yield { warning };
   const sheet = head.sheet === undefined ? {} : { sheet: head.sheets?.indexOf(head.sheet) ?? 0 };
   yield { layout: { ...sheet, headerRow: head.header.number, ...(found.encoding === undefined ? {} : { encoding: found.encoding }) } };
@@ -204,7 +208,7 @@ async function* lineRows(
       };
       continue;
     }
-    const [canonical, result] = [JSON.stringify(ordered(line.value)), cut(readJsonRow(line.value, context))];
+    const [canonical, result] = [JSON.stringify(withSortedKeys(line.value)), limitProblems(readJsonRow(line.value, context))];
     if (!isUpdate) for (const warning of warningsOf({ result })) warnings.add(row, warning);
     const fileNumber = 'accepted' in result ? fileNumberIn(line.value as object) : undefined;
     yield {
@@ -220,8 +224,8 @@ async function* lineRows(
 }
 
 /**
- * Reads a file row by row: memory does not grow with it. `RefusedTable` when it is not what it claims to be.
- * @param isUpdate the caller reads only some rows' cells, and collects `warningsOf` those itself
+ * Reads a file row by row, in constant memory. Throws `RefusedTable` if the file is not of its stated format.
+ * @param isUpdate the caller reads only some rows' cells, and collects their warnings itself with `warningsOf`
  */
 export async function* importRows(
   bytes: AsyncIterable<Uint8Array>,
@@ -229,13 +233,14 @@ export async function* importRows(
   context: ReadingContext,
   given: ImportMapping = {},
   isUpdate = false,
+  sourceColumns?: SourceColumns,
 ): AsyncGenerator<ImportEntry> {
   const [format, mapping] = [formatOf(contentType), withEncoding(given, contentType)];
   if (format === 'jsonl') {
     yield* lineRows(bytes, mapping.encoding ?? 'utf-8', context, isUpdate);
     return;
   }
-  const table = await openRegister(bytes, format, { ...mapping, isUpdate });
+  const table = await openRegister(bytes, format, { ...mapping, isUpdate, sourceColumns });
   try {
     yield* tableRows(table, mapping, context, isUpdate);
   } finally {

@@ -1,19 +1,19 @@
 import { Readable } from 'node:stream';
 import { importRows } from './import-file.loader.js';
 
-/** What comes of a file: its warnings, and of each row the number with `accepted` or with column and rule of every problem. */
+/** Returns a file's warnings, and each row's number with `accepted` or with the column and rule of every problem. */
 async function read(lines: readonly string[], type = 'text/csv'): Promise<unknown[]> {
-  const said: unknown[] = [];
+  const results: unknown[] = [];
   for await (const entry of importRows(Readable.from([Buffer.from(lines.join('\n'))]), type, { today: '2026-06-15', roles: ['officer'] })) {
-    if ('warning' in entry) said.push(entry.warning);
+    if ('warning' in entry) results.push(entry.warning);
     else if ('layout' in entry) continue;
-    else if ('accepted' in entry.result) said.push([entry.row, 'accepted']);
-    else said.push([entry.row, ...entry.result.refused.map(({ column, rule }) => `${column} ${rule}`.trim())]);
+    else if ('accepted' in entry.result) results.push([entry.row, 'accepted']);
+    else results.push([entry.row, ...entry.result.refused.map(({ column, rule }) => `${column} ${rule}`.trim())]);
   }
-  return said;
+  return results;
 }
 
-test.each([{}, { facts: {} }])('of a line with many problems forty wait to be written: %j', async (line) => {
+test.each([{}, { facts: {} }])('keeps at most forty problems of a line: %j', async (line) => {
   const unknown = Object.fromEntries(Array.from({ length: 100 }, (_, index) => [`k${String(index)}`, 1]));
   const [row] = await read([JSON.stringify({ ...line, ...unknown })], 'application/x-ndjson');
   expect(row).toHaveLength(1 + 40);
@@ -37,7 +37,7 @@ test.each([
   expect(await read([header, row])).toEqual([[2, outcome]]);
 });
 
-test('the error of a formula is no name, number or country', async () => {
+test('a formula error is not accepted as a name, number or country', async () => {
   expect(await read(['prs_FirstName,fileNumber,prs_Citizenship', '#REF!,#DIV/0!,#N/A', '#NAME?,Err:502,AL', 'Ada,#12,AL'])).toEqual([
     [2, 'prs_FirstName formula-error', 'fileNumber formula-error', 'prs_Citizenship formula-error'],
     [3, 'prs_FirstName formula-error', 'fileNumber formula-error'],
@@ -45,11 +45,14 @@ test('the error of a formula is no name, number or country', async () => {
   ]);
 });
 
-test.each(['#NV', '#N/D', '#Н/Д', '#ЗНАЧ!', '#¡VALOR!', '#¿NOMBRE?', '#YOK'])('nor is it in another language: %s', async (error) => {
-  expect(await read(['fileNumber,prs_FirstName', `H-1,${error}`])).toEqual([[2, 'prs_FirstName formula-error']]);
-});
+test.each(['#NV', '#N/D', '#Н/Д', '#ЗНАЧ!', '#¡VALOR!', '#¿NOMBRE?', '#YOK'])(
+  'a formula error in another language is rejected too: %s',
+  async (error) => {
+    expect(await read(['fileNumber,prs_FirstName', `H-1,${error}`])).toEqual([[2, 'prs_FirstName formula-error']]);
+  },
+);
 
-test('quotation marks that hold nothing together refuse their row alone', async () => {
+test('stray quotation marks reject only their own row', async () => {
   const rows = [
     'H-1, "Example, Ada",',
     'H-2,"Bo "B", Example",',
@@ -64,32 +67,32 @@ test('quotation marks that hold nothing together refuse their row alone', async 
   ]);
 });
 
-test('text above the header is told of, and not quoted', async () => {
+test('text above the header is reported without being quoted', async () => {
   const table = ['prs_FirstName,threatsReceived', 'Zoe,yes'];
   expect(await read(['Ada,yes', ...table])).toEqual(['rows above the header in row 2 are not read', [3, 'accepted']]);
   expect(await read([' ,', ...table])).toEqual([[3, 'accepted']]);
 });
 
-test('a numbered spare row is none, whatever its formulas make of nothing', async () => {
-  const said = await read(['No.,prs_FirstName,Age,Checked', '1,,0,FALSE', '2,,#N/A,', '3,,17,']);
-  expect(said.slice(1)).toEqual([[4, 'nothing-read']]);
+test('a pre-numbered empty row is skipped, whatever its formulas produce', async () => {
+  const results = await read(['No.,prs_FirstName,Age,Checked', '1,,0,FALSE', '2,,#N/A,', '3,,17,']);
+  expect(results.slice(1)).toEqual([[4, 'nothing-read']]);
 });
 
-test('the 0 that a formula makes of an empty name is nobody', async () => {
+test('the 0 that a formula produces for an empty name is rejected', async () => {
   expect(await read(['prs_FirstName,prs_SecondName', '0,0', 'Zoe,Sample 2'])).toEqual([
     [2, 'prs_FirstName name', 'prs_SecondName name'],
     [3, 'accepted'],
   ]);
 });
 
-test('a header that may be a person’s row is refused as that, not as missing', async () => {
+test('a header that may be a person’s row is rejected with that reason, not as a missing header', async () => {
   await expect(read(['Person,Person,Case', 'Stateless,Detained,Ada Example'])).rejects.toMatchObject({
     rule: 'header',
     detail: expect.stringContaining('remove the rows above'),
   });
 });
 
-test('whoever sends cells under no column name is told that they are not read', async () => {
+test('cells under an untitled column are reported as not read', async () => {
   expect(await read(['fileNumber,,prs_FirstName', 'H-4,threatened,Ada'])).toEqual([
     [2, 'accepted'],
     'cells under columns without a name are not read',

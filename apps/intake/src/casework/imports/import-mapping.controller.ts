@@ -1,5 +1,5 @@
 import { Body, Controller, Delete, Get, Header, Headers, HttpCode, Param, Post, Put, Query, StreamableFile } from '@nestjs/common';
-import { ApiBody, ApiConsumes, ApiNoContentResponse, ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
+import { ApiBody, ApiConsumes, ApiNoContentResponse, ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -26,8 +26,7 @@ const FILE_PROBLEMS = ['file-refused', 'too-large', 'unsupported-media-type', 'u
 /** Empty rows that are formatted as text, so that a spreadsheet keeps leading zeros and long numbers. */
 const TEMPLATE_ROWS = 500;
 
-/** What comes before an import: the template, the columns of a file, and saved mappings. */
-@ApiTags('imports')
+/** Prepares an import: the template, the inspection of a file's columns, and saved mappings. */
 @Controller('api/returns/imports')
 export class ImportMappingController {
   constructor(
@@ -35,7 +34,7 @@ export class ImportMappingController {
     private readonly mappings: ImportMappingService,
   ) {}
 
-  /** An empty workbook whose column titles are all recognised. */
+  /** Returns an empty workbook whose column titles are all recognised. */
   @Get('template')
   @Allows('return.import')
   @ApiProduces(XLSX_TYPE)
@@ -50,7 +49,7 @@ export class ImportMappingController {
     return new StreamableFile(workbook, { type: XLSX_TYPE, disposition: 'attachment; filename="returns-template.xlsx"' });
   }
 
-  /** The columns of a CSV file or workbook, with sample values and the meaning that each would get. Nothing is stored. */
+  /** Lists the columns of a CSV file or workbook, with sample values and the meaning that each would get. Nothing is stored. */
   @Post('inspection')
   @HttpCode(200)
   @Header('cache-control', 'no-store')
@@ -65,11 +64,12 @@ export class ImportMappingController {
     @Query() query: InspectionQuery,
     @Body() file: unknown,
   ): Promise<InspectionView> {
-    const sent = { file: fileIn(file), contentType };
-    return this.inspections.inspect(sent, (await this.mappings.chosen(caller, query)) ?? {}, query.language ?? 'en');
+    const { encoding, usual } = await this.mappings.lastReading(caller, query.source ?? 'file');
+    const sent = { file: fileIn(file), contentType, keptEncoding: encoding };
+    return this.inspections.inspect(sent, (await this.mappings.chosen(caller, query)) ?? usual, query.language ?? 'en');
   }
 
-  /** The rows that a job refused, picked from the same file, which is sent again. Nothing is stored. */
+  /** Returns the rows that a job rejected, taken from the original file, which must be sent again. Nothing is stored. */
   @Post(':jobId/refused-rows')
   @HttpCode(200)
   @Header('cache-control', 'no-store')
@@ -87,7 +87,7 @@ export class ImportMappingController {
     return this.inspections.refusedRows(caller, jobId, () => ({ file: fileIn(file), contentType }));
   }
 
-  /** The mappings that the caller's authority has saved, by name, and the sources that it has used. */
+  /** Lists the saved mappings of the caller's authority by name, and the sources that it has used. */
   @Get('mappings')
   @Allows('return.import')
   @ApiOkResponse({ type: SavedMappingsView })

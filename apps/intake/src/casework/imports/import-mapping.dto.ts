@@ -1,7 +1,9 @@
+import type { Language } from '@safeguard/contracts';
+import { LANGUAGES } from '@safeguard/contracts';
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ENCODINGS } from '@safeguard/uploads';
-import { DATE_ORDERS, INPUT_LANGUAGES } from '@safeguard/values';
-import type { DateOrder, InputLanguage } from '@safeguard/values';
+import { DATE_ORDERS } from '@safeguard/values';
+import type { DateOrder } from '@safeguard/values';
 import { Type } from 'class-transformer';
 import {
   ArrayMaxSize,
@@ -47,7 +49,7 @@ export class ColumnMappingDto implements ColumnMapping {
   values?: ValueMappingDto[];
 }
 
-/** How to read a file. Whatever is left out is recognised from the file itself. */
+/** How to read a file. Omitted settings are detected from the file itself. */
 export class ImportMappingDto implements ImportMapping {
   @ApiPropertyOptional({ maxLength: 200 }) @IsOptional() @IsString() @Length(1, 200) sheet?: string;
   @ApiPropertyOptional({ enum: ENCODINGS }) @IsOptional() @IsIn(ENCODINGS) encoding?: string;
@@ -64,6 +66,12 @@ export class ImportMappingDto implements ImportMapping {
 }
 
 export class MappingQuery {
+  /** The system that the file comes from. File numbers are unique within it. */
+  @ApiPropertyOptional({ default: 'file', pattern: '^[a-z0-9][a-z0-9._-]{0,40}$' })
+  @IsOptional()
+  @Matches(/^[a-z0-9][a-z0-9._-]{0,40}$/)
+  source?: string;
+
   @ApiPropertyOptional({ maxLength: 12_000, description: 'An `ImportMappingDto` as JSON. Its members replace those of the saved mapping.' })
   @IsOptional()
   @IsString()
@@ -77,14 +85,14 @@ export class MappingQuery {
 }
 
 export class LanguageQuery {
-  @ApiPropertyOptional({ enum: INPUT_LANGUAGES, default: 'en' }) @IsOptional() @IsIn(INPUT_LANGUAGES) language?: InputLanguage;
+  @ApiPropertyOptional({ enum: LANGUAGES, default: 'en' }) @IsOptional() @IsIn(LANGUAGES) language?: Language;
 }
 
 export class InspectionQuery extends MappingQuery {
-  @ApiPropertyOptional({ enum: INPUT_LANGUAGES, default: 'en', description: 'The language of the labels' })
+  @ApiPropertyOptional({ enum: LANGUAGES, default: 'en', description: 'The language of the labels' })
   @IsOptional()
-  @IsIn(INPUT_LANGUAGES)
-  language?: InputLanguage;
+  @IsIn(LANGUAGES)
+  language?: Language;
 }
 
 export class MappingNameParam {

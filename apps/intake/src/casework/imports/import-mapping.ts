@@ -1,6 +1,6 @@
 import type { DateOrder } from '@safeguard/values';
 
-/** What the user says about one column. Whatever is left out is recognised from the file. */
+/** The user's settings for one column. Omitted settings are detected from the file. */
 export interface ColumnMapping {
   /** The column's title, or its position as `#3` where the title is empty or repeated. */
   readonly column: string;
@@ -11,12 +11,12 @@ export interface ColumnMapping {
   readonly values?: readonly { readonly from: string; readonly to: string }[];
 }
 
-/** How to read a file, where it differs from what is recognised without help. */
+/** How to read a file, where that differs from automatic detection. */
 export interface ImportMapping {
   readonly sheet?: string;
   readonly encoding?: string;
   readonly headerRow?: number;
-  /** For all columns of dates. */
+  /** The default for all date columns. */
   readonly dateOrder?: DateOrder;
   readonly columns?: readonly ColumnMapping[];
 }

@@ -5,6 +5,7 @@ import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import { RefusedTable, RowWarnings } from '@safeguard/uploads';
+import { lazy } from '@safeguard/values';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { ImportMode, Job, JobOptions } from '../jobs/job.js';
 import { JobStore } from '../jobs/job-store.service.js';
@@ -13,21 +14,25 @@ import { RegistrationService } from '../../registration/create/registration.serv
 import { erasedAmong } from '../../registration/external-reference/erased-numbers.service.js';
 import { CellDigester } from '../register-sync/cell-digests.js';
 import { fieldsOfRow } from '../register-sync/register-fields.js';
+import { SyncAlertService } from '../register-sync/sync-alert.service.js';
 import { UpdatePreviewService } from '../register-sync/update-preview.service.js';
 import type { UpdateReading } from '../register-sync/update-preview.service.js';
-import { fileRefused, importRows } from './import-file.loader.js';
+import { SourceNumbers } from './file-numbers.js';
+import { fileRefused, importRows, withEncoding } from './import-file.loader.js';
 import type { ImportRow } from './import-file.loader.js';
-import { countKeys, knownKeys, recordRefusals, stageRows } from './import.queries.js';
+import { countKeys, knownKeys, numbersOfSource, recordRefusals, stageRows } from './import.queries.js';
 import type { RefusedCell, StagedRow } from './import.queries.js';
-import { MAY_BE_ANOTHER, mayBeAnybody, unnumberedOf, withPassedOver } from './skipped-rows.js';
+import { MAY_BE_ANOTHER, isUnidentified, unnumberedSystemOf, withSkippedRowsWarning } from './skipped-rows.js';
+import { ImportMappingService } from './import-mapping.service.js';
 import type { ImportMapping } from './import-mapping.js';
-import { DUPLICATE_NUMBER, keyOf, keyText, matchOnFile, releasedKeyOf } from './row-keys.js';
+import { DUPLICATE_NUMBER, keyOf, keyText, matchOnFile, legacyKeyOf } from './row-keys.js';
 import type { KeyedRow, RowKey } from './row-keys.js';
+import { SourceColumns } from './source-columns.js';
 
 export interface Upload {
   readonly file: AsyncIterable<Uint8Array>;
   readonly contentType: string;
-  /** Names the system the file comes from: file numbers are unique in it. */
+  /** The system that the file comes from. File numbers are unique within it. */
   readonly source: string;
   readonly mode: ImportMode;
   readonly idempotencyKey: string;
@@ -35,7 +40,7 @@ export interface Upload {
 }
 
 const BATCH = 250;
-/** Long rows are written sooner: a full batch of the longest would not fit into memory. */
+/** A batch is written early once it reaches this many characters, because a full batch of the longest rows would not fit into memory. */
 const BATCH_CHARACTERS = 4_000_000;
 export const MAX_ROWS = 250_000;
 const MAX_WARNINGS = 100;
@@ -52,6 +57,12 @@ const NOT_IMPORTED = {
   detail: 'is the number of a case that no import made: compare the row with that case',
 };
 
+const RESPELT = {
+  column: 'fileNumber',
+  rule: 'number-respelt',
+  detail: 'is another spelling of a number that was imported before: send the file as an update',
+};
+
 const TAKEN = { column: 'externalReferences', rule: 'reference-taken', detail: 'holds a file number of another case of your organisation' };
 
 const ERASED = {
@@ -61,34 +72,39 @@ const ERASED = {
 };
 const ERASED_WARNING = 'has the file number of an erased case: check that this is a new return before you register it';
 
-/** Why a row with a known number is refused; `rowDigest` null: there is no row to compare it with. */
-export const differingFrom = (rowDigest: string | null | undefined): typeof CHANGED => (rowDigest === null ? NOT_IMPORTED : CHANGED);
+/** Returns why a row with a known file number is rejected. A null `rowDigest` means that the case was not imported. */
+export const knownNumberProblem = (rowDigest: string | null | undefined): typeof CHANGED => (rowDigest === null ? NOT_IMPORTED : CHANGED);
+
+/** The part of a mapping that also applies to the next file, whose sheet and header row may differ. */
+const columnsOf = ({ columns, dateOrder }: ImportMapping): object => ({ columns, dateOrder });
 
 interface ReadRow extends StagedRow, KeyedRow {
   readonly input: ReturnInput;
-  /** Its numbers besides the one under which it is known. */
+  /** The row's other file numbers, besides its key. */
   readonly further: readonly RowKey[];
 }
 
-/** Rows read and not written yet, with the numbers already given in this file. */
+/** The state of reading one file: the rows not yet written, and the file numbers seen so far. */
 interface Reading {
   readonly batch: ImportRow[];
   readonly seen: Map<string, number>;
-  /** The same for rows as release 0.1.0 read them. */
+  /** The file numbers seen so far, as release 0.1.0 would have read them. */
   readonly seenReleased: Map<string, number>;
   readonly warnings: string[];
   readonly rowWarnings: RowWarnings;
+  readonly columns: SourceColumns;
+  readonly numbers: () => Promise<SourceNumbers>;
   layout?: JobOptions['layout'];
   /** Set with `mode=update`. */
   update?: UpdateReading;
-  /** Rows that equal one on file and do not say who they are about. */
+  /** Rows that equal an imported row but do not identify their person. */
   readonly doubtful: number[];
-  /** How many rows without a number are on file. */
+  /** How many rows without a file number were already imported. */
   repeated: number;
   rows: number;
 }
 
-/** Reads a file into a job: what would be registered, what is refused with row, column and rule. Nothing is registered yet. */
+/** Reads a file into a job that shows what would be registered, and each rejection's row, column and rule. Nothing is registered yet. */
 @Injectable()
 export class ImportPreviewService {
   constructor(
@@ -96,11 +112,16 @@ export class ImportPreviewService {
     private readonly jobs: JobStore,
     private readonly registrations: RegistrationService,
     private readonly updates: UpdatePreviewService,
+    private readonly mappings: ImportMappingService,
+    private readonly alerts: SyncAlertService,
     private readonly vault: IdentityVault,
     private readonly clock: Clock,
   ) {}
 
-  /** `file-refused` 422 for what is not the file it claims to be; `too-large` 413; the same key and file: the same job. */
+  /**
+   * Previews a file. The same idempotency key and file return the same job. Throws 422 `file-refused` for an unreadable file, or 413
+   * `too-large`.
+   */
   async preview(caller: Caller, upload: Upload): Promise<Job> {
     const earlier = await this.jobs.byKey(caller, upload.idempotencyKey);
     if (earlier !== undefined) return this.sameFile(earlier, upload);
@@ -109,31 +130,47 @@ export class ImportPreviewService {
     await this.jobs.open(caller, { jobId, kind: 'return-import', options: { source, contentType, idempotencyKey } });
     const digest = createHash('sha256');
     try {
+      const last = await this.mappings.lastReading(caller, source, mode === 'update');
       const reading: Reading = {
+        columns: new SourceColumns(last.columns, mode === 'update', (title) => this.keyed(title)),
+        numbers: lazy(
+          async () => new SourceNumbers(await this.transactions.run(caller, (tx) => numbersOfSource(tx, caller.organisation, source))),
+        ),
         ...{ batch: [], seen: new Map(), seenReleased: new Map(), warnings: [], rowWarnings: new RowWarnings() },
         ...{ doubtful: [], repeated: 0, rows: 0 },
       };
-      await this.read(caller, jobId, upload, reading, hashed(upload.file, digest));
-      const warnings = withPassedOver(
+      const mapping = withEncoding(upload.mapping ?? last.usual, contentType, last.encoding);
+      await this.read(caller, jobId, { ...upload, mapping }, reading, hashed(upload.file, digest));
+      const update = reading.update && (await this.updates.finish(reading.update));
+      const warnings = withSkippedRowsWarning(
         [...reading.warnings, ...reading.rowWarnings.all()],
-        await this.passable(caller, jobId, source, reading),
+        await this.skippableRows(caller, jobId, source, reading),
       );
       const options = {
         source,
         mode,
-        update: reading.update && (await this.updates.finish(reading.update)),
+        update,
         contentType,
         idempotencyKey,
         warnings,
         layout: reading.layout,
+        reading: {
+          encoding: mapping.encoding,
+          mapping: upload.mapping === undefined ? last.mapping : columnsOf(mapping),
+          columns: reading.columns.kept,
+        },
+        mayMissDanger: reading.columns.lost.length > 0 || reading.update?.sorter.hasUnplacedDanger === true,
         mappingDigest: this.digestOf(upload.mapping),
       };
       return await this.jobs.endReading(caller, jobId, { fileDigest: this.keyed(digest.digest('hex')), options });
     } catch (error) {
       await this.jobs.discard(caller, jobId);
-      await this.vault.forget([jobId]);
-      if (error instanceof RefusedTable) throw fileRefused(error);
-      throw error;
+      await this.vault.destroyKeys([jobId]);
+      if (!(error instanceof RefusedTable)) throw error;
+      // Raises an alert for a machine account, because a user sees the rejection but a nightly job's log may go unread.
+      if (mode === 'update' && caller.machine === true)
+        await this.transactions.run(caller, (tx) => this.alerts.reportMissedDanger(tx, caller.organisation, jobId));
+      throw fileRefused(error);
     }
   }
 
@@ -142,7 +179,7 @@ export class ImportPreviewService {
     const rest = hashed(upload.file, digest);
     while ((await rest.next()).done !== true);
     if (earlier.status === 'reading') throw new Problem('service-unavailable', 503, 'This file is still being read. Try again later.');
-    const plain = digest.digest('hex'); // as earlier versions kept it
+    const plain = digest.digest('hex'); // Earlier versions stored the unkeyed digest.
     const isSame = earlier.fileDigest === this.keyed(plain) || earlier.fileDigest === plain;
     const { source, mode = 'add', mappingDigest } = earlier.options;
     if (isSame && source === upload.source && mode === upload.mode && mappingDigest === this.digestOf(upload.mapping)) return earlier;
@@ -153,7 +190,7 @@ export class ImportPreviewService {
     return mapping === undefined ? undefined : this.keyed(JSON.stringify(mapping));
   }
 
-  /** The plain digest of a short file confirms a guessed name. */
+  /** Turns a digest into a keyed digest, because the plain digest of a short file could confirm a guessed name. */
   keyed(digest: string): string {
     return this.vault.keyedDigests('import-files')(digest);
   }
@@ -162,10 +199,18 @@ export class ImportPreviewService {
     const context = { today: dayOf(this.clock.now()), roles: caller.roles };
     const [{ source, mode }, jobKey] = [upload, await this.vault.createJobKey(jobId)];
     if (mode === 'update')
-      reading.update = await this.updates.begin({ caller, jobId, jobKey, source, seen: reading.seen, warnings: reading.rowWarnings });
+      reading.update = await this.updates.begin({
+        caller,
+        jobId,
+        jobKey,
+        source,
+        numbers: reading.numbers,
+        seen: reading.seen,
+        warnings: reading.rowWarnings,
+      });
     const write = this.writer(caller, jobId, jobKey, source, reading);
     let characters = 0;
-    for await (const entry of importRows(bytes, upload.contentType, context, upload.mapping, mode === 'update')) {
+    for await (const entry of importRows(bytes, upload.contentType, context, upload.mapping, mode === 'update', reading.columns)) {
       if ('layout' in entry) {
         reading.layout = entry.layout;
         continue;
@@ -186,7 +231,10 @@ export class ImportPreviewService {
     if (reading.rows === 0) throw new RefusedTable('empty', 'the file holds no row to read');
   }
 
-  /** Writes what was read since the last call: one transaction, so that a broken upload leaves whole batches only, and those go too. */
+  /**
+   * Returns a function that writes the rows read since its last call, in one transaction. A broken upload therefore leaves only whole
+   * batches, which are then discarded.
+   */
   private writer(caller: Caller, jobId: string, jobKey: Buffer, source: string, reading: Reading): () => Promise<void> {
     const digestOf = this.vault.keyedDigests(caller.organisation);
     return async () => {
@@ -195,14 +243,14 @@ export class ImportPreviewService {
       const read: ReadRow[] = [];
       const refused: RefusedCell[] = [];
       const refusedRows = new Set<number>();
-      const refuse = (row: number, cells: readonly Omit<RefusedCell, 'row' | 'ordinal'>[]): void => {
+      const refuse = (row: number, cells: readonly Omit<RefusedCell, 'row' | 'ordinal'>[], concerns?: string): void => {
         refusedRows.add(row);
         cells.forEach(({ column, rule, detail }, ordinal) => {
-          refused.push({ row, ordinal, column: column.slice(0, 80), rule, detail: detail.slice(0, 300) });
+          refused.push({ row, ordinal, column: column.slice(0, 80), rule, detail: detail.slice(0, 300), concerns });
         });
       };
       const sorted = reading.update === undefined ? { fresh: rows, refused: [], known: 0 } : await this.updates.sort(reading.update, rows);
-      for (const { row, cells } of sorted.refused) refuse(row, cells);
+      for (const { row, cells, concerns } of sorted.refused) refuse(row, cells, concerns);
       for (const { row, canonical, released, result } of sorted.fresh) {
         if ('refused' in result) {
           refuse(row, result.refused);
@@ -219,40 +267,47 @@ export class ImportPreviewService {
         const isNumbered = input.externalReferences.length > 0;
         const cells = isNumbered && { cellDigests: new CellDigester(digestOf, key.number).after(null, fieldsOfRow(input, hints)) };
         const externalReferences = [{ ...key, rowDigest, ...cells }, ...further];
-        const sealed = this.vault.sealRow(jobKey, `job-row:${jobId}:${String(row)}`, { input: { ...input, externalReferences }, hints });
-        const before = released && releasedKeyOf(released, source, digestOf(released.canonical).slice(0, 40), reading.seenReleased);
-        read.push({ row, ...key, sealed, rowDigest, before, further, input });
+        const encrypted = this.vault.encryptRow(jobKey, `job-row:${jobId}:${String(row)}`, {
+          input: { ...input, externalReferences },
+          hints,
+        });
+        const before = released && legacyKeyOf(released, source, digestOf(released.canonical).slice(0, 40), reading.seenReleased);
+        read.push({ row, ...key, sealed: encrypted, rowDigest, before, further, input });
       }
+      // An update has already matched respelt numbers with their cases.
+      const numbers = reading.update === undefined && read.some(({ system }) => system === source) ? await reading.numbers() : undefined;
       const onFile = await this.transactions.run(caller, async (tx) => {
-        await this.jobs.readOnIn(tx, jobId);
+        await this.jobs.renewReadingLease(tx, jobId);
         const known = await knownKeys(
           tx,
           caller.organisation,
           read.flatMap((row) => [row, ...row.further, ...(row.before ? [row.before] : [])]),
         );
         const matches = new Map(read.map((row) => [row, matchOnFile(row, known)]));
-        // Without `mode=update` an import changes no case: passed as "on file already", an asylum claim made since, or another person, would be lost unseen.
-        for (const [{ row }, match] of matches) if (match?.isSame === false) refuse(row, [differingFrom(match.rowDigest)]);
+        // Rejects changed rows, because without `mode=update` an import changes no case. Skipping a changed row as known could silently
+        // lose a new asylum claim or a different person.
+        for (const [{ row }, match] of matches) if (match?.isSame === false) refuse(row, [knownNumberProblem(match.rowDigest)]);
         const fresh = read.filter((row) => matches.get(row) === undefined);
-        const foreseen = await this.registrations.foresee(
+        const foreseen = await this.registrations.previewProblems(
           tx,
           caller,
           fresh.map(({ input }) => input),
         );
-        for (const [index, { row, further }] of fresh.entries()) {
+        for (const [index, { row, system, number, further }] of fresh.entries()) {
           const cells = [
+            ...(system === source && numbers?.stored(number) !== undefined ? [RESPELT] : []),
             ...(further.some((key) => known.has(keyText(key))) ? [TAKEN] : []),
             ...(foreseen[index] ?? []).map(({ pointer, rule, detail }) => ({ column: pointer.slice(1), rule, detail })),
           ];
           if (cells.length > 0) refuse(row, cells);
         }
-        const numbered = fresh.filter(({ system }) => system !== unnumberedOf(source));
+        const numbered = fresh.filter(({ system }) => system !== unnumberedSystemOf(source));
         for (const { row } of await erasedAmong(tx, this.vault, caller.organisation, numbered)) {
           if (reading.update === undefined) reading.rowWarnings.add(row, ERASED_WARNING);
           else refuse(row, [ERASED]);
         }
         const accepted = read.filter(({ row }) => !refusedRows.has(row));
-        // Whoever is on file is not kept a second time: erased meanwhile, she would be shown here, and registered again.
+        // Known rows are not staged. If their case were erased meanwhile, the person would be shown here and registered again.
         const staged = accepted.filter((row) => matches.get(row) === undefined);
         await stageRows(tx, jobId, staged);
         await recordRefusals(tx, jobId, refused);
@@ -268,23 +323,24 @@ export class ImportPreviewService {
         });
       });
       for (const { row, input, system, before } of onFile) {
-        const isUnnumbered = (before?.system ?? system) === unnumberedOf(source);
+        const isUnnumbered = (before?.system ?? system) === unnumberedSystemOf(source);
         if (isUnnumbered) reading.repeated += 1;
-        if (mayBeAnybody(input) || (isUnnumbered && before?.isPartial === true && !before.tellsWho)) reading.doubtful.push(row);
+        if (isUnidentified(input) || (isUnnumbered && before?.isPartial === true && !before.tellsWho)) reading.doubtful.push(row);
         if (before?.isPartial === true) reading.rowWarnings.add(row, READ_LESS);
       }
     };
   }
 
   /**
-   * Doubtful rows pass as on file where the file holds all that its source sent without a number: it is the register once more. In any other
-   * file they may well be the next people, who would get no case and no review, and are refused one by one.
+   * Returns the doubtful rows that may be skipped as already imported. Skipping is safe only if the file repeats all of its source's
+   * unnumbered rows, and so is the same register. Otherwise each doubtful row is rejected, because it may be a new person who would get no
+   * case or review.
    */
-  private async passable(caller: Caller, jobId: string, source: string, { doubtful, repeated }: Reading): Promise<readonly number[]> {
+  private async skippableRows(caller: Caller, jobId: string, source: string, { doubtful, repeated }: Reading): Promise<readonly number[]> {
     if (doubtful.length === 0) return [];
     return this.transactions.run(caller, async (tx) => {
-      await this.jobs.readOnIn(tx, jobId);
-      if ((await countKeys(tx, caller.organisation, unnumberedOf(source))) <= repeated) return doubtful;
+      await this.jobs.renewReadingLease(tx, jobId);
+      if ((await countKeys(tx, caller.organisation, unnumberedSystemOf(source))) <= repeated) return doubtful;
       await recordRefusals(
         tx,
         jobId,

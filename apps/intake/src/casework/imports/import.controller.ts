@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Headers, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiAcceptedResponse, ApiBody, ApiConsumes, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiAcceptedResponse, ApiBody, ApiConsumes, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -20,8 +20,7 @@ export function fileIn(body: unknown): Readable {
   throw new Problem('unsupported-media-type', 415, `Send ${IMPORT_CONTENT_TYPES.join(', ')}.`);
 }
 
-/** Planned returns from files: previewed first, then applied as a job. */
-@ApiTags('imports')
+/** Imports planned returns from files. A file is previewed first, then applied as a job. */
 @Controller('api')
 export class ImportController {
   constructor(
@@ -32,7 +31,7 @@ export class ImportController {
     private readonly mappings: ImportMappingService,
   ) {}
 
-  /** Reads a file of CSV, XLSX or JSON lines: what it holds, and what is refused with row, column and rule. Nothing is registered. */
+  /** Previews a CSV, XLSX or JSON Lines file, reporting each rejection's row, column and rule. Nothing is registered. */
   @Post('returns/imports')
   @HttpCode(202)
   @Allows('return.import')
@@ -60,7 +59,7 @@ export class ImportController {
     return jobView(await this.previews.preview(caller, { ...upload, mapping: await this.mappings.chosen(caller, query) }));
   }
 
-  /** The first accepted rows of a previewed file as they were understood, to see that no column was taken for another; else none. */
+  /** Returns the first accepted rows of a previewed file, so that the user can check how the columns were read. Empty for other jobs. */
   @Get('jobs/intake/:jobId/first-rows')
   @Allows('return.read-identity')
   @ApiOkResponse({ type: ReadRowsView })

@@ -1,20 +1,15 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import type { Facts } from '@safeguard/contracts';
 import { TrueOrFalse } from '@safeguard/platform';
-import { IsBoolean, IsIn, IsOptional, Matches } from 'class-validator';
+import { IsBoolean, IsIn, IsOptional } from 'class-validator';
 import type { PersonInput } from '../../person/identity/read-persons.js';
 import { IMPORT_MODES } from '../jobs/job.js';
 import type { ImportMode } from '../jobs/job.js';
-import { FileNumberView, TravelWindowView } from '../returns/return-view.dto.js';
+import { FileNumberView } from '../returns/return-view.dto.js';
+import { TravelWindowView } from '../returns/return-summary.dto.js';
 import { MappingQuery } from './import-mapping.dto.js';
 
 export class ImportQuery extends MappingQuery {
-  /** Names the system the file comes from; file numbers are unique in it. */
-  @ApiPropertyOptional({ default: 'file', pattern: '^[a-z0-9][a-z0-9._-]{0,40}$' })
-  @IsOptional()
-  @Matches(/^[a-z0-9][a-z0-9._-]{0,40}$/)
-  source?: string;
-
   /** With `update`, a changed row updates the case that has its file number. With `add`, it is refused. */
   @ApiPropertyOptional({ enum: IMPORT_MODES, default: 'add' })
   @IsOptional()
@@ -23,7 +18,7 @@ export class ImportQuery extends MappingQuery {
 }
 
 export class ApplicationQuery {
-  /** Applies nothing where one row is refused. */
+  /** Applies nothing if any row is refused. */
   @ApiPropertyOptional({ default: false })
   @IsOptional()
   @TrueOrFalse()
@@ -35,12 +30,12 @@ const RECORD = { type: 'object', additionalProperties: true } as const;
 
 /** An accepted row as it would be registered. */
 export class ReadRowView {
-  /** Of the file, as a spreadsheet counts them. */
+  /** The row number in the file, as a spreadsheet counts it. */
   @ApiProperty() row!: number;
   @ApiProperty({ type: [FileNumberView] }) externalReferences!: readonly FileNumberView[];
   @ApiProperty({ type: TravelWindowView, nullable: true }) travelWindow!: TravelWindowView | null;
   @ApiProperty(RECORD) facts!: Facts;
-  /** With who they are. */
+  /** The persons, including their identities. */
   @ApiProperty({ type: 'array', items: RECORD }) persons!: readonly PersonInput[];
 }
 

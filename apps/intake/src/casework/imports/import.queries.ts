@@ -13,6 +13,8 @@ export interface RefusedCell {
   readonly column: string;
   readonly rule: string;
   readonly detail: string;
+  /** The return id of the row's case, if it is known. */
+  readonly concerns?: string | undefined;
 }
 
 export async function stageRows(tx: Tx, jobId: string, rows: readonly StagedRow[]): Promise<void> {
@@ -33,8 +35,8 @@ export async function stageRows(tx: Tx, jobId: string, rows: readonly StagedRow[
 export async function recordRefusals(tx: Tx, jobId: string, cells: readonly RefusedCell[]): Promise<void> {
   if (cells.length === 0) return;
   await tx.query(
-    `INSERT INTO job_refusal (job_id, row_number, ordinal, "column", rule, detail)
-     SELECT $1, r.row, r.ordinal, r.col, r.rule, r.detail FROM unnest($2::int[], $3::int[], $4::text[], $5::text[], $6::text[]) AS r (row, ordinal, col, rule, detail)
+    `INSERT INTO job_refusal (job_id, row_number, ordinal, "column", rule, detail, concerns)
+     SELECT $1, r.* FROM unnest($2::int[], $3::int[], $4::text[], $5::text[], $6::text[], $7::uuid[]) AS r
      ON CONFLICT DO NOTHING`,
     [
       jobId,
@@ -43,15 +45,16 @@ export async function recordRefusals(tx: Tx, jobId: string, cells: readonly Refu
       cells.map(({ column }) => column),
       cells.map(({ rule }) => rule),
       cells.map(({ detail }) => detail),
+      cells.map(({ concerns }) => concerns ?? null),
     ],
   );
 }
 
-/** Which of these numbers the organisation has on file already, each with the digest of its row if it came by import. */
+/** Filters the given file numbers to those that the organisation already has. Each imported number comes with its row digest. */
 export async function knownKeys(tx: Tx, organisation: string, keys: readonly RowKey[]): Promise<ReadonlyMap<string, string | null>> {
   if (keys.length === 0) return new Map();
   const rows = await tx.query<(RowKey & { rowDigest: string | null })[]>(
-    // LIMIT forces one index lookup per key. As a plain join, each batch read all of the organisation's numbers.
+    // LIMIT forces one index lookup per key. A plain join would read all of the organisation's numbers for each batch.
     `SELECT k.system, k.number, e.row_digest AS "rowDigest" FROM unnest($2::text[], $3::text[]) AS k (system, number)
        CROSS JOIN LATERAL (SELECT row_digest FROM external_reference
                             WHERE organisation = $1 AND system = k.system AND number = k.number LIMIT 1) e`,
@@ -73,7 +76,7 @@ export interface WaitingRow extends RowKey {
   readonly sealed: Buffer;
 }
 
-/** Rows to register. Those that update a case have its id. */
+/** Returns the rows that wait to be registered. Rows that update a case have its id and are left out. */
 export async function waitingRows(tx: Tx, jobId: string, limit: number): Promise<WaitingRow[]> {
   return tx.query<WaitingRow[]>(
     `SELECT row_number AS row, sealed, system, number FROM job_row
@@ -82,7 +85,7 @@ export async function waitingRows(tx: Tx, jobId: string, limit: number): Promise
   );
 }
 
-/** Applied rows are emptied: what they held is a return now, or was there already. */
+/** Clears the content of applied rows, which is now stored as a return or was already. */
 export async function emptyRows(
   tx: Tx,
   jobId: string,
@@ -101,7 +104,7 @@ export async function refusedRowNumbers(tx: Tx, jobId: string): Promise<Set<numb
   return new Set(rows.map(({ row }) => row));
 }
 
-/** The systems under which the organisation has numbers, with one index lookup for each. */
+/** The source systems in which the organisation has file numbers, found with one index lookup per system. */
 export async function numberingSystems(tx: Tx, organisation: string): Promise<string[]> {
   const rows = await tx.query<{ system: string }[]>(
     `WITH RECURSIVE used (system) AS (
@@ -113,4 +116,12 @@ export async function numberingSystems(tx: Tx, organisation: string): Promise<st
     [organisation],
   );
   return rows.map(({ system }) => system);
+}
+
+export async function numbersOfSource(tx: Tx, organisation: string, source: string): Promise<string[]> {
+  const rows = await tx.query<{ number: string }[]>('SELECT number FROM external_reference WHERE organisation = $1 AND system = $2', [
+    organisation,
+    source,
+  ]);
+  return rows.map(({ number }) => number);
 }

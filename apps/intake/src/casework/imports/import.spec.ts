@@ -23,7 +23,7 @@ const XLSX = 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet'
 beforeAll(async () => {
   intake = await RunningIntake.start();
   http = supertest(intake.app.getHttpServer());
-  await intake.listen();
+  await intake.recordMessages();
   await declareTopology(intake.vhost.url);
   probe = await Probe.open(intake.vhost.url);
   for (const service of ['country-risk', 'reintegration-partner', 'notification']) await takeEventsOf(service);
@@ -32,9 +32,9 @@ afterAll(async () => {
   await probe.close();
   await intake.stop();
 });
-beforeEach(() => intake.forget());
+beforeEach(() => intake.clearMessages());
 
-/** In the place of a service that keeps up. */
+/** Consumes a service's events, standing in for a service that keeps up. */
 async function takeEventsOf(service: string): Promise<void> {
   await probe.channel.consume(`${service}.events`, () => undefined, { noAck: true, consumerTag: service });
 }
@@ -85,7 +85,7 @@ const HTCDS = [
   'Ed,Importia,,,,,,,,H-1',
 ].join('\n');
 
-test('a file is previewed: rows read, accepted, refused with row, column and rule; nothing is registered', async () => {
+test('a preview counts accepted rows, lists rejections by row, column and rule, and registers nothing', async () => {
   const before = await count('planned_return');
   const response = await upload(HTCDS, 'text/csv', { source: 'htcds-a' });
   expect([response.status, response.body]).toEqual([
@@ -99,10 +99,10 @@ test('a file is previewed: rows read, accepted, refused with row, column and rul
     [7, 'fileNumber', 'duplicate-number'],
   ]);
   expect(await count('planned_return')).toBe(before);
-  expect(await intake.said()).toEqual([]);
+  expect(await intake.sentMessages()).toEqual([]);
 });
 
-test('the first rows of a preview show how each column was understood: to the authority whose file it is, and on record', async () => {
+test('the first rows of a preview are shown only to the file’s authority, and the read is audited', async () => {
   const rows = ['A', 'B', 'C', 'D', 'E'].map((name) => `${name},Importia,,,,,,,,`);
   const { body: job } = await upload([...HTCDS.split('\n'), ...rows].join('\n'), 'text/csv', { source: 'htcds-rows' });
   const first = async (user?: DemoUserName) => http.get(`/api/jobs/intake/${job.jobId}/first-rows`).set(await as(user));
@@ -128,13 +128,13 @@ test('the first rows of a preview show how each column was understood: to the au
   expect((await first()).body).toEqual({ items: [] });
 });
 
-test('applied as a job through the same registration: identity sealed, hints kept, one bad row refuses that row', async () => {
+test('applying a job registers the accepted rows with encrypted identities and hints, and skips rejected rows', async () => {
   const { body: job } = await upload(HTCDS, 'text/csv', { source: 'htcds-b' });
   expect((await apply(job.jobId)).status).toBe(202);
   expect(await ended(job.jobId)).toMatchObject({ status: 'done', rows: { read: 5, accepted: 2, refused: 3, applied: 2 } });
-  const submitted = await intake.said('return.submitted');
+  const submitted = await intake.sentMessages('return.submitted');
   expect(submitted).toHaveLength(2);
-  expect(JSON.stringify(await intake.said())).not.toContain('Importia');
+  expect(JSON.stringify(await intake.sentMessages())).not.toContain('Importia');
   const found = await http
     .get('/api/returns')
     .query({ system: 'htcds-b', number: 'H-1' })
@@ -178,30 +178,33 @@ test('re-sending the same file creates nothing twice, with and without file numb
   const { body: job } = await upload(longer, 'text/csv', { source: 'twice' });
   await apply(job.jobId);
   expect((await ended(job.jobId)).rows).toMatchObject({ known: 6, applied: 1 });
-  // Not the register once more, but the next people: passed as on file, those who equal an earlier one would have no case.
+  // This file holds new people, not the same register. If rows equal to earlier ones were skipped, those people would have no case.
   const { body: next } = await upload('ageBroad,isForcedLabour\n30--38,\n39--47,\n21--23,1\n', 'text/csv', { source: 'twice' });
   expect(next).toMatchObject({ rows: { accepted: 1, known: 0, refused: 2 }, warnings: [] });
   expect(await refusals(next.jobId)).toEqual([2, 4].map((row) => [row, 'fileNumber', 'may-be-another']));
 });
 
-test('who may be somebody else than the row on file is not passed over in silence, in the preview or after it', async () => {
+test('a row that equals an imported row but may be a different person is rejected, in the preview or when applied', async () => {
   const previewed = async (id: string, born = '') => {
     const file = `ID,prs_FirstName,prs_SecondName,prs_Birthdate\n1,Eve,Unnumbered,1990-01-02\n${id},Joy,,${born}\n`;
     return (await upload(file, 'text/csv', { source: 'unnumbered' })).body;
   };
   const unread = 'not understood and not read: ID';
-  const told = { rows: { known: 2, applied: 0 }, warnings: [unread, expect.stringMatching(/another source. The first is row 3$/)] };
+  const expectedReport = {
+    rows: { known: 2, applied: 0 },
+    warnings: [unread, expect.stringMatching(/another source. The first is row 3$/)],
+  };
   const [first, beside] = [await previewed('2'), await previewed('3')];
   await apply(first.jobId);
   expect(await ended(first.jobId)).toMatchObject({ rows: { applied: 2 }, warnings: [unread] });
-  expect(await previewed('4')).toMatchObject(told);
+  expect(await previewed('4')).toMatchObject(expectedReport);
   expect(await previewed('4', '2001')).toMatchObject({ rows: { known: 1 }, warnings: [unread] });
   await apply(beside.jobId);
   expect((await ended(beside.jobId)).rows).toMatchObject({ accepted: 1, known: 1, refused: 1, applied: 0 });
   expect(await refusals(beside.jobId)).toEqual([[3, 'fileNumber', 'may-be-another']]);
 });
 
-test('a known number that says something else now is refused by its row, not passed as on file', async () => {
+test('a changed row with a known file number is rejected, not skipped', async () => {
   const register = (status: string) => `fileNumber,asylumStatus\n17,${status}\n18,none\n`;
   const { body: first } = await upload(register('none'), 'text/csv', { source: 'weekly' });
   await apply(first.jobId);
@@ -212,7 +215,7 @@ test('a known number that says something else now is refused by its row, not pas
   expect(rows).toEqual([{ row: 2, rule: 'changed-since-import' }]);
 });
 
-test('so it is where both files were previewed before either was applied; and who is on file is not kept in a preview', async () => {
+test('a changed row is also rejected if both files were previewed first, and known rows are not staged', async () => {
   const previewed = async (status: string) =>
     (await upload(`fileNumber,asylumStatus\n27,${status}\n`, 'text/csv', { source: 'daily' })).body;
   const [first, second] = [await previewed('none'), await previewed('pending')];
@@ -224,7 +227,7 @@ test('so it is where both files were previewed before either was applied; and wh
   expect((await intake.outside.query('SELECT FROM job_row WHERE job_id = $1', [again.jobId])).rowCount).toBe(0);
 });
 
-test('nor is a row passed as on file whose number somebody registered by hand, before the preview or after it', async () => {
+test('a row is rejected if its file number was registered by hand, before or after the preview', async () => {
   const byHand = async (number: string) =>
     http
       .post('/api/returns')
@@ -240,19 +243,19 @@ test('nor is a row passed as on file whose number somebody registered by hand, b
   expect(await refusals(job.jobId)).toEqual([2, 3].map((row) => [row, 'fileNumber', 'registered-by-hand']));
 });
 
-test('a file holds no senior note', async () => {
+test('a file cannot contain a senior note', async () => {
   const note = { kind: 'EV-34', outcome: 'favourable', basis: 'issued', issuerRole: 'senior-officer', validFrom: '2026-01-01' };
   const line = JSON.stringify({ evidence: [{ ...note, safeguards: ['SG-10'] }] });
   const { body: job } = await upload(line, 'application/x-ndjson', { source: 'hers' }, await as('sara.senior'));
   expect(await refusals(job.jobId)).toEqual([[1, 'evidence', 'evidence-kind']]);
 });
 
-test('a person’s row that is taken for the header leaves no name in the open', async () => {
+test('a person’s row that is taken for the header leaks no name into the warnings', async () => {
   const { body: job } = await upload('Ada Example,05/04/99,Stateless,Detained\nBo Example,01/01/01,Albania,Free\n');
   expect(job.warnings).toEqual(['not understood and not read: #1, #2']);
 });
 
-test('a row that has slipped under a column that is not read is refused; one that is only numbered is none', async () => {
+test('a misaligned row under an unread column is rejected, and a row with only a number is skipped', async () => {
   const rows = ['1,H-1,Bo,yes', '"2,H-2,Ada,yes"', '3;H-3;Cy;yes', '4;H-4;Di;yes,,,', '5,,,', '6.'];
   const { body: job } = await upload(['No.,fileNumber,prs_FirstName,threatsReceived', ...rows].join('\n'));
   expect(job.rows).toMatchObject({ read: 4, accepted: 1, refused: 3 });
@@ -263,7 +266,7 @@ test('a row that has slipped under a column that is not read is refused; one tha
   ]);
 });
 
-test('all or nothing: one refused row refuses the file', async () => {
+test('with allOrNothing, one rejected row rejects the file', async () => {
   const before = await count('planned_return');
   const { body: job } = await upload(HTCDS, 'text/csv', { source: 'whole' });
   const response = await apply(job.jobId, { allOrNothing: 'true' });
@@ -279,14 +282,14 @@ test('all or nothing: one refused row refuses the file', async () => {
   expect(await count('planned_return')).toBe(before + 1);
 });
 
-test('a row that is given to nobody is refused in the preview, so that all or nothing holds', async () => {
+test('a row with an unknown responsible officer is rejected in the preview, so that allOrNothing still works', async () => {
   const rows = [{ facts: { destinationCountry: 'AL' } }, { facts: { destinationCountry: 'GE' }, responsible: { officer: 'typo' } }];
   const { body: job } = await upload(rows.map((row) => JSON.stringify(row)).join('\n'), 'application/x-ndjson', { source: 'nobodys' });
   expect(job.rows).toMatchObject({ read: 2, accepted: 1, refused: 1 });
   expect((await apply(job.jobId, { allOrNothing: 'true' })).body).toMatchObject({ type: '/problems/rows-refused', refused: 1 });
 });
 
-test('so is one whose further number is another case’s, or another row’s', async () => {
+test('a row is rejected if one of its other file numbers belongs to another case or row', async () => {
   const numbered = (...numbers: string[]) => ({ externalReferences: numbers.map((number) => ({ system: 'further', number })) });
   await http
     .post('/api/returns')
@@ -310,20 +313,20 @@ const partyOf = async (user: DemoUserName) => {
   return (await intake.outside.query('SELECT party_id AS "partyId" FROM planned_return WHERE case_ref = $1', [body.caseRef])).rows[0];
 };
 
-test('whatever else the registration would refuse is refused in the preview, and what passes there is registered', async () => {
+test('the preview rejects everything that registration would, and the remaining rows are registered', async () => {
   const idOf = async (user: DemoUserName): Promise<string> => {
     await http.get('/api/returns').set(await as(user));
     return (await intake.outside.query(`SELECT user_id FROM account WHERE user_id LIKE '%' || $1`, [user])).rows[0].user_id;
   };
   const deputy = async (user: DemoUserName) => ({ user: await idOf(user), from: '2030-01-01', until: '2030-01-02' });
-  const paper = { kind: 'EV-16', outcome: 'favourable', basis: 'shown', issuerRole: 'physician', validFrom: '2026-01-01' };
+  const evidenceRecord = { kind: 'EV-16', outcome: 'favourable', basis: 'shown', issuerRole: 'physician', validFrom: '2026-01-01' };
   const rows = [
     { party: await partyOf('oskar.officer') },
     { responsible: { deputy: await deputy('olga.officer') } },
     { responsible: { deputy: await deputy('oskar.officer') } },
     { responsible: { officer: await idOf('sara.senior'), deputy: await deputy('omar.officer') } },
     { persons: [{ personRef: randomUUID() }] },
-    { evidence: [{ ...paper, persons: ['row-0'] }] },
+    { evidence: [{ ...evidenceRecord, persons: ['row-0'] }] },
     { externalReferences: ['file', 'foreseen'].map((system) => ({ system, number: '1' })) },
     { party: await partyOf('omar.officer'), responsible: { deputy: await deputy('omar.officer') } },
   ];
@@ -339,7 +342,7 @@ test('whatever else the registration would refuse is refused in the preview, and
   expect((await ended(job.jobId)).rows).toMatchObject({ refused: 7, applied: 1 });
 });
 
-test('CTDC rows: every one a return, nothing invented, enforced where nobody said otherwise', async () => {
+test('every CTDC row becomes a return with no invented facts, treated as forced unless stated otherwise', async () => {
   const all = process.env['TEST_FULL'] === '1' ? 3_000 : 600;
   const { body: job } = await upload(
     ctdcRecords()
@@ -353,7 +356,7 @@ test('CTDC rows: every one a return, nothing invented, enforced where nobody sai
   await apply(job.jobId);
   expect((await ended(job.jobId)).rows).toMatchObject({ applied: all });
   expect(await count('planned_return')).toBe(before + all);
-  expect(await intake.said('return.submitted')).toHaveLength(all);
+  expect(await intake.sentMessages('return.submitted')).toHaveLength(all);
   const { rows } = await intake.outside.query(
     `SELECT count(*) FILTER (WHERE own_wish)::int AS own, count(*) FILTER (WHERE destination_country IS NOT NULL)::int AS there,
             count(*) FILTER (WHERE facts::text LIKE '%"no"%')::int AS no, count(*)::int AS found
@@ -362,7 +365,7 @@ test('CTDC rows: every one a return, nothing invented, enforced where nobody sai
   expect(rows[0]).toEqual({ found: all, own: 0, there: 0, no: 0 });
 });
 
-test('a workbook is previewed and applied like any other file: dates, numbers and ticks as the sheet holds them', async () => {
+test('a workbook is previewed and applied with its dates, numbers and checkboxes', async () => {
   const header = ['prs_FirstName', 'prs_SecondName', 'prs_Birthdate', 'prs_Gender', 'prs_Citizenship', 'con_Consent', 'fileNumber'];
   const row = (name: string, country: string, number: number): object[] => [
     ...[{ value: name }, { value: 'Sheetia' }, { value: new Date('1999-04-05T00:00:00Z'), type: Date, format: 'yyyy-mm-dd' }],
@@ -385,13 +388,13 @@ test('a workbook is previewed and applied like any other file: dates, numbers an
 });
 
 if (TEMPLATE !== undefined) {
-  test('the publisher’s empty XLSX template holds no row: refused by name', async () => {
+  test('the publisher’s empty XLSX template is rejected as empty', async () => {
     const response = await upload(readFileSync(TEMPLATE), XLSX);
     expect([response.status, response.body.errors[0].rule]).toEqual([422, 'empty']);
   });
 }
 
-test('JSON lines: a broken line refuses that line', async () => {
+test('a broken JSON line rejects only that line', async () => {
   const lines = [
     JSON.stringify({
       facts: { detained: 'no', destinationCountry: 'AL' },
@@ -432,7 +435,7 @@ test.each<[string, string | Buffer, string, number, string | undefined]>([
   ['an unknown charset', 'prs_FirstName\nA', 'text/csv; charset=ebcdic', 422, 'charset'],
   ['plain text', 'prs_FirstName\nA', 'text/plain', 415, undefined],
   ['JSON', '{}', 'application/json', 415, undefined],
-])('a file of %s is refused and leaves nothing', async (_what, content, type, status, rule) => {
+])('a file with %s is rejected and leaves no job', async (_what, content, type, status, rule) => {
   const before = await count('job');
   const response = await upload(content, type);
   expect(response.status).toBe(status);
@@ -440,7 +443,7 @@ test.each<[string, string | Buffer, string, number, string | undefined]>([
   expect(await count('job')).toBe(before);
 });
 
-test('the same key with the same file is the same job, with another file it is refused', async () => {
+test('an idempotency key returns the same job for the same file, and is rejected for a different file', async () => {
   const headers = await as();
   const first = await upload('prs_FirstName\nKeyed', 'text/csv', {}, headers);
   expect((await upload('prs_FirstName\nKeyed', 'text/csv', {}, headers)).body.jobId).toBe(first.body.jobId);
@@ -448,7 +451,7 @@ test('the same key with the same file is the same job, with another file it is r
   expect([other.status, other.body.type]).toEqual([409, '/problems/idempotency-key-reused']);
 });
 
-test('the digest of a file confirms no guessed name, and the plain one of an earlier version still finds its job', async () => {
+test('a file’s digest is keyed, and an earlier version’s plain digest still finds its job', async () => {
   const [headers, file] = [await as(), 'prs_FirstName\nGuessed'];
   const { jobId } = (await upload(file, 'text/csv', {}, headers)).body;
   const plain = createHash('sha256').update(file).digest('hex');
@@ -457,8 +460,8 @@ test('the digest of a file confirms no guessed name, and the plain one of an ear
   expect((await upload(file, 'text/csv', {}, headers)).body.jobId).toBe(jobId);
 });
 
-/** An upload of which the header has arrived; `finish` sends a row and ends it. */
-async function begun(source: string, headers: Record<string, string>) {
+/** Starts an upload and sends its header. `finish` sends a row and ends it. */
+async function startUpload(source: string, headers: Record<string, string>) {
   const request = http
     .post('/api/returns/imports')
     .query({ source })
@@ -474,26 +477,26 @@ async function begun(source: string, headers: Record<string, string>) {
   return { jobId, finish };
 }
 
-test('a file on a slow line keeps its job, and who repeats it meanwhile is asked to wait, not told that it is another', async () => {
+test('a slow upload keeps its job, and a retry during the upload is asked to wait instead of being rejected', async () => {
   const headers = await as();
-  const { jobId, finish } = await begun('slow', headers);
+  const { jobId, finish } = await startUpload('slow', headers);
   const repeated = await upload('prs_FirstName\nSlowia', 'text/csv', { source: 'slow' }, headers);
   await intake.outside.query(`UPDATE job SET leased_until = leased_until - interval '7 minutes' WHERE job_id = $1`, [jobId]);
-  await intake.app.get(ImportWorker).look();
+  await intake.app.get(ImportWorker).poll();
   expect([repeated.status, (await finish()).status]).toEqual([503, 202]);
   expect((await upload('prs_FirstName\nSlowia', 'text/csv', { source: 'slow' }, headers)).body.jobId).toBe(jobId);
   expect((await upload('prs_FirstName\nSlowia', 'text/csv', { source: 'other' }, headers)).status).toBe(409);
 });
 
-test('a file that is cancelled while it is read does not come back as a preview without its rows', async () => {
-  const { jobId, finish } = await begun('halted', await as());
+test('a file that is cancelled while being read does not become a preview', async () => {
+  const { jobId, finish } = await startUpload('halted', await as());
   await http.post(`/api/jobs/intake/${jobId}/cancellation`).set(await as());
   const { status, body } = await finish();
   expect([status, body.type]).toEqual([409, '/problems/job-ended']);
   expect((await intake.outside.query('SELECT FROM job_row WHERE job_id = $1', [jobId])).rowCount).toBe(0);
 });
 
-test('what a dump holds of a waiting file opens with a key that goes when the file is applied', async () => {
+test('the key that decrypts a waiting file’s rows is destroyed when the file is applied', async () => {
   const { body: job } = await upload('prs_FirstName,fileNumber\nDumpia,D-1\n', 'text/csv', { source: 'dumped' });
   const dump = await intake.outside.query<{ place: string; sealed: Buffer }>(
     `SELECT 'job-row:' || job_id || ':' || row_number AS place, sealed FROM job_row WHERE job_id = $1`,
@@ -502,7 +505,7 @@ test('what a dump holds of a waiting file opens with a key that goes when the fi
   const vault = intake.app.get(IdentityVault);
   const open = async (): Promise<string> => {
     const key = await vault.jobKey(job.jobId);
-    return JSON.stringify(dump.rows.map(({ place, sealed }) => vault.openRow(key, place, sealed)));
+    return JSON.stringify(dump.rows.map(({ place, sealed }) => vault.decryptRow(key, place, sealed)));
   };
   expect(await open()).toContain('Dumpia');
   await apply(job.jobId);
@@ -511,7 +514,7 @@ test('what a dump holds of a waiting file opens with a key that goes when the fi
   expect(refusal).toMatchObject({ slug: 'identity-unreadable' });
 });
 
-test('a file that is cancelled while its first rows are opened has none, and nobody is on record as having read them', async () => {
+test('a file cancelled while its first rows are being decrypted returns none, and no read is audited', async () => {
   const { jobId } = (await upload(HTCDS, 'text/csv', { source: 'cancelled-meanwhile' })).body;
   const vault = intake.app.get(IdentityVault);
   const jobKey = vault.jobKey.bind(vault);
@@ -525,13 +528,13 @@ test('a file that is cancelled while its first rows are opened has none, and nob
   expect([looks.rowCount, (await ended(jobId)).status]).toEqual([0, 'cancelled']);
 });
 
-test('no colleague applies a file: its papers would be his, and their author free to decide on them', async () => {
+test('a colleague cannot apply another user’s file, because its author could then decide on their own evidence', async () => {
   const { body: job } = await upload('fileNumber\nOMAR-1', 'text/csv', {}, await as('omar.officer'));
   const { status, body } = await apply(job.jobId);
   expect([status, body.type]).toEqual([403, '/problems/not-own-file']);
 });
 
-test('a job belongs to its organisation', async () => {
+test('a job is visible only to its own organisation', async () => {
   const { body: job } = await upload('prs_FirstName\nMine', 'text/csv');
   for (const path of ['', '/refusals']) {
     expect((await http.get(`/api/jobs/intake/${job.jobId}${path}`).set(await as('oskar.officer'))).status).toBe(404);
@@ -546,7 +549,7 @@ test('a job belongs to its organisation', async () => {
   expect(list.body.next).toEqual(expect.any(String));
 });
 
-test('jobs and refusals come page by page, also from the middle of a row; a made-up cursor is refused', async () => {
+test('jobs and rejections are paged, even within a row, and an invalid cursor is rejected', async () => {
   await upload('prs_FirstName\nEarlier', 'text/csv');
   const { body: job } = await upload('prs_FirstName,fileNumber\n#REF!,#REF!\n#REF!,P-1', 'text/csv');
   for (const [path, madeUp] of [
@@ -567,7 +570,7 @@ test('jobs and refusals come page by page, also from the middle of a row; a made
   }
 });
 
-test('cancelled: what waits is emptied, and nothing is applied any more', async () => {
+test('cancelling deletes the waiting rows and prevents applying them', async () => {
   const { body: job } = await upload('prs_FirstName\nCancelia', 'text/csv');
   const cancelled = await http.post(`/api/jobs/intake/${job.jobId}/cancellation`).set(await as('omar.officer'));
   expect([cancelled.status, cancelled.body.status]).toEqual([200, 'cancelled']);
@@ -582,19 +585,20 @@ test('cancelled: what waits is emptied, and nothing is applied any more', async 
   expect((await http.post(`/api/jobs/intake/${job.jobId}/cancellation`).set(await as())).status).toBe(409);
 });
 
-test('a file waits for a service that does not keep up, so that no alert stands behind thousands of rows', async () => {
+test('an import pauses while a service is behind, so that no alert queues behind thousands of rows', async () => {
   const file = `ageBroad,fileNumber\n${Array.from({ length: 1_000 }, (_, index) => `21--23,W-${String(index)}`).join('\n')}`;
   const { body: job } = await upload(file, 'text/csv', { source: 'waiting' });
   await probe.channel.cancel('notification');
   try {
     await apply(job.jobId);
     await until(async () => (await probe.depth('notification.events')) >= 300 && (await count('outbox')) === 0);
-    // Each look at the queues renews the lease.
-    const looked = async () => (await intake.outside.query('SELECT xmin::text FROM job WHERE job_id = $1', [job.jobId])).rows[0].xmin;
+    // Each check of the queues renews the lease.
+    const jobRowVersion = async () =>
+      (await intake.outside.query('SELECT xmin::text FROM job WHERE job_id = $1', [job.jobId])).rows[0].xmin;
     for (let looks = 0; looks < 5; looks += 1) {
       intake.clock.advance({ minutes: 1 });
-      const before = await looked();
-      await until(async () => (await looked()) !== before);
+      const before = await jobRowVersion();
+      await until(async () => (await jobRowVersion()) !== before);
     }
     const { body } = await http.get(`/api/jobs/intake/${job.jobId}`).set(await as());
     expect(body.status).toBe('applying');
@@ -607,12 +611,12 @@ test('a file waits for a service that does not keep up, so that no alert stands 
   expect(await ended(job.jobId)).toMatchObject({ rows: { applied: 1_000 }, waiting: null });
 });
 
-test('a job that broke off in the middle is carried on by any replica, every row once', async () => {
+test('any replica resumes an interrupted job and applies every row once', async () => {
   const file = `ageBroad,fileNumber\n${Array.from({ length: 900 }, (_, index) => `21--23,R-${String(index)}`).join('\n')}`;
   const { body: job } = await upload(file, 'text/csv', { source: 'broken-off' });
   const application = intake.app.get(ImportApplicationService);
   const worker = intake.app.get(ImportWorker);
-  // The process dies after its first batch: nobody holds the lease any more.
+  // The process dies after its first batch, so nobody holds the lease.
   await intake.outside.query(
     `CREATE FUNCTION die_once() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
        IF NEW.applied_count > 0 AND NEW.applied_count < 900 AND OLD.applied_count > 0 THEN RAISE EXCEPTION 'killed' USING ERRCODE = '57P01'; END IF; RETURN NEW; END $$;
@@ -624,11 +628,11 @@ test('a job that broke off in the middle is carried on by any replica, every row
     return body.rows.applied === 200 ? true : undefined;
   });
   await intake.outside.query('DROP TRIGGER die_once ON job; DROP FUNCTION die_once');
-  await worker.look();
+  await worker.poll();
   expect((await http.get(`/api/jobs/intake/${job.jobId}`).set(await as())).body.status).toBe('applying');
   await intake.outside.query(`UPDATE job SET leased_until = guard_now() - interval '1 year' WHERE job_id = $1`, [job.jobId]);
   await until(async () => {
-    await worker.look();
+    await worker.poll();
     const { body } = await http.get(`/api/jobs/intake/${job.jobId}`).set(await as());
     return body.status === 'done' ? true : undefined;
   });
@@ -636,11 +640,11 @@ test('a job that broke off in the middle is carried on by any replica, every row
     `SELECT count(*)::int AS n, count(DISTINCT number)::int AS numbers FROM external_reference WHERE system = 'broken-off'`,
   );
   expect(rows[0]).toEqual({ n: 900, numbers: 900 });
-  expect(await intake.said('return.submitted')).toHaveLength(900);
+  expect(await intake.sentMessages('return.submitted')).toHaveLength(900);
   expect(application).toBeDefined();
 });
 
-test('a row that cannot be registered after all is refused alone', async () => {
+test('a row that fails at registration is rejected without affecting the others', async () => {
   const { body: job } = await upload('prs_FirstName,fileNumber\nA,L-1\nB,L-2\nC,L-3\n', 'text/csv', { source: 'late' });
   await intake.outside.query(
     `CREATE FUNCTION refuse_one() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
@@ -653,7 +657,7 @@ test('a row that cannot be registered after all is refused alone', async () => {
   await intake.outside.query('DROP TRIGGER refuse_one ON external_reference; DROP FUNCTION refuse_one');
 });
 
-test('two replicas on one job refuse the rows that fail, once, and not their neighbours', async () => {
+test('two replicas on one job reject each failing row once, and no other rows', async () => {
   const { partyId } = await partyOf('olga.officer');
   const lines = Array.from({ length: 12 }, (_, index) => JSON.stringify(index % 2 === 0 ? { party: { partyId } } : { facts: {} }));
   const { body: job } = await upload(lines.join('\n'), 'application/x-ndjson', { source: 'replicas' });
@@ -666,10 +670,10 @@ test('two replicas on one job refuse the rows that fail, once, and not their nei
   expect((await refusals(job.jobId)).map(([row]) => row)).toEqual([1, 3, 5, 7, 9, 11]);
 });
 
-test('previews that nobody applies are erased after a week with what they hold', async () => {
+test('a preview that is not applied is erased with its rows after a week', async () => {
   const { body: job } = await upload('prs_FirstName\nForgotten', 'text/csv');
   await intake.outside.query(`UPDATE job SET changed_at = guard_now() - interval '8 days' WHERE job_id = $1`, [job.jobId]);
-  await intake.app.get(ImportWorker).look();
+  await intake.app.get(ImportWorker).poll();
   expect((await http.get(`/api/jobs/intake/${job.jobId}`).set(await as())).status).toBe(404);
   expect((await intake.outside.query('SELECT 1 FROM job_row WHERE job_id = $1', [job.jobId])).rows).toEqual([]);
 });
@@ -724,7 +728,7 @@ describe('column mapping', () => {
     expect((await upload(FILE, 'text/csv', { savedMapping: 'district' })).body.errors).toMatchObject([{ pointer: '?savedMapping' }]);
   });
 
-  test('a wrong mapping is refused by its member, and another mapping is another request', async () => {
+  test('an invalid mapping is rejected with the field at fault, and a different mapping is a different request', async () => {
     const wrong = await upload(FILE, 'text/csv', { mapping: JSON.stringify({ columns: [{ column: 'Wohin', field: 'shoes' }] }) });
     expect([wrong.status, wrong.body.errors]).toMatchObject([422, [{ pointer: '?mapping/columns/0/field' }]]);
     expect((await upload(FILE, 'text/csv', { mapping: '{' })).body.errors).toMatchObject([{ pointer: '?mapping', rule: 'json' }]);
@@ -743,8 +747,8 @@ describe('column mapping', () => {
   });
 });
 
-test('rows that release 0.1.0 imported are found again, although more of them is read now', async () => {
-  // That release read neither "Aktenzeichen" nor number formats, and filed a row under the digest of its sorted cells.
+test('rows that release 0.1.0 imported are recognised, although more of their cells are read now', async () => {
+  // Release 0.1.0 read neither "Aktenzeichen" nor number formats, and stored a row under the digest of its sorted cells.
   const digestOf = (cells: string[][]): string =>
     intake.app.get(IdentityVault).keyedDigests('authority-north')(JSON.stringify(cells)).slice(0, 40);
   const unnumbered = digestOf([

@@ -1,43 +1,31 @@
 import { Injectable, Logger } from '@nestjs/common';
-import type { BeforeApplicationShutdown, OnApplicationBootstrap } from '@nestjs/common';
+import type { BeforeApplicationShutdown } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
-import { Schedule } from '@safeguard/platform';
-import type { Repetition } from '@safeguard/platform';
+import { DueTasks } from '@safeguard/platform';
 import { JobStore } from '../jobs/job-store.service.js';
 import { ImportApplicationService } from './import-application.service.js';
 
-const LOOK_EVERY_MS = 5_000;
-const AT_ONCE = 1;
+const MAX_CONCURRENT_JOBS = 1;
 
-/** Applies jobs in the background; any replica carries on what another left, as the account that asked for it. */
+/** Applies jobs in the background, as the account that requested them. Any replica resumes a job that another replica abandoned. */
 @Injectable()
-export class ImportWorker implements OnApplicationBootstrap, BeforeApplicationShutdown {
+export class ImportWorker extends DueTasks implements BeforeApplicationShutdown {
   private readonly logger = new Logger('Import');
   private readonly running = new Map<string, Promise<void>>();
-  private polling: Repetition | undefined;
   private stopping = false;
 
   constructor(
     private readonly application: ImportApplicationService,
     @InjectTransactions('worker') private readonly transactions: Transactions,
     private readonly jobs: JobStore,
-    private readonly schedule: Schedule,
-  ) {}
-
-  onApplicationBootstrap(): void {
-    this.polling = this.schedule.repeat(LOOK_EVERY_MS, () =>
-      this.look().catch((error: unknown) => {
-        this.logger.warn({ err: error }, 'jobs could not be looked for');
-        return 0;
-      }),
-    );
+  ) {
+    super('5s', [{ id: 'import jobs', description: 'Resumes interrupted imports, and erases stale ones.', run: () => this.poll() }]);
   }
 
   async beforeApplicationShutdown(): Promise<void> {
     this.stopping = true;
     this.application.stop();
-    await this.polling?.stop();
     await this.idle();
   }
 
@@ -46,7 +34,7 @@ export class ImportWorker implements OnApplicationBootstrap, BeforeApplicationSh
     await Promise.all(this.running.values());
   }
 
-  /** Begins at once what this replica was asked for. */
+  /** Starts a job that was requested on this replica, without waiting for the next poll. */
   start(caller: Caller, jobId: string): void {
     if (this.stopping || this.running.has(jobId)) return;
     const work = this.application
@@ -58,11 +46,11 @@ export class ImportWorker implements OnApplicationBootstrap, BeforeApplicationSh
     this.running.set(jobId, work);
   }
 
-  /** Takes jobs without a lease (their replica died, or was stopped), and erases what nobody will apply. Returns how many it took. */
-  async look(): Promise<number> {
+  /** Takes over jobs whose replica died or stopped, and erases stale jobs. Returns how many jobs it took over. */
+  async poll(): Promise<number> {
     const taken = await this.transactions.run(SYSTEM, async (tx) => {
       await this.jobs.eraseStaleIn(tx);
-      return this.running.size >= AT_ONCE ? [] : this.jobs.takeIn(tx, AT_ONCE);
+      return this.running.size >= MAX_CONCURRENT_JOBS ? [] : this.jobs.takeIn(tx, MAX_CONCURRENT_JOBS);
     });
     for (const { jobId, options } of taken) if (options.caller !== undefined) this.start(options.caller, jobId);
     return taken.length;

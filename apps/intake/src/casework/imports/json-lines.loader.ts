@@ -3,7 +3,7 @@ import { decodeText, RefusedTable } from '@safeguard/uploads';
 
 const MAX_LINE = 512 * 1024;
 
-/** A line of the file: its value, or that it is none, read as strictly as a body. One bad line refuses that line, never the file. */
+/** A line's value, parsed as strictly as a request body, or a mark that it is unreadable. A bad line never rejects the file. */
 export type JsonLine = { readonly value: unknown } | { readonly unreadable: true };
 
 function parsed(line: string): JsonLine {
@@ -14,7 +14,7 @@ function parsed(line: string): JsonLine {
   }
 }
 
-/** Lines of a JSON Lines file with their numbers, one at a time; blank lines are passed over. */
+/** Yields the lines of a JSON Lines file with their numbers, skipping blank ones. */
 export async function* jsonLines(bytes: AsyncIterable<Uint8Array>, encoding: string): AsyncGenerator<{ row: number; line: JsonLine }> {
   let rest = '';
   let row = 0;

@@ -10,7 +10,7 @@ import type { Column, ReadCell, RowDraft } from './row-draft.js';
 const day =
   (...edges: readonly ('earliest' | 'latest')[]): ReadCell =>
   (row, cell, column) => {
-    const value = row.day(cell, column);
+    const value = row.day(cell, column, 'travel');
     for (const edge of edges) {
       if (value !== undefined) row.window[edge] = value;
       row.from(`/travelWindow/${edge}`, column);
@@ -20,12 +20,14 @@ const day =
 
 const partsOf = (cell: string): string[] => cell.split(/[;|]/).map((part) => part.trim());
 
-/** What is not understood is passed on as it is, and refused with the rule of a single registration. */
+/** A value that is not understood is passed on unchanged, so that registration's own validation rejects it. */
 function valueOf(row: RowDraft, name: FactName, cell: string, column: string): unknown {
   const country = (text: string): string | undefined => (countriesMeant(text).length === 0 ? text : row.country(text, column));
   switch (FACTS[name].kind) {
     case 'integer':
       return parseWholeNumber(cell) ?? cell;
+    case 'day':
+      return row.day(cell, column, 'travel') ?? 'unknown';
     case 'country':
       return country(cell) ?? 'unknown';
     case 'countries':
@@ -43,30 +45,39 @@ function valueOf(row: RowDraft, name: FactName, cell: string, column: string): u
   }
 }
 
-/** Her refusal, or something that she lacks. An income rests on no paper, so the warnings do not list it. */
-const warnsByNo = (name: FactName): boolean => name === 'incomePlan' || WARNINGS.get(name)?.includes('no') === true;
+/**
+ * Returns whether `no` means a refusal or something that the person lacks. `incomePlan` needs no evidence, so `WARNINGS` does not list it.
+ */
+const isNoAdverse = (name: FactName): boolean => name === 'incomePlan' || WARNINGS.get(name)?.includes('no') === true;
 
-/** A fact of the vocabulary as a column of its own. A `no` that would reassure is only a hint: it may be a box that nobody ticked. */
+/** Builds the column for a fact. A reassuring `no` becomes only a hint, because it may be a box that nobody ticked. */
 function factColumn(name: FactName): Column {
   const { kind } = FACTS[name];
   const read: ReadCell = (row, cell, column) => {
     const value = cell === 'no' ? cell : valueOf(row, name, cell, column);
-    if (value === 'no' && !warnsByNo(name)) row.hint(name, 'no', column);
+    if (value === 'no' && !isNoAdverse(name)) row.hint(name, 'no', column);
     else row.fact(name, value, column);
   };
   const choices = kind === 'country' || kind === 'countries' ? 'countries' : kind === 'languages' ? kind : valuesOf(name);
-  return { name, read, choices, isList: ['set', 'countries', 'languages'].includes(kind), hasShortWords: typeof choices === 'string' };
+  return {
+    name,
+    read,
+    choices,
+    isList: ['set', 'countries', 'languages'].includes(kind),
+    hasShortWords: typeof choices === 'string',
+    ...(kind === 'day' && { isDate: true }),
+  };
 }
 
 const isTabular = (name: FactName): boolean => FACTS[name].kind !== 'places';
 
-/** Columns of our own beside those of a standard: destination, dates, basis, and the authority's file number. */
+/** This system's columns beyond the standards: travel dates, the authority's file number, and the facts. */
 export const OWN_COLUMNS: readonly Column[] = [
   { name: 'travelEarliest', read: day('earliest'), isDate: true },
   { name: 'travelLatest', read: day('latest'), isDate: true },
   { name: 'fileNumber', aliases: ['externalReference', 'cas_CaseNumber'], read: person.fileNumber, hasShortWords: true },
   ...(Object.keys(FACTS) as FactName[])
-    // CTDC has a column `gender` of its own; its values are told apart there.
+    // CTDC has its own `gender` column, whose reader handles both sets of values.
     .filter((name) => isTabular(name) && name !== 'gender')
     .map(factColumn),
 ];

@@ -16,7 +16,7 @@ import type { ReadCell, RowDraft } from './row-draft.js';
 const LOST_DIGITS = 'a spreadsheet has shortened the number to scientific notation and digits are lost';
 const RETYPE = 'format the column as text and enter the number again';
 
-/** Text on one line. Lost letters are reported, and a text that has lost them all is left out. */
+/** Returns the text on one line. Warns of letters lost to a wrong encoding, and drops a text that has lost all its letters. */
 function textIn(row: RowDraft, cell: string, column: string): string | undefined {
   if (hasLostLetters(cell)) row.warn(column, 'letters were lost or replaced by question marks: save the original as XLSX or "CSV UTF-8"');
   return /^[?\s.,'-]+$/.test(cell) ? undefined : cell.replace(/\s+/g, ' ').normalize('NFC');
@@ -25,10 +25,10 @@ function textIn(row: RowDraft, cell: string, column: string): string | undefined
 export const name =
   (part: 'given' | 'family' | 'full'): ReadCell =>
   (row, cell, column) => {
-    // What a formula makes of an empty cell: a spare row would become somebody who counts as named.
+    // A formula turns an empty cell into a number. Accepting it would make a spare row count as a named person.
     if (/^\d+$/.test(cell)) row.refuse(column, 'name', 'must be a name, not a number');
     const text = textIn(row, cell, column);
-    // First and middle names are both given names; one column after the other.
+    // First and middle names are both given names, so their columns are joined in order.
     if (text !== undefined) row.name[part] = row.name[part] === undefined ? text : `${row.name[part]} ${text}`;
     row.from(`/persons/0/identity/names/0/${part}`, column);
   };
@@ -48,9 +48,9 @@ export const birthPlace: ReadCell = (row, cell, column) => {
 
 function addContacts(row: RowDraft, kind: 'emails' | 'phones', entries: readonly string[], column: string): void {
   for (const entry of entries) {
-    const so = (row.contact[kind] ?? []) as string[];
-    row.contact[kind] = [...so, entry];
-    row.from(`/persons/0/identity/contact/${kind}/${String(so.length)}`, column);
+    const existing = (row.contact[kind] ?? []) as string[];
+    row.contact[kind] = [...existing, entry];
+    row.from(`/persons/0/identity/contact/${kind}/${String(existing.length)}`, column);
   }
 }
 
@@ -63,13 +63,13 @@ export const phones: ReadCell = (row, cell, column) => {
   if (restoreDigits(cell) === undefined) return row.refuse(column, 'lost-digits', `${LOST_DIGITS}: ${RETYPE}`);
   const found = parsePhones(cell);
   if (found?.some(({ extension }) => extension !== undefined) === true) row.warn(column, 'the telephone extension is not stored');
-  // What is not a number is refused with the rule of a single registration.
+  // An unparsable number is passed on, so that registration's own validation rejects it.
   addContacts(row, 'phones', found?.map(({ number }) => number) ?? [cell], column);
 };
 
 export const birthDate: ReadCell = (row, cell, column) => {
   const day = row.date(cell, column, 'birth');
-  // The year of a child's birth, typed into a cell for dates, is that many days after 1900.
+  // A birth year typed into a date cell is read as that many days after 1900.
   if (day !== undefined && day < EARLIEST_BIRTH)
     row.refuse(column, 'date', 'lies before 1910; a year in a cell for dates reads as a day of 1905: format the cell as text');
   else if (day !== undefined) row.identity['birthDate'] = day;
@@ -78,7 +78,7 @@ export const birthDate: ReadCell = (row, cell, column) => {
 
 export const age: ReadCell = (row, cell, column) => {
   const years = parseWholeNumber(cell) ?? -1;
-  // Formulas give 0, or more than 120, where the birth date is empty.
+  // Accepts only ages from 1 to 120, because age formulas give 0 or more than 120 when the birth date is empty.
   if (years > 0 && years <= 120) row.bandByAge = ageBandOf(years, years);
   else row.warn(column, 'is not an age from 1 to 120 and is not read');
 };
@@ -87,7 +87,7 @@ export const personNumber =
   (list: 'numbers' | 'documents', kind: string): ReadCell =>
   (row, cell, column) => {
     const number = restoreDigits(cell);
-    // Shortened numbers are equal for many people, and would put strangers on one file.
+    // Skips a number that has lost digits. Many people would share the same shortened number, so it would link unrelated cases.
     if (number === undefined) row.warn(column, `${LOST_DIGITS}, so it is not read: ${RETYPE}`);
     else if (!isNone(cell)) row.identity[list] = [{ kind, number }];
     row.from(`/persons/0/identity/${list}/0`, column);
@@ -100,7 +100,7 @@ export const fileNumber: ReadCell = (row, cell, column) => {
   row.from('/externalReferences/0/number', column);
 };
 
-/** The standards' own values that state no gender. CTDC's covers three, so it is no disclosure and no answer. */
+/** The standards' values that state no gender. CTDC's value covers three genders, so it does not identify one. */
 const NO_GENDER = /^(no[nt] ?specified\W*unknown|(trans\W*)?transgender\W*non\W*conforming)$/i;
 
 export const gender: ReadCell = (row, cell, column) => {
@@ -110,7 +110,7 @@ export const gender: ReadCell = (row, cell, column) => {
   else if (/^no/i.test(cell)) row.fact('gender', 'unknown', column);
 };
 
-/** The parts of a cell that may list countries. A name may hold a comma, so the whole cell is tried first. */
+/** Splits a cell that may list several countries. A name may contain a comma, so the whole cell is tried first. */
 export const countryParts = (cell: string): string[] =>
   countriesMeant(cell).length > 0
     ? [cell]

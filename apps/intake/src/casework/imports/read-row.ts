@@ -4,14 +4,15 @@ import type { Facts } from '@safeguard/contracts';
 import { isNotKnown } from '@safeguard/values';
 import { refuseSeniorNotes } from '../../registration/evidence/read-evidence.js';
 import { FieldReading } from '../../person/field-reading.js';
-import { factsNotTheirs } from '../../person/facts/who-may-set.js';
+import { factAuthorProblems } from '../../person/facts/who-may-set.js';
 import { readIdentity } from '../../person/identity/identity.js';
-import { preparedRegistration } from '../../registration/create/new-registration.js';
-import type { ReferredPerson } from '../../registration/create/new-registration.js';
+import { prepareRegistration } from '../../registration/create/new-registration.js';
+import type { PersonWithRef } from '../../registration/create/new-registration.js';
 import { readReferences, readReturn, RETURN_FIELDS } from '../../registration/create/read-return.js';
 import type { ReadingContext, ReturnInput } from '../../registration/create/read-return.js';
 import type { Hint } from '../../registration/create/registration-rows.js';
-import { finishEvent, keepsNothing } from './htcds-columns.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
+import { finishEvent, storesNothing } from './htcds-columns.js';
 import { recogniseTitles } from './column-titles.js';
 import { isSurelyHeader, valueKey } from './import-columns.js';
 import type { BoundColumn, Header } from './import-columns.js';
@@ -28,53 +29,55 @@ export type RowResult = { readonly accepted: AcceptedRow; readonly warnings?: re
 
 interface RefusedRow {
   readonly refused: readonly CellProblem[];
-  /** The facts that could be read all the same. An update applies the protective ones. */
+  /** The facts that could still be read from the rejected row. An update applies the protective facts among them. */
   readonly facts?: Facts;
-  /** The cells that should state a fact and could not be read, by fact. A refusal never holds a cell's text. */
+  /** The name and birth date that could still be read. An update finds the person by them. */
+  readonly identity?: Identity | undefined;
+  /** The unreadable cells, keyed by the fact that they should state. A rejection never contains a cell's text. */
   readonly unread?: Readonly<Record<string, { readonly column: string; readonly digest: string }>>;
 }
 
 const MAX_CELL = 2_000;
-/** What a spreadsheet shows, and exports, where a formula failed: `#N/A`, `#REF!`, `#NAME?`, `Err:502`, in the language of its user. */
+/** The error that a spreadsheet exports for a failed formula, in its user's language: `#N/A`, `#REF!`, `#NAME?`, `Err:502`. */
 const FORMULA_ERROR = /^(#(N\/[ABD]|NV|YOK|Н\/Д|GETTING_DATA)|#[¡¿]?\p{Lu}[\p{Lu}/0_]*[!?]|Err:\d{3})$/u;
 
-const saysNothing = ({ readsNotKnown, hasShortWords }: Column, cell: string): boolean =>
+const meansUnknown = ({ readsNotKnown, hasShortWords }: Column, cell: string): boolean =>
   readsNotKnown !== true && isNotKnown(cell, hasShortWords);
 
 const isUnread = (header: Header, cells: readonly string[]): boolean =>
   header.columns.every(({ column, index, choice }) => {
     const cell = (cells[index] ?? '').trim();
-    // An age is often a formula, which has a result in spare rows too.
+    // Ignores the age column, because an age is often a formula, which also gives a result in unused rows.
     return (
-      cell === '' || keepsNothing(column) || column.name === 'age' || (choice !== undefined && cell === '0') || saysNothing(column, cell)
+      cell === '' || storesNothing(column) || column.name === 'age' || (choice !== undefined && cell === '0') || meansUnknown(column, cell)
     );
   });
 
-/** What a formula makes of an empty row. */
-const isIdle = (cell: string): boolean => /^(0|false)$/i.test(cell.trim()) || FORMULA_ERROR.test(cell.trim());
+/** Matches the values that a formula produces in an empty row. */
+const isFormulaFiller = (cell: string): boolean => /^(0|false)$/i.test(cell.trim()) || FORMULA_ERROR.test(cell.trim());
 
-/** Empty, or numbered in advance in a column that is not read. Anything more may be a person whose cells have slipped. */
+/** Returns whether a row is empty, or only pre-numbered in an unread column. Any other content may be a person's misaligned cells. */
 export const isBlank = (header: Header, cells: readonly string[]): boolean =>
   isUnread(header, cells) &&
   /^(\d{1,6}\.?)?$/.test(
     cells
-      .filter((cell) => !isIdle(cell))
+      .filter((cell) => !isFormulaFiller(cell))
       .join(' ')
       .trim(),
   );
 
-/** What would stop the registration itself: contradictions between the facts of the row. */
+/** Returns the contradictions between the row's facts that would make registration fail. */
 function contradictions(input: ReturnInput, context: ReadingContext): CellProblem[] | undefined {
-  // A reference by which no paper of the row can name anybody.
-  const persons = input.persons.map((person, index): ReferredPerson => ({ personRef: `#${String(index)}`, input: person }));
-  const { problems } = preparedRegistration(input, persons, context.today);
+  // The placeholder reference cannot match any person reference in the row's evidence.
+  const persons = input.persons.map((person, index): PersonWithRef => ({ personRef: `#${String(index)}`, input: person }));
+  const { problems } = prepareRegistration(input, persons, context.today);
   return problems.length === 0 ? undefined : problems.map(({ pointer, rule, detail }) => ({ column: pointer.slice(1), rule, detail }));
 }
 
 function readableFacts(stated: unknown, { roles }: ReadingContext): Facts {
   const entries = typeof stated === 'object' && stated !== null ? Object.entries(stated) : [];
   const isReadable = (fact: Facts): boolean =>
-    factProblems(fact).length === 0 && unlistedCodes(fact).length === 0 && factsNotTheirs(Object.keys(fact), roles).length === 0;
+    factProblems(fact).length === 0 && unlistedCodes(fact).length === 0 && factAuthorProblems(Object.keys(fact), roles).length === 0;
   return Object.fromEntries(entries.filter((entry) => entry[1] !== 'unknown' && isReadable(Object.fromEntries([entry])))) as Facts;
 }
 
@@ -85,12 +88,11 @@ interface StatingCell {
   readonly facts: () => readonly string[];
 }
 
-/** A standard's checkbox states the facts that ticking it would set. */
-const stating = (bound: ReadColumn, cell: string): StatingCell => ({
-  title: bound.title,
-  cell,
-  facts: () => (Object.hasOwn(FACTS, bound.column.name) ? [bound.column.name] : Object.keys(tryCell(bound, 'yes').facts)),
-});
+/** A standard's checkbox column states the facts that ticking it would set. */
+export const factsStatedBy = (bound: ReadColumn): string[] =>
+  Object.hasOwn(FACTS, bound.column.name) ? [bound.column.name] : Object.keys(tryCell(bound, 'yes').facts);
+
+const stating = (bound: ReadColumn, cell: string): StatingCell => ({ title: bound.title, cell, facts: () => factsStatedBy(bound) });
 
 function withUnread(result: RowResult, cells: readonly StatingCell[]): RowResult {
   if (!('refused' in result) || result.facts === undefined) return result;
@@ -110,16 +112,17 @@ function finish(draft: RowDraft, context: ReadingContext): RowResult {
     ...draft.problems,
     ...reading.problems.map((problem) => ({ column: draft.columnOf(problem), rule: problem.rule, detail: problem.detail })),
   ];
-  // In a row whose cells have slipped, no value can be trusted.
+  // No value of a misaligned row can be trusted.
   if (refused.some(({ rule }) => rule === 'slipped')) return { refused };
-  if (refused.length > 0) return { refused, facts: readableFacts(draft.facts, context) };
+  const identity = draft.nameAndBirth();
+  if (refused.length > 0) return { refused, identity, facts: readableFacts(draft.facts, context) };
   const contradicting = contradictions(input, context)?.map((problem) => ({
     ...problem,
     column: draft.columnOf({ ...problem, pointer: `/${problem.column}` }),
   }));
   return contradicting === undefined
     ? { accepted: { input, hints: draft.hints }, warnings: draft.warnings }
-    : { refused: contradicting, facts: input.facts };
+    : { refused: contradicting, identity, facts: input.facts };
 }
 
 type ReadColumn = Pick<BoundColumn, 'column' | 'title'> & Partial<Pick<BoundColumn, 'choice' | 'dateOrder' | 'values' | 'isStandard'>>;
@@ -128,7 +131,7 @@ type ReadColumn = Pick<BoundColumn, 'column' | 'title'> & Partial<Pick<BoundColu
 export const mappableParts = ({ isList }: Column, cell: string): string[] =>
   (isList === true ? cell.split(/[;|]/) : [cell]).map((part) => part.trim()).filter((part) => part !== '');
 
-/** A cell after the user's mapping of values. */
+/** Applies the user's value mapping to a cell. */
 export function mapped({ column, values }: ReadColumn, cell: string): string {
   if (values === undefined || values.size === 0 || column.choices === undefined) return cell;
   const parts = mappableParts(column, cell).map((part) => values.get(valueKey(part)) ?? part);
@@ -143,25 +146,25 @@ function readCell(draft: RowDraft, written: string, bound: ReadColumn): void {
   if (cell.length > MAX_CELL) draft.refuse(title, 'length', `must have at most ${String(MAX_CELL)} characters`);
   else if (cell.includes('\0') || cell.includes('\uFFFD')) draft.refuse(title, 'text', 'holds characters that cannot be read');
   else if (FORMULA_ERROR.test(cell)) draft.refuse(title, 'formula-error', 'holds the error of a formula instead of a value');
-  else if (cell === '' || saysNothing(column, cell)) return;
+  else if (cell === '' || meansUnknown(column, cell)) return;
   else if (choice === undefined) column.read(draft, cell, title);
   else if (draft.flag(cell, title) === true) column.read(draft, choice, title);
 }
 
-/** One cell read by itself, to see what is wrong with it. */
+/** Reads one cell in isolation, to find its problems. */
 export function tryCell(bound: ReadColumn, cell: string): RowDraft {
   const draft = new RowDraft();
   if (cell.trim() !== '') readCell(draft, cell.trim(), bound);
   return draft;
 }
 
-/** The file number of a table's row, without reading its other cells. */
+/** Returns the file number of a table row, without reading its other cells. */
 export function referenceInRow({ columns }: Header, cells: readonly string[]): RowKey | undefined {
   const bound = columns.find(({ column }) => column.name === 'fileNumber');
   return bound && readableReference(tryCell(bound, cells[bound.index] ?? '').references);
 }
 
-/** The same for a line of JSON. */
+/** Returns the file number of a JSON line. */
 export function referenceInLine(value: unknown): RowKey | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   if ('externalReferences' in value) return readableReference(value.externalReferences);
@@ -183,10 +186,10 @@ export function isUnderstood(bound: BoundColumn, cell: string): boolean {
 }
 
 /**
- * The column that seems to hold a whole row, written with another delimiter: the file number, which is kept unsealed, or the only
- * filled one, unless it was understood as a list.
+ * Returns the column that seems to hold a whole row written with another delimiter. Checks two places: the file number, which is stored
+ * unencrypted, and a row's only filled cell if it was not understood as a list.
  */
-function slippedInto(header: Header, cells: readonly string[], draft: RowDraft): string | undefined {
+function columnHoldingWholeRow(header: Header, cells: readonly string[], draft: RowDraft): string | undefined {
   const filled = header.columns.filter(({ index }) => (cells[index] ?? '').trim() !== '');
   const isAlone = filled.length === 1 && Math.max(header.titles.length, cells.length) > 1 && Object.keys(draft.facts).length === 0;
   return filled.find(({ column, index }) => {
@@ -195,7 +198,7 @@ function slippedInto(header: Header, cells: readonly string[], draft: RowDraft):
   })?.title;
 }
 
-/** Reads a row of a table by its header: everything that is wrong with it, or what to register. */
+/** Reads a table row by its header, and returns either all its problems or the return to register. */
 export function readTableRow(header: Header, cells: readonly string[], context: ReadingContext): RowResult {
   if (isUnread(header, cells))
     return { refused: [{ column: '', rule: 'nothing-read', detail: 'has text only in columns that are not read' }] };
@@ -204,7 +207,7 @@ export function readTableRow(header: Header, cells: readonly string[], context: 
     const cell = (cells[bound.index] ?? '').trim();
     if (cell !== '') readCell(draft, cell, bound);
   }
-  const slipped = slippedInto(header, cells, draft);
+  const slipped = columnHoldingWholeRow(header, cells, draft);
   if (slipped !== undefined) draft.refuse(slipped, 'slipped', 'seems to hold several cells, parted by another delimiter');
   finishEvent(draft);
   const result = finish(draft, context);
@@ -221,7 +224,7 @@ const cellOf = (value: unknown): string | undefined => {
   return Array.isArray(value) && value.every((part) => typeof part === 'string') ? value.join(';') : undefined;
 };
 
-/** A line of JSON: a return as `POST /api/returns` takes it, or an object with the column names of a table. */
+/** Reads a JSON line: either a body for `POST /api/returns`, or an object keyed by column names. */
 export function readJsonRow(value: unknown, context: ReadingContext): RowResult {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
     return { refused: [{ column: '', rule: 'is-object', detail: 'a line must be a JSON object' }] };
@@ -232,7 +235,8 @@ export function readJsonRow(value: unknown, context: ReadingContext): RowResult 
   const found = recogniseTitles(names);
   const named = new Set<Column | undefined>();
   const filled: StatingCell[] = [];
-  // Refusals are kept unsealed, and a table without a header becomes lines whose members are named by its first person.
+  // Quotes the keys only if they are certainly a header, because rejections are stored unencrypted. A converted table without a header uses
+  // its first person's values as keys.
   const isQuoted = isSurelyHeader(names);
   for (const [index, name] of names.entries()) {
     const { column, choice, isBareName, isStandard = false } = found[index] ?? {};
@@ -258,12 +262,13 @@ function readBody(value: object, context: ReadingContext): RowResult {
   const input = readReturn(reading, value, context);
   refuseSeniorNotes(reading, input.evidence);
   const refused = reading.problems.map(({ pointer, rule, detail }) => ({ column: pointer.slice(1), rule, detail }));
+  const identity = input.persons.find(({ role }) => role === 'principal')?.identity;
   if (refused.length > 0) {
     const { facts } = value as { facts?: unknown };
     const stated = Object.entries<unknown>(typeof facts === 'object' ? { ...facts } : {});
-    const cells = stated.map(([fact, said]) => ({ title: `facts/${fact}`, cell: JSON.stringify(said), facts: () => [fact] }));
-    return withUnread({ refused, facts: readableFacts(facts, context) }, cells);
+    const cells = stated.map(([fact, stated]) => ({ title: `facts/${fact}`, cell: JSON.stringify(stated), facts: () => [fact] }));
+    return withUnread({ refused, identity, facts: readableFacts(facts, context) }, cells);
   }
   const contradicting = contradictions(input, context);
-  return contradicting === undefined ? { accepted: { input, hints: [] } } : { refused: contradicting, facts: input.facts };
+  return contradicting === undefined ? { accepted: { input, hints: [] } } : { refused: contradicting, identity, facts: input.facts };
 }

@@ -6,33 +6,41 @@ import { headerScore, isLabelRow, isSurelyHeader, isTechnicalHeader, readHeader,
 import type { Header } from './import-columns.js';
 import type { ImportMapping } from './import-mapping.js';
 import { isUnderstood } from './read-row.js';
+import type { SourceColumns } from './source-columns.js';
 
 /** A mapping whose sheet may also be given by its index. */
 export type TableMapping = Omit<ImportMapping, 'sheet'> & {
   readonly sheet?: string | number;
-  /** The file updates cases. One bad cell then refuses its row, and does not hide a whole column of court orders. */
+  /**
+   * Set if the file updates cases. One bad cell then rejects only its row, instead of causing a whole column, such as court orders, to be
+   * ignored.
+   */
   readonly isUpdate?: boolean;
+  readonly sourceColumns?: SourceColumns | undefined;
 };
 
-/** A register whose header is understood. Its records follow one at a time. */
+/** A register with a recognised header, whose records are streamed. */
 export interface RegisterTable {
   readonly head: TableHead;
   readonly header: Header;
   /** The first records, by which each column's order of day and month is decided. */
   readonly sample: readonly TableRow[];
-  /** All records, beginning with those of the sample. */
+  /** All records, starting with the sampled records. */
   readonly rows: AsyncGenerator<TableRow>;
   /** Complete once all records are read. */
   readonly found: { readonly warnings: readonly string[]; readonly encoding: string | undefined };
-  /** To be called in any case, because the next workbook waits for this one. */
+  /** Must always be called, because the next workbook is not read until this workbook is closed. */
   readonly close: () => Promise<unknown>;
 }
 
 const SAMPLE_ROWS = 5_000;
 const SAMPLE_CHARACTERS = 2_000_000;
 
-/** A program that writes the standard names may also send a column of its own, such as "Language". It must not begin to refuse rows. */
-function withoutMisfits(header: Header, sample: readonly TableRow[], isUpdate: boolean): Header {
+/**
+ * In a file with standard column names, drops the columns whose values are not understood. A column specific to the exporting program, such
+ * as "Language", must not cause rows to be rejected.
+ */
+function withoutUnreadableColumns(header: Header, sample: readonly TableRow[], isUpdate: boolean): Header {
   if (!isTechnicalHeader(header.titles)) return header;
   const columns = header.columns.filter(
     (bound) =>
@@ -44,7 +52,12 @@ function withoutMisfits(header: Header, sample: readonly TableRow[], isUpdate: b
   return { ...header, columns };
 }
 
-async function withSample(parts: AsyncGenerator<TablePart>, mapping: ImportMapping, isUpdate: boolean): Promise<RegisterTable> {
+async function withSample(
+  parts: AsyncGenerator<TablePart>,
+  mapping: ImportMapping,
+  isUpdate: boolean,
+  sourceColumns?: SourceColumns,
+): Promise<RegisterTable> {
   const found = { warnings: [] as string[], encoding: undefined as string | undefined };
   let head: TableHead | undefined;
   const nextRow = async (): Promise<TableRow | undefined> => {
@@ -76,15 +89,17 @@ async function withSample(parts: AsyncGenerator<TablePart>, mapping: ImportMappi
     found.warnings.push(`row ${String(first.number)}: repeats the header and is not read`);
     sample.shift();
   }
-  const header = withoutMisfits(
+  const fitting = sourceColumns?.fitting(mapping, titles) ?? mapping;
+  const header = withoutUnreadableColumns(
     readHeader(
       titles,
       sample.map(({ cells }) => cells),
-      mapping,
+      fitting,
     ),
     sample,
     isUpdate,
   );
+  found.warnings.push(...(sourceColumns?.compare(header, fitting) ?? []));
   async function* rows(): AsyncGenerator<TableRow> {
     yield* sample;
     for (let row = await nextRow(); row !== undefined; row = await nextRow()) yield row;
@@ -100,12 +115,12 @@ const isSecondHeader = (cells: readonly string[], mapping: ImportMapping): boole
 export async function openRegister(
   bytes: AsyncIterable<Uint8Array>,
   format: 'csv' | 'xlsx',
-  { sheet, isUpdate = false, ...mapping }: TableMapping,
+  { sheet, isUpdate = false, sourceColumns, ...mapping }: TableMapping,
 ): Promise<RegisterTable> {
   const { encoding, headerRow } = mapping;
   const parts = readTable(bytes, { format, sheet, encoding, headerRow, headerScore: (cells) => headerScore(cells, mapping) });
   try {
-    return await withSample(parts, mapping, isUpdate);
+    return await withSample(parts, mapping, isUpdate, sourceColumns);
   } catch (error) {
     await parts.return(undefined);
     throw error;

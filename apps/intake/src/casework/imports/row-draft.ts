@@ -3,10 +3,19 @@ import type { FactName, FactValue, FieldProblem } from '@safeguard/contracts';
 import { countriesMeant, isDoubted, parseDate, parseYesNo, requiredDateOrder, textKey } from '@safeguard/values';
 import type { DateOrder, ParsedDate } from '@safeguard/values';
 import type { Hint } from '../../registration/create/registration-rows.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { codesIn } from './import-codes.js';
 import type { CodeTable } from './import-codes.js';
+import {
+  hasOtherCalendarsYear,
+  IMPLAUSIBLE_YEARS,
+  MOST_YEARS_AHEAD,
+  NAMED_CALENDAR,
+  namesOtherCalendar,
+  OTHER_CALENDAR,
+} from './other-calendars.js';
 
-/** A cell that breaks a rule; the detail never quotes it. */
+/** A cell that breaks a rule. The detail never quotes the cell. */
 export interface CellProblem {
   readonly column: string;
   readonly rule: string;
@@ -19,9 +28,11 @@ const ASSUMED: Readonly<Record<NonNullable<ParsedDate['assumed']>, string>> = {
   'time-zone':
     'is a time in UTC and its day is read as written, but the local day may be the next: check it, or export dates without times',
 };
-/** A travel date of two digits may lie this many years ahead. */
+/** A travel date with a two-digit year may lie this many years ahead. */
 const YEARS_AHEAD = 10;
 const OR_MAP = 'correct it, or map the value';
+
+type DateKind = 'birth' | 'travel' | 'event';
 
 interface Place {
   country?: string;
@@ -29,7 +40,7 @@ interface Place {
   stage?: string;
 }
 
-/** A row on its way to the body that a request would have: every value remembers the column it came from. */
+/** Builds a registration body from a row, and tracks the column that each value came from. */
 export class RowDraft {
   readonly facts: Record<string, unknown> = {};
   readonly identity: Record<string, unknown> = {};
@@ -41,25 +52,26 @@ export class RowDraft {
   readonly references: { system: string; number: string }[] = [];
   readonly hints: Hint[] = [];
   readonly problems: CellProblem[] = [];
-  /** Remarks on cells that do not refuse the row, each naming its column. They never quote the cell. */
+  /** Warnings about cells that do not reject the row. Each names its column and never quotes the cell. */
   readonly warnings: string[] = [];
   ageBand: string | undefined;
-  /** Counts only where the row has no birth date. */
+  /** Used only if the row has no birth date. */
   bandByAge: string | undefined;
-  /** Of the column that is being read. */
+  /** The date order of the column that is being read. */
   dateOrder: DateOrder | undefined;
   /** The column that is being read has a standard's own name, as programs send it. */
   isStandardColumn = false;
   private hasDoubt = false;
   private readonly origins: (readonly [pointer: string, column: string])[] = [];
 
-  constructor(private readonly thisYear = 2000) {}
+  /** Without `thisYear`, no date is checked for plausibility. */
+  constructor(private readonly thisYear?: number) {}
 
   warn(column: string, warning: string): void {
     this.warnings.push(`column ${column}: ${warning}`);
   }
 
-  /** Warns of a value that the user can settle by mapping it. */
+  /** Warns of a value that the user can resolve by mapping it. */
   doubt(column: string, warning: string): void {
     this.hasDoubt = true;
     this.warn(column, warning);
@@ -75,12 +87,16 @@ export class RowDraft {
     this.problems.push({ column, rule, detail });
   }
 
-  /** Several columns may speak of one fact: lists are joined, not knowing yields, and between two answers nothing here decides. */
+  /**
+   * Sets a fact that several columns may state. Lists are merged, a known value replaces `unknown`, and two different values reject the
+   * row.
+   */
   fact(name: FactName, value: unknown, column: string): void {
-    const so = this.facts[name] ?? 'unknown';
+    const existing = this.facts[name] ?? 'unknown';
     if (Array.isArray(value)) this.addTo(name, value as FactValue[], column);
-    else if (so === 'unknown') this.set(name, value, column);
-    else if (value !== so && value !== 'unknown') this.refuse(column, 'contradiction', `contradicts what another column says of ${name}`);
+    else if (existing === 'unknown') this.set(name, value, column);
+    else if (value !== existing && value !== 'unknown')
+      this.refuse(column, 'contradiction', `contradicts what another column says of ${name}`);
   }
 
   set(name: FactName, value: unknown, column: string): void {
@@ -90,8 +106,8 @@ export class RowDraft {
 
   /** Adds to a set that several columns fill. */
   addTo(name: FactName, values: readonly FactValue[], column: string): void {
-    const so = this.facts[name];
-    this.set(name, [...new Set([...(Array.isArray(so) ? (so as FactValue[]) : []), ...values])], column);
+    const existing = this.facts[name];
+    this.set(name, [...new Set([...(Array.isArray(existing) ? (existing as FactValue[]) : []), ...values])], column);
   }
 
   get places(): readonly Place[] {
@@ -111,7 +127,7 @@ export class RowDraft {
     this.origins.push([pointer, column]);
   }
 
-  /** A checkbox: true, false, or undefined with a problem. */
+  /** Reads a checkbox. Any other value records a problem and returns undefined. */
   flag(cell: string, column: string): boolean | undefined {
     const answer = parseYesNo(cell);
     if (answer === undefined) this.refuse(column, 'flag', `must be yes, no or empty: ${OR_MAP}`);
@@ -137,7 +153,7 @@ export class RowDraft {
         this.doubt(column, 'NA and NR are read as Namibia and Nauru: leave the cell empty if the country is not known');
       return countries[0];
     }
-    // Programs rely on this reading, which is the ISO name.
+    // Reads "Congo" in a standard column as CG, because that is its ISO name and programs rely on it.
     if (this.isStandardColumn && textKey(cell) === 'congo' && countries.length > 0) {
       this.doubt(column, 'Congo may be more than one country and is read as CG (Brazzaville): write CG or CD, or map the value');
       return 'CG';
@@ -148,15 +164,17 @@ export class RowDraft {
     return undefined;
   }
 
-  /** A day, month or year in ISO 8601. */
-  date(cell: string, column: string, of: 'birth' | 'event'): string | undefined {
-    const latestYear = this.thisYear + (of === 'birth' ? 0 : YEARS_AHEAD);
+  /** Reads a day, month or year, and returns it in ISO 8601. */
+  date(cell: string, column: string, of: DateKind): string | undefined {
+    if (namesOtherCalendar(column)) return this.refuseCalendar(column, NAMED_CALENDAR);
+    const latestYear = (this.thisYear ?? 2000) + (of === 'birth' ? 0 : YEARS_AHEAD);
     const parsed = parseDate(cell, { order: this.dateOrder, latestYear, serialNumbers: true });
     if ('date' in parsed) {
       if (parsed.assumed !== undefined) this.warn(column, ASSUMED[parsed.assumed]);
-      return parsed.date;
+      return this.plausible(parsed.date, column, of);
     }
-    // A day that does not exist is refused with the rule of a single registration.
+    if (hasOtherCalendarsYear(cell)) return this.refuseCalendar(column, OTHER_CALENDAR);
+    // A day that does not exist is passed on, so that registration's own validation rejects it.
     if (/^\d{4}-\d\d-\d\d$/.test(cell)) return cell;
     if (parsed.problem === 'ambiguous')
       this.refuse(
@@ -170,8 +188,22 @@ export class RowDraft {
     return undefined;
   }
 
-  day(cell: string, column: string): string | undefined {
-    const date = this.date(cell, column, 'event');
+  private refuseCalendar(column: string, detail: string): string | undefined {
+    this.refuse(column, 'calendar', detail);
+    return undefined;
+  }
+
+  /** A birth date far in the future is refused. Other dates only get a warning, because a register may hold old journeys. */
+  private plausible(date: string, column: string, of: DateKind): string | undefined {
+    const yearsAhead = this.thisYear === undefined ? 0 : Number(date.slice(0, 4)) - this.thisYear;
+    if (of === 'birth' && yearsAhead >= IMPLAUSIBLE_YEARS && yearsAhead <= MOST_YEARS_AHEAD)
+      return this.refuseCalendar(column, `lies in the future, and ${OTHER_CALENDAR}`);
+    if (of !== 'birth' && (of === 'travel' ? Math.abs(yearsAhead) : yearsAhead) >= IMPLAUSIBLE_YEARS) this.warn(column, OTHER_CALENDAR);
+    return date;
+  }
+
+  day(cell: string, column: string, of: DateKind = 'event'): string | undefined {
+    const date = this.date(cell, column, of);
     if (date === undefined || date.length === 10) return date;
     this.refuse(column, 'date', 'must be a whole day: write it as YYYY-MM-DD');
     return undefined;
@@ -183,7 +215,12 @@ export class RowDraft {
     return column;
   }
 
-  /** The body that a request would have; empty parts are left out. */
+  nameAndBirth(): Identity {
+    const birthDate = this.identity['birthDate'] as string | undefined;
+    return { names: [this.name], ...(birthDate !== undefined && { birthDate }) };
+  }
+
+  /** Returns the registration body, without empty parts. */
   body(): Record<string, unknown> {
     const filled = (part: object): boolean => Object.keys(part).length > 0;
     const lines = ['street', 'postalCode', 'city', 'state', 'country'].flatMap((part) => this.address[part] ?? []);
@@ -208,22 +245,25 @@ export class RowDraft {
   }
 }
 
-/** What to do with a filled cell of a column. */
+/** Reads a filled cell of a column into the row. */
 export type ReadCell = (row: RowDraft, cell: string, column: string) => void;
 
-/** A column that is understood. `label`: what its publisher writes above it in words. */
+/** A recognised column. `label` is the publisher's human-readable title. */
 export interface Column {
   readonly name: string;
   readonly label?: string;
   readonly aliases?: readonly string[];
   readonly read: ReadCell;
-  /** What an unknown value can be mapped to. Only such columns take a mapping of values, so that it holds no personal data. */
+  /**
+   * The values to which an unknown value can be mapped. Only columns with choices allow value mappings, so that a mapping holds no personal
+   * data.
+   */
   readonly choices?: readonly string[] | 'countries' | 'languages';
-  /** A cell may hold several values, and a file several such columns. */
+  /** A cell may hold several values, and a file may have several such columns. */
   readonly isList?: boolean;
   readonly isDate?: boolean;
   /** Holds names or codes, so that "NA" does not mean "not available". */
   readonly hasShortWords?: boolean;
-  /** Is also read when it says "not known", because that matters here. */
+  /** The column is read even if it says "not known", because that answer matters. */
   readonly readsNotKnown?: boolean;
 }

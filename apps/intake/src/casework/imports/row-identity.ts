@@ -3,15 +3,18 @@ import { columnNamed } from './column-titles.js';
 import { fieldOf } from './import-columns.js';
 import type { Header } from './import-columns.js';
 import { mapped } from './read-row.js';
-import type { ReleasedRow } from './row-keys.js';
+import type { LegacyRow } from './row-keys.js';
 
 type Entry = readonly [name: string, cell: string];
 const inOrder = (entries: readonly Entry[]): Entry[] =>
   entries.filter(([, cell]) => cell !== '').sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 
-/** What a row says, whatever the order and titles of its columns and the spelling of its dates. The prefix keeps it apart from a released row. */
+/**
+ * Returns a row's content, independent of column order, titles and date spelling. The prefix distinguishes it from release 0.1.0's form.
+ */
 export function canonicalOf({ columns }: Header, cells: readonly string[]): string {
-  // Under its number, a row whose value is mapped differently is a changed row. Without one it would become a second case.
+  // Value mappings count only for rows with a file number, where a different mapping makes it a changed row. A row without a file number
+  // would become a second case.
   const isNumbered = columns.some(({ column, index }) => column.name === 'fileNumber' && (cells[index] ?? '').trim() !== '');
   const entries = columns.map((bound): Entry => {
     const { column, index, choice, dateOrder } = bound;
@@ -23,19 +26,21 @@ export function canonicalOf({ columns }: Header, cells: readonly string[]): stri
   return `2${JSON.stringify(inOrder(entries))}`;
 }
 
-/** `titles` are those of the file's own header row. */
-export function releasedRowsUnder(
+/** Returns a function that reads a row as release 0.1.0 did. `titles` come from the file's own header row. */
+export function legacyRowReader(
   titles: readonly string[],
   header: Header,
-): (cells: readonly string[], stored?: readonly string[]) => ReleasedRow {
+): (cells: readonly string[], stored?: readonly string[]) => LegacyRow {
   const names = titles.map((title) => columnNamed(title)?.name);
   return (cells, stored = cells) => {
     const entries = inOrder(names.flatMap((name, index) => (name === undefined ? [] : [[name, (stored[index] ?? '').trim()] as const])));
-    const said = new Map(entries);
+    const cellsByName = new Map(entries);
     return {
       canonical: JSON.stringify(entries),
-      fileNumber: said.get('fileNumber'),
-      tellsWho: said.has('prs_IdentityNumber') || (said.has('prs_Birthdate') && (said.has('prs_FirstName') || said.has('prs_SecondName'))),
+      fileNumber: cellsByName.get('fileNumber'),
+      tellsWho:
+        cellsByName.has('prs_IdentityNumber') ||
+        (cellsByName.has('prs_Birthdate') && (cellsByName.has('prs_FirstName') || cellsByName.has('prs_SecondName'))),
       isPartial: header.columns.some(({ index }) => (cells[index] ?? '').trim() !== '' && (names[index] === undefined || !stored[index])),
     };
   };

@@ -1,6 +1,6 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 
-/** How an authority reads the files of one of its systems. Row-level security shows each authority its own. */
+/** A saved mapping for the files from one of an authority's systems. Row-level security limits each authority to its own mappings. */
 @Entity('import_mapping')
 export class SavedMapping {
   @PrimaryColumn('text')

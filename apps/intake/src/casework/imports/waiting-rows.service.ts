@@ -10,12 +10,12 @@ import { waitingRows } from './import.queries.js';
 import type { WaitingRow } from './import.queries.js';
 import type { AcceptedRow } from './read-row.js';
 
-/** Enough to see that a column was taken for another. */
+/** Enough rows to notice a misread column. */
 const SHOWN = 5;
 
-type OpenedRow = AcceptedRow & { readonly row: number };
+type DecryptedRow = AcceptedRow & { readonly row: number };
 
-/** Accepted rows of a file that was read and is not registered yet: sealed under the key of their job. */
+/** The accepted rows of a file that is not registered yet. They are encrypted with their job's key. */
 @Injectable()
 export class WaitingRows {
   constructor(
@@ -25,25 +25,25 @@ export class WaitingRows {
     private readonly clock: Clock,
   ) {}
 
-  async open(jobId: string, rows: readonly WaitingRow[]): Promise<OpenedRow[]> {
+  async decrypt(jobId: string, rows: readonly WaitingRow[]): Promise<DecryptedRow[]> {
     if (rows.length === 0) return [];
     const jobKey = await this.vault.jobKey(jobId);
     return rows.map(({ row, sealed }) => ({
-      ...(this.vault.openRow(jobKey, `job-row:${jobId}:${String(row)}`, sealed) as AcceptedRow),
+      ...(this.vault.decryptRow(jobKey, `job-row:${jobId}:${String(row)}`, sealed) as AcceptedRow),
       row,
     }));
   }
 
-  /** The first of a previewed file as they were understood. They say who somebody is: opening them is on record. */
+  /** Returns the first rows of a previewed file as they were read. They contain identities, so the read is audited. */
   async first(caller: Caller, jobId: string): Promise<ReadRowView[]> {
-    // Who may read an identity on some case of the authority sees nothing of a file for that.
+    // Permission to read an identity on some case does not give access to the authority's import files.
     if (!isAllowedIn('own', caller.roles, 'return.import')) throw jobNotFound();
     const waiting = (): Promise<WaitingRow[]> =>
       this.transactions.run(caller, async (tx) =>
         (await this.jobs.required(tx, jobId)).status === 'previewed' ? waitingRows(tx, jobId, SHOWN) : [],
       );
-    const rows = await this.open(jobId, await waiting()).catch(async (error: unknown) => {
-      // A colleague may just have cancelled it, which destroys its key.
+    const rows = await this.decrypt(jobId, await waiting()).catch(async (error: unknown) => {
+      // Ignores the error if no rows are waiting. A colleague may just have cancelled the job, which destroys its key.
       if ((await waiting()).length > 0) throw error;
       return [];
     });
@@ -59,9 +59,9 @@ export class WaitingRows {
   }
 }
 
-const viewOf = ({ row, input: { facts, persons, travelWindow, externalReferences } }: OpenedRow): ReadRowView => ({
+const viewOf = ({ row, input: { facts, persons, travelWindow, externalReferences } }: DecryptedRow): ReadRowView => ({
   ...{ row, facts, persons, travelWindow },
-  // A row without a number of its own is known by what it says.
+  // A row without a file number has an internal key, which is not shown.
   externalReferences: externalReferences
     .filter(({ system }) => !system.startsWith('import:'))
     .map(({ system, number }) => ({ system, number })),

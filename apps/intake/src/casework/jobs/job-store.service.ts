@@ -23,10 +23,13 @@ import {
 import type { JobChange, Refusal } from './job.queries.js';
 
 const LEASE_MS = 60_000;
-/** Nothing is written while a workbook arrives (up to five minutes), waits for its turn and is read (up to two). */
+/**
+ * The lease must cover a workbook's upload (up to five minutes), its time in the queue and its reading (up to two minutes), during which
+ * nothing is written.
+ */
 const READING_LEASE_MS = 10 * 60_000;
 const IDLE_MS = 7 * DAY_MS;
-/** How long one can look at what became of a file. */
+/** How long a finished job's result is kept. */
 const KEPT_MS = 90 * DAY_MS;
 const ENDED = ['done', 'failed', 'cancelled'];
 
@@ -34,7 +37,7 @@ export const jobNotFound = (): Problem => new Problem('not-found', 404, 'This jo
 
 const jobEnded = ({ status }: Job): Problem => new Problem('job-ended', 409, 'This job has already ended.', { state: status });
 
-/** Long work of an organisation: asked for, looked at, carried on by whoever holds its lease. */
+/** Stores an organisation's long-running jobs. The replica that holds a job's lease works on it. */
 @Injectable()
 export class JobStore {
   private readonly logger = new Logger('Jobs');
@@ -50,7 +53,7 @@ export class JobStore {
     return new Date(this.clock.now().getTime() + LEASE_MS);
   }
 
-  private readingEnd(): Date {
+  private readingLeaseEnd(): Date {
     return new Date(this.clock.now().getTime() + READING_LEASE_MS);
   }
 
@@ -61,26 +64,26 @@ export class JobStore {
   async open(caller: AccessContext, job: { jobId: string; kind: string; options: JobOptions }): Promise<void> {
     const { organisation, userId } = caller;
     await this.transactions.run(caller, (tx) =>
-      insertJob(tx, { ...job, organisation, userId, at: this.clock.now(), leasedUntil: this.readingEnd() }),
+      insertJob(tx, { ...job, organisation, userId, at: this.clock.now(), leasedUntil: this.readingLeaseEnd() }),
     );
   }
 
-  /** A file that was refused leaves nothing. */
+  /** Deletes the job of a rejected file, so that no data from the file remains. */
   async discard(caller: AccessContext, jobId: string): Promise<void> {
     await this.transactions.run(caller, (tx) => deleteJob(tx, jobId));
   }
 
-  /** Locks a job whose file is being read, and renews its lease. `job-ended` 409 where it was cancelled; 503 where it was given up. */
-  async readOnIn(tx: Tx, jobId: string): Promise<void> {
+  /** Locks a job whose file is being read, and renews its lease. Throws 409 `job-ended` if it was cancelled, or 503 if it was abandoned. */
+  async renewReadingLease(tx: Tx, jobId: string): Promise<void> {
     const job = await lockJob(tx, jobId);
     if (job === undefined) throw new Problem('service-unavailable', 503, 'Reading the file took too long. Send it again.');
     if (job.status !== 'reading') throw jobEnded(job);
-    await this.changeIn(tx, jobId, { leasedUntil: this.readingEnd() });
+    await this.changeIn(tx, jobId, { leasedUntil: this.readingLeaseEnd() });
   }
 
   endReading(caller: AccessContext, jobId: string, read: Pick<JobChange, 'fileDigest' | 'options'>): Promise<Job> {
     return this.transactions.run(caller, async (tx) => {
-      await this.readOnIn(tx, jobId);
+      await this.renewReadingLease(tx, jobId);
       await this.changeIn(tx, jobId, { ...read, status: 'previewed', leasedUntil: null });
       return this.required(tx, jobId);
     });
@@ -109,7 +112,10 @@ export class JobStore {
     });
   }
 
-  /** `job-ended` 409. What was registered stays; what waits is emptied, and its key destroyed, so that no old dump opens either. */
+  /**
+   * Cancels a job, or throws 409 `job-ended`. Registered returns are kept. Waiting rows are deleted and their key is destroyed, so that no
+   * old dump can be decrypted.
+   */
   async cancel(caller: AccessContext, jobId: string): Promise<Job> {
     const cancelled = await this.transactions.answer(caller, async (tx) => {
       const job = await lockJob(tx, jobId);
@@ -122,29 +128,29 @@ export class JobStore {
       await recordAudit(tx, { action: 'return.cancel-import', caller, subject: jobId, detail }, this.clock.now());
       return this.required(tx, jobId);
     });
-    await this.vault.forget([jobId]).catch((error: unknown) => {
+    await this.vault.destroyKeys([jobId]).catch((error: unknown) => {
       this.logger.warn({ err: error, jobId }, 'the key of a cancelled job is destroyed later, with those that nobody claims');
     });
     return cancelled;
   }
 
-  /** Locked until the transaction ends: applied, cancelled or read on by one at a time. */
+  /** Locks the job until the transaction ends, so that only one caller at a time reads, applies or cancels it. */
   lockIn(tx: Tx, jobId: string): Promise<Job | undefined> {
     return lockJob(tx, jobId);
   }
 
-  /** With the role of workers: jobs that nobody holds a lease on, leased to whoever asks. */
+  /** Leases jobs that have no active lease. Needs the worker's database role. */
   takeIn(tx: Tx, limit: number): Promise<Pick<Job, 'jobId' | 'options'>[]> {
     return takeJobs(tx, this.clock.now(), this.leaseEnd(), limit);
   }
 
-  /** Files whose reading broke off, and what nobody applied within a week: they hold identities. */
+  /** Erases interrupted uploads and previews that were not applied within a week, because they hold identities. */
   eraseStaleIn(tx: Tx): Promise<number> {
     const now = this.clock.now();
     return eraseStaleJobs(tx, now, new Date(now.getTime() - IDLE_MS), new Date(now.getTime() - KEPT_MS));
   }
 
-  /** Rows of a job that has ended: emptied long since, now gone. */
+  /** Deletes the already emptied rows of a job that has ended. */
   async dropRowsIn(tx: Tx, jobId: string): Promise<void> {
     await dropRows(tx, jobId);
   }

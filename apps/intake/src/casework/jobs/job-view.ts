@@ -8,11 +8,12 @@ export interface JobView {
     readonly read: number;
     readonly accepted: number;
     readonly refused: number;
-    /** Accepted rows that were on file already when the file was read. */
+    /** Accepted rows that were already registered when the file was read. */
     readonly known: number;
     readonly applied: number;
   };
   readonly update: UpdateSummary | null;
+  readonly mayMissDanger?: boolean;
   readonly source: string;
   readonly warnings: readonly string[];
   readonly failure: string | null;
@@ -21,7 +22,7 @@ export interface JobView {
   readonly changedAt: string;
 }
 
-/** A job as its organisation sees it. */
+/** Builds the view of a job that is shown to the job's organisation. */
 export function jobView(job: Job): JobView {
   const { read, accepted, refused, known, applied, waitsFor, waitsSince } = job;
   return {
@@ -30,6 +31,7 @@ export function jobView(job: Job): JobView {
     status: job.status,
     rows: { read, accepted, refused, known, applied },
     update: job.options.update ?? null,
+    ...(job.options.mayMissDanger === true && { mayMissDanger: true }),
     source: job.options.source,
     warnings: job.options.warnings ?? [],
     failure: job.failure,

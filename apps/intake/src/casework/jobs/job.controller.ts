@@ -1,5 +1,5 @@
 import { Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { isUuid } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -9,8 +9,7 @@ import { JobDto, JobPageDto, RefusalPageDto } from './job.dto.js';
 import { JobStore } from './job-store.service.js';
 import { jobView } from './job-view.js';
 
-/** Long work of the caller's organisation (jobs of intake live under /api/jobs/intake). */
-@ApiTags('jobs')
+/** Long-running jobs of the caller's organisation. */
 @Controller('api/jobs/intake')
 export class JobController {
   constructor(private readonly jobs: JobStore) {}
@@ -31,7 +30,7 @@ export class JobController {
     };
   }
 
-  /** What is in hand, and what ended in the last days, of all organisations. */
+  /** Counts running and recently ended jobs across all organisations. */
   @Get('overview')
   @Allows('health.read')
   @ApiOkResponse({ type: JobsOverview })
@@ -47,7 +46,7 @@ export class JobController {
     return jobView(await this.jobs.get(caller, jobId));
   }
 
-  /** Every refused cell: row, column, rule. */
+  /** Lists every rejected cell with its row, column and rule. */
   @Get(':jobId/refusals')
   @Allows('return.import')
   @ApiOkResponse({ type: RefusalPageDto, description: 'Rejected rows, in row order' })
@@ -74,7 +73,7 @@ export class JobController {
     };
   }
 
-  /** Stops a job. What was registered stays; what waits is emptied. */
+  /** Cancels a job. Registered returns are kept, and waiting rows are deleted. */
   @Post(':jobId/cancellation')
   @HttpCode(200)
   @Allows('return.import')

@@ -9,7 +9,7 @@ export class JobRowsDto {
   @ApiProperty() read!: number;
   @ApiProperty() accepted!: number;
   @ApiProperty() refused!: number;
-  /** Accepted rows that were on file already when the file was read. */
+  /** Accepted rows that were already registered when the file was read. */
   @ApiProperty() known!: number;
   @ApiProperty() applied!: number;
 }
@@ -17,7 +17,7 @@ export class JobRowsDto {
 export class JobUpdateDto {
   /** Cases with at least one change. */
   @ApiProperty() changed!: number;
-  /** Of these, cases whose approval is suspended. */
+  /** The number of changed cases whose approval is suspended. */
   @ApiProperty() suspended!: number;
   /** Protective changes, which are applied without an officer. */
   @ApiProperty() atOnce!: number;
@@ -25,7 +25,7 @@ export class JobUpdateDto {
   @ApiProperty() waiting!: number;
   /** Of these, conflicts. */
   @ApiProperty() conflicts!: number;
-  /** Changed rows of drafts and of refused or ended cases, which are left alone. */
+  /** The number of changed rows that are not applied, because their case is a draft, was refused or has ended. */
   @ApiProperty() notOpen!: number;
   /** Open cases of this source that have no row in the file. */
   @ApiProperty() missing!: number;
@@ -43,6 +43,11 @@ export class JobDto implements JobView {
   @ApiProperty({ type: JobRowsDto }) rows!: JobRowsDto;
   @ApiProperty({ type: JobUpdateDto, nullable: true, description: 'Only with `mode=update`. A forecast until the job is done' })
   update!: JobUpdateDto | null;
+  @ApiProperty({
+    required: false,
+    description: 'The update may hold a danger, bar or court order that reaches no case. `warnings` says where',
+  })
+  mayMissDanger?: boolean;
   @ApiProperty() source!: string;
   @ApiProperty({ type: [String] }) warnings!: readonly string[];
   @ApiProperty({ type: String, nullable: true }) failure!: string | null;
@@ -58,7 +63,7 @@ export class JobPageDto {
 }
 
 export class RefusalDto {
-  /** Of the file, as a spreadsheet counts them. */
+  /** The row number in the file, as a spreadsheet counts it. */
   @ApiProperty() row!: number;
   @ApiPropertyOptional({ description: 'In the preview of an update, if the row belongs to an open case that the caller can see' })
   fileNumber?: string;

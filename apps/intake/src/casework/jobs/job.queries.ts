@@ -11,7 +11,7 @@ export async function findJob(tx: Tx, jobId: string): Promise<Job | undefined> {
   return rows[0];
 }
 
-/** One at a time: applied, cancelled or read on by whoever holds the row. */
+/** Locks the job, so that only one caller at a time reads, applies or cancels it. */
 export async function lockJob(tx: Tx, jobId: string): Promise<Job | undefined> {
   const rows = await tx.query<Job[]>(`SELECT ${COLUMNS} FROM job WHERE job_id = $1 FOR UPDATE`, [jobId]);
   return rows[0];
@@ -44,8 +44,8 @@ export interface Refusal {
 export async function listRefusals(tx: Tx, jobId: string, after: readonly [number, number], limit: number): Promise<Refusal[]> {
   return tx.query<Refusal[]>(
     `SELECT row_number AS row, ordinal, "column", rule, detail,
-            (SELECT r.number FROM job_row r JOIN planned_return p USING (return_id)
-              WHERE r.job_id = f.job_id AND r.row_number = f.row_number) AS "fileNumber"
+            (SELECT e.number FROM external_reference e JOIN job j ON j.job_id = f.job_id
+              WHERE e.return_id = f.concerns ORDER BY e.system <> j.options ->> 'source', e.number LIMIT 1) AS "fileNumber"
        FROM job_refusal f
       WHERE job_id = $1 AND (row_number, ordinal) > ($2::int, $3::int) ORDER BY row_number, ordinal LIMIT $4`,
     [jobId, after[0], after[1], limit],
@@ -75,7 +75,7 @@ export interface JobChange {
   readonly fileDigest?: string;
   readonly options?: JobOptions;
   readonly failure?: string;
-  /** Until the next change that does not say so. */
+  /** Cleared by the next change that omits it. */
   readonly waitsFor?: WaitedFor;
   readonly leasedUntil?: Date | null;
   readonly read?: number;
@@ -85,7 +85,7 @@ export interface JobChange {
   readonly applied?: number;
 }
 
-/** Counts are added, the rest is set. */
+/** Updates a job. Counts are added to the stored counts, and other fields are replaced. */
 export async function changeJob(tx: Tx, jobId: string, change: JobChange, at: Date): Promise<void> {
   const { leasedUntil, options } = change;
   await tx.query(
@@ -118,12 +118,12 @@ export async function deleteJob(tx: Tx, jobId: string): Promise<void> {
   await tx.query('DELETE FROM job WHERE job_id = $1', [jobId]);
 }
 
-/** Rows that wait are emptied with the job that nobody will apply: they hold identities. */
+/** Deletes a job's rows, because waiting rows hold identities. */
 export async function dropRows(tx: Tx, jobId: string): Promise<void> {
   await tx.query('DELETE FROM job_row WHERE job_id = $1', [jobId]);
 }
 
-/** Takes work that nobody holds a lease on, whoever began it: with the role of workers. */
+/** Leases jobs of any organisation that have no active lease. Needs the worker's database role. */
 export async function takeJobs(tx: Tx, now: Date, leasedUntil: Date, limit: number): Promise<Pick<Job, 'jobId' | 'options'>[]> {
   const taken = await tx.query<[Pick<Job, 'jobId' | 'options'>[], number]>(
     `UPDATE job SET leased_until = $2 WHERE job_id = ANY (ARRAY(
@@ -135,7 +135,7 @@ export async function takeJobs(tx: Tx, now: Date, leasedUntil: Date, limit: numb
   return taken[0];
 }
 
-/** With the role of workers: how many of each kind stand where, those that ended since a moment among them. */
+/** Counts jobs by kind and status, including those that ended after `endedSince`. Needs the worker's database role. */
 export function countJobs(tx: Tx, endedSince: Date): Promise<JobsOfStatus[]> {
   return tx.query<JobsOfStatus[]>(
     `SELECT kind, status, count(*)::int AS count, min(changed_at) AS since FROM job
@@ -144,7 +144,7 @@ export function countJobs(tx: Tx, endedSince: Date): Promise<JobsOfStatus[]> {
   );
 }
 
-/** Files whose reading broke off, and previews that nobody applied: they hold what nobody needs any more. */
+/** Erases interrupted uploads, previews that were never applied, and ended jobs past their retention. */
 export async function eraseStaleJobs(tx: Tx, now: Date, idleSince: Date, doneSince: Date): Promise<number> {
   const erased = await tx.query<[unknown, number]>(
     `DELETE FROM job WHERE (status = 'reading' AND leased_until < $1) OR (status IN ('previewed', 'cancelled', 'failed') AND changed_at < $2)

@@ -1,13 +1,13 @@
-import { SERVICES_OF_THE_MESH } from '@safeguard/contracts';
+import { SERVICE_NAMES } from '@safeguard/contracts';
 import type { Role } from '@safeguard/contracts';
 
 export const JOB_STATUSES = ['queued', 'reading', 'previewed', 'applying', 'done', 'failed', 'cancelled'] as const;
 export type JobStatus = (typeof JOB_STATUSES)[number];
 
-export const WAITED_FOR = [...SERVICES_OF_THE_MESH, 'broker'] as const;
+export const WAITED_FOR = [...SERVICE_NAMES, 'broker'] as const;
 export type WaitedFor = (typeof WAITED_FOR)[number];
 
-/** Who asked for the work: it is done as this account, also after a restart. */
+/** The account that requested the job. The job runs as this account, even after a restart. */
 export interface JobCaller {
   readonly issuer: string;
   readonly userId: string;
@@ -31,6 +31,21 @@ export interface UpdateSummary {
   readonly missing: number;
 }
 
+export interface KeptColumns {
+  /** The facts with a column that can hold a danger, bar or court order. */
+  readonly dangers: readonly string[];
+  /** Digests of the titles of the columns that are mapped by position. */
+  readonly anchors: Readonly<Record<string, string>>;
+}
+
+/** How a file was read. This is stored for the source and reused for its next file. */
+export interface SourceReading {
+  readonly encoding?: string | undefined;
+  /** The column mappings and date order that the sender gave. */
+  readonly mapping?: object | undefined;
+  readonly columns?: KeptColumns | undefined;
+}
+
 export interface JobOptions {
   readonly mode?: ImportMode;
   readonly update?: UpdateSummary | undefined;
@@ -38,8 +53,11 @@ export interface JobOptions {
   readonly contentType: string;
   readonly idempotencyKey?: string;
   readonly warnings?: readonly string[];
-  /** Where the table stood in its file. */
+  /** Where the table was found in its file. */
   readonly layout?: { readonly sheet?: number; readonly headerRow: number; readonly encoding?: string } | undefined;
+  readonly reading?: SourceReading;
+  /** The update may contain a danger, bar or court order that is not applied to any case. */
+  readonly mayMissDanger?: boolean;
   readonly mappingDigest?: string | undefined;
   readonly caller?: JobCaller;
 }

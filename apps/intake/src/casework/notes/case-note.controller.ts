@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Param, Post } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,7 +7,6 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { AddedCaseNoteView, CaseNotesView, NewCaseNoteDto } from './case-note.dto.js';
 import { CaseNoteService } from './case-note.service.js';
 
-@ApiTags('notes')
 @Controller('api/returns/:caseRef/notes')
 export class CaseNoteController {
   constructor(private readonly notes: CaseNoteService) {}

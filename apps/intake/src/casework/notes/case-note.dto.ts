@@ -29,7 +29,7 @@ export class CaseNoteView {
   @ApiProperty({ format: 'date-time' }) recordedAt!: string;
   /** The author's account. */
   @ApiProperty() writtenBy!: string;
-  /** On a return, the author's organisation. */
+  /** The author's organisation, for a note on a return. */
   @ApiPropertyOptional() organisation?: string;
   /** null if the key that encrypted it is lost. */
   @ApiProperty({ type: String, nullable: true }) text!: string | null;

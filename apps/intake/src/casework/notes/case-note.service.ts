@@ -5,7 +5,7 @@ import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
 import { In } from 'typeorm';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import { seenCase } from '../../case/act/roles-on-case.service.js';
+import { requireVisibleCase } from '../../case/act/roles-on-case.service.js';
 import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
 import type { AddedCaseNoteView, CaseNotesView, NewCaseNoteDto } from './case-note.dto.js';
 import { CaseNote } from './case-note.entity.js';
@@ -22,17 +22,17 @@ export class CaseNoteService {
     private readonly clock: Clock,
   ) {}
 
-  /** `not-found` 404, `case-ended` 409, `invalid-fields` 422. */
+  /** Adds a note to a case. Throws 404 `not-found`, 409 `case-ended` or 422 `invalid-fields`. */
   add(caller: Caller, caseRef: string, { kind, text, ...dto }: NewCaseNoteDto): Promise<AddedCaseNoteView> {
     const now = this.clock.now();
     const happenedOn = dayOfNote(dto.happenedOn, now);
     const of = { caseRef, right: 'return.note' } as const;
     return this.cases.withKeys(caller, of, () =>
       this.transactions.answer(caller, async (tx) => {
-        // The lock keeps an erasure from passing a note that is being written.
+        // The lock prevents an erasure from missing a note that is being written.
         const { returnId } = await this.cases.lock(tx, caller, of);
         const noteId = newId();
-        const sealed = (await this.vault.vaultOf(returnId)).seal(`note:${noteId}`, text);
+        const sealed = (await this.vault.vaultOf(returnId)).encrypt(`note:${noteId}`, text);
         const { organisation, userId: writtenBy } = caller;
         await tx.getRepository(CaseNote).insert({ noteId, returnId, organisation, writtenBy, kind, happenedOn, recordedAt: now, sealed });
         await recordAudit(tx, { action: of.right, caller, subject: caseRef, detail: { noteId } }, now);
@@ -43,7 +43,7 @@ export class CaseNoteService {
 
   async list(caller: Caller, caseRef: string): Promise<CaseNotesView> {
     const notes = await this.transactions.run(caller, async (tx) => {
-      const { returnId, roles } = await seenCase(tx, caller, caseRef, 'return.read-notes');
+      const { returnId, roles } = await requireVisibleCase(tx, caller, caseRef, 'return.read-notes');
       await recordAudit(
         tx,
         { action: 'return.read-notes', caller, subject: caseRef, detail: { purpose: purposeOf(roles) } },
@@ -66,7 +66,7 @@ export class CaseNoteService {
         recordedAt: recordedAt.toISOString(),
         writtenBy,
         organisation,
-        text: unlessLost(() => vault.open(`note:${noteId}`, sealed)) ?? null,
+        text: unlessLost(() => vault.decrypt(`note:${noteId}`, sealed)) ?? null,
       })),
     };
   }

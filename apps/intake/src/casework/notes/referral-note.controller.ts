@@ -1,5 +1,5 @@
 import { Body, Controller, Get } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
@@ -8,7 +8,6 @@ import { ReferralAction, ReferralId } from '../../referral/referral-route.decora
 import { CaseNotesView, NewCaseNoteDto } from './case-note.dto.js';
 import { ReferralNoteService } from './referral-note.service.js';
 
-@ApiTags('notes')
 @Controller('api/referrals/:referralId')
 export class ReferralNoteController {
   constructor(private readonly notes: ReferralNoteService) {}

@@ -7,7 +7,7 @@ import { unlessLost } from '../../vault/identity-vault/identity-vault.service.js
 import type { CaseNotesView, NewCaseNoteDto } from './case-note.dto.js';
 import { dayOfNote } from './note-day.service.js';
 
-/** On a referral a note is a record of the file, so it is encrypted, joined, exported and erased with it. */
+/** Stores a note as a record of the referral, so that it is encrypted, joined, exported and erased with it. */
 @Injectable()
 export class ReferralNoteService {
   constructor(private readonly files: ReferralFiles) {}

@@ -10,7 +10,7 @@ interface Counted {
 
 export const untouched = (outcome: 'not-open' | 'missing'): Counted => ({ outcome, atOnce: 0, waiting: 0, conflicts: 0 });
 
-/** How a job lists a case: not at all if nothing changes. */
+/** Returns a case's entry in the job's list, or none if nothing changes. */
 export function outcomeOf(atOnce: readonly Change[], waiting: readonly Change[], suspends: boolean): Counted[] {
   if (atOnce.length + waiting.length === 0) return [];
   const conflicts = waiting.filter(({ isConflict }) => isConflict).length;

@@ -1,7 +1,7 @@
 import { comparable } from './register-fields.js';
 import type { Fields } from './register-fields.js';
 
-/** What a row's cells said at its last import. Names are digests too, because the presence of a field can be sensitive. */
+/** Digests of a row's cells at its last import. Field names are digests too, because the presence of a field can be sensitive. */
 export type CellDigests = Readonly<Record<string, string>>;
 
 /** Digests the cells of one row. Each includes the file number, so that equal values of two people do not look equal. */
@@ -25,8 +25,8 @@ export class CellDigester {
   }
 
   /**
-   * The digests after importing these fields. Columns that the file lacks keep theirs.
-   * @param emptied facts whose cell is empty now: if the old value comes back, it is a new event, such as a second court order
+   * Returns the digests after importing these fields. Columns that the file lacks keep theirs.
+   * @param emptied facts whose cell is now empty; if the old value returns, it is a new event, such as a second court order
    */
   after(before: CellDigests | null, fields: Fields, emptied: readonly string[] = []): CellDigests {
     const gone = new Set(before === null ? [] : emptied.map((field) => this.nameOf(field)));

@@ -1,16 +1,17 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, Problem, problemOf } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { CaseActService, changedSince } from '../../case/act/case-act.service.js';
-import type { Performed } from '../../case/act/case-act.service.js';
+import type { ActionResult } from '../../case/act/case-act.service.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { RevisionService } from '../../registration/revision/revision.service.js';
 import { REVISING } from './case-update.service.js';
 import { ComparedCases } from './compared-cases.service.js';
-import { fieldsIn } from './plan-update.js';
+import { fieldsIn, isAnotherPerson } from './plan-update.js';
 import { nameableFacts, OTHER, patchOf } from './register-fields.js';
 import type { ChangeDecisionDto, DecidedCasesView, DecidedCaseView, DecidedChangesDto } from './register-sync.dto.js';
 import { SyncAlertService } from './sync-alert.service.js';
@@ -34,19 +35,21 @@ export class ChangeDecisionService {
     private readonly alerts: SyncAlertService,
   ) {}
 
-  /** Each case is decided in its own transaction, so one that is refused does not stop the others. */
+  /** Decides each case in its own transaction, so that a rejected case does not block the others. */
   async decide(caller: Caller, { decision, cases }: ChangeDecisionDto): Promise<DecidedCasesView> {
     const items: DecidedCaseView[] = [];
     for (const decided of cases) {
       const of = { caseRef: decided.caseRef, revision: decided.revision, right: RIGHT } as const;
       const act = (tx: Tx) =>
-        this.cases.performWithin(tx, caller, of, (_, standing, now) => this.decideOne(tx, { caller, decision, decided, standing, now }));
+        this.cases.performWithin(tx, caller, of, (_, snapshot, now) =>
+          this.decideOne(tx, { caller, decision, decided, standing: snapshot, now }),
+        );
       const problem = await this.cases
         .withKeys(
           caller,
           of,
           () => this.transactions.run(caller, act),
-          (tx, standing) => this.cases.travellers(tx, standing),
+          (tx, snapshot) => this.cases.travellers(tx, snapshot),
         )
         .then(() => null, refusalOf);
       items.push({ caseRef: decided.caseRef, problem });
@@ -57,25 +60,27 @@ export class ChangeDecisionService {
     });
   }
 
-  private async decideOne(tx: Tx, { caller, decision, decided, standing, now }: Deciding): Promise<Performed<object>> {
-    const compared = (await this.compared.open(tx, [standing.returnId])).get(standing.returnId);
-    if (compared?.version !== decided.version) throw changedSince(standing);
+  private async decideOne(tx: Tx, { caller, decision, decided, standing: snapshot, now }: Deciding): Promise<ActionResult<object>> {
+    const compared = (await this.compared.load(tx, [snapshot.returnId])).get(snapshot.returnId);
+    if (compared?.version !== decided.version) throw changedSince(snapshot);
     const chosen = compared.earlier.filter(({ field }) => decided.fields.includes(field));
     const isAccepted = decision === 'accept' && chosen.length > 0;
     if (isAccepted && chosen.some(({ field }) => field === OTHER)) throw new FieldProblems([BY_HAND]);
+    if (isAccepted && isAnotherPerson(compared.file, chosen, dayOf(now)))
+      throw new Problem('another-person', 409, 'An import never replaces the person. A senior officer can do so on the case.');
     const patch = patchOf(compared.file, fieldsIn(chosen), chosen[0]?.source ?? '');
-    const { alerts = [] } = isAccepted ? await this.revisions.change(tx, caller, standing, REVISING, patch, now) : {};
+    const { alerts = [] } = isAccepted ? await this.revisions.change(tx, caller, snapshot, REVISING, patch, now) : {};
     await this.compared.store(
       tx,
       compared,
       compared.earlier.filter((change) => !chosen.includes(change)),
     );
     const detail = { decision, changes: chosen.length, conflicts: chosen.filter(({ isConflict }) => isConflict).length };
-    await recordAudit(tx, { action: RIGHT, caller, subject: standing.caseRef, detail }, now);
+    await recordAudit(tx, { action: RIGHT, caller, subject: snapshot.caseRef, detail }, now);
     if (decision === 'decline' && chosen.length > 0) {
       const fields = chosen.map(({ field }) => field);
       const declined = [...nameableFacts(fields), ...fields.filter((field) => field === 'travelWindow')];
-      await this.acts.record(tx, standing, { kind: 'decline-import', caller, right: RIGHT, payload: { declined } });
+      await this.acts.record(tx, snapshot, { kind: 'decline-import', caller, right: RIGHT, payload: { declined } });
     }
     return { result: {}, alerts };
   }
@@ -89,7 +94,7 @@ interface Deciding {
   readonly now: Date;
 }
 
-/** A refusal is about this case. A failure is not, and fails the request. */
+/** Returns a rejection as this case's problem. An unexpected failure is rethrown and fails the whole request. */
 function refusalOf(error: unknown): object {
   const problem = problemOf(error);
   if (!(error instanceof Problem) && problem.status >= 500) throw error;

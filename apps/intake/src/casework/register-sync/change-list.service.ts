@@ -57,7 +57,7 @@ function pageOf<T extends { readonly returnId: string }>(found: readonly T[], li
   return { rows: found.slice(0, limit), next: last === undefined ? null : encodeCursor([last.returnId]) };
 }
 
-/** Shows changes with both values: those of a preview, and those that wait. They may name the person, so each case is audited. */
+/** Lists previewed and waiting changes with their old and new values. They may name the person, so each case's read is audited. */
 @Injectable()
 export class ChangeListService {
   constructor(
@@ -93,7 +93,7 @@ export class ChangeListService {
     const page = { caseRef, after: afterOf(cursor), limit: limit + 1 };
     return this.transactions.run(caller, async (tx) => {
       const { rows, next } = pageOf(await listWaiting(tx, caller.organisation, page), limit);
-      const cases = await this.compared.open(
+      const cases = await this.compared.load(
         tx,
         rows.map(({ returnId }) => returnId),
       );
@@ -106,7 +106,7 @@ export class ChangeListService {
         const changes = stillWaiting(compared.file, compared.earlier, today);
         const [since] = changes.map(({ receivedAt }) => receivedAt).sort();
         const anotherPerson = isAnotherPerson(compared.file, changes, today);
-        // Officers have entered all of them by hand meanwhile.
+        // Drops the waiting changes if officers have meanwhile entered all of them by hand.
         if (since === undefined) await dropWaiting(tx, returnId, shown.version);
         else
           items.push({
@@ -139,9 +139,9 @@ export class ChangeListService {
   /** Plans the rows again, so that the job keeps no copy of a case's values. */
   private async planned(tx: Tx, { organisation }: Caller, jobId: string, listed: readonly ListedJobCase[]): Promise<Map<string, Planned>> {
     const numbers = listed.flatMap(({ row }) => row ?? []);
-    const rows = await this.staged.open(organisation, jobId, await stagedUpdates(tx, jobId, numbers.length, numbers));
+    const rows = await this.staged.decrypt(organisation, jobId, await stagedUpdates(tx, jobId, numbers.length, numbers));
     const numbered = await this.staged.casesOf(tx, organisation, rows);
-    const cases = await this.compared.open(
+    const cases = await this.compared.load(
       tx,
       [...numbered.values()].map(({ returnId }) => returnId),
     );

@@ -1,5 +1,4 @@
-import { isPersonOnFile } from '../../person/facts/same-person.js';
-import { isSmallCorrection } from '../../person/facts/small-correction.js';
+import { keepsPerson } from '../../person/facts/small-correction.js';
 import type { Hint } from '../../registration/create/registration-rows.js';
 import type { CaseFile } from '../../registration/revision/next-revision.js';
 import type { CellDigester, CellDigests } from './cell-digests.js';
@@ -17,7 +16,10 @@ export interface UpdateRow {
   /** Facts that have a column in the file and no value in this row. */
   readonly emptied: readonly string[];
   readonly hints: readonly Hint[];
-  /** Null if another cell of the row is refused. Then only its protective changes count. */
+  /**
+   * The row's digest. Null if any cell of the row is rejected, in which case only the row's protective changes apply. Empty if several rows
+   * were merged.
+   */
   readonly rowDigest: string | null;
   /** The whole row equals its last import, which an earlier release made without cell digests. */
   readonly isSame: boolean;
@@ -28,7 +30,7 @@ export interface Change {
   readonly value: unknown;
   /** The case's value when the change arrived; undefined if it had none. */
   readonly was?: unknown;
-  /** The case does not have the value that the register last sent, or nothing says what that was. */
+  /** True if the case's value differs from the value that the register last sent, or if the last sent value is unknown. */
   readonly isConflict: boolean;
 }
 
@@ -48,7 +50,7 @@ export function changedCells({ fields, isSame }: UpdateRow, before: CellDigests 
   return isSame ? {} : Object.fromEntries(Object.entries(fields).filter(([field, value]) => !digester.had(before, field, value)));
 }
 
-/** Decides what a row does to its case. `earlier` are the changes that already wait. */
+/** Plans how a row changes its case. `earlier` lists the changes that are already pending. */
 export function planUpdate(
   row: UpdateRow,
   { file, before, earlier }: { readonly file: CaseFile; readonly before: CellDigests | null; readonly earlier: readonly Change[] },
@@ -56,36 +58,41 @@ export function planUpdate(
 ): UpdatePlan {
   const onCase = fieldsOfCase(file);
   const changed = changedCells(row, before, digester);
-  const isNews = (field: string, value: unknown): boolean => {
+  const differsFromCase = (field: string, value: unknown): boolean => {
     if (field === HINTS || (field === 'ageBand' && onCase['birthDate'] !== undefined)) return false;
     return row.hinted.includes(field) && onCase[field] === undefined ? false : !isSameValue(field, value, onCase[field]);
   };
   const isConflict = (field: string): boolean => {
-    // The register's previous value still waits, so the case cannot have it.
+    // If the register's previous value is still waiting for an officer, the case cannot have that value yet.
     const waiting = earlier.find((change) => change.field === field);
     if (waiting !== undefined && isSameValue(field, waiting.was, onCase[field])) return waiting.isConflict;
     return before === null || field === OTHER || (onCase[field] !== undefined && !digester.had(before, field, onCase[field]));
   };
   const changes = Object.entries(changed)
     .map(([field, value]) => [field, completed(field, value, onCase[field])] as const)
-    .filter(([field, value]) => isNews(field, value))
+    .filter(([field, value]) => differsFromCase(field, value))
     .map(([field, value]) => ({ field, value, was: onCase[field], isConflict: isConflict(field) }));
   const atOnce = changes.filter(({ field, value }) => isProtective(field, value, onCase));
   const unread = changes.filter(({ field }) => row.unread?.[field] !== undefined && mayBeProtective(field, onCase));
   if (row.rowDigest === null) return { atOnce, unread, waiting: [], handled: fieldsIn([...atOnce, ...unread]) };
-  return { atOnce, unread, waiting: changes.filter((change) => !atOnce.includes(change)), handled: changed };
+  return {
+    atOnce,
+    unread,
+    waiting: changes.filter((change) => !atOnce.includes(change) && row.unread?.[change.field] === undefined),
+    handled: changed,
+  };
 }
 
 /** Whether accepting these changes would make the principal somebody else. */
 export function isAnotherPerson(file: CaseFile, changes: readonly Change[], today: string): boolean {
   const [personRef, identity] = [principalOf(file), identityWith(file, fieldsIn(changes))];
   const [onFile, first] = [file.identities.get(personRef), file.beforeCorrection.get(personRef)];
-  return !isPersonOnFile(onFile, identity, first?.names) && !isSmallCorrection(onFile, identity, today, first);
+  return !keepsPerson(onFile, identity, today, first);
 }
 
 /**
- * Waiting changes as they relate to the case now. One that the case has meanwhile is left out, and one whose field an officer has edited
- * since is a conflict. If the row seems to be about another person, all of them are.
+ * Returns the waiting changes, compared with the current case. A change that the case already has is dropped, and a change whose field was
+ * edited since is a conflict. If the row seems to concern another person, all its changes are conflicts.
  */
 export function stillWaiting<C extends Change>(file: CaseFile, changes: readonly C[], today: string): C[] {
   const onCase = fieldsOfCase(file);

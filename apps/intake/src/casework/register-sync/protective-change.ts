@@ -5,7 +5,7 @@ import { valuesOf } from '../imports/fact-values.js';
 import { isFact } from './register-fields.js';
 import type { Fields } from './register-fields.js';
 
-/** Adverse values that `WARNINGS` lacks, because no evidence answers them. */
+/** Adverse values that `WARNINGS` does not list, because no evidence can address them. */
 const ALSO_ADVERSE: Readonly<Record<string, readonly string[]>> = {
   detained: ['yes'],
   entryBan: ['yes'],
@@ -16,11 +16,14 @@ const ALSO_ADVERSE: Readonly<Record<string, readonly string[]>> = {
   disclosureToOrigin: ['without-consent'],
 };
 
-/** Their adverse value also settles a safeguard: the person's choice of visits or disclosure, and statelessness (SG-47, SG-48). */
-const TWO_SIDED = ['monitoringChoice', 'shareWithOriginAuthorities', 'stateless'];
+/**
+ * Facts whose adverse value also closes a safeguard: the person's choice on visits or disclosure, statelessness (SG-47, SG-48), and a
+ * destination other than the person's own country (SG-09, SG-52).
+ */
+const TWO_SIDED = ['monitoringChoice', 'shareWithOriginAuthorities', 'stateless', 'ownCountry'];
 
-/** 0 reassuring or unknown, 1 mild, 2 adverse, 3 a bar or a grave danger. */
-function weightOf(name: string, value: unknown): number {
+/** Returns 0 for a reassuring or unknown value, 1 for mild, 2 for adverse, and 3 for a bar or grave danger. */
+export function weightOf(name: string, value: unknown): number {
   if (typeof value !== 'string') return 0;
   const statement = { name, value, companion: null };
   if (isFullyGrave(statement)) return 3;
@@ -36,9 +39,9 @@ export function isProtective(field: string, value: unknown, onCase: Fields): boo
   const current = onCase[field];
   const weight = weightOf(field, value);
   if (weight <= weightOf(field, current) || TWO_SIDED.includes(field)) return false;
-  // A claim that another State takes over bars less than protection does.
+  // An asylum claim that is transferred to another State is a weaker bar than granted protection.
   if (field === 'asylumStatus' && current === 'protected' && onCase['responsibleStateTransfer'] === 'yes') return false;
-  // A mild value may bar less than an unknown one.
+  // A mild value may block less than an unknown value, so it is protective only if the case already has a value.
   return weight > 1 || current !== undefined;
 }
 

@@ -7,14 +7,14 @@ import type { Hint } from '../../registration/create/registration-rows.js';
 import type { CaseFile } from '../../registration/revision/next-revision.js';
 import { NO_PATCH } from '../../registration/revision/read-patch.js';
 import type { ReturnPatch } from '../../registration/revision/read-patch.js';
-import type { Identity, PersonName, PersonNumber } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity, PersonName, PersonNumber } from '../../vault/identity-vault/encrypted-values.js';
 
 /** Values by field: a fact, `travelWindow`, `ageBand`, a part of the principal's identity, or `other`. Empty cells are left out. */
 export type Fields = Readonly<Record<string, unknown>>;
 
 /** Accompanying persons, evidence, services and places of risk in a JSON line. An officer enters changes to them by hand. */
 export const OTHER = 'other';
-/** Stands for the row's hints, which are added to the case without acceptance. */
+/** The field for the row's hints, which are added to the case without an officer's acceptance. */
 export const HINTS = 'hints';
 
 interface IdentityField {
@@ -44,7 +44,10 @@ const plainField = (part: 'birthDate' | 'birthPlace'): IdentityField => ({
   write: (identity, value) => ({ ...identity, [part]: value }),
 });
 
-/** A register knows one name and one number of each kind. Writing one keeps the aliases and other numbers that officers entered. */
+/**
+ * A register holds only one name and one number of each kind. Writing a name or number preserves the aliases and other numbers that
+ * officers entered.
+ */
 const IDENTITY_FIELDS: Readonly<Record<string, IdentityField>> = {
   name: {
     read: ({ names }) => officialOf(names)[0],
@@ -64,7 +67,7 @@ const IDENTITY_FIELDS: Readonly<Record<string, IdentityField>> = {
 
 const FACT_FIELDS: ReadonlySet<string> = new Set(FACT_NAMES);
 export const isFact = (field: string): field is FactName => FACT_FIELDS.has(field);
-/** The facts that a case's history may name. Not even the name of a disclosure is stored unencrypted. */
+/** The facts that a case's history may name. Disclosures are excluded, because not even their names are stored unencrypted. */
 export const nameableFacts = (fields: readonly string[]): FactName[] =>
   fields.filter(isFact).filter((fact) => FACTS[fact].kind !== 'disclosure');
 export const isIdentityField = (field: string): boolean => Object.hasOwn(IDENTITY_FIELDS, field);
@@ -75,8 +78,8 @@ const filled = (fields: Fields): Fields =>
 const identityFields = (identity: Identity = {}): Fields =>
   Object.fromEntries(Object.entries(IDENTITY_FIELDS).map(([field, { read }]) => [field, read(identity)]));
 
-/** The facts to which a row gives a reassuring `no`. It may be a box that nobody ticked, so it is a hint and no finding. */
-export const hintedNoes = ({ facts }: ReturnInput, hints: readonly Hint[]): string[] =>
+/** Returns the facts for which a row has a reassuring `no`. It may be a box that nobody ticked, so it is only a hint. */
+export const factsWithHintedNo = ({ facts }: ReturnInput, hints: readonly Hint[]): string[] =>
   hints.flatMap(({ fact, says }) => (says === 'no' && isFact(fact) && !(fact in facts) ? [fact] : []));
 
 export function fieldsOfRow(input: ReturnInput, hints: readonly Hint[]): Fields {
@@ -84,7 +87,7 @@ export function fieldsOfRow(input: ReturnInput, hints: readonly Hint[]): Fields 
   const principal = persons.find(({ role }) => role === 'principal');
   const other = [persons.filter((person) => person !== principal), evidence, addedServices, placesOfRisk];
   return filled({
-    ...Object.fromEntries(hintedNoes(input, hints).map((fact) => [fact, 'no'])),
+    ...Object.fromEntries(factsWithHintedNo(input, hints).map((fact) => [fact, 'no'])),
     ...facts,
     travelWindow,
     ageBand: principal?.ageBand,
@@ -106,7 +109,7 @@ export function fieldsOfCase(file: CaseFile): Fields {
   });
 }
 
-/** A value as an officer reads it. Facts stay coded, for the console to translate. */
+/** Formats a value for an officer. Facts stay coded, for the console to translate. */
 export function shownValue(field: string, value: unknown): unknown {
   if (value === undefined || field === OTHER) return null;
   if (field === 'name') {
@@ -116,7 +119,7 @@ export function shownValue(field: string, value: unknown): unknown {
   return field === 'passportNumber' || field === 'identityNumber' ? (value as PersonNumber).number : value;
 }
 
-/** The same text for every spelling of a value: the order of a list, capitals, spaces and punctuation do not count. */
+/** Normalises a value for comparison, ignoring list order, capitals, spaces and punctuation. */
 export function comparable(field: string, value: unknown): string {
   const textOf = (part: unknown): string => {
     if (typeof part === 'object' && part !== null) return JSON.stringify(part, Object.keys(part).sort());
@@ -130,14 +133,14 @@ export function comparable(field: string, value: unknown): string {
 
 export const isSameValue = (field: string, one: unknown, other: unknown): boolean => comparable(field, one) === comparable(field, other);
 
-/** A name is read from several cells, and an empty one must not erase its part. */
+/** Fills a name's missing parts from the case, because an empty cell must not erase that part of the name. */
 export function completed(field: string, value: unknown, current: unknown): unknown {
   if (field !== 'name' || current === undefined) return value;
   const [stated, onCase] = [value as PersonName, current as PersonName];
   return stated.full === undefined && onCase.full === undefined ? { ...onCase, ...stated } : value;
 }
 
-/** The principal's identity with these fields; undefined if none of them is part of it. */
+/** Returns the principal's identity with these fields applied, or undefined if none of them is an identity field. */
 export function identityWith(file: CaseFile, fields: Fields): Identity | undefined {
   const written = Object.entries(fields).filter(([field]) => isIdentityField(field));
   if (written.length === 0) return undefined;
@@ -145,7 +148,7 @@ export function identityWith(file: CaseFile, fields: Fields): Identity | undefin
   return written.reduce((identity, [field, value]) => IDENTITY_FIELDS[field]?.write(identity, value as never) ?? identity, onFile);
 }
 
-/** The change that writes these fields. `correctionOnly` makes the revision refuse to replace the person. */
+/** Builds the patch that writes these fields. `correctionOnly` prevents the revision from replacing the person. */
 export function patchOf(file: CaseFile, fields: Fields, source: string): ReturnPatch {
   const { travelWindow, ageBand, ...rest } = fields as { travelWindow?: TravelWindow; ageBand?: string };
   const identity = identityWith(file, fields);

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Header, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -15,8 +15,7 @@ import {
   WaitingChangesQuery,
 } from './register-sync.dto.js';
 
-/** What imports with `mode=update` change, and the officer's decision on it. */
-@ApiTags('imports')
+/** Shows what imports with `mode=update` change, and takes officers' decisions on those changes. */
 @Controller('api')
 export class RegisterSyncController {
   constructor(
@@ -24,7 +23,10 @@ export class RegisterSyncController {
     private readonly decisions: ChangeDecisionService,
   ) {}
 
-  /** The cases that an update changes, leaves alone or lacks. A preview also shows each change with both values. */
+  /**
+   * Lists the cases that an update changes or skips, and the cases missing from its file. A preview also shows the current and proposed
+   * value of each change.
+   */
   @Get('jobs/intake/:jobId/cases')
   @Header('cache-control', 'no-store')
   @Allows('return.read-import-changes')
@@ -34,7 +36,7 @@ export class RegisterSyncController {
     return this.lists.ofJob(caller, jobId, query);
   }
 
-  /** The authority's open cases with changes that wait for an officer. */
+  /** Lists the authority's open cases with changes that wait for an officer. */
   @Get('returns/imports/changes')
   @Header('cache-control', 'no-store')
   @Allows('return.read-import-changes')
@@ -44,7 +46,7 @@ export class RegisterSyncController {
     return this.lists.waiting(caller, query);
   }
 
-  /** Accepts or declines waiting changes of up to 100 cases. The answer gives a problem for each case that was left unchanged. */
+  /** Accepts or declines waiting changes of up to 100 cases. The response includes a problem for each case that was left unchanged. */
   @Post('returns/imports/changes/decisions')
   @HttpCode(200)
   @Allows('return.decide-import')

@@ -21,7 +21,7 @@ export async function storeSyncs(tx: Tx, { organisation, source }: Source, syncs
   );
 }
 
-/** With the worker's role. Each silence is returned once. */
+/** Returns the sources whose updates are overdue, once per outage. Needs the worker's database role. */
 export async function takeOverdue(tx: Tx, now: Date): Promise<Source[]> {
   const [rows] = await tx.query<[Source[], number]>(
     'UPDATE register_sync SET overdue_at = NULL WHERE overdue_at <= $1 RETURNING organisation, source',

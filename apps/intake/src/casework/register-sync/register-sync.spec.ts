@@ -2,12 +2,17 @@ import { randomUUID } from 'node:crypto';
 import { DAY_MS, HOUR_MS } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { declareTopology } from '@safeguard/messaging';
+import type { Tx } from '@safeguard/persistence';
 import { workbookOf } from '@safeguard/testing';
 import { XLSX_TYPE } from '@safeguard/uploads';
+import fc from 'fast-check';
 import readXlsx from 'read-excel-file/node';
 import { Probe } from '../../../../../libs/messaging/test/harness.js';
 import { as, baseline, http, intake, patch, registered, rows, setUpReturns, viewOf } from '../../../test/returns-setup.js';
+import { numberKey } from '../imports/file-numbers.js';
+import { likenessOf } from './row-person.js';
 import { overdueAt, withSync } from './sync-rhythm.js';
+import { stagedUpdates } from './update.queries.js';
 
 setUpReturns();
 let probe: Probe;
@@ -37,10 +42,13 @@ const csvOf = (table: readonly Row[]): string => {
   const titles = [...new Set(table.flatMap(Object.keys))];
   return [titles, ...table.map((row) => titles.map((title) => row[title] ?? ''))].map((cells) => cells.join(',')).join('\n');
 };
-async function preview(file: readonly Row[] | string | Buffer, { mode = 'update', type = 'text/csv' } = {}) {
+async function preview(
+  file: readonly Row[] | string | Buffer,
+  { mode = 'update', type = 'text/csv', mapping = undefined as object | undefined } = {},
+) {
   const { status, body } = await http
     .post('/api/returns/imports')
-    .query({ source, mode })
+    .query({ source, mode, ...(mapping && { mapping: JSON.stringify(mapping) }) })
     .set({ ...(await as('olga.officer')), 'content-type': type })
     .serialize((bytes) => bytes)
     .send(Array.isArray(file) ? csvOf(file) : (file as string));
@@ -78,7 +86,7 @@ const historyOf = async (caseRef: string, kind: string) =>
   (await get(`/returns/${caseRef}/timeline`)).body.entries.filter((entry) => entry.kind === kind).map(({ changed }) => changed);
 const refusalsOf = async ({ jobId }) => (await get(`/jobs/intake/${jobId}/refusals`)).body.items.map(({ rule }) => rule);
 const alerts = async (type: 'raised' | 'cleared', code: string) =>
-  (await intake.said(`attention.${type}`)).map(({ body }) => body).filter(({ dedupeKey }) => String(dedupeKey).startsWith(code));
+  (await intake.sentMessages(`attention.${type}`)).map(({ body }) => body).filter(({ dedupeKey }) => String(dedupeKey).startsWith(code));
 const close = async (caseRef: string) => {
   const closed = await post(
     `/returns/${caseRef}/closing`,
@@ -96,7 +104,7 @@ const transfer = async (caseRef: string) => {
 };
 
 describe('an update', () => {
-  test('applies a court order at once and leaves the rest to an officer, with one alert for the file', async () => {
+  test('applies a court order at once and leaves other changes for an officer to decide, with one alert for the file', async () => {
     const first = ['R-1', 'R-2'].map((fileNumber) => ({ fileNumber, destinationCountry: 'AL', escortType: 'none' }));
     await sync(first);
     const [one, two] = [await caseRefOf('R-1'), await caseRefOf('R-2')];
@@ -120,14 +128,14 @@ describe('an update', () => {
       { caseRef: null, audience: [{ role: 'officer', organisation: 'authority-north' }] },
     ]);
 
-    await intake.forget();
+    await intake.clearMessages();
     expect(await decide('accept', [one, two])).toEqual([null, null]);
     expect(await viewOf(one)).toMatchObject({ revision: 3, hasWaitingChanges: false, facts: { escortType: 'social' } });
     expect((await viewOf(two)).travelWindow).toEqual({ earliest: '2027-02-03', latest: '2027-02-03' });
     expect(await alerts('cleared', 'AL-89')).toHaveLength(1);
   });
 
-  test('counts only changed cells, marks what an officer contradicts, and does not repeat a declined change', async () => {
+  test('counts only changed cells, marks conflicts with an officer’s edits, and does not repeat a declined change', async () => {
     const { row, caseRef } = await imported({ escortType: 'none', yearsAway: '2', travelDocument: 'valid' });
     await edit(caseRef, { escortType: 'medical', yearsAway: 5 });
     await sync([{ ...row, yearsAway: '3', travelDocument: 'emergency' }]);
@@ -145,7 +153,7 @@ describe('an update', () => {
     expect((await viewOf(caseRef)).facts).toMatchObject({ escortType: 'medical', yearsAway: 5, travelDocument: 'valid' });
   });
 
-  test('replaces a waiting value without a conflict, and drops it when the register goes back', async () => {
+  test('replaces a waiting value without a conflict, and drops the change when the register reverts to the old value', async () => {
     const { row, caseRef } = await imported({ yearsAway: '2' });
     for (const yearsAway of ['3', '4']) await sync([{ ...row, yearsAway }]);
     expect(await changesOf(caseRef)).toEqual([['yearsAway', 2, 4, false]]);
@@ -153,7 +161,7 @@ describe('an update', () => {
     expect((await viewOf(caseRef)).hasWaitingChanges).toBe(false);
   });
 
-  test('applies a danger from a refused row, and one that does not contradict the case beside one that does', async () => {
+  test('applies a danger from a rejected row, even if another change in it contradicts the case', async () => {
     const { row, caseRef } = await imported({ proceedings: 'concluded' });
     const job = await sync([{ ...row, destinationCountry: 'Atlantis', threatsReceived: 'yes', presenceNeeded: 'yes', yearsAway: '3' }]);
     expect([job.rows.refused, job.update.atOnce]).toEqual([1, 1]);
@@ -161,7 +169,7 @@ describe('an update', () => {
     expect(await changesOf(caseRef)).toEqual([['presenceNeeded', null, 'yes', true]]);
   });
 
-  test('stops the return once for a changed cell that may be a court order and cannot be read', async () => {
+  test('stops the return once if a changed cell is unreadable and may contain a court order', async () => {
     const { row, caseRef } = await imported({ 'Interim measure': 'no', escortType: 'none' });
     expect((await sync([{ ...row, escortType: 'see file' }])).update.changed).toBe(0);
     const file = [{ ...row, 'Interim measure': 'Rule 39 granted 3 Jan' }];
@@ -193,7 +201,7 @@ describe('an update', () => {
     expect((await viewOf(caseRef)).stops).toHaveLength(1);
   });
 
-  test('says in the history what came from the register and what was declined, and lists the source as used', async () => {
+  test('records the register’s changes and declined ones in the history, and lists the source as used', async () => {
     const { row, caseRef } = await imported({ yearsAway: '2' });
     await sync([{ ...row, interimMeasure: 'yes', yearsAway: '3' }]);
     await decide('decline', [caseRef]);
@@ -203,7 +211,7 @@ describe('an update', () => {
     expect((await get('/returns/imports/mappings', 'oskar.officer')).body.sources).not.toContain(source);
   });
 
-  test('tells a case that is being assessed from one that a court order blocks', async () => {
+  test('distinguishes a case that is being assessed from one that a court order blocks', async () => {
     const first = ['R-1', 'R-2'].map((fileNumber) => ({ fileNumber, destinationCountry: 'AL' }));
     await sync(first);
     const { jobId } = await sync([
@@ -218,7 +226,7 @@ describe('an update', () => {
     });
   });
 
-  test('reads a column of court orders in which another row’s cell is not understood', async () => {
+  test('applies a court order even if another row’s cell in the same column is unreadable', async () => {
     const { row } = await imported();
     const file = [
       { ...row, 'Interim measure': 'yes' },
@@ -227,7 +235,7 @@ describe('an update', () => {
     expect(await preview(file)).toMatchObject({ rows: { refused: 1 }, update: { atOnce: 1 } });
   });
 
-  test('lifts nothing: an empty cell and a missing row erase nothing, and a “no” follows the rules for editing', async () => {
+  test('removes no protection: an empty cell or missing row erases nothing, and a “no” follows the rules for editing', async () => {
     const { row, caseRef } = await imported({ interimMeasure: 'yes' });
     await sync([{ ...row, interimMeasure: '', destinationCountry: '' }]);
     const { jobId } = await sync([{ fileNumber: 'R-2', destinationCountry: 'AL' }]);
@@ -243,7 +251,7 @@ describe('an update', () => {
     expect(await alerts('raised', 'AL-37')).toHaveLength(1);
   });
 
-  test('applies a second court order after the first was emptied, but not an unchanged one that an officer has lifted', async () => {
+  test('applies a new court order after the cell was emptied, but not an unchanged order that an officer has lifted', async () => {
     const { row, caseRef } = await imported({ interimMeasure: 'yes' });
     await edit(caseRef, { interimMeasure: 'no' }, 'sara.senior');
     await sync([{ fileNumber: 'R-1', yearsAway: '2' }]);
@@ -252,7 +260,7 @@ describe('an update', () => {
     expect((await sync([row])).update.atOnce).toBe(1);
   });
 
-  test('finds a case that was registered by hand, where every difference is a conflict', async () => {
+  test('finds a case that was registered by hand, and treats every difference as a conflict', async () => {
     const { caseRef } = await registered(baseline({ externalReferences: [{ system: 'file', number: 'H-1' }] }));
     const row = { fileNumber: 'H-1', destinationCountry: 'AL', yearsAway: '9', asylumStatus: 'pending' };
     expect(await sync([row])).toMatchObject({ rows: { known: 1, applied: 0 }, update: { atOnce: 1, waiting: 1, conflicts: 1 } });
@@ -260,13 +268,19 @@ describe('an update', () => {
     expect([await caseRefOf('H-1'), (await sync([row])).update.changed]).toEqual([caseRef, 0]);
   });
 
-  test('gives a case of an earlier release its cell digests from an unchanged row', async () => {
+  test('stores cell digests from an unchanged row for a case that an earlier release imported', async () => {
     const { row, caseRef } = await imported({ yearsAway: '2', escortType: 'none' });
     await rows('UPDATE external_reference SET cell_digests = NULL WHERE system = $1', [source]);
     await edit(caseRef, { escortType: 'social' });
     expect((await sync([row])).update.changed).toBe(0);
     await sync([{ ...row, yearsAway: '3' }]);
     expect(await changesOf(caseRef)).toEqual([['yearsAway', 2, 3, false]]);
+  });
+
+  test('an officer accepts a birth date with one other digit, also on a case without a document', async () => {
+    const { row, caseRef } = await imported({ prs_FirstName: 'Liri', prs_SecondName: 'Invented', prs_Birthdate: '1998-10-27' });
+    await sync([{ ...row, prs_Birthdate: '1998-10-21' }]);
+    expect(await decide('accept', [caseRef])).toEqual([null]);
   });
 
   test('corrects an identity, and never replaces the person, not even for a senior officer', async () => {
@@ -279,11 +293,12 @@ describe('an update', () => {
     expect(await identity()).toMatchObject(corrected);
     await sync([{ ...row, prs_FirstName: 'Mirela', prs_SecondName: 'Madeup', yearsAway: '3' }]);
     expect(await waitingFor(caseRef)).toMatchObject({ anotherPerson: true, changes: [{ conflict: true }, { conflict: true }] });
+    expect(await decide('accept', [caseRef])).toEqual(['/problems/another-person']);
     expect(await decide('accept', [caseRef], 'sara.senior')).toEqual(['/problems/another-person']);
     expect(await identity()).toMatchObject(corrected);
   });
 
-  test('leaves refused and closed cases alone, also if they end after the preview', async () => {
+  test('does not change refused or closed cases, even if they end after the preview', async () => {
     const first = ['R-1', 'R-2'].map((fileNumber) => ({ fileNumber, destinationCountry: 'AL' }));
     await sync(first);
     const [closed, refused] = [await caseRefOf('R-1'), await caseRefOf('R-2')];
@@ -299,14 +314,14 @@ describe('an update', () => {
     expect(await viewOf(refused)).toMatchObject({ state: 'refused', revision: 1 });
   });
 
-  test('refuses rows without a number, a number given twice, and the number of a transferred case', async () => {
+  test('rejects rows without a number, a duplicate number, and the number of a transferred case', async () => {
     const { row, caseRef } = await imported();
     expect(await refusalsOf(await preview([row, row, { destinationCountry: 'AL' }]))).toEqual(['duplicate-number', 'number-required']);
     await transfer(caseRef);
     expect(await refusalsOf(await preview([row]))).toEqual(['case-transferred']);
   });
 
-  test('sees no change in a register that is saved in another form', async () => {
+  test('finds no change in a register that is saved in another format', async () => {
     const { row } = await imported({
       prs_SecondName: 'Invented',
       prs_Birthdate: '1998-10-27',
@@ -323,7 +338,14 @@ describe('an update', () => {
     expect(await sync(JSON.stringify({ ...row, yearsAway: 2 }), { type: 'application/x-ndjson' })).toMatchObject(unchanged);
   });
 
-  test('tells an officer of changed companions in a JSON line, which are entered by hand', async () => {
+  test('is read in the encoding that was chosen for its source', async () => {
+    const file = Buffer.from(csvOf([{ fileNumber: 'MÜ-1', prs_FirstName: 'Zoë', destinationCountry: 'AL' }]), 'latin1');
+    await sync(file, { type: 'text/csv; charset=windows-1252' });
+    await sync([{ fileNumber: 'R-2', destinationCountry: 'AL' }]);
+    expect((await preview(file)).rows).toMatchObject({ known: 1, refused: 0 });
+  });
+
+  test('reports changed companions in a JSON line, for an officer to enter by hand', async () => {
     const line = (persons: object[]) => JSON.stringify({ externalReferences: [{ system: 'file', number: 'J-1' }], persons });
     await sync(line([{ role: 'principal' }]), { type: 'application/jsonl' });
     await sync(line([{ role: 'principal' }, { role: 'accompanying', relation: 'child', ageBand: '0-11' }]), { type: 'application/jsonl' });
@@ -353,12 +375,179 @@ describe('an update', () => {
   });
 });
 
+describe('a court order in an update', () => {
+  const TITLES = ['File number', 'Family name', 'Given name', 'Date of birth', 'Destination', 'Interim measure'];
+  const PEOPLE = [
+    ['004101', 'Invented', 'Drita', '1991-03-24', 'Albania', 'no'],
+    ['004102', 'Madeup', 'Mirela', '1988-11-02', 'Moldova', 'no'],
+    ['004103', 'Fictive', 'Adaeze', '1996-07-19', 'Nigeria', 'no'],
+  ];
+  const [FIRST, SECOND, THIRD] = PEOPLE;
+  const ORDER = SECOND.with(5, 'yes');
+  const table = (lines: string[][], titles = TITLES) =>
+    [titles, ...lines].map((cells) => cells.map((cell) => (cell.includes(',') ? `"${cell}"` : cell)).join(',')).join('\n');
+  let caseRefs: string[];
+  async function registerAll(titles = TITLES, mapping?: object) {
+    source = `s-${randomUUID().slice(0, 8)}`;
+    await sync(table(PEOPLE, titles), { mode: 'add', mapping });
+    caseRefs = await Promise.all(PEOPLE.map(([number]) => caseRefOf(number)));
+  }
+  /** Returns the effect on each of the three cases: a court order, stops or nothing. */
+  const effects = async () =>
+    (await Promise.all(caseRefs.map(viewOf))).map(({ facts, stops }) =>
+      facts.interimMeasure === 'yes' ? 'order' : 'stop '.repeat(stops.length).trim(),
+    );
+  const isAlerted = async ({ jobId }) => (await alerts('raised', `AL-112:${jobId}`)).length === 1;
+
+  test.each([
+    ['in a later row of its number', [FIRST, SECOND, THIRD, ORDER], 'order', ['duplicate-number']],
+    ['in an earlier row of its number', [ORDER, FIRST, SECOND, THIRD], 'order', ['duplicate-number']],
+    ['under a respelt number', [FIRST.with(0, '4101'), ORDER.with(0, '4,102'), THIRD.with(0, "'4103")], 'order', []],
+    ['with a corrected name', [FIRST, ORDER.with(1, 'Married'), THIRD], 'order', []],
+    ['without a number', [FIRST, SECOND, ORDER.with(0, '')], 'stop', ['number-required']],
+    ['under a shifted number', [ORDER.with(0, '004101'), THIRD.with(0, '004102')], 'stop', ['other-number', 'other-number']],
+    ['under a shifted number in a refused row', [ORDER.with(0, '004101').with(4, 'Atlantis')], 'stop', ['other-number']],
+    ['under a new number', [ORDER.with(0, 'N-2')], 'stop', ['other-number']],
+  ])('reaches only its person, and only once: %s', async (_, lines, effect, refusals) => {
+    await registerAll();
+    const job = await sync(table(lines));
+    expect([job.rows.applied, job.update.atOnce, job.mayMissDanger, await refusalsOf(job)]).toEqual([0, 1, undefined, refusals]);
+    expect((await sync(table(lines))).update).toMatchObject({ changed: 0 });
+    expect(await effects()).toEqual(['', effect, '']);
+    if (refusals.length > 0) expect((await get(`/jobs/intake/${job.jobId}/refusals`)).body.items[0].fileNumber).toBe('004102');
+  });
+
+  test('alerts the authority if the order’s case cannot be identified', async () => {
+    await registerAll();
+    const stranger = ['004101', 'Nobody', 'Vera', '1970-05-30', 'Albania', 'yes'];
+    const newcomer = stranger.with(0, 'N-1');
+    for (const lines of [
+      [stranger],
+      [stranger.with(0, '')],
+      [[...ORDER, 'more']],
+      [ORDER.toSpliced(2, 1)],
+      [newcomer.with(5, 'no'), newcomer],
+    ]) {
+      const job = await sync(table(lines));
+      expect([job.mayMissDanger, job.rows.refused, await isAlerted(job)]).toEqual([true, 1, true]);
+      expect(job.warnings).toEqual([expect.stringContaining('reaches no case')]);
+    }
+    expect(await effects()).toEqual(['', '', '']);
+  });
+
+  test('alerts the authority if a register without names arrives with different file numbers', async () => {
+    const { row } = await imported();
+    expect(await isAlerted(await sync([{ ...row, fileNumber: '2027/1', interimMeasure: 'yes' }]))).toBe(true);
+  });
+
+  test('alerts the authority until a renamed column is mapped, and keeps that mapping', async () => {
+    await registerAll();
+    const renamed = (lines: string[][]) => table(lines, TITLES.with(5, 'Judge says'));
+    for (const _night of [1, 2]) expect(await isAlerted(await sync(renamed(PEOPLE)))).toBe(true);
+    await sync(renamed(PEOPLE), { mapping: { columns: [{ column: 'Judge says', field: 'interimMeasure' }] } });
+    expect(await isAlerted(await sync(renamed([FIRST, ORDER, THIRD])))).toBe(false);
+    expect(await effects()).toEqual(['', 'order', '']);
+    const dropped = table([FIRST.slice(0, 5)], TITLES.slice(0, 5));
+    expect([await isAlerted(await sync(dropped)), await isAlerted(await sync(dropped))]).toEqual([true, false]);
+  });
+
+  test('is not read through a mapping by position after its column has moved', async () => {
+    const titles = TITLES.with(5, 'Judge says');
+    await registerAll(titles, { columns: [{ column: '#6', field: 'interimMeasure' }] });
+    const job = await sync(table([FIRST.toSpliced(5, 0, 'yes'), ORDER.toSpliced(5, 0, 'no')], titles.toSpliced(5, 0, 'Has luggage')));
+    expect([await isAlerted(job), await effects()]).toEqual([true, ['', '', '']]);
+  });
+
+  test('is not registered as a second case under a differently spelt file number in add mode', async () => {
+    await registerAll();
+    expect(await refusalsOf(await preview(table([ORDER.with(0, '4102')]), { mode: 'add' }))).toEqual(['number-respelt']);
+  });
+
+  test('is applied before other changes, starting with orders for approved returns', async () => {
+    await registerAll();
+    const owner = await intake.connections.open('super');
+    await owner.query('SET session_replication_role = replica');
+    const setState = (state: string) => owner.query('UPDATE planned_return SET state = $2 WHERE case_ref = $1', [caseRefs[2], state]);
+    await setState('approved');
+    const { jobId } = await preview(table([FIRST.with(4, 'Serbia'), ORDER, THIRD.with(5, 'yes')]));
+    await setState('blocked');
+    const order = await stagedUpdates({ query: rows } as unknown as Tx, jobId, 3);
+    expect(order.map(({ row }) => row)).toEqual([4, 3, 2]);
+  });
+
+  test('is applied to the right person or raises an alert for the authority, however columns and rows change', async () => {
+    const spellings = [
+      (number: string) => number,
+      (number: string) => String(Number(number)),
+      (number: string) => `'${number}`,
+      (number: string) => Number(number).toLocaleString('en'),
+      () => '',
+    ];
+    const changes = fc.record({
+      ordered: fc.nat(2),
+      columns: fc.oneof(
+        fc.shuffledSubarray([0, 1, 2, 3, 4, 5, 6], { minLength: 7 }),
+        fc.shuffledSubarray([0, 1, 2, 3, 4, 5, 6], { minLength: 6, maxLength: 6 }),
+      ),
+      renamed: fc.option(fc.nat(5), { freq: 2 }),
+      shift: fc.constantFrom(0, 0, 1, 2, 100),
+      spelling: fc.constantFrom(...spellings),
+      lines: fc.shuffledSubarray([0, 1, 2, 3], { minLength: 4 }),
+      repeats: fc.boolean(),
+    });
+    await fc.assert(
+      fc.asyncProperty(changes, async ({ ordered, columns, renamed, shift, spelling, lines, repeats }) => {
+        await registerAll();
+        const numbered = PEOPLE.map((cells, at) => [
+          spelling(`00${4_101 + (shift < 3 ? (at + shift) % 3 : at + shift)}`),
+          ...cells.slice(1),
+          'yes',
+        ]);
+        const all = [...numbered.with(ordered, numbered[ordered].with(5, 'yes')), ...(repeats ? [numbered[ordered]] : [])];
+        const titles = [...TITLES, 'Has luggage'].map((title, at) => (at === renamed ? 'Column X' : title));
+        const picked = (cells: string[]) => columns.map((at) => cells[at]);
+        const job = await sync(
+          table(
+            lines.flatMap((at) => (at < all.length ? [picked(all[at])] : [])),
+            picked(titles),
+          ),
+        );
+        const received = await effects();
+        expect(received[ordered] !== '' || (job.mayMissDanger === true && (await isAlerted(job)))).toBe(true);
+        // Rows identify their person unless two of the three columns for name and birth date are lost.
+        if ([1, 2, 3].filter((at) => at === renamed || !columns.includes(at)).length < 2)
+          expect([received.toSpliced(ordered, 1), job.rows.applied]).toEqual([['', ''], 0]);
+      }),
+      { seed: 107, numRuns: 12, endOnFailure: true },
+    );
+  });
+});
+
+test.each([
+  [['004102', '4102', "'4102", '4,102', '4.102', '4 102', '4’102', '4,102.00', '٤١٠٢'], '41020'],
+  [['AB 2026/007', 'ab2026/7', 'AB-2026-007'], 'AB 202/6007'],
+])('the spellings %j are one file number, and %s is another', (spellings, other) => {
+  expect([new Set(spellings.map(numberKey)).size, new Set([other, ...spellings].map(numberKey)).size]).toEqual([1, 2]);
+});
+
+test.each([
+  ['Mirela', 'MADEUP', '1988-11-02', 'same'],
+  ['Mirela', 'Madeup', undefined, 'likely'],
+  ['Mirela', 'Madeup', '1988-02-11', 'near'],
+  ['Mirela', 'Married', '1988-11-02', 'near'],
+  ['Drita', 'Madeup', '1988-11-02', 'other'],
+  ['Mirela', 'Madeup', '1961-06-17', 'other'],
+])('%s %s, born %s, compares with Mirela Madeup as %s', (given, family, birthDate, likeness) => {
+  const onFile = { names: [{ given: 'Mirela', family: 'Madeup' }], birthDate: '1988-11-02' };
+  expect(likenessOf({ names: [{ given, family }], birthDate }, onFile)).toBe(likeness);
+});
+
 describe('the change feed', () => {
   const feed = async (after?: string, more = '', user?: DemoUserName) =>
     (await get(`/returns/changes?${after ? `after=${after}` : ''}${more}`, user)).body;
   const refsIn = ({ items }) => items.map(({ caseRef }) => caseRef);
 
-  test('lists a change that commits after a later one was read', async () => {
+  test('lists a change that commits after a later change was already read', async () => {
     const [slow, fast] = [await registered(), await registered()];
     const { cursor } = await feed();
     const writer = await intake.connections.open('super');
@@ -370,7 +559,7 @@ describe('the change feed', () => {
     expect([refsIn(first), refsIn(await feed(first.cursor))]).toEqual([[fast.caseRef], [slow.caseRef]]);
   });
 
-  test('gives each of several readers every case while others are registering', async () => {
+  test('gives each of several readers every case while cases are being registered concurrently', async () => {
     const { cursor: start } = await feed();
     let isWriting = true;
     const follow = async (): Promise<string[]> => {
@@ -409,7 +598,7 @@ describe('the change feed', () => {
   });
 });
 
-describe('a register that stops', () => {
+describe('a register that stops sending updates', () => {
   const overdueAfter = (days: readonly number[]) => {
     const overdue = overdueAt(days.reduce<Date[]>((syncs, day) => withSync(syncs, new Date(day * DAY_MS)), []));
     return overdue && overdue.getTime() / DAY_MS - days.at(-1);
@@ -420,9 +609,9 @@ describe('a register that stops', () => {
     ['working days', [0, 1, 2, 5, 6], 3.5],
     ['every week', [0, 7, 14], 7.5],
     ['every night, after an outage', [0, 1, 2, 20, 21], 3.5],
-  ])('is overdue by its own rhythm: %s', (_, days, expected) => expect(overdueAfter(days)).toBe(expected));
+  ])('is overdue according to its usual interval: %s', (_, days, expected) => expect(overdueAfter(days)).toBe(expected));
 
-  test('is reported once, until it sends again', async () => {
+  test('is reported only once until its updates resume', async () => {
     const later = async (ms: number) => {
       await intake.moveTo(new Date(intake.clock.now().getTime() + ms));
       await intake.drain();

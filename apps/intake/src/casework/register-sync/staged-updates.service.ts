@@ -8,19 +8,21 @@ import type { UpdateRow } from './plan-update.js';
 import { numberedCases } from './update.queries.js';
 import type { NumberedCase, StagedUpdate } from './update.queries.js';
 
-/** `foundAs` is the number under which the case is on file. It differs from the row's own until the first update is applied. */
+/** `foundAs` is the file number under which the case is stored. It differs from the row's number until the first update is applied. */
 export interface MatchedRow extends UpdateRow {
   readonly foundAs: RowKey;
 }
 
-export interface OpenedUpdate extends Omit<StagedUpdate, 'sealed'> {
+export interface DecryptedUpdate extends Omit<StagedUpdate, 'sealed'> {
   readonly update: MatchedRow;
   readonly digester: CellDigester;
 }
 
-const placeOf = (jobId: string, row: number): string => `job-update:${jobId}:${String(row)}`;
+export type MatchedUpdate = DecryptedUpdate & { readonly found: NumberedCase };
 
-/** Rows that update a case wait like new ones: encrypted with the key of their job. */
+const encryptionLabelOf = (jobId: string, row: number): string => `job-update:${jobId}:${String(row)}`;
+
+/** Stages rows that update a case. Like new rows, they are encrypted with their job's key. */
 @Injectable()
 export class StagedUpdates {
   constructor(private readonly vault: IdentityVault) {}
@@ -29,22 +31,22 @@ export class StagedUpdates {
     return new CellDigester(this.vault.keyedDigests(organisation), number);
   }
 
-  seal(jobKey: Buffer, jobId: string, { row, system, number, returnId, update }: OpenedUpdate): StagedUpdate {
-    return { row, system, number, returnId, sealed: this.vault.sealRow(jobKey, placeOf(jobId, row), update) };
+  encrypt(jobKey: Buffer, jobId: string, { row, system, number, returnId, update }: DecryptedUpdate): StagedUpdate {
+    return { row, system, number, returnId, sealed: this.vault.encryptRow(jobKey, encryptionLabelOf(jobId, row), update) };
   }
 
-  async open(organisation: string, jobId: string, rows: readonly StagedUpdate[]): Promise<OpenedUpdate[]> {
+  async decrypt(organisation: string, jobId: string, rows: readonly StagedUpdate[]): Promise<DecryptedUpdate[]> {
     if (rows.length === 0) return [];
     const jobKey = await this.vault.jobKey(jobId);
     return rows.map(({ sealed, ...staged }) => ({
       ...staged,
-      update: this.vault.openRow(jobKey, placeOf(jobId, staged.row), sealed) as MatchedRow,
+      update: this.vault.decryptRow(jobKey, encryptionLabelOf(jobId, staged.row), sealed) as MatchedRow,
       digester: this.digester(organisation, staged),
     }));
   }
 
-  /** Each row's case as it is now, by row number. One that was transferred, erased or renumbered since the preview is left out. */
-  async casesOf(tx: Tx, organisation: string, rows: readonly OpenedUpdate[]): Promise<Map<number, NumberedCase>> {
+  /** Returns the current case for each row, by row number. Omits cases that were transferred, erased or renumbered since the preview. */
+  async casesOf(tx: Tx, organisation: string, rows: readonly DecryptedUpdate[]): Promise<Map<number, NumberedCase>> {
     const keys = rows.flatMap(({ update: { foundAs }, ...row }) => (keyText(row) === keyText(foundAs) ? [row] : [row, foundAs]));
     const known = await numberedCases(tx, organisation, keys);
     return new Map(

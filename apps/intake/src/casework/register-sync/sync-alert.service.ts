@@ -12,7 +12,7 @@ import { listWaiting } from './waiting-change.queries.js';
 const waitingKey = (organisation: string): string => `AL-89:${organisation}`;
 const silenceKey = ({ organisation, source }: Source): string => `AL-90:${organisation}:${source}`;
 
-/** The two alerts about an authority's register: changes wait (AL-89), and updates have stopped (AL-90). Neither names a case. */
+/** Raises the alerts about a register, which name no case: waiting changes (AL-89), stopped updates (AL-90) and missed dangers (AL-112). */
 @Injectable()
 export class SyncAlertService {
   constructor(
@@ -21,14 +21,19 @@ export class SyncAlertService {
     private readonly clock: Clock,
   ) {}
 
-  /** Raises the authority's one alert if changes were added, and clears it when none is left. */
+  /** Raises the authority's single alert for pending changes if changes were added, and clears the alert when no changes are pending. */
   async reportWaiting(tx: Tx, organisation: string, isNew: boolean): Promise<void> {
     if ((await listWaiting(tx, organisation, { limit: 1 })).length === 0)
       await this.outbox.add(tx, [this.cleared(waitingKey(organisation))]);
     else if (isNew) await this.outbox.add(tx, [this.raised('AL-89', organisation, waitingKey(organisation))]);
   }
 
-  async noteSync(tx: Tx, organisation: string, source: string): Promise<void> {
+  /** Raises the alert for a missed danger (AL-112). A later file does not clear it, because that file may not repeat the row. */
+  async reportMissedDanger(tx: Tx, organisation: string, jobId: string): Promise<void> {
+    await this.outbox.add(tx, [this.raised('AL-112', organisation, `AL-112:${jobId}`)]);
+  }
+
+  async recordSync(tx: Tx, organisation: string, source: string): Promise<void> {
     const of = { organisation, source };
     const [earlier, now] = [await lastSyncs(tx, of), this.clock.now()];
     const syncs = withSync(earlier, now);
@@ -36,7 +41,7 @@ export class SyncAlertService {
     if ((overdueAt(earlier) ?? now) < now) await this.outbox.add(tx, [this.cleared(silenceKey(of))]);
   }
 
-  /** Returns how many sources were reported. */
+  /** Reports the sources whose updates are overdue, and returns how many there were. */
   reportSilent(): Promise<number> {
     return this.worker.run(SYSTEM, async (tx) => {
       const silent = await takeOverdue(tx, this.clock.now());
@@ -48,7 +53,7 @@ export class SyncAlertService {
     });
   }
 
-  private raised(code: 'AL-89' | 'AL-90', organisation: string, dedupeKey: string): AttentionRaised {
+  private raised(code: 'AL-89' | 'AL-90' | 'AL-112', organisation: string, dedupeKey: string): AttentionRaised {
     const { severity, audience } = ALERTS[code];
     return messageOf(AttentionRaised, {
       ...{ code, severity, dedupeKey, callsAgain: true, caseRef: null, country: null, dueAt: null, reasons: [] },

@@ -3,14 +3,20 @@ import { dayOf, HOUR_MS } from '@safeguard/contracts';
 const DAYS_KEPT = 10;
 const DAYS_UNTIL_REGULAR = 3;
 const GRACE_MS = 12 * HOUR_MS;
-/** A weekend is three nightly intervals. A longer gap was an outage, and must not become the expected interval. */
+/**
+ * The longest gap that counts as regular, in intervals; a weekend is three nightly intervals. A longer gap was an outage, and must not
+ * become the expected interval.
+ */
 const LONGEST_GAP_IN_INTERVALS = 3;
 
-/** The last update of each of the latest days, oldest first. Trial runs on one day do not make a source regular. */
+/**
+ * Adds an update to the history, keeping only the last update of each day, oldest first. Several trial runs on one day therefore do not
+ * make a source count as regular.
+ */
 export const withSync = (earlier: readonly Date[], at: Date): Date[] =>
   [...earlier.filter((each) => dayOf(each) !== dayOf(at)), at].slice(-DAYS_KEPT);
 
-/** When a source's silence is unusual. Null until it has sent updates on three days. */
+/** Returns when a source's next update is overdue. Null until it has sent updates on three days. */
 export function overdueAt(syncs: readonly Date[]): Date | null {
   const times = syncs.map((at) => at.getTime());
   if (times.length < DAYS_UNTIL_REGULAR) return null;

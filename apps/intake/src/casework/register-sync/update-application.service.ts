@@ -4,15 +4,16 @@ import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import { isPassing } from '../../vault/key-store/key-store.service.js';
+import { isTransient } from '../../vault/key-store/key-store.service.js';
 import { JobStore } from '../jobs/job-store.service.js';
 import type { Job } from '../jobs/job.js';
 import { untouched } from './case-outcome.js';
 import { CaseUpdateService, REVISING } from './case-update.service.js';
 import { isOpen } from './open-states.js';
 import { changedCells } from './plan-update.js';
+import { dangersOf } from './row-dangers.js';
 import { StagedUpdates } from './staged-updates.service.js';
-import type { OpenedUpdate } from './staged-updates.service.js';
+import type { DecryptedUpdate } from './staged-updates.service.js';
 import { SyncAlertService } from './sync-alert.service.js';
 import { addJobCases, dropJobCases, hasLaterUpdate, stagedUpdates, storeBaselines, summaryOf, takeUpdates } from './update.queries.js';
 import type { NumberedCase } from './update.queries.js';
@@ -22,7 +23,10 @@ const BATCH = 200;
 /** Records why a row could not be applied. */
 export type RefuseRow = (tx: Tx, row: number, error: unknown) => Promise<void>;
 
-/** Applies the rows of a job that update cases. They go before its new rows and wait for no queue, because they may carry a court order. */
+/**
+ * Applies the rows of a job that update cases. They are applied before the job's new rows and wait for no queue, because they may contain a
+ * court order.
+ */
 @Injectable()
 export class UpdateApplicationService {
   private readonly logger = new Logger('Import');
@@ -36,40 +40,51 @@ export class UpdateApplicationService {
     private readonly alerts: SyncAlertService,
   ) {}
 
-  /** `preview-outdated` 409: an older file would propose old values again. */
+  /** Throws 409 `preview-outdated` if a newer file was applied, because this file would propose old values again. */
   async refuseOutdated(tx: Tx, { jobId, options }: Job): Promise<void> {
     if (options.mode === 'update' && (await hasLaterUpdate(tx, jobId, options.source)))
       throw new Problem('preview-outdated', 409, 'A newer file of this source has been applied since. Send a current export.');
   }
 
-  /** Applies one batch. Returns false when no such row is left, or the job has ended. */
+  /** Raises the alert for a missed danger when the job starts, because a large update takes minutes. */
+  async reportMissedDanger(tx: Tx, { jobId, organisation, options }: Job): Promise<void> {
+    if (options.mayMissDanger === true) await this.alerts.reportMissedDanger(tx, organisation, jobId);
+  }
+
+  /** Applies one batch of staged updates. Returns false when no staged update remains, or the job has ended. */
   async step(caller: Caller, jobId: string, refuse: RefuseRow): Promise<boolean> {
     const rows = await this.transactions.run(caller, (tx) => stagedUpdates(tx, jobId, BATCH));
-    const opened = await this.staged.open(caller.organisation, jobId, rows);
-    const changed = opened.length === 0 ? [] : await this.settleUnchanged(caller, jobId, opened);
+    const decrypted = await this.staged.decrypt(caller.organisation, jobId, rows);
+    const changed = decrypted.length === 0 ? [] : await this.storeUnchanged(caller, jobId, decrypted);
     for (const { row, found } of changed ?? []) {
       try {
         await this.applyOne(caller, jobId, row, found);
       } catch (error) {
-        if (isPassing(error)) throw error;
+        if (isTransient(error)) throw error;
         this.logger.warn({ err: error, jobId, row: row.row }, 'a row could not update its case');
-        await this.withRows(caller, jobId, [row], async (tx, _, [taken]) => taken && refuse(tx, taken.row, error));
+        await this.withRows(caller, jobId, [row], async (tx, { options }, [taken]) => {
+          if (taken === undefined) return;
+          await refuse(tx, taken.row, error);
+          if (options.mayMissDanger === true || Object.keys(dangersOf(taken.update).fields).length === 0) return;
+          await this.jobs.changeIn(tx, jobId, { options: { ...options, mayMissDanger: true } });
+          await this.alerts.reportMissedDanger(tx, caller.organisation, jobId);
+        });
       }
     }
-    return opened.length > 0 && changed !== undefined;
+    return decrypted.length > 0 && changed !== undefined;
   }
 
-  /** In the transaction that ends the job: counts what was done, and tells the authority once for the whole file. */
+  /** Counts the results and alerts the authority once for the whole file. Runs in the transaction that ends the job. */
   async finish(tx: Tx, { jobId, organisation, accepted, options }: Job): Promise<void> {
     if (options.mode !== 'update') return;
     const update = await summaryOf(tx, jobId);
     await this.jobs.changeIn(tx, jobId, { options: { ...options, update } });
-    if (accepted > 0) await this.alerts.noteSync(tx, organisation, options.source);
+    if (accepted > 0) await this.alerts.recordSync(tx, organisation, options.source);
     await this.alerts.reportWaiting(tx, organisation, update.waiting > 0);
   }
 
   /** Stores the digests of rows that are only spelled differently, and returns the rows that need their case locked. */
-  private async settleUnchanged(caller: Caller, jobId: string, rows: readonly OpenedUpdate[]) {
+  private async storeUnchanged(caller: Caller, jobId: string, rows: readonly DecryptedUpdate[]) {
     const cases = await this.transactions.run(caller, (tx) => this.staged.casesOf(tx, caller.organisation, rows));
     const changed = rows.flatMap((row) => {
       const found = cases.get(row.row);
@@ -94,7 +109,7 @@ export class UpdateApplicationService {
     });
   }
 
-  private async applyOne(caller: Caller, jobId: string, row: OpenedUpdate, found: NumberedCase): Promise<void> {
+  private async applyOne(caller: Caller, jobId: string, row: DecryptedUpdate, found: NumberedCase): Promise<void> {
     await this.cases.withKeys(caller, { caseRef: found.caseRef, right: REVISING.right }, () =>
       this.withRows(caller, jobId, [row], async (tx, { options }, taken) => {
         if (taken.length > 0) await addJobCases(tx, jobId, await this.updates.apply(tx, caller, options.source, row, found));
@@ -102,12 +117,12 @@ export class UpdateApplicationService {
     );
   }
 
-  /** One transaction under the job's lock, with those of the rows that still wait. Undefined if the job was cancelled. */
+  /** Runs `work` in one transaction under the job's lock, with the rows that still wait. Returns undefined if the job was cancelled. */
   private withRows<T>(
     caller: Caller,
     jobId: string,
-    rows: readonly OpenedUpdate[],
-    work: (tx: Tx, job: Job, taken: readonly OpenedUpdate[]) => Promise<T>,
+    rows: readonly DecryptedUpdate[],
+    work: (tx: Tx, job: Job, taken: readonly DecryptedUpdate[]) => Promise<T>,
   ): Promise<T | undefined> {
     return this.transactions.run(caller, async (tx) => {
       const job = await this.jobs.lockIn(tx, jobId);

@@ -6,6 +6,7 @@ import type { UpdateSummary } from '../jobs/job.js';
 import type { CellDigests } from './cell-digests.js';
 import { NOT_OPEN } from './open-states.js';
 import type { CaseOutcome } from './open-states.js';
+import type { Source } from './register-sync.queries.js';
 
 /** The case that a file number belongs to. */
 export interface NumberedCase extends RowKey {
@@ -18,17 +19,19 @@ export interface NumberedCase extends RowKey {
   readonly isClaimed: boolean;
 }
 
-/** The keys that are on file with this very row digest, and need no cell digests. This is all that an unchanged row costs. */
-export async function unchangedKeys(tx: Tx, organisation: string, rows: readonly (RowKey & { rowDigest: string })[]): Promise<Set<string>> {
-  const found = await tx.query<RowKey[]>(
+/**
+ * Returns the cases that are stored with the same row digest and have cell digests, keyed by `keyText` and the digest, joined by a newline.
+ */
+export async function unchangedKeys(tx: Tx, organisation: string, rows: readonly (RowKey & { rowDigest: string })[]) {
+  const found = await tx.query<(RowKey & { digest: string; returnId: string })[]>(
     // LIMIT forces one index lookup per key.
-    `SELECT k.system, k.number FROM unnest($2::text[], $3::text[], $4::text[]) AS k (system, number, digest)
-       CROSS JOIN LATERAL (SELECT e.row_digest, e.cell_digests IS NOT NULL AS has_cells FROM external_reference e
+    `SELECT k.*, e.return_id AS "returnId" FROM unnest($2::text[], $3::text[], $4::text[]) AS k (system, number, digest)
+       CROSS JOIN LATERAL (SELECT e.return_id, e.row_digest, e.cell_digests IS NOT NULL AS has_cells FROM external_reference e
                             WHERE e.organisation = $1 AND e.system = k.system AND e.number = k.number LIMIT 1) e
       WHERE e.row_digest = k.digest AND e.has_cells`,
     [organisation, rows.map(({ system }) => system), rows.map(({ number }) => number), rows.map(({ rowDigest }) => rowDigest)],
   );
-  return new Set(found.map(keyText));
+  return new Map(found.map((each) => [`${keyText(each)}\n${each.digest}`, each]));
 }
 
 export async function numberedCases(tx: Tx, organisation: string, keys: readonly RowKey[]): Promise<Map<string, NumberedCase>> {
@@ -46,13 +49,41 @@ export async function numberedCases(tx: Tx, organisation: string, keys: readonly
   return new Map(rows.map((row) => [keyText(row), row]));
 }
 
+const MOST_NAMESAKES = 20;
+
+/**
+ * Returns the source's cases with a person who has one of a row's search tokens. `index` is the row's position in `tokens`. A case whose
+ * journey is over is left out, because its person may be returned again.
+ */
+export async function casesByTokens(tx: Tx, { organisation, source }: Source, tokens: readonly (readonly number[])[]) {
+  if (tokens.flat().length === 0) return [];
+  return tx.query<(RowKey & { index: number; returnId: string })[]>(
+    `SELECT DISTINCT k.index, c.* FROM unnest($3::int[], $4::bigint[]) AS k (index, token)
+       CROSS JOIN LATERAL find_by_tokens(ARRAY[k.token], $5) AS f (person_ref)
+       CROSS JOIN LATERAL (SELECT return_id FROM person_identity WHERE person_ref = f.person_ref LIMIT 1) i
+       CROSS JOIN LATERAL (SELECT state FROM planned_return WHERE return_id = i.return_id LIMIT 1) p
+       CROSS JOIN LATERAL (SELECT e.* FROM (SELECT organisation, system, number, return_id AS "returnId" FROM external_reference
+                                             WHERE return_id = i.return_id OFFSET 0) e
+                            WHERE e.organisation = $1 AND e.system = $2 ORDER BY e.number LIMIT 1) c
+      WHERE p.state <> ALL ($6)`,
+    [
+      organisation,
+      source,
+      tokens.flatMap((own, index) => own.map(() => index)),
+      tokens.flat(),
+      MOST_NAMESAKES,
+      [...NOT_OPEN, 'arrived', 'in-follow-up'],
+    ],
+  );
+}
+
 export async function transferredKeys(tx: Tx): Promise<Set<string>> {
   return new Set((await tx.query<RowKey[]>('SELECT system, number FROM transferred_references()')).map(keyText));
 }
 
 export interface Baseline extends RowKey {
   readonly returnId: string;
-  /** Empty after a refused row, so that the next file is compared cell by cell. */
+  /** Empty after a rejected row, so that the next file is compared cell by cell. */
   readonly rowDigest: string;
   readonly cellDigests: CellDigests;
 }
@@ -76,21 +107,34 @@ export interface StagedUpdate extends RowKey {
   readonly sealed: Buffer;
 }
 
-export async function stageUpdates(tx: Tx, jobId: string, rows: readonly StagedUpdate[]): Promise<void> {
+/** The order in which rows are applied: dangers of people who may travel now, other dangers, and the rest. */
+export const URGENCY = { mayTravel: 0, danger: 1, other: 2 } as const;
+
+export async function stageUpdates(tx: Tx, jobId: string, rows: readonly (StagedUpdate & { readonly urgency: number })[]): Promise<void> {
   if (rows.length === 0) return;
   await tx.query(
-    `INSERT INTO job_row (job_id, row_number, sealed, system, number, return_id)
-     SELECT $1, r.* FROM unnest($2::int[], $3::bytea[], $4::text[], $5::text[], $6::uuid[]) AS r`,
-    [jobId, ...(['row', 'sealed', 'system', 'number', 'returnId'] as const).map((column) => rows.map((row) => row[column]))],
+    `INSERT INTO job_row (job_id, row_number, sealed, system, number, return_id, urgency)
+     SELECT $1, r.* FROM unnest($2::int[], $3::bytea[], $4::text[], $5::text[], $6::uuid[], $7::smallint[]) AS r`,
+    [jobId, ...(['row', 'sealed', 'system', 'number', 'returnId', 'urgency'] as const).map((column) => rows.map((row) => row[column]))],
   );
 }
 
-/** Rows that update a case and are not applied yet; all of them, or those with these row numbers. */
+/** Removes and returns the staged rows of these cases, and removes their forecasts. */
+export async function unstageCases(tx: Tx, jobId: string, returnIds: readonly string[]): Promise<StagedUpdate[]> {
+  await tx.query('DELETE FROM job_case WHERE job_id = $1 AND return_id = ANY ($2)', [jobId, returnIds]);
+  const [rows] = await tx.query<[StagedUpdate[], number]>(
+    `DELETE FROM job_row WHERE job_id = $1 AND return_id = ANY ($2) RETURNING row_number AS row, sealed, system, number, return_id AS "returnId"`,
+    [jobId, returnIds],
+  );
+  return rows;
+}
+
+/** Returns the unapplied rows that update a case, most urgent first, optionally limited to these row numbers. */
 export function stagedUpdates(tx: Tx, jobId: string, limit: number, rows: readonly number[] | null = null): Promise<StagedUpdate[]> {
   return tx.query<StagedUpdate[]>(
     `SELECT row_number AS row, sealed, system, number, return_id AS "returnId" FROM job_row
       WHERE job_id = $1 AND sealed IS NOT NULL AND return_id IS NOT NULL AND ($3::int[] IS NULL OR row_number = ANY ($3))
-      ORDER BY row_number LIMIT $2`,
+      ORDER BY urgency, row_number LIMIT $2`,
     [jobId, limit, rows],
   );
 }
@@ -157,7 +201,7 @@ export function openNumbers(tx: Tx, organisation: string, source: string, after:
 export type ListedJobCase = JobCase &
   Pick<NumberedCase, 'caseRef' | 'state'> & { readonly fileNumber: string | null; readonly reasons: readonly string[] };
 
-/** Cases that were transferred since are left out. */
+/** Lists a job's cases, omitting cases that have since been transferred. */
 export function listJobCases(
   tx: Tx,
   { jobId, source }: { readonly jobId: string; readonly source: string },
@@ -181,7 +225,7 @@ export async function hasLaterUpdate(tx: Tx, jobId: string, source: string): Pro
   return rows.length > 0;
 }
 
-/** Hints that the case has already, under whichever column title, are not repeated. */
+/** Adds hints to a case, skipping hints that it already has under any column title. */
 export async function addHints(tx: Tx, returnId: string, hints: readonly object[], at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO fact_hint (return_id, fact, says, source_column, recorded_at)

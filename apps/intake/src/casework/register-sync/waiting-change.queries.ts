@@ -18,7 +18,7 @@ export function waitingOf(tx: Tx, returnIds: readonly string[]): Promise<Waiting
 
 export async function storeWaiting(tx: Tx, { returnId, personRef, version, sealed }: WaitingRow, at: Date): Promise<void> {
   await tx.query(
-    // A key that no case claims is destroyed after a week.
+    // Claims the key for the case, because a key that no case claims is destroyed after a week.
     `WITH claimed AS (INSERT INTO case_key (return_id, created_at) VALUES ($1, $5) ON CONFLICT DO NOTHING)
      INSERT INTO waiting_change (return_id, person_ref, version, sealed) VALUES ($1, $2, $3, $4)
      ON CONFLICT (return_id) DO UPDATE SET person_ref = $2, version = $3, sealed = $4`,
@@ -26,7 +26,7 @@ export async function storeWaiting(tx: Tx, { returnId, personRef, version, seale
   );
 }
 
-/** With a version, only if nothing has arrived since it was read. */
+/** Deletes a case's pending changes. If `version` is given, deletes them only if no change has arrived since that version was read. */
 export async function dropWaiting(tx: Tx, returnId: string, version: string | null = null): Promise<void> {
   await tx.query('DELETE FROM waiting_change WHERE return_id = $1 AND version = coalesce($2, version)', [returnId, version]);
 }

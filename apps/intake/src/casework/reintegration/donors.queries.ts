@@ -5,10 +5,10 @@ interface Donor {
   readonly sealed: string;
 }
 
-/** Row-level security limits them to the calling partner's. */
+/** Row-level security limits the result to the calling partner's donors. */
 export const ownDonors = (tx: Tx): Promise<Donor[]> => tx.query('SELECT donor_id AS "donorId", sealed FROM reintegration_donor');
 
-/** Returns the id of the donor that already has this mark, if there is one. */
+/** Adds a donor and returns its id. If a donor already has this name digest (`mark`), returns the existing donor's id. */
 export async function addDonor(tx: Tx, organisation: string, mark: string, { donorId, sealed }: Donor): Promise<string> {
   await tx.query('INSERT INTO reintegration_donor (donor_id, organisation, mark, sealed) VALUES ($1, $2, $3, $4) ON CONFLICT DO NOTHING', [
     donorId,

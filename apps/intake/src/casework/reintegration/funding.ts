@@ -1,4 +1,5 @@
-import { addDays, addMonths, dayOf, minorUnitsIn, startOf } from '@safeguard/contracts';
+import { addDays, addMonths, allocateClaim, dayOf, minorUnitsIn, startOf } from '@safeguard/contracts';
+import type { ClaimAllocation } from '@safeguard/contracts';
 import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 import type { ArrivedCase, Claim, ClaimItem, Payment, Plan, PlanCase } from './plan.js';
 
@@ -18,7 +19,7 @@ export interface Funding {
   readonly leftToClaim: number;
 }
 
-/** The lead partner's terms, as a senior officer has extended them. null: the authority funds nothing. */
+/** Returns the lead partner's funding terms, with any extension by a senior officer. Returns null if the authority funds nothing. */
 export function fundingOf({ terms, extension, arrivedOn, budgeted, claimed }: PlanCase): Funding | null {
   const offered = terms && { currency: terms.currency, ceiling: terms.most * minorUnitsIn(terms.currency), months: terms.months };
   const granted = extension ?? offered;
@@ -28,7 +29,7 @@ export function fundingOf({ terms, extension, arrivedOn, budgeted, claimed }: Pl
     payer: terms?.payer ?? null,
     paidWithinDays: terms?.paidWithinDays ?? RULES.paidWithinDays,
     fundedUntil: arrivedOn === null ? null : monthsAfter(arrivedOn, granted.months),
-    leftToBudget: Math.max(0, granted.ceiling - budgeted),
+    leftToBudget: Math.max(0, granted.ceiling - Math.max(budgeted, claimed)),
     leftToClaim: Math.max(0, granted.ceiling - claimed),
   };
 }
@@ -56,32 +57,39 @@ export const CLAIM_OBSTACLES = [
   'receipt-missing',
   'rejected',
   'ceiling-reached',
+  'offset',
 ] as const;
 export type ClaimObstacle = (typeof CLAIM_OBSTACLES)[number];
 
-/** Why the next claim would not take a payment, apart from the ceiling. */
-export function obstacleTo(of: ArrivedCase, plan: Plan, payment: Payment): ClaimObstacle | null {
+/** Returns why the next claim would not include a payment, ignoring the ceiling. */
+export function claimObstacleOf(of: ArrivedCase, plan: Plan, payment: Payment): ClaimObstacle | null {
   const line = plan.lines.find(({ lineId }) => lineId === payment.lineId);
   if (line?.funder !== 'authority') return 'donor-funded';
   if (claimedOf(plan, payment) === payment.amount) return 'claimed';
+  const isRejected = itemsOf(plan, payment).at(-1)?.isRejected === true;
+  // A refund is owed to the authority whatever its date, so the funded period does not apply.
+  if (payment.amount < 0) return isRejected ? 'rejected' : null;
   if (payment.paidOn < of.arrivedOn || payment.paidOn > (fundingOf(of)?.fundedUntil ?? '')) return 'outside-funded-months';
   if (!line.isApproved) return 'budget-not-approved';
   if (lacksReceipt(payment)) return 'receipt-missing';
-  return itemsOf(plan, payment).at(-1)?.isRejected === true ? 'rejected' : null;
+  return isRejected ? 'rejected' : null;
 }
 
 /**
- * What a claim would take now: the oldest payments first, and the last one in part if it reaches the ceiling.
- * A rejected payment is taken only if it is `resubmitted`, or it would crowd out the others in every claim.
+ * Builds the next claim. A rejected payment is included only if it is in `resubmitted`, because it would otherwise displace other payments
+ * in every claim.
  */
-export function claimable(of: ArrivedCase, plan: Plan, resubmitted: readonly string[] = []): Pick<ClaimItem, 'paymentId' | 'amount'>[] {
-  let left = fundingOf(of)?.leftToClaim ?? 0;
-  return plan.payments.flatMap((payment) => {
-    const { paymentId } = payment;
-    const obstacle = obstacleTo(of, plan, payment);
-    const isTaken = obstacle === null || (obstacle === 'rejected' && resubmitted.includes(paymentId));
-    const amount = isTaken ? Math.min(left, payment.amount - claimedOf(plan, payment)) : 0;
-    left -= amount;
-    return amount > 0 ? [{ paymentId, amount }] : [];
+export function nextClaim(of: ArrivedCase, plan: Plan, resubmitted: readonly string[] = []): ClaimAllocation {
+  const payments = plan.payments.map((payment) => {
+    const obstacle = claimObstacleOf(of, plan, payment);
+    const isEligible = obstacle === null || (obstacle === 'rejected' && resubmitted.includes(payment.paymentId));
+    return { ...payment, claimed: claimedOf(plan, payment), isEligible };
   });
+  return allocateClaim(payments, fundingOf(of)?.leftToClaim ?? 0);
 }
+
+/** Returns the items of the next claim. */
+export const claimable = (of: ArrivedCase, plan: Plan, resubmitted: readonly string[] = []): Pick<ClaimItem, 'paymentId' | 'amount'>[] =>
+  nextClaim(of, plan, resubmitted).items.map(({ paymentId, amount }) => ({ paymentId, amount }));
+
+export const spentOn = ({ payments }: Plan, lineId: string): number => sumOf(payments.filter((payment) => payment.lineId === lineId));

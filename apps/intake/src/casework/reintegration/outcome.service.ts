@@ -4,7 +4,7 @@ import { RabbitMqClient } from '@safeguard/messaging';
 import { outcomeOf } from './outcome.js';
 import type { Outcome } from './outcome.js';
 
-/** A page waits for it. */
+/** The timeout is short, because a page load waits for the reply. */
 const ANSWER_WITHIN_MS = 2_000;
 
 @Injectable()
@@ -13,10 +13,12 @@ export class OutcomeService {
 
   constructor(private readonly client: RabbitMqClient) {}
 
-  /** null while reintegration-partner does not answer. It checks no rights. */
+  /** Returns the case's outcome, or null if reintegration-partner does not reply. Checks no permissions. */
   async of(caseRef: string): Promise<Outcome | null> {
     try {
-      const answer = await this.client.ask(messageOf(FindingsQuestion, { caseRef }), FindingsAnswer, { timeoutMs: ANSWER_WITHIN_MS });
+      const answer = await this.client.ask(messageOf(FindingsQuestion, { caseRef, skip: 0 }), FindingsAnswer, {
+        timeoutMs: ANSWER_WITHIN_MS,
+      });
       return outcomeOf(answer.findings);
     } catch (error) {
       this.logger.warn({ err: error, caseRef }, 'the outcome index is unavailable');

@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { addDays, dayOf } from '@safeguard/contracts';
 import { isAllowed } from '@safeguard/identity';
 import type { Act, Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
@@ -9,6 +8,7 @@ import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { notFound } from '../../case/act/roles-on-case.service.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
+import { planVersion } from './plan-version.js';
 import type { PlanAnswerView } from './plan.dto.js';
 import { hasArrived } from './plan.js';
 import type { ArrivedCase, Plan, PlanCase, Side } from './plan.js';
@@ -24,20 +24,19 @@ export function refused(refusal: RetractionRefusal): Problem {
 }
 export const isCoordinator = ({ roles }: Caller): boolean => isAllowed(roles, 'plan.approve');
 
-export function refuseUnlessShared({ isShared }: PlanCase): void {
+export function requireSharingConsent({ isShared }: PlanCase): void {
   if (!isShared)
     throw new Problem('text-closed', 409, 'The person does not consent to sharing with you, so goals, receipts and other text are closed.');
 }
 
-/** The day of something that has happened; today if none is given. */
-export function pastDay(given: string | undefined, pointer: string, now: Date): string {
-  // East of UTC it may already be tomorrow.
-  if (given != null && given > addDays(dayOf(now), 1)) throw invalid(pointer, 'not-in-future', 'must be today or an earlier day');
-  return given ?? dayOf(now);
+/** Throws `revision-changed` (412) if the caller names a version of the plan that is not the current one. */
+export function refuseOutdated(of: ArrivedCase, plan: Plan, read: number | undefined): void {
+  if (read !== undefined && read !== planVersion(of, plan))
+    throw new Problem('revision-changed', 412, 'The plan has changed since you read it. Read it again, then resend.');
 }
 
-/** `not-found` 404 unless the caller is on one of these sides. */
-export async function seenPlanCase(tx: Tx, caseRef: string, sides: readonly Side[]): Promise<PlanCase & { readonly side: Side }> {
+/** Returns the case, or throws 404 `not-found` unless the caller is on one of these sides. */
+export async function requireVisiblePlanCase(tx: Tx, caseRef: string, sides: readonly Side[]): Promise<PlanCase & { readonly side: Side }> {
   const [found] = await findCases(tx, [caseRef]);
   const side = sides.find((each) => found?.sides.includes(each));
   if (found === undefined || side === undefined) throw notFound();
@@ -51,7 +50,7 @@ export function requireArrived(of: PlanCase): ArrivedCase {
   return of;
 }
 
-export interface InCase {
+export interface PlanContext {
   readonly tx: Tx;
   readonly of: ArrivedCase;
   readonly plans: readonly Plan[];
@@ -61,14 +60,14 @@ export interface InCase {
   readonly recorded: { readonly recordedBy: string; readonly recordedAt: Date };
 }
 
-interface Done {
+interface PlanActResult {
   readonly recordIds: readonly string[];
-  /** For the audit entry: codes only. */
+  /** The detail for the audit entry. It may contain only codes. */
   readonly detail: { readonly act: string } & Readonly<Record<string, unknown>>;
   readonly alerts?: readonly object[];
 }
 
-/** The frame of every change to a case's plans: open the key, lock, act and audit, in one transaction. It changes no case state. */
+/** Runs every change to a case's plans: it loads the key, then locks, acts and audits in one transaction. It changes no case state. */
 @Injectable()
 export class PlanActService {
   constructor(
@@ -78,18 +77,29 @@ export class PlanActService {
     private readonly clock: Clock,
   ) {}
 
-  asAuthority(caller: Caller, caseRef: string, action: Act, work: (within: InCase) => Promise<Done>): Promise<PlanAnswerView> {
+  asAuthority(
+    caller: Caller,
+    caseRef: string,
+    action: Act,
+    work: (context: PlanContext) => Promise<PlanActResult>,
+  ): Promise<PlanAnswerView> {
     return this.perform(caller, caseRef, { action, side: 'authority' }, work);
   }
 
-  /** The first record creates the partner's plan. */
-  asPartner(caller: Caller, caseRef: string, action: Act, work: (plan: Plan, within: InCase) => Promise<Done>): Promise<PlanAnswerView> {
-    return this.perform(caller, caseRef, { action, side: 'partner' }, async (within) =>
-      work(within.plans[0] ?? (await this.open(caller.organisation, within)), within),
+  /** Runs a change as the partner. The first record creates the partner's plan. */
+  asPartner(
+    caller: Caller,
+    caseRef: string,
+    action: Act,
+    work: (plan: Plan, context: PlanContext) => Promise<PlanActResult>,
+    { withPayments = true } = {},
+  ): Promise<PlanAnswerView> {
+    return this.perform(caller, caseRef, { action, side: 'partner', withPayments }, async (context) =>
+      work(context.plans[0] ?? (await this.open(caller.organisation, context)), context),
     );
   }
 
-  private async open(organisation: string, { tx, of, now }: InCase): Promise<Plan> {
+  private async open(organisation: string, { tx, of, now }: PlanContext): Promise<Plan> {
     const { returnId, authority, country, people, arrivedOn } = of;
     const key = { planId: newId(), returnId, organisation };
     await insert(tx, 'plan', { ...key, authority, country, people, arrivedOn, openedAt: now });
@@ -103,6 +113,7 @@ export class PlanActService {
       payments: [],
       claims: [],
       surveys: [],
+      fundingRequests: [],
       report: null,
     };
   }
@@ -110,15 +121,15 @@ export class PlanActService {
   private async perform(
     caller: Caller,
     caseRef: string,
-    { action, side }: { readonly action: Act; readonly side: Side },
-    work: (within: InCase) => Promise<Done>,
+    { action, side, withPayments = true }: { readonly action: Act; readonly side: Side; readonly withPayments?: boolean },
+    work: (context: PlanContext) => Promise<PlanActResult>,
   ): Promise<PlanAnswerView> {
-    const see = async (tx: Tx): Promise<ArrivedCase> => requireArrived(await seenPlanCase(tx, caseRef, [side]));
-    const { returnId } = await this.transactions.run(caller, see);
+    const loadCase = async (tx: Tx): Promise<ArrivedCase> => requireArrived(await requireVisiblePlanCase(tx, caseRef, [side]));
+    const { returnId } = await this.transactions.run(caller, loadCase);
     const vault = await this.vault.vaultOf(returnId);
     return this.transactions.answer(caller, async (tx) => {
       await lockCase(tx, returnId);
-      const [of, plans, now] = [await see(tx), await findPlans(tx, [returnId]), this.clock.now()];
+      const [of, plans, now] = [await loadCase(tx), await findPlans(tx, [returnId], withPayments), this.clock.now()];
       const recorded = { recordedBy: caller.userId, recordedAt: now };
       const { recordIds, detail, alerts = [] } = await work({ tx, of, plans, vault, now, recorded });
       await recordAudit(tx, { action, caller, subject: caseRef, detail: { ...detail, recordIds } }, now);

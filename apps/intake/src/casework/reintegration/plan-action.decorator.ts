@@ -15,5 +15,5 @@ export const PlanAction = (path: string, right: Act, ...problems: readonly strin
     ApiProblems('not-found', 'not-arrived', 'case-ended', 'invalid-fields', ...problems),
   );
 
-/** In lower case, because ids are compared as text. */
+/** Converts the id to lower case, because ids are compared as text. */
 export const Id = (name: string): ParameterDecorator => Param(name, UuidPipe, { transform: (id: string) => id.toLowerCase() });

@@ -10,11 +10,12 @@ import type { Plan, PlanCase } from './plan.js';
 const [OFFICERS, COORDINATORS] = [['officer'], ['partner-coordinator']];
 const PARTNER = [...COORDINATORS, 'partner-caseworker'];
 
-/** Who is told that a task waits (AL-93), and that it is overdue (AL-64). A late goal is the person's affair, and alerts nobody. */
+/** The roles to alert when a task is waiting (AL-93) or overdue (AL-64). A late goal is the person's own affair, and alerts nobody. */
 const WAITING: Partial<Record<PlanTask, readonly string[]>> = {
   'budget-approval': COORDINATORS,
   'report-approval': COORDINATORS,
   'claim-decision': OFFICERS,
+  'funding-decision': ['senior-officer'],
 };
 const OVERDUE: Partial<Record<PlanTask, readonly string[]>> = {
   plan: PARTNER,
@@ -29,40 +30,51 @@ interface Cause {
   readonly roles: readonly string[];
   readonly reason: string;
   readonly dueAt?: Date;
+  readonly severity?: Severity;
 }
 
-const raised = (code: AlertCode, { caseRef, authority }: PlanCase, { subject, organisation, roles, reason, dueAt }: Cause, at: Date) =>
+const raised = (
+  code: AlertCode,
+  { caseRef, authority }: PlanCase,
+  { subject, organisation, roles, reason, dueAt, severity = ALERTS[code].severity }: Cause,
+  at: Date,
+) =>
   messageOf(AttentionRaised, {
-    ...{ code, severity: ALERTS[code].severity, dedupeKey: `${code}:${subject}:${caseRef}`, caseRef, authority, country: null },
+    ...{ code, severity, dedupeKey: `${code}:${subject}:${caseRef}`, caseRef, authority, country: null },
     audience: roles.map((role) => ({ role, organisation })),
     ...{ reasons: [reason], dueAt: dueAt?.toISOString() ?? null, at: at.toISOString() },
   });
 
-/** The alerts that these tasks call for now. */
+/** Returns the alerts that these tasks require now. */
 export function alertsFor(of: PlanCase, tasks: readonly Task[], now: Date): AttentionRaised[] {
   return tasks.flatMap((task) => {
     const { kind, organisation, recordId, dueOn } = task;
-    // A plan that is owed has no record yet, and a new lead is told again.
+    // A missing plan has no record yet. Its key names the partner, so that a new lead partner is alerted too.
     const subject = kind === 'plan' ? `${kind}:${organisation}` : `${kind}:${subjectOf(recordId)}:${dueOn}`;
     const cause = { subject, organisation, reason: kind };
     if (kind === 'rejected-payments') return raised('AL-94', of, { ...cause, roles: PARTNER }, now);
     const [waiting, overdue] = [WAITING[kind], isOverdue(task, dayOf(now)) ? OVERDUE[kind] : undefined];
     if (overdue !== undefined) return raised('AL-64', of, { ...cause, roles: overdue, dueAt: startOf(addDays(dueOn, 1)) }, now);
-    return waiting === undefined ? [] : raised('AL-93', of, { ...cause, roles: waiting }, now);
+    // A funding request has no deadline that would raise AL-64 later, so it must not sink among routine notices.
+    const severity = kind === 'funding-decision' ? 'warning' : ALERTS['AL-93'].severity;
+    return waiting === undefined ? [] : raised('AL-93', of, { ...cause, roles: waiting, severity }, now);
   });
 }
 
 export const cleared = (dedupeKey: string, at: Date): AttentionCleared => messageOf(AttentionCleared, { dedupeKey, at: at.toISOString() });
 
-/** AL-98, for each partner that supports the person or keeps a plan. A partner that is barred from the case is told nothing. */
-export function fundingExtended(of: PlanCase, plans: readonly Plan[], extensionId: string, at: Date): AttentionRaised[] {
+/**
+ * Builds the alert about a decision on further funding (AL-98) for each partner that supports the person or has a plan. Barred partners are not
+ * notified.
+ */
+export function fundingDecided(of: PlanCase, plans: readonly Plan[], recordId: string, at: Date): AttentionRaised[] {
   return of.partners
     .filter(
       ({ organisation, isSupporting, hasAccount }) =>
         hasAccount && (isSupporting || plans.some((plan) => plan.organisation === organisation)),
     )
     .map(({ organisation }, index) => {
-      const subject = `${subjectOf(extensionId)}:${String(index)}`;
+      const subject = `${subjectOf(recordId)}:${String(index)}`;
       return raised('AL-98', of, { subject, organisation, roles: COORDINATORS, reason: 'plan' }, at);
     });
 }
@@ -72,7 +84,10 @@ const ALARMING_ENDINGS: Partial<Record<string, { readonly reason: string; readon
   'lost-contact': { reason: 'contact-lost', severity: 'high' },
 };
 
-/** AL-97 for the authority and monitors, and AL-74 for the lawyer and guardian. null for an ending that alerts nobody. */
+/**
+ * Builds the alerts for a death or lost contact: AL-97 for the authority and monitors, and AL-74 for the lawyer and guardian. Returns null
+ * for other endings.
+ */
 export function endingAlerts(
   { caseRef, authority, country }: PlanCase,
   reportId: string,

@@ -1,17 +1,16 @@
 import { Controller, Get, Header, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems, PageQuery } from '@safeguard/platform';
 import { PlanReadingService } from './plan-reading.service.js';
 import { PlanWorkPage, UnpaidClaimPage } from './plan-view.dto.js';
 
-@ApiTags('reintegration')
 @Controller('api/plans')
 export class PlanListController {
   constructor(private readonly reading: PlanReadingService) {}
 
-  /** Lists what your organisation's plans wait for from you, earliest first. */
+  /** Lists your organisation's open tasks on reintegration plans, earliest first. */
   @Get('work')
   @Header('cache-control', 'no-store')
   @Allows('plan.list')

@@ -10,12 +10,12 @@ import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-v
 import { Donors } from './donors.service.js';
 import { fundingOf, planDueOn, reportDueOn } from './funding.js';
 import { OutcomeService } from './outcome.service.js';
-import { isCoordinator, seenPlanCase } from './plan-act.service.js';
+import { isCoordinator, requireVisiblePlanCase } from './plan-act.service.js';
 import { FOR_COORDINATORS, isOverdue, tasksOf } from './plan-tasks.js';
-import type { CasePlansView, PlanTaskView, PlanView, PlanWorkPage, UnpaidClaimPage } from './plan-view.dto.js';
-import { actionsOf, planView } from './plan-view.js';
-import type { Reader } from './plan-view.js';
-import { followsVisits, hasArrived } from './plan.js';
+import type { CasePlansView, PlanTaskView, PlanWorkPage, UnpaidClaimPage } from './plan-view.dto.js';
+import { fundingRequestViews, actionsOf, planView } from './plan-view.js';
+import type { Reader, WholePlan } from './plan-view.js';
+import { maySeeVisits, hasArrived } from './plan.js';
 import type { ArrivedCase, Plan, PlanCase, Side } from './plan.js';
 import { findCases, findExtensions, findPlans, unpaidClaims } from './plan.queries.js';
 
@@ -42,7 +42,7 @@ export class PlanReadingService {
 
   async read(caller: Caller, caseRef: string): Promise<CasePlansView> {
     const { of, plans, donors, extensions } = await this.transactions.run(caller, async (tx) => {
-      const of = await seenPlanCase(tx, caseRef, ['partner', 'authority', 'monitor']);
+      const of = await requireVisiblePlanCase(tx, caseRef, ['partner', 'authority', 'monitor']);
       const purpose = of.side === 'partner' ? PARTNERS_PURPOSE : purposeOf(caller.roles);
       await recordAudit(tx, { action: 'plan.read', caller, subject: caseRef, detail: { purpose } }, this.clock.now());
       const extensions = of.side === 'authority' ? await findExtensions(tx, of.returnId) : [];
@@ -81,7 +81,7 @@ export class PlanReadingService {
   private async afterArrival(caller: Caller, of: ArrivedCase, plans: readonly Plan[], reader: Reader) {
     const { side, today } = reader;
     const views = plans.map((plan) => planView(of, plan, reader));
-    const seesOutcome = side === 'monitor' || (side === 'partner' && followsVisits(of, caller.organisation));
+    const seesOutcome = side === 'monitor' || (side === 'partner' && maySeeVisits(of, caller.organisation));
     const outcome = seesOutcome ? await this.outcomes.of(of.caseRef) : null;
     const isLead = of.partners.some((partner) => partner.isLead && partner.organisation === caller.organisation);
     return {
@@ -95,22 +95,25 @@ export class PlanReadingService {
     };
   }
 
-  /** For the subject access export, which writes its own audit entry. Call the result after the transaction: it opens the case key. */
-  async forExport(tx: Tx, caseRef: string): Promise<() => Promise<PlanView[]>> {
+  /**
+   * Loads plans for the subject access export, which writes its own audit entry. Call the returned function after the transaction, because
+   * it fetches the case key.
+   */
+  async forExport(tx: Tx, caseRef: string): Promise<() => Promise<WholePlan[]>> {
     // A draft is not found.
     const of = (await findCases(tx, [caseRef])).find(({ sides }) => sides.includes('export'));
     const plans = of === undefined ? [] : await findPlans(tx, [of.returnId]);
     return async () => {
       if (of === undefined || !hasArrived(of) || plans.length === 0) return [];
       const reader = await this.reader(of, 'export', true);
-      return plans.map((plan) => planView(of, plan, reader));
+      return plans.map((plan) => Object.assign(planView(of, plan, reader), { fundingRequests: fundingRequestViews(plan, reader) }));
     };
   }
 
   private async reader({ returnId }: PlanCase, side: Side, hasText: boolean): Promise<Reader> {
     const vault = hasText ? (await this.vault.openCases([returnId])).get(returnId) : undefined;
     const text: Reader['text'] = (recordId, sealed) =>
-      sealed === null ? null : (unlessLost(() => vault?.open(`plan:${recordId}`, Buffer.from(sealed, 'base64'))) ?? null);
+      sealed === null ? null : (unlessLost(() => vault?.decrypt(`plan:${recordId}`, Buffer.from(sealed, 'base64'))) ?? null);
     return { side, isSenior: false, today: dayOf(this.clock.now()), donors: new Map(), text };
   }
 

@@ -4,11 +4,11 @@ import type { ArrivedCase, Claim, Plan } from './plan.js';
 
 export interface Task {
   readonly kind: PlanTask;
-  /** Who has to act. */
+  /** The organisation that must act. */
   readonly organisation: string;
-  /** The goal, payment, claim or report; else the plan; else the case. */
+  /** The id of the goal, payment, claim or report. For a task without such a record, the plan's id or the case reference. */
   readonly recordId: string;
-  /** The last day, or for a task without a deadline the day from which it has waited. */
+  /** The task's deadline or, if there is no deadline, the day on which the task began waiting. */
   readonly dueOn: string;
 }
 
@@ -42,7 +42,10 @@ function partnerTasks(of: ArrivedCase, plan: Plan): Task[] {
   ];
 }
 
-/** A lead owes a plan only while it can write one: it has an account, the case is open, and the person consents to sharing. */
+/**
+ * Returns a task for each plan that a lead partner owes. A plan is owed only while the partner has an account, the case is open, and the
+ * person consents to sharing.
+ */
 function owedPlans(of: ArrivedCase, plans: readonly Plan[]): Task[] {
   if (of.isClosed || !of.isShared) return [];
   const isAgreed = (partner: string): boolean =>
@@ -52,7 +55,10 @@ function owedPlans(of: ArrivedCase, plans: readonly Plan[]): Task[] {
     .map(({ organisation }) => ({ kind: 'plan', organisation, recordId: of.caseRef, dueOn: planDueOn(of) }));
 }
 
-/** Everything that a case's plans wait for, earliest first. Only the tasks of an organisation that sees its `plans` are right. */
+/**
+ * Returns the open tasks of a case's plans, earliest first. An organisation's tasks are correct only if `plans` includes that
+ * organisation's plans.
+ */
 export function tasksOf(of: ArrivedCase, plans: readonly Plan[]): Task[] {
   if (of.isErased) return [];
   const kept = plans.filter((plan) => of.partners.some(({ organisation }) => organisation === plan.organisation));
@@ -63,5 +69,10 @@ export function tasksOf(of: ArrivedCase, plans: readonly Plan[]): Task[] {
     ...claims.map(({ claimId, state, dueOn }): Task => {
       return { kind: state === 'submitted' ? 'claim-decision' : 'claim-payment', organisation: of.authority, recordId: claimId, dueOn };
     }),
+    ...kept.flatMap(({ fundingRequests: [asked] }): Task[] =>
+      asked?.state === 'open'
+        ? [{ kind: 'funding-decision', organisation: of.authority, recordId: asked.requestId, dueOn: asked.requestedOn }]
+        : [],
+    ),
   ].toSorted((a, b) => a.dueOn.localeCompare(b.dueOn));
 }

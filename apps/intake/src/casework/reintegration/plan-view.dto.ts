@@ -32,7 +32,9 @@ export const PLAN_ACTIONS = [
   'approve-report',
   'decide-claim',
   'mark-claim-paid',
+  'retract-claim-payment',
   'extend-funding',
+  'request-funding',
 ] as const;
 
 export class PlanGoalView {
@@ -78,11 +80,11 @@ export class PlanPaymentView {
   @ApiProperty(TEXT_OR_NULL) localCurrency!: string | null;
   @ApiProperty({ type: PlanReceiptView, nullable: true }) receipt!: PlanReceiptView | null;
   @ApiProperty(TEXT_OR_NULL) noReceiptReason!: string | null;
-  /** How much of it is in claims and not rejected. */
+  /** The amount of this payment that has been claimed and not rejected. */
   @ApiProperty() claimed!: number;
-  /** How much of it the next claim would take. */
+  /** The amount of this payment that the next claim would include. */
   @ApiProperty() claimable!: number;
-  /** Why the next claim would take none of it. */
+  /** Why the next claim would include no part of this payment. */
   @ApiProperty({ type: String, enum: CLAIM_OBSTACLES, nullable: true }) notClaimable!: string | null;
   @ApiProperty() mayRetract!: boolean;
 }
@@ -116,6 +118,7 @@ class ClaimSummary {
 export class PlanClaimView extends ClaimSummary {
   @ApiProperty() rejectedAmount!: number;
   @ApiProperty(DAY_OR_NULL) paidOn!: string | null;
+  @ApiProperty({ description: 'What the authority has paid of a claim that is still open' }) partlyPaid!: number;
   @ApiProperty({ type: [PlanClaimItemView] }) items!: readonly PlanClaimItemView[];
 }
 
@@ -132,7 +135,7 @@ export class FinalReportView {
   @ApiProperty(ID) reportId!: string;
   @ApiProperty({ enum: PLAN_ENDINGS }) ending!: string;
   @ApiProperty(TEXT_OR_NULL) personsView!: string | null;
-  /** As it was when the report was written. */
+  /** The reintegration index at the time the report was written. */
   @ApiProperty(NUMBER_OR_NULL) firstIndex!: number | null;
   @ApiProperty(NUMBER_OR_NULL) latestIndex!: number | null;
   @ApiProperty() isApproved!: boolean;
@@ -152,21 +155,37 @@ export class GoalCountView {
   @ApiProperty() count!: number;
 }
 
+export class FundingRequestView {
+  @ApiProperty({ format: 'uuid' }) requestId!: string;
+  /** The requested ceiling, in minor units. */
+  @ApiProperty() ceiling!: number;
+  @ApiProperty() currency!: string;
+  /** `raised`: a senior officer has raised the ceiling since, perhaps by less than was requested. */
+  @ApiProperty({ enum: ['open', 'raised', 'declined'] }) state!: 'open' | 'raised' | 'declined';
+  @ApiProperty({ format: 'date' }) requestedOn!: string;
+  @ApiProperty(TEXT_OR_NULL) reasons!: string | null;
+  @ApiProperty(TEXT_OR_NULL) declineReasons!: string | null;
+}
+
 /** Officers get only what the authority funds. Monitors get states and totals: no goals, lines, payments or text. */
 export class PlanView {
   @ApiProperty(ID) planId!: string;
   /** The partner. */
   @ApiProperty() organisation!: string;
-  /** Its final report is approved. Payments and claims can still follow. */
+  /** Send it in `If-Match` to approve the budget, claim or report what you read. Null for readers other than the partner. */
+  @ApiProperty({ type: 'integer', nullable: true }) version!: number | null;
+  /** The plan's final report is approved. Payments and claims can still be added. */
   @ApiProperty() isEnded!: boolean;
   @ApiProperty({ type: [PlanGoalView] }) goals!: readonly PlanGoalView[];
   @ApiProperty({ type: [GoalCountView] }) goalCounts!: readonly GoalCountView[];
   @ApiProperty({ type: [BudgetLineView] }) lines!: readonly BudgetLineView[];
   @ApiProperty({ type: [PlanPaymentView] }) payments!: readonly PlanPaymentView[];
   @ApiProperty({ type: [PlanTotalView] }) totals!: readonly PlanTotalView[];
-  /** What a claim would take now, in the currency of the funding. */
+  /** The amount that could be claimed now, in the currency of the funding. */
   @ApiProperty() claimable!: number;
   @ApiProperty({ type: [PlanClaimView] }) claims!: readonly PlanClaimView[];
+  /** The partner's latest request for a higher ceiling. */
+  @ApiProperty({ type: FundingRequestView, nullable: true }) fundingRequest!: FundingRequestView | null;
   @ApiProperty({ type: [PlanSurveyView] }) surveys!: readonly PlanSurveyView[];
   @ApiProperty({ type: FinalReportView, nullable: true }) report!: FinalReportView | null;
 }
@@ -182,7 +201,7 @@ export class FundingExtensionView {
 export class CaseFundingView {
   @ApiProperty(TEXT_OR_NULL) payer!: string | null;
   @ApiProperty() currency!: string;
-  /** For all partners together, as are the amounts that are left. */
+  /** The ceiling and the remaining amounts apply to all partners together. */
   @ApiProperty() ceiling!: number;
   @ApiProperty() leftToBudget!: number;
   @ApiProperty() leftToClaim!: number;
@@ -204,16 +223,16 @@ export class ScoredVisitView {
 export class PlanOutcomeView {
   @ApiProperty(NUMBER_OR_NULL) firstIndex!: number | null;
   @ApiProperty(NUMBER_OR_NULL) latestIndex!: number | null;
-  /** At a visit or as a concern. It is never part of the index. */
+  /** Harm was reported at a visit or as a concern. Reported harm never affects the index. */
   @ApiProperty() harmReported!: boolean;
   @ApiProperty({ type: [ScoredVisitView] }) visits!: readonly ScoredVisitView[];
 }
 
 export class PlanTaskView {
   @ApiProperty({ enum: PLAN_TASKS }) kind!: string;
-  /** The goal, payment, claim or report; else the plan; else the case. */
+  /** The id of the goal, payment, claim or report. For a task without such a record, the plan's id or the case reference. */
   @ApiProperty(ID) recordId!: string;
-  /** For an approval or a receipt, the day from which it has waited. */
+  /** The due date. For an approval or a receipt, the day on which the task began waiting. */
   @ApiProperty(DAY) dueOn!: string;
   @ApiProperty() isOverdue!: boolean;
 }
@@ -222,21 +241,21 @@ export class CasePlansView {
   @ApiProperty(ID) caseRef!: string;
   /** null until a partner has confirmed the arrival. Nothing can be recorded before. */
   @ApiProperty(DAY_OR_NULL) arrivedOn!: string | null;
-  /** null for a partner that does not lead. */
+  /** null for a partner other than the lead partner. */
   @ApiProperty(DAY_OR_NULL) planDueOn!: string | null;
   @ApiProperty(DAY_OR_NULL) reportDueOn!: string | null;
-  /** The partner sees no text or receipts, because the person does not consent to sharing (CN-02). */
+  /** True if text and receipts are hidden from the partner, because the person does not consent to sharing (CN-02). */
   @ApiProperty() isTextClosed!: boolean;
   /** null: the authority funds nothing. */
   @ApiProperty({ type: CaseFundingView, nullable: true }) funding!: CaseFundingView | null;
-  /** A partner gets only its own, and none until its first record. */
+  /** A partner gets only its own plan, which exists once the partner has added a first record. */
   @ApiProperty({ type: [PlanView] }) plans!: readonly PlanView[];
-  /** null if the reader may not see it, or it is unavailable. */
+  /** null if the outcome is unavailable or the reader may not see it. */
   @ApiProperty({ type: PlanOutcomeView, nullable: true }) outcome!: PlanOutcomeView | null;
   @ApiProperty() isOutcomeUnavailable!: boolean;
-  /** The names that the partner has used on any plan. */
+  /** The donor names that the partner has used on any plan. */
   @ApiProperty({ type: [String] }) donors!: readonly string[];
-  /** The caller's, earliest first. */
+  /** The caller's tasks, earliest first. */
   @ApiProperty({ type: [PlanTaskView] }) tasks!: readonly PlanTaskView[];
   /** What the caller can do now. `add-lines` includes changing a line's amount. */
   @ApiProperty({ enum: PLAN_ACTIONS, isArray: true }) actions!: readonly string[];

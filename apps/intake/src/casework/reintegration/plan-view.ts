@@ -1,8 +1,20 @@
 import { GOAL_RESULTS } from '@safeguard/contracts';
-import { claimable, claimedOf, isUnpaid, notRejected, obstacleTo, sumOf } from './funding.js';
-import type { PLAN_ACTIONS, BudgetLineView, PlanClaimView, PlanPaymentView, PlanTotalView, PlanView } from './plan-view.dto.js';
+import { claimable, claimedOf, isUnpaid, notRejected, claimObstacleOf, nextClaim, spentOn, sumOf } from './funding.js';
+import { planVersion } from './plan-version.js';
+import type {
+  PLAN_ACTIONS,
+  BudgetLineView,
+  FundingRequestView,
+  PlanClaimView,
+  PlanPaymentView,
+  PlanTotalView,
+  PlanView,
+} from './plan-view.dto.js';
 import type { ArrivedCase, Claim, Plan, Receipt, Side } from './plan.js';
 import { retractionRefusal } from './retraction.js';
+
+/** A plan for the person's export, which also holds the replaced funding requests. */
+export type WholePlan = PlanView & { readonly fundingRequests: readonly FundingRequestView[] };
 
 export interface Reader {
   readonly side: Side;
@@ -14,8 +26,11 @@ export interface Reader {
   readonly text: (recordId: string, sealed: string | null) => string | null;
 }
 
-/** What a rejection's reasons are encrypted for. */
+/** Builds the id used in the encryption label for the reasons why a payment was rejected. */
 export const itemId = (claimId: string, paymentId: string): string => `${claimId}:${paymentId}`;
+
+/** Builds the id used in the encryption label for the reasons why a funding request was declined. */
+export const declineId = (requestId: string): string => `${requestId}:decline`;
 
 const mayRetract = (plan: Plan, recordId: string, { side, isSenior }: Reader): boolean =>
   side === 'partner' && retractionRefusal(plan, recordId, isSenior) === null;
@@ -26,7 +41,7 @@ function lineViews(plan: Plan, reader: Reader): BudgetLineView[] {
     .map(({ donorId, recordedOn: _recordedOn, ...line }) => ({
       ...line,
       donor: reader.donors.get(donorId ?? '') ?? null,
-      spent: sumOf(plan.payments.filter(({ lineId }) => lineId === line.lineId)),
+      spent: spentOn(plan, line.lineId),
       mayRetract: mayRetract(plan, line.lineId, reader),
     }));
 }
@@ -34,12 +49,12 @@ function lineViews(plan: Plan, reader: Reader): BudgetLineView[] {
 const receiptView = ({ sealed: _key, filedAt, ...receipt }: Receipt) => ({ ...receipt, filedAt: new Date(filedAt).toISOString() });
 
 function paymentViews(of: ArrivedCase, plan: Plan, lines: readonly BudgetLineView[], reader: Reader): PlanPaymentView[] {
-  const next = claimable(of, plan);
+  const { items, cut } = nextClaim(of, plan);
   return plan.payments.flatMap((payment) => {
     const { sealed, receipt, ...clear } = payment;
     const line = lines.find(({ lineId }) => lineId === payment.lineId);
     if (line === undefined) return [];
-    const taken = next.find(({ paymentId }) => paymentId === payment.paymentId);
+    const taken = items.find(({ paymentId }) => paymentId === payment.paymentId);
     return {
       ...clear,
       currency: line.currency,
@@ -47,7 +62,8 @@ function paymentViews(of: ArrivedCase, plan: Plan, lines: readonly BudgetLineVie
       noReceiptReason: reader.text(payment.paymentId, sealed),
       claimed: claimedOf(plan, payment),
       claimable: taken?.amount ?? 0,
-      notClaimable: taken === undefined ? (obstacleTo(of, plan, payment) ?? 'ceiling-reached') : null,
+      notClaimable:
+        taken === undefined ? (claimObstacleOf(of, plan, payment) ?? (cut.has(payment.paymentId) ? 'ceiling-reached' : 'offset')) : null,
       mayRetract: mayRetract(plan, payment.paymentId, reader),
     };
   });
@@ -73,12 +89,21 @@ function totalsOf(lines: readonly BudgetLineView[]): PlanTotalView[] {
   return [...totals.values()];
 }
 
-/** Row-level security goes by all of a user's roles, so this narrows the plan again to the reader's side. */
+export const fundingRequestViews = ({ fundingRequests }: Plan, { text }: Reader): FundingRequestView[] =>
+  fundingRequests.map(({ sealed, declineSealed, ...clear }) => ({
+    ...clear,
+    reasons: text(clear.requestId, sealed),
+    declineReasons: text(declineId(clear.requestId), declineSealed),
+  }));
+
+/** Builds the view of a plan, limited to the reader's side. Row-level security is not enough, because it applies all of a user's roles. */
 export function planView(of: ArrivedCase, plan: Plan, reader: Reader): PlanView {
   const { planId, organisation, isEnded, goals, surveys } = plan;
+  const [fundingRequest = null] = fundingRequestViews(plan, reader);
   const lines = lineViews(plan, reader);
   const money = {
-    ...{ planId, organisation, isEnded, lines },
+    ...{ planId, organisation, isEnded, lines, fundingRequest },
+    version: reader.side === 'partner' ? planVersion(of, plan) : null,
     payments: paymentViews(of, plan, lines, reader),
     totals: totalsOf(lines),
     claimable: sumOf(claimable(of, plan)),
@@ -119,6 +144,7 @@ function partnerActions(of: ArrivedCase, plan: PlanView | undefined, isCoordinat
     'add-payment': lines.length > 0,
     'add-receipt': of.isShared && payments.length > 0,
     'submit-claim': isCoordinator && mayClaim,
+    'request-funding': isCoordinator && isOpen,
     'add-survey': true,
     'write-report': isOpen,
     'approve-report': isCoordinator && report?.isApproved === false,
@@ -131,6 +157,11 @@ export function actionsOf(of: ArrivedCase, plans: readonly PlanView[], { side, i
   const possible: Partial<Record<Action, boolean>> =
     side === 'partner'
       ? partnerActions(of, plans[0], isSenior)
-      : { 'decide-claim': hasClaim('submitted'), 'mark-claim-paid': hasClaim('accepted'), 'extend-funding': isSenior };
+      : {
+          'decide-claim': hasClaim('submitted'),
+          'mark-claim-paid': hasClaim('accepted'),
+          'retract-claim-payment': hasClaim('paid'),
+          'extend-funding': isSenior,
+        };
   return Object.entries(possible).flatMap(([action, isPossible]) => (isPossible ? [action] : []));
 }

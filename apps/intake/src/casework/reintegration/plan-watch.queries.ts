@@ -4,13 +4,13 @@ import type { PlanCase } from './plan.js';
 
 type Watched = PlanCase & { readonly alerts: readonly string[] };
 
-/** Locked. */
+/** Locks and returns the cases whose plans are due for a check. */
 export async function dueCases(tx: Tx, now: Date, limit: number): Promise<Watched[]> {
   const rows = await tx.query<{ facts: Watched }[]>('SELECT facts FROM due_reintegration_cases($1, $2) facts', [now, limit]);
   return rows.map(({ facts }) => facts);
 }
 
-/** `checkAt` is null for a case without work. */
+/** Stores a case's alerts and the time of its next check. `checkAt` is null if the case has no work left. */
 export async function markChecked(tx: Tx, returnId: string, alerts: readonly string[], checkAt: Date | null): Promise<void> {
   await tx.query('UPDATE reintegration_case SET alerts = $2, check_at = $3, has_work = $4 WHERE return_id = $1', [
     returnId,
@@ -26,7 +26,7 @@ interface Stale {
   readonly requests: number;
 }
 
-/** In random order, so that one that always fails does not hold up the rest. */
+/** Returns cases with an outdated outcome. The order is random, so that a case that always fails does not delay the rest. */
 export const staleOutcomes = (tx: Tx, limit: number): Promise<Stale[]> =>
   tx.query(
     `SELECT r.return_id AS "returnId", p.case_ref AS "caseRef", r.index_requests AS requests
@@ -34,7 +34,7 @@ export const staleOutcomes = (tx: Tx, limit: number): Promise<Stale[]> =>
     [limit],
   );
 
-/** Stores nothing if a visit was reported meanwhile. A partner whose support has ended learns nothing of later visits. */
+/** Stores the outcome, unless a visit was reported meanwhile. A partner whose support has ended gets no results from later visits. */
 export async function storeOutcome(tx: Tx, { returnId, requests }: Stale, outcome: Outcome): Promise<void> {
   const { firstIndex, latestIndex, harmReported, visits } = outcome;
   await tx.query(

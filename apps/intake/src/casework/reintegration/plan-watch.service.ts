@@ -25,7 +25,7 @@ export class PlanWatchService {
     private readonly retentionClock: RetentionClock,
   ) {}
 
-  /** Keeps AL-64, AL-93 and AL-94 in step with the tasks. A case is checked after each change, and daily while it may have work. */
+  /** Raises and clears the task alerts (AL-64, AL-93, AL-94). A case is checked after each change, and daily while it may have work. */
   checkAlerts(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const now = this.clock.now();
@@ -44,7 +44,7 @@ export class PlanWatchService {
     });
   }
 
-  /** Stores the index with each plan, so that figures need neither the visits nor the case. */
+  /** Stores the reintegration index with each plan, so that statistics need not read the visits or the case. */
   async storeOutcomes(): Promise<number> {
     const stale = await this.transactions.run(SYSTEM, (tx) => staleOutcomes(tx, BATCH));
     for (const [done, each] of stale.entries()) {

@@ -1,10 +1,11 @@
 import { Injectable } from '@nestjs/common';
+import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { newId, Problem } from '@safeguard/platform';
 import { Donors } from './donors.service.js';
 import { fundingOf, sumOf } from './funding.js';
-import { invalid, isCoordinator, noSuch, pastDay, PlanActService, refused, refuseUnlessShared } from './plan-act.service.js';
-import type { InCase } from './plan-act.service.js';
+import { invalid, isCoordinator, noSuch, PlanActService, refused, requireSharingConsent, refuseOutdated } from './plan-act.service.js';
+import type { PlanContext } from './plan-act.service.js';
 import type { NewBudgetLineDto, NewGoalDto, NewPlanSurveyDto, PlanAdditionsDto, PlanAnswerView } from './plan.dto.js';
 import type { Plan, PlanCase } from './plan.js';
 import { insert, update } from './plan.queries.js';
@@ -16,7 +17,8 @@ function refuseOnceReported({ report }: Plan): void {
 
 function refuseOverCeiling(of: PlanCase, added: number): void {
   const { leftToBudget = 0, currency = null } = fundingOf(of) ?? {};
-  if (added <= leftToBudget) return;
+  // Raising an overspent line to what was claimed uses no more of the ceiling.
+  if (added <= leftToBudget + Math.max(0, of.claimed - of.budgeted)) return;
   const detail =
     'The authority-funded lines of all partners would exceed the ceiling. Lower the amount, name a donor, or ask a senior officer to raise the ceiling.';
   throw new Problem('over-ceiling', 409, detail, { leftToBudget, currency });
@@ -33,7 +35,7 @@ function currencyOf(of: PlanCase, { funder, donor, currency: given }: NewBudgetL
   return currency;
 }
 
-/** Goals, budget lines and survey scores. A coordinator's own lines are approved at once. */
+/** Records goals, budget lines and survey scores. A coordinator's own lines are approved at once. */
 @Injectable()
 export class PlanWritingService {
   constructor(
@@ -43,30 +45,30 @@ export class PlanWritingService {
 
   add(caller: Caller, caseRef: string, dto: PlanAdditionsDto): Promise<PlanAnswerView> {
     const [goals, lines] = [dto.goals ?? [], dto.lines ?? []];
-    return this.acts.asPartner(caller, caseRef, 'plan.write', async (plan, within) => {
+    return this.acts.asPartner(caller, caseRef, 'plan.write', async (plan, context) => {
       if (goals.length + lines.length === 0) throw invalid('#/goals', 'required', 'must hold a goal, unless a budget line is sent');
       refuseOnceReported(plan);
-      if (goals.length > 0) refuseUnlessShared(within.of);
-      refuseOverCeiling(within.of, sumOf(lines.filter(({ funder }) => funder === 'authority')));
+      if (goals.length > 0) requireSharingConsent(context.of);
+      refuseOverCeiling(context.of, sumOf(lines.filter(({ funder }) => funder === 'authority')));
       const recordIds: string[] = [];
-      for (const [at, goal] of goals.entries()) recordIds.push(await this.addGoal(plan, within, goal, `#/goals/${String(at)}`));
-      for (const [at, line] of lines.entries()) recordIds.push(await this.addLine(caller, plan, within, line, `#/lines/${String(at)}`));
+      for (const [at, goal] of goals.entries()) recordIds.push(await this.addGoal(plan, context, goal, `#/goals/${String(at)}`));
+      for (const [at, line] of lines.entries()) recordIds.push(await this.addLine(caller, plan, context, line, `#/lines/${String(at)}`));
       return { recordIds, detail: { act: 'add' } };
     });
   }
 
-  private async addGoal({ planId }: Plan, { tx, vault, now, recorded }: InCase, goal: NewGoalDto, pointer: string): Promise<string> {
+  private async addGoal({ planId }: Plan, { tx, vault, now, recorded }: PlanContext, goal: NewGoalDto, pointer: string): Promise<string> {
     const { area, actor, dueOn, words } = goal;
-    const agreedOn = pastDay(goal.agreedOn, `${pointer}/agreedOn`, now);
+    const agreedOn = goal.agreedOn ?? dayOf(now);
     if (goal.agreedOn != null && dueOn < agreedOn)
       throw invalid(`${pointer}/dueOn`, 'in-order', 'must not be before the day on which it was agreed');
     const goalId = newId();
-    await insert(tx, 'goal', { goalId, planId, area, actor, dueOn, agreedOn, sealed: vault.seal(`plan:${goalId}`, words), ...recorded });
+    await insert(tx, 'goal', { goalId, planId, area, actor, dueOn, agreedOn, sealed: vault.encrypt(`plan:${goalId}`, words), ...recorded });
     return goalId;
   }
 
-  private async addLine(caller: Caller, { planId }: Plan, within: InCase, line: NewBudgetLineDto, pointer: string): Promise<string> {
-    const { tx, of, now, recorded } = within;
+  private async addLine(caller: Caller, { planId }: Plan, context: PlanContext, line: NewBudgetLineDto, pointer: string): Promise<string> {
+    const { tx, of, now, recorded } = context;
     const { service, amount, funder, donor } = line;
     const currency = currencyOf(of, line, pointer);
     const donorId = donor == null ? null : await this.donors.idOf(tx, caller.organisation, donor);
@@ -98,9 +100,10 @@ export class PlanWritingService {
     });
   }
 
-  approveBudget(caller: Caller, caseRef: string, sent: readonly string[]): Promise<PlanAnswerView> {
+  approveBudget(caller: Caller, caseRef: string, sent: readonly string[], read?: number): Promise<PlanAnswerView> {
     const lineIds = sent.map((id) => id.toLowerCase());
-    return this.acts.asPartner(caller, caseRef, 'plan.approve', async (plan, { tx, now }) => {
+    return this.acts.asPartner(caller, caseRef, 'plan.approve', async (plan, { tx, of, now }) => {
+      refuseOutdated(of, plan, read);
       if (lineIds.length === 0) throw invalid('#/lineIds', 'required', 'must name a budget line');
       if (lineIds.some((id) => kindOf(plan, id) !== 'line')) throw noSuch('budget line');
       for (const { lineId, isApproved } of plan.lines)
@@ -112,7 +115,7 @@ export class PlanWritingService {
   addSurvey(caller: Caller, caseRef: string, dto: NewPlanSurveyDto): Promise<PlanAnswerView> {
     const { economic, social, psychosocial, composite } = dto;
     return this.acts.asPartner(caller, caseRef, 'plan.write', async ({ planId }, { tx, now, recorded }) => {
-      const [surveyId, surveyedOn] = [newId(), pastDay(dto.surveyedOn, '#/surveyedOn', now)];
+      const [surveyId, surveyedOn] = [newId(), dto.surveyedOn ?? dayOf(now)];
       await insert(tx, 'survey', { surveyId, planId, surveyedOn, economic, social, psychosocial, composite, ...recorded });
       return { recordIds: [surveyId], detail: { act: 'add-survey' } };
     });
@@ -125,7 +128,7 @@ export class PlanWritingService {
       const refusal = retractionRefusal(plan, recordId, isCoordinator(caller));
       if (refusal !== null) throw refused(refusal);
       if (kind === 'report' && plan.isEnded) {
-        // The unspent budget counts again, and another partner may have taken it.
+        // Checks the ceiling, because the plan's unspent budget counts again and another partner may have used it.
         refuseOverCeiling(of, unspentOf(plan));
         await update(tx, 'plan', { planId: plan.planId }, { ending: null, endedAt: null });
       }

@@ -1,8 +1,8 @@
 import { Body, Controller, Get, Header } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { ApiProblems } from '@safeguard/platform';
+import { ApiProblems, OptionalIfMatch } from '@safeguard/platform';
 import { FinalReportService } from './final-report.service.js';
 import { Id, PlanAction } from './plan-action.decorator.js';
 import { PlanReadingService } from './plan-reading.service.js';
@@ -19,7 +19,6 @@ import {
 } from './plan.dto.js';
 import type { PlanAnswerView } from './plan.dto.js';
 
-@ApiTags('reintegration')
 @Controller('api/returns/:caseRef/plan')
 export class PlanController {
   constructor(
@@ -67,9 +66,14 @@ export class PlanController {
   }
 
   /** Approves budget lines. Only payments on approved lines can be claimed. */
-  @PlanAction('budget-approval', 'plan.approve')
-  approveBudget(@CurrentCaller() caller: Caller, @Id('caseRef') caseRef: string, @Body() dto: BudgetApprovalDto): Promise<PlanAnswerView> {
-    return this.writing.approveBudget(caller, caseRef, dto.lineIds);
+  @PlanAction('budget-approval', 'plan.approve', 'revision-changed')
+  approveBudget(
+    @CurrentCaller() caller: Caller,
+    @Id('caseRef') caseRef: string,
+    @Body() dto: BudgetApprovalDto,
+    @OptionalIfMatch() read?: number,
+  ): Promise<PlanAnswerView> {
+    return this.writing.approveBudget(caller, caseRef, dto.lineIds, read);
   }
 
   /** Records the four scores of IOM's Reintegration Sustainability Survey. They do not affect the index. */
@@ -79,9 +83,14 @@ export class PlanController {
   }
 
   /** Writes the final report. A caseworker's report waits for a coordinator's approval. */
-  @PlanAction('report', 'plan.write', 'plan-reported', 'goals-open', 'text-closed')
-  writeReport(@CurrentCaller() caller: Caller, @Id('caseRef') caseRef: string, @Body() dto: NewFinalReportDto): Promise<PlanAnswerView> {
-    return this.reports.write(caller, caseRef, dto);
+  @PlanAction('report', 'plan.write', 'plan-reported', 'goals-open', 'text-closed', 'revision-changed')
+  writeReport(
+    @CurrentCaller() caller: Caller,
+    @Id('caseRef') caseRef: string,
+    @Body() dto: NewFinalReportDto,
+    @OptionalIfMatch() read?: number,
+  ): Promise<PlanAnswerView> {
+    return this.reports.write(caller, caseRef, dto, read);
   }
 
   /** Approves the final report, which ends the plan. */
@@ -91,7 +100,16 @@ export class PlanController {
   }
 
   /** Retracts a goal, budget line, payment, survey or final report. */
-  @PlanAction('retractions', 'plan.write', 'plan-reported', 'line-has-payments', 'payment-claimed', 'coordinator-only', 'over-ceiling')
+  @PlanAction(
+    'retractions',
+    'plan.write',
+    'plan-reported',
+    'line-has-payments',
+    'payment-claimed',
+    'payment-refunded',
+    'coordinator-only',
+    'over-ceiling',
+  )
   retract(@CurrentCaller() caller: Caller, @Id('caseRef') caseRef: string, @Body() dto: PlanRecordDto): Promise<PlanAnswerView> {
     return this.writing.retract(caller, caseRef, dto.recordId.toLowerCase());
   }

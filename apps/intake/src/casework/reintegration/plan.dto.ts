@@ -12,25 +12,23 @@ import {
   Matches,
   Max,
   Min,
+  NotEquals,
 } from 'class-validator';
 import { FileQuery } from '../../documents/evidence-file/evidence-file.dto.js';
 import { Day, Field, OneOf, OPTIONAL, Parts, ReasonsText, Uuid } from '../../referral/fields.dto.js';
 
 type Options = Parameters<typeof Field>[0];
 
-/** Sums of thousands of such amounts are still exact numbers. */
-const MOST_AMOUNT = 1e12;
-const MOST_AT_ONCE = 30;
-const MOST_IDS = 500;
+/** The limit keeps sums of thousands of amounts within exact integers. */
+const MAX_AMOUNT = 1e12;
+const MAX_ITEMS = 30;
+const MAX_IDS = 500;
 
 const Whole = (maximum: number, options: Options, ...checks: readonly PropertyDecorator[]): PropertyDecorator =>
   Field(options, { type: 'integer', minimum: 1, maximum }, Min(1), Max(maximum), ...checks);
+const IS_MINOR_UNITS = IsInt({ message: 'must be a whole number of minor units, such as cents' });
 const Amount = (options: Options = {}): PropertyDecorator =>
-  Whole(
-    MOST_AMOUNT,
-    { description: 'In minor units (ISO 4217).', ...options },
-    IsInt({ message: 'must be a whole number of minor units, such as cents' }),
-  );
+  Whole(MAX_AMOUNT, { description: 'In minor units (ISO 4217).', ...options }, IS_MINOR_UNITS);
 const Currency = (options: Options): PropertyDecorator =>
   Field(
     options,
@@ -49,9 +47,9 @@ const Words = (maxLength: number, options: Options = {}): PropertyDecorator =>
 const Ids = (options: Options = {}): PropertyDecorator =>
   Field(
     options,
-    { type: 'array', items: { type: 'string', format: 'uuid' }, maxItems: MOST_IDS },
+    { type: 'array', items: { type: 'string', format: 'uuid' }, maxItems: MAX_IDS },
     IsArray(),
-    ArrayMaxSize(MOST_IDS),
+    ArrayMaxSize(MAX_IDS),
     IsUUID(undefined, { each: true }),
   );
 const Score = (): PropertyDecorator => Field({}, { type: Number, minimum: 0, maximum: 1 }, IsNumber(), Min(0), Max(1));
@@ -73,8 +71,8 @@ export class NewBudgetLineDto {
 }
 
 export class PlanAdditionsDto {
-  @Parts(NewGoalDto, MOST_AT_ONCE, OPTIONAL) goals?: NewGoalDto[];
-  @Parts(NewBudgetLineDto, MOST_AT_ONCE, OPTIONAL) lines?: NewBudgetLineDto[];
+  @Parts(NewGoalDto, MAX_ITEMS, OPTIONAL) goals?: NewGoalDto[];
+  @Parts(NewBudgetLineDto, MAX_ITEMS, OPTIONAL) lines?: NewBudgetLineDto[];
 }
 
 export class GoalResultDto {
@@ -91,7 +89,15 @@ export class BudgetApprovalDto {
 
 export class NewPlanPaymentDto {
   @Uuid() lineId!: string;
-  @Amount({ description: 'In minor units of the line’s currency.' }) amount!: number;
+  @Field(
+    { description: 'In minor units of the line’s currency. Negative for a refund, or to correct a claimed payment.' },
+    { type: 'integer', minimum: -MAX_AMOUNT, maximum: MAX_AMOUNT },
+    Min(-MAX_AMOUNT),
+    Max(MAX_AMOUNT),
+    NotEquals(0),
+    IS_MINOR_UNITS,
+  )
+  amount!: number;
   @Day({ ...OPTIONAL, description: 'Today if left out.' }) paidOn?: string;
   @Amount({ ...OPTIONAL, description: 'What was handed over, in minor units of `localCurrency`. It is never converted.' })
   localAmount?: number;
@@ -112,11 +118,13 @@ export class RejectedPaymentDto {
 }
 
 export class PlanClaimDecisionDto {
-  @Parts(RejectedPaymentDto, MOST_IDS, { ...OPTIONAL, description: 'All other payments of the claim are accepted.' })
+  @Parts(RejectedPaymentDto, MAX_IDS, { ...OPTIONAL, description: 'All other payments of the claim are accepted.' })
   rejected?: RejectedPaymentDto[];
 }
 
 export class PlanClaimPaidDto {
+  @Amount({ ...OPTIONAL, description: 'The total paid so far, in minor units, if that is less than the claim. The claim then stays open.' })
+  amount?: number;
   @Day({ ...OPTIONAL, description: 'Today if left out.' }) paidOn?: string;
 }
 
@@ -125,6 +133,16 @@ export class FundingExtensionDto {
   @Whole(60, { ...OPTIONAL, description: 'The new number of funded months, counted from arrival.' }, IsInt()) months?: number;
   @Currency({ ...OPTIONAL, description: 'A case without funding terms needs all three.' }) currency?: string;
   @ReasonsText() reasons!: string;
+}
+
+export class NewFundingRequestDto {
+  @Amount({ description: 'The requested ceiling, in minor units.' }) ceiling!: number;
+  @Currency({ ...OPTIONAL, description: 'Required if the case has no funding terms.' }) currency?: string;
+  @Words(1000, { ...OPTIONAL, description: 'Officers read them. They need the person’s consent to sharing.' }) reasons?: string;
+}
+
+export class FundingDeclineDto {
+  @ReasonsText({ description: 'The partner reads them.' }) reasons!: string;
 }
 
 export class NewPlanSurveyDto {

@@ -1,7 +1,9 @@
 import type { Position, Tx } from '@safeguard/persistence';
 import type { Claim, Plan, PlanCase } from './plan.js';
 
-/** The cases whose plans the caller may see. null: those on which the calling partner may have work. */
+/**
+ * Returns the cases whose plans the caller may see. If `caseRefs` is null, returns the cases on which the calling partner may have work.
+ */
 export async function findCases(tx: Tx, caseRefs: readonly string[] | null): Promise<PlanCase[]> {
   const rows = await tx.query<{ facts: PlanCase }[]>('SELECT facts FROM reintegration_cases($1) facts', [caseRefs]);
   return rows.map(({ facts }) => facts);
@@ -37,18 +39,24 @@ const PLANS = `
       FROM reintegration_line x WHERE ${ACTIVE} ORDER BY x.position`)} AS lines,
     ${all(`SELECT x.payment_id AS "paymentId", x.line_id AS "lineId", x.paid_on AS "paidOn", x.amount, x.local_amount AS "localAmount",
         x.local_currency AS "localCurrency", ${SEALED}, ${one(RECEIPT)} AS receipt
-      FROM reintegration_payment x WHERE ${ACTIVE} ORDER BY x.paid_on, x.position`)} AS payments,
+      FROM reintegration_payment x WHERE $2 AND ${ACTIVE} ORDER BY x.paid_on, x.position`)} AS payments,
     ${all(`SELECT x.claim_id AS "claimId", x.currency, x.state, ${RECORDED_ON} AS "submittedOn", x.due_on AS "dueOn", x.paid_on AS "paidOn",
+        x.partly_paid AS "partlyPaid",
         ${all(ITEMS)} AS items
-      FROM reintegration_claim x WHERE x.plan_id = n.plan_id ORDER BY x.position`)} AS claims,
+      FROM reintegration_claim x WHERE $2 AND x.plan_id = n.plan_id ORDER BY x.position`)} AS claims,
     ${all(`SELECT x.survey_id AS "surveyId", x.surveyed_on AS "surveyedOn", x.economic, x.social, x.psychosocial, x.composite
       FROM reintegration_survey x WHERE ${ACTIVE} ORDER BY x.surveyed_on, x.survey_id`)} AS surveys,
+    ${all(`SELECT x.request_id AS "requestId", x.ceiling, x.currency, x.state, ${RECORDED_ON} AS "requestedOn", ${SEALED},
+        encode(x.decline_sealed, 'base64') AS "declineSealed"
+      FROM reintegration_funding_request x WHERE x.plan_id = n.plan_id ORDER BY x.position DESC`)} AS "fundingRequests",
     ${one(`SELECT x.report_id AS "reportId", x.ending, x.first_index AS "firstIndex", x.latest_index AS "latestIndex",
         x.approved_at IS NOT NULL AS "isApproved", ${RECORDED_ON} AS "recordedOn", ${SEALED}
       FROM reintegration_report x WHERE ${ACTIVE}`)} AS report
   FROM reintegration_plan n WHERE n.return_id = ANY ($1) ORDER BY n.opened_at, n.plan_id`;
 
-export const findPlans = (tx: Tx, returnIds: readonly string[]): Promise<Plan[]> => tx.query(PLANS, [returnIds]);
+/** Unless `withPayments` is true, the lists of payments and claims are left empty. They are the lists that grow long. */
+export const findPlans = (tx: Tx, returnIds: readonly string[], withPayments = true): Promise<Plan[]> =>
+  tx.query(PLANS, [returnIds, withPayments]);
 
 export interface Extension {
   readonly extensionId: string;
@@ -66,7 +74,7 @@ export const findExtensions = (tx: Tx, returnId: string): Promise<Extension[]> =
     [returnId],
   );
 
-export interface UnpaidClaim extends Omit<Claim, 'items' | 'paidOn'> {
+export interface UnpaidClaim extends Omit<Claim, 'items' | 'paidOn' | 'partlyPaid'> {
   readonly caseRef: string;
   readonly organisation: string;
   readonly amount: number;
@@ -85,8 +93,19 @@ export const unpaidClaims = (tx: Tx, authority: string, after: Position | null, 
     [authority, after?.at ?? null, after?.id ?? null, limit],
   );
 
-type Table = 'plan' | 'goal' | 'line' | 'payment' | 'receipt' | 'claim' | 'claim_item' | 'survey' | 'report' | 'extension';
-/** Values by column, named in camel case. The names are always the code's own. */
+type Table =
+  | 'plan'
+  | 'goal'
+  | 'line'
+  | 'payment'
+  | 'receipt'
+  | 'claim'
+  | 'claim_item'
+  | 'survey'
+  | 'report'
+  | 'extension'
+  | 'funding_request';
+/** Values by column name, in camel case. The names always come from the code, never from input. */
 type Row = Readonly<Record<string, unknown>>;
 
 const columnsOf = (row: Row): string[] => Object.keys(row).map((name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`));

@@ -17,7 +17,7 @@ interface Partner {
 export interface PlanCase {
   readonly returnId: string;
   readonly caseRef: string;
-  /** Of the support request. */
+  /** The number of the support request. */
   readonly number: string | null;
   readonly authority: string;
   readonly isClosed: boolean;
@@ -33,9 +33,9 @@ export interface PlanCase {
   readonly budgeted: number;
   /** The claims of all partners, less what was rejected. */
   readonly claimed: number;
-  /** Those that may keep a plan. */
+  /** The partners that may have a plan. */
   readonly partners: readonly Partner[];
-  /** The caller's. */
+  /** The caller's sides in this case, such as authority or partner. */
   readonly sides: readonly Side[];
 }
 
@@ -79,7 +79,7 @@ export interface Payment {
   readonly amount: number;
   readonly localAmount: number | null;
   readonly localCurrency: string | null;
-  /** Why there is no receipt. */
+  /** The encrypted reason why there is no receipt. */
   readonly sealed: string | null;
   readonly receipt: Receipt | null;
 }
@@ -99,6 +99,7 @@ export interface Claim {
   readonly submittedOn: string;
   readonly dueOn: string;
   readonly paidOn: string | null;
+  readonly partlyPaid: number;
   readonly items: readonly ClaimItem[];
 }
 
@@ -121,6 +122,16 @@ interface Report {
   readonly sealed: string | null;
 }
 
+export interface FundingRequest {
+  readonly requestId: string;
+  readonly ceiling: number;
+  readonly currency: string;
+  readonly state: 'open' | 'raised' | 'declined';
+  readonly requestedOn: string;
+  readonly sealed: string | null;
+  readonly declineSealed: string | null;
+}
+
 /** One partner's plan, with the records that row-level security shows to the reader. */
 export interface Plan {
   readonly planId: string;
@@ -136,9 +147,11 @@ export interface Plan {
   /** Oldest first. */
   readonly claims: readonly Claim[];
   readonly surveys: readonly Survey[];
+  /** The partner's requests for a higher ceiling, newest first. Only the newest counts. */
+  readonly fundingRequests: readonly FundingRequest[];
   readonly report: Report | null;
 }
 
 /** Whether a partner may learn what visits found: it still supports the case, and the person consents. */
-export const followsVisits = ({ isShared, partners }: PlanCase, partner: string): boolean =>
+export const maySeeVisits = ({ isShared, partners }: PlanCase, partner: string): boolean =>
   isShared && partners.some(({ organisation, isSupporting }) => organisation === partner && isSupporting);

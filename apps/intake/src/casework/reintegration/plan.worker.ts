@@ -1,17 +1,23 @@
 import { Injectable } from '@nestjs/common';
-import { HOUR_MS } from '@safeguard/contracts';
-import { atMostEvery, DueTasks } from '@safeguard/platform';
+import { DueTasks } from '@safeguard/platform';
 import { PlanWatchService } from './plan-watch.service.js';
-
-const EVERY_MS = 15_000;
 
 @Injectable()
 export class PlanWorker extends DueTasks {
   constructor(watch: PlanWatchService) {
-    super(EVERY_MS, [
-      { name: 'plan alerts', run: () => watch.checkAlerts() },
-      { name: 'plan outcomes', run: () => watch.storeOutcomes() },
-      { name: 'retention of plans', run: atMostEvery(HOUR_MS, () => watch.deleteExpired()) },
+    super('15s', [
+      { id: 'plan alerts', description: 'Raises and clears the alerts of reintegration plans.', run: () => watch.checkAlerts() },
+      {
+        id: 'plan outcomes',
+        description: 'Stores the outcome of each reintegration plan for the figures.',
+        run: () => watch.storeOutcomes(),
+      },
+      {
+        id: 'retention of plans',
+        every: '1h',
+        description: 'Deletes reintegration plans after their retention period.',
+        run: () => watch.deleteExpired(),
+      },
     ]);
   }
 }

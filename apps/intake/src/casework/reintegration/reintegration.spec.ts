@@ -19,6 +19,7 @@ import { ErasureWorker } from '../../privacy/erasure/erasure.worker.js';
 import { outcomeOf } from './outcome.js';
 import type { CasePlansView } from './plan-view.dto.js';
 import { PlanWatchService } from './plan-watch.service.js';
+import { fundingOf } from './funding.js';
 
 let intake: ActingIntake;
 let born = 2000;
@@ -66,11 +67,11 @@ async function arrived(funding: typeof TERMS | null = TERMS) {
   await consent(true);
   const lead = confirmationMessage(caseRef, window);
   const about = { caseRef, partnerId: lead.partnerId, at: '2027-03-10T14:00:00Z' };
-  await intake.partner.say(lead, confirmationMessage(caseRef, window, { organisation: 'ngo-second', lead: false }));
+  await intake.partner.publish(lead, confirmationMessage(caseRef, window, { organisation: 'ngo-second', lead: false }));
   await intake.drain();
-  // The terms come in a repeat of the same version, as they do for a confirmation of an earlier release.
-  if (funding !== null) await intake.partner.say(confirmationMessage(caseRef, window, { ...lead, funding }));
-  await intake.partner.say(messageOf(ArrivalConfirmed, { ...about, version: 1, condition: 'safe', handoverAccepted: true }));
+  // Sends the funding terms by repeating the same confirmation version, as happens for confirmations from an earlier release.
+  if (funding !== null) await intake.partner.publish(confirmationMessage(caseRef, window, { ...lead, funding }));
+  await intake.partner.publish(messageOf(ArrivalConfirmed, { ...about, version: 1, condition: 'safe', handoverAccepted: true }));
   await intake.drain();
 
   const path = `/api/returns/${caseRef}/plan`;
@@ -96,7 +97,7 @@ async function arrived(funding: typeof TERMS | null = TERMS) {
         .filter(({ type, data }) => type === AttentionRaised.type && data['caseRef'] === caseRef && data['code'] === code)
         .map(({ data }) => data);
     },
-    /** As `code reason organisation`. */
+    /** Lists the active alerts as `code reason organisation`. */
     alerts: async () => {
       await intake.drain();
       const active = new Map<unknown, string>();
@@ -142,7 +143,7 @@ test('worked example: 1,200 and 900 exceed the ceiling, 1,200 and 800 fit; the p
   expect(await alerts()).toEqual([]);
   expect(await refusal(CASEWORKER, '', { goals: [GOAL] })).toBe('409 plan-reported');
   expect(await refusal(CASEWORKER, '/retractions', { recordId })).toBe('409 coordinator-only');
-  // What an ended plan has not spent is free for the other partner, and then keeps it from being reopened.
+  // The other partner can use an ended plan's unspent budget. Once that budget is used, the plan cannot be reopened.
   await done(SECOND, '', { lines: [funded(50_000)] });
   expect(await refusal(COORDINATOR, '/retractions', { recordId })).toBe('409 over-ceiling');
 });
@@ -177,6 +178,10 @@ test('worked example: payments on 04-01, 09-10 and 09-11 make a claim of 1,900 t
   expect(await view()).toMatchObject({ reportDueOn: '2027-11-09', plans: [{ claimable: 10_000 }] });
   await passTo(intake, '2027-10-16T00:01:00Z');
   expect(await alerts()).toEqual(['AL-94 rejected-payments ngo-harbour', 'AL-64 claim-payment authority-north']);
+  expect(await refusal(OFFICER, `/claims/${claimId}/paid`, { paidOn: '2026-10-16' })).toBe('422 invalid-fields');
+  await done(OFFICER, `/claims/${claimId}/paid`);
+  await done(OFFICER, `/claims/${claimId}/paid/retraction`);
+  expect((await view()).plans[0]?.claims).toMatchObject([{ state: 'accepted', paidOn: null, isOverdue: true }]);
   await done(OFFICER, `/claims/${claimId}/paid`);
   expect(await alerts()).toHaveLength(1);
   await done(COORDINATOR, '/claims', { resubmit: [second] });
@@ -225,7 +230,7 @@ test.each([
   expect([(await raised('AL-97')).length, (await raised('AL-74')).length]).toEqual([2, 1]);
 });
 
-test('rejected payments are an alert and a task for caseworkers until each is retracted or resubmitted', async () => {
+test('rejected payments raise an alert and a task for caseworkers until each is retracted or resubmitted', async () => {
   const { done, pay, alerts, raised, caseRef } = await arrived();
   const [, lineId = ''] = await done(COORDINATOR, '', { goals: [GOAL], lines: [funded(1000)] });
   const [first, second] = [await pay(lineId, 100), await pay(lineId, 200)];
@@ -272,7 +277,7 @@ test('worked example: the index is 50, then 88, and harm is shown beside it', as
     visit('2027-04-10T10:00:00Z', 'fragile none stable fragile n/a'),
     visit('2027-06-10T10:00:00Z', 'stable fragile stable stable n/a', { safety: 'threatened' }),
   ];
-  await intake.partner.say(
+  await intake.partner.publish(
     messageOf(FollowUpRecorded, { ...about, version: 2, followUpId: randomUUID(), month: 3, adverse: false, last: false, stopped: false }),
   );
   await intake.drain();
@@ -299,7 +304,7 @@ test('an index needs three rated areas and a visit that reached the person', () 
   expect(visits.map(({ index }) => index)).toEqual([null, null, 0]);
 });
 
-test('concurrent lines and claims of two partners keep to the ceiling, and a repeated request records a payment once', async () => {
+test('concurrent lines and claims of two partners stay within the ceiling, and a repeated request records a payment once', async () => {
   const { send, done, pay, view } = await arrived();
   const users = [COORDINATOR, SECOND];
   const lines = await Promise.all([...users, ...users, ...users, ...users].map((user) => send(user, '', { lines: [funded(30_000)] })));
@@ -326,7 +331,44 @@ test.each([
   await done(COORDINATOR, '', { lines: [funded(ceiling)] });
 });
 
-test('without terms the ceiling is zero until a senior officer grants funding', async () => {
+test('a coordinator asks for a higher ceiling, and a senior officer declines or raises it', async () => {
+  const { done, refusal, view, alerts, raised } = await arrived();
+  const state = async () => (await view()).plans[0]?.fundingRequest?.state;
+  expect(await refusal(COORDINATOR, '/funding-requests', { ceiling: 200_000 })).toBe('422 invalid-fields');
+  const [requestId] = await done(COORDINATOR, '/funding-requests', { ceiling: 300_000, reasons: WHY });
+  const reasonsFor = async (user: User) => (await view(user)).plans[0]?.fundingRequest?.reasons;
+  expect([await reasonsFor(SENIOR), await reasonsFor('mona.monitor')]).toEqual([WHY, null]);
+  expect(await raised('AL-93')).toMatchObject([
+    { severity: 'warning', audience: [{ role: 'senior-officer', organisation: 'authority-north' }] },
+  ]);
+  expect(await alerts()).toEqual(['AL-93 funding-decision authority-north']);
+  expect(await refusal(OFFICER, `/funding-requests/${requestId}/decline`, { reasons: WHY })).toMatch(/^403/);
+  await done(SENIOR, `/funding-requests/${requestId}/decline`, { reasons: WHY });
+  expect([await state(), await alerts()]).toEqual(['declined', []]);
+  expect((await view()).plans[0]?.fundingRequest?.declineReasons).toBe(WHY);
+  expect(await raised('AL-98')).toMatchObject([{ audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }] }]);
+  await done(COORDINATOR, '/funding-requests', { ceiling: 250_000 });
+  await done(SENIOR, '/funding', { ceiling: 240_000, reasons: WHY });
+  expect(await state()).toBe('raised');
+  expect((await alerts()).join()).not.toContain('AL-93');
+});
+
+test('the case’s history shows a claim’s submission, decision and payment with their amounts', async () => {
+  const { done, pay, caseRef } = await arrived();
+  const [lineId] = await done(COORDINATOR, '', { lines: [funded(120_000)] });
+  const [, rejected] = [await pay(lineId, 40_000), await pay(lineId, 5_000)];
+  const [claimId] = await done(COORDINATOR, '/claims');
+  await done(OFFICER, `/claims/${claimId}/decision`, { rejected: [{ paymentId: rejected, reasons: WHY }] });
+  await done(OFFICER, `/claims/${claimId}/paid`);
+  const { entries } = (await intake.get(OFFICER, `/api/returns/${caseRef}/timeline`)).body;
+  expect(entries.filter(({ kind }) => kind.startsWith('claim-')).map(({ kind, changed }) => [kind, changed.amount])).toEqual([
+    ['claim-submitted', 45_000],
+    ['claim-accepted', 40_000],
+    ['claim-paid', 40_000],
+  ]);
+});
+
+test('without funding terms, the ceiling is zero until a senior officer grants funding', async () => {
   const { done, refusal, view } = await arrived(null);
   expect(await view()).toMatchObject({ funding: null, reportDueOn: '2028-03-10' });
   expect(await refusal(COORDINATOR, '', { lines: [funded(1)] })).toBe('409 over-ceiling');
@@ -338,7 +380,7 @@ test('without terms the ceiling is zero until a senior officer grants funding', 
   expect((await view()).plans[0]?.lines).toMatchObject([{ amount: 500, currency: 'TND', isApproved: false }]);
 });
 
-test('officers read no goals or donors, partners no other plan, and consent or a bar closes it', async () => {
+test('officers cannot read goals or donors, partners cannot read other plans, and withdrawn consent or a bar ends access', async () => {
   const { done, refusal, pay, view, upload, download, path, consent, lead } = await arrived();
   const lines = [funded(1000), donated('Lantern Trust'), donated(' lantern  TRUST')];
   const [goalId, fundedLine = '', donorLine = ''] = await done(COORDINATOR, '', { goals: [GOAL], lines });
@@ -368,15 +410,15 @@ test('officers read no goals or donors, partners no other plan, and consent or a
   await consent(false);
   expect(await view()).toMatchObject({ isTextClosed: true, outcome: null, plans: [{ goals: [{ words: null }], claimable: 100 }] });
   expect([await refusal(CASEWORKER, '', { goals: [GOAL] }), (await receipt(CASEWORKER, ofDonor)).status]).toEqual(['409 text-closed', 409]);
-  await intake.partner.say(withdrawalMessage(lead));
+  await intake.partner.publish(withdrawalMessage(lead));
   await intake.drain();
   await done(COORDINATOR, '/claims');
-  await intake.partner.say(messageOf(SupportWithdrawn, { ...withdrawalMessage(lead, 3), partnerOut: true }));
+  await intake.partner.publish(messageOf(SupportWithdrawn, { ...withdrawalMessage(lead, 3), partnerOut: true }));
   await intake.drain();
   expect((await intake.get(COORDINATOR, path)).status).toBe(404);
 });
 
-test('a plan outlasts the closing, is exported, and leaves only amounts and codes once the file is erased', async () => {
+test('a plan remains after the case is closed, is exported, and keeps only amounts and codes after erasure', async () => {
   const { done, pay, view, upload, download, caseRef } = await arrived();
   const [, lineId = ''] = await done(COORDINATOR, '', { goals: [GOAL], lines: [funded(1000)] });
   const paymentId = await pay(lineId, 150);
@@ -410,4 +452,45 @@ test('a plan outlasts the closing, is exported, and leaves only amounts and code
     planId,
   ]);
   expect(await intake.app.get(PlanWatchService).deleteExpired()).toBe(1);
+});
+
+test('a refund after a paid claim lowers what is spent, and the next claim credits it', async () => {
+  const { done, refusal, pay, view } = await arrived();
+  const [lineId] = await done(COORDINATOR, '', { lines: [funded(50_000)] });
+  await pay(lineId, 30_000);
+  const [claimId] = await done(COORDINATOR, '/claims');
+  await done(OFFICER, `/claims/${claimId}/decision`);
+  await done(OFFICER, `/claims/${claimId}/paid`, { amount: 12_000 });
+  expect((await view()).plans[0]!.claims).toMatchObject([{ state: 'accepted', partlyPaid: 12_000 }]);
+  await done(OFFICER, `/claims/${claimId}/paid`);
+
+  expect(await refusal(COORDINATOR, '/payments', { lineId, amount: -30_001 })).toMatch(/^422/);
+  await pay(lineId, -10_000);
+  expect((await view()).plans).toMatchObject([{ lines: [{ spent: 20_000 }], claimable: -10_000 }]);
+  await done(COORDINATOR, '/claims');
+  expect(await view()).toMatchObject({
+    funding: { leftToClaim: 180_000 },
+    plans: [{ payments: [{ amount: 30_000 }, { amount: -10_000 }], claims: [{ amount: 30_000, state: 'paid' }, { amount: -10_000 }] }],
+  });
+});
+
+test('nothing is left to budget once an overspent plan has claimed the whole ceiling', () => {
+  const terms = { currency: 'EUR', most: 2_000, months: 6 };
+  expect(fundingOf({ terms, extension: null, arrivedOn: null, budgeted: 150_070, claimed: 200_000 })).toMatchObject({ leftToBudget: 0 });
+});
+
+test('a budget, a claim and a final report are refused if the plan has changed since it was read', async () => {
+  const { done, view, pay, path } = await arrived();
+  const [lineId] = await done(CASEWORKER, '', { lines: [funded(5_000)] });
+  const afterChange = async (change: () => Promise<unknown>, to: string, body: object) => {
+    const send = async (revision) => (await intake.post(COORDINATOR, path + to, body, { revision })).status;
+    const { version } = (await view()).plans[0];
+    await change();
+    return [await send(version), await send((await view()).plans[0].version)];
+  };
+  const raise = () => done(CASEWORKER, `/lines/${lineId}/amount`, { amount: 50_000 });
+  expect(await afterChange(raise, '/budget-approval', { lineIds: [lineId] })).toEqual([412, 201]);
+  await pay(lineId, 400);
+  expect(await afterChange(() => pay(lineId, 300), '/claims', {})).toEqual([412, 201]);
+  expect(await afterChange(() => pay(lineId, 200), '/report', { ending: 'completed' })).toEqual([412, 201]);
 });

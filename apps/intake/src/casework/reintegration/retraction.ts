@@ -1,4 +1,4 @@
-import { claimedOf } from './funding.js';
+import { claimedOf, spentOn } from './funding.js';
 import type { Plan } from './plan.js';
 
 export const RETRACTION_REFUSALS = {
@@ -11,7 +11,12 @@ export const RETRACTION_REFUSALS = {
   'payment-claimed': {
     slug: 'payment-claimed',
     status: 409,
-    detail: 'This payment is part of a claim and cannot be changed. Ask the authority to reject it.',
+    detail: 'This payment is part of a claim and cannot be changed. Record a refund to correct it.',
+  },
+  'payment-refunded': {
+    slug: 'payment-refunded',
+    status: 409,
+    detail: 'A refund relates to this payment. Retract the refund first.',
   },
   'coordinator-only': {
     slug: 'coordinator-only',
@@ -34,7 +39,8 @@ export function retractionRefusal(plan: Plan, id: string, isCoordinator: boolean
   const kind = kindOf(plan, id);
   if ((kind === 'goal' || kind === 'line') && plan.report !== null) return 'plan-reported';
   if (plan.payments.some(({ lineId }) => lineId === id)) return 'line-has-payments';
-  if (plan.payments.some((payment) => payment.paymentId === id && claimedOf(plan, payment) > 0)) return 'payment-claimed';
+  if (plan.payments.some((payment) => payment.paymentId === id && claimedOf(plan, payment) !== 0)) return 'payment-claimed';
+  if (plan.payments.some(({ paymentId, lineId, amount }) => paymentId === id && spentOn(plan, lineId) < amount)) return 'payment-refunded';
   const approvable = kind === 'report' ? plan.report : plan.lines.find(({ lineId }) => lineId === id);
   return approvable?.isApproved === true && !isCoordinator ? 'coordinator-only' : null;
 }

@@ -12,16 +12,16 @@ const retractor = ({ userId, organisation, roles }: Caller, authority: string): 
   isSenior: mayDoPart('take-decision-back', roles),
 });
 
-/** Why this caller does not take back this act of a case of that authority, or null. */
-export function refusalTo(caller: Caller, act: StoredAct, authority: string): RetractionRefusal | null {
+/** Returns why the caller may not retract this action on the authority's case, or null if they may. */
+export function retractionRefusalFor(caller: Caller, act: StoredAct, authority: string): RetractionRefusal | null {
   return act.final ? 'not-retractable' : retractionRefusal(act, retractor(caller, authority));
 }
 
-/** Whether it is worth looking up: of most acts their kind and their author say that this caller does not take them back. */
+/** A cheap check before the database lookup. For most actions, the kind and author already rule out retraction by this caller. */
 export const mayBeRetractableBy = (caller: Caller, act: RetractableAct, authority: string): boolean =>
   [false, true].some((isInherited) => retractionRefusal({ ...act, isInherited }, retractor(caller, authority)) === null);
 
-/** Those of these acts that the caller could take back, so that nothing is offered that would be refused. */
+/** Returns the actions that the caller may retract, so that the console offers nothing that would be rejected. */
 export async function retractableBy(
   tx: Tx,
   caller: Caller,
@@ -29,5 +29,5 @@ export async function retractableBy(
   actIds: readonly string[],
 ): Promise<string[]> {
   const acts = actIds.length === 0 ? [] : await findActs(tx, returnId, actIds);
-  return acts.filter((act) => refusalTo(caller, act, authority) === null).map(({ actId }) => actId);
+  return acts.filter((act) => retractionRefusalFor(caller, act, authority) === null).map(({ actId }) => actId);
 }

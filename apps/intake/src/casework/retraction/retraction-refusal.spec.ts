@@ -11,29 +11,29 @@ const act = (kind: string, organisation = 'authority-north', retracted = false) 
   retracted,
 });
 
-test('an objection is taken back by the side that lodged it and by nobody else', () => {
+test('only the side that lodged an objection can retract it', () => {
   expect(retractionRefusal(act('object', 'monitor-rapporteur'), monitor)).toBeNull();
   expect(retractionRefusal(act('object', 'monitor-rapporteur'), senior)).toBe('not-own-side');
 });
 
-test('who was invited to the case takes back their own acts and nobody’s of the same house', () => {
+test('an invited user can retract their own actions, but not those of a colleague', () => {
   const lawyer = { userId: 'olga', organisation: 'legal-aid', isMonitor: false, isSenior: false, authority: 'authority-north' };
   expect(retractionRefusal(act('object', 'legal-aid'), lawyer)).toBeNull();
   expect(retractionRefusal(act('object', 'legal-aid'), { ...lawyer, userId: 'accomplice' })).toBe('not-own-side');
 });
 
-test('a stop, a withdrawal and a retraction are not retracted by anyone', () => {
+test('a stop, a withdrawal and a retraction cannot be retracted', () => {
   for (const kind of ['stop', 'withdraw', 'retract', 'submit', 'no-such-kind'])
     expect(retractionRefusal(act(kind), senior)).toBe('not-retractable');
 });
 
-test('what a decision rests on is taken back by a senior officer of the authority', () => {
+test('only a senior officer of the authority can retract an action that a decision rests on', () => {
   expect(retractionRefusal(act('approve'), officer)).toBe('senior-required');
   expect(retractionRefusal(act('approve'), senior)).toBeNull();
   expect(retractionRefusal(act('approve'), { ...senior, authority: 'authority-south' })).toBe('not-own-side');
   expect(retractionRefusal(act('recheck'), officer)).toBeNull();
 });
 
-test('nothing is retracted twice', () => {
+test('an action cannot be retracted twice', () => {
   for (const kind of ACT_KIND_CODES) expect(retractionRefusal(act(kind, 'authority-north', true), senior)).not.toBeNull();
 });

@@ -6,29 +6,29 @@ export interface RetractableAct {
   readonly recordedBy: string;
   readonly organisation: string;
   readonly retracted: boolean;
-  /** Of an authority that had the case before: whoever has it now answers for it. */
+  /** True if a former authority of the case recorded the action. The current authority is now responsible for that action. */
   readonly isInherited?: boolean;
-  /** Stands in the way of a departure: of the authority's own, it is taken back like an adverse finding. */
+  /** The action is a failed check that blocks departure. If the authority recorded the check, only a senior officer can retract it. */
   readonly isNo?: boolean;
 }
 
 export interface Retractor {
   readonly userId: string;
   readonly organisation: string;
-  /** Oversees the case: not there by invitation. */
+  /** The user oversees the case as a monitor, not by invitation. */
   readonly isMonitor: boolean;
-  /** May take decisions back, as the policy says. */
+  /** The policy allows the user to retract decisions. */
   readonly isSenior: boolean;
-  /** Organisation of the authority the case belongs to. */
+  /** The authority that the case belongs to. */
   readonly authority: string;
 }
 
 export type RetractionRefusal = 'not-retractable' | 'already-retracted' | 'not-own-side' | 'senior-required';
 
 /**
- * Why this act may not be taken back by this caller, or null. What ends by an act of its own (a stop) is ended, not retracted. Whoever
- * is on the case by invitation takes back what they did themselves: the authority says of which organisation it invites somebody, and
- * could let a second "colleague" of the lawyer take back the lawyer's objection.
+ * Returns why this user may not retract the action, or null. Some actions, such as a stop, are ended instead of retracted. Invited users
+ * may retract only their own actions. The authority enters an invitee's organisation, so it could otherwise invite a fake colleague to
+ * retract the lawyer's objection.
  */
 export function retractionRefusal(act: RetractableAct, by: Retractor): RetractionRefusal | null {
   if (!Object.hasOwn(ACT_KINDS, act.kind)) return 'not-retractable';

@@ -1,5 +1,5 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -8,12 +8,11 @@ import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
 import { RetractionDto } from './retraction.dto.js';
 import { RetractionService } from './retraction.service.js';
 
-@ApiTags('retraction')
 @Controller('api/returns/:caseRef')
 export class RetractionController {
   constructor(private readonly retractions: RetractionService) {}
 
-  /** Takes an earlier act back, with a reason; nothing is edited. */
+  /** Retracts an earlier action, with a reason. The original record is not edited. */
   @Post('retraction')
   @HttpCode(200)
   @Allows('return.retract')

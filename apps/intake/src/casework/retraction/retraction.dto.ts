@@ -2,7 +2,7 @@ import { ApiProperty } from '@nestjs/swagger';
 import { IsReasons } from '@safeguard/platform';
 import { IsIn, IsString, IsUUID } from 'class-validator';
 
-/** Why an act never should have been on this record. A change of mind is an act of its own, not a retraction. */
+/** Reasons why an action should never have been recorded. A change of mind is a new action, not a retraction. */
 export const RETRACTION_REASONS = ['wrong-case', 'recorded-twice', 'wrong-file', 'did-not-happen', 'wrong-details'] as const;
 
 export class RetractionDto {

@@ -5,23 +5,23 @@ import { Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
-import { cleared, raised, subjectOf, thisTime } from '../../case/act/alert-messages.js';
+import { clearedAlert, raisedAlert, subjectOf, occurrenceSubject } from '../../case/act/alert-messages.js';
 import { notFound } from '../../case/act/roles-on-case.service.js';
-import { whereToMeetCleared } from '../../case/projections/arrival/arrival.service.js';
+import { clearMeetingPlaceAlerts } from '../../case/projections/arrival/arrival.service.js';
 import { departedAnnouncement } from '../../travel/departure/departure.service.js';
-import { awaitingAnswer } from '../../decision/objection/objection.service.js';
+import { unresolvedObjectionAlerts } from '../../decision/objection/objection.service.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { arrivalOf, endOf } from '../../case/state/return-state.js';
 import { TracingEndService } from '../../registration/service-choice/tracing-end.service.js';
 import { StopService } from '../../decision/stop/stop.service.js';
-import { refusalTo } from './retractable.service.js';
+import { retractionRefusalFor } from './retractable.service.js';
 import type { RetractionDto } from './retraction.dto.js';
 import type { RetractionRefusal } from './retraction-refusal.js';
 import { findActs, suspendNewestApproval } from './retraction.queries.js';
 import type { StoredAct } from './retraction.queries.js';
 
-/** Acts that others built on while they stood: taking them back leaves the approval to be re-confirmed. */
+/** Actions that later steps relied on. Retracting one suspends the approval until it is reconfirmed. */
 const SUSPENDING: readonly string[] = ['depart', 'depart-outside'];
 
 const REFUSED = {
@@ -31,7 +31,13 @@ const REFUSED = {
   'senior-required': { slug: 'senior-required', status: 403 },
 } as const satisfies Record<RetractionRefusal, object>;
 
-/** No act is ever edited; a later act takes it back, with a reason. */
+/** Raises the referral for protection (AL-65) again, because the outcome that closed it is retracted. */
+function referralAlerts(snapshot: CaseSnapshot, at: Date): object[] {
+  const { afterRefusal } = snapshot;
+  return afterRefusal?.isReferred === true ? [raisedAlert('AL-65', snapshot, { at, subject: subjectOf(afterRefusal.refusalActId) })] : [];
+}
+
+/** Retracts case actions. An action is never edited; a later action retracts it, with a reason. */
 @Injectable()
 export class RetractionService {
   constructor(
@@ -42,17 +48,20 @@ export class RetractionService {
     private readonly tracing: TracingEndService,
   ) {}
 
-  /** `not-retractable`, `already-retracted` 409, `not-own-side`, `senior-required` 403. What rested on the act is judged without it. */
+  /**
+   * Retracts an action and re-evaluates the case without it. Throws 409 `not-retractable` or `already-retracted`, or 403 `not-own-side` or
+   * `senior-required`.
+   */
   retract(caller: Caller, caseRef: string, dto: RetractionDto): Promise<{ readonly actId: string } & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, right: 'return.retract' }, async (tx, standing, now) => {
-      const [act] = await findActs(tx, standing.returnId, [dto.actId]);
+    return this.cases.perform(caller, { caseRef, right: 'return.retract' }, async (tx, snapshot, now) => {
+      const [act] = await findActs(tx, snapshot.returnId, [dto.actId]);
       if (act === undefined) throw notFound();
-      const refusal = refusalTo(caller, act, standing.organisation);
+      const refusal = retractionRefusalFor(caller, act, snapshot.organisation);
       if (refusal !== null) {
         const { slug, status } = REFUSED[refusal];
         throw new Problem(slug, status, 'This entry cannot be retracted through this route.', { act: act.kind });
       }
-      const recorded = await this.acts.record(tx, standing, {
+      const recorded = await this.acts.record(tx, snapshot, {
         kind: 'retract',
         caller,
         right: 'return.retract',
@@ -60,36 +69,43 @@ export class RetractionService {
         payload: { reason: dto.reason, act: act.kind },
         retracts: act.actId,
       });
-      if (act.kind === 'choose-service') await this.tracing.endIfUnwanted(tx, standing.returnId, { caller, right: 'return.retract' }, now);
-      const { departure } = standing;
-      // The yes from before counts again, with no new paper or telling: nobody leaves on that before somebody else has looked.
-      const frees = act.isNo && caller.organisation === standing.organisation && departure === null;
-      if (frees || SUSPENDING.includes(act.kind)) await suspendNewestApproval(tx, standing.returnId, 'retracted', now);
-      // Whoever had let go of somebody abroad awaits or visits them again.
-      const announcements = act.closedAs === 'death' && departure !== null ? [departedAnnouncement(standing, departure)] : [];
-      // The partner has met the person, and visits her no more: she is there without a departure, as if none had been recorded.
-      const isThere = act.departureId === departure?.departureId && arrivalOf(standing) !== null;
-      const unrecorded = { at: now, subject: thisTime(now), reasons: ['arrived-without-departure'] };
-      const alerts = isThere ? [raised('AL-16', standing, unrecorded)] : await this.alertsUndone(tx, standing, act, now);
+      if (act.kind === 'choose-service') await this.tracing.endIfUnwanted(tx, snapshot.returnId, { caller, right: 'return.retract' }, now);
+      const { departure } = snapshot;
+      // Retracting a failed check or notification restores the earlier successful record without new evidence. Another officer must
+      // therefore reconfirm the approval before departure.
+      const removesBlock = act.isNo && caller.organisation === snapshot.organisation && departure === null;
+      if (removesBlock || SUSPENDING.includes(act.kind)) await suspendNewestApproval(tx, snapshot.returnId, 'retracted', now);
+      // Retracting a recorded death makes the partner expect or visit the person again.
+      const announcements = act.closedAs === 'death' && departure !== null ? [departedAnnouncement(snapshot, departure)] : [];
+      // If the partner has already met the person, the case is treated as an arrival without a recorded departure. The partner now stops
+      // its visits.
+      const hasArrived = act.departureId === departure?.departureId && arrivalOf(snapshot) !== null;
+      const unrecorded = { at: now, subject: occurrenceSubject(now), reasons: ['arrived-without-departure'] };
+      const alerts = hasArrived ? [raisedAlert('AL-16', snapshot, unrecorded)] : await this.alertsUndone(tx, snapshot, act, now);
       return { result: { actId: recorded.actId }, announcements, alerts };
     });
   }
 
-  /** The alert that the act raised is over with it, and one that it ended is raised again; no refusal goes unnoticed. */
+  /**
+   * Clears the alert that the action raised, and raises again the alerts that the action cleared. Retracting a refusal always raises an
+   * alert.
+   */
   private async alertsUndone(
     tx: Tx,
-    standing: CaseSnapshot,
+    snapshot: CaseSnapshot,
     { actId, kind, objectionId, departureId, closedAs }: StoredAct,
     now: Date,
   ): Promise<object[]> {
-    if (objectionId !== null) return [cleared('AL-11', standing, now, objectionId)];
-    if (departureId === standing.departure?.departureId) return whereToMeetCleared(tx, [standing.returnId], now);
-    if (closedAs === 'untraceable') return [cleared('AL-19', standing, now, subjectOf(actId))];
-    // Also on a file that has ended: its refusal held her next one.
-    if (kind === 'refuse') return [raised('AL-37', standing, { at: now, subject: subjectOf(actId), reasons: ['refusal-retracted'] })];
-    if (endOf(standing) !== null) return [];
-    if (kind === 'end-stop') return this.stops.standingAgain(tx, standing, now);
+    if (objectionId !== null) return [clearedAlert('AL-11', snapshot, now, objectionId)];
+    if (departureId === snapshot.departure?.departureId) return clearMeetingPlaceAlerts(tx, [snapshot.returnId], now);
+    if (closedAs === 'untraceable') return [clearedAlert('AL-19', snapshot, now, subjectOf(actId))];
+    if (kind === 'record-protection') return [clearedAlert('AL-134', snapshot, now, subjectOf(actId)), ...referralAlerts(snapshot, now)];
+    if (kind === 'record-unreachable') return [clearedAlert('AL-135', snapshot, now, subjectOf(actId))];
+    // Raises the alert even if the case has ended, because the refusal put the person's next return on hold.
+    if (kind === 'refuse') return [raisedAlert('AL-37', snapshot, { at: now, subject: subjectOf(actId), reasons: ['refusal-retracted'] })];
+    if (endOf(snapshot) !== null) return [];
+    if (kind === 'end-stop') return this.stops.activeStopAlerts(tx, snapshot, now);
     if (kind !== 'resolve-objection') return [];
-    return (await this.states.load(tx, [standing.returnId])).flatMap((after) => awaitingAnswer(after, now));
+    return (await this.states.load(tx, [snapshot.returnId])).flatMap((after) => unresolvedObjectionAlerts(after, now));
   }
 }

@@ -20,7 +20,7 @@ const whole = {
 };
 const issuer = { name: 'Invented Physician', organisation: 'A practice' };
 
-test('each role is shown its part of who somebody is, and nothing else', async () => {
+test('each role sees only its part of the identity', async () => {
   const registration = await intake.post('olga.officer', '/api/returns', {
     facts: { destinationCountry: 'AL', lgbti: 'yes' },
     persons: [{ identity: whole }],

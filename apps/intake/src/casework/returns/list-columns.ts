@@ -34,14 +34,17 @@ const STATED_DANGERS = Object.entries(TASK_RULES.adverseIf)
   .flatMap(([fact, values]) => values.map((value) => `v.facts @> ${literal(JSON.stringify({ [fact]: value }))}`))
   .join(' OR ');
 
-/** `isBeingAssessed` for the return `p`: it is blocked, but by no hold, stated danger, stated bar or adverse finding. */
-const IS_BEING_ASSESSED = `(p.state = 'blocked' AND NOT p.state_reasons && '{G-07,G-08,G-09,G-11}'
+/** SQL for `isBeingAssessed` on the return `p`: it is blocked, but not by a hold, stated danger, stated bar or adverse finding. */
+export const IS_BEING_ASSESSED = `(p.state = 'blocked' AND NOT p.state_reasons && '{G-07,G-08,G-09,G-11}'
   AND NOT EXISTS (SELECT FROM unnest(p.attention) AS alert (key) WHERE alert.key ~ '^AL-0[23](#.+)?$')
   AND ${ofRevision(STATED_DANGERS)} IS NOT TRUE
   AND ${latestReview(`jsonb_path_exists(r.safeguards, '$.open[*] ? (@.standing == "adverse" && @.effect != "advisory")')`)} IS NOT TRUE)`;
 
 export const LEVEL = latestReview('r.overall_level');
-/** Unknown facts alone can make a level high, so it is neither shown nor sorted by while they are all that blocks a return. */
+/**
+ * The risk level, or null while only unknown facts block the return. Unknown facts can by themselves make the level high, so it is not
+ * displayed or used for sorting during that time.
+ */
 export const KNOWN_LEVEL = `CASE WHEN NOT ${IS_BEING_ASSESSED} THEN ${LEVEL} END`;
 
 const byName = new Map<string, readonly string[]>();
@@ -55,7 +58,7 @@ function countriesByName(language: string): readonly string[] {
   return codes;
 }
 
-/** The columns by which a list can be sorted, as SQL for the return `p`: capitals or digits that sort as text, or null. */
+/** The SQL sort key of each sortable column, for the return `p`. Each key is null, or capital letters or digits that sort as text. */
 const SORT_KEYS = {
   state: `${placeIn(STATES_IN_ORDER, 'p.state')} || CASE WHEN ${IS_BEING_ASSESSED} THEN '0' ELSE '1' END`,
   destination: ofRevision('v.destination_country'),
@@ -69,7 +72,7 @@ type Column = keyof typeof SORT_KEYS;
 /** A column, ascending; or descending with a leading `-`. */
 export type ColumnOrder = Column | `-${Column}`;
 
-/** The sort key of an order. Returns without a value come last in both directions. */
+/** Returns the SQL sort key for a sort order. Rows without a value come last in both directions. */
 export function sortKeyOf(order: ColumnOrder, language: string | undefined): { readonly key: string; readonly isDescending: boolean } {
   const isDescending = order.startsWith('-');
   const column = order.replace('-', '') as Column;
@@ -78,5 +81,5 @@ export function sortKeyOf(order: ColumnOrder, language: string | undefined): { r
   return { key: `(coalesce(${value}, '${isDescending ? '!' : '~'}') COLLATE "C")`, isDescending };
 }
 
-/** Whether a cursor holds something that `sortKeyOf` can have produced. */
+/** Whether the text from a cursor is a key that `sortKeyOf` could have produced. */
 export const isSortKey = (text: string): boolean => /^(?:[A-Z\d]{2,20}|[!~])$/.test(text);

@@ -23,7 +23,7 @@ test.each([
   expect([action, id].join(' ').trim()).toBe(expected);
 });
 
-test('a task says that a pending bar makes the return wait', () => {
+test('a task step lists the pending legal bars that the return must wait for', () => {
   const step = listStepOf({ ...blocked, statedBars: ['SG-20'] } as never, { review: review('pending'), tasks: LEFT } as never, ['officer']);
   expect(step).toEqual({ action: 'task', task: 'health', awaitedBars: ['SG-20'] });
 });

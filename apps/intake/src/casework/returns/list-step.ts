@@ -21,7 +21,8 @@ export const LIST_STEPS = [
   'itinerary',
   'depart',
   'failed-check',
-  'refer',
+  'protection',
+  'close',
   'wait',
   'none',
 ] as const;
@@ -33,17 +34,17 @@ export interface ListStep {
   readonly awaitedBars?: readonly string[];
 }
 
-/** What the list stores about a case's turn. */
+/** The stored data on a case's next step and who must take it, as used by the list. */
 export interface StoredTurn {
   readonly state: ReturnState;
   readonly reasons: readonly string[];
   readonly turnOf: string;
-  /** Null unless it is the turn of an officer or a senior officer. */
+  /** Null unless an officer or a senior officer must take the next step. */
   readonly turnAbout: TurnAbout | null;
   /** The legal bars whose ground is stated, such as an open appeal. */
   readonly statedBars: readonly string[];
-  /** Set while a return is approved, or refused with a referral for protection. */
-  readonly travelStep: 'notify' | 'itinerary' | 'depart' | 'none' | null;
+  /** Set while a return is approved. */
+  readonly travelStep: 'notify' | 'itinerary' | 'depart' | null;
 }
 
 const BY_TURN: Partial<Record<TurnAbout, Action>> = {
@@ -56,12 +57,14 @@ const BY_TURN: Partial<Record<TurnAbout, Action>> = {
   'child-along': 'travellers',
   'admission-anew': 'documents',
   'another-partner': 'documents',
+  'content-missing': 'documents',
   'look-failed': 'failed-check',
   decision: 'decide',
   'decision-again': 'decide',
   'second-signature': 'second-signature',
   reconfirmation: 'reconfirm',
-  refused: 'refer',
+  refused: 'notify',
+  protection: 'protection',
 };
 
 const BEFORE_DECISION: readonly ReturnState[] = ['under-review', 'blocked', 'awaiting-support', 'suspended'];
@@ -71,7 +74,7 @@ const isProhibited = ({ reasons }: StoredTurn, review: TaskFile['review'] | unde
     ({ code, effect, standing }) => effect === 'absolute-bar' && standing === 'adverse' && reasons.includes(code),
   ) === true;
 
-/** Analysts work on the country page, and only a senior officer writes the senior review. */
+/** Whether the user can work on a task. Analysts do their tasks on the country page, and only a senior officer writes the senior review. */
 const canStart = ({ status, owner }: Pick<TaskView, 'status' | 'owner'>, roles: readonly string[]): boolean =>
   (status === 'not-started' || status === 'in-progress') && owner !== 'analyst' && (owner !== 'senior-officer' || roles.includes(owner));
 
@@ -86,10 +89,11 @@ export function listStepOf(turn: StoredTurn, assessment: Assessment | undefined,
   const { state, turnOf, turnAbout, travelStep, statedBars } = turn;
   if (state === 'draft') return step('register');
   if (turnOf === 'nobody') return step('none');
+  if (turnAbout === 'close') return step('close');
   const own = travelStep ?? (turnAbout === null ? undefined : BY_TURN[turnAbout]);
   if (own !== undefined) return step(own);
   if (!BEFORE_DECISION.includes(state)) return step('wait');
-  // No task can remove a legal bar.
+  // The next step for a prohibited return is refusal, because no task can remove a legal bar.
   if (isProhibited(turn, assessment?.review)) return step('refuse');
   const awaited = statedBars.length > 0 && { awaitedBars: statedBars };
   const task = assessment?.tasks.find((each) => canStart(each, roles));

@@ -10,9 +10,12 @@ export function reviewView(review: Review) {
   return { reviewId, asOf: review.asOf.toISOString(), validUntil: review.validUntil.toISOString(), ...levels, satisfied, notApplicable };
 }
 
-/** What readers see of the support at the destination. After any departure, a confirmation does not expire with its travel dates. */
-export function supportView(request: NonNullable<CaseSnapshot['supportRequest']>, standing: CaseSnapshot, { clearance }: DerivedState) {
+/**
+ * What readers see of the support at the destination. Once there is a departure, a support confirmation no longer expires when its travel
+ * dates pass.
+ */
+export function supportView(request: NonNullable<CaseSnapshot['supportRequest']>, snapshot: CaseSnapshot, { clearance }: DerivedState) {
   const { supportRequestId, services: required, partnersAsked } = request;
-  const { confirmed, uncovered } = standing.departure === null ? clearance.cover : supportCover(standing, standing.departure.departedAt);
+  const { confirmed, uncovered } = snapshot.departure === null ? clearance.cover : supportCover(snapshot, snapshot.departure.departedAt);
   return { supportRequestId, required, confirmed, uncovered, partnersAsked };
 }

@@ -1,5 +1,5 @@
 import { Body, Controller, Delete, Get, Header, HttpCode, Param, Patch, Post, Put, Query } from '@nestjs/common';
-import { ApiBody, ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiBody, ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse } from '@nestjs/swagger';
 import { dayOf } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -18,7 +18,8 @@ import {
   ReturnBody,
   SearchBody,
 } from '../../registration/create/planned-return.dto.js';
-import { IdentityView, KeptDraftView, RegisteredView, ReturnPage, ReturnView } from './return-view.dto.js';
+import { IdentityView, KeptDraftView, RegisteredView, ReturnView } from './return-view.dto.js';
+import { ReturnPage } from './return-summary.dto.js';
 import { readReturn } from '../../registration/create/read-return.js';
 import { RegistrationService } from '../../registration/create/registration.service.js';
 import type { RegistrationAnswer } from '../../registration/create/registration.service.js';
@@ -27,8 +28,7 @@ import { ReturnViewService } from './return-view.service.js';
 import { fieldProblems, RevisionService } from '../../registration/revision/revision.service.js';
 import type { Revised } from '../../registration/revision/revision-record.service.js';
 
-/** Planned returns: registered, revised, read. Bodies are read field by field, so that every mistake is told at once. */
-@ApiTags('returns')
+/** Registers, revises and reads planned returns. Bodies are read field by field, so that all mistakes are reported at once. */
 @Controller('api/returns')
 export class PlannedReturnController {
   constructor(
@@ -40,7 +40,7 @@ export class PlannedReturnController {
     private readonly clock: Clock,
   ) {}
 
-  /** Registers a return, or with `draft: true` keeps a draft. Everything may be unknown; nothing may contradict itself. */
+  /** Registers a return, or with `draft: true` saves a draft. Any fact may be unknown, but contradictions are rejected. */
   @Post()
   @Allows('return.register')
   @Idempotent()
@@ -79,8 +79,8 @@ export class PlannedReturnController {
   }
 
   /**
-   * The same list, asked for in a body: here `q` finds persons too, whose names belong in no address and no log. Recorded with its purpose
-   * and whom it found.
+   * Lists returns for a query sent in the request body. Here `q` also finds persons, whose names must stay out of URLs and logs. The search
+   * is audited with its purpose and the cases found.
    */
   @Post('search')
   @HttpCode(200)
@@ -92,7 +92,7 @@ export class PlannedReturnController {
     return this.lists.list(caller, query, purpose);
   }
 
-  /** A return as it stands: open safeguards with standing, source and next step, and whose turn it is. No identity. */
+  /** Returns the current state of a return, with its open safeguards, next steps and next actor. It contains no identity. */
   @Get(':caseRef')
   @Allows('return.read')
   @Header('cache-control', 'no-store')
@@ -104,7 +104,10 @@ export class PlannedReturnController {
     return Object.assign(view, await this.drafts.contents(caller, caseRef));
   }
 
-  /** Names, numbers, contact, places of risk, issuers: to the case's own side, recorded with its purpose. */
+  /**
+   * Returns names, numbers, contact details, places of risk and issuers to those who work on the case. The read is audited with its
+   * purpose.
+   */
   @Get(':caseRef/identity')
   @Allows('return.read-identity')
   @Header('cache-control', 'no-store')
@@ -118,7 +121,7 @@ export class PlannedReturnController {
     return this.views.identity(caller, caseRef, query.purpose);
   }
 
-  /** Changes what is on record; the result is a new revision, or none where nothing differs. */
+  /** Changes a return. The result is a new revision, unless nothing differs. */
   @Patch(':caseRef')
   @Allows('return.revise')
   @Idempotent()
@@ -161,7 +164,7 @@ export class PlannedReturnController {
   @Idempotent()
   @ApiBody({ type: ReturnBody })
   @ApiOkResponse({ type: KeptDraftView, description: 'The draft was saved' })
-  @ApiProblems('invalid-fields', 'not-found', 'already-submitted', 'revision-changed')
+  @ApiProblems('invalid-fields', 'not-found', 'already-submitted', 'revision-changed', 'revision-required')
   replaceDraft(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,
@@ -171,15 +174,19 @@ export class PlannedReturnController {
     return this.drafts.replace(caller, caseRef, body as object, draftVersion);
   }
 
-  /** Discards a draft. What was submitted is never deleted. */
+  /** Discards a draft. A submitted return cannot be deleted. */
   @Delete(':caseRef')
   @Allows('return.register')
   @Idempotent()
   @HttpCode(204)
   @ApiNoContentResponse()
-  @ApiProblems('not-found', 'already-submitted')
-  discard(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<void> {
-    return this.drafts.discard(caller, caseRef);
+  @ApiProblems('not-found', 'already-submitted', 'revision-changed', 'revision-required')
+  discard(
+    @CurrentCaller() caller: Caller,
+    @Param('caseRef', UuidPipe) caseRef: string,
+    @Query() { draftVersion }: DraftQuery,
+  ): Promise<void> {
+    return this.drafts.discard(caller, caseRef, draftVersion);
   }
 
   /** Submits a draft under the same reference. */
@@ -197,7 +204,7 @@ export class PlannedReturnController {
   }
 }
 
-/** Whether the body is kept as a draft, and the body without that word. */
+/** Separates the `draft` flag from the rest of the body. */
 function splitDraft(reading: FieldReading, body: unknown): { readonly draft: boolean; readonly contents: object } {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) {
     reading.refuse('', 'is-object', 'must be an object');

@@ -17,7 +17,7 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { isCoolingOff } from '../../case/approval-rules/cooling-off.js';
 import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import type { TaskFile } from '../tasks/task-file.js';
 import { loadTaskFiles } from '../tasks/task-files.service.js';
 import { DRAFT_PROGRESS, progressOf, tasksOf } from '../tasks/task-list.js';
@@ -25,22 +25,24 @@ import { loadPrincipals } from './list-names.queries.js';
 import { listStepOf } from './list-step.js';
 import { isSortKey } from './list-columns.js';
 import { isFoundBy, queryCompounds } from '../../vault/identity-vault/search-words.js';
-import { narrowingOf } from './list-filter.js';
+import { returnFilterOf } from './list-filter.js';
 import type { ListQuery } from '../../registration/create/planned-return.dto.js';
+import { findReported } from './reported-cases.queries.js';
 import { listReturns } from './return-list.queries.js';
 import type { ListFilter, ListOrder, ListRow } from './return-list.queries.js';
-import type { ReturnPage, ReturnSummary } from './return-view.dto.js';
+import type { ReturnPage, ReturnSummary } from './return-summary.dto.js';
 import { findByFileNumber, findByReference, findByTokens } from './return-view.queries.js';
-import type { SealedCandidate } from './return-view.queries.js';
+import type { EncryptedCandidate } from './return-view.queries.js';
 import { windowOf } from './travel-window.js';
 import { isTurnOf } from '../../case/state/your-turn.js';
+import { stageOf } from './stage.js';
 
 const iso = (at: Date): string => at.toISOString();
 
-/** When something falls due, as a list writes it: an instant, or never. */
+/** Returns whether a cursor's due date is valid: a timestamp, or `infinity`. */
 const isDue = (text: string): boolean => text === 'infinity' || isCursorInstant(text);
 
-/** Where the page before ended, in an order; `bad-cursor` 400 for what no list of this service gave. */
+/** Decodes the position at which the previous page ended. Throws 400 `bad-cursor` for a cursor that this service did not issue. */
 function positionIn(cursor: string, order: ListOrder): readonly string[] {
   const position = decodeCursor(cursor, order === 'due' ? 3 : order === 'newest' ? 1 : 2).map(String);
   const [key = '', due = ''] = position;
@@ -52,13 +54,20 @@ function positionIn(cursor: string, order: ListOrder): readonly string[] {
 
 interface Found {
   readonly returnIds: readonly string[];
-  /** Those of them whose person was recognised; undefined where nobody was looked for by name. */
+  /** The returns whose person matched. Undefined if the search did not look for persons. */
   readonly persons?: readonly string[];
-  /** There may be others of this name. */
+  /** There may be more matches for this name. */
   readonly partial?: boolean;
 }
 
-/** Lists of returns, and who is found in them: what the caller's organisation and roles may see, never more. */
+/** Returns the ids that are in both selections. An undefined selection does not restrict the list. */
+function commonIds(one: readonly string[] | undefined, other: readonly string[] | undefined): readonly string[] | undefined {
+  if (one === undefined || other === undefined) return one ?? other;
+  const others = new Set(other);
+  return one.filter((id) => others.has(id));
+}
+
+/** Lists and searches returns, limited to what the caller's organisation and roles may see. */
 @Injectable()
 export class ReturnListService {
   constructor(
@@ -68,8 +77,8 @@ export class ReturnListService {
   ) {}
 
   /**
-   * Newest first, or what needs the caller first, a page at a time; a search that names its purpose finds persons too, and is on record with what it showed.
-   * `bad-cursor` 400.
+   * Returns one page of returns. A search that states its purpose also finds persons, and is audited with the cases shown. Throws 400
+   * `bad-cursor`.
    */
   list(caller: Caller, query: ListQuery, purpose?: Purpose): Promise<ReturnPage> {
     const limit = query.limit ?? 50;
@@ -77,14 +86,15 @@ export class ReturnListService {
     const after = query.cursor === undefined ? undefined : positionIn(query.cursor, order);
     return this.transactions.run(caller, async (tx) => {
       const found = await this.search(tx, caller, query, purpose);
+      const selected = commonIds(found?.returnIds, await findReported(tx, query));
       const rows = await listReturns(tx, {
-        of: reachOf(caller),
+        of: readerScopeOf(caller),
         reader: caller,
         limit: limit + 1,
         ...(query.awaitsSecondSignature === undefined ? {} : { awaitsSecondSignature: query.awaitsSecondSignature }),
         ...(query.state === undefined ? {} : { states: query.state }),
-        ...narrowingOf(caller.userId, query),
-        ...(found === undefined ? {} : { returnIds: found.returnIds }),
+        ...returnFilterOf(caller.userId, query),
+        ...(selected === undefined ? {} : { returnIds: selected }),
         order,
         language: query.language,
         ...(after === undefined ? {} : { after }),
@@ -108,7 +118,10 @@ export class ReturnListService {
     });
   }
 
-  /** The principals' names by return id. Each name is logged. A person whose key is lost is left out, so that the list still opens. */
+  /**
+   * Returns the principals' names by return id, and logs the access to each name. Omits a person whose key is lost, so that the list still
+   * opens.
+   */
   private async names(tx: Tx, caller: Caller, page: readonly ListRow[]): Promise<ReadonlyMap<string, string>> {
     const principals = await loadPrincipals(
       tx,
@@ -117,8 +130,8 @@ export class ReturnListService {
     const vault = await this.vault.openReadablePersons(principals.map(({ personRef }) => personRef));
     const names = new Map<string, string>();
     for (const { returnId, personRef, sealed } of principals) {
-      const identity: Identity | undefined = vault.knows(personRef)
-        ? unlessLost(() => vault.open(`person:${personRef}`, sealed))
+      const identity: Identity | undefined = vault.hasKeyOf(personRef)
+        ? unlessLost(() => vault.decrypt(`person:${personRef}`, sealed))
         : undefined;
       const [name] = identity?.names ?? [];
       if (name !== undefined) names.set(returnId, name.full ?? [name.given, name.family].filter(Boolean).join(' '));
@@ -128,7 +141,7 @@ export class ReturnListService {
     return names;
   }
 
-  /** What was looked for is not on record: it may be a name. What it was for is, what it showed, and whom it recognised. */
+  /** Audits the search's purpose, the cases shown and the persons matched. The search text is not recorded, because it may be a name. */
   private async recordSearch(tx: Tx, caller: Caller, purpose: Purpose, found: Found | undefined, page: readonly ListRow[]): Promise<void> {
     const by = found?.persons === undefined ? 'reference' : 'person';
     const shown = page.map(({ caseRef }) => caseRef);
@@ -143,7 +156,10 @@ export class ReturnListService {
     await recordAudit(tx, entries, this.clock.now());
   }
 
-  /** What a search finds; persons only for whoever may read identities and says what for, and verified after decryption. */
+  /**
+   * Runs the search. Persons are found only if the caller may read identities and states a purpose. Each match is verified after
+   * decryption.
+   */
   private async search(tx: Tx, caller: Caller, query: ListQuery, purpose: Purpose | undefined): Promise<Found | undefined> {
     if (query.system !== undefined && query.number !== undefined)
       return { returnIds: await findByFileNumber(tx, caller.organisation, query.system, query.number) };
@@ -155,33 +171,39 @@ export class ReturnListService {
     const wanted = queryCompounds(query.q);
     const { candidates, partial } = await findByTokens(tx, tokens);
     const vault = await this.vault.openPersons(candidates.map(({ personRef }) => personRef));
-    const names = ({ personRef, sealed }: SealedCandidate): boolean => isFoundBy(vault.open(`person:${personRef}`, sealed), wanted);
-    const persons = candidates.filter((each) => vault.knows(each.personRef) && names(each)).map(({ returnId }) => returnId);
+    const names = ({ personRef, sealed }: EncryptedCandidate): boolean => isFoundBy(vault.decrypt(`person:${personRef}`, sealed), wanted);
+    const persons = candidates.filter((each) => vault.hasKeyOf(each.personRef) && names(each)).map(({ returnId }) => returnId);
     return { returnIds: [...new Set([...referred.returnIds, ...persons])], persons, partial: partial || referred.partial };
   }
 }
 
-/** The list of the widest relation in which the caller may read: oversight all others', the authority its own, else by invitation. */
-export function reachOf({ roles, organisation, userId }: Caller): ListFilter['of'] {
+/**
+ * Returns the caller's widest scope: other organisations' cases for oversight, the authority's own cases, or else the cases that the caller
+ * was invited to.
+ */
+export function readerScopeOf({ roles, organisation, userId }: Caller): ListFilter['of'] {
   if (isAllowedIn('mandate', roles, 'return.read')) return { otherThan: organisation };
-  return isAllowedIn('own', roles, 'return.read') ? { organisation } : { invited: userId };
+  if (!isAllowedIn('own', roles, 'return.read')) return { invited: userId };
+  return { organisation, ...(roles.includes('assessor') && { alsoInvited: userId }) };
 }
 
 const mayListNames = (caller: Caller): boolean =>
-  'organisation' in reachOf(caller) &&
+  'organisation' in readerScopeOf(caller) &&
   isAllowedIn('own', caller.roles, 'return.read-identity') &&
   (caller.scopes === undefined || isInScope(caller.scopes, 'return.read-identity'));
 
 function summary(row: ListRow, file: TaskFile | undefined, caller: Caller, now: Date): Omit<ReturnSummary, 'name'> {
   const tasks = file === undefined ? [] : tasksOf(file);
   const own = row.authority === caller.organisation && isShown('return.own-notes', caller.roles);
+  const isCooling = isCoolingOff(row.consentWithdrawnAt, now);
   return {
     caseRef: row.caseRef,
     caseNumber: caseNumberOf(row.caseRef),
     authority: row.authority,
     revision: row.revision,
     state: row.state,
-    reasons: isCoolingOff(row.consentWithdrawnAt, now) ? [...row.reasons, 'T-09'] : row.reasons,
+    stage: stageOf(row.state, isCooling),
+    reasons: isCooling ? [...row.reasons, 'T-09'] : row.reasons,
     since: iso(row.since),
     dueOn: row.dueAt === null ? null : dayOf(row.dueAt),
     turnOf: row.turnOf,

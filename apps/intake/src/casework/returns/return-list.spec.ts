@@ -25,7 +25,7 @@ beforeAll(async () => {
   await invite(cases['mother']!, 'konrad.counsellor', 'counsellor');
 });
 
-test('a row gives the type of return, a child and the next step', async () => {
+test('a row shows the type of return, whether a child is involved, and the next step', async () => {
   const { items } = (await get('?order=destination')).body;
   expect(items.map(({ returnBasis, hasChild }) => [returnBasis, hasChild])).toEqual([
     ['assisted-voluntary', true],
@@ -46,7 +46,7 @@ test('filters find forced returns and children, and the counts agree', async () 
   expect((await get('?returnBasis=other')).status).toBe(422);
 });
 
-test('`nobody` finds the returns whose officer is not at work', async () => {
+test('`nobody` finds the returns without an active responsible officer', async () => {
   expect(await listed('?responsible=nobody')).toBe('');
   await rows("UPDATE planned_return SET responsible_officer = 'someone who left' WHERE case_ref = $1", [cases['minor']]);
   expect(await listed('?responsible=nobody')).toBe('minor');
@@ -63,7 +63,7 @@ test.each([
   expect(`${first.items.map(nameOf).join(' ')} ${rest}`).toBe(expected);
 });
 
-test('names are given to officers on request, and each is logged once however often the list is fetched', async () => {
+test('officers get names on request, and each name read is logged once however often the list is fetched', async () => {
   const names = async (query: string, user?: DemoUserName) => (await get(query, user)).body.items.flatMap(({ name }) => name ?? []);
   const logged = () => rows("SELECT subject, detail FROM audit_entry WHERE action = 'return.read-identity'");
   expect(await names('')).toEqual([]);
@@ -78,7 +78,7 @@ test('names are given to officers on request, and each is logged once however of
   ]);
 });
 
-test('a stated danger sorts by the level shown, and a level that rests on unknown facts is not shown', async () => {
+test('a case with a stated danger sorts by its displayed level, and a level based on unknown facts is hidden', async () => {
   const levels = { debt: 'high', unknown: 'critical', mother: 'standard' } as const;
   const reviews = Object.entries(levels).map(([name, overallLevel]) =>
     received(reviewMessage(cases[name]!, intake.clock.now(), { overallLevel })),

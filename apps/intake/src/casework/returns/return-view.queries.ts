@@ -1,24 +1,30 @@
 import { caseNumberDigits, isUuid } from '@safeguard/contracts';
 import type { CodedPerson, Facts, ServiceCode } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { CUT_SHORT } from '../../travel/departure/aborted-departure-sql.js';
+import { plainText } from '@safeguard/values';
+import { ABORTED_DEPARTURE } from '../../travel/departure/aborted-departure-sql.js';
 import { CONSENT_CODES } from '../../person/consent-facts.js';
 import type { ConsentNote } from '../../person/consent-facts.js';
 import { sameCountry } from '../../registration/consent/same-country-sql.js';
-import type { RelatedFile } from '../../registration/same-person/linked-case.js';
+import type { LinkedCase } from '../../registration/linked-cases/linked-case.js';
 import type { Doubt } from '../../registration/evidence/consent-doubts.js';
 import type { MadeForPlan } from '../../registration/evidence/evidence-scope.js';
-import { ACTS_IN_PERSON, ACTS_TODAY } from './list-filter.js';
+import { PRESENT_ACTING_OFFICER, ACTING_OFFICER } from './list-filter.js';
 import type { NewDanger } from '../../registration/evidence/new-risks.js';
-import { presentSince, revisedAt } from '../../case/state/principal-since-sql.js';
-import { DOUBTS_SO_FAR, JOIN_MISTAKES, MADE_FOR, NEW_DANGERS } from '../../registration/evidence/revision-history-sql.js';
+import { principalSince, revisedAt } from '../../case/state/principal-since-sql.js';
+import {
+  DOUBTS_SO_FAR,
+  JOIN_VALUES_ENTERED_IN_ERROR,
+  EVIDENCE_SCOPE,
+  NEW_DANGERS,
+} from '../../registration/evidence/revision-history-sql.js';
 import type { TurnAbout } from '../../case/state/whose-turn.js';
 import type { NextStep } from '../../case/state/your-turn.js';
-import { FILLED } from '../../registration/referral-fill/filled-sql.js';
-import type { Filled } from '../../registration/referral-fill/filled.js';
+import { FILLED_CONTENT } from '../../registration/referral-fill/filled-sql.js';
+import type { FilledContent } from '../../registration/referral-fill/filled.js';
 
-/** From now on only what happens later is new to this account. */
-export async function keepLook(tx: Tx, returnId: string, userId: string, at: Date): Promise<void> {
+/** Records that this account viewed the case, so that only later events are shown to the account as new. */
+export async function recordView(tx: Tx, returnId: string, userId: string, at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO case_look (return_id, user_id, looked_at) VALUES ($1, $2, $3)
      ON CONFLICT (return_id, user_id) DO UPDATE SET looked_at = excluded.looked_at`,
@@ -26,27 +32,27 @@ export async function keepLook(tx: Tx, returnId: string, userId: string, at: Dat
   );
 }
 
-/** Who answers for a case today, and who of them and the reader may not take its next step. */
-export async function whoMay(tx: Tx, returnId: string, about: TurnAbout, userId: string): Promise<Omit<NextStep, 'turnOf'>> {
+/** Returns the officer who is responsible today, and whether that officer or the reader is barred from taking the next step. */
+export async function nextStepActors(tx: Tx, returnId: string, about: TurnAbout, userId: string): Promise<Omit<NextStep, 'turnOf'>> {
   const rows = await tx.query<Omit<NextStep, 'turnOf'>[]>(
-    `SELECT ${ACTS_IN_PERSON} AS "actsInPerson", accounts_barred_from_step($2, p.return_id, ARRAY[${ACTS_TODAY}, $3]) AS barred FROM planned_return p WHERE p.return_id = $1`,
+    `SELECT ${PRESENT_ACTING_OFFICER} AS "actsInPerson", accounts_barred_from_step($2, p.return_id, ARRAY[${ACTING_OFFICER}, $3]) AS barred FROM planned_return p WHERE p.return_id = $1`,
     [returnId, about, userId],
   );
   return rows[0] ?? { actsInPerson: null, barred: [] };
 }
 
 const MAX_FOUND = 500;
-/** Each of them is deciphered, and nobody reads through more. */
-const MOST_PERSONS = 250;
+/** The limit is low because each candidate is decrypted, and nobody would read a longer list. */
+const MAX_CANDIDATES = 250;
 
-/** Returns with that case number, case reference or end of a reference, or of the caller's organisation with a file number that begins so. */
+/** Finds returns by case number, case reference or the end of a reference, or by the start of one of the caller's file numbers. */
 export async function findByReference(tx: Tx, text: string): Promise<{ readonly returnIds: string[]; readonly partial: boolean }> {
   const rows = await tx.query<{ return_id: string }[]>(
     `SELECT f.return_id FROM find_by_number($1, $2) f (return_id)
      UNION ALL SELECT s.return_id FROM find_by_short_reference($1, $2) s (return_id)
      UNION ALL SELECT p.return_id FROM planned_return p WHERE p.case_ref = $3::uuid
      UNION ALL SELECT n.return_id FROM find_by_case_number($4::bigint) n (return_id)`,
-    [text, MAX_FOUND, isUuid(text) ? text : null, caseNumberDigits(text)],
+    [text, MAX_FOUND, isUuid(text) ? text : null, caseNumberDigits(plainText(text))],
   );
   return { returnIds: [...new Set(rows.map((row) => row.return_id))], partial: rows.length >= MAX_FOUND };
 }
@@ -59,23 +65,26 @@ export async function findByFileNumber(tx: Tx, organisation: string, system: str
   return rows.map((row) => row.return_id);
 }
 
-export interface SealedCandidate {
+export interface EncryptedCandidate {
   readonly returnId: string;
   readonly personRef: string;
   readonly sealed: Buffer;
 }
 
-/** Persons whose truncated tokens match: candidates, verified after decryption; of a frequent name the first. */
+/**
+ * Finds persons whose truncated tokens match. They are only candidates, to be verified after decryption. For a common name, only the first
+ * matches are returned.
+ */
 export async function findByTokens(
   tx: Tx,
   tokens: readonly number[],
-): Promise<{ readonly candidates: readonly SealedCandidate[]; readonly partial: boolean }> {
-  const rows = await tx.query<(SealedCandidate | (Omit<SealedCandidate, 'sealed'> & { readonly sealed: null }))[]>(
+): Promise<{ readonly candidates: readonly EncryptedCandidate[]; readonly partial: boolean }> {
+  const rows = await tx.query<(EncryptedCandidate | (Omit<EncryptedCandidate, 'sealed'> & { readonly sealed: null }))[]>(
     `SELECT i.return_id AS "returnId", f.person_ref AS "personRef", i.sealed
        FROM find_by_tokens($1::bigint[], $2) f (person_ref) LEFT JOIN person_identity i USING (person_ref)`,
-    [tokens, MOST_PERSONS],
+    [tokens, MAX_CANDIDATES],
   );
-  return { candidates: rows.filter((row) => row.sealed !== null), partial: rows.length === MOST_PERSONS };
+  return { candidates: rows.filter((row) => row.sealed !== null), partial: rows.length === MAX_CANDIDATES };
 }
 
 export interface EvidenceView {
@@ -89,10 +98,12 @@ export interface EvidenceView {
   readonly validUntil: string | null;
   readonly safeguards: readonly string[] | null;
   readonly persons: readonly string[] | null;
-  /** base64: what the paper is called, as its record was sealed. */
+  /** The document's reference, encrypted, in base64. */
   readonly document: string | null;
   readonly issuer: string | null;
   readonly verified: boolean;
+  readonly hasReference: boolean;
+  readonly isWritten: boolean;
   readonly recordedAt: string;
 }
 
@@ -101,15 +112,15 @@ interface StoredObjection {
   readonly lodgedBy: string;
   readonly lodgedAt: string;
   readonly actId: string;
-  /** base64: the grounds, as the act gives them. */
+  /** The objection's grounds, encrypted, in base64. */
   readonly sealed: string | null;
-  /** Outcome of the newest resolution that stands; `taken-back` by the side that lodged it. */
+  /** The outcome of the newest valid resolution, or `taken-back` if the side that lodged it retracted it. */
   readonly outcome: 'upheld' | 'partly-upheld' | 'dismissed' | 'taken-back' | null;
 }
 
 export interface DetailRow {
   readonly facts: Facts;
-  readonly filled: Filled | null;
+  readonly filled: FilledContent | null;
   readonly newDangers: readonly NewDanger[];
   readonly doubts: readonly Doubt[];
   readonly persons: readonly CodedPerson[];
@@ -135,7 +146,7 @@ export interface DetailRow {
     readonly members: readonly { caseRef: string; state: string }[];
   } | null;
   readonly cutShort: boolean;
-  readonly relatedFiles: readonly RelatedFile[] | null;
+  readonly relatedFiles: readonly LinkedCase[] | null;
   readonly objections: readonly StoredObjection[] | null;
   readonly asked: readonly { readonly fact: string; readonly at: string; readonly whose: string; readonly by: string | null }[] | null;
   readonly consents:
@@ -156,7 +167,10 @@ export interface FamilyAdult {
   readonly gender: string;
 }
 
-/** Whom a separation accepts as the parent. Not from their standings: these lock, and a departure locks the family in another order. */
+/**
+ * Returns the adults who can be named as the parent in a family separation. Avoids case snapshots, which take locks, because a departure
+ * locks the family's cases in a different order.
+ */
 export function loadFamilyAdults(tx: Tx, returnId: string): Promise<FamilyAdult[]> {
   return tx.query<FamilyAdult[]>(
     `SELECT o.case_ref AS "caseRef", o.state,
@@ -168,37 +182,31 @@ export function loadFamilyAdults(tx: Tx, returnId: string): Promise<FamilyAdult[
   );
 }
 
-/** Of return `$1`: the newest word for each person and purpose. A no of a former entry is looked for only where somebody was taken off. */
+/**
+ * SQL for the status of each consent on return `$1`. A consent that needs a guardian, or covers another country, is listed as given with a
+ * note. Without a statement on this case, a refusal on a linked case is not revealed.
+ */
 const CONSENTS = `(SELECT json_strip_nulls(json_agg(c ORDER BY c.code)) FROM (
-  SELECT DISTINCT ON (person_ref, code) person_ref AS "personRef", code, given, at, note FROM (
-    SELECT k.person_ref, k.code, k.given, k.at,
-           CASE WHEN k.code = 'CN-03' AND k.given AND NOT ${sameCountry('k.at')} THEN 'for-another-country'
-                WHEN k.given AND awaits_guardian(k.person_ref, k.code) THEN 'needs-guardian' END AS note
-      FROM consent k WHERE k.return_id = $1
-    UNION ALL
-    SELECT n.person_ref, code, false, at, CASE WHEN former_refusal_at(n.person_ref, code) IS NOT NULL THEN 'of-former-entry' END
-      FROM person n, unnest('{CN-02,CN-03}'::text[]) code, sharing_withdrawn_by_fact_at(n.person_ref, code) at
-     WHERE n.return_id = $1 AND n.left_at IS NULL AND at IS NOT NULL
-    UNION ALL
-    SELECT n.person_ref, code, false, at, 'of-former-entry'
-      FROM person n, unnest('{${CONSENT_CODES.join(',')}}'::text[]) code, former_refusal_at(n.person_ref, code) at
-     WHERE n.return_id = $1 AND n.left_at IS NULL AND at IS NOT NULL
-       AND EXISTS (SELECT FROM person gone WHERE gone.return_id = $1 AND gone.left_at IS NOT NULL)) word
-   ORDER BY person_ref, code, at DESC, given, note NULLS FIRST) c)`;
+  SELECT n.person_ref AS "personRef", code, s.status IN ('given', 'needs-guardian') AS given, s.at,
+         CASE WHEN code = 'CN-03' AND s.status IN ('given', 'needs-guardian') AND NOT ${sameCountry('s.at')} THEN 'for-another-country'
+              WHEN s.status NOT IN ('given', 'refused') THEN s.status END AS note
+    FROM person n, unnest('{${CONSENT_CODES.join(',')}}'::text[]) code, consent_status(n.person_ref, code) s
+   WHERE n.return_id = $1 AND s.at IS NOT NULL AND (n.left_at IS NULL OR s.status <> 'of-former-entry')
+     AND coalesce(current_setting('app.roles', true), '') NOT LIKE '%partner-%' ORDER BY n.person_ref) c)`;
 
-/** What the current revision says, besides what the state follows from. */
+/** Loads the details of the current revision that the case snapshot does not contain. */
 export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | undefined> {
   const rows = await tx.query<DetailRow[]>(
     `SELECT v.facts, v.persons, v.added_services AS "addedServices", v.excluded_places AS "excludedPlaces",
             v.window_earliest::text AS "windowEarliest", v.window_latest::text AS "windowLatest", v.additive, v.recorded_at AS "recordedAt",
             p.registered_at AS "registeredAt", p.responsible_officer AS "responsibleOfficer", p.deputy, p.deputy_from::text AS "deputyFrom",
-            p.deputy_until::text AS "deputyUntil", p.team, EXISTS (${CUT_SHORT}) AS "cutShort", ${NEW_DANGERS} AS "newDangers",
-            ${DOUBTS_SO_FAR} AS doubts, ${FILLED} AS filled,
+            p.deputy_until::text AS "deputyUntil", p.team, EXISTS (${ABORTED_DEPARTURE}) AS "cutShort", ${NEW_DANGERS} AS "newDangers",
+            ${DOUBTS_SO_FAR} AS doubts, ${FILLED_CONTENT} AS filled,
             (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'revision', e.revision, 'kind', e.kind, 'outcome', e.outcome,
                       'basis', e.basis, 'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
                       'safeguards', e.safeguards, 'persons', e.persons, 'document', e.document, 'issuer', e.issuer,
-                      'verified', is_evidence_verified(e),
-                      'recordedAt', a.recorded_at, ${MADE_FOR}) ORDER BY e.kind, e.valid_from, e.evidence_id)
+                      'verified', has_content(e), 'hasReference', e.document IS NOT NULL, 'isWritten', e.is_written,
+                      'recordedAt', a.recorded_at, ${EVIDENCE_SCOPE}) ORDER BY e.kind, e.valid_from, e.evidence_id)
                FROM evidence e JOIN act a ON a.act_id = e.act_id WHERE e.return_id = p.return_id
                 AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
             (SELECT json_agg(json_build_object('system', x.system, 'number', x.number) ORDER BY x.system, x.number)
@@ -220,18 +228,18 @@ export async function loadDetail(tx: Tx, returnId: string): Promise<DetailRow | 
                       'by', CASE q.organisation WHEN current_setting('app.organisation', true) THEN q.recorded_by END) ORDER BY q.fact)
                FROM (SELECT DISTINCT ON (f.fact) f.fact, a.* FROM act a CROSS JOIN LATERAL jsonb_array_elements_text(a.payload -> 'asked') f (fact)
                       WHERE a.return_id = p.return_id AND a.kind = 'record-unknown' AND NOT v.facts ? f.fact
-                        -- What was known since was asked anew, or never.
+                        -- Omits a fact that has changed since, because the earlier question no longer applies to it.
                         AND NOT EXISTS (SELECT FROM act c WHERE c.return_id = a.return_id AND c.recorded_at > a.recorded_at AND c.payload -> 'changed' ? f.fact)
                       ORDER BY f.fact, a.recorded_at DESC) q) AS asked,
             ${CONSENTS} AS consents
-       FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision ${JOIN_MISTAKES}
+       FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision ${JOIN_VALUES_ENTERED_IN_ERROR}
       WHERE p.return_id = $1`,
     [returnId],
   );
   return rows[0];
 }
 
-export interface SealedRow {
+export interface EncryptedCaseData {
   readonly persons: readonly {
     readonly personRef: string;
     readonly role: 'principal' | 'accompanying';
@@ -248,12 +256,12 @@ export interface SealedRow {
 }
 
 /**
- * Everything sealed of a case that the caller may read; no row where there is no key, or none for this caller. Without who issued what
- * was taken back: a consent of the wrong case is issued by somebody else, by name. `former`: with whoever is not on the return any more, and
- * what was recorded while somebody else was its person.
+ * Loads a case's encrypted data that the caller may read. Returns no row if the caller cannot see the case's key. Omits issuers of
+ * retracted evidence, because a consent filed on the wrong case names another person. `former` adds removed persons, and data recorded
+ * under a former principal.
  */
-export async function loadSealed(tx: Tx, returnId: string, former: boolean): Promise<SealedRow | undefined> {
-  const rows = await tx.query<SealedRow[]>(
+export async function loadEncrypted(tx: Tx, returnId: string, former: boolean): Promise<EncryptedCaseData | undefined> {
+  const rows = await tx.query<EncryptedCaseData[]>(
     `SELECT (SELECT coalesce(json_agg(json_build_object('personRef', n.person_ref, 'role', n.role, 'erased', n.erased_at IS NOT NULL,
                       'takenOff', n.left_at IS NOT NULL, 'sealed', encode(i.sealed, 'base64'), 'firstNames', encode(i.first_names, 'base64'),
                       'firstBirthDate', encode(i.first_birth_date, 'base64')) ORDER BY n.role DESC, n.person_ref), '[]')
@@ -266,7 +274,7 @@ export async function loadSealed(tx: Tx, returnId: string, former: boolean): Pro
                 AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS issuers,
             d.revision AS "disclosureRevision", d.sealed AS disclosure
        FROM case_key k
-      CROSS JOIN LATERAL (SELECT ${presentSince('k.return_id')} AS since) s
+      CROSS JOIN LATERAL (SELECT ${principalSince('k.return_id')} AS since) s
        LEFT JOIN LATERAL (SELECT x.revision, x.sealed FROM return_disclosure x WHERE x.return_id = k.return_id AND ($2 OR ${revisedAt('x')} >= s.since)
                            ORDER BY x.revision DESC LIMIT 1) d ON true
       WHERE k.return_id = $1`,

@@ -1,5 +1,5 @@
 import type { TravelWindow } from '@safeguard/contracts';
 
-/** The days as they are stored, apart, as one window; null while nobody has said when. */
+/** Combines the two stored days into a travel window. Returns null if either is unknown. */
 export const windowOf = (earliest: string | null, latest: string | null): TravelWindow | null =>
   earliest === null || latest === null ? null : { earliest, latest };

@@ -1,4 +1,4 @@
-import { EVIDENCE_OUTCOMES, isDay, OWN_ACCOUNT } from '@safeguard/contracts';
+import { EVIDENCE_OUTCOMES, isDay, ISSUER_ROLES_BY_ACCOUNT } from '@safeguard/contracts';
 import type { EvidenceOutcome, IssuerRole, Role } from '@safeguard/contracts';
 import type { FieldReading } from '../../person/field-reading.js';
 import { findingsOf, revisionFields, withAnswers } from '../../registration/task-form/findings.js';
@@ -13,7 +13,7 @@ export interface SentDocument {
   readonly date: string;
   readonly reference: string | undefined;
   readonly issuerRole: IssuerRole;
-  /** Its evidence records, as a revision request lists them. */
+  /** The form's evidence records, in the format of a revision request. */
   readonly records: readonly Values[];
   readonly implied: Values;
 }
@@ -68,8 +68,8 @@ function readDocument(reading: FieldReading, value: unknown, at: string, { task,
     const detail = `must be ${String(task.notBefore)} or later: consent counts only ${String(task.decisionDays)} days after legal advice and counselling`;
     reading.refuse(`${at}/date`, 'consent-too-early', detail);
   }
-  // A reference means that the caller copies a document, perhaps a colleague's.
-  const isOwn = reference === undefined && roles.some((role) => OWN_ACCOUNT[role]?.includes(issuerRole));
+  // The caller does not count as the issuer if a reference is given, because they are then copying a document, perhaps a colleague's.
+  const isOwn = reference === undefined && roles.some((role) => ISSUER_ROLES_BY_ACCOUNT[role]?.includes(issuerRole));
   const records = findings.map((finding) => ({
     ...{ ...finding, issuerRole, validFrom: date, basis: isOwn ? 'issued' : 'shown' },
     ...(finding.kind === 'EV-34' && { basis: 'issued', safeguards: view.safeguards }),

@@ -7,7 +7,7 @@ import { allMatch, principalOf, subjectsOf, valuesOf } from '../../registration/
 import type { Situation } from '../../registration/task-form/situation.js';
 import type { RecordRule } from '../../person/rules/task-rules.js';
 
-/** Everything that the task list of a return follows from. */
+/** All the data from which a return's task list is derived. */
 export interface TaskFile extends Situation {
   readonly today: string;
   readonly state: ReturnState;
@@ -19,7 +19,7 @@ export interface TaskFile extends Situation {
   readonly filed: readonly { readonly kind: EvidenceKind; readonly revision: number }[];
   /** Facts that were asked and are not known. */
   readonly asked: readonly string[];
-  /** Kinds that were requested by a link that still works. */
+  /** The evidence kinds that were requested through a link that is still valid. */
   readonly requested: readonly string[];
   /** The newest review, which may be of an earlier revision. */
   readonly review: { readonly revision: number; readonly safeguards: ReviewedSafeguards } | null;
@@ -31,7 +31,7 @@ export type RecordState = (typeof RECORD_STATES)[number];
 
 export const worstOf = (states: readonly RecordState[]): RecordState => RECORD_STATES.find((state) => states.includes(state)) ?? 'on-file';
 
-/** The favourable records of a kind about a person that no adverse finding of the same or a later day outweighs. */
+/** Returns a person's favourable records of one kind, except those outweighed by an adverse finding from the same or a later day. */
 export function undisputed(file: TaskFile, kind: EvidenceKind, person: CodedPerson | undefined): EvidenceRecord[] {
   const own = recordsAbout(file, kind, person);
   return own.filter((record) => !own.some(({ outcome, validFrom }) => outcome === 'adverse' && validFrom >= record.validFrom));
@@ -57,6 +57,8 @@ function stateFor(rule: RecordRule, file: TaskFile, person: CodedPerson | undefi
   return outcomeOf(rule, values, 'favourable') === 'favourable' && allMatch(established, values) ? 'on-file' : 'outdated';
 }
 
-/** `safeguards` are those that a senior note must name. */
+/**
+ * Returns the worst record state among the persons that the rule covers. `safeguards` lists the safeguards that a senior note must name.
+ */
 export const recordState = (rule: RecordRule, file: TaskFile, safeguards: readonly string[]): RecordState =>
   worstOf(subjectsOf(rule.about, file).map((person) => stateFor(rule, file, person, safeguards)));

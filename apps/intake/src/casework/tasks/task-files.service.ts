@@ -7,7 +7,7 @@ import { DRAFT_PROGRESS, progressOf } from './task-list.js';
 import type { ProgressView } from './task.dto.js';
 import { loadTaskContexts } from './task.queries.js';
 
-/** By return id; drafts are left out. Nothing is decrypted. */
+/** Loads the task data of these returns, keyed by return id. Omits drafts and decrypts nothing. */
 export async function loadTaskFiles(tx: Tx, returnIds: readonly string[], now: Date): Promise<Map<string, TaskFile>> {
   if (returnIds.length === 0) return new Map();
   const cases = await codedCases(tx, returnIds);

@@ -1,5 +1,6 @@
-import { addDays, EVIDENCE_KINDS, LINKED_KINDS, LINKED_ROLES, T_13_DAYS } from '@safeguard/contracts';
+import { addDays, EVIDENCE_KINDS, LINKED_KINDS, LINKED_ROLES, TIME_TO_DECIDE_DAYS } from '@safeguard/contracts';
 import type { EvidenceKind, ReturnState } from '@safeguard/contracts';
+import { isCore } from '../../case/projections/risk-review/reviewed-safeguards.js';
 import type { OpenEntry } from '../../case/projections/risk-review/reviewed-safeguards.js';
 import { neededUntil } from '../../person/facts/evidence-in-force.js';
 import { issuersOf, recordsOf } from '../../registration/task-form/findings.js';
@@ -11,7 +12,7 @@ import { recordState, undisputed, worstOf } from './task-file.js';
 import type { TaskFile } from './task-file.js';
 import type { ProgressView, TaskDocumentView, TaskPartView, TaskStatus, TaskView } from './task.dto.js';
 
-/** The assessment is behind these returns. Evidence that expires after a departure reopens no task. */
+/** States in which the assessment is complete. Evidence that expires after a departure reopens no task. */
 const ASSESSED: readonly ReturnState[] = ['ready-for-decision', 'approved', 'departed', 'arrived', 'in-follow-up'];
 
 const kindsOf = (parts: readonly PartRule[]): EvidenceKind[] => parts.flatMap(({ records = [] }) => records.map(({ kind }) => kind));
@@ -19,13 +20,19 @@ const isForEveryReturn = ({ parts }: TaskRule): boolean => parts.some((part) => 
 const USUAL_TASKS = TASK_RULES.tasks.filter(isForEveryReturn);
 const USUAL_KINDS = kindsOf(USUAL_TASKS.flatMap(({ parts }) => parts));
 
-/** The review, if it has seen the documents of these tasks. Before that it applies nearly every safeguard, because so much is unknown. */
+/**
+ * Returns the review if it covers the documents filed for these tasks, otherwise null. An earlier review applies nearly every safeguard,
+ * because so much is unknown.
+ */
 function reviewAfter(taskIds: readonly string[], { review, filed }: TaskFile): TaskFile['review'] {
   const kinds = kindsOf(TASK_RULES.tasks.filter(({ id }) => taskIds.includes(id)).flatMap(({ parts }) => parts));
   return filed.some(({ kind, revision }) => kinds.includes(kind) && revision > (review?.revision ?? 0)) ? null : review;
 }
 
-/** Safeguards that need more than a partner's confirmation. The reasons of the state leave out those that were waived. */
+/**
+ * Returns the open safeguards that need more than a partner's confirmation. Waived safeguards are excluded, because the state's reasons
+ * omit them.
+ */
 function openSafeguards({ review, revision, state, reasons }: TaskFile) {
   const open = review?.safeguards.open.filter(({ effect }) => effect !== 'advisory') ?? [];
   const isJudged = review?.revision === revision && (state === 'blocked' || state === 'awaiting-support');
@@ -40,7 +47,9 @@ export function consentNotBefore(file: TaskFile): string | null {
         .map(({ validFrom }) => validFrom)
         .sort()[0],
   );
-  return advised === undefined || counselled === undefined ? null : addDays(advised > counselled ? advised : counselled, T_13_DAYS);
+  return advised === undefined || counselled === undefined
+    ? null
+    : addDays(advised > counselled ? advised : counselled, TIME_TO_DECIDE_DAYS);
 }
 
 function documentOf(part: PartRule, file: TaskFile, safeguards: readonly string[]): TaskDocumentView | null {
@@ -65,12 +74,19 @@ function documentOf(part: PartRule, file: TaskFile, safeguards: readonly string[
   };
 }
 
-/** `review` is null while it cannot yet tell which safeguards apply. */
+/** Returns the part's safeguards that the review applies. A review lists a national safeguard only if that State's overlay is in force. */
+function applyingTo({ ifApplicable = [] }: PartRule, review: TaskFile['review']): string[] {
+  if (review === null) return [];
+  const { na, met, open } = review.safeguards;
+  return ifApplicable.filter((code) => (isCore(code) ? !na.includes(code) : met.includes(code) || open.some((each) => each.code === code)));
+}
+
+/** Builds the view of a task part. `review` is null until the review can tell which safeguards apply. */
 function partOf(part: PartRule, file: TaskFile, review: TaskFile['review']): TaskPartView[] {
   const values = valuesOf(file);
   if (!allMatch(part.when, values) || (part.whenAny !== undefined && !anyMatches(part.whenAny, values))) return [];
-  const applying = (part.ifApplicable ?? []).filter((code) => review !== null && !review.safeguards.na.includes(code));
-  // A finished part stays on the list, also where its document made the safeguard inapplicable.
+  const applying = applyingTo(part, review);
+  // A finished part remains on the list, even if its document made the safeguard inapplicable.
   const wasFiled = file.filed.some(({ kind }) => kindsOf([part]).includes(kind) && !USUAL_KINDS.includes(kind));
   if (part.ifApplicable !== undefined && applying.length === 0 && !wasFiled) return [];
   const questions = questionsOf(part, file);
@@ -79,17 +95,25 @@ function partOf(part: PartRule, file: TaskFile, review: TaskFile['review']): Tas
   const isComplete =
     questions.every((question) => question.optional || !allMatch(question.showIf, values) || isAnswered(question, file, file.asked)) &&
     (document === null || document.state === 'on-file' || (document.optional && document.state !== 'adverse'));
-  // An analyst's region note or a waiver settles a safeguard without a record on the case.
+  // An analyst's regional assessment or a waiver satisfies a safeguard without a record on the case.
   const isSettled = part.ifApplicable !== undefined && !openSafeguards(file).some(({ code }) => applying.some((each) => each === code));
-  return [{ id: part.id, done: isComplete || isSettled, questions, document }];
+  // Without a review, nothing shows that an outdated record is no longer needed.
+  const isUnjudged = review === null && document?.state === 'outdated';
+  return [{ id: part.id, done: isComplete || (isSettled && !isUnjudged), questions, document }];
 }
 
 const isFilledIn = ({ parts }: Pick<TaskView, 'parts'>): boolean => parts.every(({ done }) => done);
 
+/** Whether a record of the task blocks a forced return because it has neither text nor a file (G-15). */
+const lacksContent = ({ parts }: Pick<TaskView, 'parts'>, { state, reasons }: TaskFile): boolean =>
+  state === 'blocked' &&
+  reasons.includes('G-15') &&
+  parts.some(({ document }) => document?.records.some(({ kind }) => reasons.includes(kind)));
+
 function statusOf(task: Omit<TaskView, 'status'>, file: TaskFile): TaskStatus {
   const { parts, waitsFor, notBefore, openSafeguards: open } = task;
   if (ASSESSED.includes(file.state)) return 'done';
-  if (isFilledIn(task)) return open.length > 0 ? 'attention' : 'done';
+  if (isFilledIn(task)) return open.length > 0 || lacksContent(task, file) ? 'attention' : 'done';
   const unfinished = parts.filter(({ done }) => !done).map(({ document }) => document);
   if (unfinished.every((document) => document?.requested === true)) return 'requested';
   const isRefused = notBefore !== undefined && ['refused', 'withdrawn'].includes(file.facts.consentStatus as string);
@@ -109,14 +133,15 @@ export function tasksOf(file: TaskFile): TaskView[] {
     const parts = rules.flatMap((part) => partOf(part, file, review));
     const takesConsent = parts.some(({ document }) => document?.records.some(({ kind }) => kind === 'EV-12'));
     if (parts.length === 0) continue;
+    const applying = rules.filter((rule) => parts.some((part) => part.id === rule.id)).flatMap((rule) => applyingTo(rule, review));
     tasks.push({
       ...{ id, after, waitsFor, parts },
       owner: owner === 'person' && file.facts.isChild === 'yes' ? 'guardian' : owner,
-      safeguards: [...new Set([...safeguards, ...parts.flatMap(({ document }) => document?.safeguards ?? [])])],
-      ...(takesConsent && { decisionDays: T_13_DAYS, notBefore: consentNotBefore(file) }),
+      safeguards: [...new Set([...safeguards, ...applying])],
+      ...(takesConsent && { decisionDays: TIME_TO_DECIDE_DAYS, notBefore: consentNotBefore(file) }),
     });
   }
-  // Safeguards need documents from several tasks, so an open one points to its own task only after all are filled in.
+  // Links an open safeguard to its task only after all tasks are filled in, because safeguards need documents from several tasks.
   const ids = tasks.map(({ id }) => id);
   const open = tasks.every(isFilledIn) && reviewAfter(ids, file) !== null ? openSafeguards(file).map(({ code }) => code) : [];
   return tasks
@@ -126,7 +151,10 @@ export function tasksOf(file: TaskFile): TaskView[] {
 
 export const DRAFT_PROGRESS: ProgressView = { done: 0, total: USUAL_TASKS.length, assessment: 'in-progress' };
 
-/** A pending legal bar rests on a statement, such as an open appeal. SG-29 is also pending for a person who was not yet examined. */
+/**
+ * Whether a stated fact counts against the safeguard. A pending legal bar rests on a statement, such as an open appeal. SG-29 is the
+ * exception: it is also pending for a person who was not yet examined.
+ */
 const isStatedAgainst = ({ code, effect, standing }: OpenEntry): boolean =>
   standing === 'adverse' || (standing === 'pending' && effect === 'absolute-bar' && code !== 'SG-29');
 

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Header, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiBody, ApiOkResponse, ApiParam, ApiTags } from '@nestjs/swagger';
+import { ApiBody, ApiOkResponse, ApiParam } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -8,7 +8,6 @@ import { TaskAnswersBody, TaskListView, TaskSavedView } from './task.dto.js';
 import { TaskService } from './task.service.js';
 
 /** The work on a return as a task list. The tasks are defined in `apps/intake/rules/tasks.yaml`. */
-@ApiTags('returns')
 @Controller('api/returns/:caseRef/tasks')
 export class TaskController {
   constructor(private readonly tasks: TaskService) {}
@@ -23,7 +22,7 @@ export class TaskController {
     return this.tasks.list(caller, caseRef);
   }
 
-  /** Records the answers and documents of a task together, or nothing. Answers may also be sent before their document exists. */
+  /** Records a task's answers and documents atomically. Answers may also be sent before their document exists. */
   @Post(':taskId')
   @HttpCode(200)
   @Allows('return.revise')

@@ -18,7 +18,7 @@ const ASSESSMENTS = ['in-progress', 'complete', 'adverse'] as const;
 
 export class ProgressView {
   @ApiProperty() done!: number;
-  /** Grows when an answer makes another task relevant. */
+  /** The number of tasks. It grows when an answer makes another task relevant. */
   @ApiProperty() total!: number;
   /** `adverse` only for a stated danger, bar or adverse finding, never for an unknown fact. */
   @ApiProperty({ enum: ASSESSMENTS }) assessment!: (typeof ASSESSMENTS)[number];
@@ -29,9 +29,9 @@ export class TaskQuestionView implements Question {
   @ApiProperty({ example: 'asylumStatus' }) id!: string;
   @ApiProperty({ enum: QUESTION_TYPES }) type!: Question['type'];
   @ApiProperty({ type: [String] }) facts!: readonly FactName[];
-  /** The answers to a choice, besides `unknown`. */
+  /** The options of a choice question, other than `unknown`. */
   @ApiProperty({ type: [String] }) values!: readonly string[];
-  /** Set where each traveller is asked separately. */
+  /** The traveller concerned, if the question is asked separately for each traveller. */
   @ApiProperty({ type: String, format: 'uuid', nullable: true }) personRef!: string | null;
   @ApiProperty({ enum: ['principal', 'everybody', 'person'] }) about!: Question['about'];
   @ApiProperty() optional!: boolean;
@@ -47,7 +47,7 @@ export class TaskRecordView {
 export class TaskDocumentView {
   /** The evidence records that this document provides. */
   @ApiProperty({ type: [TaskRecordView] }) records!: readonly TaskRecordView[];
-  /** The worst state of its records. `expired` includes a record that ends before the last travel date. */
+  /** The worst state among the document's records. A record that expires before the last travel date counts as `expired`. */
   @ApiProperty({ enum: RECORD_STATES }) state!: RecordState;
   /** The date on the newest favourable record. */
   @ApiProperty({ ...DAY, nullable: true }) datedOn!: string | null;
@@ -56,13 +56,13 @@ export class TaskDocumentView {
   @ApiProperty() optional!: boolean;
   /** The outcome does not follow from the answers and must be stated. */
   @ApiProperty() asksOutcome!: boolean;
-  /** An older document expires before the last travel date. */
+  /** The earliest acceptable date. An older document would expire before the last travel date. */
   @ApiProperty({ ...DAY, nullable: true }) earliestDate!: string | null;
   /** The safeguards that made this document necessary. */
   @ApiProperty({ type: [String] }) safeguards!: readonly string[];
   /** Who can be asked to fill in this part by an evidence link. */
   @ApiProperty({ enum: LINKED_ROLES, type: String, nullable: true }) linkTo!: LinkedRole | null;
-  /** A link was sent and still works. */
+  /** An evidence link was sent and is still valid. */
   @ApiProperty() requested!: boolean;
 }
 
@@ -81,17 +81,17 @@ export class TaskView {
   @ApiProperty({ enum: TASK_STATUSES }) status!: TaskStatus;
   /** The tasks that come first. */
   @ApiProperty({ type: [String] }) after!: readonly string[];
-  /** Those of them that are not filled in yet. */
+  /** The prerequisite tasks that are not filled in yet. */
   @ApiProperty({ type: [String] }) waitsFor!: readonly string[];
   /** Consent only: days that must pass after legal advice and counselling. */
   @ApiPropertyOptional() decisionDays?: number;
-  /** Consent only: the first day on which it counts; null until legal advice and counselling are on file. */
+  /** Consent task only: the first day on which consent counts; null until legal advice and counselling are on file. */
   @ApiPropertyOptional({ ...DAY, nullable: true }) notBefore?: string | null;
   /** The safeguards that this task addresses. */
   @ApiProperty({ type: [String] }) safeguards!: readonly string[];
-  /** Those that remain open although all tasks are filled in. */
+  /** The task's safeguards that remain open although all tasks are filled in. */
   @ApiProperty({ type: [String] }) openSafeguards!: readonly string[];
-  /** One for each document, with its questions. */
+  /** One part for each document, with that document's questions. */
   @ApiProperty({ type: [TaskPartView] }) parts!: readonly TaskPartView[];
 }
 
@@ -110,22 +110,22 @@ export class TaskDocumentBody {
   @ApiProperty(DAY) date!: string;
   /** Required for the document check: when the first travel document expires. */
   @ApiPropertyOptional(DAY) validUntil?: string;
-  /** Where the document is filed. Without a reference or a file, third-party evidence is unverified. */
+  /** Where the document is filed. A reference alone does not verify it. */
   @ApiPropertyOptional({ maxLength: 200 }) reference?: string;
   /** Defaults to the usual issuer. */
   @ApiPropertyOptional({ enum: ISSUER_ROLES }) issuerRole?: IssuerRole;
-  /** As in an evidence record: `name`, `organisation`, `registerNumber`, `partnerId`. */
+  /** The issuer's `name`, `organisation`, `registerNumber` and `partnerId`. Evidence records use the same fields. */
   @ApiPropertyOptional(RECORD) issuer?: object;
   /** Required where the part has `asksOutcome`. */
   @ApiPropertyOptional({ enum: EVIDENCE_OUTCOMES }) outcome?: EvidenceOutcome;
 }
 
 export class TaskAnswersBody {
-  /** Answers by fact. `unknown` records that it was asked and is not known. Facts that are left out stay unchanged. */
+  /** Answers keyed by fact. `unknown` records that the fact was asked about and is not known. Omitted facts are unchanged. */
   @ApiPropertyOptional(RECORD) facts?: object;
-  /** Answers to questions with a `personRef`, by that reference and then by fact. */
+  /** Answers to questions with a `personRef`, keyed by `personRef` and then by fact. */
   @ApiPropertyOptional(RECORD) persons?: object;
-  /** Answers `companions`: nobody accompanies the person. */
+  /** The answer to the `companions` question: true if nobody accompanies the person. */
   @ApiPropertyOptional() travelsAlone?: boolean;
   /** `earliest` and `latest`. */
   @ApiPropertyOptional(RECORD) travelWindow?: object;
@@ -136,12 +136,12 @@ export class TaskAnswersBody {
 
 export class FiledDocumentView {
   @ApiProperty() part!: string;
-  /** The records to which its file belongs. Empty where the answers support no record. */
+  /** The evidence records to which the document's file belongs. Empty if the answers produce no record. */
   @ApiProperty({ type: [String] }) evidenceIds!: readonly string[];
 }
 
 export class TaskSavedView extends CaseAnswerDto {
-  /** False where nothing differed from what is on record. */
+  /** False if the submitted data was the same as the data on record. */
   @ApiProperty() changed!: boolean;
   @ApiProperty({ type: [FiledDocumentView] }) documents!: readonly FiledDocumentView[];
 }

@@ -6,8 +6,8 @@ import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import type { OfCase } from '../../case/act/case-act.service.js';
-import { seenCase } from '../../case/act/roles-on-case.service.js';
+import type { CaseTarget } from '../../case/act/case-act.service.js';
+import { requireVisibleCase } from '../../case/act/roles-on-case.service.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { FieldReading } from '../../person/field-reading.js';
 import { ConsentService } from '../../registration/consent/consent.service.js';
@@ -36,10 +36,10 @@ export class TaskService {
     private readonly clock: Clock,
   ) {}
 
-  /** A draft has no tasks yet. `not-found` 404. */
+  /** Lists a return's tasks. A draft has none yet. Throws 404 `not-found`. */
   list(caller: Caller, caseRef: string): Promise<TaskListView> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId, roles } = await seenCase(tx, caller, caseRef, 'return.read-file');
+      const { returnId, roles } = await requireVisibleCase(tx, caller, caseRef, 'return.read-file');
       const now = this.clock.now();
       const file = await taskFileOf(tx, returnId, now);
       await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail: { purpose: purposeOf(roles), what: 'tasks' } }, now);
@@ -50,7 +50,7 @@ export class TaskService {
   }
 
   /** Records the findings, the evidence and the consents of one task form in one transaction. */
-  save(caller: Caller, read: Pick<OfCase, 'caseRef' | 'revision'>, taskId: string, body: unknown): Promise<TaskSavedView> {
+  save(caller: Caller, read: Pick<CaseTarget, 'caseRef' | 'revision'>, taskId: string, body: unknown): Promise<TaskSavedView> {
     const of = { caseRef: read.caseRef, right: RIGHT } as const;
     const save = async (tx: Tx): Promise<TaskSavedView> => {
       const before = await this.cases.lock(tx, caller, { ...read, ...of });
@@ -61,17 +61,17 @@ export class TaskService {
       const reading = new FieldReading();
       const answers = readTaskAnswers(reading, body, { task, file, roles: caller.roles });
       if (reading.problems.length > 0) throw fieldProblems(reading.problems);
-      // No scope lets a program record consents: it states the facts, as in any revision.
+      // For a machine account, records only the facts, because no scope allows a machine account to record consents.
       const { refusals, agreements, facts } =
         caller.machine === true
           ? { refusals: [], agreements: [], facts: answers.facts }
           : consentsIn(answers, file, await consentsGiven(tx, before.returnId, TASK_CONSENTS));
       const patch = patchOf({ ...answers, facts }, caller, before, now);
       for (const refusal of refusals) await this.consents.recordWithin(tx, caller, of.caseRef, refusal);
-      const { evidenceIds, ...revised } = await this.cases.performWithin(tx, caller, of, (_, standing, at) =>
-        this.revisions.change(tx, caller, standing, { right: RIGHT, kind: 'revise' }, patch, at),
+      const { evidenceIds, ...revised } = await this.cases.performWithin(tx, caller, of, (_, snapshot, at) =>
+        this.revisions.change(tx, caller, snapshot, { right: RIGHT, kind: 'revise' }, patch, at),
       );
-      // After the revision, which refuses to turn a recorded refusal into consent.
+      // Records consents after the revision, because a revision may not turn a recorded refusal into consent.
       let last: Pick<TaskSavedView, 'revision' | 'state' | 'reasons'> = revised;
       for (const agreement of agreements) last = await this.consents.recordWithin(tx, caller, of.caseRef, agreement);
       const ids = [...evidenceIds];
@@ -88,11 +88,11 @@ const taskFileOf = async (tx: Tx, returnId: string, now: Date): Promise<TaskFile
 
 const DOCUMENT_FIELD: Readonly<Record<string, string>> = { validFrom: 'date', document: 'reference' };
 
-/** Checks the answers as a revision request. A problem with an evidence record points to its document. */
-function patchOf({ facts, fields, documents }: TaskAnswers, caller: Caller, standing: CaseSnapshot, now: Date): ReturnPatch {
+/** Validates a task form's answers as a revision request. A validation error in an evidence record points to that record's document. */
+function patchOf({ facts, fields, documents }: TaskAnswers, caller: Caller, snapshot: CaseSnapshot, now: Date): ReturnPatch {
   const reading = new FieldReading();
   const body = { ...fields, facts, evidence: documents.flatMap(({ records }) => records) };
-  const patch = readPatch(reading, body, patchContext(caller, standing, now));
+  const patch = readPatch(reading, body, patchContext(caller, snapshot, now));
   if (reading.problems.length === 0) return patch;
   const documentOf = documents.flatMap(({ records }, index) => records.map(() => index));
   const problems = reading.problems.map((problem): FieldProblem => ({

@@ -7,6 +7,7 @@ import { baselineEvidence, baselineFacts, baselineWindow, until } from '@safegua
 import request from 'supertest';
 import { ActingIntake } from '../../../test/acting-intake.js';
 import { pdf } from '../../../test/file-services.js';
+import { allMatch, valuesOf } from '../../registration/task-form/situation.js';
 import type { TaskFile } from './task-file.js';
 import { progressOf, tasksOf } from './task-list.js';
 
@@ -59,12 +60,13 @@ async function advised({ save }: Case, days: number): Promise<void> {
 }
 
 describe('the task list', () => {
-  test('gives a man who travels alone eight tasks, asks nothing twice and nothing about children or pregnancy', async () => {
+  test('gives a man who travels alone eight tasks, repeats no required question and asks nothing about children or pregnancy', async () => {
     const { list, view, caseRef } = await registered();
     const { items, progress } = await list();
     expect(items.map(({ id }) => id)).toEqual(USUAL);
     const asked = items.flatMap(questionsIn);
-    expect(asked).toEqual([...new Set(asked)]);
+    // The partner’s optional home visit may correct what the assessor knew about the family.
+    expect(asked.filter((fact, index) => asked.indexOf(fact) < index)).toEqual(['familySupport']);
     expect(asked.filter((fact) => /child|pregnancy|guardian|treatmentAccessible|relocation|loneParent|appeal/i.test(fact))).toEqual([]);
     expect(items.find(({ id }) => id === 'consent')).toMatchObject({
       ...{ owner: 'person', status: 'cannot-start-yet', decisionDays: 7, notBefore: null },
@@ -87,7 +89,7 @@ describe('the task list', () => {
     expect(await basics()).toEqual(['nationalities', 'languages']);
   });
 
-  test('becomes adverse on a stated threat without a document, and never on an unknown', async () => {
+  test('marks the assessment adverse for a stated threat without a document, but never for an unknown fact', async () => {
     const { save, view } = await registered();
     await save('risk', { facts: { threatsReceived: 'unknown', retrafficked: 'unknown' } });
     expect(await view()).toMatchObject({
@@ -121,13 +123,21 @@ describe('the task list', () => {
     ['a foreigner whose right of entry is not known', { destinationAdmission: 'unknown' }, ['ownCountry', 'onwardRiskAssessed']],
     ['a national by the document check', { destinationAdmission: 'national' }, []],
     ['a national by the registration', { destinationAdmission: 'unknown', nationalities: ['GE'] }, []],
-    ['a foreigner who chooses to go', { destinationAdmission: 'none', returnBasis: 'voluntary' }, []],
+    ['a foreigner who chooses to go', { destinationAdmission: 'none', returnBasis: 'voluntary', asylumStatus: 'none' }, []],
+    [
+      'an asylum seeker who agrees to a transfer',
+      { destinationAdmission: 'none', returnBasis: 'voluntary', asylumStatus: 'pending', responsibleStateTransfer: 'yes' },
+      ['ownCountry'],
+    ],
   ])('asks the third-country questions where the review needs them: %s', (_, facts, expected) => {
-    const asked = tasksOf(complete(null, { returnBasis: 'forced', nationalities: ['ML'], ...facts })).flatMap(questionsIn);
+    const file = complete(null, { returnBasis: 'forced', nationalities: ['ML'], ...facts });
+    const asked = tasksOf(file)
+      .flatMap(({ parts }) => parts.flatMap(({ questions }) => questions))
+      .flatMap((question) => (allMatch(question.showIf, valuesOf(file)) ? question.facts : []));
     expect(asked.filter((fact) => ['ownCountry', 'onwardRiskAssessed'].includes(fact))).toEqual(expected);
   });
 
-  test('adds a task when the review applies its safeguard, but not from a review that has not seen the documents', () => {
+  test('adds a task when the review applies the task’s safeguard, unless the review predates the documents', () => {
     expect(progressOf(complete(reviewed(3)))).toEqual({ done: 8, total: 8, assessment: 'complete' });
     expect(unfinished(complete(reviewed(3, 'SG-05', 'SG-38', 'SG-44')))).toEqual(
       ['safety-plan', 'witness', 'conference', 'senior-review'].map((id) => expect.stringContaining(id)),
@@ -135,7 +145,17 @@ describe('the task list', () => {
     expect(unfinished(complete(reviewed(1, 'SG-05', 'SG-44')))).toEqual([]);
   });
 
-  test('points to the task whose safeguard stays open, and reopens one whose document expires before travel', () => {
+  test('flags a task whose record lacks the content that a forced return needs', () => {
+    expect(unfinished({ ...complete(reviewed(3)), state: 'blocked', reasons: ['G-15', 'EV-01'] })).toEqual(['risk attention']);
+  });
+
+  test('reopens an outdated safety plan while the new risk assessment is awaited', () => {
+    const file = complete(reviewed(3, 'SG-05'), { assessmentStatus: 'outdated' });
+    const tasks = tasksOf({ ...file, filed: [...file.filed, { kind: 'EV-02', revision: 2 }] });
+    expect(tasks.find(({ id }) => id === 'safety-plan')).toMatchObject({ status: 'cannot-start-yet', waitsFor: ['risk'] });
+  });
+
+  test('flags the task whose safeguard is still open, and reopens a task whose document expires before travel', () => {
     expect(unfinished(complete(reviewed(3, 'SG-40'), { remedyStatus: 'undecided' }))).toEqual(['legal attention']);
     const later = { ...complete(reviewed(3)), travelWindow: { earliest: day(28), latest: day(29) } };
     expect(unfinished(later)).toEqual(['identity in-progress', 'legal in-progress', 'health in-progress']);
@@ -143,7 +163,7 @@ describe('the task list', () => {
 });
 
 describe('a task form', () => {
-  test('records findings and evidence in one revision, or nothing', async () => {
+  test('records findings and evidence atomically in one revision', async () => {
     const { save, view, task } = await registered();
     const refused = await save('counselling', { facts: COUNSELLED, documents: [doc('counselling-record', 5)] });
     expect([refused.status, refused.body.errors]).toMatchObject([422, [{ pointer: '#/documents/0/date' }]]);
@@ -162,7 +182,7 @@ describe('a task form', () => {
     expect((await task('counselling')).status).toBe('done');
   });
 
-  test('refuses a fact of another task, a task that does not apply, and a stale revision', async () => {
+  test('rejects a fact of another task, a task that does not apply, and a stale revision', async () => {
     const { save, path } = await registered();
     expect((await save('health', { facts: { realRiskOfHarm: 'no' } })).body.errors).toMatchObject([{ pointer: '#/facts/realRiskOfHarm' }]);
     expect((await save('child', {})).status).toBe(404);
@@ -192,7 +212,7 @@ describe('a task form', () => {
     expect([facts.travelFitness, facts.pregnancy]).toEqual(['unfit', undefined]);
   });
 
-  test('refuses consent within the decision time, and records the sharing consents with the signed form', async () => {
+  test('rejects consent within the decision time, and records the sharing consents with the signed form', async () => {
     const found = await registered();
     await advised(found, -8);
     expect((await found.task('consent')).notBefore).toBe(day(-1));
@@ -201,7 +221,7 @@ describe('a task form', () => {
     await found.save('identity', { facts: { ageInDoubt: 'no' }, documents: [doc('document-check', 0, { validUntil: day(900) })] });
     expect((await found.save('consent', { facts: AGREED, language: 'ka', documents: [doc('consent-form', -1)] })).status).toBe(200);
     const { consents, facts } = await found.view();
-    expect(consents.map(({ code, given }) => `${code} ${given}`)).toEqual(['CN-01 true', 'CN-02 true', 'CN-05 true']);
+    expect(consents.map(({ code, given }) => `${code} ${given}`)).toEqual(['CN-01 true', 'CN-02 true', 'CN-03 false', 'CN-05 true']);
     expect([facts.timeToDecide, (await found.task('consent')).status]).toEqual(['yes', 'done']);
   });
 
@@ -257,14 +277,14 @@ describe('a task sent by evidence link', () => {
     expect((await found.task('health')).status).toBe('done');
   });
 
-  test('keeps a risk that the issuer does not know of, and protects the issuer’s own warning', async () => {
+  test('keeps a recorded risk that the issuer is unaware of, and protects a risk that the issuer reported', async () => {
     const found = await registered({ detained: 'yes' });
     expect((await fill(await linkFor(found, LAWYER), { ...ADVICE, asylumStatus: 'pending' })).status).toBe(200);
     expect((await found.view()).facts).toMatchObject({ detained: 'yes', entryBan: 'no', asylumStatus: 'pending' });
     expect((await found.save('legal', { facts: { asylumStatus: 'none' } })).body.errors).toMatchObject([{ rule: 'warned-of' }]);
   });
 
-  test('keeps the answers and the file where they support no record', async () => {
+  test('keeps the answers and the file even if they produce no evidence record', async () => {
     const found = await registered();
     const link = await linkFor(found, { part: 'counselling-record', issuerRole: 'counsellor', kinds: ['EV-13'] });
     const answer = await fill(link, { ...COUNSELLED, coercionSigns: 'unknown', canDecide: 'no' }).attach('file', pdf('note'), 'note.pdf');
@@ -279,7 +299,7 @@ describe('a task sent by evidence link', () => {
     expect((await fill(link, { ...ADVICE, proceedings: 'trial' })).status).toBe(200);
   });
 
-  test('refuses a part that does not provide the kinds', async () => {
+  test('rejects a part that does not provide the requested evidence kinds', async () => {
     const { path } = await registered();
     const asked = { ...LAWYER, part: 'medical-report', language: 'en', email: 'ada@practice.example', dueOn: day(5) };
     expect((await intake.post('olga.officer', `${path}/evidence-requests`, asked)).body.errors).toMatchObject([{ pointer: '#/part' }]);

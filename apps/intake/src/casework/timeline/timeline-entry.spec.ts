@@ -21,7 +21,7 @@ const entry: TimelineEntry = {
 };
 const reader = (organisation: string, ...roles: Role[]) => ({ organisation, roles });
 
-test('the authority sees who, why and the document', () => {
+test('the authority sees the account, the reasons and the document', () => {
   expect(visibleEntry(entry, reader('authority-north', 'officer'))).toEqual(entry);
 });
 
@@ -39,13 +39,13 @@ test('the monitor sees reasons of decisions, no other free text and no accounts 
 });
 
 test.each(['representative', 'guardian', 'counsellor', 'dpo'] as const)(
-  'why a journey changed is kept from the authority’s own %s',
+  'the reasons for a journey change are hidden from the authority’s own %s',
   (role) => {
     expect(visibleEntry({ ...entry, kind: 'change-journey' }, reader('authority-north', role)).reasons).toBeNull();
   },
 );
 
-test('the representative sees the file, a counsellor only what was done', () => {
+test('a representative sees the reasons, but a counsellor only what was done', () => {
   expect(visibleEntry(entry, reader('legal-aid', 'representative'))).toMatchObject({ reasons: 'free text', recordedBy: null });
   expect(visibleEntry(entry, reader('legal-aid', 'counsellor'))).toMatchObject({ reasons: null, document: null, kind: 'stop' });
 });
@@ -56,7 +56,7 @@ test.each([
   ['representative', true],
   ['counsellor', false],
   ['identifier', false],
-] as const)('which partner reported which danger is read by a %s: %s', (role, isRead) => {
+] as const)('a %s can see which partner reported which danger: %s', (role, isRead) => {
   const changed = { organisation: 'ngo-village', safety: 'harmed' };
   const seen = visibleEntry({ ...entry, source: 'arrival', kind: 'arrival-concern', changed }, reader('anywhere', role));
   expect(seen.changed).toEqual(isRead ? changed : {});
@@ -65,12 +65,12 @@ test.each([
   expect(visit.changed).toEqual(isRead ? found : { adverse: true });
 });
 
-test.each(['guardian', 'representative', 'dpo'] as const)('why a file is held is in no history or export of a %s', (role) => {
+test.each(['guardian', 'representative', 'dpo'] as const)('the reasons for a legal hold are hidden from a %s', (role) => {
   for (const kind of ['hold-file', 'release-file'])
     expect(visibleEntry({ ...entry, kind }, reader('authority-north', role)).reasons).toBeNull();
 });
 
-test('who is not shown a fact, the review or the support on the case does not learn them from its history', () => {
+test('the history hides facts, reviews and support that the case view hides from the reader', () => {
   const entries = [
     {
       ...entry,

@@ -1,5 +1,5 @@
 import { Controller, Get, Param, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiProperty, ApiPropertyOptional, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse, ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
@@ -35,17 +35,16 @@ export class TimelineEntryDto implements TimelineEntry {
 
 export class TimelinePageDto {
   @ApiProperty({ type: [TimelineEntryDto] }) entries!: readonly TimelineEntryDto[];
-  /** Ids of those entries that the reader may take back (`POST …/retraction`). */
+  /** Ids of the entries that the reader may retract (`POST …/retraction`). */
   @ApiProperty({ type: [String] }) retractable!: readonly string[];
   @ApiProperty({ type: String, nullable: true }) next!: string | null;
 }
 
-@ApiTags('timeline')
 @Controller('api/returns/:caseRef/timeline')
 export class TimelineController {
   constructor(private readonly timeline: TimelineService) {}
 
-  /** Who did what, when, and what it changed. */
+  /** Lists who did what and when, and what it changed. */
   @Get()
   @Allows('return.read')
   @ApiOkResponse({ type: TimelinePageDto })

@@ -3,7 +3,7 @@ import { PageQuery, TrueOrFalse } from '@safeguard/platform';
 import { IsBoolean, IsOptional } from 'class-validator';
 
 export class TimelineQuery extends PageQuery {
-  /** The latest first; left out, the oldest. A cursor belongs to the order it came from. */
+  /** Lists the latest entries first instead of the oldest. A cursor is valid only for the sort order that produced it. */
   @ApiPropertyOptional({ default: false })
   @IsOptional()
   @TrueOrFalse()

@@ -1,32 +1,35 @@
 import type { Position, Tx } from '@safeguard/persistence';
 import type { TimelineEntry } from './timeline-entry.js';
 
-/** With the position of the entry: text, because a timestamp has more digits than a JavaScript date keeps. */
+/** An entry with its position. The position is text, because a timestamp is more precise than a JavaScript date. */
 export interface TimelineRow {
   readonly entry: Omit<TimelineEntry, 'reasons' | 'answers' | 'document'>;
-  /** What somebody wrote in it. */
+  /** The entry's encrypted free text. */
   readonly sealed: Buffer | null;
   readonly position: string;
 }
 
 const AT = `'YYYY-MM-DD"T"HH24:MI:SS.US"Z"'`;
 const instant = (column: string): string => `to_char(${column} AT TIME ZONE 'UTC', ${AT})`;
-/** When a record that was asked for (`q`) is overdue. */
+/** When the evidence request `q` becomes overdue. */
 const DAY_AFTER = `(q.due_on + 1)::timestamp AT TIME ZONE 'UTC'`;
-/** The service that says so. */
-const WHOSE = {
+/** The service that each source of entries comes from. */
+const SERVICE_OF_SOURCE = {
   review: 'country-risk',
   support: 'reintegration-partner',
   approval: 'intake',
   request: 'intake',
   arrival: 'reintegration-partner',
 } as const satisfies Record<Exclude<TimelineEntry['source'], 'act'>, string>;
-const answer = (id: string, source: keyof typeof WHOSE, kind: string, at: string, happened: string, changed: string): string =>
-  `SELECT ${id} AS id, '${source}' AS source, ${kind} AS kind, ${at} AS at, ${happened} AS happened, '${WHOSE[source]}' AS whose,
+const answer = (id: string, source: keyof typeof SERVICE_OF_SOURCE, kind: string, at: string, happened: string, changed: string): string =>
+  `SELECT ${id} AS id, '${source}' AS source, ${kind} AS kind, ${at} AS at, ${happened} AS happened, '${SERVICE_OF_SOURCE[source]}' AS whose,
           NULL::text AS organisation, NULL::text AS recorded_by, NULL::text AS channel, NULL::bytea AS sealed,
           ${changed} AS changed, NULL::uuid AS retracts, NULL::uuid AS retracted_by`;
 
-/** Every revision has a row. News is a new request, its sending, and a change of services, place or dates after that. */
+/**
+ * SQL for the support requests in the timeline. Every revision has a row, but only a new request, its sending, and later changes of
+ * services, place or dates are shown.
+ */
 const SUPPORT_REQUESTS = `
   SELECT q.*, (NOT q.provisional AND NOT lag(q.provisional) OVER w AND coalesce(q.number = lag(q.number) OVER w, true)) IS TRUE AS is_amendment,
          (q.number, q.provisional) IS DISTINCT FROM (lag(q.number) OVER w, lag(q.provisional) OVER w)
@@ -34,17 +37,24 @@ const SUPPORT_REQUESTS = `
              (lag(q.services) OVER w, lag(q.country) OVER w, lag(q.region) OVER w, lag(q.window_earliest) OVER w, lag(q.window_latest) OVER w) AS is_news
     FROM support_request q WHERE q.return_id = $1 WINDOW w AS (ORDER BY q.revision)`;
 
-const ENTRIES = `
+/** SQL for the steps of claim `k`. A payment has only a day, so it is placed no earlier than the steps before it. */
+const CLAIM_STEPS = `VALUES ('claim-submitted', k.recorded_at, true),
+  (CASE k.state WHEN 'rejected' THEN 'claim-rejected' ELSE 'claim-accepted' END, k.decided_at, k.state = 'rejected'),
+  ('claim-paid', CASE WHEN k.paid_on IS NOT NULL
+     THEN greatest(k.paid_on::timestamp AT TIME ZONE 'UTC', coalesce(k.decided_at, k.recorded_at) + interval '1 millisecond') END, false)`;
+
+/** SQL for all entries. `acts` selects the actions, so that only those of one page are joined with their other records. */
+const entries = (acts: string): string => `
   SELECT a.act_id AS id, 'act' AS source, a.kind, a.recorded_at AS at, a.happened_at AS happened, a.whose, a.organisation, a.recorded_by, a.channel,
          a.sealed,
-         a.payload || jsonb_strip_nulls(jsonb_build_object(
-           'revision', (SELECT v.revision FROM return_revision v WHERE v.return_id = a.return_id AND v.act_id = a.act_id),
-           'additive', (SELECT v.additive FROM return_revision v WHERE v.return_id = a.return_id AND v.act_id = a.act_id),
+         a.payload || coalesce((SELECT jsonb_build_object('revision', v.revision, 'additive', v.additive)
+                                  FROM return_revision v WHERE v.return_id = a.return_id AND v.act_id = a.act_id), '{}')
+         || jsonb_strip_nulls(jsonb_build_object(
            'decision', (SELECT jsonb_build_object('revision', d.revision, 'attempt', d.attempt, 'step', d.step, 'outcome', d.outcome)
                           FROM decision d WHERE d.return_id = a.return_id AND d.act_id = a.act_id),
            'approval', (SELECT p.kind FROM approval p WHERE p.return_id = a.return_id AND p.act_id = a.act_id))) AS changed,
          a.retracts, (SELECT r.act_id FROM act r WHERE r.return_id = a.return_id AND r.retracts = a.act_id) AS retracted_by
-    FROM act a WHERE a.return_id = $1
+    FROM (${acts}) a
   UNION ALL ${answer(
     'r.review_id',
     'review',
@@ -68,8 +78,18 @@ const ENTRIES = `
     `'support-' || CASE c.status WHEN 'standing' THEN 'confirmed' ELSE c.status END`,
     'c.received_at',
     'coalesce(c.ended_at, c.received_at)',
-    `jsonb_build_object('services', c.services, 'lead', c.lead)`,
+    `jsonb_strip_nulls(jsonb_build_object('services', c.services, 'lead', c.lead, 'organisation', c.organisation,
+       'reason', CASE WHEN c.status = 'withdrawn' THEN c.end_reason END))`,
   )} FROM support_confirmation c WHERE c.return_id = $1
+  UNION ALL ${answer(
+    `md5('decline:' || d.support_request_id || d.partner_id)::uuid`,
+    'support',
+    `'support-declined'`,
+    'd.received_at',
+    'd.received_at',
+    `jsonb_strip_nulls(jsonb_build_object('services', d.services, 'reason', d.reason, 'organisation',
+       (SELECT max(c.organisation) FROM support_confirmation c WHERE c.return_id = d.return_id AND c.partner_id = d.partner_id)))`,
+  )} FROM support_decline d WHERE d.return_id = $1
   UNION ALL ${answer(
     'p.approval_id',
     'approval',
@@ -103,21 +123,32 @@ const ENTRIES = `
     'e.received_at',
     'e.at',
     'e.detail',
-  )} FROM arrival_event e WHERE e.return_id = $1`;
+  )} FROM arrival_event e WHERE e.return_id = $1
+  UNION ALL ${answer(
+    `md5(s.kind || k.claim_id)::uuid`,
+    'request',
+    's.kind',
+    's.at',
+    's.at',
+    `jsonb_build_object('currency', k.currency, 'amount', (SELECT sum(i.amount) FROM reintegration_claim_item i
+       WHERE i.plan_id = k.plan_id AND i.claim_id = k.claim_id AND (s.is_whole OR NOT i.is_rejected)))`,
+  )} FROM reintegration_plan n JOIN reintegration_claim k USING (plan_id), LATERAL (${CLAIM_STEPS}) s (kind, at, is_whole)
+      WHERE n.return_id = $1 AND s.at IS NOT NULL`;
 
-/** A page of what happened, after a position. */
+/** Returns a page of timeline entries after a position. */
 export async function timelinePage(
   tx: Tx,
   returnId: string,
   { after, newestFirst, limit }: { readonly after: Position | null; readonly newestFirst: boolean; readonly limit: number },
 ): Promise<TimelineRow[]> {
   const [later, order] = newestFirst ? ['<', 'DESC'] : ['>', 'ASC'];
+  const page = (at: string, id: string): string =>
+    `($2::timestamptz IS NULL OR (${at}, ${id}) ${later} ($2::timestamptz, $3::uuid)) ORDER BY ${at} ${order}, ${id} ${order} LIMIT $4`;
+  const acts = `SELECT * FROM act x WHERE x.return_id = $1 AND ${page('x.recorded_at', 'x.act_id')}`;
   const rows = await tx.query<(TimelineRow['entry'] & { readonly sealed: Buffer | null })[]>(
     `SELECT t.id, t.source, t.kind, ${instant('t.at')} AS "recordedAt", ${instant('t.happened')} AS "happenedAt", t.whose, t.organisation,
             t.recorded_by AS "recordedBy", t.channel, t.sealed, t.changed, t.retracts, t.retracted_by AS "retractedBy"
-       FROM (${ENTRIES}) t
-      WHERE $2::timestamptz IS NULL OR (t.at, t.id) ${later} ($2::timestamptz, $3::uuid)
-      ORDER BY t.at ${order}, t.id ${order} LIMIT $4`,
+       FROM (${entries(acts)}) t WHERE ${page('t.at', 't.id')}`,
     [returnId, after?.at ?? null, after?.id ?? null, limit],
   );
   // The position is the recorded time as it is stored, to the microsecond.

@@ -2,16 +2,16 @@ import type { DemoUserName } from '@safeguard/identity';
 import { encodeCursor } from '@safeguard/persistence';
 import { testNow } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
-import { becomes, OLGA } from '../../../test/case-file.js';
+import { actAs, addReview, OLGA } from '../../../test/case-file.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
   intake = await ActingIntake.start();
 });
 afterAll(() => intake.stop());
-beforeEach(() => becomes(intake.acts, OLGA));
+beforeEach(() => actAs(intake.acts, OLGA));
 
-test('tells who did what, when and what it changed, retractions both ways; each reader sees what is theirs to see', async () => {
+test('lists who did what and when, links retractions both ways, and limits each reader’s view', async () => {
   const file = await intake.given({ level: 'high' });
   await intake.act('olga.officer', file, 'decision', APPROVE);
   await intake.act('sara.senior', file, 'second-approval', { reasons: 'I read the file for myself and agree.' });
@@ -55,7 +55,7 @@ test('tells who did what, when and what it changed, retractions both ways; each 
   expect((await intake.get('otto.operator', `/api/returns/${file.caseRef}/timeline`)).status).toBe(403);
 });
 
-test('an act that is recorded late is told with both its times and its document', async () => {
+test('an action that is recorded late shows when it happened, when it was recorded, and its document', async () => {
   const file = await intake.given();
   const now = testNow().getTime();
   const late = { happenedAt: new Date(now - 3_600_000).toISOString(), document: 'Note of the call, file 7' };
@@ -67,7 +67,7 @@ test('an act that is recorded late is told with both its times and its document'
   expect(Date.parse(entry.recordedAt)).toBeGreaterThanOrEqual(now);
 });
 
-test('pages never skip nor repeat, and a cursor of something else is refused', async () => {
+test('pages never skip or repeat entries, and a foreign cursor is rejected', async () => {
   const file = await intake.given();
   for (const reasons of ['one', 'two', 'three']) await intake.act('mona.monitor', file, 'stop', { reasons }, {});
   const all = (await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline?limit=200`)).body.entries.map(
@@ -96,4 +96,28 @@ test('pages never skip nor repeat, and a cursor of something else is refused', a
     expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline?cursor=${cursor}`)).status).toBe(400);
   }
   expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/timeline?limit=0`)).status).toBe(422);
+});
+
+test('lists a partner’s decline with its services and reason', async () => {
+  const { returnId, caseRef } = await intake.given();
+  await intake.outside.query(
+    `INSERT INTO support_decline (support_request_id, partner_id, return_id, revision, version, services, reason, received_at)
+     VALUES (gen_random_uuid(), gen_random_uuid(), $1, 1, 1, '{SV-07}', 'funding', now())`,
+    [returnId],
+  );
+  const { entries } = (await intake.get('olga.officer', `/api/returns/${caseRef}/timeline`)).body;
+  expect(entries.find(({ kind }) => kind === 'support-declined').changed).toEqual({ services: ['SV-07'], reason: 'funding' });
+});
+
+test('a suspension names the rise in risk, and the old and new values of the changed answers', async () => {
+  const file = await intake.given();
+  expect((await intake.act('olga.officer', file, 'decision', APPROVE)).status).toBe(200);
+  const path = `/api/returns/${file.caseRef}`;
+  const before = (await intake.get('olga.officer', path)).body.facts.threatsReceived ?? null;
+  expect((await intake.send('patch', 'olga.officer', path, { facts: { threatsReceived: 'yes' } }, { revision: 1 })).status).toBe(200);
+  await addReview(intake.projections, file, { version: 2, revision: 2, level: 'high', digest: 'e'.repeat(64) });
+  expect((await intake.get('olga.officer', path)).body.approval.suspensionCause).toMatchObject({
+    level: { before: 'standard', after: 'high' },
+    values: expect.arrayContaining([{ fact: 'threatsReceived', before, after: 'yes' }]),
+  });
 });

@@ -4,13 +4,13 @@ import { isShown, purposeOf } from '@safeguard/identity';
 import type { Act, Caller } from '@safeguard/identity';
 import { decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { isSaidOfJourney } from '../../case/act/act-kind.js';
+import { appliesToWholeJourney } from '../../case/act/act-kind.js';
 import type { ActKind } from '../../case/act/act-kind.js';
-import { namingOnly } from '../../case/act/named-facts.js';
-import { seenCase } from '../../case/act/roles-on-case.service.js';
-import { PARTICULARS } from '../../case/projections/arrival/particulars.js';
+import { redactFactNames } from '../../case/act/named-facts.js';
+import { requireVisibleCase } from '../../case/act/roles-on-case.service.js';
+import { SENSITIVE_REPORT_FIELDS } from '../../case/projections/arrival/sensitive-report-fields.js';
 import type { ChangesAfterApproval } from '../../case/state/case-snapshot.js';
-import { isKnownTo } from '../../person/facts/who-may-set.js';
+import { isFactVisibleTo } from '../../person/facts/who-may-set.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import { mayBeRetractableBy, retractableBy } from '../retraction/retractable.service.js';
 import { suspensionCauseFor } from '../returns/suspension-cause-view.service.js';
@@ -21,13 +21,13 @@ import { timelinePage } from './timeline.queries.js';
 export interface TimelinePage {
   readonly entries: readonly TimelineEntry[];
   readonly retractable: readonly string[];
-  /** null: nothing more yet. */
+  /** Null if there are no further entries yet. */
   readonly next: string | null;
 }
 
 const DEFAULT_LIMIT = 50;
 
-/** Who did what, when, and what it changed; nobody is named. Looking is on record. */
+/** Reads a case's timeline: who did what and when, and what it changed. It names no person, and each read is audited. */
 @Injectable()
 export class TimelineService {
   constructor(
@@ -40,23 +40,24 @@ export class TimelineService {
     const after = query.cursor === undefined ? null : decodePosition(query.cursor);
     const limit = query.limit ?? DEFAULT_LIMIT;
     return this.transactions.run(caller, async (tx) => {
-      const { returnId, authority, roles } = await seenCase(tx, caller, caseRef, right);
+      const { returnId, authority, roles } = await requireVisibleCase(tx, caller, caseRef, right);
       const detail = { purpose: purposeOf(roles), what: 'timeline' };
       await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, this.clock.now());
       const rows = await timelinePage(tx, returnId, { after, newestFirst: query.newestFirst === true, limit: limit + 1 });
       const page = rows.slice(0, limit);
       const last = page.at(-1);
       const reader = { organisation: caller.organisation, roles };
-      // Where somebody was diverted to is part of what happened: whoever sees the entry sees it.
+      // Decrypts the texts that the reader may see. The place of a diversion is part of the event, so it is shown to every reader of the
+      // entry.
       const readable = page
-        .filter(({ entry }) => entry.kind === 'divert' || readsText(entry, reader) || readsDocument(entry, reader))
+        .filter(({ entry }) => entry.kind === 'divert' || mayReadText(entry, reader) || mayReadDocument(entry, reader))
         .map(({ entry, sealed }) => ({ actId: entry.id, sealed }));
-      const texts = await this.vault.openReadableTexts(returnId, readable);
+      const texts = await this.vault.decryptReadableTexts(returnId, readable);
       const entries = page.map(({ entry }) => {
         const { reasons = null, answers = null, document = null, place, onBehalfOf } = texts.get(entry.id) ?? {};
         const changed = place === undefined ? entry.changed : { ...entry.changed, place };
         const visible = visibleEntry({ ...entry, reasons, answers, document, changed }, reader);
-        return onBehalfOf === undefined || !readsText(entry, reader) ? visible : { ...visible, onBehalfOf };
+        return onBehalfOf === undefined || !mayReadText(entry, reader) ? visible : { ...visible, onBehalfOf };
       });
       const acts = page.flatMap(({ entry: { id, source, kind, recordedBy, organisation, retractedBy } }) => {
         if (source !== 'act' || recordedBy === null || organisation === null) return [];
@@ -74,11 +75,11 @@ export class TimelineService {
 
 export interface TimelineReader {
   readonly organisation: string;
-  /** In which the reader stands to the case. */
+  /** The reader's roles on this case. */
   readonly roles: readonly Role[];
 }
 
-/** Acts whose reasons are written for the person concerned and for whoever oversees. */
+/** Actions whose reasons are written for the person concerned and for oversight. */
 const REASONED_DECISIONS: readonly ActKind[] = [
   'approve',
   'second-approve',
@@ -93,46 +94,57 @@ const REASONED_DECISIONS: readonly ActKind[] = [
   'separate-family',
   'name-parent',
 ];
-/** Whether what somebody wrote in an act is opened for this reader. */
-function readsText({ organisation, kind }: Pick<TimelineEntry, 'organisation' | 'kind'>, reader: TimelineReader): boolean {
-  // The proceedings may be about any reader, or whoever is handed the export.
+/** Returns whether an action's free text is decrypted for this reader. */
+function mayReadText(
+  { organisation, kind, whose }: Pick<TimelineEntry, 'organisation' | 'kind' | 'whose'>,
+  reader: TimelineReader,
+): boolean {
+  // Hides the text of a legal hold from everyone, because the proceedings behind the hold may concern any reader, or the recipient of an
+  // export.
   if (kind === 'hold-file' || kind === 'release-file') return false;
-  // By role alone: a guardian, or whoever makes an export, may have an account of the authority.
-  if (isSaidOfJourney(kind)) return isShown('timeline.reasons-of-journeys', reader.roles);
-  const reasons = (REASONED_DECISIONS as readonly string[]).includes(kind) ? 'timeline.reasons-of-decisions' : 'timeline.reasons';
+  // Checks only the role, not the organisation, because a guardian or the user who makes an export may have an account at the authority.
+  if (appliesToWholeJourney(kind)) return isShown('timeline.reasons-of-journeys', reader.roles);
+  const isOverseen = (REASONED_DECISIONS as readonly string[]).includes(kind) || (kind === 'stop' && whose === 'escort');
+  const reasons = isOverseen ? 'timeline.reasons-of-decisions' : 'timeline.reasons';
   return organisation === reader.organisation || isShown(reasons, reader.roles);
 }
 
-const readsDocument = ({ organisation }: Pick<TimelineEntry, 'organisation'>, reader: TimelineReader): boolean =>
+const mayReadDocument = ({ organisation }: Pick<TimelineEntry, 'organisation'>, reader: TimelineReader): boolean =>
   organisation === reader.organisation || isShown('timeline.document', reader.roles);
 
-/** What other services say, and the view that shows it on the case. A counsellor may work for the partner that a report is about. */
-const OF_VIEWS = [
+/**
+ * The fields of other services' entries, and the view permission that each needs. A counsellor may work for the partner that a report
+ * concerns.
+ */
+const RESTRICTED_FIELDS = [
   { source: 'review', view: 'return.review', parts: ['level'] },
-  { source: 'support', view: 'return.support', parts: ['services'] },
-  { source: 'arrival', view: 'return.support', parts: PARTICULARS },
+  { source: 'support', view: 'return.support', parts: ['services', 'organisation', 'reason'] },
+  { source: 'arrival', view: 'return.support', parts: SENSITIVE_REPORT_FIELDS },
 ] as const;
 
-/** No more than the case shows the same reader. */
+/** Returns an entry's changes, limited to what the case view shows the same reader. */
 function visibleChanges({ source, kind, changed }: TimelineEntry, { roles }: TimelineReader): TimelineEntry['changed'] {
   if (kind === 'approval-suspended') {
     const { causes, changes } = changed as { causes: string[]; changes: ChangesAfterApproval };
     return { causes, suspensionCause: suspensionCauseFor(roles, causes, changes) };
   }
-  const hidden = OF_VIEWS.flatMap((of) => (of.source === source && !isShown(of.view, roles) ? of.parts : []));
+  if (kind === 'record-protection' && !isShown('return.all-facts', roles)) return {};
+  const hidden = RESTRICTED_FIELDS.flatMap((of) => (of.source === source && !isShown(of.view, roles) ? of.parts : []));
   const shown = Object.fromEntries(Object.entries(changed).filter(([name]) => !hidden.includes(name)));
-  return isShown('return.all-facts', roles) ? shown : namingOnly(shown, (fact) => fact !== 'disclosures' && isKnownTo(fact, roles));
+  return isShown('return.all-facts', roles)
+    ? shown
+    : redactFactNames(shown, (fact) => fact !== 'disclosures' && isFactVisibleTo(fact, roles));
 }
 
-/** What a reader sees of an entry, as the policy's views say. Accounts are named to their own organisation only. */
+/** Returns what a reader may see of an entry under the policy's views. Accounts are named only to their own organisation. */
 export function visibleEntry(entry: TimelineEntry, reader: TimelineReader): TimelineEntry {
   const own = entry.organisation === reader.organisation;
-  const isRead = readsText(entry, reader);
+  const isRead = mayReadText(entry, reader);
   return {
     ...entry,
     changed: visibleChanges(entry, reader),
     recordedBy: own ? entry.recordedBy : null,
-    document: readsDocument(entry, reader) ? entry.document : null,
+    document: mayReadDocument(entry, reader) ? entry.document : null,
     reasons: isRead ? entry.reasons : null,
     answers: isRead ? entry.answers : null,
   };

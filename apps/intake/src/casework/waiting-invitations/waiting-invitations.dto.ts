@@ -4,6 +4,6 @@ import { IsISO8601, IsOptional, IsString, Length, Matches } from 'class-validato
 export class WaitingInvitationsDto {
   @IsString() @Length(1, 500) invitedBy!: string;
   @Matches(/^\d{4}-\d\d-\d\d$/) day!: string;
-  /** When the last waiting one expires; absent if none waits. */
+  /** When the last waiting invitation expires; absent if no invitation is waiting. */
   @IsOptional() @IsISO8601({ strict: true }) until?: string;
 }

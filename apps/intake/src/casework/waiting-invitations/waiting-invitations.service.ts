@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { accountMark, ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
+import { accountPseudonym, ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { Transactions } from '@safeguard/persistence';
@@ -18,7 +18,7 @@ export class WaitingInvitationsService {
   ) {}
 
   async report(caller: Caller, { invitedBy, day, until }: WaitingInvitationsDto): Promise<void> {
-    const account = accountMark({ userId: invitedBy });
+    const account = accountPseudonym({ userId: invitedBy });
     const alert = { dedupeKey: `${CODE}:invitations:${account}:${day}`, at: this.clock.now().toISOString() };
     const message =
       until === undefined

@@ -1,5 +1,5 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { MOST_SAFEGUARDS, STAGES } from './figures.js';
+import { MAX_LISTED_SAFEGUARDS, STAGES } from './figures.js';
 import type { Stage } from './figures.js';
 
 export class StageFigure {
@@ -25,13 +25,11 @@ export class SafeguardFigure {
 export class FiguresView {
   @ApiProperty({ description: 'Returns that are not refused, withdrawn or closed' }) total!: number;
   @ApiProperty({ description: 'Those whose `dueOn` has passed' }) overdue!: number;
-  @ApiProperty({ description: 'An authority has 2,000 or more returns in one state. Only the oldest 2,000 of them were counted.' })
-  partial!: boolean;
-  @ApiProperty({ description: 'False with more than 300 blocked returns: `blocked` then includes those of `assessment`.' })
-  separatesAssessment!: boolean;
+  @ApiProperty({ description: 'Refused returns whose person awaits the notification or the outcome of protection' })
+  waitsAfterRefusal!: number;
   @ApiProperty({ type: [StageFigure], description: 'Every stage, in the order of the process' }) stages!: readonly StageFigure[];
   @ApiProperty({ type: [WaitingFigure], description: 'Full days in the current state, for registered returns without a valid approval' })
   waiting!: readonly WaitingFigure[];
-  @ApiProperty({ type: [SafeguardFigure], maxItems: MOST_SAFEGUARDS, description: 'Open safeguards, the most frequent first' })
+  @ApiProperty({ type: [SafeguardFigure], maxItems: MAX_LISTED_SAFEGUARDS, description: 'Open safeguards, the most frequent first' })
   safeguards!: readonly SafeguardFigure[];
 }

@@ -1,6 +1,6 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 
-/** A named worklist filter. Row-level security shows each account its own. */
+/** A named worklist filter. Row-level security shows each account only its own filters. */
 @Entity('saved_filter')
 export class SavedFilter {
   @PrimaryColumn('uuid', { name: 'saved_filter_id' })

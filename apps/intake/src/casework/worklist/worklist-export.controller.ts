@@ -1,5 +1,5 @@
 import { Controller, Get, Header, Query, StreamableFile } from '@nestjs/common';
-import { ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
@@ -7,12 +7,11 @@ import { XLSX_TYPE } from '@safeguard/uploads';
 import { WorklistExportQuery } from './worklist-export.dto.js';
 import { WorklistExportService } from './worklist-export.service.js';
 
-@ApiTags('returns')
 @Controller('api/returns')
 export class WorklistExportController {
   constructor(private readonly exports: WorklistExportService) {}
 
-  /** The filtered worklist as a workbook of up to 10,000 cases, without identity, district, partner or travel dates. */
+  /** Exports the filtered worklist as a workbook of up to 10,000 cases, without identity, district, partner or travel dates. */
   @Get('export')
   @Header('cache-control', 'no-store')
   @Allows('return.export')

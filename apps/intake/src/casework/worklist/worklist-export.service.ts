@@ -8,10 +8,10 @@ import type { WorklistExportQuery } from './worklist-export.dto.js';
 import { worklistTable } from './worklist-table.js';
 import type { ExportedCase } from './worklist-table.js';
 
-const MOST_CASES = 10_000;
+const MAX_CASES = 10_000;
 const PAGE = 200;
 
-/** The worklist as a workbook. It is read like the list itself, so the audit log also names every case in it. */
+/** Exports the worklist as a workbook. The export reads cases through the list, so the audit log names every exported case. */
 @Injectable()
 export class WorklistExportService {
   constructor(
@@ -20,13 +20,13 @@ export class WorklistExportService {
     private readonly clock: Clock,
   ) {}
 
-  /** `invalid-fields` 422 where the filter matches too many cases. */
+  /** Throws 422 `invalid-fields` if the filter matches too many cases. */
   async workbook(caller: Caller, { language = 'en', ...filter }: WorklistExportQuery): Promise<Buffer> {
     const cases: ExportedCase[] = [];
     for (let cursor: string | null | undefined; cursor !== null;) {
-      if (cases.length >= MOST_CASES)
+      if (cases.length >= MAX_CASES)
         throw new FieldProblems([
-          { pointer: '?state', rule: 'size', detail: `must leave at most ${String(MOST_CASES)} cases: narrow the filter` },
+          { pointer: '?state', rule: 'size', detail: `must leave at most ${String(MAX_CASES)} cases: narrow the filter` },
         ]);
       const page = await this.lists.list(caller, { ...filter, language, limit: PAGE, ...(cursor === undefined ? {} : { cursor }) });
       cases.push(...page.items);

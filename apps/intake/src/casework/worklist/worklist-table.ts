@@ -1,22 +1,12 @@
-import { caseNumberOf, wordsIn } from '@safeguard/contracts';
+import { caseNumberOf, vocabularyLabelsIn } from '@safeguard/contracts';
+import type { Language } from '@safeguard/contracts';
+import { textsBeside } from '@safeguard/pages';
 
-const TITLES = {
-  en: ['Case number', 'Status', 'Risk level', 'Destination country', 'Next action by', 'Team', 'Registered on'],
-  fr: ['Numéro du dossier', 'Statut', 'Niveau de risque', 'Pays de destination', 'Prochaine action par', 'Équipe', 'Enregistré le'],
-  es: ['Número de caso', 'Estado', 'Nivel de riesgo', 'País de destino', 'Próxima acción a cargo de', 'Equipo', 'Registrado el'],
-  ru: ['Номер дела', 'Статус', 'Уровень риска', 'Страна назначения', 'Кто действует далее', 'Команда', 'Дата регистрации'],
-  uk: ['Номер справи', 'Статус', 'Рівень ризику', 'Країна призначення', 'Хто діє далі', 'Команда', 'Дата реєстрації'],
-  ro: ['Numărul cazului', 'Stare', 'Nivel de risc', 'Țara de destinație', 'Cine acționează', 'Echipă', 'Înregistrat la'],
-  sq: ['Numri i rastit', 'Statusi', 'Niveli i rrezikut', 'Vendi i destinacionit', 'Veprimi tjetër nga', 'Ekipi', 'Regjistruar më'],
-  tr: ['Dosya numarası', 'Durum', 'Risk düzeyi', 'Varış ülkesi', 'Sıradaki işlemi yapacak', 'Ekip', 'Kayıt tarihi'],
-  ar: ['رقم الحالة', 'الوضع', 'مستوى الخطر', 'بلد المقصد', 'الإجراء التالي من', 'الفريق', 'تاريخ التسجيل'],
-} as const;
-export type ExportLanguage = keyof typeof TITLES;
-export const EXPORT_LANGUAGES = Object.keys(TITLES) as ExportLanguage[];
+const COLUMNS = ['case-number', 'state', 'level', 'destination', 'turn', 'team', 'registered'];
 
 /**
- * All that leaves the system. A file can be passed on, so it has no identity, district, partner or travel dates. It has no deadlines or
- * dates of status changes either, because they would give the travel date away.
+ * The only fields that are exported. A file can be passed on, so it has no identity, district, partner or travel dates. It also omits
+ * deadlines and dates of status changes, which would reveal the travel date.
  */
 export interface ExportedCase {
   readonly caseRef: string;
@@ -32,18 +22,18 @@ export interface ExportedCase {
 
 const TEAM_COLUMN = 5;
 
-/** A monitor sees no teams, and gets each case's authority and type of return in that place. */
-export function worklistTable(cases: readonly ExportedCase[], language: ExportLanguage, isForMonitor: boolean) {
-  const words = wordsIn(language);
+/** Builds the worklist table. For a monitor, each case's authority and type of return replace the team column. */
+export function worklistTable(cases: readonly ExportedCase[], language: Language, isForMonitor: boolean) {
+  const words = vocabularyLabelsIn(language);
   const countries = new Intl.DisplayNames(language, { type: 'region' });
-  const word = (group: string, code: string | null): string | null => (code === null ? null : (words.get(`${group}.${code}`) ?? code));
+  const labelOf = (group: string, code: string | null): string | null => (code === null ? null : (words.get(`${group}.${code}`) ?? code));
   const rows = cases.map(({ caseRef, authority, returnBasis, state, level, destinationCountry: country, turnOf, team, registeredAt }) => [
-    ...[caseNumberOf(caseRef), word('state', state), word('level', level)],
-    ...[country?.length === 2 ? (countries.of(country) ?? country) : null, word('who', turnOf)],
-    ...(isForMonitor ? [authority, word('value', returnBasis)] : [team]),
+    ...[caseNumberOf(caseRef), labelOf('state', state), labelOf('level', level)],
+    ...[country?.length === 2 ? (countries.of(country) ?? country) : null, labelOf('who', turnOf)],
+    ...(isForMonitor ? [authority, labelOf('value', returnBasis)] : [team]),
     new Date(registeredAt.slice(0, 10)),
   ]);
-  const titles: readonly string[] = TITLES[language];
+  const titles = COLUMNS.map(textsBeside(import.meta.url, language));
   const ofMonitor = ['recommendations.authority', 'returnBasis'].map((key) => words.get(key) ?? key);
   return { header: isForMonitor ? titles.toSpliced(TEAM_COLUMN, 1, ...ofMonitor) : titles, rows };
 }

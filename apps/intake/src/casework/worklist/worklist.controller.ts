@@ -1,5 +1,5 @@
 import { Body, Controller, Delete, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -9,7 +9,6 @@ import { FiguresService } from './figures.service.js';
 import { AssigneesView, CountsQuery, CountsView, SavedFilterDto, SavedFiltersView, SavedFilterView } from './worklist.dto.js';
 import { WorklistService } from './worklist.service.js';
 
-@ApiTags('returns')
 @Controller('api/returns')
 export class WorklistController {
   constructor(
@@ -17,7 +16,7 @@ export class WorklistController {
     private readonly caseload: FiguresService,
   ) {}
 
-  /** The caller's own filters, by name. */
+  /** Lists the caller's saved filters by name. */
   @Get('saved-filters')
   @Allows('return.read')
   @ApiOkResponse({ type: SavedFiltersView })
@@ -25,14 +24,14 @@ export class WorklistController {
     return this.worklists.filters(caller);
   }
 
-  /** Keeps a filter of the list under a name. */
+  /** Saves a worklist filter under a name. */
   @Post('saved-filters')
   @Allows('return.read')
   @Idempotent()
   @ApiCreatedResponse({ type: SavedFilterView })
   @ApiProblems('invalid-fields')
   keep(@CurrentCaller() caller: Caller, @Body() dto: SavedFilterDto): Promise<SavedFilterView> {
-    return this.worklists.keep(caller, dto);
+    return this.worklists.save(caller, dto);
   }
 
   @Delete('saved-filters/:savedFilterId')
@@ -41,12 +40,12 @@ export class WorklistController {
   @Idempotent()
   @ApiNoContentResponse()
   drop(@CurrentCaller() caller: Caller, @Param('savedFilterId', UuidPipe) savedFilterId: string): Promise<void> {
-    return this.worklists.drop(caller, savedFilterId);
+    return this.worklists.delete(caller, savedFilterId);
   }
 
   /**
-   * How many returns of the caller's authority are in each state, and wait for a second signature: counted up to a thousand each, and
-   * among the first two thousand of each state where they are narrowed to something.
+   * Counts the authority's returns in each state, and those awaiting a second signature, up to 1,000 each. With a filter, only the first
+   * 2,000 of each state are examined.
    */
   @Get('counts')
   @Allows('return.assign')
@@ -56,7 +55,10 @@ export class WorklistController {
     return this.worklists.counts(caller, query);
   }
 
-  /** The open returns that the caller may list, counted by stage, waiting time and open safeguard. Not for publication: nothing is suppressed. */
+  /**
+   * Counts the open returns that the caller may list, by stage, waiting time and open safeguard. Do not publish these figures: small
+   * numbers are not suppressed.
+   */
   @Get('figures')
   @Allows('return.read')
   @ApiOkResponse({ type: FiguresView })
@@ -64,7 +66,7 @@ export class WorklistController {
     return this.caseload.figures(caller);
   }
 
-  /** Officers of the caller's authority, to whom a case can be given. */
+  /** Lists the officers of the caller's authority to whom a case can be assigned. */
   @Get('assignees')
   @Allows('return.assign')
   @ApiOkResponse({ type: AssigneesView })

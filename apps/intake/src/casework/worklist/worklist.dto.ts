@@ -5,13 +5,14 @@ import { Type } from 'class-transformer';
 import { IsDefined, IsString, Length, Matches, ValidateNested } from 'class-validator';
 import { ListQuery } from '../../registration/create/planned-return.dto.js';
 
-/** What a list of returns can be narrowed to; never what was searched for, which may be a name. */
+/** The filters of a list of returns. The search text is excluded, because it may be a name. */
 export class ReturnFilterDto extends PickType(ListQuery, [
   'state',
   'awaitsSecondSignature',
   'country',
   'returnBasis',
   'hasChild',
+  'isOpen',
   'responsible',
   'team',
   'travelFrom',
@@ -19,7 +20,7 @@ export class ReturnFilterDto extends PickType(ListQuery, [
 ] as const) {}
 
 export class SavedFilterDto {
-  /** A name that is there already is given the new filter. */
+  /** Saving under an existing name replaces that filter. */
   @ApiProperty({ minLength: 1, maxLength: 60 })
   @IsString()
   @Length(1, 60)
@@ -43,7 +44,7 @@ export class SavedFiltersView {
   @ApiProperty({ type: [SavedFilterView] }) items!: readonly SavedFilterView[];
 }
 
-/** What the counted returns are narrowed to, as a list of them is. */
+/** The filters for counting, the same as for listing. */
 export class CountsQuery extends PickType(ListQuery, [
   'country',
   'returnBasis',
@@ -57,35 +58,37 @@ export class CountsQuery extends PickType(ListQuery, [
 export class StateCountView {
   @ApiProperty({ enum: RETURN_STATES, enumName: 'ReturnState' }) state!: ReturnState;
   @ApiProperty() count!: number;
-  /** There may be more: nobody looked any further. With a filter there may be some although `count` is 0. */
+  /** Counting stopped at its limit, so there may be more. With a filter this can be true although `count` is 0. */
   @ApiProperty() atLeast!: boolean;
 }
 
 export class CountsView {
   @ApiProperty({ type: [StateCountView] }) states!: readonly StateCountView[];
-  /** But for those of which the caller gave the first. */
+  /** Excludes returns that the caller may not sign, such as those with the caller's first signature. */
   @ApiProperty({ maximum: 1000 }) awaitsSecondSignature!: number;
+  /** Refused returns whose person awaits the notification or the outcome of protection. */
+  @ApiProperty({ maximum: 1000 }) waitsAfterRefusal!: number;
 }
 
 export class AssigneeView {
   /** User id, for an assignment. */
   @ApiProperty() user!: string;
   @ApiProperty({ enum: ['officer', 'senior-officer'] }) grade!: 'officer' | 'senior-officer';
-  /** Not seen for five weeks, and may have left. */
+  /** The officer has not been seen for five weeks, and may have left. */
   @ApiProperty() isAway!: boolean;
-  /** As the issuer tells it. */
+  /** The name from the identity provider. */
   @ApiProperty({ type: String, nullable: true }) name!: string | null;
 }
 
 class LeaverView {
   @ApiProperty() user!: string;
   @ApiProperty({ type: String, nullable: true }) name!: string | null;
-  /** Those that they are responsible for, or were to stand in on. */
+  /** The number of open cases for which the officer is responsible or was to be the deputy. */
   @ApiProperty() openCases!: number;
 }
 
 export class AssigneesView {
   @ApiProperty({ type: [AssigneeView] }) items!: readonly AssigneeView[];
-  /** Officers who have left. No case can be given to them. */
+  /** Officers who have left. No case can be assigned to them. */
   @ApiProperty({ type: [LeaverView] }) leavers!: readonly LeaverView[];
 }

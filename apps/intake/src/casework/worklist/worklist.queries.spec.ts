@@ -16,7 +16,7 @@ afterAll(async () => {
   await database.drop();
 });
 
-test('states that nobody is in cost nothing to count, also when all returns are in one other', async () => {
+test('counting empty states is cheap, even when all returns are in one other state', async () => {
   const outside = await connections.open('super');
   await outside.query(`SET session_replication_role = replica;
     INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, announced_state, state_as_of, state_since, registered_at, submitted_at)

@@ -1,39 +1,38 @@
 import { RETURN_STATES } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { openCasesSql } from '../../case/officers/open-cases-sql.js';
-import { awaitsSecondOfOthers, narrowedTo } from '../returns/list-filter.js';
-import type { Narrowing } from '../returns/list-filter.js';
+import { openCasesSql, WAITS_AFTER_REFUSAL } from '../../case/officers/open-cases-sql.js';
+import { awaitsSecondSignatureBy, filterConditions } from '../returns/list-filter.js';
+import type { BindParameter, ReturnFilter } from '../returns/list-filter.js';
 
-/** Past this nobody counts: the first page of a long list costs the same whatever its length, and so does this. */
-const COUNTED = 1_000;
-/** So many of each state are asked whether a filter fits them. */
-const LOOKED_AT = 2_000;
+/** Counting stops here, so that its cost does not grow with the caseload. */
+const MAX_COUNTED = 1_000;
+/** How many returns of each state are tested against a filter. */
+const MAX_EXAMINED = 2_000;
 
 export function countStates(
   tx: Tx,
   organisation: string,
-  narrowing: Narrowing,
+  returnFilter: ReturnFilter,
 ): Promise<{ state: ReturnState; count: number; atLeast: boolean }[]> {
   const values: unknown[] = [organisation, RETURN_STATES];
-  const conditions = narrowedTo(narrowing, (value) => `$${String(values.push(value))}`);
-  const isNarrowed = conditions.length > 0;
-  const most = isNarrowed ? LOOKED_AT : COUNTED;
+  const conditions = filterConditions(returnFilter, (value) => `$${String(values.push(value))}`);
+  const isFiltered = conditions.length > 0;
+  const most = isFiltered ? MAX_EXAMINED : MAX_COUNTED;
   return tx.query<{ state: ReturnState; count: number; atLeast: boolean }[]>(
     `SELECT s.state, few.count, few.looked = ${String(most)} AS "atLeast" FROM unnest($2::text[]) AS s (state) CROSS JOIN LATERAL (
-       SELECT count(*)${isNarrowed ? ` FILTER (WHERE ${conditions.join(' AND ')})` : ''}::int AS count, count(*)::int AS looked
-         FROM (SELECT ${isNarrowed ? 'o.*' : ''} FROM planned_return o WHERE o.organisation = $1 AND o.state = s.state
-                -- In the order of an index: else a state that few returns are in is looked for among all of them.
+       SELECT count(*)${isFiltered ? ` FILTER (WHERE ${conditions.join(' AND ')})` : ''}::int AS count, count(*)::int AS looked
+         FROM (SELECT ${isFiltered ? 'o.*' : ''} FROM planned_return o WHERE o.organisation = $1 AND o.state = s.state
+                -- Sorts in index order. Otherwise the planner scans all returns to find a state that few of them are in.
                 ORDER BY o.return_id LIMIT ${String(most)}) p) few`,
     values,
   );
 }
 
-/** Those alone where `reader` stood on no other side of the case. */
-export async function countAwaitingSecond(tx: Tx, organisation: string, reader: string, narrowing: Narrowing): Promise<number> {
-  const values: unknown[] = [organisation, COUNTED, reader];
-  const conditions = ['p.organisation = $1', awaitsSecondOfOthers('$3')];
-  conditions.push(...narrowedTo(narrowing, (value) => `$${String(values.push(value))}`));
+async function countWhere(tx: Tx, organisation: string, filter: ReturnFilter, wanted: (bind: BindParameter) => string): Promise<number> {
+  const values: unknown[] = [organisation, MAX_COUNTED];
+  const bind: BindParameter = (value) => `$${String(values.push(value))}`;
+  const conditions = ['p.organisation = $1', wanted(bind), ...filterConditions(filter, bind)];
   const [row] = await tx.query<{ count: number }[]>(
     `SELECT count(*)::int AS count FROM (SELECT FROM planned_return p WHERE ${conditions.join(' AND ')} LIMIT $2) few`,
     values,
@@ -41,10 +40,17 @@ export async function countAwaitingSecond(tx: Tx, organisation: string, reader: 
   return row?.count ?? 0;
 }
 
+/** Counts only returns on which `reader` has no conflicting role. */
+export const countAwaitingSecond = (tx: Tx, organisation: string, reader: string, returnFilter: ReturnFilter): Promise<number> =>
+  countWhere(tx, organisation, returnFilter, (bind) => awaitsSecondSignatureBy(bind(reader)));
+
+export const countWaitingAfterRefusal = (tx: Tx, organisation: string, returnFilter: ReturnFilter): Promise<number> =>
+  countWhere(tx, organisation, returnFilter, () => WAITS_AFTER_REFUSAL);
+
 export interface Assignee {
   readonly user: string;
   readonly grade: 'officer' | 'senior-officer';
-  /** null: has not been here since names are kept. */
+  /** Null if the officer has not signed in since names began to be stored. */
   readonly sealedName: Buffer | null;
   readonly seenAt: Date;
   /** null unless the officer has left. */

@@ -3,15 +3,15 @@ import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Transactions } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
-import { atWorkSince } from '../assignment/active-accounts.js';
+import { activeSince } from '../assignment/active-accounts.js';
 import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
-import { narrowingOf } from '../returns/list-filter.js';
+import { returnFilterOf } from '../returns/list-filter.js';
 import { SavedFilter } from './saved-filter.entity.js';
 import type { AssigneesView, CountsQuery, CountsView, SavedFilterDto, SavedFiltersView, SavedFilterView } from './worklist.dto.js';
-import { assignees, countAwaitingSecond, countStates } from './worklist.queries.js';
+import { assignees, countAwaitingSecond, countStates, countWaitingAfterRefusal } from './worklist.queries.js';
 import type { Assignee } from './worklist.queries.js';
 
-/** What people keep of their way through the list of returns, and to whom they can give a case. */
+/** Serves the worklist's saved filters, counts and assignable officers. */
 @Injectable()
 export class WorklistService {
   constructor(
@@ -25,11 +25,11 @@ export class WorklistService {
     return { items: saved.map(({ savedFilterId, name, filter }) => ({ savedFilterId, name, filter })) };
   }
 
-  keep(caller: Caller, { name, filter }: SavedFilterDto): Promise<SavedFilterView> {
+  save(caller: Caller, { name, filter }: SavedFilterDto): Promise<SavedFilterView> {
     return this.transactions.answer(caller, async (tx) => {
       const filters = tx.getRepository(SavedFilter);
       const { userId } = caller;
-      // A filter of the same name keeps its id.
+      // Saving under an existing name keeps that filter's id.
       await filters
         .createQueryBuilder()
         .insert()
@@ -41,8 +41,8 @@ export class WorklistService {
     });
   }
 
-  /** Somebody else's is not there; one that is gone is gone. */
-  async drop(caller: Caller, savedFilterId: string): Promise<void> {
+  /** Deletes one of the caller's saved filters. Does nothing if the filter belongs to another user or is already deleted. */
+  async delete(caller: Caller, savedFilterId: string): Promise<void> {
     await this.transactions.answer(caller, async (tx) => {
       await tx.getRepository(SavedFilter).delete({ savedFilterId });
       return {};
@@ -50,18 +50,19 @@ export class WorklistService {
   }
 
   counts(caller: Caller, query: CountsQuery): Promise<CountsView> {
-    const narrowing = narrowingOf(caller.userId, query);
+    const returnFilter = returnFilterOf(caller.userId, query);
     return this.transactions.run(caller, async (tx) => ({
-      states: await countStates(tx, caller.organisation, narrowing),
-      awaitsSecondSignature: await countAwaitingSecond(tx, caller.organisation, caller.userId, narrowing),
+      states: await countStates(tx, caller.organisation, returnFilter),
+      awaitsSecondSignature: await countAwaitingSecond(tx, caller.organisation, caller.userId, returnFilter),
+      waitsAfterRefusal: await countWaitingAfterRefusal(tx, caller.organisation, returnFilter),
     }));
   }
 
   async assignees(caller: Caller): Promise<AssigneesView> {
     const found = await this.transactions.run(caller, (tx) => assignees(tx, caller.organisation, dayOf(this.clock.now())));
     const nameOf = ({ user, sealedName }: Assignee): string | null =>
-      sealedName === null ? null : (unlessLost(() => this.vault.openAccountName(user, sealedName)) ?? null);
-    const since = atWorkSince(this.clock.now());
+      sealedName === null ? null : (unlessLost(() => this.vault.decryptAccountName(user, sealedName)) ?? null);
+    const since = activeSince(this.clock.now());
     return {
       items: found.flatMap((each) =>
         each.openCases === null ? { user: each.user, grade: each.grade, isAway: each.seenAt < since, name: nameOf(each) } : [],

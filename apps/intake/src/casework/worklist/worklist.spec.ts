@@ -52,7 +52,7 @@ beforeAll(async () => {
 });
 
 describe('sorting', () => {
-  /** Follows the cursor two rows at a time. */
+  /** Lists the cases, paging through them two rows at a time. */
   async function listed(order: string, user: DemoUserName = 'olga.officer'): Promise<string[]> {
     const names: string[] = [];
     for (let cursor: string | null = ''; cursor !== null;) {
@@ -83,6 +83,7 @@ describe('sorting', () => {
     expect((await listed('-level')).slice(0, 2)).toEqual(['waiting', 'refused']);
     await rows("UPDATE planned_return SET attention = '{AL-03}' WHERE case_ref = $1", [cases['assessed']]);
     expect((await listed('-level')).slice(0, 3)).toEqual(['assessed', 'waiting', 'refused']);
+    await rows("UPDATE planned_return SET attention = '{}'");
   });
 
   test('monitors and invited users sort only what they may see', async () => {
@@ -90,7 +91,7 @@ describe('sorting', () => {
     expect(await listed('state', 'konrad.counsellor')).toEqual(['objected']);
   });
 
-  test('refuses an unknown order and a cursor of another order', async () => {
+  test('rejects an unknown order and a cursor of another order', async () => {
     expect((await get('olga.officer', '?order=name')).status).toBe(422);
     for (const cursor of [(await get('olga.officer', '?order=due&limit=1')).body.next, encodeCursor(['a\0', cases['draft']!])])
       expect((await get('olga.officer', `?order=state&cursor=${cursor}`)).body.type).toBe('/problems/bad-cursor');
@@ -104,13 +105,11 @@ describe('figures', () => {
       (await figures(user)).stages.flatMap(({ stage, count }: { stage: string; count: number }) => (count > 0 ? [[stage, count]] : [])),
     );
 
-  test('count an authority’s open cases, and tell an unfinished assessment from a hold', async () => {
+  test('count an authority’s open cases, and distinguish an unfinished assessment from a blocked case', async () => {
     expect(await stagesOf('olga.officer')).toEqual({ draft: 1, 'under-review': 1, assessment: 1, blocked: 1, 'awaiting-support': 1 });
     expect(await figures('olga.officer')).toMatchObject({
       total: 5,
       overdue: 1,
-      partial: false,
-      separatesAssessment: true,
       waiting: [
         { fromDays: 0, toDays: 2, count: 2 },
         { fromDays: 3, toDays: 7, count: 1 },
@@ -134,11 +133,11 @@ describe('figures', () => {
     expect((await get('carla.coordinator', '/figures')).status).toBe(403);
   });
 
-  test('say what they leave out of a very large caseload', async () => {
+  test('count every case of a very large caseload', async () => {
     await rows(`BEGIN; SET LOCAL session_replication_role = replica;
       INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, announced_state, state_as_of, state_since, registered_at, submitted_at)
       SELECT gen_random_uuid(), gen_random_uuid(), 'authority-south', 1, 'blocked', 'blocked', guard_now(), guard_now(), guard_now(), guard_now() FROM generate_series(1, 2100);
       COMMIT`);
-    expect(await figures('oskar.officer')).toMatchObject({ total: 2_000, partial: true, separatesAssessment: false });
+    expect(await stagesOf('oskar.officer')).toEqual({ assessment: 2_101 });
   });
 });

@@ -9,6 +9,7 @@ CREATE TABLE case_key (
   created_at timestamp with time zone NOT NULL,
   -- No case of that id is known since then: its registration failed, or it was deleted
   unclaimed_since timestamp with time zone,
+  claimed_at timestamp with time zone,
   CONSTRAINT case_key_pkey PRIMARY KEY (return_id)
 );
 

@@ -8,6 +8,8 @@ CREATE TRIGGER approval_by_another AFTER INSERT ON approval FOR EACH ROW WHEN (n
 CREATE TRIGGER approval_cleared BEFORE INSERT ON approval FOR EACH ROW EXECUTE FUNCTION refuse_uncleared_approval();
 CREATE TRIGGER approval_has_consent BEFORE INSERT ON approval FOR EACH ROW WHEN (new.kind <> 'carried')
   EXECUTE FUNCTION refuse_without_consent();
+CREATE TRIGGER approval_kept_apart BEFORE INSERT ON approval FOR EACH ROW WHEN (new.kind <> 'carried')
+  EXECUTE FUNCTION refuse_sharing_with_removed_relative();
 CREATE TRIGGER approval_of_reviewed_persons BEFORE INSERT ON approval FOR EACH ROW EXECUTE FUNCTION refuse_unreviewed_persons();
 
 ALTER TABLE approval ENABLE ROW LEVEL SECURITY;

@@ -2,11 +2,13 @@ CREATE TRIGGER arrival_event_halts AFTER INSERT ON arrival_event FOR EACH ROW WH
   EXECUTE FUNCTION hold_after_report();
 CREATE TRIGGER arrival_event_holds_namesakes AFTER INSERT ON arrival_event FOR EACH ROW WHEN (new.kind <> 'follow-up-overdue')
   EXECUTE FUNCTION hold_name_matches();
-CREATE TRIGGER arrival_event_starts_plan AFTER INSERT ON arrival_event FOR EACH ROW WHEN (new.kind = 'confirmed')
+CREATE TRIGGER arrival_event_retracts BEFORE INSERT ON arrival_event FOR EACH ROW WHEN (new.kind IN ('confirmed', 'retracted'))
+  EXECUTE FUNCTION apply_arrival_retraction();
+CREATE TRIGGER arrival_event_starts_plan AFTER INSERT ON arrival_event FOR EACH ROW WHEN (new.kind IN ('confirmed', 'retracted'))
   EXECUTE FUNCTION watch_reintegration('arrival');
 CREATE TRIGGER arrival_event_updates_outcome AFTER INSERT ON arrival_event FOR EACH ROW WHEN (new.kind IN ('follow-up', 'concern'))
   EXECUTE FUNCTION watch_reintegration('outcome');
-CREATE TRIGGER arrival_event_whereabouts AFTER INSERT ON arrival_event FOR EACH ROW WHEN (new.kind IN ('confirmed', 'missed')
+CREATE TRIGGER arrival_event_whereabouts AFTER INSERT ON arrival_event FOR EACH ROW WHEN (new.kind IN ('confirmed', 'missed', 'retracted')
   OR new.detail @> '{"secondInARow": true}'::jsonb) EXECUTE FUNCTION hold_after_whereabouts_change();
 
 ALTER TABLE arrival_event ENABLE ROW LEVEL SECURITY;

@@ -1,3 +1,4 @@
+CREATE TRIGGER case_key_releases_key AFTER DELETE ON case_key FOR EACH ROW EXECUTE FUNCTION release_key('return_id');
 CREATE TRIGGER case_key_not_erased AFTER INSERT ON case_key REFERENCING NEW TABLE AS fresh FOR EACH STATEMENT
   EXECUTE FUNCTION refuse_key_of_erased();
 
@@ -38,7 +39,7 @@ CREATE POLICY case_key_own ON case_key TO intake_acts
       FROM planned_return p
       WHERE p.return_id = case_key.return_id
         AND p.organisation = (SELECT current_setting('app.organisation', true))
-        AND (SELECT app_has_role('officer') OR app_has_role('senior-officer') OR app_has_role('identifier') OR app_has_role('dpo'))
+        AND (SELECT app_has_role('officer') OR app_has_role('senior-officer') OR app_has_role('identifier') OR app_has_role('dpo') OR app_has_role('assessor'))
     )
   );
 CREATE POLICY case_key_for_nobody ON case_key AS RESTRICTIVE TO intake_projections, intake_worker

@@ -1,3 +1,5 @@
+CREATE TRIGGER closing_while_waiting BEFORE INSERT ON closing FOR EACH ROW WHEN (new.reason <> 'death')
+  EXECUTE FUNCTION refuse_closing_while_waiting();
 CREATE TRIGGER closing_suspends AFTER INSERT ON closing FOR EACH ROW EXECUTE FUNCTION suspend_ended_case('closed');
 CREATE TRIGGER closing_whereabouts AFTER INSERT ON closing FOR EACH ROW WHEN (new.reason IN ('death', 'untraceable'))
   EXECUTE FUNCTION hold_after_whereabouts_change();

@@ -8,6 +8,8 @@ CREATE TRIGGER departure_a_holds BEFORE INSERT ON departure FOR EACH ROW WHEN (N
 CREATE TRIGGER departure_a_holds_with_family BEFORE INSERT ON departure FOR EACH ROW WHEN (NOT new.outside)
   EXECUTE FUNCTION hold_with_family();
 CREATE TRIGGER departure_cleared BEFORE INSERT ON departure FOR EACH ROW EXECUTE FUNCTION refuse_uncleared_departure();
+CREATE TRIGGER departure_kept_apart BEFORE INSERT ON departure FOR EACH ROW WHEN (NOT new.outside)
+  EXECUTE FUNCTION refuse_sharing_with_removed_relative();
 CREATE TRIGGER departure_names_everybody BEFORE INSERT ON departure FOR EACH ROW WHEN (NOT new.outside)
   EXECUTE FUNCTION refuse_nameless_departure();
 CREATE TRIGGER departure_of_reviewed_persons BEFORE INSERT ON departure FOR EACH ROW WHEN (NOT new.outside)

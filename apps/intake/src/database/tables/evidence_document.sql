@@ -1,3 +1,6 @@
+CREATE TRIGGER file_gives_content AFTER INSERT ON evidence_document REFERENCING NEW TABLE AS filed FOR EACH STATEMENT
+  EXECUTE FUNCTION rederive_after_file();
+
 ALTER TABLE evidence_document ENABLE ROW LEVEL SECURITY;
 CREATE POLICY evidence_document_read ON evidence_document FOR SELECT TO intake_acts
   USING (EXISTS (SELECT FROM planned_return p WHERE p.return_id = evidence_document.return_id));

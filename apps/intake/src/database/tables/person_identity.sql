@@ -28,7 +28,7 @@ CREATE POLICY person_identity_own ON person_identity TO intake_acts
       FROM planned_return p
       WHERE p.return_id = person_identity.return_id
         AND p.organisation = (SELECT current_setting('app.organisation', true))
-        AND (SELECT app_has_role('officer') OR app_has_role('senior-officer') OR app_has_role('identifier') OR app_has_role('dpo'))
+        AND (SELECT app_has_role('officer') OR app_has_role('senior-officer') OR app_has_role('identifier') OR app_has_role('dpo') OR app_has_role('assessor'))
     )
   );
 CREATE POLICY person_identity_for_nobody ON person_identity AS RESTRICTIVE TO intake_projections, intake_worker

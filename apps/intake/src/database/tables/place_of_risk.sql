@@ -16,7 +16,7 @@ CREATE POLICY place_of_risk_own ON place_of_risk TO intake_acts
       FROM planned_return p
       WHERE p.return_id = place_of_risk.return_id
         AND p.organisation = (SELECT current_setting('app.organisation', true))
-        AND (SELECT app_has_role('officer') OR app_has_role('senior-officer') OR app_has_role('identifier') OR app_has_role('dpo'))
+        AND (SELECT app_has_role('officer') OR app_has_role('senior-officer') OR app_has_role('identifier') OR app_has_role('dpo') OR app_has_role('assessor'))
     )
   );
 CREATE POLICY place_of_risk_for_nobody ON place_of_risk AS RESTRICTIVE TO intake_projections, intake_worker

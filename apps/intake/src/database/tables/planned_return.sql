@@ -31,7 +31,7 @@ ALTER TABLE planned_return ENABLE ROW LEVEL SECURITY;
 CREATE POLICY planned_return_change ON planned_return FOR UPDATE TO intake_acts
   USING (
     organisation = (SELECT current_setting('app.organisation', true))
-    AND (SELECT app_has_role('officer') OR app_has_role('senior-officer') OR app_has_role('identifier') OR app_has_role('dpo'))
+    AND (SELECT app_has_role('officer') OR app_has_role('senior-officer') OR app_has_role('identifier') OR app_has_role('dpo') OR app_has_role('assessor'))
     OR submitted_at IS NOT NULL
     AND (
       (SELECT app_has_role('monitor'))
@@ -57,7 +57,7 @@ CREATE POLICY planned_return_linked_change ON planned_return FOR UPDATE TO intak
 CREATE POLICY planned_return_read ON planned_return FOR SELECT TO intake_acts
   USING (
     organisation = current_setting('app.organisation', true)
-    AND string_to_array(current_setting('app.roles', true), ',') && '{officer,senior-officer,identifier,dpo}'::text[]
+    AND string_to_array(current_setting('app.roles', true), ',') && '{officer,senior-officer,identifier,dpo,assessor}'::text[]
     OR submitted_at IS NOT NULL
     AND (app_has_role('monitor') AND NOT organisation = current_setting('app.organisation', true) OR is_involved(return_id))
   );

@@ -1,4 +1,5 @@
 -- Append-only: no role may change or delete a record. Records go when their referral is erased.
+-- Retracting a join can move a record to the other referral (move_referral_record).
 ALTER TABLE referral_record ENABLE ROW LEVEL SECURITY;
 CREATE POLICY referral_record_read ON referral_record FOR SELECT TO intake_acts
   USING (

@@ -8,5 +8,5 @@ CREATE POLICY reintegration_claim_system ON reintegration_claim FOR SELECT TO in
 CREATE POLICY reintegration_claim_for_nobody ON reintegration_claim AS RESTRICTIVE TO intake_projections, intake_worker
   USING ((SELECT coalesce(current_setting('app.organisation', true), '') IN ('', 'system')));
 
-GRANT SELECT, INSERT, UPDATE (state, paid_on) ON reintegration_claim TO intake_acts;
+GRANT SELECT, INSERT, UPDATE (state, decided_at, paid_on, partly_paid) ON reintegration_claim TO intake_acts;
 GRANT SELECT ON reintegration_claim TO intake_worker;

@@ -1,4 +1,4 @@
--- Officers read none of it.
+-- Officers cannot read goals.
 ALTER TABLE reintegration_goal ENABLE ROW LEVEL SECURITY;
 CREATE POLICY reintegration_goal_own ON reintegration_goal TO intake_acts USING (plan_sides(plan_id) && '{partner}');
 CREATE POLICY reintegration_goal_read ON reintegration_goal FOR SELECT TO intake_acts

@@ -1,4 +1,4 @@
--- Officers read none of it.
+-- Officers cannot read final reports.
 ALTER TABLE reintegration_report ENABLE ROW LEVEL SECURITY;
 CREATE POLICY reintegration_report_own ON reintegration_report TO intake_acts USING (plan_sides(plan_id) && '{partner}');
 CREATE POLICY reintegration_report_read ON reintegration_report FOR SELECT TO intake_acts

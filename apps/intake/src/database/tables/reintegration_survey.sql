@@ -1,4 +1,4 @@
--- Officers read none of it.
+-- Officers cannot read surveys.
 ALTER TABLE reintegration_survey ENABLE ROW LEVEL SECURITY;
 CREATE POLICY reintegration_survey_own ON reintegration_survey TO intake_acts USING (plan_sides(plan_id) && '{partner}');
 CREATE POLICY reintegration_survey_read ON reintegration_survey FOR SELECT TO intake_acts

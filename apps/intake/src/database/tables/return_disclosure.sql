@@ -18,7 +18,7 @@ CREATE POLICY return_disclosure_own ON return_disclosure TO intake_acts
       FROM planned_return p
       WHERE p.return_id = return_disclosure.return_id
         AND p.organisation = (SELECT current_setting('app.organisation', true))
-        AND (SELECT app_has_role('officer') OR app_has_role('senior-officer') OR app_has_role('identifier') OR app_has_role('dpo'))
+        AND (SELECT app_has_role('officer') OR app_has_role('senior-officer') OR app_has_role('identifier') OR app_has_role('dpo') OR app_has_role('assessor'))
     )
   );
 CREATE POLICY return_disclosure_told ON return_disclosure FOR INSERT TO intake_acts
@@ -29,7 +29,7 @@ CREATE POLICY return_disclosure_told ON return_disclosure FOR INSERT TO intake_a
       WHERE a.return_id = return_disclosure.return_id
         AND a.user_id = (SELECT current_setting('app.user_id', true))
         AND a.ended_at IS NULL
-        AND a.role IN ('representative', 'counsellor')
+        AND a.role IN ('representative', 'counsellor', 'assessor')
         AND app_has_role(a.role)
     )
   );

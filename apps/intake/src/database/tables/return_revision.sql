@@ -8,7 +8,8 @@ CREATE TRIGGER return_revision_one_destination BEFORE INSERT ON return_revision 
   EXECUTE FUNCTION refuse_row('The destination is that of the facts');
 CREATE TRIGGER return_revision_salt BEFORE UPDATE ON return_revision FOR EACH ROW WHEN (old.facts IS DISTINCT FROM new.facts
   OR old.persons IS DISTINCT FROM new.persons OR old.window_earliest IS DISTINCT FROM new.window_earliest
-  OR old.window_latest IS DISTINCT FROM new.window_latest OR old.excluded_places IS DISTINCT FROM new.excluded_places)
+  OR old.window_latest IS DISTINCT FROM new.window_latest OR old.excluded_places IS DISTINCT FROM new.excluded_places
+  OR old.added_services IS DISTINCT FROM new.added_services)
   EXECUTE FUNCTION erase_revision_salt();
 
 ALTER TABLE return_revision ENABLE ROW LEVEL SECURITY;

@@ -7,7 +7,7 @@ CREATE POLICY waiting_change_own ON waiting_change TO intake_acts
       WHERE p.return_id = waiting_change.return_id AND p.organisation = (SELECT current_setting('app.organisation', true))
     )
   );
--- For the subject export.
+-- The subject access export includes waiting changes.
 CREATE POLICY waiting_change_export ON waiting_change FOR SELECT TO intake_acts
   USING (
     (SELECT app_has_role('dpo') OR app_has_role('representative'))

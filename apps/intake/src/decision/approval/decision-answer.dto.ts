@@ -2,16 +2,16 @@ import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
 
 export class DecisionAnswerDto extends ActAnswerDto {
-  /** The last required signature is in. */
+  /** The last required signature has been given. */
   @ApiProperty() approved!: boolean;
-  /** T-06: until when the second signature is awaited. */
+  /** The deadline for the second signature (T-06). */
   @ApiProperty({ type: String, format: 'date-time', nullable: true }) secondApprovalDueAt!: string | null;
 }
 
 export class ReconfirmationResultDto {
   @ApiProperty({ enum: ['reconfirmed', 'refused'] }) outcome!: 'reconfirmed' | 'refused';
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
-  /** Why not, as the problem that a single re-confirmation answers with. */
+  /** Why the reconfirmation was rejected, as the API problem that a single reconfirmation request would return. */
   @ApiPropertyOptional({ type: 'object', additionalProperties: true }) problem?: Record<string, unknown>;
 }
 

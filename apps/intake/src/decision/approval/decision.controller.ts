@@ -1,5 +1,5 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiBody, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiBody, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -13,6 +13,7 @@ import { ReconfirmationService } from './reconfirmation.service.js';
 const SIGNING = [
   'not-found',
   'not-cleared',
+  'kept-apart',
   'not-decidable',
   'not-entitled',
   'separation-of-duties',
@@ -20,7 +21,6 @@ const SIGNING = [
   'revision-changed',
 ] as const;
 
-@ApiTags('decisions')
 @Controller('api/returns')
 export class DecisionController {
   constructor(
@@ -28,7 +28,7 @@ export class DecisionController {
     private readonly reconfirmations: ReconfirmationService,
   ) {}
 
-  /** Approves or refuses the revision named in `If-Match`. An approval that needs four eyes waits for the second signature. */
+  /** Approves or refuses the revision named in `If-Match`. An approval that needs two signatures waits for the second. */
   @Post(':caseRef/decision')
   @HttpCode(200)
   @Allows('return.decide')
@@ -60,7 +60,7 @@ export class DecisionController {
       : this.decisions.refuse(caller, caseRef, revision, dto);
   }
 
-  /** The second, different, senior signature; within three working days of the first (T-06). */
+  /** Adds the second signature. A different senior officer must give it within three working days of the first (T-06). */
   @Post(':caseRef/second-approval')
   @HttpCode(200)
   @Allows('return.second-approve')
@@ -76,7 +76,7 @@ export class DecisionController {
     return this.decisions.secondApprove(caller, caseRef, revision, dto);
   }
 
-  /** Says, with reasons, that the decision of a suspended approval still holds. */
+  /** Reconfirms a suspended approval, with reasons why its decision still holds. */
   @Post(':caseRef/reconfirmation')
   @HttpCode(200)
   @Allows('return.reconfirm')
@@ -92,7 +92,7 @@ export class DecisionController {
     return this.reconfirmations.reconfirm(caller, caseRef, revision, dto);
   }
 
-  /** Several returns suspended by one cause; each is judged by itself and answered in the list. */
+  /** Reconfirms several suspended returns. Each is checked separately and gets its own result. */
   @Post('reconfirmations')
   @HttpCode(200)
   @Allows('return.reconfirm')

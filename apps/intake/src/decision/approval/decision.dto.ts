@@ -1,4 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { MOST_DECISION_REASONS } from '@safeguard/contracts';
 import { IsReasons } from '@safeguard/platform';
 import { Type } from 'class-transformer';
 import {
@@ -18,14 +19,19 @@ import {
   ValidateNested,
 } from 'class-validator';
 import { ReadMarks } from '../../case/act/change-tokens.dto.js';
+import { Day, OPTIONAL, Part, Text } from '../../referral/fields.dto.js';
+import type { CitedReturnDecision } from '../../vault/identity-vault/encrypted-values.js';
 
 export const DECISION_OUTCOMES = ['approve', 'refuse'] as const;
 export type DecisionOutcome = (typeof DECISION_OUTCOMES)[number];
 
 export class AnswerDto {
-  /** An advisory safeguard (SG-xx), a counted factor (RF-xx), or `question`: the one with which the proposal was sent back. */
+  /**
+   * An advisory safeguard (SG-xx), a counted risk factor (RF-xx), `outdated-source` for a cited report that was replaced or withdrawn, or
+   * `question` for the question with which the proposal was sent back.
+   */
   @ApiProperty({ example: 'RF-19' })
-  @Matches(/^(SG-[0-9A-Z-]{2,20}|RF-[0-9]{2}\??|question)$/)
+  @Matches(/^(SG-[0-9A-Z-]{2,20}|RF-[0-9]{2}\??|outdated-source|question)$/)
   code!: string;
 
   @ApiProperty({ minLength: 20, maxLength: 4000 })
@@ -34,19 +40,26 @@ export class AnswerDto {
   text!: string;
 }
 
+export class ReturnDecisionDto implements CitedReturnDecision {
+  /** The authority or court that issued the return decision. */
+  @Text(200) issuer!: string;
+  @Day() issuedOn!: string;
+  @Text(200) reference!: string;
+}
+
 /**
- * A decision is the caller's own, taken now, through the caller's own account: it has no channel, no earlier time and
- * nobody it could be recorded for.
+ * A decision is always the caller's own and takes effect now. It therefore has no channel, cannot be backdated, and cannot be recorded for
+ * somebody else.
  */
 export class DecisionDto {
   @ApiProperty({ enum: DECISION_OUTCOMES })
   @IsIn(DECISION_OUTCOMES)
   outcome!: DecisionOutcome;
 
-  /** Why, in the words the person concerned will be given. */
-  @ApiProperty({ minLength: 20, maxLength: 4000 })
+  /** The reasons, worded as the person concerned will receive them. */
+  @ApiProperty({ minLength: 20, maxLength: MOST_DECISION_REASONS })
   @IsString()
-  @IsReasons(20, 4000)
+  @IsReasons(20, MOST_DECISION_REASONS)
   reasons!: string;
 
   /** With a refusal: asks the senior officers, lawyer and guardian to seek protection for the person (AL-65). */
@@ -55,7 +68,7 @@ export class DecisionDto {
   @IsBoolean()
   referForProtection?: boolean;
 
-  /** Approvals answer every open advisory safeguard and, from `elevated` on, every counted factor. */
+  /** An approval must address every open advisory safeguard and, at level `elevated` or higher, every counted factor. */
   @ApiPropertyOptional({ type: [AnswerDto] })
   @IsOptional()
   @IsArray()
@@ -63,6 +76,10 @@ export class DecisionDto {
   @ValidateNested({ each: true })
   @Type(() => AnswerDto)
   answers?: AnswerDto[];
+
+  /** With the approval of a forced return: the return decision that is to be enforced, which the decision document cites. */
+  @Part(ReturnDecisionDto, OPTIONAL)
+  returnDecision?: ReturnDecisionDto;
 
   @ApiPropertyOptional({ maxLength: 200 })
   @IsOptional()
@@ -75,10 +92,10 @@ export class DecisionDto {
 }
 
 export class SecondApprovalDto {
-  /** The second person's own reasons, not a copy of the first's. */
-  @ApiProperty({ minLength: 20, maxLength: 4000 })
+  /** The second signer's own reasons, not a copy of the first signer's. */
+  @ApiProperty({ minLength: 20, maxLength: MOST_DECISION_REASONS })
   @IsString()
-  @IsReasons(20, 4000)
+  @IsReasons(20, MOST_DECISION_REASONS)
   reasons!: string;
 
   @ApiPropertyOptional({ maxLength: 200 })
@@ -91,7 +108,7 @@ export class SecondApprovalDto {
   readMarks?: string[];
 }
 
-/** Sends a proposal back: its signature is taken back, and whoever proposes again answers. */
+/** Sends a proposal back. Its signature is retracted, and the next proposal must answer the question. */
 export class QuestionDto {
   @ApiProperty({ minLength: 20, maxLength: 4000 })
   @IsString()
@@ -120,7 +137,7 @@ export class ReconfirmedReturnDto {
   readMarks?: string[];
 }
 
-/** Several returns suspended by one cause, re-confirmed in one sitting: each opened, reasoned and judged by itself. */
+/** Several suspended returns to reconfirm in one request. Each has its own reasons and is checked separately. */
 export class ReconfirmationsDto {
   @ApiProperty({ type: [ReconfirmedReturnDto] })
   @IsArray()

@@ -1,9 +1,10 @@
+import type { ListedEvidence } from '@safeguard/contracts';
 import type { AnswerKey, Tx } from '@safeguard/persistence';
-import { SAID_NO } from '../../case/act/failed-check-sql.js';
+import { IS_FAILED_CHECK } from '../../case/act/failed-check-sql.js';
 import type { TurnAbout } from '../../case/state/whose-turn.js';
 import type { SigningStep } from '../../case/approval-rules/required-signatures.js';
 
-/** Number of the next attempt to decide on this revision: retracted ones count, a signature is never overwritten. */
+/** Returns the number of the next attempt to decide this revision. Retracted attempts count, because a signature is never overwritten. */
 export async function nextAttempt(tx: Tx, returnId: string, revision: number): Promise<number> {
   const rows = await tx.query<{ attempt: number }[]>(
     'SELECT coalesce(max(attempt), 0) + 1 AS attempt FROM decision WHERE return_id = $1 AND revision = $2',
@@ -12,24 +13,26 @@ export async function nextAttempt(tx: Tx, returnId: string, revision: number): P
   return rows[0]?.attempt ?? 1;
 }
 
-/** Accounts that issued evidence of this kind which still stands: separation of duties reads it (docs/concepts/data-protection.md). */
+/** SQL for the accounts that issued unretracted evidence of this kind, for separation of duties (docs/concepts/data-protection.md). */
 const issuersOf = (kind: 'EV-01' | 'EV-34'): string => `SELECT DISTINCT e.issuer_user FROM evidence e
       WHERE e.return_id = $1 AND e.kind = '${kind}' AND e.issuer_user IS NOT NULL
         AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)`;
 
-/** Accounts that put an objection to this return aside, in whole or in part. */
+/** Accounts that resolved an objection to this return other than by fully upholding it. */
 const RESOLVERS = "SELECT DISTINCT resolved_by FROM objection_resolution WHERE return_id = $1 AND outcome <> 'upheld'";
 
 /**
- * Accounts that let this return go on: ended a stop or a suspension that held it, reviewed earlier files, lifted a safeguard of the
- * current revision, or took back an adverse record or somebody else's refusal, also by the revision that re-opened the case.
+ * Accounts that removed a block on this return by ending a stop or suspension, reviewing linked cases, or waiving a safeguard of the
+ * current revision. Also includes accounts that dropped a grave fact, retracted adverse evidence or a failed check, or undid another user's
+ * refusal.
  */
-const FREERS = `SELECT e.ended_by FROM stop_end e WHERE e.return_id = $1
+const UNBLOCKERS = `SELECT e.ended_by FROM stop_end e WHERE e.return_id = $1
+     UNION SELECT account FROM grave_fact_droppers($1)
      UNION SELECT a.recorded_by FROM act a WHERE a.return_id = $1 AND a.kind = 'review-earlier-files'
      UNION SELECT a.recorded_by FROM evidence_retraction t JOIN evidence e USING (return_id, evidence_id) JOIN act a ON a.act_id = t.act_id
       WHERE t.return_id = $1 AND e.outcome = 'adverse'
      UNION SELECT a.recorded_by FROM act a JOIN act x ON x.return_id = a.return_id AND x.act_id = a.retracts
-      WHERE a.return_id = $1 AND ${SAID_NO}
+      WHERE a.return_id = $1 AND ${IS_FAILED_CHECK}
      UNION SELECT l.signed_by FROM lift l JOIN planned_return p USING (return_id, revision)
       WHERE l.return_id = $1 AND NOT EXISTS (SELECT FROM act a WHERE a.return_id = l.return_id AND a.retracts = l.act_id)
      UNION SELECT e.ended_by FROM planned_return p JOIN return_revision v USING (return_id, revision)
@@ -46,9 +49,9 @@ const TURNS_OF_STEPS = { first: 'decision', second: 'second-signature', reconfir
 >;
 
 export interface ConsentStatus {
-  /** Somebody who travels no longer agrees, and no consent of a later day speaks for that person. */
+  /** A traveller has refused or withdrawn consent, and no later consent covers that person. */
   readonly isConsentMissing: boolean;
-  /** When a consent to this return last ended, in whatever words it was recorded; null: never. */
+  /** When consent to this return was last withdrawn, however it was recorded. Null if it never was. */
   readonly consentWithdrawnAt: Date | null;
 }
 
@@ -69,17 +72,17 @@ interface SigningFacts extends ConsentStatus {
 }
 
 const SIGNING_FACTS = `
-  SELECT ARRAY(${issuersOf('EV-01')}) AS assessors, ARRAY(${RESOLVERS}) AS resolvers, ARRAY(${FREERS}) AS freers,
+  SELECT ARRAY(${issuersOf('EV-01')}) AS assessors, ARRAY(${RESOLVERS}) AS resolvers, ARRAY(${UNBLOCKERS}) AS freers,
          ARRAY(${issuersOf('EV-34')}) AS "noteAuthors", ${CONSENT},
          accounts_barred_from_step($2, $1, ARRAY[$3::text]) IS DISTINCT FROM '{}' AS "hasConflictingRole"`;
 
-/** Everything besides the case snapshot that decides whether this account may sign, in one round trip. */
+/** Loads, in one round trip, all data besides the case snapshot that decides whether this account may sign. */
 export async function signingFacts(tx: Tx, returnId: string, step: SigningStep, userId: string): Promise<SigningFacts> {
   const [row] = await tx.query<[SigningFacts]>(SIGNING_FACTS, [returnId, TURNS_OF_STEPS[step], userId]);
   return row;
 }
 
-/** What was answered for one return of a request of many, if an earlier try of the same request got that far. */
+/** Returns the stored result for one return in a bulk request, if an earlier attempt of that request processed the return. */
 export async function answeredItem<T>(tx: Tx, item: AnswerKey): Promise<T | undefined> {
   const rows = await tx.query<{ answer: T }[]>(
     'SELECT answer FROM idempotency_key WHERE organisation = $1 AND user_id = $2 AND key = $3 AND request_digest = ANY ($4)',
@@ -94,7 +97,7 @@ export interface Signature {
   readonly sealed: Buffer | null;
 }
 
-/** The first signature of an attempt, its own words sealed. */
+/** Returns the first signature of an attempt, with its encrypted reasons. */
 export async function firstSignature(tx: Tx, returnId: string, revision: number, attempt: number): Promise<Signature | undefined> {
   const rows = await tx.query<Signature[]>(
     `SELECT d.act_id AS "actId", d.decided_by AS "signedBy", a.sealed FROM decision d JOIN act a ON a.act_id = d.act_id
@@ -112,7 +115,10 @@ interface Refusal {
   readonly referredForProtection: boolean;
 }
 
-/** Refusals of this return, oldest first. One that was taken back comes without its words: they may be about somebody else. */
+/**
+ * Returns the refusals of this return, oldest first. The reasons of a retracted refusal are omitted, because they may concern another
+ * person.
+ */
 export function refusalsOf(tx: Tx, returnId: string): Promise<Refusal[]> {
   return tx.query<Refusal[]>(
     `SELECT d.act_id AS "actId", CASE WHEN x.act_id IS NULL THEN a.sealed END AS sealed, d.decided_at AS "refusedAt",
@@ -130,7 +136,7 @@ export interface OpenQuestion {
   readonly askedBy: string;
 }
 
-/** The question with which a proposal was last sent back, until a later one answers it; null: none, or it was answered. */
+/** Returns the question with which a proposal was last sent back, or null if there is none or it was answered. */
 export async function openQuestion(tx: Tx, returnId: string): Promise<OpenQuestion | null> {
   const rows = await tx.query<OpenQuestion[]>(
     `SELECT q.act_id AS "actId", q.sealed, q.recorded_at AS "askedAt", q.recorded_by AS "askedBy" FROM act q
@@ -143,9 +149,12 @@ export async function openQuestion(tx: Tx, returnId: string): Promise<OpenQuesti
   return rows[0] ?? null;
 }
 
-/** The evidence kinds on which an approval would rest without a file, a reference or the issuer's own entry. */
+/** Returns the evidence kinds on which an approval would rest that have no file, have no reference and were not entered by their issuer. */
 export async function unverifiedEvidence(tx: Tx, returnId: string): Promise<string[]> {
-  const [row] = await tx.query<{ kinds: string[] }[]>('SELECT unverified_evidence_kinds($1) AS kinds', [returnId]);
+  const [row] = await tx.query<{ kinds: string[] }[]>(
+    'SELECT ARRAY(SELECT DISTINCT unnest(unverified_evidence_kinds($1) || kinds_without_content($1)) ORDER BY 1) AS kinds',
+    [returnId],
+  );
   return row?.kinds ?? [];
 }
 
@@ -155,4 +164,15 @@ export async function rulebookOf(tx: Tx, reviewId: string): Promise<string | und
     reviewId,
   ]);
   return review?.digest;
+}
+
+/** Returns the evidence that was on file at a revision. Its digest is signed, so the columns and their order must never change. */
+export function evidenceAt(tx: Tx, returnId: string, revision: number): Promise<ListedEvidence[]> {
+  return tx.query(
+    `SELECT x.kind, x.outcome, x.basis, x.issuer_role AS "issuerRole", x.valid_from::text AS "validFrom", x.valid_until::text AS "validUntil"
+       FROM evidence x WHERE x.return_id = $1 AND x.revision <= $2
+        AND NOT EXISTS (SELECT FROM evidence_retraction t WHERE t.return_id = $1 AND t.evidence_id = x.evidence_id AND t.revision <= $2)
+      ORDER BY x.revision, x.evidence_id`,
+    [returnId, revision],
+  );
 }

@@ -5,9 +5,9 @@ import { SIGNED, until, testNow } from '@safeguard/testing';
 import type { TestUser } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake, APPROVE, REASONS, REFUSE } from '../../../test/acting-intake.js';
-import { act, addPerson, addRequest, addReview, approve, becomes, DIGEST, OLGA, OMAR, SARA, revise } from '../../../test/case-file.js';
+import { act, addPerson, addRequest, addReview, approve, actAs, DIGEST, OLGA, OMAR, SARA, revise } from '../../../test/case-file.js';
 import type { CaseFile, Given } from '../../../test/case-file.js';
-import { EIGHT, safeguards } from '../../../test/standing.js';
+import { BASELINE_SERVICES, safeguards } from '../../../test/snapshots.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -15,11 +15,11 @@ beforeAll(async () => {
 });
 afterAll(() => intake.stop());
 beforeEach(async () => {
-  await becomes(intake.acts, OLGA);
-  for (const { neighbour } of [intake.countryRisk, intake.partner]) {
-    neighbour.answer = { stands: true, reasons: [] };
-    neighbour.meanwhile = () => Promise.resolve();
-    neighbour.questions.length = 0;
+  await actAs(intake.acts, OLGA);
+  for (const { neighbour: peer } of [intake.countryRisk, intake.partner]) {
+    peer.answer = { stands: true, reasons: [] };
+    peer.meanwhile = () => Promise.resolve();
+    peer.questions.length = 0;
   }
 });
 
@@ -30,14 +30,14 @@ const codesOf = (body: { obstacles: { code: string }[] }): string[] => body.obst
 const SECOND = { reasons: 'I read the file for myself and agree with the proposal.' };
 
 describe('approval', () => {
-  test('asks about the very millisecond of the revision, also one that a float falls short of', async () => {
+  test('the freshness check uses the revision’s exact millisecond, even if a float falls just below it', async () => {
     const [file, recordedAt] = [await intake.given(), '2038-06-01T12:00:00.002Z'];
     await intake.outside.query('UPDATE return_revision SET recorded_at = $2 WHERE return_id = $1', [file.returnId, recordedAt]);
     await intake.act('olga.officer', file, 'decision', APPROVE);
     expect(intake.countryRisk.neighbour.questions).toEqual([expect.objectContaining({ recordedAt })]);
   });
 
-  test('V-0 is approved by one officer after both neighbours said that their answers stand', async () => {
+  test('one officer approves a ready case (V-0) after both peer services confirm that the review and support are valid', async () => {
     const file = await intake.given();
     const response = await intake.act('olga.officer', file, 'decision', APPROVE);
     expect(response.body).toMatchObject({
@@ -56,7 +56,7 @@ describe('approval', () => {
     expect(intake.partner.neighbour.questions).toEqual([
       expect.objectContaining({ caseRef: file.caseRef, recordedAt, confirmationIds: [file.confirmationId] }),
     ]);
-    expect(await intake.heard(intake.partner, ReturnApproved, file)).toMatchObject({
+    expect(await intake.lastMessage(intake.partner, ReturnApproved, file)).toMatchObject({
       revision: 1,
       level: 'standard',
       authority: 'authority-north',
@@ -67,7 +67,7 @@ describe('approval', () => {
     expect(audited.rows).toContainEqual({ action: 'return.decide', actor: expect.stringMatching(/\|olga\.officer$/) });
   });
 
-  test('a case that is not cleared is refused with every obstacle and its code, and nobody is asked anything', async () => {
+  test('an uncleared case is rejected with every blocking condition, and no peer service is asked', async () => {
     const file = await intake.given({
       confirmed: ['SV-01'],
       safeguards: safeguards({
@@ -94,24 +94,27 @@ describe('approval', () => {
   test.each([
     ['country-risk', ['country-risk']],
     ['reintegration-partner', ['reintegration-partner']],
-  ] as const)('no approval while %s cannot say that its answer still stands; operators learn of it (AL-06)', async (service, services) => {
-    const file = await intake.given();
-    (service === 'country-risk' ? intake.countryRisk : intake.partner).neighbour.answer = 'fails';
-    const { status, body } = await intake.act('olga.officer', file, 'decision', APPROVE);
-    expect(status).toBe(503);
-    expect(body).toMatchObject({ type: '/problems/standing-unknown', services });
-    expect(await intake.count('decision', file)).toBe(0);
-    expect(await intake.alert('AL-06', file)).toMatchObject({ severity: 'warning', reasons: ['G-10', service] });
-  });
+  ] as const)(
+    'no approval is given while %s cannot answer the freshness check, and operators are alerted (AL-06)',
+    async (service, services) => {
+      const file = await intake.given();
+      (service === 'country-risk' ? intake.countryRisk : intake.partner).neighbour.answer = 'fails';
+      const { status, body } = await intake.act('olga.officer', file, 'decision', APPROVE);
+      expect(status).toBe(503);
+      expect(body).toMatchObject({ type: '/problems/standing-unknown', services });
+      expect(await intake.count('decision', file)).toBe(0);
+      expect(await intake.alert('AL-06', file)).toMatchObject({ severity: 'warning', reasons: ['G-10', service] });
+    },
+  );
 
-  test('silence of both is named as silence of both, within the deadline', async () => {
+  test('if neither peer service responds, the error names both and arrives within the deadline', async () => {
     const file = await intake.given();
-    for (const { neighbour } of [intake.countryRisk, intake.partner]) neighbour.answer = 'silence';
+    for (const { neighbour: peer } of [intake.countryRisk, intake.partner]) peer.answer = 'silence';
     const { status, body } = await intake.act('olga.officer', file, 'decision', APPROVE);
     expect([status, body.services]).toEqual([503, ['country-risk', 'reintegration-partner']]);
   });
 
-  test('G-10: a no from a neighbour is an obstacle that says who and why', async () => {
+  test('a failed freshness check is a blocking condition that names the service and reasons (G-10)', async () => {
     const file = await intake.given();
     intake.countryRisk.neighbour.answer = { stands: false, reasons: ['profile-changed'] };
     const { status, body } = await intake.act('olga.officer', file, 'decision', APPROVE);
@@ -120,7 +123,7 @@ describe('approval', () => {
     expect(await intake.stateOf(file)).toBe('under-review');
   });
 
-  test('an approval answers every open advisory safeguard and, from elevated on, every factor counted', async () => {
+  test('an approval must address every open advisory safeguard and, from level elevated up, every counted factor', async () => {
     const file = await intake.given({
       level: 'elevated',
       factors: ['RF-19', 'RF-21?'],
@@ -135,8 +138,8 @@ describe('approval', () => {
   });
 });
 
-describe('who and when', () => {
-  test('a stale revision is 412, none 428, nonsense 400, short reasons 422', async () => {
+describe('who may decide, and when', () => {
+  test('returns 412 for a stale revision, 428 for a missing one, 400 for a malformed one and 422 for short reasons', async () => {
     const file = await intake.given();
     const stale = await intake.act('olga.officer', file, 'decision', APPROVE, { revision: 7 });
     expect([stale.status, stale.body.type, stale.body.revision]).toEqual([412, '/problems/revision-changed', 1]);
@@ -147,7 +150,7 @@ describe('who and when', () => {
     expect(await intake.count('decision', file)).toBe(0);
   });
 
-  test('for another organisation the case is not there; monitor, representative and machine do not decide', async () => {
+  test('another organisation gets 404, and monitors, representatives and machine accounts cannot decide', async () => {
     const file = await intake.given();
     const status = async (user: Parameters<ActingIntake['act']>[0]) => (await intake.act(user, file, 'decision', APPROVE)).status;
     expect(await status('oskar.officer')).toBe(404);
@@ -164,13 +167,13 @@ describe('who and when', () => {
     expect(await intake.count('act', file, `kind = 'approve'`)).toBe(0);
   });
 
-  test('separation of duties: whoever issued the assessment (EV-01) or the senior note (EV-34) does not decide', async () => {
+  test('the issuer of the risk assessment (EV-01) or the senior note (EV-34) cannot decide', async () => {
     for (const kind of ['EV-01', 'EV-34']) {
       const file = await intake.given();
       const [issuer] = intake.issuer.issuers;
       await intake.outside.query(
-        `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id)
-         VALUES ($1, $2, 1, $3, 'favourable', 'issued', 'assessor', $4, guard_now()::date, $5)`,
+        `INSERT INTO evidence (is_written, return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, act_id)
+         VALUES (true, $1, $2, 1, $3, 'favourable', 'issued', 'assessor', $4, guard_now()::date, $5)`,
         [file.returnId, randomUUID(), kind, `${issuer!.issuer}|omar.officer`, await act(intake.acts, file.returnId, 'add-evidence')],
       );
       const refused = await intake.act('omar.officer', file, 'decision', APPROVE);
@@ -182,11 +185,11 @@ describe('who and when', () => {
   test.each([
     ['favourable', { approved: true }],
     ['adverse', { refusals: ['freer-decides'] }],
-  ])('an expired senior note bars its author, who takes it back: %s, then %j', async (outcome, then) => {
+  ])('an expired senior note bars its author; after they retract one that is %s, the decision returns %j', async (outcome, then) => {
     const [file, note] = [await intake.given(), randomUUID()];
     await intake.outside.query(
-      `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, valid_until, act_id)
-       VALUES ($1, $2, 1, 'EV-34', $3, 'issued', 'senior-officer', $4, guard_now()::date - 9, guard_now()::date - 2, $5)`,
+      `INSERT INTO evidence (is_written, return_id, evidence_id, revision, kind, outcome, basis, issuer_role, issuer_user, valid_from, valid_until, act_id)
+       VALUES (true, $1, $2, 1, 'EV-34', $3, 'issued', 'senior-officer', $4, guard_now()::date - 9, guard_now()::date - 2, $5)`,
       [
         file.returnId,
         note,
@@ -200,11 +203,11 @@ describe('who and when', () => {
       revision: 2,
     });
     await addReview(intake.projections, file, { version: 2, revision: 2 });
-    await addRequest(intake.projections, file.returnId, 2, EIGHT);
+    await addRequest(intake.projections, file.returnId, 2, BASELINE_SERVICES);
     expect((await intake.act('sara.senior', file, 'decision', APPROVE, { revision: 2 })).body).toMatchObject(then);
   });
 
-  test('a draft is not decided', async () => {
+  test('a draft cannot be decided', async () => {
     const [returnId, caseRef] = [randomUUID(), randomUUID()];
     await intake.acts.query(
       `INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at)
@@ -215,11 +218,11 @@ describe('who and when', () => {
   });
 });
 
-describe('T-09', () => {
+describe('the cooling-off period (T-09)', () => {
   const turnOf = async ({ caseRef }: { caseRef: string }): Promise<unknown> =>
     (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body.turn;
 
-  test('who took a consent back is not returned by force for thirty days, and then only by a revision', async () => {
+  test('after consent is withdrawn, a forced return is blocked for thirty days and then needs a revision', async () => {
     const file = await intake.given();
     await intake.outside.query(`UPDATE return_revision SET facts = facts || '{"consentStatus": "given"}' WHERE return_id = $1`, [
       file.returnId,
@@ -227,7 +230,7 @@ describe('T-09', () => {
     await revise(intake.acts, file.returnId, 2, { ownWish: false });
     await intake.outside.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
     await addReview(intake.projections, file, { version: 2, revision: 2 });
-    await addRequest(intake.projections, file.returnId, 2, EIGHT);
+    await addRequest(intake.projections, file.returnId, 2, BASELINE_SERVICES);
     const { status, body } = await intake.act('olga.officer', file, 'decision', APPROVE, { revision: 2 });
     expect([status, codesOf(body)]).toEqual([409, ['T-09']]);
     await intake.outside.query(`UPDATE planned_return SET state = 'ready-for-decision', state_reasons = '{}' WHERE return_id = $1`, [
@@ -235,10 +238,15 @@ describe('T-09', () => {
     ]);
     const listed = async (): Promise<unknown> => (await intake.get('olga.officer', `/api/returns?q=${file.caseRef}`)).body.items[0].reasons;
     expect([await turnOf(file), await listed()]).toMatchObject([{ about: 'consent', codes: ['T-09'] }, ['T-09']]);
+    const shown = [
+      (await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body,
+      ...(await intake.get('olga.officer', `/api/returns?q=${file.caseRef}`)).body.items,
+    ];
+    expect(shown.map(({ stage }) => stage)).toEqual(['cooling-off', 'cooling-off']);
     expect((await intake.act('olga.officer', file, 'decision', REFUSE, { revision: 2 })).body).toMatchObject({ state: 'refused' });
   });
 
-  test('a consent that became a refusal by a paper starts it as well, and the database says so too', async () => {
+  test('evidence that turns consent into a refusal also starts the period, which the database enforces', async () => {
     const file = await intake.given();
     const facts = (revision: number, consentStatus: string) =>
       intake.outside.query(`UPDATE return_revision SET facts = facts || $3 WHERE return_id = $1 AND revision = $2`, [
@@ -252,7 +260,7 @@ describe('T-09', () => {
     await facts(3, 'refused');
     await intake.outside.query('UPDATE planned_return SET revision = 3 WHERE return_id = $1', [file.returnId]);
     const reviewId = await addReview(intake.projections, file, { version: 2, revision: 3 });
-    await addRequest(intake.projections, file.returnId, 3, EIGHT);
+    await addRequest(intake.projections, file.returnId, 3, BASELINE_SERVICES);
     const { status, body } = await intake.act('olga.officer', file, 'decision', APPROVE, { revision: 3 });
     expect([status, codesOf(body)]).toEqual([409, ['T-09']]);
     const actId = await act(intake.acts, file.returnId, 'approve');
@@ -264,7 +272,7 @@ describe('T-09', () => {
     await expect(signed).rejects.toMatchObject({ constraint: 'decision_cleared', message: expect.stringContaining('T-09') });
   });
 
-  test('who takes a consent to an enforced return back halts it, also where the facts cannot be changed', async () => {
+  test('withdrawing consent to a forced return suspends the return, even if the facts cannot be changed', async () => {
     const file = await intake.given({ ownWish: false });
     const personRef = await addPerson(intake.acts, file);
     await intake.outside.query(`UPDATE return_revision SET facts = facts || $2 WHERE return_id = $1`, [
@@ -279,7 +287,7 @@ describe('T-09', () => {
   });
 });
 
-describe('a no always stands', () => {
+describe('a consent refusal is always recorded', () => {
   const REMOVED = { by: 'person', knownThrough: 'person', account: 'Left alone.' };
 
   async function approved(facts: object = {}) {
@@ -287,19 +295,20 @@ describe('a no always stands', () => {
     const personRef = await addPerson(intake.acts, file);
     await intake.outside.query(`UPDATE return_revision SET facts = facts || $2 WHERE return_id = $1`, [file.returnId, facts]);
     expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
-    const no = (code: string) => intake.act('olga.officer', file, 'consents', { personRef, code, given: false, document: 'note 4' }, {});
-    return { file, no };
+    const refuseConsent = (code: string) =>
+      intake.act('olga.officer', file, 'consents', { personRef, code, given: false, document: 'note 4' }, {});
+    return { file, no: refuseConsent };
   }
 
   test.each([
     ['CN-02', 'shareWithPartner', 'yes', 'no'],
     ['CN-03', 'shareWithOriginAuthorities', 'yes', 'no'],
     ['CN-05', 'monitoringChoice', 'accepted', 'declined'],
-  ])('to %s without the key store: the return is judged anew', async (code, fact, before, after) => {
-    const { file, no } = await approved({ [fact]: before });
-    await intake.keys.whileAway(async () => {
-      expect((await no(code)).body).toMatchObject({ state: 'suspended', revision: 2 });
-      expect((await no(code)).body).toMatchObject({ revision: 2 });
+  ])('for %s without the key store, and the return is reviewed again', async (code, fact, before, after) => {
+    const { file, no: refuseConsent } = await approved({ [fact]: before });
+    await intake.keys.whileUnavailable(async () => {
+      expect((await refuseConsent(code)).body).toMatchObject({ state: 'suspended', revision: 2 });
+      expect((await refuseConsent(code)).body).toMatchObject({ revision: 2 });
     });
     await until(() => intake.partner.neighbour.of(ReturnRevised, file.caseRef).length > 0);
     expect(intake.partner.neighbour.of(ReturnRevised, file.caseRef)).toMatchObject([{ facts: { [fact]: after } }]);
@@ -307,26 +316,26 @@ describe('a no always stands', () => {
     expect((await intake.act('omar.officer', file, 'reconfirmation', SECOND, { revision: 2 })).status).toBe(409);
   });
 
-  test('to the return, on the way and without the key store: people are called, and the sender hears what is lost', async () => {
-    const { file, no } = await approved({ consentStatus: 'given' });
+  test('refusing the return in transit while the key store is down raises an alert and reports the text as lost', async () => {
+    const { file, no: refuseConsent } = await approved({ consentStatus: 'given' });
     await intake.act('olga.officer', file, 'departure-outside', REMOVED, {});
-    await intake.keys.whileAway(async () => expect((await no('CN-01')).body.wordsLost).toBe(true));
+    await intake.keys.whileUnavailable(async () => expect((await refuseConsent('CN-01')).body.wordsLost).toBe(true));
     expect(await intake.alert('AL-36', file)).toMatchObject({ reasons: ['SG-23'] });
-    expect((await no('CN-07')).body.wordsLost).toBe(false);
+    expect((await refuseConsent('CN-07')).body.wordsLost).toBe(false);
   });
 
-  test('where older facts contradict each other', async () => {
-    const { no } = await approved({ shareWithPartner: 'yes', familyInvolved: 'no', traffickerRelation: 'family' });
-    expect((await no('CN-02')).body).toMatchObject({ state: 'suspended', revision: 2 });
+  test('even if older facts contradict each other', async () => {
+    const { no: refuseConsent } = await approved({ shareWithPartner: 'yes', familyInvolved: 'no', traffickerRelation: 'family' });
+    expect((await refuseConsent('CN-02')).body).toMatchObject({ state: 'suspended', revision: 2 });
   });
 
-  test('to the return, where the key store refuses its statements', async () => {
+  test('a refusal of the return is recorded even if the key store rejects SQL statements', async () => {
     const [said, checked] = [await approved(), await approved()];
     const store = new pg.Client({ connectionString: intake.keys.superUrl });
     await store.connect();
     await store.query('ALTER TABLE case_key RENAME TO away');
-    const look = { kind: 'consent', outcome: 'fails', document: 'note 4' };
-    const answers = [await said.no('CN-01'), await intake.act('olga.officer', checked.file, 'rechecks', look)];
+    const check = { kind: 'consent', outcome: 'fails', document: 'note 4' };
+    const answers = [await said.no('CN-01'), await intake.act('olga.officer', checked.file, 'rechecks', check)];
     await store.query('ALTER TABLE away RENAME TO case_key');
     await store.end();
     expect(answers.map(({ body }) => body.state)).toEqual(['suspended', 'suspended']);
@@ -334,7 +343,7 @@ describe('a no always stands', () => {
       expect((await intake.act('omar.officer', file, 'reconfirmation', SECOND)).text).toContain('SG-23');
   });
 
-  test('whatever revision was read, and a yes does not', async () => {
+  test('a refusal is accepted against a stale revision, but a favourable entry is not', async () => {
     const { file } = await approved();
     const stale = async (what: string, body: object) => (await intake.act('olga.officer', file, what, body, { revision: 7 })).body;
     const tracing = { service: FAMILY_TRACING, document: 'note 4' };
@@ -345,24 +354,24 @@ describe('a no always stands', () => {
   });
 });
 
-test('oversight lets nobody act: a monitor records no notification, no re-check and no withdrawal', async () => {
+test('a monitor cannot record a notification, a pre-departure check or a withdrawal', async () => {
   const file = await intake.given();
   await intake.act('olga.officer', file, 'decision', APPROVE);
-  // In the monitor's organisation there may be lawyers and counsellors: the case is theirs by invitation only.
+  // The monitor's organisation may have lawyers and counsellors, who get access only by invitation.
   for (const role of ['monitor', 'counsellor']) {
     const user: TestUser = { sub: 'milan', organisation: 'monitor-rapporteur', roles: [role] };
     const refused = role === 'monitor' ? 403 : 404;
-    const told = { told: ['person'], language: 'fr', understood: true, copyHandedOver: true };
-    expect((await intake.act(user, file, 'notified', told)).status).toBe(refused);
+    const notification = { told: ['person'], language: 'fr', understood: true, copyHandedOver: true };
+    expect((await intake.act(user, file, 'notified', notification)).status).toBe(refused);
     expect((await intake.act(user, file, 'rechecks', { kind: 'consent', outcome: 'holds' })).status).toBe(refused);
     expect((await intake.act(user, file, 'withdrawal', { by: 'person', reasons: 'The person wants to end it.' })).status).toBe(refused);
   }
 });
 
-describe('four eyes', () => {
+describe('two signatures', () => {
   const high: Given = { level: 'high' };
 
-  test('high: an officer and a different senior officer; the approval leaves with the second signature', async () => {
+  test('level high needs an officer and a different senior officer, and the approval is announced with the second signature', async () => {
     const file = await intake.given(high);
     const first = await intake.act('sonja.senior', file, 'decision', APPROVE);
     expect(first.body).toMatchObject({ state: 'ready-for-decision', approved: false, reasons: ['T-06'] });
@@ -374,7 +383,7 @@ describe('four eyes', () => {
     const same = await intake.act('sonja.senior', file, 'second-approval', SECOND);
     expect([same.status, same.body.type, same.body.refusals]).toEqual([403, '/problems/separation-of-duties', ['same-person']]);
     expect(intake.partner.neighbour.of(ReturnApproved, file.caseRef)).toEqual([]);
-    // Nor is she told that it is her turn, or that one more waits for her.
+    // The first signer's worklist does not show the case as their turn, or as awaiting their signature.
     const isTurnOf = async (user: Parameters<ActingIntake['get']>[0], among = ''): Promise<unknown> => {
       const { items } = (await intake.get(user, `/api/returns?state=ready-for-decision${among}`)).body;
       return (items as { caseRef: string; yourTurn: boolean }[]).find(({ caseRef }) => caseRef === file.caseRef)?.yourTurn;
@@ -391,7 +400,7 @@ describe('four eyes', () => {
     expect(await intake.count('decision', file)).toBe(2);
   });
 
-  test('no signature is given to an outcome or a proposal that was not read; a refusal waits for nothing', async () => {
+  test('a signature is rejected if the outcome or proposal changed since it was read, but a refusal is accepted', async () => {
     const file = await intake.given(high);
     const early = await intake.read('olga.officer', file);
     await addReview(intake.projections, file, { ...high, version: 2, digest: '7'.repeat(64) });
@@ -407,11 +416,11 @@ describe('four eyes', () => {
     expect((await intake.act('sara.senior', file, 'decision', { ...REFUSE, ...early })).body).toMatchObject({ state: 'refused' });
   });
 
-  test('sent back with a question, the signature counts no more; whoever proposes again answers, and all of it is on record', async () => {
+  test('a question voids the first signature, the next proposal must answer it, and the timeline shows both', async () => {
     const file = await intake.given(high);
-    const outlook = async (user: Parameters<ActingIntake['get']>[0]) =>
+    const preview = async (user: Parameters<ActingIntake['get']>[0]) =>
       (await intake.get(user, `/api/returns/${file.caseRef}/decision`)).body;
-    expect(await outlook('olga.officer')).toEqual({
+    expect(await preview('olga.officer')).toEqual({
       step: 'first',
       obstacles: [],
       toAnswer: [],
@@ -422,12 +431,12 @@ describe('four eyes', () => {
       unverifiedEvidence: [],
     });
     await intake.act('olga.officer', file, 'decision', APPROVE);
-    expect(await outlook('olga.officer')).toMatchObject({
+    expect(await preview('olga.officer')).toMatchObject({
       step: 'second',
       obstacles: [{ code: 'role-not-entitled' }, { code: 'same-person' }],
     });
-    expect(await outlook('sara.senior')).toMatchObject({ step: 'second', obstacles: [], first: { reasons: APPROVE.reasons } });
-    expect((await outlook('mona.monitor')).first.signedBy).toBeNull();
+    expect(await preview('sara.senior')).toMatchObject({ step: 'second', obstacles: [], first: { reasons: APPROVE.reasons } });
+    expect((await preview('mona.monitor')).first.signedBy).toBeNull();
 
     const QUESTION = { question: 'Who will meet her when the flight is late?' };
     expect((await intake.act('olga.officer', file, 'decision/question', QUESTION)).status).toBe(403);
@@ -436,18 +445,18 @@ describe('four eyes', () => {
       type: '/problems/no-first-approval',
     });
     expect((await intake.act('selim.senior', file, 'second-approval', SECOND)).status).toBe(409);
-    expect(await outlook('olga.officer')).toMatchObject({ step: 'first', toAnswer: ['question'], question: { text: QUESTION.question } });
+    expect(await preview('olga.officer')).toMatchObject({ step: 'first', toAnswer: ['question'], question: { text: QUESTION.question } });
 
     expect((await intake.act('omar.officer', file, 'decision', APPROVE)).status).toBe(422);
     const answers = [{ code: 'question', text: 'The duty desk of the partner waits all night.' }];
     expect((await intake.act('omar.officer', file, 'decision', { ...APPROVE, answers })).body).toMatchObject({ approved: false });
-    expect(await outlook('sara.senior')).toMatchObject({ question: null, first: { answers } });
+    expect(await preview('sara.senior')).toMatchObject({ question: null, first: { answers } });
     expect((await intake.act('sara.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
     const { entries } = (await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`)).body;
     expect(entries).toContainEqual(expect.objectContaining({ kind: 'approve', answers }));
   });
 
-  test('critical: two senior officers, an officer is not entitled to propose', async () => {
+  test('level critical needs two senior officers, and an officer cannot propose', async () => {
     const file = await intake.given({ level: 'critical' });
     const officer = await intake.act('olga.officer', file, 'decision', APPROVE);
     expect([officer.status, officer.body.type]).toEqual([403, '/problems/not-entitled']);
@@ -455,7 +464,7 @@ describe('four eyes', () => {
     expect((await intake.act('selim.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
   });
 
-  test('a child at standard level needs four eyes', async () => {
+  test('a child at standard level needs two signatures', async () => {
     const file = await intake.given({ child: true });
     expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({
       approved: false,
@@ -464,24 +473,24 @@ describe('four eyes', () => {
     expect((await intake.act('selim.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
   });
 
-  test('no second signature without a first, nor for another revision', async () => {
+  test('a second signature is rejected without a first, or for another revision', async () => {
     const file = await intake.given(high);
     expect((await intake.act('sara.senior', file, 'second-approval', SECOND)).body).toMatchObject({ type: '/problems/no-first-approval' });
     await intake.act('olga.officer', file, 'decision', APPROVE);
     expect((await intake.act('sara.senior', file, 'second-approval', SECOND, { revision: 2 })).status).toBe(412);
   });
 
-  test('an objection between the first and the second signature stops the second', async () => {
+  test('an objection lodged after the first signature blocks the second signature', async () => {
     const file = await intake.given(high);
     await intake.act('olga.officer', file, 'decision', APPROVE);
-    await intake.act('rita.representative', file, 'objections', OBJECTION); // not her case
+    await intake.act('rita.representative', file, 'objections', OBJECTION); // The representative has no access to this case.
     expect((await intake.act('mona.monitor', file, 'objections', OBJECTION)).body).toMatchObject({ state: 'blocked', reasons: ['G-07'] });
     const second = await intake.act('sara.senior', file, 'second-approval', SECOND);
     expect([second.status, codesOf(second.body)]).toEqual([409, ['G-07']]);
     expect(await intake.count('approval', file)).toBe(0);
   });
 
-  test('the first signature speaks of an outcome: when the review changes it, it is proposed again', async () => {
+  test('if a review changes the outcome after the first signature, the approval must be proposed again', async () => {
     const file = await intake.given(high);
     await intake.act('olga.officer', file, 'decision', APPROVE);
     await addReview(intake.projections, file, { level: 'high', version: 2, digest: 'e'.repeat(64) });
@@ -510,7 +519,7 @@ describe('refusal', () => {
     expect(intake.countryRisk.neighbour.questions).toEqual([]);
   });
 
-  test('can refer the person for protection, which alerts those who seek it and stays on record', async () => {
+  test('can refer the person for protection, which raises an alert and is recorded', async () => {
     const file = await intake.given();
     const approval = await intake.act('olga.officer', file, 'decision', { ...APPROVE, referForProtection: true });
     expect([approval.status, approval.body.errors]).toEqual([422, [expect.objectContaining({ pointer: '#/referForProtection' })]]);
@@ -529,36 +538,36 @@ describe('refusal', () => {
     await notify('representative');
     expect(await listedStep()).toBe('notify');
     await notify('person');
-    expect(await listedStep()).toBe('none');
+    expect(await listedStep()).toBe('protection');
   });
 
-  test('ends an approval, and a later revision opens the case again without it', async () => {
+  test('ends an approval, and a later revision reopens the case without restoring the approval', async () => {
     const file = await intake.given();
     await intake.act('olga.officer', file, 'decision', APPROVE);
     expect((await intake.act('omar.officer', file, 'decision', REFUSE)).body).toMatchObject({ state: 'refused' });
-    await becomes(intake.acts, { user: `${intake.issuer.issuers[0]!.issuer}|olga.officer` });
+    await actAs(intake.acts, { user: `${intake.issuer.issuers[0]!.issuer}|olga.officer` });
     await revise(intake.acts, file.returnId, 2);
     await intake.outside.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
     const again = await intake.act('omar.officer', file, 'decision', APPROVE, { revision: 2 });
     expect([again.status, codesOf(again.body)]).toEqual([409, expect.arrayContaining(['G-02'])]);
     await addReview(intake.projections, file, { version: 2, revision: 2 });
-    await addRequest(intake.projections, file.returnId, 2, EIGHT);
-    // Nor by one person alone: who re-opened what somebody else refused does not approve it.
+    await addRequest(intake.projections, file.returnId, 2, BASELINE_SERVICES);
+    // The user who reopened another officer's refusal cannot approve the return.
     const alone = await intake.act('olga.officer', file, 'decision', APPROVE, { revision: 2 });
     expect([alone.status, alone.body.refusals]).toEqual([403, ['freer-decides']]);
     expect((await intake.act('omar.officer', file, 'decision', APPROVE, { revision: 2 })).body).toMatchObject({ approved: false });
   });
 
-  test('is not undone by a paper and one re-confirmation: the case is decided anew', async () => {
+  test('can be reversed only by a new decision, not by new evidence and a reconfirmation', async () => {
     const file = await intake.given({ level: 'high' });
     await intake.act('olga.officer', file, 'decision', APPROVE);
     expect((await intake.act('sara.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
     expect((await intake.act('sara.senior', file, 'decision', REFUSE)).body).toMatchObject({ state: 'refused' });
-    await becomes(intake.acts, OLGA);
+    await actAs(intake.acts, OLGA);
     await revise(intake.acts, file.returnId, 2, { additive: true });
     await intake.outside.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
     await addReview(intake.projections, file, { level: 'high', version: 2, revision: 2 });
-    await addRequest(intake.projections, file.returnId, 2, EIGHT);
+    await addRequest(intake.projections, file.returnId, 2, BASELINE_SERVICES);
     const again = await intake.act('selim.senior', file, 'reconfirmation', SECOND, { revision: 2 });
     expect([again.status, codesOf(again.body)]).toEqual([409, ['refused-since-decision']]);
     expect((await intake.act('omar.officer', file, 'decision', APPROVE, { revision: 2 })).body).toMatchObject({ approved: false });
@@ -566,36 +575,36 @@ describe('refusal', () => {
   });
 });
 
-describe('a no is not shed', () => {
+describe('a refusal or question cannot be bypassed', () => {
   const REVISED = { revision: 2 };
-  const GIVEN_UP = { by: 'authority', reasons: 'The plan is given up and made anew.' };
+  const WITHDRAWAL = { by: 'authority', reasons: 'The plan is given up and made anew.' };
   let token = 200;
   async function reopened(file: CaseFile) {
     const refusal: string = (await intake.act('sara.senior', file, 'decision', REFUSE)).body.actId;
-    await becomes(intake.acts, OLGA);
+    await actAs(intake.acts, OLGA);
     await revise(intake.acts, file.returnId, 2, { additive: true });
     await intake.outside.query(`UPDATE planned_return SET revision = 2, state = 'under-review' WHERE return_id = $1`, [file.returnId]);
     const reviewId = await addReview(intake.projections, file, { version: 2, revision: 2 });
-    await addRequest(intake.projections, file.returnId, 2, EIGHT);
+    await addRequest(intake.projections, file.returnId, 2, BASELINE_SERVICES);
     return { ...file, reviewId, refusal };
   }
   const read = async (file: CaseFile, path = '') => (await intake.get('omar.officer', `/api/returns/${file.caseRef}${path}`)).body;
   const propose = async (file: CaseFile) => (await intake.act('omar.officer', file, 'decision', APPROVE, REVISED)).body;
   const retract = (file: CaseFile, actId: string) =>
     intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS }, {});
-  async function takenBack(file: CaseFile): Promise<CaseFile> {
+  async function refuseAndRetract(file: CaseFile): Promise<CaseFile> {
     await retract(file, (await intake.act('sara.senior', file, 'decision', REFUSE)).body.actId);
     return file;
   }
   async function registeredAgain(file: CaseFile, revision: number): Promise<CaseFile> {
     await addPerson(intake.acts, file, (token += 1));
-    expect((await intake.act('olga.officer', file, 'withdrawal', GIVEN_UP, { revision })).status).toBe(200);
+    expect((await intake.act('olga.officer', file, 'withdrawal', WITHDRAWAL, { revision })).status).toBe(200);
     const next = await intake.given();
     await addPerson(intake.acts, next, token);
     return next;
   }
 
-  test('by a revision: the refusal is shown, a senior officer signs too, and monitors are told', async () => {
+  test('after a revision, the refusal is shown, a senior officer must also sign, and monitors are alerted', async () => {
     const file = await reopened(await intake.given());
     expect(await propose(file)).toMatchObject({ approved: false });
     expect(await read(file, '/decision')).toMatchObject({ step: 'second', refusals: [{ reasons: REFUSE.reasons }] });
@@ -604,8 +613,8 @@ describe('a no is not shed', () => {
     expect((await read(await registeredAgain(file, 2))).halts).toEqual([]);
   });
 
-  test('by taking it back: that is shown, another person signs too, and monitors are told', async () => {
-    const file = await takenBack(await intake.given());
+  test('a retracted refusal is still shown, another officer must also sign, and monitors are alerted', async () => {
+    const file = await refuseAndRetract(await intake.given());
     expect(await intake.alert('AL-37', file)).toMatchObject({ reasons: ['refusal-retracted'] });
     await expect(approve(intake.acts, file, [SARA], { attempt: 2 })).rejects.toThrow('G-01');
     expect((await intake.act('omar.officer', file, 'decision', APPROVE)).body).toMatchObject({ approved: false });
@@ -616,17 +625,17 @@ describe('a no is not shed', () => {
     expect((await intake.act('sara.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
   });
 
-  test('by taking it back and confirming the approval from before', async () => {
+  test('the earlier approval cannot be reconfirmed after the refusal is retracted', async () => {
     const file = await intake.given({ level: 'high' });
     await approve(intake.acts, file, [OMAR, SARA]);
-    await takenBack(file);
+    await refuseAndRetract(file);
     expect(codesOf((await intake.act('sara.senior', file, 'reconfirmation', SECOND)).body)).toEqual(['refused-since-decision']);
     expect((await intake.outside.query('SELECT is_refused_since($1, 1, 1) AS is', [file.returnId])).rows).toEqual([{ is: true }]);
     await intake.act('omar.officer', file, 'decision', APPROVE);
     expect((await intake.act('sara.senior', file, 'second-approval', SECOND)).body).toMatchObject({ state: 'approved' });
   });
 
-  test('nor a question with the key of its words: it is still answered', async () => {
+  test('a question must still be answered after the key to its text is lost', async () => {
     const file = await intake.given({ level: 'high' });
     await intake.act('olga.officer', file, 'decision', APPROVE);
     const { body } = await intake.act('sara.senior', file, 'decision/question', { question: 'Who will meet her when the flight is late?' });
@@ -635,19 +644,19 @@ describe('a no is not shed', () => {
     expect(await read(file, '/decision')).toMatchObject({ toAnswer: ['question'], question: { text: null, unreadable: true } });
   });
 
-  test('with the key of its reasons, and the case can still be decided', async () => {
+  test('a refusal is still shown after the key to its reasons is lost, and the case can still be decided', async () => {
     const file = await reopened(await intake.given());
     await intake.outside.query(`UPDATE act SET sealed = sealed || 'x' WHERE act_id = $1`, [file.refusal]);
     expect(await read(file, '/decision')).toMatchObject({ step: 'first', refusals: [{ reasons: null, unreadable: true }] });
   });
 
-  test('in her letter, which does not go back to the approval from before', async () => {
+  test('the person’s letter does not revert to the earlier approval', async () => {
     const file = await intake.given();
     await intake.act('olga.officer', file, 'decision', APPROVE);
     expect(await read(await reopened(file), '/letter?purpose=safeguard-review')).toMatchObject({ type: '/problems/nothing-to-tell' });
   });
 
-  test.each(['half', 'retracted'])('by a %s approval and a new file', async (how) => {
+  test.each(['half', 'retracted'])('by a %s approval and a new case', async (how) => {
     const file = await reopened(await intake.given());
     const { actId } = await propose(file);
     if (how === 'retracted') {
@@ -660,7 +669,7 @@ describe('a no is not shed', () => {
   test.each([
     [false, ['same-person']],
     [true, []],
-  ])('nor a question by a new file (a senior officer signed its answer: %s)', async (isSigned, halts) => {
+  ])('by a new case after a question, unless a senior officer signed its answer (signed: %s)', async (isSigned, halts) => {
     const file = await intake.given({ level: 'high' });
     await intake.act('olga.officer', file, 'decision', APPROVE);
     await intake.act('sara.senior', file, 'decision/question', { question: 'Who will meet her when the flight is late?' });
@@ -670,7 +679,7 @@ describe('a no is not shed', () => {
   });
 });
 
-describe('her word on a refused return', () => {
+describe('the person’s statement on a refused return', () => {
   async function refused() {
     const facts = { returnBasis: 'voluntary', consentStatus: 'given', shareWithPartner: 'yes' };
     const { body: file } = await intake.post('olga.officer', '/api/returns', { facts, persons: [{ ageBand: '21-29' }] });
@@ -679,62 +688,62 @@ describe('her word on a refused return', () => {
     const send = async (user: DemoUserName, what: string, body: object) =>
       (await intake.send(what === '' ? 'patch' : 'post', user, `${path}${what}`, body, { revision: (await read()).revision })).body;
     const { actId } = await send('sara.senior', '/decision', REFUSE);
-    const says = (code: string, given = false) =>
+    const recordConsent = (code: string, given = false) =>
       send('olga.officer', '/consents', { ...SIGNED, personRef: file.persons[0].personRef, code, given });
     const guard = async (sql: string) =>
       (await intake.outside.query(`SELECT ${sql} AS is FROM planned_return WHERE case_ref = $1`, [file.caseRef])).rows[0].is;
-    return { file, actId, read, send, says, guard };
+    return { file, actId, read, send, says: recordConsent, guard };
   }
 
-  test('changes the facts for everybody and leaves it refused, with or without keys', async () => {
-    const { file, read, send, says, guard } = await refused();
-    await intake.keys.whileAway(async () => {
-      const no = { personRef: file.persons[0].personRef, code: 'CN-02', given: false };
-      expect((await intake.act('olga.officer', file, 'consents', no)).body).toMatchObject({ state: 'refused', revision: 2 });
+  test('changes the facts and leaves the return refused, with or without the key store', async () => {
+    const { file, read, send, says: recordConsent, guard } = await refused();
+    await intake.keys.whileUnavailable(async () => {
+      const refuseConsent = { personRef: file.persons[0].personRef, code: 'CN-02', given: false };
+      expect((await intake.act('olga.officer', file, 'consents', refuseConsent)).body).toMatchObject({ state: 'refused', revision: 2 });
     });
-    expect(await intake.heard(intake.partner, ReturnRevised, file)).toMatchObject({
+    expect(await intake.lastMessage(intake.partner, ReturnRevised, file)).toMatchObject({
       refusedRevision: 1,
       facts: { shareWithPartner: 'no' },
     });
-    expect(await says('CN-05', true)).toMatchObject({ state: 'refused', revision: 3 });
-    expect(await says('CN-01')).toMatchObject({ state: 'refused', revision: 4 });
+    expect(await recordConsent('CN-05', true)).toMatchObject({ state: 'refused', revision: 3 });
+    expect(await recordConsent('CN-01')).toMatchObject({ state: 'refused', revision: 4 });
     expect(await guard('is_ended(return_id)')).toBe(true);
     expect(await read('/letter?purpose=safeguard-review')).toMatchObject({ outcome: 'refused' });
-    const told = { told: ['person'], language: 'sq', understood: true, copyHandedOver: true };
-    expect(await send('olga.officer', '/notified', told)).toMatchObject({ state: 'refused' });
+    const notification = { told: ['person'], language: 'sq', understood: true, copyHandedOver: true };
+    expect(await send('olga.officer', '/notified', notification)).toMatchObject({ state: 'refused' });
     await send('olga.officer', '/departure-outside', { by: 'police', knownThrough: 'carrier', account: 'Put on the plane.' });
     expect(await read()).toMatchObject({ state: 'departed-outside', facts: { shareWithPartner: 'no', consentStatus: 'withdrawn' } });
   });
 
-  test('also as a fact; whoever changes more opens it, and does not sign', async () => {
+  test('leaves the return refused when entered as a fact; a user who changes other facts reopens it and cannot sign', async () => {
     const { file, read, send, guard } = await refused();
     const facts = { returnBasis: 'voluntary', consentStatus: 'withdrawn' };
     expect(await send('olga.officer', '', { facts })).toMatchObject({ state: 'refused', revision: 2 });
-    expect(await intake.heard(intake.partner, ReturnRevised, file)).toMatchObject({ refusedRevision: 1 });
+    expect(await intake.lastMessage(intake.partner, ReturnRevised, file)).toMatchObject({ refusedRevision: 1 });
     expect(await send('omar.officer', '', { facts: { shareWithPartner: 'no', detained: 'yes' } })).toMatchObject({ state: 'under-review' });
     expect(await guard(`conflicting_accounts(return_id, 3, 1, 'first')`)).toEqual([expect.stringContaining('omar')]);
     expect(codesOf(await read('/decision'))).not.toContain('freer-decides');
   });
 
-  test('also where her counsellor repeats a no that is on file', async () => {
+  test('leaves the return refused when the counsellor repeats a recorded consent refusal', async () => {
     const { send } = await refused();
     await intake.get('konrad.counsellor', '/api/returns');
     await send('olga.officer', '/access', { userId: `${intake.issuer.issuers[0]!.issuer}|konrad.counsellor`, role: 'counsellor' });
-    const no = { facts: { shareWithPartner: 'no' } };
-    await send('olga.officer', '', no);
-    expect(await send('konrad.counsellor', '', no)).toMatchObject({ state: 'refused', revision: 3 });
+    const refuseConsent = { facts: { shareWithPartner: 'no' } };
+    await send('olga.officer', '', refuseConsent);
+    expect(await send('konrad.counsellor', '', refuseConsent)).toMatchObject({ state: 'refused', revision: 3 });
   });
 
-  test('holds when the refusal is taken back', async () => {
-    const { actId, read, send, says } = await refused();
-    await says('CN-02');
+  test('still applies after the refusal of the return is retracted', async () => {
+    const { actId, read, send, says: recordConsent } = await refused();
+    await recordConsent('CN-02');
     await send('sara.senior', '/retraction', { actId, reason: 'wrong-case', explanation: REASONS });
     expect(await read()).toMatchObject({ state: 'under-review', facts: { shareWithPartner: 'no' } });
   });
 });
 
-describe('at the same moment', () => {
-  test('a double click decides once and answers alike; another body under the same key is refused', async () => {
+describe('concurrent requests', () => {
+  test('a double click records one decision and gets the same response, and a different body with that key is rejected', async () => {
     const file = await intake.given();
     const key = randomUUID();
     const clicks = await Promise.all(
@@ -747,14 +756,14 @@ describe('at the same moment', () => {
     expect([other.status, other.body.type]).toEqual([409, '/problems/idempotency-key-reused']);
   });
 
-  test('two officers sign once', async () => {
+  test('two officers who approve at once create one approval', async () => {
     const file = await intake.given();
     const both = await Promise.all((['olga.officer', 'omar.officer'] as const).map((user) => intake.act(user, file, 'decision', APPROVE)));
     expect(both.map(({ status }) => status).sort()).toEqual([200, 409]);
     expect(await intake.count('approval', file)).toBe(1);
   });
 
-  test('what commits while the neighbours answer is seen under the lock', async () => {
+  test('a change that commits during the freshness check is detected under the case lock', async () => {
     const between = async (change: (file: CaseFile) => Promise<unknown>, given: Given = {}) => {
       const file = await intake.given(given);
       intake.partner.neighbour.meanwhile = async () => {
@@ -792,7 +801,7 @@ describe('at the same moment', () => {
     ).toEqual([409, '/problems/not-decidable', undefined]);
   });
 
-  test('whatever wins the race, no approval stands beside an objection, a stop or lost support', async () => {
+  test('whichever request wins the race, no approval remains valid after an objection, a stop or a loss of support', async () => {
     const rivals: ((file: CaseFile) => Promise<unknown>)[] = [
       (file: CaseFile) => intake.act('mona.monitor', file, 'objections', OBJECTION),
       (file: CaseFile) => intake.act('milan.monitor', file, 'stop', { reasons: 'Wait.' }),
@@ -807,12 +816,12 @@ describe('at the same moment', () => {
       ]);
       expect([200, 409]).toContain(decision.status);
       expect(await intake.stateOf(file)).not.toBe('approved');
-      const standing = await intake.count(
+      const activeApprovals = await intake.count(
         'approval',
         file,
         'NOT EXISTS (SELECT FROM approval_suspension s WHERE s.approval_id = approval.approval_id)',
       );
-      expect(standing).toBe(0);
+      expect(activeApprovals).toBe(0);
     }
   });
 });

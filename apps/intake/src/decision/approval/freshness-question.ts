@@ -5,27 +5,27 @@ import { declinedAfterCounselling } from '../../case/projections/support/support
 export interface FreshnessQuestion {
   readonly caseRef: string;
   readonly revision: number;
-  /** Of that revision, as its facts were announced. */
+  /** When that revision was recorded, as announced with its facts. */
   readonly recordedAt: string;
   readonly reviewId: string;
   /** Sorted. */
   readonly confirmationIds: readonly string[];
-  /** Services that need no confirmation; sorted. */
+  /** The services that the person declined, which need no confirmation. Sorted. */
   readonly declined: readonly ServiceCode[];
 }
 
 /**
- * What the freshness handshake asks about: the review in hand, and every confirmation that stands for something this revision
- * requires. null: there is no review to ask about.
+ * Builds the freshness check's question: the current review, and every confirmation of a service that this revision requires. Returns null
+ * if there is no review.
  */
-export function freshnessQuestion(standing: CaseSnapshot): FreshnessQuestion | null {
-  const { caseRef, revision, current, review, supportRequest, confirmations } = standing;
+export function freshnessQuestion(snapshot: CaseSnapshot): FreshnessQuestion | null {
+  const { caseRef, revision, current, review, supportRequest, confirmations } = snapshot;
   if (current === null || review === null) return null;
   const required = supportRequest?.services ?? [];
   const confirmationIds = confirmations
     .filter(({ services }) => services.some((service) => required.includes(service)))
     .map(({ confirmationId }) => confirmationId)
     .sort();
-  const declined = [...declinedAfterCounselling(standing)].sort();
+  const declined = [...declinedAfterCounselling(snapshot)].sort();
   return { caseRef, revision, recordedAt: current.recordedAt.toISOString(), reviewId: review.reviewId, confirmationIds, declined };
 }

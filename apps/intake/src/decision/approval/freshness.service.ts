@@ -13,36 +13,36 @@ import { Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import type { OfCase } from '../../case/act/case-act.service.js';
-import { raised } from '../../case/act/alert-messages.js';
+import type { CaseTarget } from '../../case/act/case-act.service.js';
+import { raisedAlert } from '../../case/act/alert-messages.js';
 import { AgeingService } from '../../registration/revision/ageing.service.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
-import { RelatedCasesService } from '../../registration/same-person/related-cases.service.js';
+import { RelatedCasesService } from '../../registration/linked-cases/related-cases.service.js';
 import { SupportService } from '../../case/projections/support/support.service.js';
-import { heardConditions } from './partner-conditions.queries.js';
+import { knownPartnerConditions } from './partner-conditions.queries.js';
 import { notCleared } from './not-cleared.service.js';
-import { isAbout, silentServices, standingObstacles } from './freshness.js';
-import type { Standing } from './freshness.js';
+import { isAbout, silentServices, freshnessObstacles } from './freshness.js';
+import type { FreshnessAnswers } from './freshness.js';
 import { freshnessQuestion } from './freshness-question.js';
 import type { FreshnessQuestion } from './freshness-question.js';
 
-/** Somebody waits at a screen; country-risk and reintegration-partner answer from one indexed read. */
+/** The timeout is short, because a user is waiting and each peer service needs only one indexed read. */
 const ANSWER_WITHIN_MS = 5_000;
 
-type Refuse<Found> = (tx: Tx, standing: CaseSnapshot, now: Date) => Promise<Found>;
+type Precheck<Found> = (tx: Tx, snapshot: CaseSnapshot, now: Date) => Promise<Found>;
 
-/** A case as it was read, and what reintegration-partner is told with the question. */
-interface Asked {
+/** A case snapshot, and the extra fields of the freshness request to reintegration-partner. */
+interface FreshnessRequest {
   readonly standing: CaseSnapshot;
   readonly found: Pick<SupportStandingQuestion, 'related' | 'heardConditions' | 'departing'>;
 }
 
-function required(heard: Standing | Problem): Standing {
-  if (heard instanceof Problem) throw heard;
-  return heard;
+function answersOrThrow(results: FreshnessAnswers | Problem): FreshnessAnswers {
+  if (results instanceof Problem) throw results;
+  return results;
 }
 
-/** The freshness handshake (G-10): before the transaction, so that no row stays locked while others think. */
+/** Runs the freshness check (G-10). It runs before the transaction, so that no row is locked while waiting for peer services. */
 @Injectable()
 export class FreshnessService {
   constructor(
@@ -56,68 +56,80 @@ export class FreshnessService {
   ) {}
 
   /**
-   * Live answers about the case as the caller read it, both yes. Refuses what `refuse` refuses without asking anybody;
-   * `standing-unknown` 503 names who did not answer, `not-cleared` 409 who said no.
+   * Asks both peer services whether the review and support are still valid. `precheck` runs first and may throw before any service is
+   * asked. Throws 503 `standing-unknown` if a service does not reply, or 409 `not-cleared` if a reply is negative.
    */
-  async ask(caller: Caller, of: OfCase, refuse: Refuse<unknown>): Promise<Standing> {
-    const { standing, now, found } = await this.cases.look(caller, of, async (tx, read, at) => {
-      await refuse(tx, read, at);
+  async ask(caller: Caller, of: CaseTarget, precheck: Precheck<unknown>): Promise<FreshnessAnswers> {
+    const {
+      standing: snapshot,
+      now,
+      found,
+    } = await this.cases.precheck(caller, of, async (tx, read, at) => {
+      await precheck(tx, read, at);
       return { related: await this.related.of(tx, read.caseRef), heardConditions: [], departing: false };
     });
-    return required(await this.hear(caller, { standing, found }, now));
+    return answersOrThrow(await this.checkFreshness(caller, { standing: snapshot, found }, now));
   }
 
   /**
-   * As `ask`, and about those of the family whom `refuse` names as leaving along (G-14): word that the review or support of one of them has
-   * fallen may be on its way, or a dead letter, and that one would be refused when the first is through the gate. `along`: who got both yes.
+   * Runs the freshness checks for a departure, including the family members that `precheck` names as also departing (G-14). A message that
+   * ends their review or support may be delayed or dead-lettered. Without this check, they would be stopped after the first member has
+   * boarded. `along` holds the results of the members who passed.
    */
   async askAtDeparture(
     caller: Caller,
-    of: OfCase,
-    refuse: Refuse<readonly CaseSnapshot[]>,
-  ): Promise<{ readonly own: Standing; readonly along: readonly Standing[] }> {
-    const { now, found } = await this.cases.look(caller, of, async (tx, read, at) => {
-      const others: Asked[] = [];
-      for (const other of await refuse(tx, read, at)) others.push(await this.leaving(tx, other, null));
-      return { others, own: await this.leaving(tx, read, read.partyId) };
+    of: CaseTarget,
+    precheck: Precheck<readonly CaseSnapshot[]>,
+  ): Promise<{ readonly own: FreshnessAnswers; readonly along: readonly FreshnessAnswers[] }> {
+    const { now, found } = await this.cases.precheck(caller, of, async (tx, read, at) => {
+      const others: FreshnessRequest[] = [];
+      for (const other of await precheck(tx, read, at)) others.push(await this.departureRequest(tx, other, null));
+      return { others, own: await this.departureRequest(tx, read, read.partyId) };
     });
-    // The others first: a question about one of them can pass on a bar, which ends a promise for this return too.
-    // All at once: a family has no largest size, and the gateway does not wait for slow answers one after the other.
-    const heard = await Promise.all(found.others.map((other) => this.hear(caller, other, now)));
-    const along = heard.flatMap((each) => (each instanceof Problem ? [] : [each]));
-    return { own: required(await this.hear(caller, found.own, now)), along };
+    // Checks the relatives' returns first, because their checks can report a bar that also ends this return's confirmation. The checks run
+    // in parallel, because a family can be large and the gateway would time out.
+    const results = await Promise.all(found.others.map((other) => this.checkFreshness(caller, other, now)));
+    const relativeAnswers = results.flatMap((each) => (each instanceof Problem ? [] : [each]));
+    return { own: answersOrThrow(await this.checkFreshness(caller, found.own, now)), along: relativeAnswers };
   }
 
-  private async leaving(tx: Tx, standing: CaseSnapshot, partyId: string | null): Promise<Asked> {
-    const heard = await heardConditions(tx, standing.returnId, partyId);
-    return { standing, found: { related: await this.related.of(tx, standing.caseRef), heardConditions: heard, departing: true } };
+  private async departureRequest(tx: Tx, snapshot: CaseSnapshot, partyId: string | null): Promise<FreshnessRequest> {
+    const results = await knownPartnerConditions(tx, snapshot.returnId, partyId);
+    return {
+      standing: snapshot,
+      found: { related: await this.related.of(tx, snapshot.caseRef), heardConditions: results, departing: true },
+    };
   }
 
-  /** Both yes, or the refusal that a no is. Silence is neither, and is thrown. */
-  private async hear(caller: Caller, { standing, found }: Asked, now: Date): Promise<Standing | Problem> {
-    const about = freshnessQuestion(standing);
-    if (about === null || !(await this.ageing.isUpToDate(standing))) return notCleared([{ code: 'G-02', guard: 'G-02' }]);
+  /** Returns both services' replies if they are positive, or a problem if either is negative. Throws if a service does not reply. */
+  private async checkFreshness(
+    caller: Caller,
+    { standing: snapshot, found }: FreshnessRequest,
+    now: Date,
+  ): Promise<FreshnessAnswers | Problem> {
+    const about = freshnessQuestion(snapshot);
+    if (about === null || !(await this.ageing.isUpToDate(snapshot))) return notCleared([{ code: 'G-02', guard: 'G-02' }]);
     const answers = await this.answers(about, found);
     const silent = silentServices(answers);
-    const obstacles = standingObstacles(answers);
+    const obstacles = freshnessObstacles(answers);
     if (silent.length + obstacles.length === 0) return { about, ...answers };
-    const said = obstacles.length > 0 ? 'no' : 'silent';
-    await this.tell(caller, standing, now, said, [...silent, ...obstacles.map(({ service }) => service)]);
+    const outcome = obstacles.length > 0 ? 'no' : 'silent';
+    await this.raiseAlert(caller, snapshot, now, outcome, [...silent, ...obstacles.map(({ service }) => service)]);
     if (obstacles.length > 0) return notCleared(obstacles);
     throw new Problem('standing-unknown', 503, 'The validity of the review and support cannot be verified at present. Try again later.', {
       services: silent,
     });
   }
 
-  /** Inside the transaction: the answers must be about what is on record now. */
-  requireAbout(live: Standing, standing: CaseSnapshot): void {
-    if (!isAbout(live, freshnessQuestion(standing))) throw notCleared([{ code: 'G-10', guard: 'G-10', reasons: ['changed-since-asked'] }]);
+  /** Checks inside the transaction that the peer services' replies concern the current state of the case. */
+  requireCurrent(live: FreshnessAnswers, snapshot: CaseSnapshot): void {
+    if (!isAbout(live, freshnessQuestion(snapshot))) throw notCleared([{ code: 'G-10', guard: 'G-10', reasons: ['changed-since-asked'] }]);
   }
 
   private async answers(
     { reviewId, confirmationIds, declined, ...revision }: FreshnessQuestion,
-    found: Asked['found'],
-  ): Promise<Pick<Standing, 'riskReview' | 'support'>> {
+    found: FreshnessRequest['found'],
+  ): Promise<Pick<FreshnessAnswers, 'riskReview' | 'support'>> {
     const { files, ...issuers } = await this.support.issuersFor(revision.caseRef, found.related ?? []);
     const [riskReview, support] = await Promise.all([
       this.answer(messageOf(RiskReviewStandingQuestion, { ...revision, reviewId }), StandingAnswer),
@@ -133,25 +145,36 @@ export class FreshnessService {
       ),
     ]);
     if (support === 'no-answer') return { riskReview, support };
-    const { partnersOut = [], lastOutAt, stands, reasons } = support;
-    // What that halts, the act finds on record and refuses as it refuses any halt.
-    for (const caseRef of files) await this.support.saidToBeOut(caseRef, partnersOut, lastOutAt);
-    await this.support.haltForDanger(revision.caseRef, found.related ?? [], support);
+    const { partnersOut, lastOutAt, stands, reasons } = support;
+    // Applies the reported exclusions. Any resulting holds are stored, so the action's usual check for holds rejects it.
+    for (const caseRef of files) await this.support.applyReportedExclusions(caseRef, partnersOut, lastOutAt);
+    await this.support.holdForDanger(revision.caseRef, found.related ?? [], support);
     return { riskReview, support: { stands, reasons } };
   }
 
-  private async answer<Said extends StandingAnswer>(question: object, said: new () => Said): Promise<Said | 'no-answer'> {
+  private async answer<Answer extends StandingAnswer>(question: object, outcome: new () => Answer): Promise<Answer | 'no-answer'> {
     try {
-      return await this.client.ask(question, said, { timeoutMs: ANSWER_WITHIN_MS });
+      return await this.client.ask(question, outcome, { timeoutMs: ANSWER_WITHIN_MS });
     } catch {
-      return 'no-answer'; // whatever went wrong, nobody said that it stands; the client counts and traces it
+      return 'no-answer'; // Any failure counts as no answer. The client records metrics and a trace.
     }
   }
 
-  /** AL-06: a refusal that no officer can mend is told to those who can: once a day for the same answers, however often it is tried. */
-  private async tell(caller: Caller, standing: CaseSnapshot, at: Date, said: 'no' | 'silent', services: readonly string[]): Promise<void> {
+  /**
+   * Alerts the users who can fix a failed freshness check (AL-06). The same result raises one alert a day, however often the check is
+   * retried.
+   */
+  private async raiseAlert(
+    caller: Caller,
+    snapshot: CaseSnapshot,
+    at: Date,
+    outcome: 'no' | 'silent',
+    services: readonly string[],
+  ): Promise<void> {
     await this.transactions.run(caller, (tx) =>
-      this.outbox.add(tx, [raised('AL-06', standing, { at, subject: `${dayOf(at)}.${said}`, reasons: ['G-10', ...new Set(services)] })]),
+      this.outbox.add(tx, [
+        raisedAlert('AL-06', snapshot, { at, subject: `${dayOf(at)}.${outcome}`, reasons: ['G-10', ...new Set(services)] }),
+      ]),
     );
   }
 }

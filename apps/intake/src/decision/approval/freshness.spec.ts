@@ -1,5 +1,5 @@
-import { isAbout, silentServices, standingObstacles } from './freshness.js';
-import type { Standing } from './freshness.js';
+import { isAbout, silentServices, freshnessObstacles } from './freshness.js';
+import type { FreshnessAnswers } from './freshness.js';
 
 const yes = { stands: true, reasons: [] };
 const about = {
@@ -10,23 +10,23 @@ const about = {
   confirmationIds: ['a', 'b'],
   declined: [],
 };
-const standing: Standing = { about, riskReview: yes, support: yes };
+const answers: FreshnessAnswers = { about, riskReview: yes, support: yes };
 
-test('G-10: silence is named by service and is no "no"', () => {
-  expect(silentServices(standing)).toEqual([]);
+test('a service that does not reply is reported by name, and does not count as a negative reply (G-10)', () => {
+  expect(silentServices(answers)).toEqual([]);
   expect(silentServices({ riskReview: 'no-answer', support: 'no-answer' })).toEqual(['country-risk', 'reintegration-partner']);
-  expect(standingObstacles({ ...standing, riskReview: 'no-answer' })).toEqual([]);
+  expect(freshnessObstacles({ ...answers, riskReview: 'no-answer' })).toEqual([]);
 });
 
-test('G-10: a "no" carries its reasons', () => {
-  expect(standingObstacles({ ...standing, support: { stands: false, reasons: ['lapsed'] } })).toEqual([
+test('a negative reply becomes a blocking condition that lists its reasons (G-10)', () => {
+  expect(freshnessObstacles({ ...answers, support: { stands: false, reasons: ['lapsed'] } })).toEqual([
     { code: 'G-10', guard: 'G-10', service: 'reintegration-partner', reasons: ['lapsed'] },
   ]);
 });
 
-test('G-10: answers about another revision, review or other confirmations than those on record count for nothing', () => {
-  expect(isAbout(standing, about)).toBe(true);
-  expect(isAbout(standing, null)).toBe(false);
+test('replies about another revision, review or set of confirmations do not count (G-10)', () => {
+  expect(isAbout(answers, about)).toBe(true);
+  expect(isAbout(answers, null)).toBe(false);
   for (const other of [
     { revision: 2 },
     { reviewId: 's' },
@@ -34,6 +34,6 @@ test('G-10: answers about another revision, review or other confirmations than t
     { caseRef: 'd' },
     { declined: ['SV-16' as const] },
   ]) {
-    expect(isAbout(standing, { ...about, ...other })).toBe(false);
+    expect(isAbout(answers, { ...about, ...other })).toBe(false);
   }
 });

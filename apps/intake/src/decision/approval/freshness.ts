@@ -1,36 +1,39 @@
 import type { FreshnessQuestion } from './freshness-question.js';
 
-/** What a service said, or that it said nothing in time. */
-export type Answered = { readonly stands: boolean; readonly reasons: readonly string[] } | 'no-answer';
+/** A peer service's reply, or `no-answer` if none came in time. */
+export type PeerAnswer = { readonly stands: boolean; readonly reasons: readonly string[] } | 'no-answer';
 
-/** The live answers of the freshness handshake and exactly what they were about. */
-export interface Standing {
+/** The peer services' replies to a freshness check, with the question that was sent. */
+export interface FreshnessAnswers {
   readonly about: FreshnessQuestion;
-  readonly riskReview: Answered;
-  readonly support: Answered;
+  readonly riskReview: PeerAnswer;
+  readonly support: PeerAnswer;
 }
 
-/** The services that did not answer, by the name their operators know. */
-export function silentServices({ riskReview, support }: Pick<Standing, 'riskReview' | 'support'>): string[] {
+/** Returns the names of the services that did not reply. */
+export function silentServices({ riskReview, support }: Pick<FreshnessAnswers, 'riskReview' | 'support'>): string[] {
   return [...(riskReview === 'no-answer' ? ['country-risk'] : []), ...(support === 'no-answer' ? ['reintegration-partner'] : [])];
 }
 
-export interface StandingObstacle {
+export interface FreshnessObstacle {
   readonly code: 'G-10';
   readonly guard: 'G-10';
   readonly service: string;
   readonly reasons: readonly string[];
 }
 
-/** G-10: every service that says its answer no longer stands. Silence is not here: it is unknown, not a no. */
-export function standingObstacles({ riskReview, support }: Pick<Standing, 'riskReview' | 'support'>): StandingObstacle[] {
-  const saidNo = (service: string, answered: Answered): StandingObstacle[] =>
+/**
+ * Returns a blocking condition (G-10) for each service that reports its review or support as no longer valid. A service that did not
+ * respond is skipped, because its result is unknown, not negative.
+ */
+export function freshnessObstacles({ riskReview, support }: Pick<FreshnessAnswers, 'riskReview' | 'support'>): FreshnessObstacle[] {
+  const obstaclesOf = (service: string, answered: PeerAnswer): FreshnessObstacle[] =>
     answered === 'no-answer' || answered.stands ? [] : [{ code: 'G-10', guard: 'G-10', service, reasons: answered.reasons }];
-  return [...saidNo('country-risk', riskReview), ...saidNo('reintegration-partner', support)];
+  return [...obstaclesOf('country-risk', riskReview), ...obstaclesOf('reintegration-partner', support)];
 }
 
-/** Were the answers given about what is on record now, under the lock? Else they are answers to another question. */
-export function isAbout({ about }: Pick<Standing, 'about'>, now: FreshnessQuestion | null): boolean {
+/** Returns whether the replies concern the current state of the case, as read under the lock. */
+export function isAbout({ about }: Pick<FreshnessAnswers, 'about'>, now: FreshnessQuestion | null): boolean {
   return (
     now !== null &&
     about.caseRef === now.caseRef &&

@@ -1,6 +1,6 @@
 import type { OpenSafeguard } from '../../case/clearance/open-safeguards.js';
 
-/** One thing that stands between the person and an approval or departure, for the reader of a problem: code, its guard, whose turn it is. */
+/** One blocking condition of an approval or departure, as listed in a problem response. */
 export interface ListedObstacle {
   readonly code: string;
   readonly guard: string;
@@ -11,7 +11,7 @@ export interface ListedObstacle {
   readonly reasons?: readonly string[];
 }
 
-/** Obstacles one by one: a guard that is about several safeguards gives each of them its own line. */
+/** Flattens blocking conditions into one entry per code, so that each safeguard under a guard is listed separately. */
 export function listedObstacles(
   obstacles: readonly { readonly guard: string; readonly about: readonly string[] }[],
   open: readonly OpenSafeguard[],
@@ -27,8 +27,8 @@ export function listedObstacles(
   });
 }
 
-/** Obstacles that lie in who signs, not in the case: another person has to. */
-const OF_THE_PERSON = [
+/** Blocking conditions that concern the signer, not the case. Another user must sign. */
+const SIGNER_CONFLICTS = [
   'same-person',
   'assessor-decides',
   'note-author-decides',
@@ -42,10 +42,10 @@ export interface SignerRefusal {
   readonly refusals: readonly string[];
 }
 
-/** Why this person cannot sign, whatever the case looks like; null when it is only the case. */
+/** Returns why this user cannot sign, or null if only the case itself is blocked. */
 export function signerRefusal(obstacles: readonly { readonly guard: string; readonly about: readonly string[] }[]): SignerRefusal | null {
   const about = obstacles.filter(({ guard }) => guard === 'G-01').flatMap((obstacle) => obstacle.about);
   if (about.includes('role-not-entitled')) return { slug: 'not-entitled', refusals: ['role-not-entitled'] };
-  const refusals = about.filter((each) => (OF_THE_PERSON as readonly string[]).includes(each));
+  const refusals = about.filter((each) => (SIGNER_CONFLICTS as readonly string[]).includes(each));
   return refusals.length === 0 ? null : { slug: 'separation-of-duties', refusals };
 }

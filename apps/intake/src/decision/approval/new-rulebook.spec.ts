@@ -1,7 +1,7 @@
 import { causeInReasons } from '@safeguard/contracts';
 import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
 import { reviewMessage } from '../../../test/running-intake.js';
-import { safeguards } from '../../../test/standing.js';
+import { safeguards } from '../../../test/snapshots.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
@@ -16,7 +16,7 @@ async function approvedAndReviewed(...reviews: object[]) {
   const file = await intake.given();
   expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body.state).toBe('approved');
   for (const [index, review] of reviews.entries()) {
-    await intake.countryRisk.say(reviewMessage(file.caseRef, intake.clock.now(), { version: index + 2, ...review }));
+    await intake.countryRisk.publish(reviewMessage(file.caseRef, intake.clock.now(), { version: index + 2, ...review }));
     await intake.drain();
   }
   return { file, approval: (await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body.approval };

@@ -1,8 +1,11 @@
 import type { HeardConditions } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 
-/** Of this return and of its family's approved ones: a child would be through the gate before its mother's conditions were heard of (G-14). */
-export function heardConditions(tx: Tx, returnId: string, partyId: string | null): Promise<HeardConditions[]> {
+/**
+ * Returns the partners' known conditions for this return and for the family's approved returns (G-14). Otherwise a child could board before
+ * a condition for the parent was known.
+ */
+export function knownPartnerConditions(tx: Tx, returnId: string, partyId: string | null): Promise<HeardConditions[]> {
   return tx.query<HeardConditions[]>(
     `SELECT p.case_ref AS "caseRef",
             ARRAY(SELECT DISTINCT unnest(c.authority_conditions) FROM support_confirmation c WHERE c.return_id = p.return_id AND c.status = 'standing') AS conditions

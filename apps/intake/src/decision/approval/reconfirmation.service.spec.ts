@@ -21,19 +21,19 @@ import {
   act as recordAct,
   addAssessment,
   addConfirmation,
-  addPaper,
+  addEvidence,
   addPerson,
   addRequest,
   addReview,
   approve,
-  becomes,
+  actAs,
   dayFromNow,
   OLGA,
   revise,
 } from '../../../test/case-file.js';
 import type { CaseFile, Given } from '../../../test/case-file.js';
 import { confirmationMessage, received, withdrawalMessage } from '../../../test/running-intake.js';
-import { EIGHT } from '../../../test/standing.js';
+import { BASELINE_SERVICES } from '../../../test/snapshots.js';
 import { ArrivalService } from '../../case/projections/arrival/arrival.service.js';
 import { DueService } from '../../case/due/due.service.js';
 import { SupportService } from '../../case/projections/support/support.service.js';
@@ -44,7 +44,7 @@ beforeAll(async () => {
 });
 afterAll(() => intake.stop());
 beforeEach(async () => {
-  await becomes(intake.acts, OLGA);
+  await actAs(intake.acts, OLGA);
   for (const { neighbour } of [intake.countryRisk, intake.partner]) neighbour.answer = { stands: true, reasons: [] };
 });
 
@@ -65,12 +65,12 @@ async function suspendedCase(given: Parameters<ActingIntake['given']>[0] = {}, s
   return file;
 }
 
-test('a suspension never ends by itself: support that comes back leaves it to somebody entitled, with live answers', async () => {
+test('restored support does not end a suspension: an authorised user must reconfirm, with a freshness check', async () => {
   const file = await suspendedCase();
   expect(codes((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body)).toEqual(
     expect.arrayContaining(['SG-34', 'SV-23']),
   );
-  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  await addConfirmation(intake.projections, file.returnId, BASELINE_SERVICES);
   expect(await intake.stateOf(file)).toBe('suspended');
   intake.countryRisk.neighbour.answer = 'fails';
   expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ type: '/problems/standing-unknown' });
@@ -78,18 +78,18 @@ test('a suspension never ends by itself: support that comes back leaves it to so
   expect((await intake.act('mona.monitor', file, 'reconfirmation', REASONS)).status).toBe(403);
   expect((await intake.act('oskar.officer', file, 'reconfirmation', REASONS)).status).toBe(404);
   expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
-  expect(await intake.heard(intake.partner, ReturnApproved, file)).toBeDefined();
+  expect(await intake.lastMessage(intake.partner, ReturnApproved, file)).toBeDefined();
   expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ type: '/problems/not-suspended' });
 });
 
-test('reasons against one suspension answer neither the next, nor a stop that came and went', async () => {
+test('rejects a reconfirmation written before a later suspension, or before a stop that has since been lifted', async () => {
   const file = await suspendedCase();
   const reconfirm = async (read: object) => (await intake.act('olga.officer', file, 'reconfirmation', { ...REASONS, ...read })).status;
   const first = await intake.read('olga.officer', file);
-  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  await addConfirmation(intake.projections, file.returnId, BASELINE_SERVICES);
   expect(await reconfirm(first)).toBe(200);
   await loseSupport(file);
-  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  await addConfirmation(intake.projections, file.returnId, BASELINE_SERVICES);
   expect(await reconfirm(first)).toBe(412);
   const returns = [{ caseRef: file.caseRef, revision: 1, ...REASONS, ...first }];
   expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns })).body.returns).toMatchObject([
@@ -101,7 +101,7 @@ test('reasons against one suspension answer neither the next, nor a stop that ca
   expect([await reconfirm(second), await reconfirm(await intake.read('olga.officer', file))]).toEqual([412, 200]);
 });
 
-describe('a partner that is out of the case', () => {
+describe('a barred or suspended partner', () => {
   const support = () => intake.app.get(SupportService);
   const bar = ({ caseRef }: CaseFile, more = {}) =>
     support().barsChanged([
@@ -109,22 +109,22 @@ describe('a partner that is out of the case', () => {
     ]);
   const act = async (user: 'sara.senior' | 'selim.senior', file: CaseFile, path: string, body: object = REASONS) =>
     (await intake.act(user, file, path, body, { revision: 2 })).body;
-  async function withPaper(file: CaseFile, issuerRole: string): Promise<CaseFile> {
-    await addPaper(intake, file, 'EV-04', { issuerRole });
+  async function withEvidence(file: CaseFile, issuerRole: string): Promise<CaseFile> {
+    await addEvidence(intake, file, 'EV-04', { issuerRole });
     return file;
   }
   async function approvedOn(issuerRole: string): Promise<CaseFile> {
-    const file = await withPaper(await intake.given(), issuerRole);
+    const file = await withEvidence(await intake.given(), issuerRole);
     expect(await act('sara.senior', file, 'decision', APPROVE)).toMatchObject({ state: 'approved' });
     return file;
   }
 
-  test('may have written that her family is safe: nobody goes on such a paper before a senior officer has looked', async () => {
+  test('a return that relies on its evidence is held until a senior officer has reviewed it', async () => {
     const file = await approvedOn('partner');
     await bar(file);
     const shown = async (user: 'sara.senior' | 'selim.senior') => (await intake.get(user, `/api/returns/${file.caseRef}`)).body;
-    const halted = { state: 'suspended', halts: ['papers-in-doubt'], turn: { about: 'papers-in-doubt', whose: 'senior-officer' } };
-    expect(await shown('selim.senior')).toMatchObject(halted);
+    const onHold = { state: 'suspended', halts: ['papers-in-doubt'], turn: { about: 'papers-in-doubt', whose: 'senior-officer' } };
+    expect(await shown('selim.senior')).toMatchObject(onHold);
     expect([(await shown('selim.senior')).yourTurn, (await shown('sara.senior')).yourTurn]).toEqual([true, false]);
     expect(codes(await act('sara.senior', file, 'reconfirmation'))).toEqual(['papers-in-doubt']);
     const guard = 'SELECT clearance($1, guard_now()) AS obstacles, open_questions($1) AS "forOtherFiles"';
@@ -137,25 +137,28 @@ describe('a partner that is out of the case', () => {
   test.each([
     ['partner', ['same-person']],
     ['assessor', []],
-  ])('finds a plan given up on which a paper of the %s answered a finding: her next file is halted with %j', async (issuerRole, halts) => {
-    const [token, first, next] = [randomInt(2 ** 47), await intake.given(), await intake.given()];
-    await addPerson(intake.acts, first, token);
-    await withPaper(first, 'partner');
-    await intake.outside.query(
-      `UPDATE evidence SET outcome = 'adverse', valid_from = valid_from - 3 WHERE return_id = $1 AND revision = 2`,
-      [first.returnId],
-    );
-    await addPaper(intake, first, 'EV-04', { issuerRole });
-    await intake.act('olga.officer', first, 'withdrawal', { by: 'authority', ...REASONS }, { revision: 3 });
-    await addPerson(intake.acts, next, token);
-    const shown = async (file: CaseFile) => (await intake.get('selim.senior', `/api/returns/${file.caseRef}`)).body;
-    expect((await shown(next)).halts).toEqual([]);
-    await bar(first);
-    expect(await shown(first)).toMatchObject({ state: 'withdrawn', yourTurn: false });
-    expect((await shown(next)).halts).toEqual(halts);
-  });
+  ])(
+    "on a withdrawn case where evidence from the %s answered a finding, a bar gives the person's next case the holds %j",
+    async (issuerRole, halts) => {
+      const [token, first, next] = [randomInt(2 ** 47), await intake.given(), await intake.given()];
+      await addPerson(intake.acts, first, token);
+      await withEvidence(first, 'partner');
+      await intake.outside.query(
+        `UPDATE evidence SET outcome = 'adverse', valid_from = valid_from - 3 WHERE return_id = $1 AND revision = 2`,
+        [first.returnId],
+      );
+      await addEvidence(intake, first, 'EV-04', { issuerRole });
+      await intake.act('olga.officer', first, 'withdrawal', { by: 'authority', ...REASONS }, { revision: 3 });
+      await addPerson(intake.acts, next, token);
+      const shown = async (file: CaseFile) => (await intake.get('selim.senior', `/api/returns/${file.caseRef}`)).body;
+      expect((await shown(next)).halts).toEqual([]);
+      await bar(first);
+      expect(await shown(first)).toMatchObject({ state: 'withdrawn', yourTurn: false });
+      expect((await shown(next)).halts).toEqual(halts);
+    },
+  );
 
-  test('finds her file closed by mistake: it opens again halted', async () => {
+  test('a case that was closed by mistake before the bar reopens with a hold', async () => {
     const file = await approvedOn('partner');
     const { actId } = await act('sara.senior', file, 'closing', { reason: 'death', explanation: REASONS.reasons });
     await bar(file);
@@ -167,14 +170,14 @@ describe('a partner that is out of the case', () => {
   test.each([
     ['conflict-of-interest', 'suspended'],
     ['capacity', 'approved'],
-  ] as const)('declines for %s, having promised nothing: the return is %s', async (reason, state) => {
+  ] as const)('when it declines for %s without having confirmed support, the return is %s', async (reason, state) => {
     const file = await approvedOn('partner');
     const asked = { caseRef: file.caseRef, supportRequestId: randomUUID(), partnerId: randomUUID(), version: 1, revision: 2 };
     await support().declined([received(messageOf<SupportDeclined>(SupportDeclined, { ...asked, services: ['SV-23'], reason }))]);
     expect(await intake.stateOf(file)).toBe(state);
   });
 
-  test('halts by its own word of a conflict too; a bar that was ended halts nothing, nor one where no partner issued anything', async () => {
+  test('holds the return by reporting its own conflict of interest; an ended bar or a bar without partner evidence does not', async () => {
     const [conflict, admitted, other] = [await approvedOn('partner'), await approvedOn('partner'), await approvedOn('assessor')];
     const ended = withdrawalMessage(confirmationMessage(conflict.caseRef, [dayFromNow(1), dayFromNow(2)]));
     await support().ended([received(Object.assign(ended, { reason: 'conflict-of-interest' }))]);
@@ -187,16 +190,16 @@ describe('a partner that is out of the case', () => {
     ]);
   });
 
-  test('is suspended from the directory after it had promised: its papers are looked at too', async () => {
+  test('the partner’s evidence is put in doubt if the partner is suspended from the directory after confirming support', async () => {
     const file = await approvedOn('partner');
     const ended = withdrawalMessage(confirmationMessage(file.caseRef, [dayFromNow(1), dayFromNow(2)]));
     await support().ended([received(Object.assign(ended, { partnerOut: true }))]);
     expect((await intake.get('selim.senior', `/api/returns/${file.caseRef}`)).body.halts).toEqual(['papers-in-doubt']);
-    // Only a senior officer can end it, and AL-07 is for others.
+    // Only a senior officer can lift this hold, and the suspension alert (AL-07) goes to other roles.
     expect(await intake.alert('AL-39', file)).toMatchObject({ reasons: ['G-08'] });
   });
 
-  test('is suspended having promised nothing: what rests on a paper that names it is halted, and what was approved on one that names nobody', async () => {
+  test('a suspension without a confirmation holds returns whose evidence names the partner, and approved ones naming none', async () => {
     const [partnerId, another] = [randomUUID(), randomUUID()];
     const naming = async (file: CaseFile, issuerId: string) => {
       await intake.outside.query(`UPDATE evidence SET issuer_partner_id = $2 WHERE return_id = $1 AND issuer_role = 'partner'`, [
@@ -205,7 +208,7 @@ describe('a partner that is out of the case', () => {
       ]);
       return file;
     };
-    const undecided = async () => withPaper(await intake.given(), 'partner');
+    const undecided = async () => withEvidence(await intake.given(), 'partner');
     const files = [await approvedOn('partner'), await naming(await undecided(), partnerId), await undecided()];
     expect(intake.partner.neighbour.questions.at(-1)).toMatchObject({ issuerIds: [], issuersNamed: false });
     const ofAnother = await naming(await undecided(), another);
@@ -232,8 +235,8 @@ describe('a partner that is out of the case', () => {
     expect(await act('selim.senior', file, 'stop/end')).toMatchObject({ state: 'ready-for-decision' });
   };
 
-  test('is named by the live answer alone: the signature halts the return, once for each bar of each partner', async () => {
-    const file = await withPaper(await intake.given(), 'partner');
+  test('if only the freshness check reports the bar, signing puts the return on hold, once per bar and partner', async () => {
+    const file = await withEvidence(await intake.given(), 'partner');
     const [first, second, third] = [randomUUID(), randomUUID(), randomUUID()];
     await haltsFor(file, [first]);
     await haltsFor(file, [first, second]);
@@ -244,15 +247,15 @@ describe('a partner that is out of the case', () => {
     expect(await signWithout(file, [first, second, third])).toMatchObject({ state: 'approved' });
   });
 
-  test('had answered a finding on a file that nobody signs any more: the signature of her next one finds that out', async () => {
-    const [token, first, next] = [randomInt(2 ** 47), await intake.given(), await withPaper(await intake.given(), 'assessor')];
+  test("signing the person's next case detects that the partner answered a finding on an earlier case", async () => {
+    const [token, first, next] = [randomInt(2 ** 47), await intake.given(), await withEvidence(await intake.given(), 'assessor')];
     await addPerson(intake.acts, first, token);
-    await withPaper(first, 'partner');
+    await withEvidence(first, 'partner');
     await intake.outside.query(
       `UPDATE evidence SET outcome = 'adverse', valid_from = valid_from - 3 WHERE return_id = $1 AND revision = 2`,
       [first.returnId],
     );
-    await withPaper(first, 'partner');
+    await withEvidence(first, 'partner');
     await intake.act('olga.officer', first, 'withdrawal', { by: 'authority', ...REASONS }, { revision: 3 });
     await addPerson(intake.acts, next, token);
     expect(await signWithout(next, [randomUUID()])).toMatchObject({ status: 409 });
@@ -260,16 +263,16 @@ describe('a partner that is out of the case', () => {
     expect((await intake.get('selim.senior', `/api/returns/${next.caseRef}`)).body.halts).toEqual(['same-person']);
   });
 
-  test('was back in the directory without promising anything: its next suspension is news too', async () => {
-    const [file, partnerId] = [await withPaper(await intake.given(), 'partner'), randomUUID()];
+  test('a second suspension holds the return again after a readmission without a confirmation', async () => {
+    const [file, partnerId] = [await withEvidence(await intake.given(), 'partner'), randomUUID()];
     await haltsFor(file, [partnerId]);
     const back = messageOf(PartnerOut, { country: 'NG', partnerId, admitted: true, at: intake.clock.now().toISOString() });
     await support().partnerOut([received(back)]);
     await haltsFor(file, [partnerId]);
   });
 
-  test('was back without word of it: its next suspension is news by its time, once, also from a clock that is ahead', async () => {
-    const [file, partnerId] = [await withPaper(await intake.given(), 'partner'), randomUUID()];
+  test("without a readmission message, a later suspension is recognised once by its timestamp, even if the sender's clock is ahead", async () => {
+    const [file, partnerId] = [await withEvidence(await intake.given(), 'partner'), randomUUID()];
     const inMinutes = (minutes: number) => new Date(intake.clock.now().getTime() + minutes * 60_000).toISOString();
     await haltsFor(file, [partnerId], { lastOutAt: inMinutes(-1) });
     const again = { lastOutAt: inMinutes(1) };
@@ -282,7 +285,7 @@ describe('a partner that is out of the case', () => {
     expect([await after(again.lastOutAt), await after(inMinutes(2))]).toEqual(['approved', 'suspended']);
   });
 
-  test('is barred while the case is locked: the alert is dated after whatever was said of it meanwhile', async () => {
+  test('a bar that waits for the case lock raises an alert dated after the wait', async () => {
     const file = await approvedOn('partner');
     await intake.acts.query('BEGIN');
     await intake.acts.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [file.returnId]);
@@ -299,29 +302,30 @@ describe('a partner that is out of the case', () => {
     ['barred', -1, 0],
     ['suspended', 1, 1],
     ['suspended', -1, 0],
-  ])('is %s %i ms after it was admitted, in one batch: the later word counts', async (how, later, out) => {
-    const [file, partnerId] = [await withPaper(await intake.given(), 'partner'), randomUUID()];
+  ])('when it is %s %i ms after its admission in the same batch, the later message wins', async (how, later, out) => {
+    const [file, partnerId] = [await withEvidence(await intake.given(), 'partner'), randomUUID()];
     await bar(file, { partnerIds: [partnerId] });
-    const words = [0, later].map((ms) => ({ admitted: ms === 0, at: new Date(intake.clock.now().getTime() + ms).toISOString() }));
+    const admittedAt = intake.clock.now().getTime() + 1;
+    const updates = [0, later].map((ms) => ({ admitted: ms === 0, at: new Date(admittedAt + ms).toISOString() }));
     const about = { caseRef: file.caseRef, organisations: ['ngo-harbour'], partnerIds: [partnerId] };
-    if (how === 'barred') await support().barsChanged(words.map((word) => received(messageOf(BarsChanged, { ...about, ...word }))));
-    else await support().partnerOut(words.map((word) => received(messageOf(PartnerOut, { country: 'GE', partnerId, ...word }))));
+    if (how === 'barred') await support().barsChanged(updates.map((update) => received(messageOf(BarsChanged, { ...about, ...update }))));
+    else await support().partnerOut(updates.map((update) => received(messageOf(PartnerOut, { country: 'GE', partnerId, ...update }))));
     expect(await intake.count('partner_heard_out', file)).toBe(out);
   });
 
-  test('was barred before any paper came, as on a second file of hers: a paper that is filed then is looked at too', async () => {
+  test("evidence filed after the bar, as on the person's second case, is also put in doubt", async () => {
     const [file, without, partnerIds] = [await intake.given(), await intake.given(), [randomUUID()]];
     for (const each of [file, without]) await bar(each, { partnerIds });
-    await haltsFor(await withPaper(file, 'partner'), partnerIds);
+    await haltsFor(await withEvidence(file, 'partner'), partnerIds);
     expect(await signWithout(file, partnerIds)).toMatchObject({ state: 'approved' });
-    expect(await signWithout(await withPaper(without, 'assessor'), partnerIds)).toMatchObject({ state: 'approved' });
+    expect(await signWithout(await withEvidence(without, 'assessor'), partnerIds)).toMatchObject({ state: 'approved' });
   });
 
-  test('has its paper filed again after the halt was ended: the database halts anew, once for all that come until somebody has looked', async () => {
-    const [file, partnerIds] = [await withPaper(await intake.given(), 'partner'), [randomUUID()]];
+  test('refiling the partner’s evidence after the hold is lifted places one new hold, which covers all filings until review', async () => {
+    const [file, partnerIds] = [await withEvidence(await intake.given(), 'partner'), [randomUUID()]];
     await haltsFor(file, partnerIds);
-    expect(await intake.stateOf(await withPaper(file, 'assessor'))).toBe('ready-for-decision');
-    await withPaper(await withPaper(file, 'partner'), 'partner');
+    expect(await intake.stateOf(await withEvidence(file, 'assessor'))).toBe('ready-for-decision');
+    await withEvidence(await withEvidence(file, 'partner'), 'partner');
     const sign = async () => (await intake.act('sara.senior', file, 'decision', APPROVE, { revision: 5 })).body;
     const end = async (revision: number) => (await intake.act('selim.senior', file, 'stop/end', REASONS, { revision })).body;
     expect(codes(await sign())).toEqual(['papers-in-doubt']);
@@ -330,21 +334,21 @@ describe('a partner that is out of the case', () => {
     expect(await sign()).toMatchObject({ state: 'approved' });
   });
 
-  test('was back in the directory, has promised again and is suspended once more: that is news again', async () => {
-    const file = await withPaper(await intake.given(), 'partner');
-    const promise = confirmationMessage(file.caseRef, [dayFromNow(1), dayFromNow(2)], { services: ['SV-20'], lead: false });
-    await haltsFor(file, [promise.partnerId]);
-    await support().confirmed([received(promise)]);
-    await support().ended([received(withdrawalMessage(promise))]);
-    await haltsFor(file, [promise.partnerId]);
+  test('a second suspension holds the return again after a readmission and a new confirmation', async () => {
+    const file = await withEvidence(await intake.given(), 'partner');
+    const confirmation = confirmationMessage(file.caseRef, [dayFromNow(1), dayFromNow(2)], { services: ['SV-20'], lead: false });
+    await haltsFor(file, [confirmation.partnerId]);
+    await support().confirmed([received(confirmation)]);
+    await support().ended([received(withdrawalMessage(confirmation))]);
+    await haltsFor(file, [confirmation.partnerId]);
   });
 });
 
-test('what was agreed with a partner who withdrew is agreed anew with the next; for a child’s care neither hearsay nor the old paper will do', async () => {
-  const required = [...EIGHT, 'SV-13'];
+test('after a partner withdraws, arrangements must be agreed again, and child care needs new evidence, not a statement', async () => {
+  const required = [...BASELINE_SERVICES, 'SV-13'];
   const file = await suspendedCase({ required, confirmed: required, evidenceEnds: { 'EV-20': null, 'EV-22': null, 'EV-23': null } });
-  // Filed while nobody had said yes, it was not agreed with the next.
-  const meanwhile = await addPaper(intake, file, 'EV-22', { required });
+  // This record is filed while no partner has confirmed, so it was not agreed with the next partner.
+  const meanwhile = await addEvidence(intake, file, 'EV-22', { required });
   await addConfirmation(intake.projections, file.returnId, required);
   const reconfirm = async (revision: number) => (await intake.act('olga.officer', file, 'reconfirmation', REASONS, { revision })).body;
   const guarded = async (): Promise<unknown> =>
@@ -352,18 +356,18 @@ test('what was agreed with a partner who withdrew is agreed anew with the next; 
   expect([codes(await reconfirm(meanwhile)), await guarded()]).toEqual([['another-partner', 'EV-20', 'EV-22'], ['G-09']]);
   const { turn } = (await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body;
   expect(turn).toMatchObject({ about: 'another-partner', whose: 'officer', codes: ['EV-20', 'EV-22'] });
-  await addPaper(intake, file, 'EV-22', { required });
-  await addPaper(intake, file, 'EV-20', { required, daysOld: 7 });
-  const hearsay = await addPaper(intake, file, 'EV-20', { required, basis: 'stated' });
-  expect([codes(await reconfirm(hearsay)), await guarded()]).toEqual([['another-partner', 'EV-20'], ['G-09']]);
-  expect(await reconfirm(await addPaper(intake, file, 'EV-20', { required }))).toMatchObject({ state: 'approved' });
+  await addEvidence(intake, file, 'EV-22', { required });
+  await addEvidence(intake, file, 'EV-20', { required, daysOld: 7 });
+  const statedOnly = await addEvidence(intake, file, 'EV-20', { required, basis: 'stated' });
+  expect([codes(await reconfirm(statedOnly)), await guarded()]).toEqual([['another-partner', 'EV-20'], ['G-09']]);
+  expect(await reconfirm(await addEvidence(intake, file, 'EV-20', { required }))).toMatchObject({ state: 'approved' });
 });
 
-test('a new paper about the child does not stand in for the mother’s, nor hers for the child’s', async () => {
-  const required = [...EIGHT, 'SV-06'];
+test("new evidence about the child does not replace the mother's, and vice versa", async () => {
+  const required = [...BASELINE_SERVICES, 'SV-06'];
   const file = await suspendedCase({ required, confirmed: required, evidenceEnds: { 'EV-22': null, 'EV-23': null } });
   const [mother, child] = [await addPerson(intake.acts, file), await addPerson(intake.acts, file)];
-  const filed = (kind: string, ...persons: string[]) => addPaper(intake, file, kind, { required, persons });
+  const filed = (kind: string, ...persons: string[]) => addEvidence(intake, file, kind, { required, persons });
   await filed('EV-22');
   await filed('EV-23', child);
   await addConfirmation(intake.projections, file.returnId, required);
@@ -375,8 +379,8 @@ test('a new paper about the child does not stand in for the mother’s, nor hers
   expect(await reconfirm(await filed('EV-23', child))).toMatchObject({ state: 'approved' });
 });
 
-test('another partner’s shelter is another place and needs a new decision; the same partner’s, promised anew, does not', async () => {
-  const required = [...EIGHT, 'SV-03'];
+test("a shelter of another partner needs a new decision, but the same partner's renewed confirmation does not", async () => {
+  const required = [...BASELINE_SERVICES, 'SV-03'];
   const [moved, same] = [
     await suspendedCase({ required, confirmed: required }),
     await suspendedCase({ required, confirmed: required, evidenceEnds: { 'EV-22': null } }),
@@ -388,58 +392,58 @@ test('another partner’s shelter is another place and needs a new decision; the
   expect((await intake.act('olga.officer', moved, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
 });
 
-describe('the same partner promises housing anew', () => {
-  const required: ServiceCode[] = [...EIGHT, 'SV-12'];
+describe('the same partner confirms housing again', () => {
+  const required: ServiceCode[] = [...BASELINE_SERVICES, 'SV-12'];
   const [here, there] = [randomUUID(), randomUUID()];
-  const hear = (message: SupportConfirmed) => intake.app.get(SupportService).confirmed([received(message)]);
-  const promisedAnew = async (first: string | null, second: string | null, given: Given = {}) => {
+  const deliver = (message: SupportConfirmed) => intake.app.get(SupportService).confirmed([received(message)]);
+  const confirmAgain = async (first: string | null, second: string | null, given: Given = {}) => {
     const file = await intake.given({ required, confirmed: null, ...given });
     const partnerId = randomUUID();
-    const promise = (siteId: string | null) =>
+    const confirmation = (siteId: string | null) =>
       confirmationMessage(file.caseRef, [dayFromNow(15), dayFromNow(40)], { partnerId, services: required, siteId });
-    await hear(promise(first));
+    await deliver(confirmation(first));
     expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
     await loseSupport(file);
-    const anew = promise(second);
-    await hear(anew);
-    return { file, anew, answer: (await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body };
+    const renewed = confirmation(second);
+    await deliver(renewed);
+    return { file, anew: renewed, answer: (await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body };
   };
 
   test.each([
     ['another site', here],
     ['a site that nobody knew', null],
-  ])('after %s it is decided anew', async (_, first) => {
-    const { file, answer } = await promisedAnew(first, there);
+  ])('after %s, a new decision is required', async (_, first) => {
+    const { file, answer } = await confirmAgain(first, there);
     expect(codes(answer)).toEqual(['housed-elsewhere']);
     expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
   });
 
-  test('at the same site a re-confirmation will do', async () => {
-    expect((await promisedAnew(here, here)).answer).toMatchObject({ state: 'approved' });
+  test('at the same site, a reconfirmation is enough', async () => {
+    expect((await confirmAgain(here, here)).answer).toMatchObject({ state: 'approved' });
   });
 
-  test('at another site a child’s care is agreed anew, and the reception is not', async () => {
-    const { answer } = await promisedAnew(here, there, { evidenceEnds: { 'EV-20': null, 'EV-22': null } });
+  test('at another site, child care must be agreed again, but the reception need not be', async () => {
+    const { answer } = await confirmAgain(here, there, { evidenceEnds: { 'EV-20': null, 'EV-22': null } });
     expect(codes(answer).filter((code) => code.startsWith('EV-'))).toEqual(['EV-20']);
   });
 
-  test('a promise from before sites were kept that is sent again with one suspends nothing', async () => {
-    const { file, anew, answer } = await promisedAnew(null, null, { evidenceEnds: { 'EV-20': null } });
+  test('resending an old confirmation with its site added does not suspend the approval', async () => {
+    const { file, anew: renewed, answer } = await confirmAgain(null, null, { evidenceEnds: { 'EV-20': null } });
     expect(answer).toMatchObject({ state: 'approved' });
-    await hear(messageOf(SupportConfirmed, { ...anew, version: 2, siteId: here }));
+    await deliver(messageOf(SupportConfirmed, { ...renewed, version: 2, siteId: here }));
     expect(await intake.stateOf(file)).toBe('approved');
   });
 });
 
-test('a partner that comes back has said yes since it came back, and not since it first did', async () => {
+test("a returning partner's confirmation counts from its return, not from its first confirmation", async () => {
   const { returnId } = await suspendedCase();
-  const other = await addConfirmation(intake.projections, returnId, EIGHT);
+  const other = await addConfirmation(intake.projections, returnId, BASELINE_SERVICES);
   const change = (id: string, set: string) =>
     intake.outside.query(`UPDATE support_confirmation SET ${set} WHERE confirmation_id = $1`, [id]);
   await change(other, `status = 'withdrawn', received_at = guard_now() + interval '1 hour'`);
   const first = `(SELECT partner_id FROM support_confirmation WHERE return_id = '${returnId}' ORDER BY stands_since LIMIT 1)`;
   await change(
-    await addConfirmation(intake.projections, returnId, EIGHT),
+    await addConfirmation(intake.projections, returnId, BASELINE_SERVICES),
     `partner_id = ${first}, stands_since = guard_now() + interval '3 hours'`,
   );
   const { rows } = await intake.outside.query(
@@ -449,8 +453,8 @@ test('a partner that comes back has said yes since it came back, and not since i
   expect(rows).toEqual([{ late: true }]);
 });
 
-test('a first signature for one shelter is not completed by a second for another', async () => {
-  const required = [...EIGHT, 'SV-03'];
+test('rejects a second signature if the shelter changed after the first', async () => {
+  const required = [...BASELINE_SERVICES, 'SV-03'];
   const file = await intake.given({ level: 'high', required, confirmed: required });
   await intake.act('sara.senior', file, 'decision', APPROVE);
   await loseSupport(file);
@@ -460,15 +464,15 @@ test('a first signature for one shelter is not completed by a second for another
   expect((await intake.act('selim.senior', file, 'second-approval', REASONS)).body).toMatchObject({ state: 'approved' });
 });
 
-test('what needed four eyes is re-confirmed by a senior officer', async () => {
+test('only a senior officer can reconfirm an approval that needed two signatures', async () => {
   const file = await suspendedCase({ level: 'high' }, true);
-  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  await addConfirmation(intake.projections, file.returnId, BASELINE_SERVICES);
   const officer = await intake.act('olga.officer', file, 'reconfirmation', REASONS);
   expect([officer.status, officer.body.type]).toEqual([403, '/problems/not-entitled']);
   expect((await intake.act('sonja.senior', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
 });
 
-test('who put an objection aside does not also say that the approval still holds', async () => {
+test('the same officer cannot both dismiss an objection and reconfirm the approval', async () => {
   const file = await intake.given();
   await intake.act('olga.officer', file, 'decision', APPROVE);
   const grounds = 'The person told me that she fears to be found there.';
@@ -487,32 +491,32 @@ test('who put an objection aside does not also say that the approval still holds
   expect(own.body).toMatchObject({ type: '/problems/separation-of-duties', refusals: ['own-decision'] });
 });
 
-test('other services or other facts than the decision spoke of need a new decision, and whoever looks is offered one', async () => {
-  const outlook = async ({ caseRef }: CaseFile) => (await intake.get('olga.officer', `/api/returns/${caseRef}/decision`)).body;
-  expect(await outlook(await suspendedCase())).toMatchObject({ step: 'reconfirmation' });
+test('changed services or facts require a new decision, which the decision preview offers', async () => {
+  const preview = async ({ caseRef }: CaseFile) => (await intake.get('olga.officer', `/api/returns/${caseRef}/decision`)).body;
+  expect(await preview(await suspendedCase())).toMatchObject({ step: 'reconfirmation' });
   const services = await suspendedCase();
-  await addConfirmation(intake.projections, services.returnId, [...EIGHT, 'SV-18']);
+  await addConfirmation(intake.projections, services.returnId, [...BASELINE_SERVICES, 'SV-18']);
   await intake.projections.query(`UPDATE support_request SET services = services || '{SV-18}', version = 9 WHERE return_id = $1`, [
     services.returnId,
   ]);
   expect(codes((await intake.act('olga.officer', services, 'reconfirmation', REASONS)).body)).toEqual(['services-changed']);
-  expect(await outlook(services)).toMatchObject({ step: 'first', obstacles: [] });
+  expect(await preview(services)).toMatchObject({ step: 'first', obstacles: [] });
   expect((await intake.act('olga.officer', services, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
 
   const facts = await suspendedCase();
   await revise(intake.acts, facts.returnId, 2);
   await intake.outside.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [facts.returnId]);
   await addReview(intake.projections, facts, { version: 2, revision: 2 });
-  await addRequest(intake.projections, facts.returnId, 2, EIGHT);
-  await addConfirmation(intake.projections, facts.returnId, EIGHT);
+  await addRequest(intake.projections, facts.returnId, 2, BASELINE_SERVICES);
+  await addConfirmation(intake.projections, facts.returnId, BASELINE_SERVICES);
   expect(codes((await intake.act('olga.officer', facts, 'reconfirmation', REASONS, { revision: 2 })).body)).toEqual([
     'revised-since-decision',
   ]);
-  expect(await outlook(facts)).toMatchObject({ step: 'first', obstacles: [] });
+  expect(await preview(facts)).toMatchObject({ step: 'first', obstacles: [] });
   expect((await intake.act('olga.officer', facts, 'decision', APPROVE, { revision: 2 })).body).toMatchObject({ state: 'approved' });
 });
 
-test('a signature whose signer has changed sides since is not re-confirmed, and whoever looks is offered a new decision', async () => {
+test('an approval is not reconfirmed if its signatory has since taken a conflicting role; the preview offers a new decision', async () => {
   const file = await intake.given();
   await intake.act('sara.senior', file, 'decision', APPROVE);
   const { actId } = (await intake.act('selim.senior', file, 'decision', REFUSE)).body;
@@ -525,17 +529,17 @@ test('a signature whose signer has changed sides since is not re-confirmed, and 
   expect((await intake.act('selim.senior', file, 'second-approval', REASONS)).body).toMatchObject({ state: 'approved' });
 });
 
-test('a heavier case than the one that was signed needs its signatures', async () => {
+test('rejects a reconfirmation if the risk level has risen and now requires a second signature', async () => {
   const file = await suspendedCase();
-  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  await addConfirmation(intake.projections, file.returnId, BASELINE_SERVICES);
   await addReview(intake.projections, file, { version: 2, level: 'high', digest: 'e'.repeat(64) });
   const { status, body } = await intake.act('sonja.senior', file, 'reconfirmation', REASONS);
   expect([status, codes(body)]).toEqual([409, ['second-missing']]);
 });
 
-test('what the review asks only since the decision is answered by another decision', async () => {
+test('a risk factor that appeared after the decision must be addressed in a new decision', async () => {
   const file = await suspendedCase();
-  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  await addConfirmation(intake.projections, file.returnId, BASELINE_SERVICES);
   await addReview(intake.projections, file, { version: 2, level: 'elevated', factors: ['RF-02'], digest: 'e'.repeat(64) });
   const { status, body } = await intake.act('olga.officer', file, 'reconfirmation', REASONS);
   expect([status, codes(body)]).toEqual([409, ['unanswered']]);
@@ -543,21 +547,21 @@ test('what the review asks only since the decision is answered by another decisi
   expect((await intake.act('olga.officer', file, 'decision', { ...APPROVE, answers })).body).toMatchObject({ state: 'approved' });
 });
 
-test('a retracted approval is suspended, told to the partner, and not re-confirmed', async () => {
+test('a retracted approval is suspended, is announced to the partner and cannot be reconfirmed', async () => {
   const file = await intake.given();
   const { body } = await intake.act('olga.officer', file, 'decision', APPROVE);
   const retraction = { actId: body.actId, reason: 'wrong-case', explanation: 'It was meant for another case of the day.' };
   expect((await intake.act('omar.officer', file, 'retraction', retraction, {})).status).toBe(403);
   expect((await intake.act('sara.senior', file, 'retraction', retraction, {})).body).toMatchObject({ state: 'suspended' });
-  expect(await intake.heard(intake.partner, ReturnSuspended, file)).toBeDefined();
+  expect(await intake.lastMessage(intake.partner, ReturnSuspended, file)).toBeDefined();
   const again = await intake.act('omar.officer', file, 'reconfirmation', REASONS);
   expect([again.status, codes(again.body)]).toEqual([409, ['first-missing']]);
   expect((await intake.act('omar.officer', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
 });
 
-test('several at once: each is judged by itself, and a repetition answers the same', async () => {
+test('bulk reconfirmation checks each return separately, and a repeated request gets the same response', async () => {
   const [back, gone, never] = [await suspendedCase(), await suspendedCase(), await intake.given()];
-  await addConfirmation(intake.projections, back.returnId, EIGHT);
+  await addConfirmation(intake.projections, back.returnId, BASELINE_SERVICES);
   const returns = [back, gone, never, { caseRef: randomUUID() }].map(({ caseRef }) => ({ caseRef, revision: 1, ...REASONS }));
   const key = randomUUID();
   const first = await intake.post('olga.officer', '/api/returns/reconfirmations', { returns }, { key });
@@ -568,33 +572,31 @@ test('several at once: each is judged by itself, and a repetition answers the sa
     { outcome: 'refused', caseRef: never.caseRef, problem: { type: '/problems/not-suspended' } },
     { outcome: 'refused', problem: { type: '/problems/not-found' } },
   ]);
-  // Suspended anew in the meantime: the same request sent again answers as before and re-confirms nothing.
+  // The approval is suspended again. Repeating the request returns the earlier response and reconfirms nothing.
   await intake.act('mona.monitor', back, 'stop', { reasons: 'Wait.' }, {});
   await intake.act('sara.senior', back, 'stop/end', REASONS);
   const again = await intake.post('olga.officer', '/api/returns/reconfirmations', { returns }, { key });
   expect([again.status, again.body]).toEqual([200, first.body]);
   expect(await intake.stateOf(back)).toBe('suspended');
   expect(await intake.count('approval', back)).toBe(2);
-  await intake.outside.query(`DELETE FROM idempotency_key WHERE key = $1`, [key]); // it had failed before its last answer
+  // Simulates a failure before the final response was stored.
+  await intake.outside.query(`DELETE FROM idempotency_key WHERE key = $1`, [key]);
   const resumed = await intake.post('olga.officer', '/api/returns/reconfirmations', { returns }, { key });
   expect(resumed.body.returns[0]).toEqual(first.body.returns[0]);
   expect(await intake.stateOf(back)).toBe('suspended');
-  // No digest confirms a guess at the request; the plain ones of an earlier version still count, of the whole and of each.
+  // Stored digests must not let anyone verify a guessed request.
   const plain = createHash('sha256')
     .update(`POST /api/returns/reconfirmations\n${JSON.stringify([null, { returns }])}`)
     .digest('hex');
-  const asBefore = 'UPDATE idempotency_key SET request_digest = $2 WHERE starts_with(key, $1) AND request_digest <> $2';
-  expect((await intake.outside.query(asBefore, [key, plain])).rowCount).toBe(2);
-  expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns }, { key })).body).toEqual(resumed.body);
-  await intake.outside.query(`DELETE FROM idempotency_key WHERE key = $1`, [key]);
-  expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns }, { key })).body).toEqual(resumed.body);
+  const stored = 'SELECT request_digest = $2 AS "isPlain" FROM idempotency_key WHERE starts_with(key, $1)';
+  expect((await intake.outside.query(stored, [key, plain])).rows).toEqual([{ isPlain: false }, { isPlain: false }]);
   const twice = [returns[0], returns[0]];
   expect((await intake.post('olga.officer', '/api/returns/reconfirmations', { returns: twice })).status).toBe(422);
 });
 
-test('an assessment bars its author from re-confirming as from deciding: until it is taken back', async () => {
+test('the author of an assessment can neither decide nor reconfirm until the assessment is retracted', async () => {
   const file = await suspendedCase();
-  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  await addConfirmation(intake.projections, file.returnId, BASELINE_SERVICES);
   const evidenceId = await addAssessment(intake, file, `${intake.issuer.issuers[0]!.issuer}|omar.officer`);
   expect((await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ refusals: ['assessor-decides'] });
   await intake.outside.query('INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) VALUES ($1, $2, 1, $3)', [
@@ -605,9 +607,9 @@ test('an assessment bars its author from re-confirming as from deciding: until i
   expect((await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
 });
 
-test('several at once: what the database alone refuses leaves the rest alone', async () => {
+test('bulk reconfirmation continues when the database rejects one return', async () => {
   const files = [await suspendedCase(), await suspendedCase()] as const;
-  for (const { returnId } of files) await addConfirmation(intake.projections, returnId, EIGHT);
+  for (const { returnId } of files) await addConfirmation(intake.projections, returnId, BASELINE_SERVICES);
   await intake.outside.query(`ALTER TABLE approval ADD CONSTRAINT approval_cleared CHECK (return_id <> '${files[0].returnId}') NOT VALID`);
   const returns = files.map(({ caseRef }) => ({ caseRef, revision: 1, ...REASONS }));
   const { body } = await intake.post('olga.officer', '/api/returns/reconfirmations', { returns });
@@ -615,9 +617,9 @@ test('several at once: what the database alone refuses leaves the rest alone', a
   expect(body).toMatchObject({ returns: [{ problem: { type: '/problems/not-cleared' } }, { outcome: 'reconfirmed' }] });
 });
 
-test('several at once, clicked twice: the slower click answers as the faster did', async () => {
+test('two concurrent identical bulk requests get the same response', async () => {
   const file = await suspendedCase();
-  await addConfirmation(intake.projections, file.returnId, EIGHT);
+  await addConfirmation(intake.projections, file.returnId, BASELINE_SERVICES);
   const [key, returns] = [randomUUID(), [{ caseRef: file.caseRef, revision: 1, ...REASONS }]];
   const click = () => intake.post('olga.officer', '/api/returns/reconfirmations', { returns }, { key });
   const [one, two] = await Promise.all([click(), click()]);
@@ -625,7 +627,7 @@ test('several at once, clicked twice: the slower click answers as the faster did
   expect([two.body, await intake.count('approval', file)]).toEqual([one.body, 2]);
 });
 
-test('an approval that waits for the review of an addition is neither given again nor re-confirmed', async () => {
+test('an approval that awaits the review of an additive revision can be neither repeated nor reconfirmed', async () => {
   const file = await intake.given();
   await intake.act('olga.officer', file, 'decision', APPROVE);
   await revise(intake.acts, file.returnId, 2, { additive: true });
@@ -663,7 +665,7 @@ describe('danger that a partner reports', () => {
     return partyId;
   };
 
-  test('halts the return until a senior officer who did not approve it has answered every report', async () => {
+  test('holds the return until a senior officer who did not approve the return has addressed every report', async () => {
     const file = await intake.given();
     await intake.act('sara.senior', file, 'decision', APPROVE);
     await reported(file);
@@ -696,7 +698,7 @@ describe('danger that a partner reports', () => {
     };
   const unreached = (secondInARow: boolean) => visited(3, { adverse: true, notReached: true, secondInARow });
   const aborted: Step = (file) => intake.act('olga.officer', file, 'departure-aborted', REASONS, {});
-  const takenBack: Step = (file, actId) =>
+  const retracted: Step = (file, actId) =>
     intake.act('selim.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS.reasons }, {});
   const missing: Step = (file) => intake.act('olga.officer', file, 'stop', { ...REASONS, cause: 'person-missing' }, {});
   const dead: Step = (file) => intake.act('olga.officer', file, 'closing', { reason: 'death', explanation: REASONS.reasons });
@@ -705,23 +707,23 @@ describe('danger that a partner reports', () => {
     ['is met after a call-off', [aborted, missed('met-unawaited')], [true, true]],
     ['is met while it is called off', [aborted, met], [true, true]],
     ['is met, not taken over, and then said never to have left', [missed('handover-refused'), aborted], [true, true]],
-    ['is met, and her departure taken back', [met, takenBack], [true, true]],
+    ['is met, and the departure is retracted', [met, retracted], [true, true]],
     ['is threatened there', [met, (file) => reported(file, 3)], [false, true]],
     ['is not met', [missed('not-met')], [false, true]],
     ['goes missing there', [met, missing], [false, true]],
     ['is said never to have left, and is missing', [aborted, missing], [false, true]],
     ['is not reached once', [met, unreached(false)], [false, false]],
     ['is not reached twice, and said to want no visits', [met, unreached(true), visited(4, { stopped: true })], [false, true]],
-    ['is found, and word of two missed visits comes late', [met, visited(4, {}), unreached(true)], [false, false]],
+    ['is found, and a report of two missed visits arrives late', [met, visited(4, {}), unreached(true)], [false, false]],
     ['dies there', [met, dead], [false, true]],
-    ['is met, and word of the silence before comes late', [met, missed('no-answer')], [false, false]],
-  ])('or the record shows: who went ahead %s', async (_, steps, [own, family]) => {
+    ['is met, and an earlier report of no answer arrives late', [met, missed('no-answer')], [false, false]],
+  ])('is also derived from the case history: a relative who travelled first %s', async (_, steps, [own, family]) => {
     const partyId = await party('family');
     const [mother, daughter] = [await intake.given({ partyId }), await intake.given({ partyId })];
     const { actId } = (await leaves(mother)).body;
     for (const step of steps) await step(mother, actId);
-    const isHalted = async (file: CaseFile) => (await view(file)).halts.includes('not-safe');
-    expect([await isHalted(mother), await isHalted(daughter)]).toEqual([own, family]);
+    const isOnHold = async (file: CaseFile) => (await view(file)).halts.includes('not-safe');
+    expect([await isOnHold(mother), await isOnHold(daughter)]).toEqual([own, family]);
     const joined = await intake.given({ partyId });
     const decide = async () => (await intake.act('sara.senior', joined, 'decision', APPROVE)).body;
     if (family) await expect(approve(intake.acts, joined)).rejects.toThrow('G-08');
@@ -731,7 +733,7 @@ describe('danger that a partner reports', () => {
     expect([stopIds, await decide()]).toMatchObject([undefined, { state: 'approved' }]);
   });
 
-  test('or the clock shows: silence about who went ahead halts once, with no partner to tell of it, and worse news again', async () => {
+  test('is inferred from an unconfirmed arrival without a message: the family is held once, and again on worse news', async () => {
     const partyId = await party('family');
     const [mother, daughter] = [await intake.given({ partyId }), await intake.given({ partyId })];
     const { actId } = (await leaves(mother)).body;
@@ -755,7 +757,7 @@ describe('danger that a partner reports', () => {
   test.each([
     [90, []],
     [157, ['not-safe']],
-  ])('T-10 begins anew with a diversion, but not without end: %i hours after she left', async (hours, obstacles) => {
+  ])('a diversion restarts the arrival deadline (T-10), but only up to a limit: %i hours after departure', async (hours, obstacles) => {
     const partyId = await party('family');
     const mother = await intake.given({ partyId });
     const inHours = (count: number) => addHours(intake.clock.now(), count).toISOString();
@@ -766,7 +768,7 @@ describe('danger that a partner reports', () => {
     expect(codes((await intake.act('sara.senior', daughter, 'decision', APPROVE)).body)).toEqual(obstacles);
   });
 
-  test('halts by the live answer where its message is missing, and not again when that comes', async () => {
+  test('holds the return from the freshness check if the message is missing, and adds no hold when the message arrives', async () => {
     const file = await intake.given();
     expect(codes(await sign(file, file))).toEqual(['not-safe']);
     expect(await intake.stateOf(file)).toBe('blocked');
@@ -776,7 +778,7 @@ describe('danger that a partner reports', () => {
     expect(await sign(file, file)).toMatchObject({ state: 'approved' });
   });
 
-  test('or the live answer shows: she was met while it was called off, and the message is missing', async () => {
+  test('is inferred from the freshness check if the person was met after an aborted departure and the message is missing', async () => {
     const partyId = await party('family');
     const [mother, son, daughter] = [await intake.given({ partyId }), await intake.given({ partyId }), await intake.given({ partyId })];
     const { actId } = (await leaves(mother)).body;
@@ -792,7 +794,7 @@ describe('danger that a partner reports', () => {
     expect(await decide(daughter)).toEqual([]);
   });
 
-  test('or the live answer shows: she was not met, which halts once, whenever the message comes', async () => {
+  test('is inferred from the freshness check if the person was not met, and places one hold whenever the message arrives', async () => {
     const partyId = await party('family');
     const [mother, daughter] = [await intake.given({ partyId }), await intake.given({ partyId })];
     const { actId } = (await leaves(mother)).body;
@@ -803,7 +805,7 @@ describe('danger that a partner reports', () => {
     expect((await intake.act('sara.senior', daughter, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
   });
 
-  test('that one of a family is missing waits for the first of it with no other locked', async () => {
+  test("a missing-person report waits for the lock on the family's first case without locking any other", async () => {
     const partyId = await party('family');
     const family = [await intake.given({ partyId }), await intake.given({ partyId })];
     const [first, last] = family.sort((one, other) => (one.returnId < other.returnId ? -1 : 1));
@@ -822,7 +824,7 @@ describe('danger that a partner reports', () => {
     expect(await report).toMatchObject({ body: { state: 'blocked' } });
   });
 
-  test('on another file of hers halts by the live answer too', async () => {
+  test('a report on a linked case also puts the return on hold, through the freshness check', async () => {
     const [token, first, next] = [randomInt(2 ** 47), await intake.given(), await intake.given()];
     await addPerson(intake.acts, first, token);
     await leaves(first);
@@ -832,7 +834,7 @@ describe('danger that a partner reports', () => {
     expect(codes(await sign(next, first))).toContain('not-safe');
   });
 
-  test('on a file that knows nothing of her family halts the family of her other file', async () => {
+  test("on a case without a family group holds the family on the person's linked case", async () => {
     const [token, partyId] = [randomInt(2 ** 47), await party('family')];
     const [mother, daughter, alone] = [await intake.given({ partyId }), await intake.given({ partyId }), await intake.given()];
     for (const file of [mother, alone]) await addPerson(intake.acts, file, token);
@@ -840,7 +842,7 @@ describe('danger that a partner reports', () => {
     expect((await view(daughter)).halts).toEqual(['not-safe']);
   });
 
-  test('of somebody who left alone halts the daughter who is tied to her afterwards', async () => {
+  test('a report about a mother who left alone puts a hold on the daughter who joins her family group later', async () => {
     const [mother, daughter] = [await intake.given(), await intake.given()];
     await leaves(mother);
     await reported(mother);
@@ -855,22 +857,25 @@ describe('danger that a partner reports', () => {
   test.each([
     ['family', ['not-safe']],
     ['companions', []],
-  ])('of somebody who has arrived: the rest of her %s is halted for %j, also who joins later', async (kind, halts) => {
-    const partyId = await party(kind);
-    const [mother, daughter] = [await intake.given({ partyId }), await intake.given({ partyId })];
-    await leaves(mother);
-    const arrival = messageOf(ArrivalConfirmed, { ...about(mother, 1), condition: 'concern', handoverAccepted: true });
-    await intake.app.get(ArrivalService).confirmed([received(arrival)]);
-    expect([(await view(mother)).halts, (await view(daughter)).halts]).toEqual([[], halts]);
-    expect(codes(await sign(await intake.given({ partyId }), mother))).toEqual(halts);
-  });
+  ])(
+    'about a person who has arrived gives the rest of the %s group the holds %j, including members who join later',
+    async (kind, halts) => {
+      const partyId = await party(kind);
+      const [mother, daughter] = [await intake.given({ partyId }), await intake.given({ partyId })];
+      await leaves(mother);
+      const arrival = messageOf(ArrivalConfirmed, { ...about(mother, 1), condition: 'concern', handoverAccepted: true });
+      await intake.app.get(ArrivalService).confirmed([received(arrival)]);
+      expect([(await view(mother)).halts, (await view(daughter)).halts]).toEqual([[], halts]);
+      expect(codes(await sign(await intake.given({ partyId }), mother))).toEqual(halts);
+    },
+  );
 });
 
-// Last: it moves the clock past the travel window of every file that is given here.
-test('T-16: an approval that grew old is suspended and re-confirmed, or not', async () => {
+// This test must run last: it moves the clock past the travel window of every case in this file.
+test('an expired approval (T-16) is suspended, and is not reconfirmed on an expired review', async () => {
   const file = await intake.given();
   await intake.act('olga.officer', file, 'decision', APPROVE);
   await intake.clock.advance({ days: 31 });
   const { body } = await intake.act('olga.officer', file, 'reconfirmation', REASONS);
-  expect(codes(body)).toEqual(expect.arrayContaining(['G-02'])); // the review is older than T-02, and the window has passed
+  expect(codes(body)).toEqual(expect.arrayContaining(['G-02'])); // The review has expired (T-02), and the travel window has passed.
 });

@@ -11,33 +11,36 @@ import { consentStatus, signingFacts } from './decision.queries.js';
 import type { ConsentStatus } from './decision.queries.js';
 import type { SigningStep } from '../../case/approval-rules/required-signatures.js';
 
-/** Everything that stands between this caller's signature and an approval, but for the live answers (G-10). */
+/** Returns every condition that blocks this caller's signature, except the freshness check with the peer services (G-10). */
 export async function obstaclesToSigning(
   tx: Tx,
   { userId, roles }: Caller,
-  standing: CaseSnapshot,
+  snapshot: CaseSnapshot,
   { clearance }: DerivedState,
   step: SigningStep,
   now: Date,
 ): Promise<GuardObstacle[]> {
-  const facts = await signingFacts(tx, standing.returnId, step, userId);
+  const facts = await signingFacts(tx, snapshot.returnId, step, userId);
   const noteAuthors = step === 'first' ? facts.noteAuthors : [];
-  const signing = { ...facts, userId, roles, step, noteAuthors, consent: obstaclesOfConsent(standing, facts, now) };
-  return approvalObstacles(standing, clearance, signing, now);
+  const signing = { ...facts, userId, roles, step, noteAuthors, consent: obstaclesOfConsent(snapshot, facts, now) };
+  return approvalObstacles(snapshot, clearance, signing, now);
 }
 
-/** What the persons' own words say against the return, on whichever of their files: SG-23 for an own wish, T-09 for an enforced one. */
-export async function consentObstacles(tx: Tx, standing: CaseSnapshot, now: Date): Promise<ConsentObstacle[]> {
-  return obstaclesOfConsent(standing, await consentStatus(tx, standing.returnId), now);
+/**
+ * Returns the blocking conditions that follow from the persons' consent statements on any of their cases. These are informed consent
+ * (SG-23) for a voluntary return, and the cooling-off period (T-09) for a forced one.
+ */
+export async function consentObstacles(tx: Tx, snapshot: CaseSnapshot, now: Date): Promise<ConsentObstacle[]> {
+  return obstaclesOfConsent(snapshot, await consentStatus(tx, snapshot.returnId), now);
 }
 
-const obstaclesOfConsent = (standing: CaseSnapshot, status: ConsentStatus, now: Date): ConsentObstacle[] => [
-  ...missingConsentObstacles(standing, status.isConsentMissing),
-  ...coolingOffObstacles(standing, status.consentWithdrawnAt, now),
+const obstaclesOfConsent = (snapshot: CaseSnapshot, status: ConsentStatus, now: Date): ConsentObstacle[] => [
+  ...missingConsentObstacles(snapshot, status.isConsentMissing),
+  ...coolingOffObstacles(snapshot, status.consentWithdrawnAt, now),
 ];
 
-/** T-09: when the cooling-off after a consent that was taken back ends; null: none runs. */
-export async function coolingOffEnd(tx: Tx, standing: CaseSnapshot, now: Date): Promise<Date | null> {
-  const { consentWithdrawnAt: withdrawnAt } = await consentStatus(tx, standing.returnId);
-  return withdrawnAt === null || coolingOffObstacles(standing, withdrawnAt, now).length === 0 ? null : dueAt('T-09', withdrawnAt);
+/** Returns the end of the cooling-off period after withdrawn consent (T-09), or null if none is running. */
+export async function coolingOffEnd(tx: Tx, snapshot: CaseSnapshot, now: Date): Promise<Date | null> {
+  const { consentWithdrawnAt: withdrawnAt } = await consentStatus(tx, snapshot.returnId);
+  return withdrawnAt === null || coolingOffObstacles(snapshot, withdrawnAt, now).length === 0 ? null : dueAt('T-09', withdrawnAt);
 }

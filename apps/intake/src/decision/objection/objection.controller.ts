@@ -1,5 +1,5 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiProperty, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse, ApiProperty } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -12,12 +12,11 @@ export class ObjectionAnswerDto extends ActAnswerDto {
   @ApiProperty({ format: 'uuid' }) objectionId!: string;
 }
 
-@ApiTags('objections')
 @Controller('api')
 export class ObjectionController {
   constructor(private readonly objections: ObjectionService) {}
 
-  /** Blocks at once; asks for no revision, for an objection is never stale. */
+  /** Lodges an objection, which blocks the return at once. No revision is required, because an objection is never stale. */
   @Post('returns/:caseRef/objections')
   @Allows('return.object')
   @Idempotent()

@@ -14,21 +14,21 @@ export class ObjectionDto extends ActDto {
   grounds!: string;
 }
 
-/** What a change of can answer an objection: facts, and parts of the record. */
-const ABOUT = [...FACT_NAMES, 'travelWindow', 'persons', 'addedServices', 'excludedPlaces'];
+/** The facts and case fields that can be changed to address an objection. */
+const OBJECTION_SUBJECTS = [...FACT_NAMES, 'travelWindow', 'persons', 'addedServices', 'excludedPlaces'];
 
 export class ResolutionDto {
-  /** `answered` comes after `upheld` or `partly-upheld`, and after new evidence or a change of what the objection is about. */
+  /** `answered` is allowed only after `upheld` or `partly-upheld`. It also needs new evidence or a change to the objection's subject. */
   @ApiProperty({ enum: RESOLUTION_OUTCOMES })
   @IsIn(RESOLUTION_OUTCOMES)
   outcome!: ResolutionOutcome;
 
-  /** Of an objection that is upheld: facts or parts of the record whose change can answer it; new evidence always can. */
+  /** For an upheld objection, the facts or case fields that can be changed to address it. New evidence can always address it. */
   @ApiPropertyOptional({ type: [String], maxItems: 20, example: ['destinationRegion'] })
   @IsOptional()
   @IsArray()
   @ArrayMaxSize(20)
-  @IsIn(ABOUT, { each: true })
+  @IsIn(OBJECTION_SUBJECTS, { each: true })
   about?: string[];
 
   @ApiProperty({ minLength: 20, maxLength: 4000 })

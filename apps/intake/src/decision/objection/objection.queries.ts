@@ -7,17 +7,20 @@ export interface StoredObjection {
   readonly organisation: string;
   readonly lodgedBy: string;
   readonly lodgedRole: string;
-  /** Taken back by the side that lodged it. */
+  /** Whether the objector has retracted the objection. */
   readonly retracted: boolean;
-  /** Outcome of the newest resolution that was not itself taken back; `answered` only while its answer is there. */
+  /**
+   * The outcome of the newest unretracted resolution. It is `answered` only while the change that addressed the objection is still in
+   * place.
+   */
   readonly outcome: string | null;
-  /** Since it was found right there is new evidence, or a change of what it is about. */
+  /** Whether there is new evidence, or a change to the objection's subject, since the objection was upheld. */
   readonly hasAnswer: boolean;
-  /** Whoever signed a decision of this return, whatever became of it. */
+  /** Every user who signed a decision on this return, whether or not that decision is still valid. */
   readonly decidedBy: readonly string[];
 }
 
-/** The objection as the caller may see it, or undefined: not there, or of a case that is not theirs. */
+/** Returns the objection, or undefined if it does not exist or the caller cannot see its case. */
 export async function findObjection(tx: Tx, objectionId: string): Promise<StoredObjection | undefined> {
   const rows = await tx.query<StoredObjection[]>(
     `SELECT o.objection_id AS "objectionId", o.return_id AS "returnId", p.case_ref AS "caseRef", o.organisation, o.lodged_by AS "lodgedBy", o.lodged_role AS "lodgedRole",

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import {
-  accountMark,
+  accountPseudonym,
   AttentionCleared,
   AttentionRaised,
   ReturnInvited,
@@ -10,7 +10,7 @@ import {
 } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE, REFUSE } from '../../../test/acting-intake.js';
-import { act, becomes, dayFromNow, OLGA, revise } from '../../../test/case-file.js';
+import { act, actAs, dayFromNow, OLGA, revise } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 
 let intake: ActingIntake;
@@ -18,7 +18,7 @@ beforeAll(async () => {
   intake = await ActingIntake.start();
 });
 afterAll(() => intake.stop());
-beforeEach(() => becomes(intake.acts, OLGA));
+beforeEach(() => actAs(intake.acts, OLGA));
 
 const OBJECTION = { grounds: 'The person told us of threats that the file does not hold.' };
 const REASONS = { reasons: 'We asked, looked again, and found the answer on file.' };
@@ -31,14 +31,14 @@ const invite = async (file: CaseFile, user: string, role: string) => {
     [file.returnId, `${issuer!.issuer}|${user}`, role],
   );
 };
-/** Of every alert of the case that was raised under this code, or cleared, the key. */
+/** Returns the dedupe keys of the case's raised or cleared alerts with this code. */
 const keysOf = (message: { readonly type: string }, code: string, file: CaseFile): string[] =>
   intake.notification.neighbour.events
     .flatMap(({ type, data }) => (type === message.type ? [String(data['dedupeKey'])] : []))
     .filter((key) => key.startsWith(code) && key.endsWith(file.caseRef));
 const readyAgain = async (file: CaseFile) => (await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`)).status;
 
-test('a counsellor is shown neither review nor support, which a representative needs to object', async () => {
+test('a representative sees the review and support in order to object, but a counsellor sees neither', async () => {
   const file = await intake.given();
   const seenBy = async (user: 'konrad.counsellor' | 'rita.representative', role: string) => {
     await invite(file, user, role);
@@ -49,11 +49,11 @@ test('a counsellor is shown neither review nor support, which a representative n
 });
 
 describe('an objection', () => {
-  test('of the monitor blocks at once, tells the senior officers (AL-11), and is dismissed by one who took no part', async () => {
+  test('by a monitor blocks at once, alerts senior officers (AL-11), and is dismissed by an uninvolved senior officer', async () => {
     const file = await intake.given();
     const lodged = await intake.act('mona.monitor', file, 'objections', OBJECTION, {});
     expect([lodged.status, lodged.body.state, lodged.body.reasons]).toEqual([201, 'blocked', ['G-07']]);
-    expect(await intake.heard(intake.notification, ReturnObjectionLodged, file)).toMatchObject({ lodgedBy: 'monitor-rapporteur' });
+    expect(await intake.lastMessage(intake.notification, ReturnObjectionLodged, file)).toMatchObject({ lodgedBy: 'monitor-rapporteur' });
     const alert = await intake.alert('AL-11', file);
     expect(alert).toMatchObject({ audience: [{ role: 'senior-officer', organisation: 'authority-north' }] });
 
@@ -68,7 +68,7 @@ describe('an objection', () => {
     expect(mixed.body.errors).toMatchObject([{ pointer: '#/about', rule: 'upheld-only' }]);
     const resolved = await resolve('sara.senior', lodged.body.objectionId);
     expect(resolved.body).toMatchObject({ state: 'ready-for-decision' });
-    expect(await intake.heard(intake.notification, ReturnObjectionResolved, file)).toMatchObject({ outcome: 'dismissed' });
+    expect(await intake.lastMessage(intake.notification, ReturnObjectionResolved, file)).toMatchObject({ outcome: 'dismissed' });
     await until(() =>
       intake.notification.neighbour.events.some(
         ({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === alert['dedupeKey'],
@@ -77,7 +77,7 @@ describe('an objection', () => {
     expect((await resolve('selim.senior', lodged.body.objectionId)).body).toMatchObject({ type: '/problems/objection-not-open' });
   });
 
-  test('suspends an approval, which comes back only by re-confirmation', async () => {
+  test('suspends an approval, which only a reconfirmation restores', async () => {
     const file = await intake.given();
     await intake.act('sara.senior', file, 'decision', APPROVE);
     const lodged = await intake.act('mona.monitor', file, 'objections', OBJECTION, {});
@@ -88,7 +88,7 @@ describe('an objection', () => {
     expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
   });
 
-  test('that is upheld, also in part, stands until somebody who signed nothing says what answers it; the lodger is told', async () => {
+  test('that is fully or partly upheld is active until a non-signing officer marks it addressed; the objector is notified', async () => {
     const next = async (file: CaseFile, revision: number, window?: readonly [string, string]) => {
       await revise(intake.acts, file.returnId, revision, window === undefined ? {} : { window });
       await intake.outside.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [file.returnId, revision]);
@@ -100,12 +100,12 @@ describe('an objection', () => {
       expect((await resolve('sara.senior', objectionId, 'answered')).body).toMatchObject({ type: '/problems/objection-not-open' });
       expect((await resolve('sara.senior', objectionId, outcome)).body).toMatchObject({ state: 'blocked', reasons: ['G-07'] });
       expect((await resolve('sara.senior', objectionId)).body).toMatchObject({ type: '/problems/objection-not-open' });
-      await next(file, 2); // something else changed
+      await next(file, 2); // An unrelated change.
       expect(await resolve('sara.senior', objectionId, 'answered')).toMatchObject(tooEarly);
       expect((await intake.act('olga.officer', file, 'decision', APPROVE, { revision: 2 })).status).toBe(409);
       await intake.outside.query(
-        `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
-         VALUES ($1, gen_random_uuid(), 2, 'EV-02', 'favourable', 'issued', 'assessor', guard_now()::date, $2)`,
+        `INSERT INTO evidence (is_written, return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
+         VALUES (true, $1, gen_random_uuid(), 2, 'EV-02', 'favourable', 'issued', 'assessor', guard_now()::date, $2)`,
         [file.returnId, await act(intake.acts, file.returnId, 'add-evidence')],
       );
       expect((await resolve('olga.officer', objectionId, 'answered')).status).toBe(403);
@@ -116,8 +116,8 @@ describe('an objection', () => {
         intake.notification.neighbour
           .of(AttentionRaised, file.caseRef)
           .find(({ reasons }) => (reasons as string[]).includes('objection-answered')),
-      ).then((told) =>
-        expect(told).toMatchObject({
+      ).then((response) =>
+        expect(response).toMatchObject({
           audience: [
             { role: 'monitor', organisation: 'monitor-rapporteur' },
             { role: 'officer', organisation: 'authority-north' },
@@ -135,8 +135,8 @@ describe('an objection', () => {
     expect((await resolve('sara.senior', objectionId, 'answered')).status).toBe(200);
   });
 
-  test('that was answered stands again once its answer is gone, until another change answers it', async () => {
-    const stands = async (objectionId: string) => {
+  test('becomes active again when the change that addressed it is reverted, until another change addresses it', async () => {
+    const isActive = async (objectionId: string) => {
       const { rows } = await intake.outside.query<{ stands: boolean }>(
         'SELECT is_objection_active(o) AS stands FROM objection o WHERE objection_id = $1',
         [objectionId],
@@ -160,10 +160,10 @@ describe('an objection', () => {
     };
 
     const moved = await intake.given();
-    const ofDays = await upheld(moved);
+    const datesObjection = await upheld(moved);
     await next(moved, 2, later);
-    expect((await resolve('sara.senior', ofDays, 'answered')).status).toBe(200);
-    expect([await stands(ofDays), await obstaclesAt(moved, 2)]).toEqual([false, expect.not.arrayContaining(['G-07'])]);
+    expect((await resolve('sara.senior', datesObjection, 'answered')).status).toBe(200);
+    expect([await isActive(datesObjection), await obstaclesAt(moved, 2)]).toEqual([false, expect.not.arrayContaining(['G-07'])]);
     const twice = await intake.given();
     const undone = await upheld(twice);
     await next(twice, 2, later);
@@ -172,51 +172,52 @@ describe('an objection', () => {
     const actId = (await intake.outside.query(found, [undone])).rows[0].act_id;
     const back = { actId, reason: 'wrong-case', explanation: 'It was meant for another objection.' };
     expect((await intake.act('selim.senior', twice, 'retraction', back, { revision: 2 })).body.errors).toBeUndefined();
-    // Without the finding that it answered, an answer is none.
-    expect([await intake.count('act', twice, 'retracts IS NOT NULL'), await stands(undone)]).toEqual([1, true]);
-    await next(moved, 3); // the old days again
-    expect([await stands(ofDays), await obstaclesAt(moved, 3)]).toEqual([true, expect.arrayContaining(['G-07'])]);
-    expect((await resolve('sara.senior', ofDays, 'answered')).status).toBe(422);
+    // An `answered` resolution no longer counts once the resolution that upheld the objection is retracted.
+    expect([await intake.count('act', twice, 'retracts IS NOT NULL'), await isActive(undone)]).toEqual([1, true]);
+    await next(moved, 3); // Restores the old travel window.
+    expect([await isActive(datesObjection), await obstaclesAt(moved, 3)]).toEqual([true, expect.arrayContaining(['G-07'])]);
+    expect((await resolve('sara.senior', datesObjection, 'answered')).status).toBe(422);
     await next(moved, 4, later);
-    expect([await stands(ofDays), (await resolve('sara.senior', ofDays)).status]).toEqual([false, 409]);
+    expect([await isActive(datesObjection), (await resolve('sara.senior', datesObjection)).status]).toEqual([false, 409]);
 
-    const papers = await intake.given();
-    const ofPapers = await upheld(papers);
-    await next(papers, 2);
+    const evidenceCase = await intake.given();
+    const evidenceObjection = await upheld(evidenceCase);
+    await next(evidenceCase, 2);
     const evidenceId = randomUUID();
     await intake.outside.query(
-      `INSERT INTO evidence (return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
-       VALUES ($1, $2, 2, 'EV-02', 'favourable', 'issued', 'assessor', guard_now()::date, $3)`,
-      [papers.returnId, evidenceId, await act(intake.acts, papers.returnId, 'add-evidence')],
+      `INSERT INTO evidence (is_written, return_id, evidence_id, revision, kind, outcome, basis, issuer_role, valid_from, act_id)
+       VALUES (true, $1, $2, 2, 'EV-02', 'favourable', 'issued', 'assessor', guard_now()::date, $3)`,
+      [evidenceCase.returnId, evidenceId, await act(intake.acts, evidenceCase.returnId, 'add-evidence')],
     );
-    expect((await resolve('sara.senior', ofPapers, 'answered')).status).toBe(200);
-    await next(papers, 3);
-    expect(await stands(ofPapers)).toBe(false);
+    expect((await resolve('sara.senior', evidenceObjection, 'answered')).status).toBe(200);
+    await next(evidenceCase, 3);
+    expect(await isActive(evidenceObjection)).toBe(false);
     await intake.outside.query(`INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) VALUES ($1, $2, 3, $3)`, [
-      papers.returnId,
+      evidenceCase.returnId,
       evidenceId,
-      await act(intake.acts, papers.returnId, 'retract-evidence'),
+      await act(intake.acts, evidenceCase.returnId, 'retract-evidence'),
     ]);
-    expect([await stands(ofPapers), await obstaclesAt(papers, 3)]).toEqual([true, expect.arrayContaining(['G-07'])]);
-    await next(papers, 4, later);
-    expect((await resolve('sara.senior', ofPapers, 'answered')).status).toBe(200);
-    expect(await stands(ofPapers)).toBe(false);
+    expect([await isActive(evidenceObjection), await obstaclesAt(evidenceCase, 3)]).toEqual([true, expect.arrayContaining(['G-07'])]);
+    await next(evidenceCase, 4, later);
+    expect((await resolve('sara.senior', evidenceObjection, 'answered')).status).toBe(200);
+    expect(await isActive(evidenceObjection)).toBe(false);
   });
 
-  test('of the representative or guardian reaches only a case they were invited to', async () => {
+  test('can be lodged by a representative or guardian only on a case they were invited to', async () => {
     const file = await intake.given();
     expect((await intake.act('rita.representative', file, 'objections', OBJECTION, {})).status).toBe(404);
     const userId = `${intake.issuer.issuers[0]!.issuer}|rita.representative`;
     expect((await intake.act('olga.officer', file, 'access', { userId, role: 'representative' }, {})).status).toBe(201);
-    const marked = (user: string) => accountMark({ userId: `${intake.issuer.issuers[0]!.issuer}|${user}` });
+    const marked = (user: string) => accountPseudonym({ userId: `${intake.issuer.issuers[0]!.issuer}|${user}` });
     const [rita, gabor] = [
       { role: 'representative', account: marked('rita.representative') },
       { role: 'guardian', account: marked('gabor.guardian') },
     ];
-    expect((await intake.heard(intake.notification, ReturnInvited, file))['invited']).toEqual([rita]);
+    expect((await intake.lastMessage(intake.notification, ReturnInvited, file))['invited']).toEqual([rita]);
     await invite(file, 'gabor.guardian', 'guardian');
     expect((await intake.act('rita.representative', file, 'objections', OBJECTION, {})).body).toMatchObject({ state: 'blocked' });
-    // Each of them may have it open, and is told that it changed: by a mark, for nobody else needs to know who they are.
+    // Each invited user may be viewing the case and is notified of the change. The message uses an opaque token, because other services
+    // need not know who the users are.
     const changed = await until(() =>
       intake.notification.neighbour.of(ReturnStatusChanged, file.caseRef).find(({ to }) => to === 'blocked'),
     );
@@ -226,20 +227,20 @@ describe('an objection', () => {
     expect(await readyAgain(file)).toBe(200);
   });
 
-  test('an identifier who is let in is announced like them', async () => {
+  test('an invited user with the identifier role is announced to other services', async () => {
     const file = await intake.given();
     expect((await intake.act('olga.officer', file, 'access', { userId: 'https://id.example|ines', role: 'identifier' }, {})).status).toBe(
       201,
     );
-    const said = () => intake.notification.neighbour.of(ReturnInvited, file.caseRef);
-    await until(() => said()[0]);
-    expect(said()).toMatchObject([{ invited: [{ role: 'identifier' }] }]);
-    // Last, though she came first and sorts first: a list that is too long is cut at its end.
+    const invitations = () => intake.notification.neighbour.of(ReturnInvited, file.caseRef);
+    await until(() => invitations()[0]);
+    expect(invitations()).toMatchObject([{ invited: [{ role: 'identifier' }] }]);
+    // The identifier is listed last despite being invited first and sorting first, because an overlong list is cut at the end.
     await intake.act('olga.officer', file, 'access', { userId: 'https://id.example|rita', role: 'representative' }, {});
-    expect((await until(() => said()[1]))['invited']).toMatchObject([{ role: 'representative' }, { role: 'identifier' }]);
+    expect((await until(() => invitations()[1]))['invited']).toMatchObject([{ role: 'representative' }, { role: 'identifier' }]);
   });
 
-  test('is not lodged twice by a double click, and never needs a revision', async () => {
+  test('is not lodged twice by a double click, and never requires the case’s revision number', async () => {
     const file = await intake.given();
     const key = randomUUID();
     const both = await Promise.all([1, 2].map(() => intake.act('mona.monitor', file, 'objections', OBJECTION, { key })));
@@ -247,7 +248,7 @@ describe('an objection', () => {
     expect(await intake.count('objection', file)).toBe(1);
   });
 
-  test('comes too late for somebody who left, and can still meet a refusal', async () => {
+  test('is rejected after departure, but accepted on a refused return', async () => {
     const left = await intake.given();
     await intake.act('olga.officer', left, 'departure-outside', { by: 'person', knownThrough: 'carrier', account: 'Left alone.' }, {});
     expect((await intake.act('mona.monitor', left, 'objections', OBJECTION, {})).body).toMatchObject({
@@ -258,7 +259,7 @@ describe('an objection', () => {
     expect((await intake.act('mona.monitor', refused, 'objections', OBJECTION, {})).body).toMatchObject({ state: 'refused' });
   });
 
-  test('is taken back by the side that lodged it alone; the approval it suspended stays suspended', async () => {
+  test('can be retracted only by the party that lodged it, and the approval stays suspended', async () => {
     const file = await intake.given();
     await intake.act('olga.officer', file, 'decision', APPROVE);
     const { body } = await intake.act('mona.monitor', file, 'objections', OBJECTION, {});
@@ -277,7 +278,7 @@ describe('an objection', () => {
     });
   });
 
-  test('is taken back by the lawyer who lodged it, also from another office', async () => {
+  test('can be retracted by the lawyer who lodged it, even from another office', async () => {
     const file = await intake.given();
     const lawyerAt = (organisation: string) => ({ sub: 'lena.lawyer', organisation, roles: ['representative'] });
     await invite(file, 'lena.lawyer', 'representative');
@@ -289,7 +290,7 @@ describe('an objection', () => {
     expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
   });
 
-  test('a resolution that is taken back lets the objection stand again', async () => {
+  test('becomes active again when its resolution is retracted', async () => {
     const file = await intake.given();
     const { body } = await intake.act('mona.monitor', file, 'objections', OBJECTION, {});
     const resolved = await resolve('sara.senior', body.objectionId);
@@ -302,7 +303,7 @@ describe('an objection', () => {
       reasons: ['G-07'],
     });
     expect((await resolve('selim.senior', body.objectionId)).body).toMatchObject({ state: 'ready-for-decision' });
-    // The senior officers were called for it twice, and the lodger learns of each word on it.
+    // The senior officers were alerted twice, and the objector is notified of each resolution.
     await until(() => keysOf(AttentionRaised, `AL-11:${body.objectionId}:`, file).length === 2);
     await until(() => new Set(keysOf(AttentionRaised, `AL-11:${body.objectionId}.dismissed`, file)).size === 2);
   });
@@ -315,13 +316,13 @@ describe('a stop', () => {
     [{ reason: 'Court order' }, 'reason: Court order', true],
     [{ reasons: 'Court order', channel: 'telephone', cause: 7 }, 'Court order\nchannel: telephone\ncause: 7', true],
     [{ reasons: 'Court order', happenedAt: '2999-01-01T00:00:00Z' }, 'Court order\nhappenedAt: 2999-01-01T00:00:00Z', true],
-  ])('is never refused over its form, and keeps what was said: %j', async (body, reasons, keptAsText) => {
+  ])('is never rejected for invalid fields, and keeps their values as text: %j', async (body, reasons, keptAsText) => {
     const file = await intake.given();
     expect((await intake.act('olga.officer', file, 'stop', body, {})).body).toMatchObject({ state: 'blocked', keptAsText });
     expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body.stops).toMatchObject([{ cause: 'stop', reasons }]);
   });
 
-  test('halts at once, by phone too, without a revision; only a senior officer of the authority ends it with reasons', async () => {
+  test('takes effect at once, also by phone and without a revision; only a senior officer of the authority lifts it, with reasons', async () => {
     const file = await intake.given();
     await intake.act('olga.officer', file, 'decision', APPROVE);
     const stopped = await intake.act(
@@ -352,7 +353,7 @@ describe('a stop', () => {
     expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body).toMatchObject({ state: 'approved' });
   });
 
-  test('is ended by a senior officer who neither halted nor approved the return, and who does not decide on it afterwards', async () => {
+  test('is lifted by a senior officer who neither stopped nor approved the return, and who then cannot decide on it', async () => {
     const file = await intake.given({ level: 'critical' });
     const refusedFor = (refusal: string) => ({ status: 403, body: { type: '/problems/separation-of-duties', refusals: [refusal] } });
     await intake.act('selim.senior', file, 'decision', APPROVE);
@@ -379,7 +380,7 @@ describe('a stop', () => {
     expect(await intake.act('selim.senior', open, 'decision', APPROVE)).toMatchObject(refusedFor('freer-decides'));
   });
 
-  test('of each of two senior officers is ended by neither, but by a third or by the authority that takes the case', async () => {
+  test('if two senior officers each stop a return, only a third or the authority that takes over can lift the stops', async () => {
     const southern = { sub: 'southern.senior', organisation: 'authority-south', roles: ['senior-officer'] } as const;
     await intake.get(southern, '/api/returns');
     for (const third of ['sonja.senior', southern] as const) {
@@ -392,7 +393,7 @@ describe('a stop', () => {
     }
   });
 
-  test('that took the place of the one that was read is not ended by its reasons, and is shown to the authority alone', async () => {
+  test('is not lifted by a request based on an earlier stop that it replaced; only the authority gets change tokens', async () => {
     const file = await intake.given();
     await intake.act('mona.monitor', file, 'stop', { reasons: 'She is ill.' }, {});
     const read = await intake.read('sara.senior', file);
@@ -406,7 +407,7 @@ describe('a stop', () => {
     expect((await end({ readMarks: marks })).body).toMatchObject({ state: 'ready-for-decision' });
   });
 
-  test('that came while a senior officer wrote the reasons is not ended unread', async () => {
+  test('that arrived while a senior officer wrote the reasons is not lifted unread', async () => {
     const file = await intake.given();
     const stop = async (reasons: string): Promise<string> =>
       (await intake.act('mona.monitor', file, 'stop', { reasons, cause: 'person-missing' }, {})).body.stopId;
@@ -416,16 +417,16 @@ describe('a stop', () => {
     const third = await stop('A court has ordered it.');
     expect((await end({ stopIds })).body).toMatchObject({ type: '/problems/several-stops', stopIds: [...stopIds, third] });
     expect((await end({ stopIds: [...stopIds, third] })).body).toMatchObject({ state: 'ready-for-decision' });
-    // Each was an alert of its own, and each is over.
-    const heard = intake.notification.neighbour;
+    // Each stop raised its own alert, and each alert is cleared.
+    const notificationPeer = intake.notification.neighbour;
     const keys = [...stopIds, third].map((stopId) => `AL-20:${stopId}:${file.caseRef}`);
     await until(() =>
-      keys.every((key) => heard.events.some(({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === key)),
+      keys.every((key) => notificationPeer.events.some(({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === key)),
     );
-    expect(heard.of(AttentionRaised, file.caseRef).map(({ dedupeKey }) => dedupeKey)).toEqual(expect.arrayContaining(keys));
+    expect(notificationPeer.of(AttentionRaised, file.caseRef).map(({ dedupeKey }) => dedupeKey)).toEqual(expect.arrayContaining(keys));
   });
 
-  test('of the leading partner is recorded; a partner without a confirmation does not find the case', async () => {
+  test('by the lead partner is recorded; a partner without a confirmation cannot find the case', async () => {
     const file = await intake.given();
     expect((await intake.act('carla.coordinator', file, 'stop', { reasons: 'Nobody can meet them.' }, {})).body).toMatchObject({
       state: 'blocked',
@@ -433,7 +434,7 @@ describe('a stop', () => {
     expect((await intake.act('celia.coordinator', file, 'stop', { reasons: 'Nobody can meet them.' }, {})).status).toBe(404);
   });
 
-  test('AL-68: the authority hears of an outsider’s stop before approval, until it is lifted', async () => {
+  test('by an external user alerts the authority (AL-68) until it is lifted, critically if the return was approved', async () => {
     const [file, own, approved] = [await intake.given(), await intake.given(), await intake.given()];
     await intake.act('olga.officer', approved, 'decision', APPROVE);
     expect((await intake.act('mona.monitor', approved, 'stop', REASONS, {})).body).toMatchObject({ state: 'suspended' });
@@ -442,12 +443,14 @@ describe('a stop', () => {
     const dedupeKey = `AL-68:${stopId}:${file.caseRef}`;
     expect(await intake.alert('AL-68', file)).toMatchObject({ dedupeKey, audience: [{ role: 'officer' }, { role: 'senior-officer' }] });
     await intake.act('sara.senior', file, 'stop/end', REASONS);
-    const heard = intake.notification.neighbour;
-    await until(() => heard.events.some(({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === dedupeKey));
-    for (const { caseRef } of [own, approved]) expect(heard.of(AttentionRaised, caseRef).map(({ code }) => code)).not.toContain('AL-68');
+    const notificationPeer = intake.notification.neighbour;
+    await until(() => notificationPeer.events.some(({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === dedupeKey));
+    expect(await intake.alert('AL-68', approved)).toMatchObject({ severity: 'critical' });
+    expect(notificationPeer.of(AttentionRaised, own.caseRef).map(({ code }) => code)).not.toContain('AL-68');
+    expect(await intake.alert('AL-122', own)).toMatchObject({ audience: [{ role: 'senior-officer' }] });
   });
 
-  test('AL-20: a person who is missing is looked for, and the return does not go on meanwhile', async () => {
+  test('for a missing person raises AL-20 and blocks the return during the search', async () => {
     const file = await intake.given();
     const stopped = await intake.act(
       'konrad.counsellor',
@@ -456,7 +459,7 @@ describe('a stop', () => {
       { reasons: 'Not at the shelter since yesterday.', cause: 'person-missing' },
       {},
     );
-    expect(stopped.status).toBe(404); // not a case of his
+    expect(stopped.status).toBe(404); // The counsellor has no access to this case yet.
     await invite(file, 'konrad.counsellor', 'counsellor');
     expect(
       (await intake.act('konrad.counsellor', file, 'stop', { reasons: 'Not at the shelter.', cause: 'person-missing' }, {})).body,

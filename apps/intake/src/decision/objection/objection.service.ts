@@ -7,7 +7,7 @@ import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
-import { cleared, raised, thisTime } from '../../case/act/alert-messages.js';
+import { clearedAlert, raisedAlert, occurrenceSubject } from '../../case/act/alert-messages.js';
 import { notFound } from '../../case/act/roles-on-case.service.js';
 import type { CaseSnapshot, Objection } from '../../case/state/case-snapshot.js';
 import { dueAt } from '../../case/time/timers.js';
@@ -15,12 +15,15 @@ import type { ObjectionDto, ResolutionDto } from './objection.dto.js';
 import { findObjection } from './objection.queries.js';
 import type { StoredObjection } from './objection.queries.js';
 
-export interface Lodged {
+export interface LodgedObjection {
   readonly objectionId: string;
   readonly actId: string;
 }
 
-/** Objections block at once and stand until somebody entitled answers them; silence never resolves one (G-07, T-07). */
+/**
+ * An objection blocks a return at once and stays active until an authorised user resolves it (G-07). A missed deadline (T-07) never
+ * resolves an objection.
+ */
 @Injectable()
 export class ObjectionService {
   constructor(
@@ -29,10 +32,13 @@ export class ObjectionService {
     private readonly transactions: Transactions,
   ) {}
 
-  /** In every state before departure, also refused (its record is contested too). No revision: an objection is never stale. */
-  lodge(caller: Caller, caseRef: string, dto: ObjectionDto): Promise<Lodged & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, right: 'return.object' }, async (tx, standing, now) => {
-      const recorded = await this.acts.record(tx, standing, {
+  /**
+   * Lodges an objection in any state before departure, including `refused`, whose record can be contested too. No revision is required,
+   * because an objection is never stale.
+   */
+  lodge(caller: Caller, caseRef: string, dto: ObjectionDto): Promise<LodgedObjection & CaseAnswer> {
+    return this.cases.perform(caller, { caseRef, right: 'return.object' }, async (tx, snapshot, now) => {
+      const recorded = await this.acts.record(tx, snapshot, {
         kind: 'object',
         caller,
         right: 'return.object',
@@ -40,9 +46,9 @@ export class ObjectionService {
         reasons: dto.grounds,
       });
       const objectionId = newId();
-      await this.acts.effect(tx, standing, recorded, 'objection', {
+      await this.acts.effect(tx, snapshot, recorded, 'objection', {
         objection_id: objectionId,
-        revision: standing.revision,
+        revision: snapshot.revision,
         lodged_by: caller.userId,
         lodged_role: recorded.role,
         organisation: caller.organisation,
@@ -51,23 +57,24 @@ export class ObjectionService {
       const fields = { objectionId, lodgedBy: caller.organisation };
       return {
         result: { objectionId, actId: recorded.actId },
-        announcements: [{ returnId: standing.returnId, build: (about) => messageOf(ReturnObjectionLodged, { ...about, ...fields }) }],
-        alerts: [lodged(standing, { objectionId, lodgedAt: recorded.recordedAt }, now)],
+        announcements: [{ returnId: snapshot.returnId, build: (about) => messageOf(ReturnObjectionLodged, { ...about, ...fields }) }],
+        alerts: [objectionLodgedAlert(snapshot, { objectionId, lodgedAt: recorded.recordedAt }, now)],
       };
     });
   }
 
   /**
-   * By a senior officer of the authority who took no part in a decision on the case: at first, and again when what was found right is
-   * answered. `objection-not-open` 409, `separation-of-duties` 403, `invalid-fields` 422 for an answer without a change.
+   * Resolves an objection, or records that an upheld objection has been addressed. The caller must be a senior officer of the authority who
+   * took no part in deciding the case. Throws `objection-not-open` (409), `separation-of-duties` (403), or `invalid-fields` (422) for
+   * `answered` without a change.
    */
   async resolve(caller: Caller, objectionId: string, dto: ResolutionDto): Promise<{ readonly actId: string } & CaseAnswer> {
     const found = await this.transactions.run(caller, (tx) => findObjection(tx, objectionId));
     if (found === undefined) throw notFound();
-    return this.cases.perform(caller, { caseRef: found.caseRef, right: 'objection.resolve' }, async (tx, standing, now) => {
-      const objection = await findObjection(tx, objectionId); // again, under the lock
+    return this.cases.perform(caller, { caseRef: found.caseRef, right: 'objection.resolve' }, async (tx, snapshot, now) => {
+      const objection = await findObjection(tx, objectionId); // Read again, now under the case lock.
       if (objection === undefined) throw notFound();
-      refuseOutOfTurn(objection, dto);
+      requireResolvable(objection, dto);
       if (objection.decidedBy.includes(caller.userId)) {
         throw new Problem(
           'separation-of-duties',
@@ -83,17 +90,17 @@ export class ObjectionService {
           refusals: ['own-objection'],
         });
       }
-      const recorded = await this.acts.record(tx, standing, {
+      const recorded = await this.acts.record(tx, snapshot, {
         kind: 'resolve-objection',
         caller,
         right: 'objection.resolve',
         reasons: dto.reasons,
         payload: { objectionId, outcome: dto.outcome, ...(dto.about === undefined ? {} : { about: dto.about }) },
       });
-      await this.acts.effect(tx, standing, recorded, 'objection_resolution', {
+      await this.acts.effect(tx, snapshot, recorded, 'objection_resolution', {
         objection_resolution_id: newId(),
         objection_id: objectionId,
-        revision: standing.revision,
+        revision: snapshot.revision,
         outcome: dto.outcome,
         about: dto.about ?? [],
         resolved_by: caller.userId,
@@ -103,25 +110,34 @@ export class ObjectionService {
       const fields = { objectionId, outcome: dto.outcome };
       return {
         result: { actId: recorded.actId },
-        announcements: [{ returnId: standing.returnId, build: (about) => messageOf(ReturnObjectionResolved, { ...about, ...fields }) }],
-        alerts: [cleared('AL-11', standing, now, objectionId), toldToLodger(standing, objection, dto.outcome, now)],
+        announcements: [{ returnId: snapshot.returnId, build: (about) => messageOf(ReturnObjectionResolved, { ...about, ...fields }) }],
+        alerts: [clearedAlert('AL-11', snapshot, now, objectionId), outcomeAlertForObjector(snapshot, objection, dto.outcome, now)],
       };
     });
   }
 }
 
-function lodged(standing: CaseSnapshot, { objectionId, lodgedAt }: Pick<Objection, 'objectionId' | 'lodgedAt'>, at: Date): AttentionRaised {
-  return raised('AL-11', standing, { at, subject: objectionId, reasons: ['G-07'], dueAt: dueAt('T-07', lodgedAt) });
+function objectionLodgedAlert(
+  snapshot: CaseSnapshot,
+  { objectionId, lodgedAt }: Pick<Objection, 'objectionId' | 'lodgedAt'>,
+  at: Date,
+): AttentionRaised {
+  return raisedAlert('AL-11', snapshot, { at, subject: objectionId, reasons: ['G-07'], dueAt: dueAt('T-07', lodgedAt) });
 }
 
-/** AL-11 once more, for every objection that nobody has answered or taken back. */
-export const awaitingAnswer = (standing: CaseSnapshot, at: Date): AttentionRaised[] =>
-  standing.objections.filter(({ takenBack, resolution }) => !takenBack && resolution === null).map((each) => lodged(standing, each, at));
+/** Raises the objection alert (AL-11) again for every objection that is neither resolved nor retracted. */
+export const unresolvedObjectionAlerts = (snapshot: CaseSnapshot, at: Date): AttentionRaised[] =>
+  snapshot.objections
+    .filter(({ takenBack, resolution }) => !takenBack && resolution === null)
+    .map((each) => objectionLodgedAlert(snapshot, each, at));
 
 const UPHELD: readonly (string | null)[] = ['upheld', 'partly-upheld'];
 
-/** One word on an objection; after one that found it right, and a change that can answer it, the word that it is answered. */
-function refuseOutOfTurn({ retracted, outcome, hasAnswer }: StoredObjection, dto: ResolutionDto): void {
+/**
+ * Throws unless the objection can be resolved. An objection is resolved only once, but an upheld objection can later be marked `answered`
+ * after a change that addresses it.
+ */
+function requireResolvable({ retracted, outcome, hasAnswer }: StoredObjection, dto: ResolutionDto): void {
   const isAnswer = dto.outcome === 'answered';
   if (retracted || (isAnswer ? !UPHELD.includes(outcome) : outcome !== null)) {
     throw new Problem('objection-not-open', 409, 'This objection is not open.', { outcome: retracted ? 'taken-back' : outcome });
@@ -135,14 +151,17 @@ function refuseOutOfTurn({ retracted, outcome, hasAnswer }: StoredObjection, dto
   }
 }
 
-/** Whoever objected learns what became of it, and may object again. The officer too: what nobody reads goes up in that authority, not in all. */
-function toldToLodger(standing: CaseSnapshot, objection: StoredObjection, outcome: string, at: Date): AttentionRaised {
+/**
+ * Notifies the objector of the outcome, so that they can object again. The officers are included so that an unread alert escalates within
+ * that authority only.
+ */
+function outcomeAlertForObjector(snapshot: CaseSnapshot, objection: StoredObjection, outcome: string, at: Date): AttentionRaised {
   const { objectionId, lodgedRole, organisation: side } = objection;
-  return raised('AL-11', standing, {
-    ...{ at, severity: 'warning', subject: `${objectionId}.${outcome}.${thisTime(at)}`, reasons: [`objection-${outcome}`] },
+  return raisedAlert('AL-11', snapshot, {
+    ...{ at, severity: 'warning', subject: `${objectionId}.${outcome}.${occurrenceSubject(at)}`, reasons: [`objection-${outcome}`] },
     audience: [
       { role: lodgedRole, organisation: side },
-      { role: 'officer', organisation: standing.organisation },
+      { role: 'officer', organisation: snapshot.organisation },
     ],
   });
 }

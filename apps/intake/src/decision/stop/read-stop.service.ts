@@ -19,7 +19,9 @@ function isUsable(name: string, value: unknown, now: Date): boolean {
   return name !== 'happenedAt' || actTimeRefusal(new Date(value as string), now) === null;
 }
 
-/** Reads a stop without ever refusing it. An unknown or invalid field takes its default, and what it said is added to the reasons. */
+/**
+ * Parses a stop request without ever rejecting it. An unknown or invalid field takes its default, and its value is added to the reasons.
+ */
 export function readStop(body: unknown, now: Date): StopRequest {
   const { reasons, ...details } = isRecord(body) ? body : { reasons: body };
   const isGiven = (value: unknown): boolean => value != null && !(typeof value === 'string' && isBlank(value));

@@ -1,5 +1,5 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiBody, ApiCreatedResponse, ApiOkResponse, ApiProperty, ApiTags } from '@nestjs/swagger';
+import { ApiBody, ApiCreatedResponse, ApiOkResponse, ApiProperty } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -10,18 +10,17 @@ import { StopService } from './stop.service.js';
 
 export class StopAnswerDto extends ActAnswerDto {
   @ApiProperty({ format: 'uuid' }) stopId!: string;
-  /** The stop holds, but its reasons could not be kept: tell them to the authority in another way. */
+  /** The stop is active, but its reasons could not be stored. Send them to the authority in another way. */
   @ApiProperty() wordsLost!: boolean;
   /** A field was unknown or invalid. It took its default, and its value was added to the reasons. */
   @ApiProperty() keptAsText!: boolean;
 }
 
-@ApiTags('stops')
 @Controller('api/returns/:caseRef/stop')
 export class StopController {
   constructor(private readonly stops: StopService) {}
 
-  /** Stops the return at once. No field is ever refused: see `keptAsText`. */
+  /** Stops the return at once. Invalid fields never cause a rejection: see `keptAsText`. */
   @Post()
   @Allows('return.stop')
   @Idempotent()
@@ -41,7 +40,7 @@ export class StopController {
     return this.stops.stop(caller, caseRef, body);
   }
 
-  /** Ends every stop that stands, by a senior officer's reasons. */
+  /** Lifts every active stop. A senior officer must give reasons. */
   @Post('end')
   @HttpCode(200)
   @Allows('return.stop-end')

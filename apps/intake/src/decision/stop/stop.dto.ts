@@ -19,14 +19,14 @@ import { ReadMarks } from '../../case/act/change-tokens.dto.js';
 
 export const STOP_CAUSES = ['stop', 'person-missing'] as const;
 
-/** Short on purpose: who stops a boarding has seconds. */
+/** Deliberately short, because a user who stops a boarding has only seconds. */
 export class StopDto extends ActDto {
   @ApiProperty({ minLength: 3, maxLength: 4000 })
   @IsString()
   @Length(3, 4000)
   reasons!: string;
 
-  /** `person-missing`: a protection incident first (AL-20), never "absconding" by default. */
+  /** `person-missing` is treated first as a protection incident (AL-20), never as "absconding" by default. */
   @ApiPropertyOptional({ enum: STOP_CAUSES, default: 'stop' })
   @IsOptional()
   @IsIn(STOP_CAUSES)
@@ -45,14 +45,14 @@ class StopLiftingDto {
 }
 
 export class StopEndDto {
-  /** One answer to all active stops. Required unless `answers` is given. */
+  /** The reasons for lifting all active stops. Required unless `answers` is given. */
   @ApiPropertyOptional({ minLength: 20, maxLength: 4000 })
   @ValidateIf(({ answers }: StopEndDto) => answers == null)
   @IsString()
   @IsReasons(20, 4000)
   reasons?: string;
 
-  /** A separate answer to each active stop, in place of `reasons` and `stopIds`. Each is recorded as its own action. */
+  /** Separate reasons for lifting each active stop, in place of `reasons` and `stopIds`. Each entry is recorded as a separate action. */
   @ApiPropertyOptional({ type: [StopLiftingDto], maxItems: 1000 })
   @IsOptional()
   @IsArray()
@@ -63,7 +63,7 @@ export class StopEndDto {
   @Type(() => StopLiftingDto)
   answers?: StopLiftingDto[];
 
-  /** The stops that these reasons answer; needed where more than one stands. */
+  /** The stops that these reasons address. Required if more than one stop is active. */
   @ApiPropertyOptional({ type: String, format: 'uuid', isArray: true, maxItems: 1000 })
   @IsOptional()
   @IsArray()

@@ -1,21 +1,21 @@
 import { Injectable } from '@nestjs/common';
-import { OF_THE_AUTHORITY } from '@safeguard/contracts';
+import { AUTHORITY_AUDIENCES } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import type { CaseAnswer, OfCase, Performed } from '../../case/act/case-act.service.js';
-import { cleared, raised, subjectOf } from '../../case/act/alert-messages.js';
-import { refuseOwnHalt } from '../../case/approval-rules/own-decision.service.js';
-import { haltedOnTheWay } from '../../registration/revision/case-alerts.js';
+import type { CaseAnswer, CaseTarget, ActionResult } from '../../case/act/case-act.service.js';
+import { clearedAlert, raisedAlert, subjectOf } from '../../case/act/alert-messages.js';
+import { requireIndependentOfStop } from '../../case/approval-rules/own-decision.service.js';
+import { inTransitAlerts } from '../../registration/revision/case-alerts.js';
 import { isBeforeDeparture } from '../../case/state/alert-conditions.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { liftingsOf } from './liftings.service.js';
 import { readStop } from './read-stop.service.js';
 import type { StopRequest } from './read-stop.service.js';
 import type { StopEndDto } from './stop.dto.js';
-import { standingStops } from '../../case/state/active-stops.service.js';
+import { activeStops } from '../../case/state/active-stops.service.js';
 
 interface Stopped {
   readonly stopId: string;
@@ -24,30 +24,35 @@ interface Stopped {
   readonly keptAsText: boolean;
 }
 
-/** A missing person holds their family too, and several of them may be reported at once. */
-const caseOf = (caseRef: string, { cause }: StopRequest): OfCase => ({
+/** A missing person also puts their family group on hold, and several members may be reported at once. */
+const caseOf = (caseRef: string, { cause }: StopRequest): CaseTarget => ({
   caseRef,
   right: 'return.stop',
   wholeParty: cause === 'person-missing',
 });
 
-const missing = (standing: CaseSnapshot, stopId: string, at: Date): object =>
-  raised('AL-20', standing, { at, subject: stopId, reasons: ['G-08'] });
+const missingPersonAlert = (snapshot: CaseSnapshot, stopId: string, at: Date): object =>
+  raisedAlert('AL-20', snapshot, { at, subject: stopId, reasons: ['G-08'] });
+
+/** The stops by link, whose alert says so, because no account is behind them. */
+const LINK_ROLES = ['card', 'escort'];
 
 /**
- * AL-68. A stop of an approved return raises AL-07 instead, and one in transit AL-36. An escort's stop raises AL-68 as well as AL-07,
- * because the person is waiting at the gate and AL-07 reaches no senior officer for hours.
+ * Raises the external-stop alert (AL-68), which a senior officer must answer. It is critical for an approved or booked return, because the person may
+ * be about to travel. A stop in transit raises AL-36 instead.
  */
-function stoppedFromOutside(standing: CaseSnapshot, role: string, stopId: string, at: Date): object[] {
-  const { state } = standing.stored;
-  if (OF_THE_AUTHORITY.includes(role) || (state === 'approved' && role !== 'escort') || !isBeforeDeparture(state)) return [];
-  return [raised('AL-68', standing, { at, subject: stopId, reasons: ['G-08'] })];
+function externalStopAlerts(snapshot: CaseSnapshot, role: string, stopId: string, at: Date): object[] {
+  const { state } = snapshot.stored;
+  if (AUTHORITY_AUDIENCES.includes(role) || !isBeforeDeparture(state)) return [];
+  const reasons = ['G-08', ...(LINK_ROLES.includes(role) ? [`by-${role}`] : [])];
+  const isBooked = state === 'approved' || snapshot.bookedArrivalAt !== null;
+  return [raisedAlert('AL-68', snapshot, { at, subject: stopId, reasons, severity: isBooked ? 'critical' : 'high' })];
 }
 
-/** Lifting a stop by one of these raises AL-88. */
-const PROTECTING = ['escort', 'card', 'person', 'representative', 'guardian', 'monitor'];
+/** Lifting a stop that came from one of these roles raises an alert (AL-88). */
+const PROTECTIVE_ROLES = ['escort', 'card', 'person', 'representative', 'guardian', 'monitor'];
 
-/** A stop halts a return at once, whoever of those entitled asks for it; only a senior officer's reasons end it (G-08). */
+/** Any authorised user can stop a return at once. Only a senior officer can lift the stop, with reasons (G-08). */
 @Injectable()
 export class StopService {
   constructor(
@@ -56,21 +61,21 @@ export class StopService {
     private readonly clock: Clock,
   ) {}
 
-  /** No revision and no state asked, as long as the file is open: who stops a boarding has no time to read again. */
+  /** Stops any open case without checking its revision or state. A user who stops a boarding has no time to reload the case. */
   stop(caller: Caller, caseRef: string, body: unknown): Promise<Stopped & CaseAnswer> {
     const request = readStop(body, this.clock.now());
-    return this.cases.perform(caller, caseOf(caseRef, request), this.recording(caller, request));
+    return this.cases.perform(caller, caseOf(caseRef, request), this.recordStop(caller, request));
   }
 
-  /** The same inside a transaction that does more. */
+  /** Does the same as `stop`, within the caller's transaction. */
   stopWithin(tx: Tx, caller: Caller, caseRef: string, body: unknown): Promise<Stopped & CaseAnswer> {
     const request = readStop(body, this.clock.now());
-    return this.cases.performWithin(tx, caller, caseOf(caseRef, request), this.recording(caller, request));
+    return this.cases.performWithin(tx, caller, caseOf(caseRef, request), this.recordStop(caller, request));
   }
 
-  private recording(caller: Caller, { cause = 'stop', reasons, keptAsText, ...details }: StopRequest) {
-    return async (tx: Tx, standing: CaseSnapshot, now: Date): Promise<Performed<Stopped>> => {
-      const recorded = await this.acts.record(tx, standing, {
+  private recordStop(caller: Caller, { cause = 'stop', reasons, keptAsText, ...details }: StopRequest) {
+    return async (tx: Tx, snapshot: CaseSnapshot, now: Date): Promise<ActionResult<Stopped>> => {
+      const recorded = await this.acts.record(tx, snapshot, {
         kind: 'stop',
         caller,
         right: 'return.stop',
@@ -80,7 +85,7 @@ export class StopService {
         payload: { cause },
       });
       const stopId = newId();
-      await this.acts.effect(tx, standing, recorded, 'stop', {
+      await this.acts.effect(tx, snapshot, recorded, 'stop', {
         stop_id: stopId,
         stopped_by: caller.userId,
         stopped_role: recorded.role,
@@ -89,39 +94,45 @@ export class StopService {
       });
       return {
         result: { stopId, actId: recorded.actId, wordsLost: recorded.wordsLost, keptAsText },
-        // Officers get no AL-20, lest it be taken for absconding; that a journey of theirs is stopped they hear as of any stop.
+        // Officers do not get the missing-person alert (AL-20), so that the report is not mistaken for absconding. They get only the usual
+        // alert for a stopped journey.
         alerts: [
-          ...(cause === 'person-missing' ? [missing(standing, stopId, now)] : stoppedFromOutside(standing, recorded.role, stopId, now)),
-          ...haltedOnTheWay(standing, ['G-08'], now),
-          ...(recorded.role === 'escort' ? [raised('AL-87', standing, { at: now, subject: stopId, reasons: ['G-08'] })] : []),
+          ...(cause === 'person-missing'
+            ? [missingPersonAlert(snapshot, stopId, now)]
+            : externalStopAlerts(snapshot, recorded.role, stopId, now)),
+          ...inTransitAlerts(snapshot, ['G-08'], now),
+          ...(recorded.role === 'escort' ? [raisedAlert('AL-87', snapshot, { at: now, subject: stopId, reasons: ['G-08'] })] : []),
         ],
       };
     };
   }
 
-  /** Once more: AL-20 for every time the person was reported missing and not found, AL-36 where a stop finds her on the way. */
-  async standingAgain(tx: Tx, standing: CaseSnapshot, at: Date): Promise<object[]> {
-    const stops = await standingStops(tx, standing.returnId);
-    const searches = stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => missing(standing, stopId, at));
-    return [...searches, ...(stops.length > 0 ? haltedOnTheWay(standing, ['G-08'], at) : [])];
+  /** Raises the alerts of active stops again: AL-20 for each unresolved missing-person report, and AL-36 if the person is in transit. */
+  async activeStopAlerts(tx: Tx, snapshot: CaseSnapshot, at: Date): Promise<object[]> {
+    const stops = await activeStops(tx, snapshot.returnId);
+    const searches = stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => missingPersonAlert(snapshot, stopId, at));
+    return [...searches, ...(stops.length > 0 ? inTransitAlerts(snapshot, ['G-08'], at) : [])];
   }
 
-  /** Ends every stop that stands. `nothing-stopped`, `several-stops` 409, `separation-of-duties` 403. The approval stays suspended until somebody re-confirms it. */
+  /**
+   * Lifts every active stop. The approval stays suspended until it is reconfirmed. Throws `nothing-stopped` or `several-stops` (409), or
+   * `separation-of-duties` (403).
+   */
   end(caller: Caller, caseRef: string, revision: number, dto: StopEndDto): Promise<{ readonly actId: string } & CaseAnswer> {
     return this.cases.perform(
       caller,
       { caseRef, revision, readMarks: dto.readMarks, right: 'return.stop-end' },
-      async (tx, standing, now) => {
-        const stops = await standingStops(tx, standing.returnId);
-        if (stops.length === 0 && standing.halts.includes('referral'))
+      async (tx, snapshot, now) => {
+        const stops = await activeStops(tx, snapshot.returnId);
+        if (stops.length === 0 && snapshot.halts.includes('referral'))
           throw new Problem('kept-by-referral', 409, 'A protection check is pending. The hold ends when that check is complete.');
         if (stops.length === 0) throw new Problem('nothing-stopped', 409, 'This return has no active stop.');
         const stoppedBy = stops.map((stop) => stop.stoppedBy);
-        await refuseOwnHalt(tx, caller, standing.returnId, stoppedBy);
+        await requireIndependentOfStop(tx, caller, snapshot.returnId, stoppedBy);
         const active = stops.map(({ stopId }) => stopId);
         let actId = '';
         for (const { stopIds, reasons } of liftingsOf(active, dto)) {
-          const recorded = await this.acts.record(tx, standing, {
+          const recorded = await this.acts.record(tx, snapshot, {
             kind: 'end-stop',
             caller,
             right: 'return.stop-end',
@@ -129,7 +140,7 @@ export class StopService {
             payload: { stops: stopIds },
           });
           for (const stopId of stopIds) {
-            await this.acts.effect(tx, standing, recorded, 'stop_end', {
+            await this.acts.effect(tx, snapshot, recorded, 'stop_end', {
               stop_end_id: newId(),
               stop_id: stopId,
               ended_by: caller.userId,
@@ -139,16 +150,18 @@ export class StopService {
           }
           actId = recorded.actId;
         }
-        const isWatched = stops.some(({ whose, requestedBy }) => PROTECTING.includes(whose) || PROTECTING.includes(requestedBy ?? ''));
+        const isProtectiveStop = stops.some(
+          ({ whose, requestedBy }) => PROTECTIVE_ROLES.includes(whose) || PROTECTIVE_ROLES.includes(requestedBy ?? ''),
+        );
         const found = stops.filter(({ cause }) => cause === 'person-missing').map(({ stopId }) => stopId);
-        // Without a subject: as it was raised before each stop had an alert of its own.
+        // `undefined` clears older alerts, which were raised without a stop id as their subject.
         return {
           result: { actId },
           alerts: [
-            ...[undefined, ...found].map((stopId) => cleared('AL-20', standing, now, stopId)),
-            ...stops.filter(({ cause }) => cause === 'stop').map(({ stopId }) => cleared('AL-68', standing, now, stopId)),
-            ...stops.filter(({ whose }) => whose === 'escort').map(({ stopId }) => cleared('AL-87', standing, now, stopId)),
-            ...(isWatched ? [raised('AL-88', standing, { at: now, subject: subjectOf(actId) })] : []),
+            ...[undefined, ...found].map((stopId) => clearedAlert('AL-20', snapshot, now, stopId)),
+            ...stops.filter(({ cause }) => cause === 'stop').map(({ stopId }) => clearedAlert('AL-68', snapshot, now, stopId)),
+            ...stops.filter(({ whose }) => whose === 'escort').map(({ stopId }) => clearedAlert('AL-87', snapshot, now, stopId)),
+            ...(isProtectiveStop ? [raisedAlert('AL-88', snapshot, { at: now, subject: subjectOf(actId) })] : []),
           ],
         };
       },

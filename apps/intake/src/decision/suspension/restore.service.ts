@@ -3,10 +3,10 @@ import type { OnApplicationBootstrap } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { InjectTransactions, SYSTEM, Transactions, versionAfterRestore } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { authoritiesNotSuspendedBy, countEventsFrom, noteRestore } from './restore.queries.js';
+import { authoritiesNotSuspendedBy, advanceEventVersions, detectRestore } from './restore.queries.js';
 import { SuspensionService } from './suspension.service.js';
 
-const IN_A_MONITORS_PLACE: Caller = {
+const SYSTEM_MONITOR: Caller = {
   issuer: 'system',
   userId: 'system|restore',
   organisation: SYSTEM.organisation,
@@ -17,7 +17,10 @@ const IN_A_MONITORS_PLACE: Caller = {
 const REASONS =
   'The data was restored from a backup, or a standby took over. The latest stops, objections and warnings may be lost until they are entered again.';
 
-/** A copy knows of no stop that came after it, and its approvals stand again: every authority is suspended until a monitor ends that (G-08). */
+/**
+ * Suspends every authority after a restore, until a monitor lifts the suspension (G-08). A restored copy lacks later stops, so its
+ * approvals would otherwise be valid again.
+ */
 @Injectable()
 export class RestoreService implements OnApplicationBootstrap {
   private readonly logger = new Logger('Restore');
@@ -28,21 +31,24 @@ export class RestoreService implements OnApplicationBootstrap {
     private readonly clock: Clock,
   ) {}
 
-  /** Before the first request. */
+  /** Runs before the first request is served. */
   async onApplicationBootstrap(): Promise<void> {
     await this.suspendIfRestored();
   }
 
-  /** The restore is noted only once all are suspended: what breaks off is carried on the next time. Returns how many authorities. */
+  /**
+   * Returns the number of authorities suspended. The restore is marked as handled only once all are suspended, so an interrupted run
+   * resumes next time.
+   */
   suspendIfRestored(): Promise<number> {
     return this.worker.run(SYSTEM, async (tx) => {
-      if (!(await noteRestore(tx))) return 0;
-      const authorities = await authoritiesNotSuspendedBy(tx, IN_A_MONITORS_PLACE.userId);
+      if (!(await detectRestore(tx))) return 0;
+      const authorities = await authoritiesNotSuspendedBy(tx, SYSTEM_MONITOR.userId);
       for (const organisation of authorities) {
-        const { returns } = await this.suspensions.order(IN_A_MONITORS_PLACE, { organisation, source: 'monitor', reasons: REASONS });
+        const { returns } = await this.suspensions.order(SYSTEM_MONITOR, { organisation, source: 'monitor', reasons: REASONS });
         this.logger.warn({ organisation, returns }, 'restored, or a standby took over: returns are suspended until a monitor ends that');
       }
-      await countEventsFrom(tx, versionAfterRestore(this.clock.now()));
+      await advanceEventVersions(tx, versionAfterRestore(this.clock.now()));
       return authorities.length;
     });
   }

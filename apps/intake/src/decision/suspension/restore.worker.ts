@@ -2,12 +2,18 @@ import { Injectable } from '@nestjs/common';
 import { DueTasks } from '@safeguard/platform';
 import { RestoreService } from './restore.service.js';
 
-const EVERY_MS = 5_000;
-
-/** A standby takes over while intake runs. */
+/** Detects that a standby database has taken over while intake is running. */
 @Injectable()
 export class RestoreWorker extends DueTasks {
+  protected override readonly restsWhileIdle = false;
+
   constructor(restores: RestoreService) {
-    super(EVERY_MS, [{ name: 'another copy of the database', run: () => restores.suspendIfRestored() }]);
+    super('5s', [
+      {
+        id: 'another copy of the database',
+        description: 'Suspends approvals when a standby or restored database takes over.',
+        run: () => restores.suspendIfRestored(),
+      },
+    ]);
   }
 }

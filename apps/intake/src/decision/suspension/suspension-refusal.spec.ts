@@ -1,12 +1,12 @@
 import { suspensionRefusals } from './suspension-refusal.js';
-import type { WantedOrder } from './suspension-refusal.js';
+import type { RequestedOrder } from './suspension-refusal.js';
 
 const SENIOR = { role: 'senior-officer', organisation: 'authority-north' } as const;
 const MONITOR = { role: 'monitor', organisation: 'monitor-rapporteur' } as const;
-const rules = (order: WantedOrder, by: typeof SENIOR | typeof MONITOR): string[] =>
+const rules = (order: RequestedOrder, by: typeof SENIOR | typeof MONITOR): string[] =>
   suspensionRefusals(order, by).map(({ pointer, rule }) => `${pointer} ${rule}`);
 
-test.each<[string, WantedOrder, typeof SENIOR | typeof MONITOR, string[]]>([
+test.each<[string, RequestedOrder, typeof SENIOR | typeof MONITOR, string[]]>([
   ['the own authority, everywhere', { source: 'authority' }, SENIOR, []],
   ['the own authority by name, to one country', { source: 'authority', organisation: 'authority-north', country: 'NG' }, SENIOR, []],
   ['another authority', { source: 'authority', organisation: 'authority-south' }, SENIOR, ['#/organisation own-authority']],

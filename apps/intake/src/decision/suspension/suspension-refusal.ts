@@ -1,10 +1,10 @@
 import type { Role } from '@safeguard/contracts';
 
-/** Whose order it can be (SG-14): an authority, a court or a monitor suspends returns. */
+/** The bodies that can order a return moratorium (SG-14). */
 export const SUSPENSION_SOURCES = ['authority', 'court', 'monitor'] as const;
 export type SuspensionSource = (typeof SUSPENSION_SOURCES)[number];
 
-export interface WantedOrder {
+export interface RequestedOrder {
   readonly organisation?: string;
   readonly country?: string;
   readonly source: SuspensionSource;
@@ -18,10 +18,10 @@ export interface Refusal {
 }
 
 /**
- * A senior officer suspends returns of the own authority, a monitor those of any; each records its own order or a court's, which
- * names its document. Nobody suspends everything everywhere in one order.
+ * Validates a suspension order. A senior officer can suspend only their own authority's returns, and a monitor any authority's. Each
+ * records either their own order or a court order with its document. No single order can cover all authorities and all destinations.
  */
-export function suspensionRefusals(order: WantedOrder, by: { readonly role: Role; readonly organisation: string }): Refusal[] {
+export function suspensionRefusals(order: RequestedOrder, by: { readonly role: Role; readonly organisation: string }): Refusal[] {
   const refusals: Refusal[] = [];
   const isMonitor = by.role === 'monitor';
   if (!isMonitor && order.organisation !== undefined && order.organisation !== by.organisation) {
@@ -37,7 +37,7 @@ export function suspensionRefusals(order: WantedOrder, by: { readonly role: Role
   return refusals;
 }
 
-/** An order about a misspelt authority would be on record, and hold nobody. */
+/** Rejects an unknown authority, because an order with a misspelt name would be recorded but would block no return. */
 export const UNKNOWN_AUTHORITY: Refusal = {
   pointer: '#/organisation',
   rule: 'known-authority',

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,13 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { SuspensionAnswer, SuspensionEndDto, SuspensionOrderDto, SuspensionPage, SuspensionQuery } from './suspension.dto.js';
 import { SuspensionService } from './suspension.service.js';
 
-@ApiTags('suspensions')
 @Controller('api/suspensions')
 export class SuspensionController {
   constructor(private readonly suspensions: SuspensionService) {}
 
-  /** Suspends every return of an authority, or to a destination, at once: nothing is approved and nobody departs while it stands. */
+  /**
+   * Suspends every return of an authority, or to a destination, at once. Approvals and departures are blocked while the order is active.
+   */
   @Post()
   @Allows('suspension.order')
   @Idempotent()
@@ -22,7 +23,7 @@ export class SuspensionController {
     return this.suspensions.order(caller, dto);
   }
 
-  /** Ends it. Approvals that it suspended are re-confirmed one by one. */
+  /** Ends the order. Each approval that it suspended must be reconfirmed separately. */
   @Post(':suspensionId/end')
   @HttpCode(200)
   @Allows('suspension.end')
@@ -37,7 +38,7 @@ export class SuspensionController {
     return this.suspensions.end(caller, suspensionId, dto);
   }
 
-  /** Orders that bind the caller's authority, newest first. */
+  /** Lists the suspension orders that apply to the caller's authority, newest first. */
   @Get()
   @Allows('suspension.read')
   @ApiOkResponse({ type: SuspensionPage })

@@ -7,29 +7,32 @@ import { SUSPENSION_SOURCES } from './suspension-refusal.js';
 import type { SuspensionSource } from './suspension-refusal.js';
 
 export class SuspensionOrderDto {
-  /** The authority whose returns are suspended; it has registered at least one. A senior officer's order is always about the own one; left out by a monitor: all. */
+  /**
+   * The authority whose returns are suspended. It must have registered at least one return. A senior officer's order always covers their
+   * own authority. If a monitor omits this field, the order covers all authorities.
+   */
   @ApiPropertyOptional()
   @IsOptional()
   @IsString()
   @Matches(ORGANISATION_ID)
   organisation?: string;
-  /** The destination to which returns are suspended; left out: every one. */
+  /** The destination to which returns are suspended. If omitted, the order covers all destinations. */
   @ApiPropertyOptional({ description: 'ISO 3166-1 alpha-2' }) @IsOptional() @IsCountryCode() country?: string;
-  /** Whose order it is. A court's names its document. */
+  /** The body that issued the order. A court order requires `document`. */
   @ApiProperty({ enum: SUSPENSION_SOURCES }) @IsIn(SUSPENSION_SOURCES) source!: SuspensionSource;
-  /** Reference of the order, as in the registry of whoever gave it. */
+  /** The order's reference in the issuing body's registry. */
   @ApiPropertyOptional({ maxLength: 200 }) @IsOptional() @IsString() @Length(1, 200) document?: string;
   @ApiProperty({ minLength: 20, maxLength: 4000 }) @IsString() @IsReasons(20, 4000) reasons!: string;
 }
 
 export class SuspensionEndDto {
-  /** Reference of what takes the order back; a court's order ends by a document. */
+  /** The reference of the document that revokes the order. Required for a court order. */
   @ApiPropertyOptional({ maxLength: 200 }) @IsOptional() @IsString() @Length(1, 200) document?: string;
   @ApiProperty({ minLength: 20, maxLength: 4000 }) @IsString() @IsReasons(20, 4000) reasons!: string;
 }
 
 export class SuspensionQuery extends PageQuery {
-  /** Only what stands, or only what has ended; left out: both. */
+  /** True lists only active orders, and false only ended ones. If omitted, both are listed. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() standing?: boolean;
 }
 
@@ -39,9 +42,9 @@ export class SuspensionView {
   @ApiProperty({ nullable: true, type: String }) country!: string | null;
   @ApiProperty({ enum: SUSPENSION_SOURCES }) source!: SuspensionSource;
   @ApiProperty() orderedBy!: string;
-  /** `system`: the data was restored from a backup. */
+  /** `system` means that the order was placed after a restore from a backup. */
   @ApiProperty() orderedOrganisation!: string;
-  /** It stands, and the caller is among those who end it. */
+  /** Whether the order is active and the caller may end it. */
   @ApiProperty() mayEnd!: boolean;
   @ApiProperty({ nullable: true, type: String }) document!: string | null;
   @ApiProperty() reasons!: string;
@@ -57,7 +60,7 @@ export class SuspensionPage {
 
 export class SuspensionAnswer {
   @ApiProperty({ format: 'uuid' }) suspensionId!: string;
-  /** Open returns, among those the caller sees, that the order is about, also of people who have left or arrived. */
+  /** The number of open returns that the order covers and the caller can see, including people who have departed or arrived. */
   @ApiProperty() returns!: number;
   @ApiProperty({ description: 'Those of `returns` with no recorded departure. The order holds only these' }) held!: number;
   @ApiProperty({ description: 'Those of `returns` that have departed but not arrived. The order does not stop them' }) onTheWay!: number;

@@ -7,23 +7,23 @@ export interface ListedSuspension extends SuspensionOrder {
   readonly endReasons: string | null;
 }
 
-/** Whether the caller sees any return of it, open or not. */
+/** Returns whether the caller can see any return of this authority, open or not. */
 export async function isKnownAuthority(tx: Tx, organisation: string): Promise<boolean> {
   return (await tx.query<object[]>('SELECT FROM planned_return WHERE organisation = $1 LIMIT 1', [organisation])).length > 0;
 }
 
-interface ReturnsUnder {
+interface CoveredReturns {
   readonly returns: number;
   readonly held: number;
   readonly onTheWay: number;
 }
 
-/** Open returns that the caller sees and an order is about. It holds nobody who has left. */
-export async function returnsUnder(
+/** Counts the open returns that an order covers and the caller can see. A person who has departed does not count as held. */
+export async function countCoveredReturns(
   tx: Tx,
   { organisation, country }: Pick<SuspensionOrder, 'organisation' | 'country'>,
-): Promise<ReturnsUnder> {
-  const [counts] = await tx.query<[ReturnsUnder]>(
+): Promise<CoveredReturns> {
+  const [counts] = await tx.query<[CoveredReturns]>(
     `SELECT count(*)::int AS returns,
             count(*) FILTER (WHERE p.state NOT IN ('departed', 'departed-outside', 'arrived', 'in-follow-up'))::int AS held,
             count(*) FILTER (WHERE p.state IN ('departed', 'departed-outside'))::int AS "onTheWay"
@@ -35,8 +35,8 @@ export async function returnsUnder(
   return counts;
 }
 
-/** Whether of those returns somebody is on the way, or was approved for a day within the next three. */
-export async function isAnybodyLeaving(
+/** Returns whether any covered person is in transit, or was approved to travel within the next three days. */
+export async function hasImminentDeparture(
   tx: Tx,
   { organisation, country }: Pick<SuspensionOrder, 'organisation' | 'country'>,
   at: Date,
@@ -51,7 +51,7 @@ export async function isAnybodyLeaving(
   return rows.length > 0;
 }
 
-/** Newest first. `authority`: only what binds that authority; null: all. */
+/** Lists orders, newest first. `filter.authority` selects the orders that apply to that authority; null selects all orders. */
 export function listSuspensions(
   tx: Tx,
   filter: { readonly authority: string | null; readonly standing: boolean | null },

@@ -3,7 +3,7 @@ import { ArrivalConfirmed, AttentionCleared, AttentionRaised, messageOf, ReturnD
 import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
-import { becomes, OLGA } from '../../../test/case-file.js';
+import { actAs, OLGA } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 import { DueService } from '../../case/due/due.service.js';
 import { RestoreService } from './restore.service.js';
@@ -14,7 +14,7 @@ beforeAll(async () => {
   intake = await ActingIntake.start();
 });
 afterAll(() => intake.stop());
-beforeEach(() => becomes(intake.acts, OLGA));
+beforeEach(() => actAs(intake.acts, OLGA));
 
 const REASONS = 'The ministry has suspended returns for the time being.';
 const LEFT = { by: 'person', knownThrough: 'person', account: 'Left alone.' };
@@ -26,11 +26,11 @@ const end = (user: Parameters<ActingIntake['post']>[0], id: string, body: object
 async function arrives(file: CaseFile): Promise<void> {
   await intake.clock.advance({ minutes: 1 });
   const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
-  await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }));
+  await intake.partner.publish(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }));
   await until(async () => (await intake.stateOf(file)) === 'arrived');
 }
 
-test('suspends every approval of the authority at once, lets none be given, and its end frees nobody by itself', async () => {
+test("an order suspends all of the authority's approvals at once and blocks new ones; ending it restores none automatically", async () => {
   const [approved, ready] = [await intake.given(), await intake.given()];
   await intake.act('olga.officer', approved, 'decision', APPROVE);
   const { status, body } = await order('sara.senior', {});
@@ -53,7 +53,7 @@ test('suspends every approval of the authority at once, lets none be given, and 
   expect((await intake.act('olga.officer', ready, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
 });
 
-test('a monitor suspends a destination for every authority; only a monitor of the same body ends it, a court’s by a document', async () => {
+test('a monitor suspends a destination for every authority; only the same body ends the order, and a court order needs a document', async () => {
   const file = await intake.given();
   const { body } = await order('mona.monitor', { source: 'court', country: 'NG', document: 'C 12/26' });
   expect((await intake.act('olga.officer', file, 'decision', APPROVE)).status).toBe(409);
@@ -66,7 +66,7 @@ test('a monitor suspends a destination for every authority; only a monitor of th
   expect(await intake.stateOf(file)).toBe('ready-for-decision');
 });
 
-test('an order about a misspelt authority is refused, since it would hold nobody', async () => {
+test('rejects an order for a misspelt authority, because it would block no return', async () => {
   await intake.given();
   const about = async (organisation: string) => (await order('mona.monitor', { source: 'monitor', country: 'TL', organisation })).body;
   expect((await about('Authority-North')).errors).toMatchObject([{ pointer: '#/organisation', rule: 'matches' }]);
@@ -74,7 +74,7 @@ test('an order about a misspelt authority is refused, since it would hold nobody
   expect((await end('mona.monitor', (await about('authority-north')).suspensionId)).status).toBe(200);
 });
 
-test('who may order what', async () => {
+test('suspension orders are rejected if the role is not authorised or a field is invalid', async () => {
   const refused = [
     await order('olga.officer', {}),
     await order('otto.operator', {}),
@@ -88,7 +88,7 @@ test('who may order what', async () => {
   expect(rows).toEqual([]);
 });
 
-test('an authority reads what binds it, page by page; others’ orders are none of its business', async () => {
+test("an authority lists the orders that bind it, page by page, and does not see other authorities' orders", async () => {
   const south = await order('salma.senior', {});
   const north = await order('sara.senior', { country: 'AM' });
   const seen = (await intake.get('olga.officer', '/api/suspensions?standing=true')).body.items as { suspensionId: string }[];
@@ -105,7 +105,7 @@ test('an authority reads what binds it, page by page; others’ orders are none 
   await Promise.all([end('salma.senior', south.body.suspensionId), end('sara.senior', north.body.suspensionId)]);
 });
 
-test('AL-08 is critical where somebody is on the way', async () => {
+test('the suspension alert (AL-08) is critical if a person is in transit', async () => {
   const severityOf = async (): Promise<unknown> => {
     const { suspensionId } = (await order('sara.senior', {})).body;
     await end('sara.senior', suspensionId);
@@ -118,7 +118,7 @@ test('AL-08 is critical where somebody is on the way', async () => {
   expect(await severityOf()).toBe('critical');
 });
 
-test('who has left is not counted as held, and no other authority is told of her', async () => {
+test('a departed person is not counted as held, and is not counted at all for another authority', async () => {
   const counted = async (user: 'mona.monitor' | 'salma.senior') => {
     const { body } = await order(user, { country: 'NG', source: user === 'mona.monitor' ? 'monitor' : 'authority' });
     await end(user, body.suspensionId);
@@ -133,7 +133,7 @@ test('who has left is not counted as held, and no other authority is told of her
   expect(await counted('mona.monitor')).toMatchObject({ returns, held: held - 1, onTheWay });
 });
 
-test('the authority of whoever is on the way is told which case it is, until the suspension ends', async () => {
+test('tells the authority of a person in transit which case is affected, until the suspension ends', async () => {
   const file = await intake.given();
   await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
   const { country } = await intake.alert('AL-16', file);
@@ -154,13 +154,13 @@ test('the authority of whoever is on the way is told which case it is, until the
   );
 });
 
-describe('a hand-over', () => {
+describe('a transfer to another authority', () => {
   const ofNorth = { source: 'monitor', organisation: 'authority-north' };
   const handOver = (file: CaseFile) => intake.act('sara.senior', file, 'hand-over', { to: 'authority-south', reasons: REASONS });
   beforeAll(() => intake.get('oskar.officer', '/api/returns'));
 
   test.each([null, 'GH'])(
-    'sheds no stop of returns to a country by a destination that is %s for the moment',
+    "cannot evade a country's moratorium by temporarily setting the destination to %s",
     async (destinationCountry) => {
       const file = (await intake.post('olga.officer', '/api/returns', { facts: { destinationCountry: 'NG' } })).body;
       const { body } = await order('mona.monitor', { ...ofNorth, country: 'NG' });
@@ -187,7 +187,7 @@ describe('a hand-over', () => {
   test.each([
     ['mona.monitor', ofNorth],
     ['sara.senior', { source: 'court', country: 'NG', document: 'C 12/26' }],
-  ] as const)('waits for the end of what %s recorded as %j', async (user, ordered) => {
+  ] as const)('is rejected while an order that %s recorded as %j is active', async (user, ordered) => {
     const file = await intake.given();
     const { body } = await under(user, ordered, file);
     expect(body).toMatchObject({ type: '/problems/not-handed-over', detail: expect.stringContaining('moratorium') });
@@ -198,11 +198,11 @@ describe('a hand-over', () => {
     ['binds the other authority too', 'mona.monitor', { source: 'monitor', country: 'NG' }],
     ['is about another destination', 'mona.monitor', { ...ofNorth, country: 'AL' }],
     ['the authority chose for itself', 'sara.senior', {}],
-  ] as const)('waits for no order that %s', async (_, user, ordered) => {
+  ] as const)('is not blocked by an order that %s', async (_, user, ordered) => {
     expect((await under(user, ordered, await intake.given())).status).toBe(200);
   });
 
-  test('does not overtake a stop that is still being written', async () => {
+  test('cannot commit ahead of a suspension order that is still being written', async () => {
     const [one, other] = [await intake.given(), await intake.given()];
     const [first, file] = one.returnId < other.returnId ? [one, other] : [other, one];
     await intake.acts.query('BEGIN');
@@ -218,7 +218,7 @@ describe('a hand-over', () => {
     expect([meanwhile.status, ordered.status, again.status]).toEqual([503, 201, 409]);
   });
 
-  test('of somebody who has arrived waits for none', async () => {
+  test('of a person who has arrived is not blocked by any order', async () => {
     const file = await intake.given();
     await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
     await arrives(file);
@@ -226,30 +226,30 @@ describe('a hand-over', () => {
   });
 });
 
-test('a start on a restored dump suspends every authority, once, until a monitor from outside ends that', async () => {
+test('starting on a restored dump suspends every authority once, until an external monitor ends the suspension', async () => {
   const file = await intake.given();
   await intake.act('olga.officer', file, 'decision', APPROVE);
   const withoutReturns = { sub: 'wanda', organisation: 'authority-west', roles: ['officer'] };
   await intake.get(withoutReturns, '/api/returns');
   const start = () => intake.app.get(RestoreService).onApplicationBootstrap();
   const asFromElsewhere = () => intake.outside.query(`UPDATE database_copy SET mark = 'another server'`);
-  const standing = async (user: Parameters<ActingIntake['get']>[0]) =>
+  const activeSuspensions = async (user: Parameters<ActingIntake['get']>[0]) =>
     (await intake.get(user, '/api/suspensions?standing=true')).body.items;
   await start();
   expect(await intake.stateOf(file)).toBe('approved');
 
   await asFromElsewhere();
   await Promise.all([start(), start()]);
-  await asFromElsewhere(); // as after a start that broke off
+  await asFromElsewhere(); // Simulates an interrupted start.
   await start();
   expect(await intake.stateOf(file)).toBe('suspended');
-  const orders = await standing('sara.senior');
+  const orders = await activeSuspensions('sara.senior');
   expect(orders).toMatchObject([{ organisation: 'authority-north', orderedOrganisation: 'system', mayEnd: false }]);
   const [{ suspensionId }] = orders;
-  expect(await standing('mona.monitor')).toContainEqual(expect.objectContaining({ suspensionId, mayEnd: true }));
+  expect(await activeSuspensions('mona.monitor')).toContainEqual(expect.objectContaining({ suspensionId, mayEnd: true }));
   const elsewhere = await intake.act('sara.senior', file, 'hand-over', { to: 'authority-west', reasons: REASONS });
   expect(elsewhere.body).toMatchObject({ type: '/problems/not-handed-over', detail: expect.stringContaining('restored') });
-  expect(await standing(withoutReturns)).toMatchObject([{ organisation: 'authority-west' }]);
+  expect(await activeSuspensions(withoutReturns)).toMatchObject([{ organisation: 'authority-west' }]);
   const insider = { sub: 'ines', organisation: 'authority-north', roles: ['monitor'] };
   for (const user of ['sara.senior', 'salma.senior', insider] as const) expect((await end(user, suspensionId)).status).toBe(403);
   await intake.acts.query(`BEGIN; SET LOCAL app.roles = 'monitor'`);
@@ -259,11 +259,11 @@ test('a start on a restored dump suspends every authority, once, until a monitor
 
   expect((await end('mona.monitor', suspensionId)).status).toBe(200);
   await start();
-  expect([await standing('sara.senior'), await intake.stateOf(file)]).toEqual([[], 'suspended']);
+  expect([await activeSuspensions('sara.senior'), await intake.stateOf(file)]).toEqual([[], 'suspended']);
   expect((await intake.act('olga.officer', file, 'reconfirmation', { reasons: REASONS })).body).toMatchObject({ state: 'approved' });
 });
 
-test('on another timeline of the same server nobody departs, and every authority is suspended without a new start', async () => {
+test('a new PostgreSQL timeline on the same server blocks departures and suspends every authority without a restart', async () => {
   const file = await intake.given();
   await intake.act('olga.officer', file, 'decision', APPROVE);
   const recovered = `UPDATE database_copy SET mark = replace(mark, '/' || left(pg_walfile_name(pg_current_wal_lsn()), 8), '/00000000')`;
@@ -274,7 +274,7 @@ test('on another timeline of the same server nobody departs, and every authority
   expect(await intake.stateOf(file)).toBe('suspended');
 });
 
-test('after a restore a departure has a version that no forgotten event can have had', async () => {
+test('after a restore, a departure event has a higher version than any lost event', async () => {
   const file = await intake.given();
   await intake.outside.query(`UPDATE database_copy SET mark = 'another server'`);
   await intake.app.get(RestoreWorker).runDue();
@@ -283,7 +283,7 @@ test('after a restore a departure has a version that no forgotten event can have
   expect(departed['version']).toBeGreaterThan(1_000_000);
 });
 
-test('so has that of a return which was still a draft in the backup', async () => {
+test('after a restore, a return that was a draft in the backup also gets event versions above any lost event', async () => {
   const { caseRef } = (await intake.post('olga.officer', '/api/returns', { draft: true, persons: [{ ageBand: '21-29' }] })).body;
   await intake.outside.query(`UPDATE database_copy SET mark = 'another server'`);
   await intake.app.get(RestoreWorker).runDue();

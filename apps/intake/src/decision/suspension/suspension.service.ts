@@ -12,11 +12,13 @@ import { SuspensionOrderEnd } from './suspension-order-end.entity.js';
 import { SuspensionOrder } from './suspension-order.entity.js';
 import { DOCUMENT_REQUIRED, suspensionRefusals, UNKNOWN_AUTHORITY } from './suspension-refusal.js';
 import type { SuspensionAnswer, SuspensionEndDto, SuspensionOrderDto, SuspensionPage, SuspensionQuery } from './suspension.dto.js';
-import { isAnybodyLeaving, isKnownAuthority, listSuspensions, returnsUnder } from './suspension.queries.js';
+import { hasImminentDeparture, isKnownAuthority, listSuspensions, countCoveredReturns } from './suspension.queries.js';
 
 const PAGE = 50;
 
-/** Orders that suspend an authority's returns, or those to a destination, until whoever ordered it ends it (G-08, SG-14). */
+/**
+ * Manages orders that suspend an authority's returns, or returns to a destination, until the ordering body ends the order (G-08, SG-14).
+ */
 @Injectable()
 export class SuspensionService {
   constructor(
@@ -26,7 +28,7 @@ export class SuspensionService {
     private readonly clock: Clock,
   ) {}
 
-  /** Suspends every approval that it is about in the same transaction: the guard of the database does. */
+  /** Records the order. A database guard suspends every covered approval in the same transaction. */
   order(caller: Caller, dto: SuspensionOrderDto): Promise<SuspensionAnswer> {
     const role = actingRole(caller.roles, rolesFor('suspension.order'));
     if (role === undefined) throw new Problem('forbidden', 403, 'Your roles do not allow this.');
@@ -41,18 +43,18 @@ export class SuspensionService {
       const suspensionId = newId();
       const { source } = dto;
       const ordered = { orderedBy: caller.userId, orderedRole: role, orderedOrganisation: caller.organisation, orderedAt: at };
-      const sealed = this.sealed(suspensionId, dto);
-      await tx.getRepository(SuspensionOrder).insert({ suspensionId, ...target, source, ...sealed, ...ordered });
-      const detail = { ...target, source, role, ...digestsOf(sealed) };
+      const encrypted = this.encrypted(suspensionId, dto);
+      await tx.getRepository(SuspensionOrder).insert({ suspensionId, ...target, source, ...encrypted, ...ordered });
+      const detail = { ...target, source, role, ...digestsOf(encrypted) };
       await recordAudit(tx, { action: 'suspension.order', caller, subject: suspensionId, detail }, at);
-      const under = await returnsUnder(tx, target);
-      if (under.returns > 0)
-        await this.outbox.add(tx, [suspensionAttention(suspensionId, target, await isAnybodyLeaving(tx, target, at), at)]);
-      return { suspensionId, ...under };
+      const covered = await countCoveredReturns(tx, target);
+      if (covered.returns > 0)
+        await this.outbox.add(tx, [suspensionAlert(suspensionId, target, await hasImminentDeparture(tx, target, at), at)]);
+      return { suspensionId, ...covered };
     });
   }
 
-  /** Approvals stay suspended until somebody entitled re-confirms each. */
+  /** Ends the order. Approvals stay suspended until an authorised user reconfirms each one. */
   end(caller: Caller, suspensionId: string, dto: SuspensionEndDto): Promise<SuspensionAnswer> {
     return this.transactions.answer(caller, async (tx) => {
       const order = await tx.getRepository(SuspensionOrder).findOneBy({ suspensionId });
@@ -61,15 +63,15 @@ export class SuspensionService {
         throw new Problem('forbidden', 403, 'Only the body that ordered a moratorium may lift it. After a restore, only a monitor may.');
       if (order.source === 'court' && dto.document === undefined) throw new FieldProblems([DOCUMENT_REQUIRED]);
       const at = this.clock.now();
-      const sealed = this.sealed(`${suspensionId}:end`, dto);
-      await tx.getRepository(SuspensionOrderEnd).insert({ suspensionId, endedBy: caller.userId, ...sealed, endedAt: at });
-      await recordAudit(tx, { action: 'suspension.end', caller, subject: suspensionId, detail: digestsOf(sealed) }, at);
+      const encrypted = this.encrypted(`${suspensionId}:end`, dto);
+      await tx.getRepository(SuspensionOrderEnd).insert({ suspensionId, endedBy: caller.userId, ...encrypted, endedAt: at });
+      await recordAudit(tx, { action: 'suspension.end', caller, subject: suspensionId, detail: digestsOf(encrypted) }, at);
       await this.outbox.add(tx, [messageOf(AttentionCleared, { dedupeKey: keyOf(suspensionId), at: at.toISOString() })]);
-      return { suspensionId, ...(await returnsUnder(tx, order)) };
+      return { suspensionId, ...(await countCoveredReturns(tx, order)) };
     });
   }
 
-  /** What binds the caller's authority; oversight and those who look after a person see all. */
+  /** Lists the orders that apply to the caller's authority. Oversight roles and roles that support a person see all orders. */
   async list(caller: Caller, query: SuspensionQuery): Promise<SuspensionPage> {
     const limit = query.limit ?? PAGE;
     const before = query.cursor === undefined ? null : decodePosition(query.cursor);
@@ -84,50 +86,56 @@ export class SuspensionService {
     const items = rows.map(({ orderedRole, ...row }) => ({
       ...row,
       mayEnd: row.endedAt === null && mayEnd(caller, { ...row, orderedRole }),
-      reasons: this.opened(row.suspensionId, row.reasons),
-      document: row.document === null ? null : this.opened(row.suspensionId, row.document),
-      endReasons: row.endReasons === null ? null : this.opened(`${row.suspensionId}:end`, row.endReasons),
+      reasons: this.decryptText(row.suspensionId, row.reasons),
+      document: row.document === null ? null : this.decryptText(row.suspensionId, row.document),
+      endReasons: row.endReasons === null ? null : this.decryptText(`${row.suspensionId}:end`, row.endReasons),
     }));
     const last = items.length === limit ? items.at(-1) : undefined;
     return { items, next: last === undefined ? null : encodeCursor([last.orderedAt.toISOString(), last.suspensionId]) };
   }
 
-  /** An order whose words went with a key store still binds, and hides no other. */
-  private opened(place: string, sealed: string): string {
-    return unlessLost(() => this.vault.openOrder(place, sealed)) ?? 'Unreadable: its key is lost.';
+  /** Decrypts an order's text. A lost key is tolerated, because the order is still binding and other orders must still be listed. */
+  private decryptText(place: string, encrypted: string): string {
+    return unlessLost(() => this.vault.decryptOrder(place, encrypted)) ?? 'Unreadable: its key is lost.';
   }
 
-  /** A court's order is one in the matter of somebody. */
-  private sealed(place: string, { reasons, document }: SuspensionEndDto): SealedOrder {
+  /** Encrypts an order's texts, because a court order concerns a particular person. */
+  private encrypted(place: string, { reasons, document }: SuspensionEndDto): EncryptedOrder {
     return {
-      reasons: this.vault.sealOrder(place, reasons),
-      document: document === undefined ? null : this.vault.sealOrder(place, document),
+      reasons: this.vault.encryptOrder(place, reasons),
+      document: document === undefined ? null : this.vault.encryptOrder(place, document),
     };
   }
 }
 
-/** Whose organisation ordered it, in the same role. What a restore ordered, any monitor who is not of that authority. */
+/**
+ * Only a user with the organisation and role that placed the order may end it. Any monitor outside the suspended authority may end an order
+ * placed after a restore.
+ */
 function mayEnd({ organisation, roles }: Caller, order: SuspensionOrder): boolean {
   const isTheirs =
     order.orderedOrganisation === SYSTEM.organisation ? order.organisation !== organisation : order.orderedOrganisation === organisation;
   return isTheirs && roles.some((role) => role === order.orderedRole);
 }
 
-interface SealedOrder {
+interface EncryptedOrder {
   readonly reasons: string;
   readonly document: string | null;
 }
 
-/** What was written, for the log: of the sealed texts, as they lie in the tables that the verifier compares. */
-function digestsOf({ reasons, document }: SealedOrder): { readonly words: string; readonly document: string | null } {
-  const digest = (sealed: string): string => createHash('sha256').update(sealed).digest('hex');
+/** Returns digests for the audit log. They cover the encrypted texts as stored, which is what the verifier compares. */
+function digestsOf({ reasons, document }: EncryptedOrder): { readonly words: string; readonly document: string | null } {
+  const digest = (encrypted: string): string => createHash('sha256').update(encrypted).digest('hex');
   return { words: digest(reasons), document: document === null ? null : digest(document) };
 }
 
 const keyOf = (suspensionId: string): string => `AL-08:${suspensionId}`;
 
-/** AL-08: a suspension with open returns; critical where somebody is on the way or about to be (docs/reference/generated/alerts.md). */
-function suspensionAttention(
+/**
+ * Builds the alert for a suspension with open returns (AL-08). It is critical if a person is in transit or about to depart
+ * (docs/reference/generated/alerts.md).
+ */
+function suspensionAlert(
   suspensionId: string,
   { organisation, country }: { readonly organisation: string | null; readonly country: string | null },
   isUrgent: boolean,

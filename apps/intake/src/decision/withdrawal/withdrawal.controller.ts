@@ -1,5 +1,5 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -8,7 +8,6 @@ import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
 import { WithdrawalDto } from './withdrawal.dto.js';
 import { WithdrawalService } from './withdrawal.service.js';
 
-@ApiTags('withdrawal')
 @Controller('api/returns/:caseRef')
 export class WithdrawalController {
   constructor(private readonly withdrawals: WithdrawalService) {}

@@ -6,12 +6,12 @@ import { ActService } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { notFound } from '../../case/act/roles-on-case.service.js';
-import { handoverOver } from '../../case/disclosure/deletion-notices.service.js';
+import { handoverEndedAlerts } from '../../case/disclosure/deletion-notices.service.js';
 import type { WithdrawalDto } from './withdrawal.dto.js';
 
 /**
- * The authority or the person ends the plan before departure. Withdrawn consent alone is a fact, not this
- * (docs/concepts/lifecycle.md#states).
+ * Lets the authority or the person withdraw the planned return before departure. Withdrawing consent only changes a fact, and does not by
+ * itself withdraw the return (docs/concepts/lifecycle.md#states).
  */
 @Injectable()
 export class WithdrawalService {
@@ -21,19 +21,19 @@ export class WithdrawalService {
   ) {}
 
   withdraw(caller: Caller, caseRef: string, revision: number, dto: WithdrawalDto): Promise<{ readonly actId: string } & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, revision, right: 'return.withdraw' }, async (tx, standing, now) => {
-      if (dto.by === 'authority' && standing.organisation !== caller.organisation) throw notFound();
-      const recorded = await this.acts.record(tx, standing, {
+    return this.cases.perform(caller, { caseRef, revision, right: 'return.withdraw' }, async (tx, snapshot, now) => {
+      if (dto.by === 'authority' && snapshot.organisation !== caller.organisation) throw notFound();
+      const recorded = await this.acts.record(tx, snapshot, {
         kind: 'withdraw',
         caller,
         right: 'return.withdraw',
         details: dto,
-        // Whoever records it, the person's withdrawal is the person's.
+        // A withdrawal by the person is attributed to the person, regardless of who records it.
         ...(dto.by === 'person' ? { whose: 'person' } : {}),
         reasons: dto.reasons,
         payload: { by: dto.by },
       });
-      await this.acts.effect(tx, standing, recorded, 'withdrawal', {
+      await this.acts.effect(tx, snapshot, recorded, 'withdrawal', {
         withdrawal_id: newId(),
         by: dto.by,
         withdrawn_at: recorded.happenedAt,
@@ -42,8 +42,8 @@ export class WithdrawalService {
       const { by } = dto;
       return {
         result: { actId: recorded.actId },
-        announcements: [{ returnId: standing.returnId, build: (about) => messageOf(ReturnWithdrawn, { ...about, by }) }],
-        alerts: await handoverOver(tx, standing, now),
+        announcements: [{ returnId: snapshot.returnId, build: (about) => messageOf(ReturnWithdrawn, { ...about, by }) }],
+        alerts: await handoverEndedAlerts(tx, snapshot, now),
       };
     });
   }

@@ -3,9 +3,9 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
-import { holdKeys, noteSealed, sealedCases } from './case-vaults.queries.js';
+import { lockKeysShared, recordCaseKeys, casesWithKey } from './case-vaults.queries.js';
 
-/** The vaults of the cases that the caller may open, several by one round trip. */
+/** Loads the vaults of the cases that the caller may decrypt, several in one round trip. */
 @Injectable()
 export class CaseVaults {
   constructor(
@@ -13,31 +13,31 @@ export class CaseVaults {
     private readonly clock: Clock,
   ) {}
 
-  /** Cases that have a key; row-level security decides whose. */
+  /** Returns the vaults of the cases that have a key. Row-level security decides which vaults the caller gets. */
   async open(tx: Tx, returnIds: readonly string[]): Promise<Map<string, CaseVault>> {
-    return new Map(await this.vault.openCases(await sealedCases(tx, returnIds)));
+    return new Map(await this.vault.openCases(await casesWithKey(tx, returnIds)));
   }
 
-  /** All of them: a case of which nothing was sealed so far gets its key now. */
+  /** Returns a vault for every case, and creates a key for each case that has none yet. */
   async openOrCreate(tx: Tx, returnIds: readonly string[]): Promise<Map<string, CaseVault>> {
-    await holdKeys(tx, returnIds);
+    await lockKeysShared(tx, returnIds);
     const vaults = await this.open(tx, returnIds);
     const missing = returnIds.filter((id) => !vaults.has(id));
     if (missing.length === 0) return vaults;
     const made = await this.vault.vaultsOf(missing);
-    // After the key store has answered: the note keeps whoever locks the case waiting.
-    await noteSealed(tx, missing, this.clock.now());
+    // Records the keys only after the key store has responded, because the insert blocks any transaction that locks the case.
+    await recordCaseKeys(tx, missing, this.clock.now());
     return new Map([...vaults, ...made]);
   }
 
-  /** That of one case, with the keys of these persons of it. */
+  /** Returns the vault of one case, including the keys of the given persons. */
   async withPersons(tx: Tx, returnId: string, personRefs: readonly string[]): Promise<CaseVault> {
     const vault = (await this.openOrCreate(tx, [returnId])).get(returnId);
     if (vault === undefined) throw new Error('a case without a vault');
     return this.vault.including(vault, personRefs);
   }
 
-  /** What is sealed of these persons alone. */
+  /** Returns a vault with only these persons' keys. */
   ofPersons(personRefs: readonly string[]): Promise<CaseVault> {
     return this.vault.openPersons(personRefs);
   }

@@ -1,6 +1,6 @@
 import { Body, Controller, Get, Header, Headers, HttpCode, Param, Post, Query, Res } from '@nestjs/common';
 import type { StreamableFile } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -9,16 +9,18 @@ import type { FastifyReply } from 'fastify';
 import { AttachmentsDto, FileListDto, FileListQuery, FileQuery, UploadQuery } from './evidence-file.dto.js';
 import type { FileViewDto } from './evidence-file.dto.js';
 import { EvidenceFileService } from './evidence-file.service.js';
-import { nameIn } from './file-kind.js';
+import { parseFileName } from './file-kind.js';
 import { ApiDownload, ApiUpload, download, uploaded } from './file-routes.decorator.js';
 
-/** Documents behind the evidence of a case (docs/concepts/evidence.md). */
-@ApiTags('evidence')
+/** Serves the documents that support a case's evidence records (docs/concepts/evidence.md). */
 @Controller('api/returns/:caseRef/files')
 export class EvidenceFileController {
   constructor(private readonly files: EvidenceFileService) {}
 
-  /** Puts a file on the case: PDF, JPEG, PNG, WebP, TIFF or HEIC up to 32 MB, as the body itself. Sent again, it is the same file. */
+  /**
+   * Uploads a file to the case as the request body: PDF, JPEG, PNG, WebP, TIFF or HEIC, up to 32 MB. Uploading it again returns the same
+   * file.
+   */
   @Post()
   @Allows('return.evidence')
   @ApiUpload('case-ended')
@@ -29,7 +31,7 @@ export class EvidenceFileController {
     @Query() query: UploadQuery,
     @Body() file: unknown,
   ): Promise<FileViewDto> {
-    return this.files.upload(caller, { caseRef, evidenceIds: query.evidence ?? [] }, uploaded(file), nameIn(named));
+    return this.files.upload(caller, { caseRef, evidenceIds: query.evidence ?? [] }, uploaded(file), parseFileName(named));
   }
 
   @Get()
@@ -44,7 +46,7 @@ export class EvidenceFileController {
     return this.files.list(caller, caseRef, query.cursor ?? null);
   }
 
-  /** The file itself, to the case's own side; recorded with its purpose. */
+  /** Downloads the file, for users who work on the case. The access is logged with its purpose. */
   @Get(':fileId')
   @Allows('return.read-file')
   @ApiDownload()
@@ -58,7 +60,10 @@ export class EvidenceFileController {
     return download(reply, await this.files.read(caller, caseRef, fileId, query.purpose), query.show);
   }
 
-  /** Puts the file behind further records, also of other cases: one paper of a family, one opinion for many. */
+  /**
+   * Attaches the file to more evidence records, including records of other cases. Use this for a family's shared document, or for one
+   * opinion that covers many cases.
+   */
   @Post(':fileId/attachments')
   @HttpCode(200)
   @Allows('return.evidence')

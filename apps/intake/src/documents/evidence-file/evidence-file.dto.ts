@@ -6,7 +6,7 @@ import { IdentityQuery } from '../../registration/create/planned-return.dto.js';
 const listed = ({ value }: { value: unknown }): unknown => (typeof value === 'string' ? value.split(',') : value);
 
 export class UploadQuery {
-  /** Records of this case that the file stands behind, separated by commas. */
+  /** The evidence records of this case that the file supports, separated by commas. */
   @ApiPropertyOptional({ type: String })
   @IsOptional()
   @Transform(listed)
@@ -18,12 +18,12 @@ export class UploadQuery {
 }
 
 export class FileListQuery {
-  /** `next` of the page before. */
+  /** The `next` value of the previous page. */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() cursor?: string;
 }
 
 export class FileQuery extends IdentityQuery {
-  /** Shown by the browser instead of saved, where the kind allows it (PDF, JPEG, PNG, WebP). */
+  /** Displays the file in the browser instead of saving it, if its type allows that (PDF, JPEG, PNG, WebP). */
   @ApiPropertyOptional({ type: Boolean, default: false })
   @IsOptional()
   @Transform(({ value }: { value: unknown }) => (value === 'true' ? true : value === 'false' ? false : value))
@@ -37,7 +37,7 @@ export class ReferralFileQuery extends PartialType(FileQuery) {}
 export class AttachmentDto {
   @ApiProperty({ format: 'uuid' }) @IsUUID() caseRef!: string;
 
-  /** Records of that case. */
+  /** The evidence records of that case that the file supports. */
   @ApiPropertyOptional({ type: [String], maxItems: 20 })
   @IsOptional()
   @IsArray()
@@ -69,12 +69,12 @@ export class FileViewDto {
   @ApiProperty({ format: 'date-time' }) filedAt!: string;
   @ApiProperty({ type: [String] }) evidenceIds!: readonly string[];
   @ApiProperty({ type: String, nullable: true }) name!: string | null;
-  /** The key that it was filed under is lost: it is filed anew. */
+  /** The file's encryption key is lost, so the file must be uploaded again. */
   @ApiPropertyOptional() unreadable?: boolean;
 }
 
 export class FileListDto {
   @ApiProperty({ type: [FileViewDto] }) items!: readonly FileViewDto[];
-  /** null where there are no more. */
+  /** Null on the last page. */
   @ApiProperty({ type: String, format: 'uuid', nullable: true }) next!: string | null;
 }

@@ -2,20 +2,20 @@ import { EVIDENCE_ISSUERS, EVIDENCE_KIND_CODES } from '@safeguard/contracts';
 import { lockName } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Any } from 'typeorm';
-import { PASSED_ON, presentSince } from '../../case/state/principal-since-sql.js';
+import { IS_INHERITED_FINDING, principalSince } from '../../case/state/principal-since-sql.js';
 import type { FileKind } from './file-kind.js';
 import type { FiledBy, FiledFile, FileTarget, Filing } from './filing.js';
 import { StoredFile } from './stored-file.entity.js';
-import type { Filer, FileThere } from './file-ownership.js';
+import type { Filer, ExistingFiling } from './file-ownership.js';
 
 type KeyedFile = Pick<FiledFile, 'fileId' | 'isApart'> & Filer & { readonly sealed: Buffer; readonly isReport: boolean };
 
-/** Waits for whoever is filing it at this moment. */
+/** Returns whether the file is still unfiled. Waits for any transaction that is currently filing it. */
 export async function isUnfiled(tx: Tx, fileId: string): Promise<boolean> {
   return (await tx.query<unknown[]>(`SELECT FROM stored_file WHERE file_id = $1 AND state = 'receiving' FOR UPDATE`, [fileId])).length > 0;
 }
 
-/** Cases as far as the caller sees them, and how the caller stands to them. */
+/** Filters the given cases to those that the caller can access, and returns the caller's relationship to each case. */
 export async function findTargets(tx: Tx, caseRefs: readonly string[]): Promise<FileTarget[]> {
   return tx.query<FileTarget[]>(
     `SELECT p.return_id AS "returnId", p.case_ref AS "caseRef", p.submitted_at IS NULL AS "isDraft", p.state IN ('closed', 'withdrawn') AS "isOver",
@@ -27,7 +27,7 @@ export async function findTargets(tx: Tx, caseRefs: readonly string[]): Promise<
   );
 }
 
-/** Which of the records are on their case and were not taken back. */
+/** Filters the given evidence records to those that belong to these cases and are not retracted. */
 export async function recordsOnFile(tx: Tx, returnIds: readonly string[], evidenceIds: readonly string[]): Promise<Set<string>> {
   const rows = await tx.query<{ key: string }[]>(
     `SELECT e.return_id || ':' || e.evidence_id AS key FROM evidence e
@@ -38,10 +38,10 @@ export async function recordsOnFile(tx: Tx, returnIds: readonly string[], eviden
   return new Set(rows.map(({ key }) => key));
 }
 
-/** What a physician writes (F-HE). */
+/** The evidence kinds that a physician issues, which support the health facts (F-HE). */
 const HEALTH_REPORTS = EVIDENCE_KIND_CODES.filter((kind) => EVIDENCE_ISSUERS[kind].includes('physician') || kind === 'EV-35');
 
-/** Of these records, those that are health reports. */
+/** Filters the given evidence records to the health reports. */
 export async function healthReports(
   tx: Tx,
   of: readonly { readonly returnId: string; readonly evidenceIds: readonly string[] }[],
@@ -56,12 +56,12 @@ export async function healthReports(
 }
 
 const FILER = 'a.whose, a.recorded_by AS "userId", a.channel';
-/** An act that the caller does not see makes the file somebody else's. */
+/** If the caller cannot see the filing action, the file counts as filed by another party. */
 const WITH_FILER = `evidence_file_key k JOIN evidence_file f USING (return_id, file_id) LEFT JOIN act a USING (return_id, act_id)`;
 
-/** Of these cases, those that have the file already. */
-export function alreadyThere(tx: Tx, fileId: string, returnIds: readonly string[]): Promise<FileThere[]> {
-  return tx.query<FileThere[]>(
+/** Returns the file's existing filings in the given cases. */
+export function findExistingFilings(tx: Tx, fileId: string, returnIds: readonly string[]): Promise<ExistingFiling[]> {
+  return tx.query<ExistingFiling[]>(
     `SELECT k.return_id AS "returnId", k.is_report AS "isReport", ${FILER},
             ARRAY(SELECT d.evidence_id FROM evidence_document d WHERE d.return_id = k.return_id AND d.file_id = k.file_id) AS "evidenceIds"
        FROM ${WITH_FILER} WHERE k.file_id = $1 AND k.return_id = ANY ($2)`,
@@ -70,10 +70,10 @@ export function alreadyThere(tx: Tx, fileId: string, returnIds: readonly string[
 }
 
 /**
- * Files with this content that are on the case already, with their keys: one without is erased, and the same paper is filed anew. The key
- * stays until the caller is done; whoever brings the same at the same moment waits for the answer.
+ * Returns the case's files with this content, and their keys. A file without a key counts as erased, so the same document is filed again.
+ * The keys stay locked until the transaction ends, and a concurrent upload of the same content waits.
  */
-export async function sameOnCase(tx: Tx, returnId: string, mark: string): Promise<KeyedFile[]> {
+export async function findDuplicatesOnCase(tx: Tx, returnId: string, mark: string): Promise<KeyedFile[]> {
   await lockName(tx, `file:${returnId}:${mark}`);
   return tx.query<KeyedFile[]>(
     `SELECT k.file_id AS "fileId", k.sealed, k.is_apart AS "isApart", k.is_report AS "isReport", ${FILER}
@@ -92,7 +92,10 @@ export async function finishReceived(
   await tx.getRepository(StoredFile).update({ fileId, state: 'receiving' }, { state, mediaType, bytes, contentMark, referralId });
 }
 
-/** Files a document on one case or many with one statement: act, file, its key for the case, and the records that it stands behind. */
+/**
+ * Files a document on one or more cases in one statement. Inserts the action, the file, its key for each case and its links to evidence
+ * records.
+ */
 export async function insertFilings(tx: Tx, fileId: string, by: FiledBy, filings: readonly Filing[], at: Date): Promise<void> {
   await tx.query(
     `WITH filing AS (
@@ -114,47 +117,53 @@ export async function insertFilings(tx: Tx, fileId: string, by: FiledBy, filings
   );
 }
 
-/** A file whose key is gone is erased for this case, though it may stay for another; monitors see no keys at all. */
-const OF_CASE = `
+/** A file without a key counts as erased for this case, though another case may still have it. Monitors see no keys at all. */
+const SELECT_CASE_FILES = `
   SELECT s.file_id AS "fileId", CASE WHEN k.file_id IS NULL AND NOT (SELECT app_has_role('monitor')) THEN 'erased' ELSE s.state END AS state, s.media_type AS kind, s.bytes, f.filed_at AS "filedAt",
          ARRAY(SELECT d.evidence_id FROM evidence_document d WHERE d.return_id = f.return_id AND d.file_id = f.file_id ORDER BY d.evidence_id) AS "evidenceIds",
          k.sealed, coalesce(k.is_apart, false) AS "isApart"
     FROM evidence_file f JOIN stored_file s USING (file_id) LEFT JOIN evidence_file_key k ON k.return_id = f.return_id AND k.file_id = f.file_id`;
 
-/** Behind a record that stands, or behind none. */
-const STANDS = `(NOT EXISTS (SELECT FROM evidence_document d WHERE d.return_id = f.return_id AND d.file_id = f.file_id)
+/** Matches a file that supports an unretracted evidence record, or no record at all. */
+const NOT_RETRACTED = `(NOT EXISTS (SELECT FROM evidence_document d WHERE d.return_id = f.return_id AND d.file_id = f.file_id)
   OR EXISTS (SELECT FROM evidence_document d WHERE d.return_id = f.return_id AND d.file_id = f.file_id
                 AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = d.return_id AND x.evidence_id = d.evidence_id)))`;
-const ITS_RECORDS = `SELECT FROM evidence_document d JOIN evidence e USING (return_id, evidence_id) WHERE d.return_id = f.return_id AND d.file_id = f.file_id`;
-/** Filed or asked for while somebody else was the one who returns, and behind no record about others alone. */
-const OF_SOMEBODY_ELSE = `((f.filed_at < ${presentSince('f.return_id')} OR EXISTS (${ITS_RECORDS} AND ${PASSED_ON})) AND NOT EXISTS (
-  ${ITS_RECORDS} AND NOT ${PASSED_ON}
+const LINKED_RECORDS = `SELECT FROM evidence_document d JOIN evidence e USING (return_id, evidence_id) WHERE d.return_id = f.return_id AND d.file_id = f.file_id`;
+/**
+ * Matches a file that was filed or requested while another person was the principal, unless it supports a record that is only about other
+ * persons.
+ */
+const OF_FORMER_PRINCIPAL = `((f.filed_at < ${principalSince('f.return_id')} OR EXISTS (${LINKED_RECORDS} AND ${IS_INHERITED_FINDING})) AND NOT EXISTS (
+  ${LINKED_RECORDS} AND NOT ${IS_INHERITED_FINDING}
      AND NOT EXISTS (SELECT FROM person n WHERE n.return_id = f.return_id AND n.role = 'principal' AND n.left_at IS NOT NULL
                         AND coalesce(n.person_ref = ANY (persons_concerned(e)), true))))`;
-/** $2: the others too. */
-const SHOWN = `($2 OR (${STANDS} AND NOT ${OF_SOMEBODY_ELSE}))`;
+/** Matches the files to show. If $2 is true, files of retracted records and of a former principal are included. */
+const SHOWN = `($2 OR (${NOT_RETRACTED} AND NOT ${OF_FORMER_PRINCIPAL}))`;
 
-/** Oldest first, those after the file `after`. `takenBack`: also what stands behind nothing but records that were taken back. */
+/** Lists the files after the file `after`, oldest first. `takenBack` includes files that support only retracted records. */
 export function filesOfCase(
   tx: Tx,
   returnId: string,
   { takenBack, after, limit }: { readonly takenBack: boolean; readonly after: string | null; readonly limit: number },
 ): Promise<FiledFile[]> {
   return tx.query<FiledFile[]>(
-    `${OF_CASE} WHERE f.return_id = $1 AND ${SHOWN}
+    `${SELECT_CASE_FILES} WHERE f.return_id = $1 AND ${SHOWN}
         AND ($3::uuid IS NULL OR (f.filed_at, f.file_id) > (SELECT b.filed_at, b.file_id FROM evidence_file b WHERE b.return_id = $1 AND b.file_id = $3))
       ORDER BY f.filed_at, f.file_id LIMIT $4`,
     [returnId, takenBack, after, limit],
   );
 }
 
-/** Whether a file stands behind nothing but records that were taken back. */
-export async function anyTakenBack(tx: Tx, returnId: string): Promise<boolean> {
-  return (await tx.query<unknown[]>(`SELECT FROM evidence_file f WHERE f.return_id = $1 AND NOT ${STANDS} LIMIT 1`, [returnId])).length > 0;
+/** Returns whether any file supports only retracted records. */
+export async function hasRetractedFiles(tx: Tx, returnId: string): Promise<boolean> {
+  return (
+    (await tx.query<unknown[]>(`SELECT FROM evidence_file f WHERE f.return_id = $1 AND NOT ${NOT_RETRACTED} LIMIT 1`, [returnId])).length >
+    0
+  );
 }
 
 export async function fileOfCase(tx: Tx, returnId: string, takenBack: boolean, fileId: string): Promise<FiledFile | undefined> {
-  const rows = await tx.query<FiledFile[]>(`${OF_CASE} WHERE f.return_id = $1 AND ${SHOWN} AND f.file_id = $3`, [
+  const rows = await tx.query<FiledFile[]>(`${SELECT_CASE_FILES} WHERE f.return_id = $1 AND ${SHOWN} AND f.file_id = $3`, [
     returnId,
     takenBack,
     fileId,
@@ -162,7 +171,7 @@ export async function fileOfCase(tx: Tx, returnId: string, takenBack: boolean, f
   return rows[0];
 }
 
-/** Files that came in and were never filed; locked, so that two replicas do not remove the same. */
+/** Returns files that were received but never filed. They are locked, so that two replicas do not delete the same one. */
 export async function abandonedFiles(tx: Tx, before: Date, limit: number): Promise<string[]> {
   const rows = await tx.query<{ file_id: string }[]>(
     `SELECT file_id FROM stored_file WHERE state = 'receiving' AND received_at < $1 ORDER BY received_at LIMIT $2 FOR UPDATE SKIP LOCKED`,
@@ -175,7 +184,7 @@ export async function deleteAbandoned(tx: Tx, fileIds: readonly string[]): Promi
   await tx.getRepository(StoredFile).delete({ fileId: Any(fileIds) });
 }
 
-/** Files of which no case or referral has a key any more: nobody can open them, so nobody keeps them. */
+/** Returns files for which no case or referral has a key any more. They can no longer be decrypted, so they are deleted. */
 export async function erasedFiles(tx: Tx, limit: number): Promise<string[]> {
   const rows = await tx.query<{ file_id: string }[]>(
     `SELECT s.file_id FROM stored_file s
@@ -192,6 +201,6 @@ export async function erasedFiles(tx: Tx, limit: number): Promise<string[]> {
   return rows.map((row) => row.file_id);
 }
 
-export async function noteErased(tx: Tx, fileIds: readonly string[]): Promise<void> {
+export async function markErased(tx: Tx, fileIds: readonly string[]): Promise<void> {
   await tx.getRepository(StoredFile).update({ fileId: Any(fileIds) }, { state: 'erased' });
 }

@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { setTimeout } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
+import { AttentionRaised } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
@@ -26,7 +27,7 @@ import { RestoredKeys } from '../../vault/key-store/restored-keys.service.js';
 import { DOCX, ODT } from './file-kind.js';
 import { CaseVaults } from './case-vaults.service.js';
 import { EvidenceFileService } from './evidence-file.service.js';
-import { newFileKey, sealFile } from './file-seal.js';
+import { newFileKey, encryptFile } from './file-encryption.js';
 import { FileStore } from './file-store.js';
 import { FileMaintenance } from './file-maintenance.service.js';
 import { ReceivedFiles } from './received-files.service.js';
@@ -65,7 +66,7 @@ async function upload(
     .set('content-disposition', `attachment; filename="${sending.name ?? 'report.pdf'}"`)
     .send(content);
 }
-/** An answer as it came, byte for byte. */
+/** Fetches a response as raw bytes. */
 const bytesAt = async (user: DemoUserName, path: string): Promise<Response> =>
   request(intake.app.getHttpServer())
     .get(path)
@@ -82,7 +83,7 @@ const read = (
   fileId: string,
   query = '?purpose=safeguard-review',
 ): Promise<Response> => bytesAt(user, `/api/returns/${caseRef}/files/${fileId}${query}`);
-/** Files of an archive by their directory, each with the digest that stands there. */
+/** Reads an archive's files through its central directory, and verifies each checksum. */
 function unzipped(archive: Buffer): Map<string, Buffer> {
   const end = archive.length - 22;
   expect(archive.readUInt32LE(end)).toBe(0x06054b50);
@@ -98,7 +99,7 @@ function unzipped(archive: Buffer): Map<string, Buffer> {
   }
   return files;
 }
-/** Bytes that lie in the folder, whoever they belong to. */
+/** Lists every file in the storage folder, regardless of its owner. */
 const onDisk = (): string[] =>
   readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -117,7 +118,7 @@ async function records(file: CaseFile): Promise<string[]> {
   return (answer.body as { evidenceIds: string[] }).evidenceIds;
 }
 
-test('a document stands behind two records, is sealed on disk, and every reading is on record with its purpose', async () => {
+test('a document supports two records, is encrypted on disk, and every read is logged with its purpose', async () => {
   const file = await intake.given();
   const evidence = await records(file);
   const content = pdf('Lawyer opinion about a person', 300_000);
@@ -152,7 +153,7 @@ test('a document stands behind two records, is sealed on disk, and every reading
   expect(timeline.body.entries.map(({ kind }: { kind: string }) => kind)).toContain('file-document');
 });
 
-test('the same content sent again, also twice at once, is one file; another record is put in front of it', async () => {
+test('uploading the same content again, even concurrently, stores one file and links the additional evidence record to it', async () => {
   const file = await intake.given();
   const [first = '', second = ''] = await records(file);
   const content = pdf(randomUUID());
@@ -176,7 +177,7 @@ test.each([
     'message/rfc822',
     Buffer.from(`From: a@example.org\r\nSubject: Opinion,\r\n continued\r\n\r\n${'<b>Dear colleague</b> '.repeat(20)}`),
   ],
-])('a file of %s is kept, and is only ever downloaded', async (ending, type, content) => {
+])('a %s file is stored, and is always downloaded instead of displayed', async (ending, type, content) => {
   const file = await intake.given();
   const { status, body } = await upload('olga.officer', file, content, { type });
   expect(status).toBe(201);
@@ -185,7 +186,7 @@ test.each([
   expect(content.equals(fetched.body)).toBe(true);
 });
 
-test('a refusal lists the accepted types', async () => {
+test('the error for an unsupported file type lists the accepted types', async () => {
   const file = await intake.given();
   const text = Buffer.from('all is well '.repeat(50));
   expect((await upload('olga.officer', file, text, { type: 'application/msword' })).body.detail).toMatch(
@@ -209,7 +210,7 @@ test.each<[string, Buffer, string]>([
   ['text', Buffer.from('all is well '.repeat(50)), 'file-type'],
   ['nearly nothing', Buffer.from('%PDF-1.7\n%%EOF'), 'file-empty'],
   ['what the scanner knows', Buffer.concat([pdf('infected'), Buffer.from(EICAR)]), 'file-infected'],
-])('%s is refused whatever it is sent as, and leaves nothing', async (_, content, rule) => {
+])('rejects %s regardless of its declared type, and stores nothing', async (_, content, rule) => {
   const file = await intake.given();
   const before = onDisk();
   const answer = await upload('olga.officer', file, content, { type: 'application/pdf' });
@@ -219,7 +220,7 @@ test.each<[string, Buffer, string]>([
   expect(await intake.count('evidence_file', file)).toBe(0);
 });
 
-test.each(['catches up', 'gives up'])('a file waits for a scanner that is behind, until it %s', async (how) => {
+test.each(['catches up', 'gives up'])('an upload waits for a slow scanner until it %s', async (how) => {
   const slow = createServer({ allowHalfOpen: true }).listen(0, '127.0.0.1');
   await once(slow, 'listening');
   const scan = new Scan(connect((slow.address() as AddressInfo).port, '127.0.0.1'));
@@ -236,7 +237,7 @@ test.each(['catches up', 'gives up'])('a file waits for a scanner that is behind
   );
 });
 
-test('no file is put on a return that has ended, and JSON is no file', async () => {
+test('rejects a file for a return that has ended, and rejects JSON as a file', async () => {
   const file = await intake.given();
   expect((await intake.act('olga.officer', file, 'files', {}, {})).status).toBe(415);
   await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', reasons: 'The return is not planned any more.' });
@@ -246,7 +247,7 @@ test('no file is put on a return that has ended, and JSON is no file', async () 
   expect(body).toMatchObject({ type: '/problems/case-ended', cases: [file.caseRef] });
 });
 
-test('an infected file stays on record as refused; what the scanner did not look at is not kept', async () => {
+test('an infected file is logged as refused, and a file that could not be scanned is not stored', async () => {
   const file = await intake.given();
   await upload('olga.officer', file, Buffer.concat([pdf('infected'), Buffer.from(EICAR)]));
   const [entry] = await rows(`SELECT detail FROM audit_entry WHERE subject = $1 AND detail ? 'refused'`, [file.caseRef]);
@@ -254,8 +255,8 @@ test('an infected file stays on record as refused; what the scanner did not look
   expect(await rows('SELECT state, content_mark FROM stored_file WHERE file_id = $1', [fileId])).toEqual([
     { state: 'refused', content_mark: null },
   ]);
-  for (const says of ['INSTREAM size limit exceeded. ERROR', '']) {
-    clamd.says = says;
+  for (const scannerReply of ['INSTREAM size limit exceeded. ERROR', '']) {
+    clamd.says = scannerReply;
     const answer = await upload('olga.officer', file, pdf('unseen'));
     expect(answer.body).toMatchObject({ type: '/problems/scanner-unavailable', status: 503 });
   }
@@ -263,7 +264,7 @@ test('an infected file stays on record as refused; what the scanner did not look
   expect(await intake.count('evidence_file', file)).toBe(0);
 });
 
-test('a file that is two things at once is served as the one that was checked, and no browser guesses', async () => {
+test('a polyglot file is served as its detected type, with content sniffing disabled', async () => {
   const file = await intake.given();
   const both = Buffer.concat([pdf('<html><script>alert(document.domain)</script>'), Buffer.from('504b0506', 'hex'), Buffer.alloc(18)]);
   const { body } = await upload('olga.officer', file, both, { type: 'application/octet-stream', name: 'x.html' });
@@ -272,7 +273,7 @@ test('a file that is two things at once is served as the one that was checked, a
   expect(answer.headers['content-disposition']).toMatch(/document\.pdf.*x\.pdf$/);
 });
 
-test('too much, a false length, an upload that breaks off, a form, a compressed body: nothing is kept', async () => {
+test('stores nothing for an oversized file, a false length, an aborted upload, a form or a compressed body', async () => {
   const file = await intake.given();
   const before = onDisk();
   const large = await upload('olga.officer', file, pdf('large', 33 * 1_048_576));
@@ -282,7 +283,7 @@ test('too much, a false length, an upload that breaks off, a form, a compressed 
   const authorization = `Bearer ${await intake.issuer.token('olga.officer')}`;
   const path = `/api/returns/${file.caseRef}/files`;
   const headers = { authorization, 'content-type': 'application/pdf' };
-  // Promises more than it sends, and hangs up; without a length it stops in the middle of a chunk.
+  // The client declares more bytes than it sends, then disconnects. Without a length, it stops in the middle of a chunk.
   for (const more of [{ 'content-length': '90000' }, { 'transfer-encoding': 'chunked' }]) {
     const sending = httpRequest({ port, host: '127.0.0.1', method: 'POST', path, headers: { ...headers, ...more } });
     sending.on('error', () => undefined);
@@ -295,7 +296,7 @@ test('too much, a false length, an upload that breaks off, a form, a compressed 
   expect(await intake.count('evidence_file', file)).toBe(0);
 });
 
-test('nobody but the case’s own side reads a file; an id of another case opens nothing', async () => {
+test('only users who work on the case can read a file, and a file id from another case is not found', async () => {
   const [own, other] = [await intake.given(), await intake.given()];
   const { fileId } = (await upload('olga.officer', own, pdf(randomUUID()))).body as { fileId: string };
   expect((await read('olga.officer', other, fileId)).status).toBe(404);
@@ -312,7 +313,7 @@ test('nobody but the case’s own side reads a file; an id of another case opens
   }
 });
 
-test('who was invited to the case adds and reads its documents', async () => {
+test("an invited user can add and read the case's documents", async () => {
   const file = await intake.given();
   const userId = `${intake.issuer.issuers[0]?.issuer ?? ''}|rita.representative`;
   expect((await intake.act('olga.officer', file, 'access', { userId, role: 'representative' }, {})).status).toBe(201);
@@ -322,7 +323,7 @@ test('who was invited to the case adds and reads its documents', async () => {
   expect((await read('olga.officer', file, sent.body.fileId)).status).toBe(200);
 });
 
-test('whoever stands by the person sees no paper that was taken back with its record: it may be about somebody else', async () => {
+test("the person's representatives cannot see a document whose record was retracted, because it may concern somebody else", async () => {
   const file = await intake.given();
   const [wrong = '', right = ''] = await records(file);
   const sent = async (name: string, query = '') => (await upload('olga.officer', file, pdf(randomUUID()), { name, query })).body.fileId;
@@ -345,7 +346,7 @@ test('whoever stands by the person sees no paper that was taken back with its re
   for (const user of ['olga.officer', 'sara.senior', 'mona.monitor'] as const)
     expect({ user, sees: await seenBy(user) }).toEqual({ user, sees: [somebodyElse, shared, alone] });
 
-  // Files are named after people and what they have.
+  // File names can reveal people's names and conditions.
   const names = async (user: DemoUserName) =>
     (await intake.get(user, `/api/returns/${file.caseRef}/files`)).body.items.map(({ name }: { name: string | null }) => name);
   for (const user of ['rita.representative', 'gabor.guardian'] as const) expect(await names(user)).toEqual(['shared.pdf', 'alone.pdf']);
@@ -355,48 +356,50 @@ test('whoever stands by the person sees no paper that was taken back with its re
   const opened = async (user: DemoUserName) => [(await read(user, file, somebodyElse)).status, (await read(user, file, shared)).status];
   for (const user of ['rita.representative', 'gabor.guardian'] as const) expect(await opened(user)).toEqual([404, 200]);
   for (const user of ['olga.officer', 'sara.senior'] as const) expect(await opened(user)).toEqual([200, 200]);
-  // Nor by putting it behind a record that stands.
+  // A user cannot gain access to the hidden file by attaching it to a valid record.
   const own = { cases: [{ caseRef: file.caseRef, evidenceIds: [right] }] };
   expect((await intake.act('rita.representative', file, `files/${somebodyElse}/attachments`, own, {})).status).toBe(404);
 });
 
-const letIn = async (file: Pick<CaseFile, 'caseRef'>, user: DemoUserName): Promise<void> => {
+const grantAccess = async (file: Pick<CaseFile, 'caseRef'>, user: DemoUserName): Promise<void> => {
   const access = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|${user}`, role: user.split('.')[1] };
   expect((await intake.act('olga.officer', file, 'access', access, {})).status).toBe(201);
 };
 
-test('nor the passport of somebody in whose place their client is on the file now', async () => {
+test("the person's representatives cannot see the passport of a former principal whom their client replaced", async () => {
   const named = (given: string) => ({
     persons: [{ role: 'principal', identity: { names: [{ given, family: 'Invented' }], birthDate: '1990-01-02' } }],
   });
   const file: CaseFile = (await intake.post('olga.officer', '/api/returns', named('Berta'))).body;
-  const hers: string = (await upload('olga.officer', file, pdf(randomUUID()))).body.fileId;
+  const lawyersFile: string = (await upload('olga.officer', file, pdf(randomUUID()))).body.fileId;
   const unrelated = await intake.given();
   await upload('olga.officer', unrelated, pdf(randomUUID()));
-  await letIn(unrelated, 'rita.representative');
+  await grantAccess(unrelated, 'rita.representative');
   await intake.clock.advance({ minutes: 1 });
   expect((await intake.send('patch', 'sara.senior', `/api/returns/${file.caseRef}`, named('Anna'), { revision: 1 })).status).toBe(200);
   await intake.clock.advance({ minutes: 1 });
   const own: string = (await upload('olga.officer', file, pdf(randomUUID()))).body.fileId;
-  await letIn(file, 'rita.representative');
+  await grantAccess(file, 'rita.representative');
   expect((await intake.get('rita.representative', `/api/returns/${file.caseRef}/files`)).body.items).toMatchObject([{ fileId: own }]);
-  expect([(await read('rita.representative', file, hers)).status, (await read('olga.officer', file, hers)).status]).toEqual([404, 200]);
-  // That hides nothing on another case, from her lawyer or from the person herself.
+  expect([(await read('rita.representative', file, lawyersFile)).status, (await read('olga.officer', file, lawyersFile)).status]).toEqual([
+    404, 200,
+  ]);
+  // Replacing the principal hides no files on another case, from that case's lawyer or principal.
   const ofOther = `/api/returns/${unrelated.caseRef}`;
   const listed = (await intake.get('rita.representative', `${ofOther}/files`)).body.items;
   const exported = (await intake.get('dina.dpo', `${ofOther}/subject-export`)).body.files[0].documents;
   expect([listed.length, exported.length]).toEqual([1, 1]);
 });
 
-test('who may not open a paper does not put it on another case, where others would', async () => {
+test('a user who may not read a document cannot attach it to another case, where others could read it', async () => {
   const [file, other] = [await intake.given(), await intake.given()];
   const { fileId } = (await upload('olga.officer', file, pdf(randomUUID()))).body as { fileId: string };
-  for (const each of [file, other]) await letIn(each, 'konrad.counsellor');
+  for (const each of [file, other]) await grantAccess(each, 'konrad.counsellor');
   const attached = await intake.act('konrad.counsellor', file, `files/${fileId}/attachments`, { cases: [{ caseRef: other.caseRef }] }, {});
   expect([attached.status, await intake.count('evidence_file', other)]).toEqual([403, 0]);
 });
 
-test('one paper of a family serves three cases; it is gone when the last of them lost its key, and not before', async () => {
+test("a family's document serves three cases, and is deleted only when the last of them has lost its key", async () => {
   const [first, second, third] = [await intake.given(), await intake.given(), await intake.given()];
   const evidence = await records(second);
   const { fileId } = (await upload('olga.officer', first, pdf(randomUUID()))).body as { fileId: string };
@@ -409,17 +412,17 @@ test('one paper of a family serves three cases; it is gone when the last of them
   expect((await intake.act('olga.officer', first, path, { cases: [{ caseRef: randomUUID() }] }, {})).status).toBe(404);
   for (const file of [first, second, third]) expect((await read('olga.officer', file, fileId)).status).toBe(200);
 
-  const upkeep = intake.app.get(FileMaintenance);
+  const maintenance = intake.app.get(FileMaintenance);
   const kept = (): boolean => onDisk().some((each) => each.endsWith(fileId));
   const erase = (file: CaseFile): Promise<unknown> => intake.outside.query('DELETE FROM case_key WHERE return_id = $1', [file.returnId]);
   await erase(first);
   await erase(second);
-  await upkeep.removeErased();
+  await maintenance.removeErased();
   expect((await read('olga.officer', first, fileId)).status).toBe(404);
   expect((await read('olga.officer', third, fileId)).status).toBe(200);
   expect(kept()).toBe(true);
   await erase(third);
-  await upkeep.removeErased();
+  await maintenance.removeErased();
   expect(kept()).toBe(false);
 });
 
@@ -430,37 +433,37 @@ const recorded = async (file: CaseFile, record: object): Promise<string> => {
   return answer.body.evidenceIds[0];
 };
 
-test('nobody else decides what becomes of the lawyer’s paper; who records from it files a copy', async () => {
+test("only the lawyer controls the lawyer's document; another user who records evidence from it files a copy", async () => {
   const [file, other] = [await intake.given(), await intake.given()];
   const health = await recorded(file, { kind: 'EV-16', issuerRole: 'physician' });
   const healthThere = await recorded(other, { kind: 'EV-16', issuerRole: 'physician' });
   const [first = '', second = ''] = await records(file);
-  for (const user of ['rita.representative', 'konrad.counsellor'] as const) await letIn(file, user);
+  for (const user of ['rita.representative', 'konrad.counsellor'] as const) await grantAccess(file, user);
   const content = pdf(randomUUID());
   const sent = async (user: DemoUserName, query = ''): Promise<string> => (await upload(user, file, content, { query })).body.fileId;
-  const hers = await sent('rita.representative');
+  const lawyersFile = await sent('rita.representative');
   const attach = async (user: DemoUserName, evidenceIds: string[], from = file, { caseRef } = file): Promise<number> =>
-    (await intake.act(user, from, `files/${hers}/attachments`, { cases: [{ caseRef, evidenceIds }] }, {})).status;
+    (await intake.act(user, from, `files/${lawyersFile}/attachments`, { cases: [{ caseRef, evidenceIds }] }, {})).status;
   expect([await attach('olga.officer', [first]), await attach('konrad.counsellor', [first])]).toEqual([403, 403]);
-  // Nor by way of another case, where it was made a health report.
+  // Attaching the file through another case, where it was made a health report, is also rejected.
   expect([await attach('olga.officer', [healthThere], file, other), await attach('olga.officer', [], other)]).toEqual([200, 403]);
 
   const copy = await sent('olga.officer', `?evidence=${health}`);
-  expect([await sent('sara.senior', `?evidence=${first}`), await sent('rita.representative')]).toEqual([copy, hers]);
+  expect([await sent('sara.senior', `?evidence=${first}`), await sent('rita.representative')]).toEqual([copy, lawyersFile]);
   const { items } = (await intake.get('rita.representative', `/api/returns/${file.caseRef}/files`)).body;
-  expect(items).toMatchObject([{ fileId: hers, evidenceIds: [] }, { fileId: copy }]);
+  expect(items).toMatchObject([{ fileId: lawyersFile, evidenceIds: [] }, { fileId: copy }]);
 
   expect(await attach('rita.representative', [first])).toBe(200);
   expect([await attach('konrad.counsellor', [second]), await attach('olga.officer', [health])]).toEqual([403, 403]);
   expect(await attach('olga.officer', [second])).toBe(200);
-  // A copy of what is a report by now is one too.
+  // A copy of a file that has become a health report is a health report too.
   await sent('konrad.counsellor');
   expect(await rows('SELECT file_id FROM evidence_file_key WHERE return_id = $1 AND NOT is_report', [file.returnId])).toEqual([
-    { file_id: hers },
+    { file_id: lawyersFile },
   ]);
 });
 
-test('a health report goes half a year after arrival, beyond any backup; the rest of the file stays', async () => {
+test('a health report is erased six months after arrival, including from backups, while the rest of the case is kept', async () => {
   const file = await intake.given();
   const evidence = await recorded(file, { kind: 'EV-16', issuerRole: 'physician' });
   const content = pdf(randomUUID());
@@ -471,7 +474,7 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   const vault = () => intake.app.get(IdentityVault).openCase(file.returnId);
   const [store, restored] = [intake.app.get(KeyStore), intake.app.get(RestoredKeys)];
   const backup = await store.open([file.returnId]);
-  expect((await vault()).open(`report:${report}`, key?.['sealed'] as Buffer)).toMatchObject({ key: expect.any(String) });
+  expect((await vault()).decrypt(`report:${report}`, key?.['sealed'] as Buffer)).toMatchObject({ key: expect.any(String) });
 
   const supplied = async (evidenceId: string): Promise<string> => {
     const calls = `/api/returns/${file.caseRef}/document-calls`;
@@ -499,7 +502,7 @@ test('a health report goes half a year after arrival, beyond any backup; the res
       [file.returnId, randomUUID(), ago],
     );
   const erasures = intake.app.get(ErasureService);
-  // An arrival whose departure was taken back is none.
+  // An arrival does not count if its departure was retracted.
   await arrived('7 months');
   await erasures.planRetention();
   const happenedAt = new Date(intake.clock.now().getTime() - 250 * 86_400_000).toISOString();
@@ -512,29 +515,29 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   await arrived('7 months');
   await erasures.planRetention();
   await erasures.eraseDue(new Portions());
-  // Filed after that half year was over, it has one of its own; filed within it, not.
+  // A report filed more than six months after arrival is kept for six months from filing. A report filed earlier gets no extension.
   expect((await read('olga.officer', file, report)).status).toBe(200);
   const filed = `UPDATE act SET recorded_at = guard_now() - interval '2 months', happened_at = guard_now() - interval '2 months' WHERE payload ->> 'fileId' = $1`;
   await rows(filed, [report]);
   await erasures.planRetention();
   await erasures.eraseDue(new Portions());
   expect([(await read('olga.officer', file, report)).status, (await read('olga.officer', file, opinion)).status]).toEqual([404, 200]);
-  // Before the file itself is removed, or where it stays for another case: the archive of the person is whole without it.
+  // The person's archive is complete without the report, even before the file is deleted or while another case keeps it.
   const archive = unzipped((await bytesAt('dina.dpo', `/api/returns/${file.caseRef}/subject-export/archive`)).body as Buffer);
   expect([...archive.keys()].slice(0, -2)).toEqual([expect.stringContaining(opinion)]);
-  // What a dump made before holds of it does not open with the keys that are left.
+  // The report's data in an earlier dump cannot be decrypted with the remaining keys.
   const left = await vault();
-  expect(() => left.open(`report:${report}`, key?.['sealed'] as Buffer)).toThrow();
+  expect(() => left.decrypt(`report:${report}`, key?.['sealed'] as Buffer)).toThrow();
   await intake.app.get(FileMaintenance).removeErased();
   expect(onDisk().some((each) => each.endsWith(report))).toBe(false);
-  // With it goes the copy that a monitor was given.
+  // The copy that was given to a monitor is erased with the health report.
   expect([await copyOf(copy), await copyOf(otherCopy)]).toEqual([404, 200]);
-  expect(() => left.open(`copy:${copy}`, copied?.['sealed'] as Buffer)).toThrow();
+  expect(() => left.decrypt(`copy:${copy}`, copied?.['sealed'] as Buffer)).toThrow();
   expect(onDisk().some((each) => each.endsWith(copied?.['file_id'] as string))).toBe(false);
   expect((await intake.get('dina.dpo', '/api/erasures')).body.items).toContainEqual(
     expect.objectContaining({ caseRef: file.caseRef, part: 'reports', commitment: expect.any(String) }),
   );
-  // A backup brings its key back: that is destroyed again, but neither while a report is being sealed with it nor afterwards.
+  // A key restored from a backup is destroyed again, unless it is being used or was used to encrypt a new report.
   const restore = () => store.change(file.returnId, () => backup.get(file.returnId)!);
   await restore();
   const destroyed = [await restored.destroyAgain()];
@@ -547,12 +550,12 @@ test('a health report goes half a year after arrival, beyond any backup; the res
     destroyed.push(await restored.destroyAgain());
     return opened;
   };
-  // Needed again, the same paper is filed anew.
+  // The same document can be filed again if it is needed later.
   const again = await send();
   expect([...destroyed, await restored.destroyAgain()]).toEqual([1, 0, 0]);
   expect([again.status, again.body.state]).toEqual([201, 'clean']);
   expect(((await read('olga.officer', file, again.body.fileId)).body as Buffer).equals(content)).toBe(true);
-  // It has half a year of its own.
+  // The refiled report is kept for six months from its new filing date.
   for (const [ago, status] of [
     ['5 months', 200],
     ['7 months', 404],
@@ -565,7 +568,7 @@ test('a health report goes half a year after arrival, beyond any backup; the res
     await erasures.eraseDue(new Portions());
     expect([ago, (await read('olga.officer', file, again.body.fileId)).status]).toEqual([ago, status]);
   }
-  // So has a copy, also where no report is on the case.
+  // A supplied copy is also kept for six months, even if the case has no health report.
   const late = await supplied(evidence);
   for (const [ago, status] of [
     ['0 months', 200],
@@ -578,7 +581,7 @@ test('a health report goes half a year after arrival, beyond any backup; the res
   }
 });
 
-test('a health report is one on every case that it is put on', async () => {
+test('a health report is treated as a health report in every case that it is attached to', async () => {
   const [file, other] = [await intake.given(), await intake.given()];
   const evidence = await recorded(file, { kind: 'EV-16', issuerRole: 'physician' });
   const { fileId } = (await upload('olga.officer', file, pdf(randomUUID()), { query: `?evidence=${evidence}` })).body as { fileId: string };
@@ -587,7 +590,7 @@ test('a health report is one on every case that it is put on', async () => {
   expect((await read('olga.officer', other, fileId)).status).toBe(200);
 });
 
-test('a file that is on a case stays when its sender, who never heard of the commit, gives it up', async () => {
+test("a filed document stays when its sender discards it after missing the commit's result", async () => {
   const file = await intake.given();
   const { fileId } = (await upload('olga.officer', file, pdf(randomUUID()))).body as { fileId: string };
   const userId = `${intake.issuer.issuers[0]?.issuer ?? ''}|olga.officer`;
@@ -595,7 +598,7 @@ test('a file that is on a case stays when its sender, who never heard of the com
   expect((await read('olga.officer', file, fileId)).status).toBe(200);
 });
 
-test('a paper that turns out to be a health report moves under the key of those', async () => {
+test('when a document turns out to be a health report, its file key is re-encrypted with the health-report key', async () => {
   const file = await intake.given();
   const content = pdf(randomUUID());
   const { fileId } = (await upload('olga.officer', file, content)).body as { fileId: string };
@@ -603,21 +606,21 @@ test('a paper that turns out to be a health report moves under the key of those'
   expect((await upload('olga.officer', file, content, { query: `?evidence=${evidence}` })).body.fileId).toBe(fileId);
   const [key] = await rows('SELECT sealed FROM evidence_file_key WHERE file_id = $1', [fileId]);
   const vault = await intake.app.get(IdentityVault).openCase(file.returnId);
-  expect(() => vault.open(`file:${fileId}`, key?.['sealed'] as Buffer)).toThrow();
+  expect(() => vault.decrypt(`file:${fileId}`, key?.['sealed'] as Buffer)).toThrow();
   expect(((await read('olga.officer', file, fileId)).body as Buffer).equals(content)).toBe(true);
 });
 
-test('whoever asks what is on record about them gets the documents too, as an archive that any device opens', async () => {
+test('a subject access export includes the documents, in an archive that any device can open', async () => {
   const file = await intake.given();
   const content = pdf(randomUUID());
   const { fileId } = (await upload('olga.officer', file, content, { name: 'Gutachten ü.pdf' })).body as { fileId: string };
-  // Taken back, for it was about somebody else: whoever has the archive is not told of them.
+  // This record is retracted because it concerned somebody else. The archive must not reveal that person.
   const wrong = await recorded(file, { kind: 'EV-16', issuerRole: 'physician' });
   const wrongly = await upload('olga.officer', file, pdf(randomUUID()), { query: `?evidence=${wrong}`, name: 'Somebody Else.pdf' });
   expect(wrongly.body.evidenceIds).toEqual([wrong]);
   const taking = { reasons: 'It was filed on the wrong case.' };
   expect((await intake.act('olga.officer', file, `evidence/${wrong}/retraction`, taking, { revision: 2 })).status).toBe(201);
-  // More than one page of them, some of which nobody has any more.
+  // Adds more than one page of files, some of them erased.
   await intake.outside.query(
     `WITH erased AS (INSERT INTO stored_file SELECT gen_random_uuid(), 'somebody', 'erased', 'application/pdf', 9, 'mark', f.filed_at
                        FROM evidence_file f, generate_series(1, 600) WHERE f.file_id = $1 RETURNING file_id)
@@ -646,7 +649,7 @@ test('whoever asks what is on record about them gets the documents too, as an ar
   expect([...entries.values()].some((each) => each.includes('Somebody Else'))).toBe(false);
 });
 
-test('what a crash left behind is removed after an hour, what is under way is not', async () => {
+test('removes crash leftovers after an hour, but not uploads in progress', async () => {
   const [old, young] = [randomUUID(), randomUUID()];
   const now = intake.clock.now();
   const before = new Date(now.getTime() - 2 * 3_600_000);
@@ -661,14 +664,26 @@ test('what a crash left behind is removed after an hour, what is under way is no
     writeFileSync(join(folder, 'incoming', id), 'half');
     utimesSync(join(folder, 'incoming', id), at, at);
   }
-  const upkeep = intake.app.get(FileMaintenance);
-  await upkeep.removeAbandoned();
-  await upkeep.sweepIncoming();
+  const maintenance = intake.app.get(FileMaintenance);
+  await maintenance.removeAbandoned();
+  await maintenance.sweepIncoming();
   expect(await rows(`SELECT file_id FROM stored_file WHERE state = 'receiving'`)).toEqual([{ file_id: young }]);
   expect(readdirSync(join(folder, 'incoming'))).toEqual([young]);
 });
 
-test('a file that the store lost or changed is said to be damaged, before anything of it is answered', async () => {
+test('an upload is rejected when the disk is full, and operators are alerted', async () => {
+  const file = await intake.given();
+  const store = intake.app.get(FileStore);
+  store.save = () => Promise.reject(Object.assign(new Error('no space left on device'), { code: 'ENOSPC' }));
+  const { status } = await upload('olga.officer', file, pdf(randomUUID())).finally(() => Reflect.deleteProperty(store, 'save'));
+  expect(status).toBe(503);
+  await intake.drain();
+  expect(intake.notification.neighbour.of(AttentionRaised, null)).toContainEqual(
+    expect.objectContaining({ code: 'AL-104', audience: [{ role: 'operator' }] }),
+  );
+});
+
+test('a download reports a lost or altered file as damaged before sending any content', async () => {
   const file = await intake.given();
   const { fileId } = (await upload('olga.officer', file, pdf(randomUUID()))).body as { fileId: string };
   const path = onDisk().find((each) => each.endsWith(fileId)) ?? '';
@@ -680,18 +695,18 @@ test('a file that the store lost or changed is said to be damaged, before anythi
   expect((await read('olga.officer', file, fileId)).status).toBe(503);
 });
 
-test('a lost or damaged document that is uploaded again is back, byte for byte; an erased one is not', async () => {
+test('uploading a document again restores a lost or damaged file exactly, but not an erased one', async () => {
   const file = await intake.given();
   const content = pdf('brought again', 200_000);
   const again = async (): Promise<string> => (await upload('olga.officer', file, content)).body.fileId;
   const fileId = await again();
   const before = onDisk().sort();
   const path = before.find((each) => each.endsWith(fileId))!;
-  const sealed = readFileSync(path);
+  const encrypted = readFileSync(path);
   for (const harm of [() => truncateSync(path, 150_000), () => rmSync(path)]) {
     harm();
     expect(await again()).toBe(fileId);
-    expect([readFileSync(path).equals(sealed), onDisk().sort()]).toEqual([true, before]);
+    expect([readFileSync(path).equals(encrypted), onDisk().sort()]).toEqual([true, before]);
   }
   await rows('DELETE FROM evidence_file_key WHERE file_id = $1', [fileId]);
   await intake.app.get(FileMaintenance).removeErased();
@@ -699,19 +714,19 @@ test('a lost or damaged document that is uploaded again is back, byte for byte; 
   expect(onDisk()).not.toContain(path);
 });
 
-test('a file is closed when whoever asked for it leaves before its first byte', async () => {
+test('closes a file if the client disconnects before its first byte', async () => {
   const key = newFileKey();
-  const sealed = Readable.from(sealFile(key, Readable.from([Buffer.alloc(8_000_000)])), { objectMode: false });
-  const store = Object.assign(intake.app.get(FileStore), { open: () => Promise.resolve(sealed) });
+  const encrypted = Readable.from(encryptFile(key, Readable.from([Buffer.alloc(8_000_000)])), { objectMode: false });
+  const store = Object.assign(intake.app.get(FileStore), { open: () => Promise.resolve(encrypted) });
   const content = await intake.app
     .get(EvidenceFileService)
     .contentOf(randomUUID(), key)
     .finally(() => Reflect.deleteProperty(store, 'open'));
   content.destroy();
-  await until(() => sealed.destroyed);
+  await until(() => encrypted.destroyed);
 });
 
-test('a damaged document keeps nobody from the others on record about them: the record says which it is', async () => {
+test('a damaged document does not block the rest of the export, and the export names that document', async () => {
   const file = await intake.given();
   const ids: string[] = [];
   for (const name of ['gone', 'cut short', 'whole'])
@@ -733,14 +748,14 @@ test('a damaged document keeps nobody from the others on record about them: the 
   ).toHaveLength(2);
 });
 
-test('after the keys of a case were lost, each thing that they sealed says so, and keeps nobody from the rest', async () => {
+test("after a case's keys are lost, each encrypted item is marked unreadable and the rest stays accessible", async () => {
   const persons = [{ role: 'principal', identity: { names: [{ full: 'Lost Keys' }] } }];
-  const paper = { kind: 'EV-17', outcome: 'favourable', basis: 'shown', issuerRole: 'physician', validFrom: '2026-01-01' };
+  const record = { kind: 'EV-17', outcome: 'favourable', basis: 'shown', issuerRole: 'physician', validFrom: '2026-01-01' };
   const { body: file } = await intake.post('olga.officer', '/api/returns', {
     facts: { destinationCountry: 'AL', lgbti: 'yes' },
     persons,
     placesOfRisk: [{ place: 'AL-11', reason: 'Her uncle lives there' }],
-    evidence: [{ ...paper, document: 'A letter', issuer: { name: 'A physician', organisation: 'A practice' } }],
+    evidence: [{ ...record, document: 'A letter', issuer: { name: 'A physician', organisation: 'A practice' } }],
   });
   expect(file.errors).toBeUndefined();
   const path = `/api/returns/${file.caseRef}`;
@@ -751,23 +766,23 @@ test('after the keys of a case were lost, each thing that they sealed says so, a
   await upload('olga.officer', file, pdf('since'));
   const lost = { unreadable: true };
   expect((await intake.get('olga.officer', path)).body.stops).toMatchObject([lost]);
-  const sealed = { placesOfRisk: [lost], issuers: [lost], disclosures: lost };
-  expect((await intake.get('olga.officer', `${path}/identity?purpose=support`)).body).toMatchObject({ persons, ...sealed });
+  const encrypted = { placesOfRisk: [lost], issuers: [lost], disclosures: lost };
+  expect((await intake.get('olga.officer', `${path}/identity?purpose=support`)).body).toMatchObject({ persons, ...encrypted });
   const entries = unzipped((await bytesAt('dina.dpo', `${path}/subject-export/archive`)).body as Buffer);
   expect(JSON.parse(String(entries.get('record.json'))).files).toMatchObject([
-    { ...sealed, case: { evidence: [lost] }, revisions: [lost], documents: [lost, { name: 'report.pdf' }] },
+    { ...encrypted, case: { evidence: [lost] }, revisions: [lost], documents: [lost, { name: 'report.pdf' }] },
   ]);
 
-  // No revision passes over what she disclosed, until a closing has put on record that it was something.
+  // Revisions are rejected while the person's disclosures are unreadable, until a closing has recorded that they existed.
   await intake.app.get(KeyStore).destroy([file.persons[0].personRef]);
-  const anew = async () => {
+  const tryAgain = async () => {
     const { revision } = (await intake.get('olga.officer', path)).body;
     return (await intake.send('patch', 'olga.officer', path, { persons }, { revision })).status;
   };
-  expect(await anew()).toBe(503);
+  expect(await tryAgain()).toBe(503);
   const reasons = 'The keys of this case were lost.';
   const { body: closing } = await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: reasons });
   await intake.app.get(ErasureService).eraseDue(new Portions());
   await intake.act('sara.senior', file, 'retraction', { actId: closing.actId, reason: 'wrong-case', explanation: reasons }, {});
-  expect(await anew()).toBe(200);
+  expect(await tryAgain()).toBe(200);
 });

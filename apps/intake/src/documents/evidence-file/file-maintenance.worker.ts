@@ -1,17 +1,23 @@
 import { Injectable } from '@nestjs/common';
-import { HOUR_MS } from '@safeguard/contracts';
-import { atMostEvery, DueTasks } from '@safeguard/platform';
+import { DueTasks } from '@safeguard/platform';
 import { FileMaintenance } from './file-maintenance.service.js';
-
-const EVERY_MS = 60_000;
 
 @Injectable()
 export class FileMaintenanceWorker extends DueTasks {
-  constructor(upkeep: FileMaintenance) {
-    super(EVERY_MS, [
-      { name: 'abandoned files', run: () => upkeep.removeAbandoned() },
-      { name: 'erased files', run: atMostEvery(HOUR_MS, () => upkeep.removeErased()) },
-      { name: 'incoming folder', run: atMostEvery(HOUR_MS, () => upkeep.sweepIncoming()) },
+  constructor(maintenance: FileMaintenance) {
+    super('1m', [
+      {
+        id: 'abandoned files',
+        description: 'Deletes uploaded files that were never attached to a record.',
+        run: () => maintenance.removeAbandoned(),
+      },
+      { id: 'erased files', every: '1h', description: 'Deletes the files of erased cases.', run: () => maintenance.removeErased() },
+      {
+        id: 'incoming folder',
+        every: '1h',
+        description: 'Deletes files that were being written when their process ended.',
+        run: () => maintenance.sweepIncoming(),
+      },
     ]);
   }
 }

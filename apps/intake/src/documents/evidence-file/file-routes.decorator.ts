@@ -7,16 +7,19 @@ import { FileViewDto } from './evidence-file.dto.js';
 import type { OpenedFile } from './evidence-file.service.js';
 import { disposition, FILE_KIND_CODES } from './file-kind.js';
 
-/** Whatever a client says that it sends: what counts is the content. */
+/** The declared type is not trusted. The content determines a file's type. */
 export const UPLOAD_CONTENT_TYPES = [...FILE_KIND_CODES, 'application/octet-stream'];
-/** Also for whoever reaches the service without the gateway, which says the same: nothing in a document runs, loads or is framed. */
+/**
+ * Prevents a document from running scripts, loading resources or being framed. The gateway sets the same headers; setting them here covers
+ * requests that bypass the gateway.
+ */
 export const DOCUMENT_HEADERS = {
   'content-security-policy': "sandbox; default-src 'none'; img-src 'self'; frame-ancestors 'none'",
   'x-content-type-options': 'nosniff',
   'cache-control': 'no-store',
 };
 
-/** `whenEnded`: the problem for a case or referral that takes no more files. */
+/** `whenEnded` is the problem type for a case or referral that accepts no more files. */
 export const ApiUpload = (whenEnded: string): MethodDecorator =>
   applyDecorators(
     ApiConsumes(...UPLOAD_CONTENT_TYPES),

@@ -14,7 +14,7 @@ import { FolderStore } from './folder.store.js';
 import { S3Store } from './s3.store.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'store-'));
-// As in the service, where everything that `fetch` sends goes through undici.
+// Sends all `fetch` requests through undici, as the running service does.
 const [usual, agent] = [getGlobalDispatcher(), new Agent()];
 beforeAll(() => {
   setGlobalDispatcher(agent);
@@ -25,10 +25,10 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-async function keepsWhatItGets(store: FileStore): Promise<void> {
+async function expectRoundTrip(store: FileStore): Promise<void> {
   const [fileId, bytes, path] = [randomUUID(), randomBytes(3_000_000), join(folder, randomUUID())];
   writeFileSync(path, bytes);
-  await store.keep(fileId, path);
+  await store.save(fileId, path);
   expect(existsSync(path)).toBe(false);
   const stream = await store.open(fileId);
   expect(stream !== undefined && (await buffer(stream)).equals(bytes)).toBe(true);
@@ -37,20 +37,20 @@ async function keepsWhatItGets(store: FileStore): Promise<void> {
   expect(await store.open(fileId)).toBeUndefined();
 }
 
-test('a folder keeps what it gets', () => keepsWhatItGets(new FolderStore(folder)));
+test('a folder stores, returns and removes a file', () => expectRoundTrip(new FolderStore(folder)));
 
-test('a bucket keeps what it gets, by signed requests', async () => {
+test('a bucket stores, returns and removes a file, using signed requests', async () => {
   const bucket = await testBucket('secret');
   const address = { url: bucket.url, region: 'eu-west-1', accessKeyId: 'AKIAEXAMPLE' };
-  await keepsWhatItGets(new S3Store({ ...address, secretAccessKey: 'secret' }));
+  await expectRoundTrip(new S3Store({ ...address, secretAccessKey: 'secret' }));
   expect(bucket.refusals).toEqual([]);
-  await expect(keepsWhatItGets(new S3Store({ ...address, secretAccessKey: 'another' }))).rejects.toThrow();
+  await expect(expectRoundTrip(new S3Store({ ...address, secretAccessKey: 'another' }))).rejects.toThrow();
   expect(bucket.refusals).not.toEqual([]);
   await bucket.close();
   await expect(new S3Store({ ...address, secretAccessKey: 'secret' }).open(randomUUID())).rejects.toThrow();
 });
 
-test('a bucket has only so long to answer, and a download may take longer', async () => {
+test('a bucket must start responding within the timeout, but a download may take longer', async () => {
   let download: ServerResponse | undefined;
   const server = createServer(({ url }, response) => {
     if (url?.endsWith('/slow') !== true) return;
@@ -71,7 +71,7 @@ test('a bucket has only so long to answer, and a download may take longer', asyn
   }
 });
 
-test('no name leads out of the folder', async () => {
+test('no file id can escape the folder', async () => {
   const store = new FolderStore(folder);
   for (const name of ['../../etc/passwd', '..', '/etc/passwd', `${randomUUID()}/..`])
     await expect(store.open(name)).rejects.toThrow('no id of a file');

@@ -1,11 +1,11 @@
 import type { Readable } from 'node:stream';
 
-/** Where sealed files lie. What is kept there says nothing without the key of its case. */
+/** Stores encrypted files. A stored file reveals nothing without its case's key. */
 export abstract class FileStore {
-  /** Takes over a finished file of the incoming folder; after this it is there whatever happens. */
-  abstract keep(fileId: string, path: string): Promise<void>;
-  /** undefined where there is no such file. */
+  /** Moves a complete file from the incoming folder into the store. The file is durable once this resolves. */
+  abstract save(fileId: string, path: string): Promise<void>;
+  /** Opens a stored file for reading. Returns undefined if no file has this id. */
   abstract open(fileId: string): Promise<Readable | undefined>;
-  /** Also where it is gone already. */
+  /** Succeeds even if the file is already gone. */
   abstract remove(fileId: string): Promise<void>;
 }

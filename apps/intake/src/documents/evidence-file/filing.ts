@@ -1,23 +1,23 @@
 import type { FileKind } from './file-kind.js';
 
-/** A case that a document may be put on, as far as the caller sees it. */
+/** A case to which a document may be attached, from the caller's point of view. */
 export interface FileTarget {
   readonly returnId: string;
   readonly caseRef: string;
   readonly isDraft: boolean;
   readonly isOver: boolean;
   readonly isOwn: boolean;
-  /** Roles in which the caller was invited to it. */
+  /** The roles in which the caller was invited to the case. */
   readonly invitedAs: readonly string[];
 }
 
-/** Puts a document on one case, behind these records of it. */
+/** The filing of a document on one case, in support of the given evidence records. */
 export interface Filing {
   readonly returnId: string;
   readonly actId: string;
-  /** Key and name of the file, sealed with the key of the case; base64. */
+  /** The file's key and name, encrypted with the case key, in base64. */
   readonly sealed: string;
-  /** It is a health report, and goes before the rest of the file. */
+  /** Whether it is a health report, which is erased before the rest of the case. */
   readonly isReport: boolean;
   readonly evidenceIds: readonly string[];
 }
@@ -36,9 +36,9 @@ export interface FiledFile {
   readonly bytes: number;
   readonly filedAt: Date;
   readonly evidenceIds: readonly string[];
-  /** null for whoever may not open it. */
+  /** Null if the caller may not read the file. */
   readonly sealed: Buffer | null;
-  /** Sealed with the key of health reports. */
+  /** Whether it is encrypted with the health-report key. */
   readonly isApart: boolean;
 }
 
@@ -48,20 +48,20 @@ export interface FileView {
   readonly kind: FileKind;
   readonly bytes: number;
   readonly filedAt: string;
-  /** Records that it stands behind. */
+  /** The evidence records that the file supports. */
   readonly evidenceIds: readonly string[];
-  /** null for whoever may not open it. */
+  /** Null if the caller may not read the file. */
   readonly name: string | null;
-  /** The key that it was filed under is lost. */
+  /** Set if the file's encryption key is lost. */
   readonly unreadable?: true;
 }
 
 export interface FilePage {
   readonly items: readonly FileView[];
-  /** null: there are no more. */
+  /** Null on the last page. */
   readonly next: string | null;
 }
 
-/** Where the key of a file belongs among what is sealed of a case. */
-export const placeOf = (fileId: string, isApart: boolean): `file:${string}` | `report:${string}` =>
+/** Returns the encryption label under which a case stores a file's key. */
+export const fileKeyLabel = (fileId: string, isApart: boolean): `file:${string}` | `report:${string}` =>
   isApart ? `report:${fileId}` : `file:${fileId}`;

@@ -5,13 +5,13 @@ import type { Readable } from 'node:stream';
 import { syncFolder } from '@safeguard/platform';
 import { FileStore } from './file-store.js';
 
-/** A folder of this machine or one that all replicas share; one level of folders by the end of the id, which is random. */
+/** Stores files in a local folder, or in one that all replicas share. Subfolders are named after the end of the id, which is random. */
 export class FolderStore extends FileStore {
   constructor(private readonly folder: string) {
     super();
   }
 
-  async keep(fileId: string, path: string): Promise<void> {
+  async save(fileId: string, path: string): Promise<void> {
     const to = this.pathOf(fileId);
     await mkdir(dirname(to), { recursive: true, mode: 0o700 });
     await rename(path, to);

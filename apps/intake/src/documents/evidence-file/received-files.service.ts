@@ -4,25 +4,27 @@ import { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { Injectable, Logger } from '@nestjs/common';
 import type { Act } from '@safeguard/identity';
+import { Outbox } from '@safeguard/messaging';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, newId, Problem } from '@safeguard/platform';
+import { Clock, isOutOfDiskSpace, newId, Problem } from '@safeguard/platform';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import { isUnfiled } from './evidence-file.queries.js';
 import { loadFile, refusedFile } from './file-content.loader.js';
 import type { FileKind } from './file-kind.js';
-import { FileDamaged, newFileKey, openFile } from './file-seal.js';
+import { FileDamaged, newFileKey, decryptFile } from './file-encryption.js';
 import { FileStore } from './file-store.js';
+import { fullDiskAlert } from './full-disk-alert.js';
 import { StoredFile } from './stored-file.entity.js';
 import { VirusScanner } from './virus-scanner.client.js';
 
-/** A file that came in whole, sealed with a key of its own; it belongs to nothing until `EvidenceFileService` files it. */
+/** A fully received file, encrypted with its own key. It has no owner until `EvidenceFileService` files it. */
 export interface ReceivedFile {
   readonly fileId: string;
   readonly key: Buffer;
   readonly kind: FileKind;
   readonly bytes: number;
-  /** Keyed commitment to the content: the same for the same file, and says nothing else. */
+  /** A keyed digest of the content. It is equal for equal files and reveals nothing else. */
   readonly mark: string;
   readonly state: 'clean' | 'not-scanned';
 }
@@ -33,51 +35,67 @@ interface Attempt {
   readonly subject: string;
 }
 
-type SealedFile = Pick<ReceivedFile, 'fileId' | 'key'>;
+type EncryptedFile = Pick<ReceivedFile, 'fileId' | 'key'>;
 
 /**
- * Takes files in. A row says that one is coming before its first byte is kept: whatever a crash leaves behind is found by it, or by
- * its age in the folder, and removed.
+ * Receives uploads. A row is written before the first byte is stored. Crash leftovers are found through that row, or by their age in the
+ * folder, and are removed.
  */
 @Injectable()
 export class ReceivedFiles {
   private readonly logger = new Logger(ReceivedFiles.name);
 
   constructor(
-    /** undefined where no folder is configured. */
+    /** Undefined if no folder is configured. */
     private readonly folder: string | undefined,
     private readonly store: FileStore,
     private readonly scanner: VirusScanner,
     private readonly transactions: Transactions,
     private readonly vault: IdentityVault,
+    private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
-  /** `file-refused` 422, `too-large` 413, `scanner-unavailable` and `files-not-configured` 503; then nothing of it is kept. */
+  /**
+   * Throws `file-refused` (422), `too-large` (413), or `scanner-unavailable` or `files-not-configured` (503). Nothing of the file is stored
+   * then.
+   */
   async receive(
     context: AccessContext,
     subject: string,
     content: AsyncIterable<Uint8Array>,
     action: Act = 'return.evidence',
   ): Promise<ReceivedFile> {
+    try {
+      return await this.save(context, { action, subject }, content);
+    } catch (error) {
+      if (isOutOfDiskSpace(error)) await this.transactions.run(context, (tx) => this.outbox.add(tx, [fullDiskAlert(this.clock.now())]));
+      throw error;
+    }
+  }
+
+  private async save(context: AccessContext, attempt: Attempt, content: AsyncIterable<Uint8Array>): Promise<ReceivedFile> {
     const path = await this.incoming();
     const fileId = newId();
     await this.transactions.run(context, (tx) =>
       tx.getRepository(StoredFile).insert({ fileId, receivedBy: context.userId, state: 'receiving', receivedAt: this.clock.now() }),
     );
     try {
-      const received = await this.load(context, { action, subject }, fileId, join(path, fileId), content);
-      await this.store.keep(fileId, join(path, fileId));
+      const received = await this.load(context, attempt, fileId, join(path, fileId), content);
+      await this.store.save(fileId, join(path, fileId));
       return received;
     } catch (error) {
       await rm(join(path, fileId), { force: true });
-      // What cannot be removed now is found by its row later.
+      // If removal fails now, maintenance finds the file later through its row.
       await this.discard(context, fileId).catch(() => undefined);
       throw error;
     }
   }
 
-  /** For a file that came in and is not needed. A commit may have succeeded although its answer was lost: what is filed stays. */
+  /**
+   * Removes a received file that is not needed. A file that was already filed is kept, because a commit may have succeeded although its
+   * response was lost.
+   */
   async discard(context: AccessContext, fileId: string): Promise<void> {
     if (!(await this.transactions.run(context, (tx) => isUnfiled(tx, fileId)))) return;
     await this.store.remove(fileId);
@@ -85,28 +103,28 @@ export class ReceivedFiles {
   }
 
   /**
-   * Puts a lost or damaged file back from a `copy` with the same mark, under its own key, which other cases may hold too. The same content
-   * gives the very bytes that were there, so no nonce seals two texts.
+   * Restores a lost or damaged file from a `copy` with the same digest. It reuses the file's own key, which other cases may hold too. The
+   * same content gives the same ciphertext, so no nonce is reused for different plaintexts.
    */
-  async restore(context: AccessContext, kept: SealedFile, copy: ReceivedFile, holdKey: (tx: Tx) => Promise<boolean>): Promise<void> {
-    if (await this.isWhole(kept)) return;
+  async restore(context: AccessContext, stored: EncryptedFile, copy: ReceivedFile, holdKey: (tx: Tx) => Promise<boolean>): Promise<void> {
+    if (await this.isIntact(stored)) return;
     const path = join(await this.incoming(), newId());
     try {
-      await loadFile(this.plain(copy), kept.key, path);
+      await loadFile(this.decrypt(copy), stored.key, path);
       await this.transactions.run(context, async (tx) => {
-        // Holds its key meanwhile: bytes that came back after an erasure would never be removed.
+        // Locks the key during the restore, because bytes restored after an erasure would never be removed.
         if (!(await holdKey(tx))) return;
-        await this.store.keep(kept.fileId, path);
-        this.logger.warn({ fileId: kept.fileId }, 'a lost or damaged file was restored from an upload');
+        await this.store.save(stored.fileId, path);
+        this.logger.warn({ fileId: stored.fileId }, 'a lost or damaged file was restored from an upload');
       });
     } finally {
       await rm(path, { force: true });
     }
   }
 
-  private async isWhole(file: SealedFile): Promise<boolean> {
+  private async isIntact(file: EncryptedFile): Promise<boolean> {
     try {
-      await finished(Readable.from(this.plain(file)).resume());
+      await finished(Readable.from(this.decrypt(file)).resume());
       return true;
     } catch (error) {
       if (error instanceof FileDamaged) return false;
@@ -114,10 +132,10 @@ export class ReceivedFiles {
     }
   }
 
-  private async *plain({ fileId, key }: SealedFile): AsyncGenerator<Buffer> {
-    const sealed = await this.store.open(fileId);
-    if (sealed === undefined) throw new FileDamaged('The store does not have the file.');
-    yield* openFile(key, sealed);
+  private async *decrypt({ fileId, key }: EncryptedFile): AsyncGenerator<Buffer> {
+    const encrypted = await this.store.open(fileId);
+    if (encrypted === undefined) throw new FileDamaged('The store does not have the file.');
+    yield* decryptFile(key, encrypted);
   }
 
   private async load(
@@ -142,7 +160,7 @@ export class ReceivedFiles {
     }
   }
 
-  /** Somebody tried to put it on a case: that stays on record, the file does not. */
+  /** Logs the attempted upload. The file itself is not stored. */
   private async refuse(context: AccessContext, attempt: Attempt, fileId: string): Promise<void> {
     await this.transactions.run(context, async (tx) => {
       const now = this.clock.now();

@@ -1,6 +1,6 @@
 import { Body, Controller, Get, Header, Headers, Param, Post, Query, Res } from '@nestjs/common';
 import type { StreamableFile } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
@@ -8,16 +8,15 @@ import type { FastifyReply } from 'fastify';
 import { ReferralId } from '../../referral/referral-route.decorator.js';
 import { FileListDto, ReferralFileQuery } from './evidence-file.dto.js';
 import type { FileViewDto } from './evidence-file.dto.js';
-import { nameIn } from './file-kind.js';
+import { parseFileName } from './file-kind.js';
 import { ApiDownload, ApiUpload, download, uploaded } from './file-routes.decorator.js';
 import { ReferralDocuments } from './referral-document.service.js';
 
-@ApiTags('referrals')
 @Controller('api/referrals/:referralId/files')
 export class ReferralDocumentController {
   constructor(private readonly documents: ReferralDocuments) {}
 
-  /** Adds a file to a referral, with the formats and size limit of a return. Sent again, it is the same file. */
+  /** Adds a file to a referral, with the same formats and size limit as for a return. Uploading it again returns the same file. */
   @Post()
   @Allows('referral.record')
   @ApiUpload('referral-closed')
@@ -27,7 +26,7 @@ export class ReferralDocumentController {
     @Headers('content-disposition') named: string | undefined,
     @Body() file: unknown,
   ): Promise<FileViewDto> {
-    return this.documents.upload(caller, referralId, () => uploaded(file), nameIn(named));
+    return this.documents.upload(caller, referralId, () => uploaded(file), parseFileName(named));
   }
 
   /** Lists the files that you may open, oldest first. */

@@ -7,7 +7,7 @@ import { mayRead, recordsOf } from '../../referral/file/referral-file.js';
 import type { ReferralRecord } from '../../referral/file/referral-file.js';
 import { ReferralFiles } from '../../referral/file/referral-files.service.js';
 import type { ReferralReading } from '../../referral/file/referral-files.service.js';
-import type { Open } from '../../referral/file/sealed-records.js';
+import type { DecryptRecord } from '../../referral/file/encrypted-records.js';
 import { finishReceived } from './evidence-file.queries.js';
 import { EvidenceFileService } from './evidence-file.service.js';
 import type { OpenedFile } from './evidence-file.service.js';
@@ -29,12 +29,16 @@ export const documentView = (document: Pick<Document, 'facts' | 'recordedAt'>, n
   name: name ?? null,
 });
 
-const keyOf = (document: Document, open: Open): Buffer => Buffer.from(open(document, { withSecret: true }).secret?.key ?? '', 'base64');
+const keyOf = (document: Document, open: DecryptRecord): Buffer =>
+  Buffer.from(open(document, { withSecret: true }).secret?.key ?? '', 'base64');
 
 const readableBy = ({ organisation }: Caller, { file, roles }: ReferralReading): Document[] =>
   recordsOf(file, 'document').filter((document) => mayRead(document, { organisation, roles }));
 
-/** Files on a referral. They are checked, encrypted, stored and removed like those of a return; a record of the referral holds each key. */
+/**
+ * Manages a referral's files, which are checked, encrypted, stored and removed in the same way as a return's files. Each file's key is kept
+ * in a referral record.
+ */
 @Injectable()
 export class ReferralDocuments {
   constructor(
@@ -45,12 +49,13 @@ export class ReferralDocuments {
   ) {}
 
   async upload(caller: Caller, referralId: string, content: () => AsyncIterable<Uint8Array>, name: string | undefined): Promise<FileView> {
-    await this.referrals.refuseUnlessOpen(caller, referralId, 'referral.record'); // before the body is looked at
+    await this.referrals.requireOpen(caller, referralId, 'referral.record'); // Checks access before any of the body is read.
     const file = await this.received.receive(caller, referralId, content(), 'referral.record');
     try {
       const { view, key } = await this.transactions.run(caller, (tx) => this.file(tx, caller, referralId, file, name));
       const { fileId } = view;
-      if (key !== undefined) await this.received.restore(caller, { fileId, key }, file, (tx) => this.holds(tx, referralId, fileId));
+      if (key !== undefined)
+        await this.received.restore(caller, { fileId, key }, file, (tx) => this.lockAndCheckFile(tx, referralId, fileId));
       return view;
     } finally {
       await this.received.discard(caller, file.fileId);
@@ -64,19 +69,19 @@ export class ReferralDocuments {
     }));
   }
 
-  /** `not-found` 404, `file-damaged` 503. */
+  /** Throws `not-found` (404) or `file-damaged` (503). */
   async read(caller: Caller, referralId: string, fileId: string, purpose: string | undefined): Promise<OpenedFile> {
-    const find = (reading: ReferralReading): { document: Document; open: Open } => {
+    const find = (reading: ReferralReading): { document: Document; open: DecryptRecord } => {
       const document = readableBy(caller, reading).find(({ facts }) => facts.fileId === fileId.toLowerCase());
       if (document === undefined) throw new Problem('not-found', 404, 'There is no such file on this referral, or you may not open it.');
       return { document, open: reading.open };
     };
     const { document, open } = await this.referrals.read(caller, referralId, 'referral.read-file', find, { fileId, purpose });
-    return this.opened(document, open);
+    return this.openDocument(document, open);
   }
 
-  /** It checks no rights. `file-damaged` 503. */
-  async opened(document: Document, open: Open): Promise<OpenedFile> {
+  /** Checks no permissions. Throws `file-damaged` (503). */
+  async openDocument(document: Document, open: DecryptRecord): Promise<OpenedFile> {
     const { fileId, kind, bytes, name } = documentView(document, open(document).name);
     return {
       kind,
@@ -110,7 +115,7 @@ export class ReferralDocuments {
     return filed;
   }
 
-  private async holds(tx: Tx, referralId: string, fileId: string): Promise<boolean> {
+  private async lockAndCheckFile(tx: Tx, referralId: string, fileId: string): Promise<boolean> {
     const [file] = await this.referrals.load(tx, [referralId], { lock: true });
     return file !== undefined && recordsOf(file, 'document').some(({ facts }) => facts.fileId === fileId);
   }

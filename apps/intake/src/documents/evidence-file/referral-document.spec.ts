@@ -57,7 +57,7 @@ const note = (user: DemoUserName, id: string, text: string, more: object = {}) =
 const stored = () => readdirSync(join(folder, 'kept'), { recursive: true, withFileTypes: true }).filter((each) => each.isFile());
 const pathOf = (fileId: string) => join(folder, 'kept', fileId.slice(-2), fileId);
 
-test('a file is stored encrypted, opened by those who may, and each reading is logged', async () => {
+test('a file is stored encrypted, only authorised users can open it, and each read is logged', async () => {
   const id = await refer(intake);
   for (const user of [RITA, KONRAD]) await invite(intake, id, user);
   const fileId = await added(IDA, id);
@@ -77,11 +77,11 @@ test('a file is stored encrypted, opened by those who may, and each reading is l
     id,
   ]);
   expect(log.rows).toMatchObject([{ roles: ['representative'], detail: { fileId } }]);
-  // The file's key is in the record, but in no answer.
+  // The file's key is in the record, but never in a response.
   expect((await fileOf(intake, id)).records.find(({ kind }) => kind === 'document')?.content).toEqual({ name: 'Zuberi passport.pdf' });
 });
 
-test('a refused upload stores nothing, and a repeated one is the same file and restores lost bytes', async () => {
+test('a rejected upload stores nothing, and a repeated upload returns the same file and restores lost bytes', async () => {
   const id = await refer(intake);
   const fileId = await added(IDA, id);
   const before = stored().length;
@@ -115,7 +115,7 @@ test('a note is read only by colleagues of the same organisation and role', asyn
   expect(refusalOf(await attempt(intake, IDA, id, 'notes', future))).toBe('422 invalid-fields');
 });
 
-test('files and notes follow a join, are exported, and are erased with the referral', async () => {
+test('files and notes carry over when referrals are joined, are exported, and are erased with the referral', async () => {
   const [id, duplicate] = [await refer(intake, { mechanism: 'ge', language: 'uk' }), await refer(intake, { mechanism: 'ge' })];
   const fileId = await added(IDA, duplicate);
   await note(IDA, duplicate, 'Called the shelter.');
@@ -138,4 +138,16 @@ test('files and notes follow a join, are exported, and are erased with the refer
   await intake.drain();
   await maintenance.removeErased();
   expect(stored().map(({ name }) => name)).not.toContain(fileId);
+});
+
+test('a file that was added during a wrong join moves to its owner, and is erased with that referral', async () => {
+  const [id, attachedId] = [await refer(intake), await refer(intake)];
+  const joined = await record(intake, IDA, id, 'attachments', { referralId: attachedId, reasons: WHY });
+  const fileId = await added(IDA, id);
+  const owners = [{ recordId: (await fileOf(intake, id)).records.at(-1)?.recordId, owner: 'attached' }];
+  await record(intake, IDA, id, 'retractions', { recordId: joined.recordId, reasons: WHY, owners });
+  expect((await download(IDA, id, `files/${fileId}`)).status).toBe(404);
+  expect((await download(IDA, attachedId, `files/${fileId}`)).body).toEqual(PASSPORT);
+  const { rows } = await intake.outside.query('SELECT referral_id FROM stored_file WHERE file_id = $1', [fileId]);
+  expect(rows).toEqual([{ referral_id: attachedId }]);
 });

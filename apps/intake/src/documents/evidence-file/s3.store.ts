@@ -5,7 +5,7 @@ import { S3mini } from 's3mini';
 import { FileStore } from './file-store.js';
 
 export interface S3Address {
-  /** With the bucket as its path: `https://s3.example.org/evidence`. */
+  /** The store's URL with the bucket as its path: `https://s3.example.org/evidence`. */
   readonly url: string;
   readonly region: string;
   readonly accessKeyId: string;
@@ -14,8 +14,11 @@ export interface S3Address {
 
 const TIMEOUT_MS = 120_000;
 
-/** Until the answer begins: its body moves as fast as its reader, and `fetch` itself ends one of which nothing comes for five minutes. */
-function answeredWithin(timeoutMs: number): typeof fetch {
+/**
+ * Limits only the wait for the response headers. The body moves at its reader's pace, and `fetch` itself aborts a body that stalls for five
+ * minutes.
+ */
+function fetchWithTimeout(timeoutMs: number): typeof fetch {
   return async (url, options) => {
     const waiting = new AbortController();
     const timer = setTimeout(() => {
@@ -29,17 +32,18 @@ function answeredWithin(timeoutMs: number): typeof fetch {
   };
 }
 
-/** A bucket of any store that speaks S3. What it gets is sealed already, so the payload is not signed a second time. */
+/** Stores files in any S3-compatible bucket. They are already encrypted and authenticated, so the payload is not signed again. */
 export class S3Store extends FileStore {
   private readonly bucket: S3mini;
 
   constructor({ url, ...address }: S3Address, timeoutMs = TIMEOUT_MS) {
     super();
-    this.bucket = new S3mini({ ...address, endpoint: url, fetch: answeredWithin(timeoutMs) });
+    this.bucket = new S3mini({ ...address, endpoint: url, fetch: fetchWithTimeout(timeoutMs) });
   }
 
-  async keep(fileId: string, path: string): Promise<void> {
-    // Of known length and read from disk as it is sent. `fetch` says the length itself; told a second one, undici sends nothing.
+  async save(fileId: string, path: string): Promise<void> {
+    // Passes a blob, which has a known length and streams from disk. `fetch` sets the length itself, and undici sends nothing if the length
+    // is set twice.
     await this.bucket.putObject(fileId, await openAsBlob(path), 'application/octet-stream', undefined, undefined, 0);
     await rm(path, { force: true });
   }

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { once } from 'node:events';
 import { Problem } from '@safeguard/platform';
 
-/** Between two signs of life of the scanner; a large PDF takes it some seconds. */
+/** The timeout for a response from the scanner. Scanning a large PDF takes several seconds. */
 const TIMEOUT_MS = 60_000;
 const MAX_ANSWER = 4_096;
 
@@ -15,7 +15,7 @@ const unavailable = (cause: unknown): Problem =>
     },
   );
 
-/** One file on its way to clamd: `INSTREAM`, pieces with their length before them, an empty one at the end. */
+/** Streams one file to clamd with `INSTREAM`: length-prefixed pieces, followed by an empty one. */
 export class Scan {
   private answer = '';
   private failure: unknown;
@@ -31,7 +31,7 @@ export class Scan {
     socket.write('zINSTREAM\0');
   }
 
-  /** Waits while the scanner is behind. */
+  /** Waits if the scanner cannot keep up. */
   async write(bytes: Uint8Array): Promise<void> {
     if (bytes.length === 0 || this.socket.destroyed || this.answer !== '') return;
     const length = Buffer.alloc(4);
@@ -40,7 +40,10 @@ export class Scan {
     if (!this.socket.write(bytes)) await Promise.race([once(this.socket, 'drain').catch(() => undefined), this.ended]);
   }
 
-  /** `scanner-unavailable` 503 for every answer that is neither "clean" nor "found": what was not looked at is not clean. */
+  /**
+   * Returns whether the file is clean. Throws `scanner-unavailable` (503) for any scanner response other than "clean" or "found", because
+   * an unscanned file must not count as clean.
+   */
   async isClean(): Promise<boolean> {
     if (!this.socket.destroyed) this.socket.end(Buffer.alloc(4));
     await this.ended;
@@ -55,9 +58,9 @@ export class Scan {
   }
 }
 
-/** A clamd, where one is configured. */
+/** Connects to clamd, if one is configured. */
 export class VirusScanner {
-  /** `host:port`, or undefined: files are then kept as not scanned. */
+  /** The address is `host:port`. Without one, files are stored as not scanned. */
   constructor(private readonly address: string | undefined) {}
 
   async begin(): Promise<Scan | undefined> {

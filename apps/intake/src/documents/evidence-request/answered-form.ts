@@ -5,7 +5,7 @@ import type { AskedRecord, FieldMessage, PageField } from './request-page.js';
 
 type Values = ReadonlyMap<string, readonly string[]>;
 
-/** Where a rule of evidence (`read-evidence.ts`) shows on the page. */
+/** Maps each evidence validation error (`read-evidence.ts`) to the form field that shows it. */
 const FIELDS: readonly (readonly [end: RegExp, field: PageField, message: FieldMessage])[] = [
   [/\/validFrom$/, 'date', 'wrongDate'],
   [/\/validUntil$/, 'until', 'wrongDate'],
@@ -18,43 +18,50 @@ const FIELDS: readonly (readonly [end: RegExp, field: PageField, message: FieldM
 
 const AFFIRMATIONS: readonly PageField[] = ['truth', 'independent'];
 
-/** Who gives two answers to one question has given none. */
-function said(values: Values, name: PageField): string {
+/** A field with more than one value counts as empty. */
+function fieldValue(values: Values, name: PageField): string {
   const [only = '', ...more] = values.get(name) ?? [];
   return more.length === 0 ? only.trim() : '';
 }
 
-/** Where the page offers no choice, a finding is about all who were asked about; a form that was opened earlier still has one. */
+/**
+ * If the page offers no choice, a finding concerns everybody who was asked about. A form that was opened earlier may still send a choice.
+ */
 function chosenPersons(values: Values, { persons, isWithheld }: AskedRecord): string[] {
   const all = persons.map(({ personRef }) => personRef);
   const chosen = all.filter((personRef) => values.get('person')?.includes(personRef));
   return isWithheld && chosen.length === 0 ? all : chosen;
 }
 
-/** No wrong month or year is this near, and whoever is asked back has to attach the file again. */
+/**
+ * A finding dated within this many days needs no confirmation, because a mistyped month or year is never this recent. Confirming forces the
+ * issuer to attach the file again.
+ */
 const RECENT_DAYS = 14;
 
 /**
- * A favourable paper of a later day answers a finding, so a slip in the year would void it. Asked whatever is on file: the issuer
- * learns nothing of that.
+ * Returns an old adverse finding's date, which the issuer must confirm. A later favourable record overrides a finding, so a mistyped year
+ * would void the finding. The prompt does not depend on the case's records, so it reveals nothing about them.
  */
 export function dateToConfirm(values: Values, { today }: AskedRecord): string | undefined {
-  const date = said(values, 'date');
-  return said(values, 'outcome') === 'adverse' && isDay(date) && daysBetween(date, today) > RECENT_DAYS ? date : undefined;
+  const date = fieldValue(values, 'date');
+  return fieldValue(values, 'outcome') === 'adverse' && isDay(date) && daysBetween(date, today) > RECENT_DAYS ? date : undefined;
 }
 
-/** What the page asks for and the form leaves out. */
+/** Returns the required fields that the submitted form lacks. */
 export function missingFields(values: Values, asked: AskedRecord): Map<PageField, FieldMessage> {
   const needed: PageField[] = ['outcome', 'date', 'name', 'body', 'truth'];
   if ((values.get('until') ?? []).length > 1) needed.push('until');
   if (isRegistered(asked.issuerRole)) needed.push('register');
   if (mustBeIndependent(asked.issuerRole)) needed.push('independent');
-  const missing = needed.filter((name) => (AFFIRMATIONS.includes(name) ? said(values, name) !== 'yes' : said(values, name) === ''));
-  // A record that names nobody would concern everybody on the case.
+  const missing = needed.filter((name) =>
+    AFFIRMATIONS.includes(name) ? fieldValue(values, name) !== 'yes' : fieldValue(values, name) === '',
+  );
+  // Requires at least one person, because a record that names nobody would apply to everybody on the case.
   if (asked.persons.length > 0 && chosenPersons(values, asked).length === 0) missing.push('person');
   const mistakes = new Map<PageField, FieldMessage>(missing.map((name) => [name, 'missing']));
   const old = dateToConfirm(values, asked);
-  if (old !== undefined && said(values, 'confirmedDate') !== old) mistakes.set('confirmedDate', 'oldDate');
+  if (old !== undefined && fieldValue(values, 'confirmedDate') !== old) mistakes.set('confirmedDate', 'oldDate');
   return mistakes;
 }
 
@@ -67,21 +74,24 @@ export function mistakesOf(problems: readonly FieldProblem[]): Map<PageField, Fi
   );
 }
 
-/** The form as a record of evidence; kinds, role, partner and the choice of persons are what was asked, whatever was sent. */
+/**
+ * Converts the form to an evidence record. Kinds, role, partner and the selectable persons come from the request, regardless of what was
+ * posted.
+ */
 export function recordOf(values: Values, asked: AskedRecord, partnerId: string | null): Readonly<Record<string, unknown>> {
   const persons = chosenPersons(values, asked);
-  const register = said(values, 'register');
-  const until = said(values, 'until');
+  const register = fieldValue(values, 'register');
+  const until = fieldValue(values, 'until');
   return {
     kinds: asked.kinds,
     issuerRole: asked.issuerRole,
     basis: 'issued',
-    outcome: said(values, 'outcome'),
-    validFrom: said(values, 'date'),
+    outcome: fieldValue(values, 'outcome'),
+    validFrom: fieldValue(values, 'date'),
     ...(until === '' ? {} : { validUntil: until }),
     issuer: {
-      name: said(values, 'name'),
-      organisation: said(values, 'body'),
+      name: fieldValue(values, 'name'),
+      organisation: fieldValue(values, 'body'),
       ...(register === '' ? {} : { registerNumber: register }),
       ...(partnerId === null ? {} : { partnerId }),
     },

@@ -7,13 +7,13 @@ import { CaseVaults } from '../evidence-file/case-vaults.service.js';
 import { SupportService } from '../../case/projections/support/support.service.js';
 import { findRequest } from './evidence-request.queries.js';
 import type { LinkedRequest } from './request-status.js';
-import { linked } from './signed-links.service.js';
+import { linkCaller } from './signed-links.service.js';
 
 const ANSWER_WITHIN_MS = 5_000;
 
 /**
- * Asks live whether the partner that a request names may come near the case. Word that it must not can be a dead letter, or have passed
- * just before the request was recorded.
+ * Asks the partner service directly whether a request's partner may be involved in the case. A message that bars the partner may have been
+ * dead-lettered, or handled just before the request was recorded.
  */
 @Injectable()
 export class AskedPartnerService {
@@ -24,27 +24,32 @@ export class AskedPartnerService {
     private readonly support: SupportService,
   ) {}
 
-  /** Not thrown: it is asked before the case is locked, and told only to whoever turns out to be entitled to it. */
+  /**
+   * Returns the error instead of throwing it. The check runs before the case is locked, and only an authorised caller may learn its result.
+   */
   async refusal(caseRef: string, partnerId: string | null): Promise<Error | null> {
     if (partnerId === null) return null;
     const mayBeAsked = await this.mayBeAsked(caseRef, partnerId);
-    if (mayBeAsked === undefined) return nobodySays();
+    if (mayBeAsked === undefined) return eligibilityUnknown();
     const detail = 'must be a partner in the directory that is not excluded from this case';
     return mayBeAsked ? null : new FieldProblems([{ pointer: '#/partnerId', rule: 'partner-out', detail }]);
   }
 
-  /** Says whether the link was ended, as word of a bar would have ended it. `standing-unknown` 503. */
-  async endIfOut(link: LinkedRequest, authority: string): Promise<boolean> {
-    const named = await this.transactions.run(linked(link, authority), async (tx) => {
+  /**
+   * Ends the link if its partner is excluded, which a bar message would also do. Returns whether the link was ended. Throws
+   * `standing-unknown` (503).
+   */
+  async endIfExcluded(link: LinkedRequest, authority: string): Promise<boolean> {
+    const named = await this.transactions.run(linkCaller(link, authority), async (tx) => {
       const request = await findRequest(tx, link.requestId);
       if (request?.issuerRole !== 'partner') return null;
       const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
-      const partnerId = vault?.open(`request:${link.requestId}`, request.sealed).partnerId ?? null;
+      const partnerId = vault?.decrypt(`request:${link.requestId}`, request.sealed).partnerId ?? null;
       return partnerId === null ? null : { ...request, partnerId };
     });
     if (named === null) return false;
     const mayBeAsked = await this.mayBeAsked(named.caseRef, named.partnerId);
-    if (mayBeAsked === undefined) throw nobodySays();
+    if (mayBeAsked === undefined) throw eligibilityUnknown();
     if (!mayBeAsked) await this.support.endLinks(named.caseRef, named.askedAt);
     return !mayBeAsked;
   }
@@ -55,7 +60,7 @@ export class AskedPartnerService {
   }
 }
 
-const nobodySays = (): Problem =>
+const eligibilityUnknown = (): Problem =>
   new Problem('standing-unknown', 503, 'This partner’s eligibility cannot be verified at present. Try again later.', {
     services: ['reintegration-partner'],
   });

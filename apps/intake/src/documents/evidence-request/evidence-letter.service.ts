@@ -7,18 +7,18 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { CaseVaults } from '../evidence-file/case-vaults.service.js';
 import { AskedPartnerService } from './asked-partner.service.js';
-import { findRequest, linkOfLetter, markLetterUndelivered, obstacleToAsking, requestBehind } from './evidence-request.queries.js';
+import { findRequest, linkOfLetter, markLetterUndelivered, blockerToAsking, findRequestOfLink } from './evidence-request.queries.js';
 import { letterText } from './letter-text.js';
 import { linkRefusal } from './request-status.js';
 import type { LinkedRequest } from './request-status.js';
-import { linked, SignedLinks } from './signed-links.service.js';
+import { linkCaller, SignedLinks } from './signed-links.service.js';
 
-const NOBODY = { organisation: '', userId: '', roles: [] };
+const ANONYMOUS = { organisation: '', userId: '', roles: [] };
 const UNWANTED: Partial<LetterText> = { wanted: false };
 
 /**
- * Writes the letter that brings a link to whoever is asked, at the moment it is sent (ADR 0026). Nobody else is given the link; it is
- * stored nowhere, and the address only sealed with the key of the case.
+ * Composes the letter that carries a link to the issuer, at the moment it is sent (ADR 0026). Only the issuer gets the link, and it is
+ * never stored. The address is stored encrypted with the case key.
  */
 @Injectable()
 export class EvidenceLetterService {
@@ -31,9 +31,9 @@ export class EvidenceLetterService {
   ) {}
 
   async text(letterId: string): Promise<LetterText> {
-    const found = await this.transactions.run(NOBODY, (tx) => this.openLink(tx, letterId));
-    if (found && (await this.partner.endIfOut(found.link, found.authority))) return Object.assign(new LetterText(), UNWANTED);
-    const written = found && (await this.transactions.run(linked(found.link, found.authority), (tx) => this.write(tx, found.link)));
+    const found = await this.transactions.run(ANONYMOUS, (tx) => this.openLink(tx, letterId));
+    if (found && (await this.partner.endIfExcluded(found.link, found.authority))) return Object.assign(new LetterText(), UNWANTED);
+    const written = found && (await this.transactions.run(linkCaller(found.link, found.authority), (tx) => this.write(tx, found.link)));
     return Object.assign(new LetterText(), written ?? UNWANTED);
   }
 
@@ -41,10 +41,10 @@ export class EvidenceLetterService {
     for (const { letterId, undelivered } of letters) await markLetterUndelivered(tx, letterId, undelivered);
   }
 
-  /** Nothing where the record is there meanwhile, is not needed any more, or a newer letter took the place of this one. */
+  /** Returns undefined if the request was answered or cancelled meanwhile, or if a newer letter replaced this one. */
   private async openLink(tx: Tx, letterId: string): Promise<{ readonly link: LinkedRequest; readonly authority: string } | undefined> {
     const link = await linkOfLetter(tx, letterId);
-    const request = link && (await requestBehind(tx, link.requestId));
+    const request = link && (await findRequestOfLink(tx, link.requestId));
     if (link === undefined || request === undefined) return undefined;
     return linkRefusal(request, link.linkNumber, this.clock.now()) === null ? { link, authority: request.authority } : undefined;
   }
@@ -53,8 +53,8 @@ export class EvidenceLetterService {
     const request = await findRequest(tx, link.requestId);
     const vault = request && (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
     if (request === undefined || vault === undefined) return undefined;
-    const { email, persons } = vault.open(`request:${link.requestId}`, request.sealed);
-    if ((await obstacleToAsking(tx, request, persons)) !== null) return undefined;
+    const { email, persons } = vault.decrypt(`request:${link.requestId}`, request.sealed);
+    if ((await blockerToAsking(tx, request, persons)) !== null) return undefined;
     const language = isLanguage(request.language) ? request.language : 'en';
     const { caseRef, authority } = request;
     return { wanted: true, address: email, language, caseRef, authority, ...letterText(language, request, this.links.pathOf(link)) };

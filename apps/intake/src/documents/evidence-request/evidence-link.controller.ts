@@ -1,62 +1,45 @@
 import { Readable } from 'node:stream';
-import { Body, Controller, Get, Header, Headers, Param, Post, Query, Req, Res } from '@nestjs/common';
-import { ApiBody, ApiConsumes, ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
-import { Public } from '@safeguard/identity';
-import { PAGE_STYLE } from '@safeguard/pages';
-import { ApiProblems, PAGE_STYLE_HEADER, Problem, styleSource } from '@safeguard/platform';
+import { Body, Controller, Get, Headers, Param, Post, Query, Req, Res } from '@nestjs/common';
+import { ApiBody, ApiConsumes } from '@nestjs/swagger';
+import { PublicPage, PublicPageQuery, sendPage } from '@safeguard/pages';
+import { ApiProblems, Problem } from '@safeguard/platform';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { LinkQuery } from './evidence-request.dto.js';
 import { LinkedAnswerService } from './linked-answer.service.js';
 
 export const FORM_CONTENT_TYPES = ['multipart/form-data'];
 
-/** The page of a signed link: no account, no script, nine languages. */
-@ApiTags('evidence')
+/** Serves the page of a signed link. It needs no account and no script, and is available in every language. */
 @Controller('api/evidence-links')
 export class EvidenceLinkController {
   constructor(private readonly answers: LinkedAnswerService) {}
 
-  /** Shows what is asked; records nothing. */
+  /** Shows the request's form without recording anything. */
   @Get(':token')
-  @Public()
-  @Header('content-type', 'text/html; charset=utf-8')
-  @Header('cache-control', 'no-store')
-  @Header(PAGE_STYLE_HEADER, styleSource(PAGE_STYLE))
-  @ApiProduces('text/html')
-  @ApiOkResponse({ description: 'The form. A 404 or 410 page explains why the link is not valid' })
+  @PublicPage('The form. A 404 or 410 page explains why the link is not valid')
   async show(
     @Param('token') token: string,
-    @Query() _query: LinkQuery,
+    @Query() _query: PublicPageQuery,
     @Req() request: FastifyRequest,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<string> {
-    const { status, html } = await this.answers.show(token, request);
-    reply.code(status);
-    return html;
+    return sendPage(reply, await this.answers.show(token, request));
   }
 
-  /** Records what was filled in and signed, once. */
+  /** Records the completed and signed form. A link accepts only one submission. */
   @Post(':token')
-  @Public()
-  @Header('content-type', 'text/html; charset=utf-8')
-  @Header('cache-control', 'no-store')
-  @Header(PAGE_STYLE_HEADER, styleSource(PAGE_STYLE))
   @ApiConsumes(...FORM_CONTENT_TYPES)
   @ApiBody({ schema: { type: 'object', description: "The fields of the page's form" } })
-  @ApiProduces('text/html')
-  @ApiOkResponse({ description: 'The evidence was recorded. A 422 response shows the form with its errors' })
+  @PublicPage('The evidence was recorded. A 422 response shows the form with its errors')
   @ApiProblems('unreadable-body', 'too-large', 'unsupported-media-type')
   async answer(
     @Param('token') token: string,
-    @Query() _query: LinkQuery,
+    @Query() _query: PublicPageQuery,
     @Req() request: FastifyRequest,
     @Headers('content-type') contentType: string,
     @Body() body: unknown,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<string> {
     if (!(body instanceof Readable)) throw new Problem('unsupported-media-type', 415, 'Submit the form on the page.');
-    const { status, html } = await this.answers.answer(token, body, contentType, request);
-    reply.code(status);
-    return html;
+    return sendPage(reply, await this.answers.answer(token, body, contentType, request));
   }
 }

@@ -3,15 +3,15 @@ import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { seenCase } from '../../case/act/roles-on-case.service.js';
+import { requireVisibleCase } from '../../case/act/roles-on-case.service.js';
 import type { EvidenceRequestView } from './evidence-request.dto.js';
 import { requestsOfCase } from './evidence-request.queries.js';
-import { isHandedOver, statusOf } from './request-status.js';
+import { wasTransferred, statusOf } from './request-status.js';
 import type { EvidenceRequest } from './request-status.js';
 
 const MAX_SHOWN = 200;
 
-/** What was asked for on a case, and how it stands. */
+/** Lists a case's evidence requests with their status. */
 @Injectable()
 export class EvidenceRequestList {
   constructor(
@@ -19,10 +19,10 @@ export class EvidenceRequestList {
     private readonly clock: Clock,
   ) {}
 
-  /** Newest first. */
-  of(caller: Caller, caseRef: string): Promise<EvidenceRequestView[]> {
+  /** Returns the requests, newest first. */
+  list(caller: Caller, caseRef: string): Promise<EvidenceRequestView[]> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId, roles } = await seenCase(tx, caller, caseRef, 'return.read');
+      const { returnId, roles } = await requireVisibleCase(tx, caller, caseRef, 'return.read');
       const now = this.clock.now();
       const detail = { purpose: purposeOf(roles), part: 'evidence-requests' };
       await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, now);
@@ -35,7 +35,7 @@ function viewOf(request: EvidenceRequest, now: Date): EvidenceRequestView {
   const { requestId, kinds, issuerRole, askedAt, dueOn, linkExpiresAt, linkNumber, evidenceIds, partnerOut, shownOut } = request;
   return {
     ...{ requestId, kinds, issuerRole, dueOn, partnerOut, shownOut },
-    handedOver: isHandedOver(request),
+    handedOver: wasTransferred(request),
     status: statusOf(request, now),
     askedAt: askedAt.toISOString(),
     linkExpiresAt: linkExpiresAt.toISOString(),

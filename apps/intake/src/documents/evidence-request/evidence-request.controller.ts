@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -8,16 +8,15 @@ import { AskedEvidenceDto, AskEvidenceDto, EvidenceRequestsView } from './eviden
 import { EvidenceRequestList } from './evidence-request-list.service.js';
 import { EvidenceRequestService } from './evidence-request.service.js';
 
-/** Evidence by request: a signed link for a physician, lawyer, counsellor or prosecutor (docs/concepts/evidence.md). */
-@ApiTags('evidence')
+/** Requests evidence from a physician, lawyer, counsellor or prosecutor through a signed link (docs/concepts/evidence.md). */
 @Controller('api/returns/:caseRef/evidence-requests')
 export class EvidenceRequestController {
   constructor(
     private readonly requests: EvidenceRequestService,
-    private readonly onRecord: EvidenceRequestList,
+    private readonly requestList: EvidenceRequestList,
   ) {}
 
-  /** Asks for a record: the link goes to the issuer's address and to nobody else. */
+  /** Requests an evidence record. The link is sent only to the issuer's address. */
   @Post()
   @Allows('return.ask-evidence')
   @Idempotent()
@@ -31,16 +30,16 @@ export class EvidenceRequestController {
     return this.requests.ask(caller, caseRef, dto);
   }
 
-  /** What was asked for, newest first, and how it stands. */
+  /** Lists the evidence requests with their status, newest first. */
   @Get()
   @Allows('return.read')
   @ApiOkResponse({ type: EvidenceRequestsView })
   @ApiProblems('not-found')
   async list(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<EvidenceRequestsView> {
-    return { items: await this.onRecord.of(caller, caseRef) };
+    return { items: await this.requestList.list(caller, caseRef) };
   }
 
-  /** Asks again: sends a new link, which works instead of the one before. */
+  /** Sends a reminder with a new link, which replaces the previous one. */
   @Post(':requestId/reminder')
   @HttpCode(200)
   @Allows('return.ask-evidence')
@@ -55,7 +54,7 @@ export class EvidenceRequestController {
     return this.requests.remind(caller, caseRef, requestId);
   }
 
-  /** The record is not needed any more: its link does nothing from now on. */
+  /** Cancels a request that is no longer needed. Its link stops working. */
   @Post(':requestId/end')
   @HttpCode(200)
   @Allows('return.ask-evidence')

@@ -24,7 +24,9 @@ import type { RequestStatus } from './request-status.js';
 export class ConcernedPersonDto {
   @ApiProperty({ format: 'uuid' }) @IsUUID() personRef!: string;
 
-  /** How the issuer knows the person: their own file number, the day of an appointment. Never more than they need. */
+  /**
+   * A label by which the issuer recognises the person, such as their own file number or an appointment date. Give no more than they need.
+   */
   @ApiProperty({ minLength: 2, maxLength: 80 })
   @IsString()
   @Length(2, 80)
@@ -33,7 +35,9 @@ export class ConcernedPersonDto {
 }
 
 export class AskEvidenceDto {
-  /** Kinds that one record serves: a lawyer's session is often EV-05, EV-09, EV-10, EV-11 and EV-27. */
+  /**
+   * The evidence kinds that the issuer is asked to provide. One session with a lawyer often covers EV-05, EV-09, EV-10, EV-11 and EV-27.
+   */
   @ApiProperty({ enum: LINKED_KINDS, isArray: true, minItems: 1, maxItems: 12 })
   @IsArray()
   @ArrayMinSize(1)
@@ -44,10 +48,13 @@ export class AskEvidenceDto {
 
   @ApiProperty({ enum: LINKED_ROLES }) @IsIn(LINKED_ROLES) issuerRole!: LinkedRole;
 
-  /** A part of a task (`GET …/tasks`). The page then asks its questions too, and each record's outcome follows from the answers. */
+  /**
+   * The id of a task part (`GET …/tasks`). The page then also asks that part's questions, and each record's outcome is derived from the
+   * answers.
+   */
   @ApiPropertyOptional({ example: 'legal-advice' }) @IsOptional() @IsString() @Length(1, 80) part?: string;
 
-  /** Which `partner` of the directory is asked: it becomes `issuer.partnerId` of the record. */
+  /** The directory partner that is asked, for the role `partner`. It becomes the record's `issuer.partnerId`. */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() partnerId?: string;
 
   @ApiPropertyOptional({ type: [ConcernedPersonDto], maxItems: 10 })
@@ -59,10 +66,10 @@ export class AskEvidenceDto {
   @Type(() => ConcernedPersonDto)
   persons?: ConcernedPersonDto[];
 
-  /** Where the link is sent, and each reminder: to the issuer's own address at work. Nobody else is given the link, whoever asks. */
+  /** The issuer's own work address, which receives the link and each reminder. Nobody else gets the link, not even the requester. */
   @ApiProperty({ format: 'email', maxLength: 254 }) @IsMailAddress() @Length(3, 254) email!: string;
 
-  /** Language of the letter and its page; whoever fills it in may choose another. */
+  /** The language of the letter and its page. The issuer may choose another. */
   @ApiProperty({ enum: LANGUAGES }) @IsIn(LANGUAGES) language!: Language;
 
   /** Day by which the record is needed, at most 90 days ahead. */
@@ -74,18 +81,23 @@ export class AskEvidenceDto {
 
 export class AskedEvidenceDto {
   @ApiProperty({ format: 'uuid' }) requestId!: string;
-  /** Until when the link works that was sent. */
+  /** When the link that was sent expires. */
   @ApiProperty({ format: 'date-time' }) expiresAt!: string;
 }
 
 export class EvidenceRequestView {
   @ApiProperty({ format: 'uuid' }) requestId!: string;
   @ApiProperty({ enum: REQUEST_STATUSES }) status!: RequestStatus;
-  /** It ended because a partner of the case, not always this one, was barred, suspended or in a conflict of interest: any other is asked anew. */
+  /**
+   * The request ended because a partner of the case was barred, suspended or in a conflict of interest. If that was not the partner asked,
+   * send a new request.
+   */
   @ApiProperty() partnerOut!: boolean;
-  /** It ended with the access of somebody who issues in this role, not always the one who was asked: any other is asked anew. */
+  /**
+   * The request ended when a user in this issuer role had their access revoked. If that user was not the issuer asked, send a new request.
+   */
   @ApiProperty() shownOut!: boolean;
-  /** An authority that had the case before has asked: the link takes an adverse answer only, and the record is asked for anew. */
+  /** The request came from an authority that held the case earlier. Its link accepts only an adverse finding, so send a new request. */
   @ApiProperty() handedOver!: boolean;
   @ApiProperty({ enum: LINKED_KINDS, isArray: true }) kinds!: readonly LinkedKind[];
   @ApiProperty({ enum: LINKED_ROLES }) issuerRole!: LinkedRole;
@@ -99,12 +111,4 @@ export class EvidenceRequestView {
 
 export class EvidenceRequestsView {
   @ApiProperty({ type: [EvidenceRequestView] }) items!: readonly EvidenceRequestView[];
-}
-
-/** The page reads it from its address. */
-export class LinkQuery {
-  /** As letters have it. */
-  @ApiPropertyOptional({ enum: LANGUAGES }) @IsOptional() @IsIn(LANGUAGES) language?: Language;
-  /** As the page has it, where somebody chooses another. */
-  @ApiPropertyOptional({ enum: LANGUAGES }) @IsOptional() @IsIn(LANGUAGES) lang?: Language;
 }

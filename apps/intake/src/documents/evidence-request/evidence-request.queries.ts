@@ -42,7 +42,7 @@ export async function insertRequest(tx: Tx, row: NewRequest): Promise<void> {
   );
 }
 
-/** Newest first. */
+/** Returns the case's requests, newest first. */
 export function requestsOfCase(tx: Tx, returnId: string, limit: number): Promise<EvidenceRequest[]> {
   return tx.query<EvidenceRequest[]>(`${REQUEST} WHERE r.return_id = $1 ORDER BY r.evidence_request_id DESC LIMIT $2`, [returnId, limit]);
 }
@@ -77,18 +77,24 @@ export async function currentSituation(tx: Tx, returnId: string): Promise<Situat
   return rows[0] ?? { facts: {}, persons: [], travelWindow: null };
 }
 
-/** Of review `r` and revision `v`: she left cleared, and since then nothing has happened to SG-20 but that its papers ended. */
-const ONLY_PAPERS_ENDED = `r.safeguards -> 'open' @> '[{"code": "SG-20", "standing": "unanswered"}]' AND EXISTS (
+/**
+ * A condition on review `r` and revision `v`. The person departed with clearance, and the asylum safeguard (SG-20) is open only because its
+ * evidence has since expired.
+ */
+const ONLY_EVIDENCE_EXPIRED = `r.safeguards -> 'open' @> '[{"code": "SG-20", "standing": "unanswered"}]' AND EXISTS (
   SELECT FROM cleared_review($1) c JOIN return_revision was USING (return_id, revision)
    WHERE was.return_id = $1 AND was.facts -> 'asylumStatus' = v.facts -> 'asylumStatus' AND was.destination_country = v.destination_country
      AND v.facts ->> 'asylumStatus' <> 'protected' AND NOT is_disputed_since($1, c.revision, '{EV-09,EV-11}'))`;
 
-/** By the facts, which are ahead of the review, or by the newest review, which knows whether a paper bears them out. */
+/**
+ * Returns whether asylum is unresolved. Checks the facts, which may be newer than the review, and the newest review, which shows whether
+ * evidence supports them.
+ */
 async function isAsylumOpen(tx: Tx, returnId: string): Promise<boolean> {
   const rows = await tx.query<{ open: boolean }[]>(
     `SELECT CASE coalesce(v.facts ->> 'asylumStatus', 'unknown') WHEN 'none' THEN false WHEN 'refused-final' THEN false
               WHEN 'protected' THEN NOT v.own_wish ELSE NOT v.facts @> '{"responsibleStateTransfer": "yes"}' END
-            OR (SELECT r.safeguards -> 'open' @> '[{"code": "SG-20"}]' AND NOT (${ONLY_PAPERS_ENDED}) FROM risk_review r
+            OR (SELECT r.safeguards -> 'open' @> '[{"code": "SG-20"}]' AND NOT (${ONLY_EVIDENCE_EXPIRED}) FROM risk_review r
                  WHERE r.return_id = $1 ORDER BY r.revision DESC, r.version DESC LIMIT 1) IS TRUE AS open
        FROM planned_return p JOIN return_revision v USING (return_id, revision) WHERE p.return_id = $1`,
     [returnId],
@@ -99,25 +105,26 @@ async function isAsylumOpen(tx: Tx, returnId: string): Promise<boolean> {
 type Asked = Pick<EvidenceRequest, 'returnId' | 'issuerRole' | 'kinds'> & { readonly askedAt?: Date };
 type Named = readonly { readonly personRef: string }[];
 
-/** Of person `n` and consent `$2`, on which the last word was `said`. */
-const STANDS = 'is_consent_valid(n.return_id, n.person_ref, $2)';
-const AWAITS_GUARDIAN = `awaits_guardian(n.person_ref, $2) AND sharing_withdrawn_by_fact_at(n.person_ref, $2) IS NULL
-  AND NOT is_refused_elsewhere(n.return_id, n.person_ref, $2)
-  AND NOT EXISTS (SELECT FROM consent k WHERE k.person_ref = n.person_ref AND k.code = $2 AND k.at = said.at AND NOT k.given)`;
+/** A condition on person `n` and consent `$2`, whose latest statement is `said`. */
+const CONSENT_VALID = 'is_consent_valid(n.return_id, n.person_ref, $2)';
+const AWAITS_GUARDIAN = `EXISTS (SELECT FROM consent_status(n.person_ref, $2) s WHERE s.status = 'needs-guardian')`;
 
 /**
- * Why this is not asked in the country of origin; null: it may be. SG-20: while that stands its authorities are told nothing, whatever was
- * agreed to (docs/concepts/lifecycle.md). Else the consent that the person who returns, or somebody who is named, has not given, or that
- * the facts deny.
- * A yes to the authorities of one State is none to those of another. `askedAt`: of a request that was made already.
+ * Returns why this request may not be sent to the country of origin, or null if it may. While asylum is unresolved (SG-20), that country's
+ * authorities are told nothing, regardless of consent (docs/concepts/lifecycle.md). Otherwise, the blocker is a consent that the principal
+ * or a named person has not given, or that the facts show as refused. Consent for one State's authorities does not cover another State.
+ * `askedAt` is set for an existing request.
  */
-export const obstacleToAsking = (tx: Tx, asked: Asked, named: Named) => obstacleUnless(STANDS, tx, asked, named);
+export const blockerToAsking = (tx: Tx, asked: Asked, named: Named) => blockerUnless(CONSENT_VALID, tx, asked, named);
 
-/** Why not even a danger is heard of somebody who was asked. A yes that has fallen for want of a guardian is nobody's no. */
-export const obstacleToHearing = (tx: Tx, asked: Asked, named: Named) =>
-  obstacleUnless(`${STANDS} OR ${AWAITS_GUARDIAN}`, tx, asked, named);
+/**
+ * Returns the reason, if any, why even an adverse finding is not accepted from the issuer. Consent that lapsed for lack of a guardian does
+ * not count as a refusal.
+ */
+export const blockerToAdverseAnswer = (tx: Tx, asked: Asked, named: Named) =>
+  blockerUnless(`${CONSENT_VALID} OR ${AWAITS_GUARDIAN}`, tx, asked, named);
 
-async function obstacleUnless(
+async function blockerUnless(
   agreed: string,
   tx: Tx,
   { returnId, issuerRole, kinds, askedAt }: Asked,
@@ -137,7 +144,7 @@ async function obstacleUnless(
   return rows[0]?.stands === true ? null : code;
 }
 
-/** The next link, in the next letter. */
+/** Replaces the link with a new one, for a new letter. */
 export async function renewLink(tx: Tx, requestId: string, letterId: string, expiresAt: Date): Promise<void> {
   await tx.query(
     'UPDATE evidence_request SET link_number = link_number + 1, letter_id = $2, link_expires_at = $3 WHERE evidence_request_id = $1',
@@ -149,7 +156,7 @@ export async function endRequest(tx: Tx, requestId: string, at: Date): Promise<v
   await tx.query('UPDATE evidence_request SET ended_at = $2 WHERE evidence_request_id = $1', [requestId, at]);
 }
 
-export async function noteAnswer(tx: Tx, requestId: string, evidenceIds: readonly string[], at: Date): Promise<void> {
+export async function markAnswered(tx: Tx, requestId: string, evidenceIds: readonly string[], at: Date): Promise<void> {
   await tx.query('UPDATE evidence_request SET answered_at = $3, evidence_ids = $2 WHERE evidence_request_id = $1', [
     requestId,
     evidenceIds,
@@ -157,8 +164,8 @@ export async function noteAnswer(tx: Tx, requestId: string, evidenceIds: readonl
   ]);
 }
 
-/** Whose case a link is about and how its request stands; before there is anybody in whose name the row could be read. */
-export async function requestBehind(tx: Tx, requestId: string): Promise<(LinkTimes & { readonly authority: string }) | undefined> {
+/** Returns the authority and status of a link's request. This runs before there is a caller on whose behalf the row could be read. */
+export async function findRequestOfLink(tx: Tx, requestId: string): Promise<(LinkTimes & { readonly authority: string }) | undefined> {
   const rows = await tx.query<(LinkTimes & { readonly authority: string })[]>(
     `SELECT authority, link_number AS "linkNumber", due_on AS "dueOn", link_expires_at AS "linkExpiresAt", answered_at AS "answeredAt",
             ended_at AS "endedAt" FROM request_behind_link($1)`,
@@ -167,7 +174,7 @@ export async function requestBehind(tx: Tx, requestId: string): Promise<(LinkTim
   return rows[0];
 }
 
-/** The link that a letter holds; undefined where a newer letter took its place. */
+/** Returns the link in a letter, or undefined if a newer letter replaced it. */
 export async function linkOfLetter(tx: Tx, letterId: string): Promise<LinkedRequest | undefined> {
   const rows = await tx.query<LinkedRequest[]>('SELECT request_id AS "requestId", link_number AS "linkNumber" FROM link_of_letter($1)', [
     letterId,

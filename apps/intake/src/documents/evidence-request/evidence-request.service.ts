@@ -7,11 +7,11 @@ import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import type { Performed } from '../../case/act/case-act.service.js';
+import type { ActionResult } from '../../case/act/case-act.service.js';
 import { CaseVaults } from '../evidence-file/case-vaults.service.js';
-import { base64 } from '../../vault/identity-vault/case-seal.js';
+import { base64 } from '../../vault/identity-vault/case-encryptor.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
-import { madeForNow } from '../../registration/evidence/evidence-scope.js';
+import { currentEvidenceScope } from '../../registration/evidence/evidence-scope.js';
 import { TASK_PARTS } from '../../person/rules/task-rules.js';
 import { AskedPartnerService } from './asked-partner.service.js';
 import type { AskedEvidenceDto, AskEvidenceDto, ConcernedPersonDto } from './evidence-request.dto.js';
@@ -21,18 +21,20 @@ import {
   endRequest,
   findRequest,
   insertRequest,
-  obstacleToAsking,
+  blockerToAsking,
   renewLink,
 } from './evidence-request.queries.js';
 import { notIssuedBy } from './linked-kind.js';
-import { isHandedOver, linkEnd, statusOf } from './request-status.js';
+import { wasTransferred, linkExpiry, statusOf } from './request-status.js';
 import type { EvidenceRequest } from './request-status.js';
 import { isForAnotherPlan } from './plan-mismatch.js';
 
 const MAX_DAYS_AHEAD = 90;
 const RIGHT = 'return.ask-evidence';
 
-/** Records asked of a physician, a lawyer, a prosecutor: by a link that lets them fill in exactly theirs. */
+/**
+ * Requests evidence from an issuer such as a physician, lawyer or prosecutor. A link lets the issuer fill in exactly the requested records.
+ */
 @Injectable()
 export class EvidenceRequestService {
   constructor(
@@ -44,34 +46,37 @@ export class EvidenceRequestService {
     private readonly partner: AskedPartnerService,
   ) {}
 
-  /** Whoever asks never has the link: it would let them sign what they want to read. It goes to the issuer by letter. `origin-not-consented`, `asylum-open` 409. */
+  /**
+   * Sends the link to the issuer by letter. The requester never gets the link, because they could then sign any evidence they want. Throws
+   * `origin-not-consented` or `asylum-open` (409).
+   */
   async ask(caller: Caller, caseRef: string, dto: AskEvidenceDto): Promise<AskedEvidenceDto> {
-    const ofPartner = await this.partner.refusal(caseRef, dto.partnerId ?? null);
-    const persons = dto.persons ?? []; // null where a form left it out
+    const partnerRefusal = await this.partner.refusal(caseRef, dto.partnerId ?? null);
+    const persons = dto.persons ?? []; // A form sends null if the field was left out.
     const refs = persons.map(({ personRef }) => personRef);
     const refuse = async (tx: Tx, { returnId }: CaseSnapshot, now: Date): Promise<readonly string[]> => {
-      refuseImpossible(dto, dayOf(now));
-      this.refuseColleagues(dto.email);
-      if (ofPartner !== null) throw ofPartner;
-      await refuseStrangers(tx, returnId, persons);
-      await refuseTellingOrigin(tx, { returnId, issuerRole: dto.issuerRole, kinds: dto.kinds }, persons);
+      validateRequest(dto, dayOf(now));
+      this.rejectAuthorityAddress(dto.email);
+      if (partnerRefusal !== null) throw partnerRefusal;
+      await requirePersonsOnCase(tx, returnId, persons);
+      await requireOriginContactAllowed(tx, { returnId, issuerRole: dto.issuerRole, kinds: dto.kinds }, persons);
       return refs;
     };
-    const ask = async (tx: Tx, standing: CaseSnapshot, now: Date): Promise<Performed<AskedEvidenceDto>> => {
-      await refuse(tx, standing, now);
-      const { returnId } = standing;
+    const ask = async (tx: Tx, snapshot: CaseSnapshot, now: Date): Promise<ActionResult<AskedEvidenceDto>> => {
+      await refuse(tx, snapshot, now);
+      const { returnId } = snapshot;
       const { kinds, issuerRole, language, dueOn, email, partnerId = null, part = null } = dto;
       const requestId = newId();
       const letterId = newId();
       const payload = { requestId, kinds, issuerRole, dueOn };
-      const { actId } = await this.acts.record(tx, standing, { kind: 'ask-evidence', caller, right: RIGHT, payload });
+      const { actId } = await this.acts.record(tx, snapshot, { kind: 'ask-evidence', caller, right: RIGHT, payload });
       const vault = await this.vaults.withPersons(tx, returnId, refs);
-      const labelled = persons.map(({ personRef, label }) => ({ personRef, label: base64(vault.seal(`label:${personRef}`, label)) }));
-      const onFile = await this.cases.travellers(tx, standing);
-      const madeFor = madeForNow(await currentFacts(tx, returnId));
-      const plannedFor = standing.current?.window ?? null;
-      const sealed = vault.seal(`request:${requestId}`, { persons: labelled, onFile, madeFor, plannedFor, email, partnerId, part });
-      const linkExpiresAt = linkEnd(dueOn, now);
+      const labelled = persons.map(({ personRef, label }) => ({ personRef, label: base64(vault.encrypt(`label:${personRef}`, label)) }));
+      const onFile = await this.cases.travellers(tx, snapshot);
+      const madeFor = currentEvidenceScope(await currentFacts(tx, returnId));
+      const plannedFor = snapshot.current?.window ?? null;
+      const sealed = vault.encrypt(`request:${requestId}`, { persons: labelled, onFile, madeFor, plannedFor, email, partnerId, part });
+      const linkExpiresAt = linkExpiry(dueOn, now);
       const asking = { requestId, returnId, kinds, issuerRole, language, dueOn, linkExpiresAt, actId, sealed, letterId };
       await insertRequest(tx, { ...asking, askedBy: caller.userId, askedAt: now });
       await this.send(tx, letterId);
@@ -80,26 +85,32 @@ export class EvidenceRequestService {
     return this.cases.perform(caller, { caseRef, right: RIGHT }, ask, refuse);
   }
 
-  /** Sends the issuer a new link; the one before does nothing any more. `request-outdated`, `origin-not-consented`, `asylum-open` 409. */
+  /**
+   * Sends the issuer a new link, and the previous one stops working. Throws `request-outdated`, `origin-not-consented` or `asylum-open`
+   * (409).
+   */
   remind(caller: Caller, caseRef: string, requestId: string): Promise<AskedEvidenceDto> {
-    return this.onOpen<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now, { current }) => {
-      if (isHandedOver(request))
+    return this.withOpenRequest<AskedEvidenceDto>(caller, caseRef, requestId, async (tx, request, now, { current }) => {
+      if (wasTransferred(request))
         throw new Problem(
           'request-outdated',
           409,
           'This request was made by the authority that previously held the case. Create a new request.',
         );
       const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
-      const asked = vault?.open(`request:${requestId}`, request.sealed);
-      const hoped = request.kinds.map((kind) => ({ kind, outcome: 'favourable' }));
-      if (asked !== undefined && isForAnotherPlan(hoped, asked, await currentFacts(tx, request.returnId), current?.window ?? null))
+      const asked = vault?.decrypt(`request:${requestId}`, request.sealed);
+      const favourableRecords = request.kinds.map((kind) => ({ kind, outcome: 'favourable' }));
+      if (
+        asked !== undefined &&
+        isForAnotherPlan(favourableRecords, asked, await currentFacts(tx, request.returnId), current?.window ?? null)
+      )
         throw new Problem(
           'request-outdated',
           409,
           'This request was for another destination, date, route or escort. Create a new request.',
         );
-      await refuseTellingOrigin(tx, request, asked?.persons ?? []);
-      const expiresAt = linkEnd(request.dueOn, now);
+      await requireOriginContactAllowed(tx, request, asked?.persons ?? []);
+      const expiresAt = linkExpiry(request.dueOn, now);
       const letterId = newId();
       await renewLink(tx, requestId, letterId, expiresAt);
       await this.send(tx, letterId);
@@ -107,9 +118,9 @@ export class EvidenceRequestService {
     });
   }
 
-  /** Who works at an authority signs in, where separation of duties sees them, and is sent no link to sign by. */
-  private refuseColleagues(email: string): void {
-    if (!this.directories.have(email)) return;
+  /** Staff of an authority must sign in, so that separation of duties applies to them. They are never sent a link. */
+  private rejectAuthorityAddress(email: string): void {
+    if (!this.directories.includesAddress(email)) return;
     const detail = 'must not be an address of an authority whose staff sign in directly';
     throw new FieldProblems([{ pointer: '#/email', rule: 'address-outside', detail }]);
   }
@@ -118,17 +129,17 @@ export class EvidenceRequestService {
     await this.outbox.add(tx, [messageOf(EvidenceLetterDue, { letterId })]);
   }
 
-  /** The record is not needed any more; its link does nothing from now on. */
+  /** Cancels a request that is no longer needed. Its link stops working. */
   async end(caller: Caller, caseRef: string, requestId: string): Promise<{ readonly requestId: string }> {
-    await this.onOpen(caller, caseRef, requestId, async (tx, _, now) => {
+    await this.withOpenRequest(caller, caseRef, requestId, async (tx, _, now) => {
       await endRequest(tx, requestId, now);
       return { kind: 'end-evidence-request', result: { requestId } };
     });
     return { requestId };
   }
 
-  /** An act on a request that nobody answered yet. `not-found` 404, `request-over` 409. */
-  private onOpen<T extends object>(
+  /** Performs an action on an unanswered request. Throws `not-found` (404) or `request-over` (409). */
+  private withOpenRequest<T extends object>(
     caller: Caller,
     caseRef: string,
     requestId: string,
@@ -136,23 +147,23 @@ export class EvidenceRequestService {
       tx: Tx,
       request: EvidenceRequest,
       now: Date,
-      standing: CaseSnapshot,
+      snapshot: CaseSnapshot,
     ) => Promise<{ readonly kind: 'remind-evidence' | 'end-evidence-request'; readonly result: T }>,
   ): Promise<T> {
-    return this.cases.perform(caller, { caseRef, right: RIGHT }, async (tx, standing, now) => {
+    return this.cases.perform(caller, { caseRef, right: RIGHT }, async (tx, snapshot, now) => {
       const request = await findRequest(tx, requestId);
-      if (request?.returnId !== standing.returnId) throw new Problem('not-found', 404, 'There is no such request on this case.');
+      if (request?.returnId !== snapshot.returnId) throw new Problem('not-found', 404, 'There is no such request on this case.');
       if (request.answeredAt !== null || request.endedAt !== null) {
         throw new Problem('request-over', 409, 'This request has already been answered or cancelled.', { state: statusOf(request, now) });
       }
-      const { kind, result } = await work(tx, request, now, standing);
-      await this.acts.record(tx, standing, { kind, caller, right: RIGHT, payload: { requestId, kinds: request.kinds } });
+      const { kind, result } = await work(tx, request, now, snapshot);
+      await this.acts.record(tx, snapshot, { kind, caller, right: RIGHT, payload: { requestId, kinds: request.kinds } });
       return { result };
     });
   }
 }
 
-function refuseImpossible({ kinds, issuerRole, partnerId, part, dueOn }: AskEvidenceDto, today: string): void {
+function validateRequest({ kinds, issuerRole, partnerId, part, dueOn }: AskEvidenceDto, today: string): void {
   const foreign = notIssuedBy(issuerRole, kinds).map((kind) => ({
     pointer: '#/issuerRole',
     rule: 'evidence-issuerRole',
@@ -168,14 +179,14 @@ function refuseImpossible({ kinds, issuerRole, partnerId, part, dueOn }: AskEvid
   if (errors.length > 0) throw new FieldProblems(errors);
 }
 
-async function refuseStrangers(tx: Tx, returnId: string, persons: readonly ConcernedPersonDto[]): Promise<void> {
+async function requirePersonsOnCase(tx: Tx, returnId: string, persons: readonly ConcernedPersonDto[]): Promise<void> {
   const refs = persons.map(({ personRef }) => personRef);
   if (refs.length === 0 || (await countPersons(tx, returnId, refs)) === refs.length) return;
   throw new FieldProblems([{ pointer: '#/persons', rule: 'person-known', detail: 'must be persons of this return' }]);
 }
 
-async function refuseTellingOrigin(...asking: Parameters<typeof obstacleToAsking>): Promise<void> {
-  const obstacle = await obstacleToAsking(...asking);
+async function requireOriginContactAllowed(...asking: Parameters<typeof blockerToAsking>): Promise<void> {
+  const obstacle = await blockerToAsking(...asking);
   if (obstacle === null) return;
   if (obstacle === 'SG-20')
     throw new Problem(

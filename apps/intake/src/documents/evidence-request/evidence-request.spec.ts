@@ -25,7 +25,7 @@ import { ActingIntake } from '../../../test/acting-intake.js';
 import { addReview } from '../../../test/case-file.js';
 import { EICAR, pdf, testClamd } from '../../../test/file-services.js';
 import { confirmationMessage, received, withdrawalMessage } from '../../../test/running-intake.js';
-import { safeguards } from '../../../test/standing.js';
+import { safeguards } from '../../../test/snapshots.js';
 import { isForAnotherPlan } from './plan-mismatch.js';
 import type { AskedEvidenceDto } from './evidence-request.dto.js';
 import { REQUEST_TEXTS } from './request-texts.js';
@@ -46,7 +46,7 @@ interface Registered {
   readonly personRef: string;
 }
 let named = 0;
-/** Unlike any other: cases of one person are linked, and a refusal on one counts on all. */
+/** Generates a unique name, because cases of the same person are linked and a refusal on one case applies to all. */
 const newName = (): string =>
   createHash('sha256')
     .update(String((named += 1)))
@@ -54,14 +54,14 @@ const newName = (): string =>
     .slice(0, 6)
     .replace(/./g, (digit) => `${'bdfgklmnprstvzhj'.charAt(parseInt(digit, 16))}a`);
 async function registered(given = newName()): Promise<Registered> {
-  const facts = baselineFacts({ destinationCountry: 'AL', destinationRegion: 'AL-11' });
+  const facts = baselineFacts({ destinationCountry: 'AL', destinationRegion: 'AL-11', shareWithOriginAuthorities: undefined });
   const persons = [{ role: 'principal', identity: { names: [{ given, family: [...given].reverse().join('') }], birthDate: '2000-02-03' } }];
   const evidence = baselineEvidence(today()).filter(({ kind }) => kind !== 'EV-17');
   const { body } = await intake.post('olga.officer', '/api/returns', { facts, persons, evidence, travelWindow: baselineWindow(today()) });
   return { caseRef: body.caseRef, personRef: body.persons[0].personRef };
 }
 const ASK = { kinds: ['EV-17'], issuerRole: 'physician', language: 'fr', email: 'ada@practice.example' };
-/** What notification is told when it sends the newest letter of a request. */
+/** Returns the text that the notification service gets for a request's newest letter. */
 async function letterOf(requestId: string): Promise<LetterText> {
   const sql = 'SELECT letter_id FROM evidence_request WHERE evidence_request_id = $1';
   const letterId = (await intake.outside.query<{ letter_id: string }>(sql, [requestId])).rows[0]?.letter_id ?? '';
@@ -101,7 +101,7 @@ async function fill(
   for (const [field, value] of Object.entries(fields)) sending.field(field, value);
   return file === undefined ? sending : sending.attach('file', file, name);
 }
-function whileFileIsOnTheWay(happens: () => Promise<unknown>): void {
+function duringUpload(happens: () => Promise<unknown>): void {
   const files = intake.app.get(ReceivedFiles);
   const receive = files.receive.bind(files);
   const overtaken: typeof receive = async (...sent) => {
@@ -123,58 +123,58 @@ const evidenceOf = async ({ caseRef }: Registered, kind = 'EV-17'): Promise<Reco
 test.each([
   ['partner', 'CN-02', 'shareWithPartner'],
   ['child-protection-authority', 'CN-03', 'shareWithOriginAuthorities'],
-] as const)('a %s in the country of origin is asked about somebody only while %s stands', async (issuerRole, code, fact) => {
+] as const)('a %s in the country of origin is asked about a person only while %s is valid', async (issuerRole, code, fact) => {
   const of = await registered();
   const asked = { kinds: ['EV-04'], issuerRole };
-  const says = (given: boolean) =>
-    intake.post('olga.officer', `/api/returns/${of.caseRef}/consents`, { personRef: of.personRef, code, given, ...SIGNED });
+  const recordConsent = (given: boolean) =>
+    intake.post('sara.senior', `/api/returns/${of.caseRef}/consents`, { personRef: of.personRef, code, given, ...SIGNED });
   const refusal = { status: 409, type: '/problems/origin-not-consented', consent: code };
   const unasked = await intake.act('olga.officer', of, 'evidence-requests', { ...ASK, ...asked, dueOn: today(5) }, {});
   expect([unasked.body, await requests(of)]).toMatchObject([refusal, []]);
 
-  await says(true);
+  await recordConsent(true);
   const { requestId, link } = await ask(of, asked);
   expect((await show(link)).text).toContain('4711');
 
   const { revision } = (await intake.get('olga.officer', `/api/returns/${of.caseRef}`)).body;
   await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { facts: { [fact]: 'no' } }, { revision });
   expect((await show(link)).status).toBe(410);
-  await says(true);
+  await recordConsent(true);
   expect((await show(link)).status).toBe(200);
 
-  await says(false);
+  await recordConsent(false);
   expect(await show(link)).toMatchObject({ status: 410, text: expect.not.stringContaining('4711') });
   expect(await letterOf(requestId)).toMatchObject({ wanted: false });
   expect((await intake.act('olga.officer', of, `evidence-requests/${requestId}/reminder`, {}, {})).body).toMatchObject(refusal);
 });
 
-describe('her own yes lets nobody ask the State of origin', () => {
+describe("the person's own consent does not allow a request to the State of origin", () => {
   const asked = { kinds: ['EV-04'], issuerRole: 'child-protection-authority' };
   const agrees = ({ caseRef, personRef }: Registered, whose: string) =>
     intake.post('olga.officer', `/api/returns/${caseRef}/consents`, { personRef, code: 'CN-03', given: true, ...SIGNED, whose });
   const onFile = async ({ caseRef }: Registered) => (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body;
   const change = async (of: Registered, patch: object) =>
     intake.send('patch', 'sara.senior', `/api/returns/${of.caseRef}`, patch, { revision: (await onFile(of)).revision });
-  const namesHer = async (link: string) => (await show(link)).text.includes('patient');
+  const namesPerson = async (link: string) => (await show(link)).text.includes('patient');
 
-  test('once she counts as a child, until her guardian agrees', async () => {
+  test('a request is blocked once the person counts as a child, until the guardian consents', async () => {
     const of = await registered();
     await agrees(of, 'person');
     const { link } = await ask(of, asked);
-    const standing = async () => {
+    const consentState = async () => {
       const { consents, facts } = await onFile(of);
-      return [await namesHer(link), consents[0].note, facts.shareWithOriginAuthorities];
+      return [await namesPerson(link), consents[0].note, facts.shareWithOriginAuthorities];
     };
     expect((await change(of, { facts: { disclosureToOrigin: 'with-consent' } })).status).toBe(200);
     await change(of, { facts: { ageInDoubt: 'yes' } });
     const repeated = await change(of, { facts: { shareWithOriginAuthorities: 'yes' } });
     expect(repeated.body.errors).toMatchObject([{ pointer: '#/facts/shareWithOriginAuthorities', rule: 'consent-anew' }]);
-    expect(await standing()).toEqual([false, 'needs-guardian', undefined]);
+    expect(await consentState()).toEqual([false, 'needs-guardian', undefined]);
     await agrees(of, 'guardian');
-    expect(await standing()).toEqual([true, undefined, 'yes']);
+    expect(await consentState()).toEqual([true, undefined, 'yes']);
   });
 
-  describe('nor does that of a guardian who is removed', () => {
+  describe('nor does the consent of a removed guardian', () => {
     const removal = (validFrom = today()) => ({ kind: 'EV-19', outcome: 'adverse', basis: 'shown', issuerRole: 'court', validFrom });
     const repeated = { facts: { shareWithOriginAuthorities: 'yes' } };
     async function ward() {
@@ -182,39 +182,46 @@ describe('her own yes lets nobody ask the State of origin', () => {
       await change(of, { facts: { ageInDoubt: 'yes' } });
       await agrees(of, 'guardian');
       const { link } = await ask(of, asked);
-      return { of, link, standing: async () => [await namesHer(link), (await onFile(of)).facts.shareWithOriginAuthorities] };
+      return { of, link, standing: async () => [await namesPerson(link), (await onFile(of)).facts.shareWithOriginAuthorities] };
     }
 
-    test('until his successor agrees, on the same day too', async () => {
-      const { of, standing } = await ward();
-      const his = { personRef: of.personRef, code: 'CN-03', ...SIGNED, whose: 'guardian', happenedAt: intake.clock.now().toISOString() };
-      const typedUp = (given: boolean) => intake.post('olga.officer', `/api/returns/${of.caseRef}/consents`, { ...his, given });
+    test('a request is blocked until the new guardian consents, even if the guardian changed on the same day', async () => {
+      const { of, standing: consentState } = await ward();
+      const guardianConsent = {
+        personRef: of.personRef,
+        code: 'CN-03',
+        ...SIGNED,
+        whose: 'guardian',
+        happenedAt: intake.clock.now().toISOString(),
+      };
+      const enterLate = (given: boolean) =>
+        intake.post('olga.officer', `/api/returns/${of.caseRef}/consents`, { ...guardianConsent, given });
       const { link } = await ask(of, { kinds: ['EV-19'], issuerRole: 'child-protection-authority' });
       expect((await fill(link, { ...signed(of), outcome: 'adverse' })).status).toBe(200);
-      expect(await standing()).toEqual([false, undefined]);
+      expect(await consentState()).toEqual([false, undefined]);
       await intake.clock.advance({ minutes: 1 });
-      for (const { body } of [await change(of, repeated), await typedUp(true)])
+      for (const { body } of [await change(of, repeated), await enterLate(true)])
         expect(body.errors).toMatchObject([{ rule: 'consent-anew' }]);
       await agrees(of, 'guardian');
       expect(
         (await change(of, { evidence: [removal(today(-1)), { ...removal(), issuerRole: 'child-protection-authority' }] })).status,
       ).toBe(200);
-      expect(await standing()).toEqual([true, 'yes']);
-      // A court's is another, and may be about the successor.
+      expect(await consentState()).toEqual([true, 'yes']);
+      // A court's record counts as a separate removal, and may concern the new guardian.
       await change(of, { evidence: [removal()] });
-      expect(await standing()).toEqual([false, undefined]);
-      expect((await typedUp(false)).status).toBe(201);
+      expect(await consentState()).toEqual([false, undefined]);
+      expect((await enterLate(false)).status).toBe(201);
     });
 
     test.each([
       ['partner', 'CN-02'],
       ['child-protection-authority', 'CN-03'],
-    ])('but a %s who was asked on it still reports a danger, and is shown nothing, until a no to %s', async (issuerRole, code) => {
+    ])('but a %s that was already asked can report a danger without seeing any details, until %s is refused', async (issuerRole, code) => {
       const of = await registered();
-      const word = { personRef: of.personRef, code, ...SIGNED, whose: 'guardian' };
-      const says = (given: boolean) => intake.post('olga.officer', `/api/returns/${of.caseRef}/consents`, { ...word, given });
+      const statement = { personRef: of.personRef, code, ...SIGNED, whose: 'guardian' };
+      const recordConsent = (given: boolean) => intake.post('olga.officer', `/api/returns/${of.caseRef}/consents`, { ...statement, given });
       await change(of, { facts: { ageInDoubt: 'yes' } });
-      await says(true);
+      await recordConsent(true);
       const [{ link, requestId }, other] = [await ask(of, { ...asked, issuerRole }), await ask(of, { ...asked, issuerRole })];
       await change(of, { evidence: [removal()] });
       const finding = { ...signed(of), person: [], outcome: 'adverse' };
@@ -225,36 +232,36 @@ describe('her own yes lets nobody ask the State of origin', () => {
       expect(await letterOf(requestId)).toMatchObject({ wanted: false });
       expect([(await fill(link, signed(of))).status, (await fill(link, finding)).status]).toEqual([410, 200]);
       expect(await evidenceOf(of, 'EV-04')).toContainEqual(expect.objectContaining({ outcome: 'adverse', persons: [of.personRef] }));
-      await says(false);
+      await recordConsent(false);
       expect((await show(other.link)).status).toBe(410);
     });
 
     test.each([
       ['favourable', 410],
       ['adverse', 200],
-    ])('also while the file of an answer is on the way: %s gets %i', async (outcome, status) => {
+    ])("even while an answer's file is uploading: %s gets %i", async (outcome, status) => {
       const { of, link } = await ward();
-      whileFileIsOnTheWay(() => change(of, { evidence: [removal()] }));
+      duringUpload(() => change(of, { evidence: [removal()] }));
       expect((await fill(link, { ...signed(of), outcome }, pdf('late'))).status).toBe(status);
     });
 
-    test('nor is that State heard once she seeks asylum', async () => {
+    test("and that State's answer is rejected once the person seeks asylum", async () => {
       const { of, link } = await ward();
       await change(of, { facts: { asylumStatus: 'pending' }, evidence: [removal()] });
       expect((await show(link)).status).toBe(410);
     });
 
-    test('also once she is an adult, until she agrees herself', async () => {
-      const { of, standing } = await ward();
+    test('a request is still blocked once the person is an adult, until the person consents', async () => {
+      const { of, standing: consentState } = await ward();
       expect((await change(of, { ...repeated, evidence: [removal()] })).status).toBe(200);
       await change(of, { facts: { ...repeated.facts, ageInDoubt: 'no' } });
-      expect([(await onFile(of)).facts.isChild, ...(await standing())]).toEqual(['no', false, undefined]);
+      expect([(await onFile(of)).facts.isChild, ...(await consentState())]).toEqual(['no', false, undefined]);
       await intake.clock.advance({ minutes: 1 });
       await agrees(of, 'person');
-      expect(await standing()).toEqual([true, 'yes']);
+      expect(await consentState()).toEqual([true, 'yes']);
     });
 
-    test('also where it was only a fact, until the removal is retracted', async () => {
+    test('a request is blocked even if the consent was recorded only as a fact, until the removal is retracted', async () => {
       const of = await registered();
       await change(of, { facts: { ...repeated.facts, ageInDoubt: 'yes' } });
       const { evidenceIds } = (await change(of, { evidence: [removal()] })).body;
@@ -271,8 +278,12 @@ describe('her own yes lets nobody ask the State of origin', () => {
     });
   });
 
-  test('while nobody knows her age', async () => {
-    const ageless = { facts: baselineFacts(), evidence: baselineEvidence(today()), persons: [{ role: 'principal' }] };
+  test("while the person's age is unknown", async () => {
+    const ageless = {
+      facts: baselineFacts({ shareWithOriginAuthorities: undefined }),
+      evidence: baselineEvidence(today()),
+      persons: [{ role: 'principal' }],
+    };
     const { body } = await intake.post('olga.officer', '/api/returns', ageless);
     const of = { caseRef: body.caseRef, personRef: body.persons[0].personRef };
     await agrees(of, 'person');
@@ -283,12 +294,18 @@ describe('her own yes lets nobody ask the State of origin', () => {
   });
 });
 
-test('a yes to CN-03 that is typed up after a change of country is none for the new one', async () => {
+test('consent to CN-03 that is entered after a change of destination does not cover the new country', async () => {
   const { caseRef, personRef } = await registered();
   const path = `/api/returns/${caseRef}`;
   const onFile = async () => (await intake.get('olga.officer', path)).body;
-  const after = async (word: object) => {
-    const { status } = await intake.post('olga.officer', `${path}/consents`, { personRef, code: 'CN-03', given: true, ...SIGNED, ...word });
+  const after = async (statement: object) => {
+    const { status } = await intake.post('olga.officer', `${path}/consents`, {
+      personRef,
+      code: 'CN-03',
+      given: true,
+      ...SIGNED,
+      ...statement,
+    });
     const { facts, consents } = await onFile();
     return [status, facts.shareWithOriginAuthorities, consents.find(({ code }: { code: string }) => code === 'CN-03')?.note];
   };
@@ -304,7 +321,7 @@ test('a yes to CN-03 that is typed up after a change of country is none for the 
   expect(await after({ ...stale, given: false })).toEqual([201, 'no', undefined]);
 });
 
-test('CN-03 is given for one State: that of another destination is asked only after a new yes', async () => {
+test('CN-03 covers one State, so a request to a new destination needs new consent', async () => {
   const of = await registered();
   const path = `/api/returns/${of.caseRef}`;
   const asked = { kinds: ['EV-20'], issuerRole: 'child-protection-authority' };
@@ -312,7 +329,7 @@ test('CN-03 is given for one State: that of another destination is asked only af
   const onFile = async () => (await intake.get('olga.officer', path)).body;
   await agrees();
   const { link } = await ask(of, asked);
-  // A case system sends all that it has, every time.
+  // A case system sends all of its data every time.
   const repeats = async (news: object) => {
     const facts = { destinationCountry: 'GH', destinationRegion: 'GH-AA', shareWithOriginAuthorities: 'yes', ...news };
     return (await intake.send('patch', 'olga.officer', path, { facts }, { revision: (await onFile()).revision })).status;
@@ -320,14 +337,14 @@ test('CN-03 is given for one State: that of another destination is asked only af
   expect([await repeats({}), await repeats({}), await repeats({ threatsReceived: 'yes' })]).toEqual([200, 422, 200]);
   await expect(ask(of, asked)).rejects.toThrow('/problems/origin-not-consented');
   expect((await onFile()).facts).not.toHaveProperty('shareWithOriginAuthorities');
-  // Whoever was asked with her consent can still tell of a danger.
+  // An issuer who was asked with the person's consent can still report a danger.
   expect((await show(link)).status).toBe(200);
   await agrees();
   expect([await repeats({}), (await onFile()).facts.shareWithOriginAuthorities]).toEqual([200, 'yes']);
   expect((await show((await ask(of, asked)).link)).status).toBe(200);
 });
 
-test('no authority in the country of origin is asked while SG-20 stands, whatever the person has agreed to', async () => {
+test('no authority in the country of origin is asked while asylum is unresolved (SG-20), regardless of consent', async () => {
   const of = await registered();
   const path = `/api/returns/${of.caseRef}`;
   const asked = { kinds: ['EV-20'], issuerRole: 'child-protection-authority' };
@@ -344,27 +361,27 @@ test('no authority in the country of origin is asked while SG-20 stands, whateve
   const refusal = { status: 409, type: '/problems/asylum-open' };
   expect((await intake.act('olga.officer', of, `evidence-requests/${requestId}/reminder`, {}, {})).body).toMatchObject(refusal);
   await expect(ask(of, asked)).rejects.toThrow(refusal.type);
-  // A partner is no authority, and a guardian is appointed here.
+  // A partner is not an authority, and a guardian is appointed in the host country.
   await ask(of, { ...asked, issuerRole: 'partner' });
   await ask(of, { ...asked, kinds: ['EV-19'] });
   expect(await shownWith({ asylumStatus: 'protected' })).toBe(200);
   expect(await shownWith({ returnBasis: 'forced' })).toBe(410);
   expect(await shownWith({ asylumStatus: 'refused-final' })).toBe(200);
-  // The review knows whether a paper bears that out.
+  // The review knows whether evidence supports that fact.
   const sql = 'SELECT return_id AS "returnId" FROM planned_return WHERE case_ref = $1';
   const { rows } = await intake.outside.query<{ returnId: string }>(sql, [of.caseRef]);
   await addReview(intake.projections, rows[0]!, { safeguards: safeguards({ open: [{ code: 'SG-20', effect: 'absolute-bar' }] }) });
   expect((await show(link)).status).toBe(410);
 });
 
-test('without a consent a partner is asked what protection there is, about nobody, and an authority here for a guardian', async () => {
+test('no consent is needed to ask a partner about protection in general, or a host-country authority for a guardian', async () => {
   const of = await registered();
   await ask(of, { kinds: ['EV-03'], issuerRole: 'partner', persons: [] });
   await ask(of, { kinds: ['EV-19'], issuerRole: 'child-protection-authority' });
   await expect(ask(of, { kinds: ['EV-03'], issuerRole: 'partner' })).rejects.toThrow('origin-not-consented');
 });
 
-test('a bar ends the links that partners have: nobody here knows which of them is the barred one’s', async () => {
+test('a bar ends all partner links on the case, because intake cannot tell which belongs to the barred partner', async () => {
   const [of, admitted] = [await registered(), await registered()];
   const ofPartner = { kinds: ['EV-03'], issuerRole: 'partner', persons: [] };
   const [partner, physician, elsewhere] = [await ask(of, ofPartner), await ask(of), await ask(admitted, ofPartner)];
@@ -373,8 +390,8 @@ test('a bar ends the links that partners have: nobody here knows which of them i
   await intake.outside.query(`UPDATE evidence_request SET asked_at = asked_at + interval '1 second' WHERE evidence_request_id = $1`, [
     since.requestId,
   ]);
-  await intake.partner.say(messageOf(BarsChanged, { caseRef: admitted.caseRef, organisations: [], at }));
-  await intake.partner.say(messageOf(BarsChanged, { caseRef: of.caseRef, organisations: ['ngo-harbour'], at }));
+  await intake.partner.publish(messageOf(BarsChanged, { caseRef: admitted.caseRef, organisations: [], at }));
+  await intake.partner.publish(messageOf(BarsChanged, { caseRef: of.caseRef, organisations: ['ngo-harbour'], at }));
   await until(async () => (await requests(of)).some(({ status }) => status === 'ended'));
   const { person: _nobody, ...unnamed } = signed(of);
   expect([(await fill(partner.link, unnamed)).status, (await letterOf(partner.requestId)).wanted]).toEqual([410, false]);
@@ -383,23 +400,23 @@ test('a bar ends the links that partners have: nobody here knows which of them i
   expect((await intake.outside.query(logged, [of.caseRef])).rows).toMatchObject([{ detail: { requestId: partner.requestId } }]);
 });
 
-test('so does a promise that ends because its partner is suspended or in a conflict of interest, and the officer sees why', async () => {
+test('partner links end when a suspension or a conflict of interest ends a confirmation, and the officer sees why', async () => {
   const ofPartner = { kinds: ['EV-03'], issuerRole: 'partner', persons: [] };
   const files = [];
   for (const why of [{}, { partnerOut: true }, { reason: 'conflict-of-interest' }]) {
     const of = await registered();
     await ask(of, ofPartner);
     const ended = withdrawalMessage(confirmationMessage(of.caseRef, ['2027-01-01', '2027-01-02']));
-    await intake.partner.say(Object.assign(ended, why, { at: intake.clock.now().toISOString() }));
-    const heard = 'SELECT FROM support_confirmation WHERE confirmation_id = $1';
-    await until(async () => (await intake.outside.query(heard, [ended.confirmationId])).rowCount === 1);
+    await intake.partner.publish(Object.assign(ended, why, { at: intake.clock.now().toISOString() }));
+    const confirmationQuery = 'SELECT FROM support_confirmation WHERE confirmation_id = $1';
+    await until(async () => (await intake.outside.query(confirmationQuery, [ended.confirmationId])).rowCount === 1);
     files.push(await requests(of));
   }
   const out = [{ status: 'ended', partnerOut: true }];
   expect(files).toMatchObject([[{ status: 'open', partnerOut: false }], out, out]);
 });
 
-test('after a hand-over a link names the authority that asked, and takes only what speaks against the return', async () => {
+test('after a transfer, a link names the requesting authority and accepts only an adverse finding', async () => {
   const of = await registered();
   const { requestId, link } = await ask(of);
   const sql = `SELECT json_array_length(pending_requests_and_invitees(return_id) -> 'requests') AS awaited FROM planned_return WHERE case_ref = $1`;
@@ -420,7 +437,7 @@ test('after a hand-over a link names the authority that asked, and takes only wh
   expect(await evidenceOf(of)).toMatchObject([{ outcome: 'adverse' }]);
 });
 
-test('a lawyer who is shown out loses the link to that case, and the officer sees why', async () => {
+test("revoking a lawyer's access ends the lawyer's link to that case, and the officer sees why", async () => {
   const [of, other] = [await registered(), await registered()];
   const ofLawyer = { kinds: ['EV-11'], issuerRole: 'lawyer' };
   const [lawyer, physician, elsewhere] = [await ask(of, ofLawyer), await ask(of), await ask(other, ofLawyer)];
@@ -433,7 +450,7 @@ test('a lawyer who is shown out loses the link to that case, and the officer see
   expect(await requests(of)).toMatchObject([{ shownOut: false }, { status: 'ended', shownOut: true }]);
 });
 
-test('a partner that is out may have been asked where it promised nothing: links end in all returns to its country', async () => {
+test('suspending a partner ends partner links on all returns to its country, even without a support confirmation', async () => {
   const ofPartner = { kinds: ['EV-03'], issuerRole: 'partner', persons: [] };
   const links = [];
   for (const destinationCountry of ['GE', 'AL']) {
@@ -444,16 +461,16 @@ test('a partner that is out may have been asked where it promised nothing: links
     expect((await intake.send('patch', 'olga.officer', path, { facts }, { revision })).body.errors).toBeUndefined();
     links.push((await ask(of, ofPartner)).link, (await ask(of)).link);
   }
-  await intake.partner.say(messageOf(PartnerOut, { country: 'GE', at: intake.clock.now().toISOString() }));
+  await intake.partner.publish(messageOf(PartnerOut, { country: 'GE', at: intake.clock.now().toISOString() }));
   const [ended = '', ...others] = links;
   await until(async () => (await show(ended)).status === 410);
   for (const link of others) expect((await show(link)).status).toBe(200);
 });
 
-test('a record names the partner that was asked or that is entered with it, and no other issuer names one', async () => {
+test('a record names the requested partner or the partner entered on the record; other issuers cannot name a partner', async () => {
   const [of, partnerId] = [await registered(), randomUUID()];
-  const paper = { kind: 'EV-24', outcome: 'favourable', basis: 'shown', issuerRole: 'partner', validFrom: today(), issuer: { partnerId } };
-  const enter = async (more: object) => (await intake.act('olga.officer', of, 'evidence', { ...paper, ...more })).body.errors;
+  const record = { kind: 'EV-24', outcome: 'favourable', basis: 'shown', issuerRole: 'partner', validFrom: today(), issuer: { partnerId } };
+  const enter = async (more: object) => (await intake.act('olga.officer', of, 'evidence', { ...record, ...more })).body.errors;
   const refusal = [{ pointer: expect.stringMatching(/partnerId$/), rule: 'evidence-partnerId' }];
   expect(await enter({ issuerRole: 'counsellor' })).toMatchObject(refusal);
   expect(await enter({ issuer: { partnerId: '11111111-1111-1111-1111-111111111111' } })).toMatchObject(refusal);
@@ -467,19 +484,19 @@ test('a record names the partner that was asked or that is entered with it, and 
     expect(await evidenceOf(of, kind)).toContainEqual(expect.objectContaining({ issuer_partner_id: partnerId }));
 });
 
-test('no link goes to a partner that has to keep away, nor to one of which nobody says', async () => {
+test('no link is sent to an excluded partner, or to a partner whose eligibility cannot be verified', async () => {
   const of = await registered();
   const asking = { ...ASK, kinds: ['EV-03'], issuerRole: 'partner', dueOn: today(5), partnerId: randomUUID() };
   const answers = [];
-  for (const said of [false, undefined, true]) {
-    intake.partner.neighbour.mayBeAsked = said;
+  for (const peerAnswer of [false, undefined, true]) {
+    intake.partner.neighbour.mayBeAsked = peerAnswer;
     answers.push((await intake.act('olga.officer', of, 'evidence-requests', asking, {})).body);
   }
   expect(answers).toMatchObject([{ errors: [{ pointer: '#/partnerId', rule: 'partner-out' }] }, { status: 503 }, {}]);
   expect(await requests(of)).toHaveLength(1);
 });
 
-test('a partner that is out without word of it gets no letter, reads and signs nothing, and the officer sees why', async () => {
+test('a partner excluded without a bar message gets no letter and cannot open or sign the form; the officer sees why', async () => {
   const asking = { kinds: ['EV-03'], issuerRole: 'partner', persons: [], partnerId: randomUUID() };
   const files = [await registered(), await registered(), await registered()] as const;
   const [unsent, unread, unsigned] = [await ask(files[0], asking), await ask(files[1], asking), await ask(files[2], asking)];
@@ -496,22 +513,22 @@ test('a partner that is out without word of it gets no letter, reads and signs n
   }
 });
 
-test('links end too with a no for a conflict of interest, of a partner that had promised nothing', async () => {
+test('links also end when a partner without a confirmation declines for a conflict of interest', async () => {
   const of = await registered();
   const { link } = await ask(of, { kinds: ['EV-03'], issuerRole: 'partner', persons: [] });
   const asked = { caseRef: of.caseRef, supportRequestId: randomUUID(), partnerId: randomUUID(), version: 1, revision: 1 };
-  const no = messageOf<SupportDeclined>(SupportDeclined, { ...asked, services: ['SV-23'], reason: 'conflict-of-interest' });
-  await intake.app.get(SupportService).declined([received(no)]);
+  const declined = messageOf<SupportDeclined>(SupportDeclined, { ...asked, services: ['SV-23'], reason: 'conflict-of-interest' });
+  await intake.app.get(SupportService).declined([received(declined)]);
   expect([(await show(link)).status, await requests(of)]).toMatchObject([410, [{ partnerOut: true }]]);
 });
 
-test('facts do not come along with a record: they would change without a revision read, and as nobody’s warning', async () => {
+test('rejects facts sent with an evidence record, because they would bypass the revision check and have no attributed source', async () => {
   const of = await registered();
   const { body } = await intake.act('olga.officer', of, 'evidence', { evidence: [], facts: { debtOutstanding: 'yes' } }, {});
   expect(body.errors).toMatchObject([{ pointer: '#/facts', rule: 'unknown-field' }]);
 });
 
-test('a travel plan of a day after the travel window is told to say until when it holds', async () => {
+test('a travel plan dated after the travel window must state until when it is valid', async () => {
   const of = await registered();
   const now = intake.clock.now();
   await intake.clock.advance({ days: 100 });
@@ -521,12 +538,12 @@ test('a travel plan of a day after the travel window is told to say until when i
   expect(body.errors).toMatchObject([{ pointer: '#/evidence/0/validUntil' }]);
 });
 
-test('nobody need be named: left out, or null as a form sends it', async () => {
+test('a request may omit persons, or send null as a form does', async () => {
   const of = await registered();
   for (const persons of [undefined, null]) await ask(of, { persons });
 });
 
-test('an answer is about who was on the return when it was asked: not about a child who joined, nor about somebody in her place', async () => {
+test('a submission covers the persons on the return at request time, not a child who joined later or a new principal', async () => {
   const of = await registered();
   const [first, second] = [await ask(of, { persons: undefined }), await ask(of, { persons: undefined })];
   const revise = async (revision: number, persons: object[]) =>
@@ -542,7 +559,7 @@ test('an answer is about who was on the return when it was asked: not about a ch
   expect(await evidenceOf(of)).toHaveLength(1);
 });
 
-test('a no about a mother and her child is about the child also where it was entered anew meanwhile', async () => {
+test('an adverse finding about a mother and child covers the child even if the child was re-entered meanwhile', async () => {
   const family = [{ role: 'principal' }, { role: 'accompanying', relation: 'child', ageBand: '0-11' }];
   const revise = async (revision: number): Promise<string> =>
     (await intake.send('patch', 'sara.senior', `/api/returns/${of.caseRef}`, { persons: family }, { revision })).body.persons[1].personRef;
@@ -554,7 +571,7 @@ test('a no about a mother and her child is about the child also where it was ent
   expect(await evidenceOf(of)).toMatchObject([{ persons: [of.personRef, child] }]);
 });
 
-test('a no that comes when somebody else is in her place counts, and its report is shown to the authority alone', async () => {
+test('an adverse finding counts after the principal was replaced, and only the authority sees its report', async () => {
   const of = await registered();
   const { link } = await ask(of);
   await intake.clock.advance({ minutes: 1 });
@@ -568,7 +585,7 @@ test('a no that comes when somebody else is in her place counts, and its report 
   const [report] = await seenBy('olga.officer');
   expect(await seenBy('rita.representative')).toEqual([]);
 
-  // Nor does the yes of the second open it to a monitor.
+  // The second principal's consent does not give a monitor access to the report about the first principal.
   const {
     persons: [second],
     evidence,
@@ -584,15 +601,16 @@ test('a no that comes when somebody else is in her place counts, and its report 
   };
   expect(await unredacted(evidence.find(({ outcome }: { outcome: string }) => outcome === 'adverse').evidenceId)).toBe(409);
 
-  // It is the same woman after all: the authority says so by putting the report behind a record of hers.
-  const hers = { kind: 'EV-17', outcome: 'adverse', basis: 'shown', issuerRole: 'physician', validFrom: today() };
-  const { evidenceIds } = (await intake.act('olga.officer', of, 'evidence', hers, {})).body;
+  // The new principal turns out to be the same person. The authority confirms this by attaching the report to one of the principal's
+  // records.
+  const ownRecord = { kind: 'EV-17', outcome: 'adverse', basis: 'shown', issuerRole: 'physician', validFrom: today() };
+  const { evidenceIds } = (await intake.act('olga.officer', of, 'evidence', ownRecord, {})).body;
   await intake.act('olga.officer', of, `files/${report?.fileId ?? ''}/attachments`, { cases: [{ caseRef: of.caseRef, evidenceIds }] }, {});
   expect(await seenBy('rita.representative')).toHaveLength(1);
   expect(await unredacted(evidenceIds[0])).toBe(201);
 });
 
-test('a link shows nothing of a return that was withdrawn: nobody could end its request any more', async () => {
+test('a link to a withdrawn return shows nothing, because its request can no longer be cancelled', async () => {
   const of = await registered();
   const { link } = await ask(of);
   const withdrawal = { by: 'authority', reasons: 'The return is not planned any more.' };
@@ -601,14 +619,14 @@ test('a link shows nothing of a return that was withdrawn: nobody could end its 
   expect([status, text.includes('4711')]).toEqual([410, false]);
 });
 
-test('after a change of destination a link brings no paper for the place, but a danger, and what holds anywhere', async () => {
+test('after a destination change, a link accepts only adverse evidence or evidence that does not depend on the place', async () => {
   const of = await registered();
   const [treatment, fitness] = [await ask(of, { kinds: ['EV-23'] }), await ask(of)];
   const asylum = await ask(of, { kinds: ['EV-09'], issuerRole: 'lawyer' });
   const facts = { destinationCountry: 'NG', destinationRegion: 'NG-LA' };
   expect((await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { facts }, { revision: 1 })).status).toBe(200);
   expect((await fill(treatment.link, signed(of))).status).toBe(410);
-  // It would show that the new country takes her claim over, as soon as somebody says so.
+  // The asylum record is rejected too. If a transfer of the asylum claim were stated later, this record would prove it for the new country.
   expect((await fill(asylum.link, signed(of))).status).toBe(410);
   const again = await intake.post('olga.officer', `/api/returns/${of.caseRef}/evidence-requests/${treatment.requestId}/reminder`, {});
   expect(again.body.type).toBe('/problems/request-outdated');
@@ -617,7 +635,7 @@ test('after a change of destination a link brings no paper for the place, but a 
   expect(await evidenceOf(of, 'EV-23')).toMatchObject([{ outcome: 'adverse' }]);
 });
 
-test('nor while the return leads nowhere: the paper would count for whatever place it gets next', async () => {
+test('a link rejects evidence about the place while no destination is set, because it would count for any destination', async () => {
   const of = await registered();
   const { link } = await ask(of, { kinds: ['EV-23'] });
   const facts = { destinationCountry: null, destinationRegion: null };
@@ -625,29 +643,29 @@ test('nor while the return leads nowhere: the paper would count for whatever pla
   expect((await fill(link, signed(of))).status).toBe(410);
 });
 
-test('a link brings no paper for an escort that is gone, or for a way that its issuer did not know', async () => {
+test('a link rejects evidence for an escort that was removed, or for a route that its issuer did not know', async () => {
   const of = await registered();
-  const says = async (facts: object) => {
+  const recordConsent = async (facts: object) => {
     const { revision } = (await intake.get('olga.officer', `/api/returns/${of.caseRef}`)).body;
     expect((await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { facts }, { revision })).status).toBe(200);
   };
   const answered = async ({ link }: { link: string }) => (await fill(link, signed(of))).status;
   const planned = { escortType: 'medical', nationalities: ['AL', 'RS'], transitCountries: ['ME'] };
-  await says(planned);
+  await recordConsent(planned);
   const opinion = await ask(of, { kinds: ['EV-35'], issuerRole: 'specialist' });
   const assessment = await ask(of, { kinds: ['EV-01'], issuerRole: 'assessor' });
   for (const change of [{ escortType: 'none' }, { escortType: null }, { transitCountries: ['RS'] }]) {
-    await says({ ...planned, ...change });
+    await recordConsent({ ...planned, ...change });
     expect(await answered(opinion)).toBe(410);
   }
   expect(await answered(assessment)).toBe(410);
-  await says({ escortType: 'none', transitCountries: ['MK'] });
+  await recordConsent({ escortType: 'none', transitCountries: ['MK'] });
   expect(await answered(assessment)).toBe(200);
-  await says(planned);
+  await recordConsent(planned);
   expect(await answered(opinion)).toBe(200);
 });
 
-test('a link brings no opinion in favour of days that it was not asked for, and still one against', async () => {
+test('a link rejects a favourable opinion after the travel dates change, but accepts an adverse opinion', async () => {
   const of = await registered();
   const travels = async (travelWindow: object | null, revision: number) =>
     expect((await intake.send('patch', 'olga.officer', `/api/returns/${of.caseRef}`, { travelWindow }, { revision })).status).toBe(200);
@@ -660,12 +678,12 @@ test('a link brings no opinion in favour of days that it was not asked for, and 
   expect([await answered(old), await answered(undated)]).toEqual([410, 410]);
   const reminded = await intake.act('olga.officer', of, `evidence-requests/${old.requestId}/reminder`, {}, {});
   expect(reminded.body.type).toBe('/problems/request-outdated');
-  const anew = await opinion();
+  const renewed = await opinion();
   await travels({ earliest: today(2), latest: today(27) }, 3);
-  expect([await answered(certificate), await answered(anew), await answered(old, 'adverse')]).toEqual([200, 200, 200]);
+  expect([await answered(certificate), await answered(renewed), await answered(old, 'adverse')]).toEqual([200, 200, 200]);
 });
 
-test('a link from before days, way and escort were sealed is held to its destination alone', () => {
+test('an older link that did not store dates, route and escort is checked against its destination only', () => {
   const asked = { email: '', persons: [], madeFor: { country: 'AL', region: null, transit: null } };
   const isOutdated = (destinationCountry: string) =>
     isForAnotherPlan(
@@ -677,10 +695,10 @@ test('a link from before days, way and escort were sealed is held to its destina
   expect(['AL', 'NG'].map(isOutdated)).toEqual([false, true]);
 });
 
-test('a physician’s no is not got rid of by another birth date', async () => {
+test("changing the birth date does not remove a physician's adverse finding", async () => {
   const of = await registered('Zoë');
   expect((await fill((await ask(of)).link, { ...signed(of), outcome: 'adverse' })).status).toBe(200);
-  const persons = [{ role: 'principal', identity: { names: [{ given: 'Zoë', family: 'ëoZ' }], birthDate: '2000-03-02' } }];
+  const persons = [{ role: 'principal', identity: { names: [{ given: 'Zoë', family: 'ëoZ' }], birthDate: '2000-11-24' } }];
   const revise = (body: object, revision: number) => intake.send('patch', 'sara.senior', `/api/returns/${of.caseRef}`, body, { revision });
   expect((await revise({ persons }, 2)).body.persons[0].personRef).not.toBe(of.personRef);
   expect((await revise({ facts: { travelFitness: 'fit' } }, 3)).body.errors).toMatchObject([{ rule: 'adverse-finding' }]);
@@ -717,18 +735,18 @@ test.each([
   ['lawyer', 'EV-11', ['register', 'independent']],
   ['counsellor', 'EV-13', ['independent']],
   ['prosecutor', 'EV-25', []],
-] as const)('a %s signs %s, and says what their profession must say', async (issuerRole, kind, own) => {
+] as const)('a %s signs %s, with the declarations that the profession requires', async (issuerRole, kind, own) => {
   const of = await registered();
   const { link, requestId } = await ask(of, { kinds: [kind], issuerRole });
   const { register: _, independent: __, ...bare } = signed(of);
-  const said = Object.fromEntries(own.map((field) => [field, signed(of)[field] ?? '']));
+  const peerAnswer = Object.fromEntries(own.map((field) => [field, signed(of)[field] ?? '']));
   if (own.length > 0) expect((await fill(link, bare)).status).toBe(422);
-  expect((await fill(link, { ...bare, ...said })).status).toBe(200);
+  expect((await fill(link, { ...bare, ...peerAnswer })).status).toBe(200);
   const signedByLink = (await evidenceOf(of, kind)).filter(({ basis }) => basis === 'issued');
   expect(signedByLink).toMatchObject([{ issuer_role: issuerRole, whose: issuerRole, channel: 'link', issuer_user: `link|${requestId}` }]);
 });
 
-test('of answers that come at once one counts, and only its file stays', async () => {
+test('only one of several concurrent submissions counts, and only its file is stored', async () => {
   const of = await registered();
   const { link } = await ask(of);
   const answers = await Promise.all(Array.from({ length: 6 }, (_, index) => fill(link, signed(of), pdf(`copy ${String(index)}`))));
@@ -743,16 +761,16 @@ test.each([
   ['withdrawal', { by: 'authority', reasons: 'The return is not planned any more.' }],
   ['closing', { reason: 'transferred', explanation: 'So the case came to its end.' }],
   ['evidence-requests/:id/reminder', {}],
-])('a link that ends while its file is on the way (%s) says so, and nothing stays', async (path, body) => {
+])('a link that ends during the upload (%s) reports that, and nothing is stored', async (path, body) => {
   const of = await registered();
   const { link, requestId } = await ask(of);
-  whileFileIsOnTheWay(() => intake.act('sara.senior', of, path.replace(':id', requestId), body));
+  duringUpload(() => intake.act('sara.senior', of, path.replace(':id', requestId), body));
   expect(await fill(link, signed(of), pdf('late'))).toMatchObject({ status: 410, text: (await show(link)).text });
   expect(await evidenceOf(of)).toEqual([]);
   expect((await intake.outside.query(`SELECT FROM stored_file WHERE state = 'receiving'`)).rowCount).toBe(0);
 });
 
-test('an infected file is called so; the answer counts without it, and nobody is reminded of it', async () => {
+test('an infected file is reported as infected; the reply is accepted without a file, and reminders are then refused', async () => {
   const of = await registered();
   const { link, requestId } = await ask(of);
   const clamd = await testClamd();
@@ -765,7 +783,7 @@ test('an infected file is called so; the answer counts without it, and nobody is
   expect(body).toMatchObject({ type: '/problems/request-over', status: 409, state: 'answered' });
 });
 
-test('a finding from two weeks ago is taken at once, one with last month in its date is not', async () => {
+test('accepts a two-week-old finding without date confirmation, but not a finding dated last month', async () => {
   const of = await registered();
   const { link } = await ask(of);
   expect((await fill(link, { ...signed(of), outcome: 'adverse', date: today(-28) })).status).toBe(422);
@@ -773,7 +791,7 @@ test('a finding from two weeks ago is taken at once, one with last month in its 
   expect(await evidenceOf(of)).toMatchObject([{ outcome: 'adverse' }]);
 });
 
-test('a finding with last year in its date is taken once its issuer has confirmed that very day', async () => {
+test('accepts a finding dated last year once its issuer has confirmed that exact date', async () => {
   const of = await registered();
   const { link } = await ask(of);
   const old = { ...signed(of), outcome: 'adverse', date: today(-365) };
@@ -785,7 +803,7 @@ test('a finding with last year in its date is taken once its issuer has confirme
   expect(await evidenceOf(of)).toMatchObject([{ outcome: 'adverse' }]);
 });
 
-test('what is missing or wrong is marked on the page, and nothing is recorded until it is right', async () => {
+test('marks missing or invalid fields on the page, and records nothing until they are corrected', async () => {
   const of = await registered();
   const { link } = await ask(of);
   const { independent: _, ...dependent } = signed(of);
@@ -816,7 +834,7 @@ test('what is missing or wrong is marked on the page, and nothing is recorded un
 });
 
 test.each([new Problem('scanner-unavailable', 503, 'It is down.'), new Error('no space left')])(
-  'a file that cannot be taken now (%p) keeps no finding away: the form stays filled in, to be sent without it',
+  'a file that cannot be stored (%p) does not block a finding: the form stays filled in, to be sent without it',
   async (failure) => {
     const of = await registered();
     const { link } = await ask(of);
@@ -830,7 +848,7 @@ test.each([new Problem('scanner-unavailable', 503, 'It is down.'), new Error('no
   },
 );
 
-test('after a hundred links the officer is told to ask anew', async () => {
+test('after a hundred links, the officer must create a new request', async () => {
   const of = await registered();
   const { requestId } = await ask(of);
   await intake.outside.query('UPDATE evidence_request SET link_number = 100 WHERE evidence_request_id = $1', [requestId]);
@@ -838,7 +856,7 @@ test('after a hundred links the officer is told to ask anew', async () => {
   expect(body.type).toBe('/problems/request-outdated');
 });
 
-test('forged, shortened, expired, replaced and ended links do nothing and say so', async () => {
+test('forged, truncated, expired, replaced and cancelled links record nothing and explain why', async () => {
   const of = await registered();
   const { link, requestId } = await ask(of);
   const forged = [
@@ -877,13 +895,13 @@ test('forged, shortened, expired, replaced and ended links do nothing and say so
   expect(await evidenceOf(of)).toHaveLength(0);
 });
 
-test('only who may issue a kind is asked for it, and only by the authority of the case', async () => {
+test("only a valid issuer of a kind can be asked for it, and only by the case's authority", async () => {
   const of = await registered();
   const asking = (body: object, user: 'olga.officer' | 'mona.monitor' | 'rita.representative' = 'olga.officer') =>
     intake.act(user, of, 'evidence-requests', { ...ASK, dueOn: today(5), ...body }, {});
   const rules = async (body: object): Promise<string[]> => (await asking(body)).body.errors.map(({ rule }: { rule: string }) => rule);
   expect(await rules({ kinds: ['EV-17'], issuerRole: 'lawyer' })).toEqual(['evidence-issuerRole']);
-  // A senior note is written in the own account; the person's own word is never asked by link.
+  // A senior note is written from the officer's own account. The person's own statement is never requested by link.
   for (const kind of ['EV-34', 'EV-12', 'EV-28']) expect((await asking({ kinds: [kind] })).status).toBe(422);
   for (const issuerRole of ['senior-officer', 'officer', 'person']) expect((await asking({ issuerRole })).status).toBe(422);
   expect(await rules({ dueOn: today(-1) })).toEqual(['due-day']);
@@ -895,7 +913,7 @@ test('only who may issue a kind is asked for it, and only by the authority of th
   expect((await intake.act('olga.officer', other, `evidence-requests/${requestId}/end`, {}, {})).status).toBe(404);
 });
 
-test('the link reaches the issuer alone: not whoever asks, not a repetition, not the database', async () => {
+test('only the issuer gets the link: it is not in the response, a repeated response or the database', async () => {
   const of = await registered();
   const body = { ...ASK, dueOn: today(5) };
   const first = await intake.act('olga.officer', of, 'evidence-requests', body, { key: 'ask-once' });
@@ -914,13 +932,13 @@ test('the link reaches the issuer alone: not whoever asks, not a repetition, not
   );
   expect(rows.filter(({ found }) => found)).toEqual([]);
 
-  // Once there is nothing to sign any more, an old letter is not sent either.
+  // Once there is nothing left to sign, a pending letter is no longer sent.
   const link = linkIn(letter);
   expect((await fill(link, signed(of))).status).toBe(200);
   expect(await letterOf(first.body.requestId)).toMatchObject({ wanted: false });
 });
 
-test('a link opens its case in the database for exactly as long as it works', async () => {
+test('a link grants database access to its case for exactly as long as it is valid', async () => {
   const of = await registered();
   const { requestId, link } = await ask(of);
   const seen = async (): Promise<number> => {
@@ -943,7 +961,7 @@ test('a link opens its case in the database for exactly as long as it works', as
   expect(await seen()).toBe(0);
 });
 
-test('ten thousand parts, a form that breaks off, one without an end or a boundary: refused, and nothing stays', async () => {
+test('rejects a form with ten thousand parts, a truncated form, and one without an end or a boundary, and stores nothing', async () => {
   const of = await registered();
   const { link } = await ask(of);
   const post = (type: string, body: string): Promise<Response> =>
@@ -960,15 +978,14 @@ test('ten thousand parts, a form that breaks off, one without an end or a bounda
   expect(await evidenceOf(of)).toHaveLength(0);
   expect((await intake.outside.query(`SELECT FROM stored_file WHERE state = 'receiving'`)).rowCount).toBe(0);
   expect((await post('application/json', '{}')).status).toBe(415);
-  // As a browser sends it where no file was chosen.
+  // This is what a browser sends if no file was chosen.
   const noFile = '--b\r\ncontent-disposition: form-data; name="file"; filename=""\r\ncontent-type: application/octet-stream\r\n\r\n\r\n';
   expect((await post(form, `${good.join('')}${noFile}--b--`)).status).toBe(200);
 });
 
-test('the page speaks nine languages, one of them from right to left, runs nothing and is light', async () => {
+test('the page is small, has no script and supports every language, one of them right-to-left', async () => {
   const of = await registered();
   const { link } = await ask(of);
-  expect(LANGUAGES).toHaveLength(9);
   for (const language of LANGUAGES) {
     const { text } = await show(`${link}?language=${language}`);
     expect(text).toContain(`<html lang="${language}" dir="${language === 'ar' ? 'rtl' : 'ltr'}">`);
@@ -976,10 +993,10 @@ test('the page speaks nine languages, one of them from right to left, runs nothi
     expect(text).not.toMatch(/<script|undefined|https?:/);
     expect(Buffer.byteLength(text)).toBeLessThan(10_000);
   }
-  expect((await show(`${link}?language=xx`)).status).toBe(422);
+  expect((await show(`${link}?language=xx`)).status).toBe(200);
 });
 
-test('a link that does nothing any more says so in the language of whoever follows it', async () => {
+test("a link that no longer works explains why in the reader's language", async () => {
   const of = await registered();
   const [used, revoked, expired] = [await ask(of), await ask(of), await ask(of)];
   expect((await fill(used.link, signed(of))).status).toBe(200);
@@ -989,7 +1006,7 @@ test('a link that does nothing any more says so in the language of whoever follo
   const links = { used: used.link, revoked: revoked.link, expired: expired.link, unknown: `${used.link}0` } as const;
   for (const language of LANGUAGES)
     for (const [why, link] of Object.entries(links)) {
-      const { text } = await show(link).set('accept-language', `de, ${language};q=0.5`);
+      const { text } = await show(link).set('accept-language', `it, ${language};q=0.5`);
       expect(text).toContain(`<html lang="${language}"`);
       expect(text).toContain(REQUEST_TEXTS[language][why as keyof typeof links].replaceAll("'", '&#39;'));
     }
@@ -1000,7 +1017,7 @@ test('a request whose letter the mail server refused is undelivered, until a new
   const file = await registered();
   const { requestId } = await ask(file);
   const { rows } = await intake.outside.query('SELECT letter_id FROM evidence_request WHERE evidence_request_id = $1', [requestId]);
-  await intake.notification.say(messageOf(EvidenceLetterUndelivered, { letterId: rows[0].letter_id, undelivered: true }));
+  await intake.notification.publish(messageOf(EvidenceLetterUndelivered, { letterId: rows[0].letter_id, undelivered: true }));
   await until(async () => (await requests(file))[0]?.['status'] === 'undelivered');
   await intake.act('olga.officer', file, `evidence-requests/${requestId}/reminder`, {}, {});
   expect(await requests(file)).toMatchObject([{ status: 'open', reminders: 1 }]);

@@ -2,8 +2,8 @@ import type { Readable } from 'node:stream';
 import { Injectable, Logger } from '@nestjs/common';
 import { dayOf } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { chooseLanguage, languageOfKnown } from '@safeguard/pages';
-import type { Asking, Language } from '@safeguard/pages';
+import { chooseLanguage, chooseLanguageForPerson } from '@safeguard/pages';
+import type { LanguageRequest, Language, Page } from '@safeguard/pages';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import { CaseActService } from '../../case/act/case-act.service.js';
@@ -12,7 +12,7 @@ import { EvidenceFileService } from '../evidence-file/evidence-file.service.js';
 import { ReceivedFiles } from '../evidence-file/received-files.service.js';
 import type { ReceivedFile } from '../evidence-file/received-files.service.js';
 import type { EvidenceInput } from '../../registration/evidence/read-evidence.js';
-import type { SealedRequest } from '../../vault/identity-vault/sealed-values.js';
+import type { EncryptedRequest } from '../../vault/identity-vault/encrypted-values.js';
 import type { Situation } from '../../registration/task-form/situation.js';
 import { TASK_PARTS } from '../../person/rules/task-rules.js';
 import { NO_PATCH } from '../../registration/revision/read-patch.js';
@@ -25,27 +25,22 @@ import { AskedPartnerService } from './asked-partner.service.js';
 import {
   currentSituation,
   findRequest,
-  noteAnswer,
-  obstacleToAsking,
-  obstacleToHearing,
-  requestBehind,
+  markAnswered,
+  blockerToAsking,
+  blockerToAdverseAnswer,
+  findRequestOfLink,
 } from './evidence-request.queries.js';
 import { readForm } from './posted-form.loader.js';
 import type { PostedForm } from './posted-form.loader.js';
 import { messagePage, requestPage } from './request-page.js';
 import type { AskedRecord, FieldMessage, FilledIn, PageMessage } from './request-page.js';
-import { isHandedOver, linkRefusal } from './request-status.js';
+import { wasTransferred, linkRefusal } from './request-status.js';
 import type { LinkedRequest } from './request-status.js';
-import { linked, SignedLinks } from './signed-links.service.js';
+import { linkCaller, SignedLinks } from './signed-links.service.js';
 
-export interface Page {
-  readonly status: number;
-  readonly html: string;
-}
-
-/** A link that works: who follows it, and what they were asked. */
+/** A valid link, with its caller and its request. */
 interface OpenLink {
-  readonly sealed: SealedRequest;
+  readonly sealed: EncryptedRequest;
   readonly link: LinkedRequest;
   readonly caller: Caller;
   readonly language: Language;
@@ -53,20 +48,23 @@ interface OpenLink {
   readonly caseRef: string;
   readonly situation: Situation;
 }
-type Taken = ReceivedFile & { readonly name: string };
-type Form = PostedForm<Taken>;
+type NamedUpload = ReceivedFile & { readonly name: string };
+type Form = PostedForm<NamedUpload>;
 
 const STATUS: Readonly<Record<PageMessage, number>> = { done: 200, used: 410, expired: 410, revoked: 410, unknown: 404, later: 503 };
 
 const CONFLICTS: readonly string[] = ['invalid-fields', 'senior-required', 'word-of-the-person'];
 
-class LinkOver extends Error {
+class LinkUnusable extends Error {
   constructor(readonly why: PageMessage) {
     super(`the link is over: ${why}`);
   }
 }
 
-/** The page behind a link: shows what is asked, and records the answer once (docs/concepts/evidence.md, basis `issued`). */
+/**
+ * Serves the page of an evidence link. Shows the request and records the issuer's submission once, with basis `issued`
+ * (docs/concepts/evidence.md).
+ */
 @Injectable()
 export class LinkedAnswerService {
   private readonly logger = new Logger(LinkedAnswerService.name);
@@ -83,34 +81,35 @@ export class LinkedAnswerService {
     private readonly clock: Clock,
   ) {}
 
-  /** Records no answer: mail programs and scanners follow links. */
-  show(token: string, reader: Asking): Promise<Page> {
-    return this.onPage(reader, async () => {
+  /** Shows the form and records nothing, because mail programs and scanners open links automatically. */
+  show(token: string, reader: LanguageRequest): Promise<Page> {
+    return this.withErrorPages(reader, async () => {
       const open = await this.open(token, reader);
       return { status: 200, html: requestPage(open.language, open.asked) };
     });
   }
 
-  /** Records what the issuer filled in and signed; a second time, late or forged it does nothing and says so. */
-  answer(token: string, body: Readable, contentType: string, reader: Asking): Promise<Page> {
-    return this.onPage(reader, async () => {
+  /** Records what the issuer filled in and signed. A repeated, late or forged submission records nothing, and the page explains why. */
+  answer(token: string, body: Readable, contentType: string, reader: LanguageRequest): Promise<Page> {
+    return this.withErrorPages(reader, async () => {
       const open = await this.open(token, reader);
       const form = await readForm(body, contentType, async (content, name) => ({
         ...(await this.received.receive(open.caller, open.caseRef, content)),
         name,
       }));
       const file = form.file !== undefined && 'taken' in form.file ? form.file.taken : undefined;
-      let isKept = false;
+      let isStored = false;
       try {
         const read = this.read(form, open);
         if ('mistakes' in read) return { status: 422, html: requestPage(open.language, open.asked, read) };
-        isKept = await this.record(open, read, file).catch(async (error: unknown) => {
-          // Of answers that come at once, one closes the case to the others: they are told why.
-          const authority = await this.authorityBehind(open.link);
-          // Handed over while the form was on its way: sent again, a danger is heard.
-          throw authority === open.caller.organisation ? error : new LinkOver('later');
+        isStored = await this.record(open, read, file).catch(async (error: unknown) => {
+          // Checks the link again, so that the sender is told why the submission failed. The first of several concurrent submissions ends
+          // the link's access to the case.
+          const authority = await this.requireLinkAuthority(open.link);
+          // If the case was transferred during the upload, asks the issuer to retry. An adverse finding is accepted when it is sent again.
+          throw authority === open.caller.organisation ? error : new LinkUnusable('later');
         });
-        return said(open.language, 'done');
+        return messageResponse(open.language, 'done');
       } catch (error) {
         if (open.asked.task === undefined || !(error instanceof Problem) || !CONFLICTS.includes(error.slug)) throw error;
         return {
@@ -118,47 +117,47 @@ export class LinkedAnswerService {
           html: requestPage(open.language, open.asked, { values: form.fields, mistakes: new Map(), isConflict: true }),
         };
       } finally {
-        if (file !== undefined && !isKept) await this.received.discard(open.caller, file.fileId);
+        if (file !== undefined && !isStored) await this.received.discard(open.caller, file.fileId);
       }
     });
   }
 
-  /** Refusals as a page in the language of whoever reads it; what is not theirs to mend is for later. */
-  private async onPage(reader: Asking, work: () => Promise<Page>): Promise<Page> {
+  /** Renders refusals as a page in the reader's language. For an error that the reader cannot fix, the page says to try later. */
+  private async withErrorPages(reader: LanguageRequest, work: () => Promise<Page>): Promise<Page> {
     try {
       return await work();
     } catch (error) {
-      if (error instanceof LinkOver) return said(chooseLanguage(reader), error.why);
+      if (error instanceof LinkUnusable) return messageResponse(chooseLanguage(reader), error.why);
       if (!(error instanceof Problem)) throw error;
-      if (error.slug === 'case-ended' || error.slug === 'not-found') return said(chooseLanguage(reader), 'revoked');
-      if (error.status >= 500) return said(chooseLanguage(reader), 'later');
+      if (error.slug === 'case-ended' || error.slug === 'not-found') return messageResponse(chooseLanguage(reader), 'revoked');
+      if (error.status >= 500) return messageResponse(chooseLanguage(reader), 'later');
       throw error;
     }
   }
 
-  private async open(token: string, reader: Asking): Promise<OpenLink> {
+  private async open(token: string, reader: LanguageRequest): Promise<OpenLink> {
     const link = this.links.read(token);
-    if (link === undefined) throw new LinkOver('unknown');
-    const authority = await this.authorityBehind(link);
-    if (await this.partner.endIfOut(link, authority)) throw new LinkOver('revoked');
-    return this.transactions.run(linked(link, authority), async (tx) => {
+    if (link === undefined) throw new LinkUnusable('unknown');
+    const authority = await this.requireLinkAuthority(link);
+    if (await this.partner.endIfExcluded(link, authority)) throw new LinkUnusable('revoked');
+    return this.transactions.run(linkCaller(link, authority), async (tx) => {
       const request = await findRequest(tx, link.requestId);
-      if (request === undefined || request.isCaseOver) throw new LinkOver('revoked');
+      if (request === undefined || request.isCaseOver) throw new LinkUnusable('revoked');
       const now = this.clock.now();
-      const caller = linked(link, authority, request.issuerRole);
+      const caller = linkCaller(link, authority, request.issuerRole);
       const vault = (await this.vaults.open(tx, [request.returnId])).get(request.returnId);
-      if (vault === undefined) throw new LinkOver('revoked');
+      if (vault === undefined) throw new LinkUnusable('revoked');
       await recordAudit(
         tx,
         { action: 'return.ask-evidence', caller, subject: request.caseRef, detail: { act: 'open-link', ...link } },
         now,
       );
       const { kinds, issuerRole, linkExpiresAt: expiresAt, caseRef } = request;
-      const sealed = vault.open(`request:${link.requestId}`, request.sealed);
+      const sealed = vault.decrypt(`request:${link.requestId}`, request.sealed);
       const persons = await this.namesOf(sealed);
-      const isWithheld = (await obstacleToAsking(tx, request, persons)) !== null;
-      if (isWithheld && (await obstacleToHearing(tx, request, persons)) !== null) throw new LinkOver('revoked');
-      const by = { authority: request.askingAuthority, isAdverseOnly: isWithheld || isHandedOver(request), isWithheld };
+      const isWithheld = (await blockerToAsking(tx, request, persons)) !== null;
+      if (isWithheld && (await blockerToAdverseAnswer(tx, request, persons)) !== null) throw new LinkUnusable('revoked');
+      const by = { authority: request.askingAuthority, isAdverseOnly: isWithheld || wasTransferred(request), isWithheld };
       const situation = await currentSituation(tx, request.returnId);
       const task = by.isAdverseOnly ? undefined : taskOf(sealed, kinds, situation);
       const asked = {
@@ -171,25 +170,25 @@ export class LinkedAnswerService {
         expiresAt,
         today: dayOf(now),
       };
-      const language = languageOfKnown(reader, [request.language]);
+      const language = chooseLanguageForPerson(reader, [request.language]);
       return { link, caller, language, asked, caseRef, sealed, situation };
     });
   }
 
-  /** Whom the issuer is asked about; who was erased since is not named any more, and alone no reason to ask. */
-  private async namesOf({ persons }: SealedRequest): Promise<SealedRequest['persons']> {
+  /** Returns the persons whom the issuer is asked about, omitting any who were erased since. If all were erased, the link is revoked. */
+  private async namesOf({ persons }: EncryptedRequest): Promise<EncryptedRequest['persons']> {
     const own = await this.vaults.ofPersons(persons.map(({ personRef }) => personRef));
-    const known = persons.filter(({ personRef }) => own.knows(personRef));
-    if (known.length === 0 && persons.length > 0) throw new LinkOver('revoked');
-    return known.map(({ personRef, label }) => ({ personRef, label: own.open(`label:${personRef}`, Buffer.from(label, 'base64')) }));
+    const known = persons.filter(({ personRef }) => own.hasKeyOf(personRef));
+    if (known.length === 0 && persons.length > 0) throw new LinkUnusable('revoked');
+    return known.map(({ personRef, label }) => ({ personRef, label: own.decrypt(`label:${personRef}`, Buffer.from(label, 'base64')) }));
   }
 
-  /** Whose case a link opens, for as long as it does; the database opens it no longer either. */
-  private async authorityBehind(link: LinkedRequest): Promise<string> {
-    const request = await this.transactions.run(linked(link, ''), (tx) => requestBehind(tx, link.requestId));
-    if (request === undefined) throw new LinkOver('unknown');
+  /** Returns the authority of the link's case, and throws if the link is no longer valid. The database then denies access too. */
+  private async requireLinkAuthority(link: LinkedRequest): Promise<string> {
+    const request = await this.transactions.run(linkCaller(link, ''), (tx) => findRequestOfLink(tx, link.requestId));
+    if (request === undefined) throw new LinkUnusable('unknown');
     const refusal = linkRefusal(request, link.linkNumber, this.clock.now());
-    if (refusal !== null) throw new LinkOver(refusal);
+    if (refusal !== null) throw new LinkUnusable(refusal);
     return request.authority;
   }
 
@@ -201,7 +200,10 @@ export class LinkedAnswerService {
     return { ...filled, mistakes: new Map([...filled.mistakes, ['file', this.fileMistake(form.file.refused)]]) };
   }
 
-  /** A finding must not wait for a scanner or a store: where the fault is ours, it is sent without its file. */
+  /**
+   * Maps an upload error to a form message. After a server-side fault, the issuer is asked to submit without the file, because a finding
+   * must not wait for the scanner or the store.
+   */
   private fileMistake(error: unknown): FieldMessage {
     if (!(error instanceof Problem) || error.status >= 500) {
       this.logger.error({ err: error }, 'a file cannot be taken: its issuer is asked to answer without it');
@@ -212,35 +214,38 @@ export class LinkedAnswerService {
     return rules.some(({ rule }) => rule === 'file-infected') ? 'infectedFile' : 'wrongFile';
   }
 
-  /** One transaction under the lock of the case: of two answers at once the second finds the link used. Says whether the file is kept. */
+  /**
+   * Records the submission in one transaction under the case lock, so the second of two concurrent submissions finds the link used. Returns
+   * whether the file was stored.
+   */
   private async record(
     { link, caller, caseRef, sealed, asked }: OpenLink,
     { evidence: answered, change }: LinkedAnswer,
-    file: Taken | undefined,
+    file: NamedUpload | undefined,
   ): Promise<boolean> {
     const { fileId } = await this.cases.perform<{ readonly fileId: string | null }>(
       caller,
       { caseRef, right: 'return.evidence' },
-      async (tx, standing, now) => {
+      async (tx, snapshot, now) => {
         const request = await findRequest(tx, link.requestId);
-        if (request?.authority !== caller.organisation) throw new LinkOver('revoked');
+        if (request?.authority !== caller.organisation) throw new LinkUnusable('revoked');
         const refusal = linkRefusal(request, link.linkNumber, now);
-        if (refusal !== null) throw new LinkOver(refusal);
+        if (refusal !== null) throw new LinkUnusable(refusal);
         const isFavourable = change !== undefined || answered.some(({ outcome }) => outcome !== 'adverse');
-        if (isFavourable && (asked.isAdverseOnly || (await obstacleToAsking(tx, request, asked.persons)) !== null))
-          throw new LinkOver('revoked');
-        const travelling = await this.cases.travellers(tx, standing);
-        const situation = await currentSituation(tx, standing.returnId);
-        if (isForAnotherPlan(answered, sealed, situation.facts, situation.travelWindow)) throw new LinkOver('revoked');
-        const evidence = answered.map((each) => aboutWhoWasAsked(each, sealed.onFile ?? [], travelling));
+        if (isFavourable && (asked.isAdverseOnly || (await blockerToAsking(tx, request, asked.persons)) !== null))
+          throw new LinkUnusable('revoked');
+        const travelling = await this.cases.travellers(tx, snapshot);
+        const situation = await currentSituation(tx, snapshot.returnId);
+        if (isForAnotherPlan(answered, sealed, situation.facts, situation.travelWindow)) throw new LinkUnusable('revoked');
+        const evidence = answered.map((each) => limitToAskedPersons(each, sealed.onFile ?? [], travelling));
         const patch = { ...NO_PATCH, ...change?.(situation), evidence, act: { channel: 'link' } } as const;
-        // As a revision, the issuer's answers count as the issuer's own statements, which the authority cannot simply remove.
+        // Records task answers as a revision, so that they count as the issuer's own statements, which the authority cannot simply remove.
         const kind = change === undefined ? 'add-evidence' : 'revise';
-        const revised = await this.revisions.change(tx, caller, standing, { right: 'return.evidence', kind }, patch, now);
+        const revised = await this.revisions.change(tx, caller, snapshot, { right: 'return.evidence', kind }, patch, now);
         const { evidenceIds } = revised.result;
-        await noteAnswer(tx, link.requestId, evidenceIds, now);
+        await markAnswered(tx, link.requestId, evidenceIds, now);
         const by = { ...caller, whose: caller.actsAs ?? 'nobody', channel: 'link' };
-        const kept = file === undefined ? null : await this.files.file(tx, by, standing, file, evidenceIds, file.name);
+        const kept = file === undefined ? null : await this.files.file(tx, by, snapshot, file, evidenceIds, file.name);
         return { ...revised, result: { fileId: kept } };
       },
     );
@@ -248,12 +253,16 @@ export class LinkedAnswerService {
   }
 }
 
-/** The questions apply only to the plan and the people that the link was sent for. Otherwise the page takes a plain finding. */
-function taskOf(sealed: SealedRequest, kinds: AskedRecord['kinds'], situation: Situation): AskedRecord['task'] {
+/**
+ * Returns the task's questions only if the plan and the people are unchanged since the link was sent. Otherwise the page asks for a plain
+ * finding.
+ */
+function taskOf(sealed: EncryptedRequest, kinds: AskedRecord['kinds'], situation: Situation): AskedRecord['task'] {
   const part = TASK_PARTS.get(sealed.part ?? '');
-  const hoped = kinds.map((kind) => ({ kind, outcome: 'favourable' }));
+  const favourableRecords = kinds.map((kind) => ({ kind, outcome: 'favourable' }));
   const isOfSamePeople = situation.persons.every(({ personRef }) => sealed.onFile?.includes(personRef));
-  if (part === undefined || !isOfSamePeople || isForAnotherPlan(hoped, sealed, situation.facts, situation.travelWindow)) return undefined;
+  if (part === undefined || !isOfSamePeople || isForAnotherPlan(favourableRecords, sealed, situation.facts, situation.travelWindow))
+    return undefined;
   return linkedTask(
     part,
     situation,
@@ -261,18 +270,23 @@ function taskOf(sealed: SealedRequest, kinds: AskedRecord['kinds'], situation: S
   );
 }
 
-/** The issuer speaks of those who were on the return when it was asked, not of who came since. A danger counts for whoever travels. */
-function aboutWhoWasAsked(record: EvidenceInput, onFile: readonly string[], travelling: readonly string[]): EvidenceInput {
+/**
+ * Limits the record to the persons who were on the return at the time of the request. An adverse finding applies to the current travellers.
+ */
+function limitToAskedPersons(record: EvidenceInput, onFile: readonly string[], travelling: readonly string[]): EvidenceInput {
   const { persons = [], ...ofEverybody } = record;
   if (persons.length === 0 && (onFile.length === 0 || travelling.every((personRef) => onFile.includes(personRef)))) return record;
   const asked = persons.length === 0 ? onFile : persons;
   const still = asked.filter((personRef) => travelling.includes(personRef));
-  // Whoever came since may be the one who is gone, with another birth date.
+  // An adverse finding extends to persons added since the request, because one may be a removed person re-entered with another birth date.
   const isPassedOn = record.outcome === 'adverse' && still.length < asked.length;
   const since = isPassedOn ? travelling.filter((personRef) => !onFile.includes(personRef) && !still.includes(personRef)) : [];
   if (still.length > 0) return { ...record, persons: [...still, ...since] };
   if (record.outcome === 'adverse') return ofEverybody;
-  throw new LinkOver('revoked');
+  throw new LinkUnusable('revoked');
 }
 
-const said = (language: Language, message: PageMessage): Page => ({ status: STATUS[message], html: messagePage(language, message) });
+const messageResponse = (language: Language, message: PageMessage): Page => ({
+  status: STATUS[message],
+  html: messagePage(language, message),
+});

@@ -14,18 +14,21 @@ import type { PartRule } from '../../person/rules/task-rules.js';
 export interface LinkedTask {
   readonly part: PartRule;
   readonly questions: readonly Question[];
-  /** Otherwise the outcome of each record follows from the answers. */
+  /** Whether the issuer chooses the outcome. Otherwise, the outcome of each record follows from the answers. */
   readonly asksOutcome: boolean;
 }
 
 export type AnswerField = `answer.${string}`;
 type Posted = ReadonlyMap<string, readonly string[]>;
 
-/** For a checklist, the field that says what holds for the items that are not ticked. */
+/** Returns a question's form field. For a checklist, this field holds the answer for the items that are not ticked. */
 export const fieldOf = ({ id, personRef }: Question): AnswerField => `answer.${id}${personRef === null ? '' : `.${personRef}`}`;
 export const ticksOf = (question: Question): AnswerField => `${fieldOf(question)}.ticked`;
 
-/** `named` are the persons whom the issuer was asked about. The page has no script, so it takes choices and checklists only. */
+/**
+ * Builds the task that a link shows. `named` lists the persons whom the issuer was asked about. The page has no script, so it includes only
+ * choice and checklist questions.
+ */
 export function linkedTask(part: PartRule, situation: Situation, named: readonly string[]): LinkedTask {
   const isNamed = (personRef: string | null): boolean => personRef === null || situation.persons.length < 2 || named.includes(personRef);
   const questions = questionsOf(part, situation).filter(
@@ -55,7 +58,7 @@ export function readLinkedAnswers({ questions }: LinkedTask, posted: Posted): An
   };
 }
 
-/** The records that the answers support, of the kinds and about the persons that were asked for. */
+/** Returns the evidence records derived from the answers, limited to the requested kinds and persons. */
 export function linkedFindings(
   { part }: LinkedTask,
   answered: { readonly situation: Situation; readonly answers: Answers; readonly outcome: EvidenceOutcome | undefined },
@@ -68,8 +71,8 @@ export function linkedFindings(
 }
 
 /**
- * The answers as a change of the case. The issuer does not see the case, so "none of these" removes no risk that somebody else
- * has stated, and "not known" removes no warning.
+ * Converts the answers to a change of the case. The issuer does not see the case. "None of these" therefore removes no risk that another
+ * user stated, and "not known" removes no reported risk indicator.
  */
 export function linkedChange(
   { questions }: LinkedTask,
@@ -78,7 +81,7 @@ export function linkedChange(
   situation: Situation,
 ): Pick<ReturnPatch, 'facts' | 'unknown' | 'asked' | 'persons'> {
   const risks: readonly string[] = questions.flatMap(({ type, facts }) => (type === 'checklist' ? facts : []));
-  const heard = (said: Values, personRef?: string): Values => {
+  const withoutRemovals = (given: Values, personRef?: string): Values => {
     const known = valuesOf(
       situation,
       situation.persons.find((person) => person.personRef === personRef),
@@ -87,10 +90,12 @@ export function linkedChange(
       risks.includes(name)
         ? known[name] === 'yes' && value !== 'yes'
         : value === 'unknown' && WARNINGS.get(name)?.includes(known[name] as string) === true;
-    return Object.fromEntries(Object.entries(said).filter(([name, value]) => !removes(name, value)));
+    return Object.fromEntries(Object.entries(given).filter(([name, value]) => !removes(name, value)));
   };
-  const own = Object.fromEntries(Object.entries(answers.persons).map(([personRef, said]) => [personRef, heard(said, personRef)]));
-  const { facts, asked, persons } = revisionFields({ facts: { ...implied, ...heard(answers.facts) }, persons: own }, situation);
+  const own = Object.fromEntries(
+    Object.entries(answers.persons).map(([personRef, given]) => [personRef, withoutRemovals(given, personRef)]),
+  );
+  const { facts, asked, persons } = revisionFields({ facts: { ...implied, ...withoutRemovals(answers.facts) }, persons: own }, situation);
   return {
     facts: Object.fromEntries(Object.entries(facts).filter(([, value]) => value !== 'unknown')) as Facts,
     unknown: Object.keys(facts).filter((name) => facts[name] === 'unknown') as FactName[],

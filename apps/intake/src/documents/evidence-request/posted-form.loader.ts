@@ -5,14 +5,14 @@ import { Busboy } from '@fastify/busboy';
 import type { BusboyFileStream, BusboyInstance } from '@fastify/busboy';
 import { Problem } from '@safeguard/platform';
 
-/** A page of ours sends a dozen short fields and one file. */
+/** Our own page sends about a dozen short fields and one file. */
 const LIMITS = { fields: 40, fieldSize: 2_000, files: 1, parts: 42, headerPairs: 20, headerSize: 4_096 };
 
 export interface PostedForm<File> {
   readonly fields: ReadonlyMap<string, readonly string[]>;
-  /** What became of its file; undefined where none was chosen. */
+  /** The outcome of the file upload, or undefined if no file was chosen. */
   readonly file: { readonly taken: File } | { readonly refused: unknown } | undefined;
-  /** More parts or longer ones than our page sends: nothing of it is to be believed. */
+  /** The form has more or longer parts than our page sends, so none of it can be trusted. */
   readonly isExcessive: boolean;
 }
 
@@ -21,7 +21,7 @@ type Take<File> = (content: AsyncIterable<Uint8Array>, name: string) => Promise<
 const unreadable = (cause: unknown): Problem =>
   cause instanceof Problem ? cause : Object.assign(new Problem('unreadable-body', 400, 'The form cannot be read.'), { cause });
 
-/** One file on its way out of a form. What `take` leaves unread is read to its end, or the form would never end. */
+/** Streams one file out of a form. Anything that `take` leaves unread is drained, or the form would never finish. */
 class FilePart<File> {
   readonly outcome: Promise<PostedForm<File>['file']>;
   private readonly content = new PassThrough();
@@ -53,7 +53,7 @@ function parserOf(contentType: string): BusboyInstance {
   }
 }
 
-/** Reads `multipart/form-data` as it comes; its file goes to `take` piece by piece. `unreadable-body` 400, `too-large` 413. */
+/** Streams `multipart/form-data` and passes its file to `take` piece by piece. Throws `unreadable-body` (400) or `too-large` (413). */
 export async function readForm<File>(body: Readable, contentType: string, take: Take<File>): Promise<PostedForm<File>> {
   const parser = parserOf(contentType);
   const fields = new Map<string, string[]>();
@@ -68,7 +68,7 @@ export async function readForm<File>(body: Readable, contentType: string, take: 
   });
   parser.on('partsLimit', exceed).on('fieldsLimit', exceed).on('filesLimit', exceed);
   parser.on('file', (_field, part, name) => {
-    // No file chosen: browsers send a part without name and content.
+    // If no file was chosen, browsers send a part without a name or content.
     if (name === '' || (name as string | undefined) === undefined) part.on('error', () => undefined).resume();
     else files.push(new FilePart(part, name, take));
   });
@@ -76,7 +76,7 @@ export async function readForm<File>(body: Readable, contentType: string, take: 
     await new Promise<void>((resolve, reject) => {
       parser.on('finish', resolve);
       parser.on('error', reject);
-      finished(body).catch(reject); // also where it broke off before now
+      finished(body).catch(reject); // This also rejects if the stream was aborted earlier.
       body.pipe(parser);
     });
   } catch (error) {

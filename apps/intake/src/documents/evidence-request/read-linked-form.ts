@@ -9,13 +9,15 @@ import type { AskedRecord, FieldMessage, FilledIn, PageField } from './request-p
 
 type Posted = FilledIn['values'];
 
-/** What an issuer sent: the records, and for a task the facts that it establishes, given how the case stands. */
+/**
+ * An issuer's submission. It holds the records and, for a task, a function that returns the established facts for the case's current state.
+ */
 export interface LinkedAnswer extends Pick<ReturnPatch, 'evidence'> {
   readonly change?: (situation: Situation) => ReturnType<typeof linkedChange>;
 }
 
 interface Read extends Pick<LinkedAnswer, 'change'> {
-  /** The form with what follows from its answers. */
+  /** The form's values, plus those derived from its answers. */
   readonly values: Posted;
   readonly records: readonly object[];
   readonly missing: readonly PageField[];
@@ -39,7 +41,7 @@ function readFindings(posted: Posted, asked: AskedRecord, situation: Situation, 
   };
 }
 
-/** The answer in a posted form, or the form with what is to be corrected. */
+/** Parses a posted form. Returns the issuer's submission, or the form with its errors. */
 export function readLinkedForm(
   posted: Posted,
   asked: AskedRecord,

@@ -1,19 +1,21 @@
 import { dayOf } from '@safeguard/contracts';
 import type { LinkedKind, LinkedRole } from '@safeguard/contracts';
-import { framed, html, STYLE_WITHIN } from '@safeguard/pages';
+import { renderPage, html, INLINE_STYLE } from '@safeguard/pages';
 import type { Html, Language } from '@safeguard/pages';
 import { isRegistered, mustBeIndependent } from './linked-kind.js';
 import type { AnswerField, LinkedTask } from './linked-task.js';
 import { REQUEST_TEXTS } from './request-texts.js';
 import { taskQuestions } from './task-questions-page.js';
-import type { RequestTexts } from './texts/request-texts.js';
-import { TASK_TEXTS } from './texts/task-texts.js';
+import type { RequestTexts } from './request-texts.js';
 
-/** What the issuer must know, and nothing else: who asks, for what, until when, and whom by a name that only the two of them know. */
+/**
+ * Only what the issuer must know: who asks, for what and until when. Persons appear under a label that only the requester and the issuer
+ * know.
+ */
 export interface AskedRecord {
   readonly authority: string;
   readonly isAdverseOnly: boolean;
-  /** The consent to asking has fallen: the page says no more than the letter did, so neither kinds nor persons. */
+  /** Consent to the request has lapsed. The page then reveals no more than the letter did, so it shows neither kinds nor persons. */
   readonly isWithheld: boolean;
   readonly reference: string;
   readonly kinds: readonly LinkedKind[];
@@ -21,11 +23,11 @@ export interface AskedRecord {
   readonly persons: readonly { readonly personRef: string; readonly label: string }[];
   readonly expiresAt: Date;
   readonly today: string;
-  /** Set where the link carries the questions of a task. */
+  /** Set if the link includes the questions of a task. */
   readonly task?: LinkedTask;
 }
 
-/** Texts that say how it ended, or why nothing was done. */
+/** The messages that confirm a submission, or explain why nothing was recorded. */
 export type PageMessage = 'done' | 'used' | 'expired' | 'revoked' | 'unknown' | 'later';
 export type FieldMessage = 'missing' | 'wrongDate' | 'oldDate' | 'wrongFile' | 'largeFile' | 'infectedFile' | 'withoutFile';
 export type PageField =
@@ -46,18 +48,18 @@ export interface FilledIn {
   readonly values: ReadonlyMap<string, readonly string[]>;
   readonly mistakes: ReadonlyMap<PageField, FieldMessage>;
   readonly dateToConfirm?: string | undefined;
-  /** The case refused the answers. The page does not say why, because that would disclose the case. */
+  /** The answers conflict with the case and were rejected. The page does not say why, because that would disclose case data. */
   readonly isConflict?: boolean;
 }
-const NOTHING: FilledIn = { values: new Map(), mistakes: new Map() };
+const EMPTY_FORM: FilledIn = { values: new Map(), mistakes: new Map() };
 
 export const messagePage = (language: Language, message: PageMessage): string =>
-  framed(
-    { language, title: REQUEST_TEXTS[language].title, head: STYLE_WITHIN, again: {} },
+  renderPage(
+    { language, title: REQUEST_TEXTS[language].title, head: INLINE_STYLE, again: {} },
     html`<p role="status">${REQUEST_TEXTS[language][message]}</p>`,
   );
 
-/** The inputs of the form, filled in as they were sent, with what is wrong beside them. */
+/** Renders the form's inputs with their submitted values and error messages. */
 class Inputs {
   constructor(
     private readonly texts: RequestTexts,
@@ -72,7 +74,7 @@ class Inputs {
   dateConfirmation(): Html | undefined {
     const { dateToConfirm: date } = this.filled;
     if (date === undefined) return undefined;
-    // Not required: whoever corrects the date leaves it empty.
+    // The box is optional, because an issuer who corrects the date leaves it empty.
     const box = this.choice('checkbox', 'confirmedDate', date, this.texts.dateIsRight, false, false);
     return html`${this.mistake('confirmedDate')} ${box}`;
   }
@@ -132,16 +134,16 @@ function signatureOf(texts: RequestTexts, inputs: Inputs, role: LinkedRole): Htm
   </fieldset>`;
 }
 
-/** A sentence with what stands for `{name}` in it. */
+/** Replaces the placeholder `{{name}}` in a sentence with the given HTML. */
 function withPart(sentence: string, name: string, part: Html): Html {
-  const [before, after] = sentence.split(`{${name}}`, 2);
+  const [before, after] = sentence.split(`{{${name}}}`, 2);
   return html`${before}${part}${after}`;
 }
 
-/** A form without script: it works on any phone, and what it asks stands in the language of whoever fills it in. */
+/** Renders the form in the issuer's language. It has no script, so it works on any phone. */
 export function requestPage(language: Language, asked: AskedRecord, filled?: FilledIn): string {
   const texts = REQUEST_TEXTS[language];
-  const inputs = new Inputs(texts, filled ?? NOTHING);
+  const inputs = new Inputs(texts, filled ?? EMPTY_FORM);
   const until = dayOf(asked.expiresAt);
   const authority = html`<b><bdi>${asked.authority}</bdi></b>`;
   const records = html`<h2>${texts.records}</h2>
@@ -154,14 +156,14 @@ export function requestPage(language: Language, asked: AskedRecord, filled?: Fil
     <ul>
       ${labels}
     </ul>`;
-  return framed(
-    { language, title: texts.title, head: STYLE_WITHIN, ...(filled === undefined && { again: {} }) },
+  return renderPage(
+    { language, title: texts.title, head: INLINE_STYLE, ...(filled === undefined && { again: {} }) },
     html`<p>
         ${asked.isWithheld ? html`${authority}:` : withPart(texts.asks, 'authority', authority)}
         ${withPart(texts.until, 'date', html`<bdi>${until}</bdi>`)}
       </p>
       ${asked.isAdverseOnly ? html`<p class="alert">${texts.adverseOnly}</p>` : undefined}
-      ${filled && html`<p role="alert" class="alert">${filled.isConflict === true ? TASK_TEXTS[language].conflict : texts.correct}</p>`}
+      ${filled && html`<p role="alert" class="alert">${filled.isConflict === true ? REQUEST_TEXTS[language].task.conflict : texts.correct}</p>`}
       <p>${texts.reference}: <bdi>${asked.reference}</bdi></p>
       ${asked.isWithheld ? undefined : records} ${task !== undefined && persons.length > 0 ? subjects : undefined}
       <form method="post" enctype="multipart/form-data" action="?lang=${language}">

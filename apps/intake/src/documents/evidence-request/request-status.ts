@@ -4,20 +4,20 @@ import type { LinkedKind, LinkedRole } from '@safeguard/contracts';
 export const REQUEST_STATUSES = ['open', 'overdue', 'expired', 'answered', 'ended', 'undelivered'] as const;
 export type RequestStatus = (typeof REQUEST_STATUSES)[number];
 
-/** What a link stands for: of a request, only the newest works. */
+/** Identifies one link of a request. Only a request's newest link works. */
 export interface LinkedRequest {
   readonly requestId: string;
   readonly linkNumber: number;
 }
 
-/** A request as it is stored. */
+/** A stored evidence request. */
 export interface EvidenceRequest {
   readonly requestId: string;
   readonly returnId: string;
   readonly caseRef: string;
-  /** Has the case now. */
+  /** The authority that currently holds the case. */
   readonly authority: string;
-  /** The only one that the issuer is told of: another would say where the person has gone. */
+  /** The only authority that the issuer is told of. Naming another would reveal where the person has gone. */
   readonly askingAuthority: string;
   readonly kinds: readonly LinkedKind[];
   readonly issuerRole: LinkedRole;
@@ -31,23 +31,29 @@ export interface EvidenceRequest {
   readonly answeredAt: Date | null;
   readonly evidenceIds: readonly string[] | null;
   readonly endedAt: Date | null;
-  /** It ended because a partner must keep away from the case. */
+  /** Whether the request ended because a partner was excluded from the case. */
   readonly partnerOut: boolean;
-  /** It ended with the access of somebody who issues in its role. */
+  /** Whether the request ended because a user in its issuer role had their access revoked. */
   readonly shownOut: boolean;
-  /** The mail server refused its newest letter. */
+  /** The mail server rejected the request's newest letter. */
   readonly isUndelivered: boolean;
   /** The return is closed or withdrawn. */
   readonly isCaseOver: boolean;
 }
 
-/** The authority that answers for the case has not chosen this issuer, and cannot see the address: a danger is heard, and nothing else. */
-export const isHandedOver = ({ authority, askingAuthority }: EvidenceRequest): boolean => authority !== askingAuthority;
+/**
+ * Whether the case was transferred after the request. The link then accepts only an adverse finding, because the new authority did not
+ * choose this issuer and cannot see the address.
+ */
+export const wasTransferred = ({ authority, askingAuthority }: EvidenceRequest): boolean => authority !== askingAuthority;
 
 type Times = Pick<EvidenceRequest, 'answeredAt' | 'endedAt' | 'dueOn' | 'linkExpiresAt'>;
 export type LinkTimes = Times & Pick<EvidenceRequest, 'linkNumber'>;
 
-/** `expired`: nobody can answer any more until a new link is sent; `overdue`: the day passed, and the link still works. */
+/**
+ * Returns a request's status. `expired` means that nothing can be submitted until a new link is sent. `overdue` means that the due day has
+ * passed, but the link still works.
+ */
 export function statusOf(request: Times & { readonly isUndelivered?: boolean }, now: Date): RequestStatus {
   if (request.answeredAt !== null) return 'answered';
   if (request.endedAt !== null) return 'ended';
@@ -56,7 +62,7 @@ export function statusOf(request: Times & { readonly isUndelivered?: boolean }, 
   return request.dueOn < dayOf(now) ? 'overdue' : 'open';
 }
 
-/** Why a link does nothing, or null where it works. An older link than the newest is over whatever became of the request. */
+/** Returns why a link does not work, or null if it does. Any link but the newest is invalid, whatever the request's status. */
 export function linkRefusal(request: LinkTimes, linkNumber: number, now: Date): 'used' | 'expired' | 'revoked' | null {
   if (request.answeredAt !== null) return 'used';
   if (request.endedAt !== null || request.linkNumber !== linkNumber) return 'revoked';
@@ -65,7 +71,7 @@ export function linkRefusal(request: LinkTimes, linkNumber: number, now: Date): 
 
 const AFTER_DUE_DAYS = 14;
 
-/** A link outlives the day by which the record is needed by a fortnight, counted from today where that day has passed. */
-export function linkEnd(dueOn: string, now: Date): Date {
+/** A link expires two weeks after the due day, or two weeks from now if that day has passed. */
+export function linkExpiry(dueOn: string, now: Date): Date {
   return new Date(Math.max(Date.parse(`${dueOn}T23:59:59Z`), now.getTime()) + AFTER_DUE_DAYS * DAY_MS);
 }

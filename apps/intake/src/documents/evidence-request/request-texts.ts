@@ -1,23 +1,10 @@
-import type { Language } from '@safeguard/pages';
-import { AR } from './texts/ar.js';
-import { EN } from './texts/en.js';
-import { ES } from './texts/es.js';
-import { FR } from './texts/fr.js';
-import type { RequestTexts } from './texts/request-texts.js';
-import { RO } from './texts/ro.js';
-import { RU } from './texts/ru.js';
-import { SQ } from './texts/sq.js';
-import { TR } from './texts/tr.js';
-import { UK } from './texts/uk.js';
+import { cataloguesBeside } from '@safeguard/pages';
+import type { Grouped } from '@safeguard/pages';
+import type english from './strings/en.json';
 
-export const REQUEST_TEXTS: Readonly<Record<Language, RequestTexts>> = {
-  en: EN,
-  fr: FR,
-  es: ES,
-  ro: RO,
-  sq: SQ,
-  uk: UK,
-  ru: RU,
-  tr: TR,
-  ar: AR,
-};
+/**
+ * The texts of an evidence request's web page and letter, in one language. The letter is not confidential, so it reveals none of the page's
+ * details.
+ */
+export type RequestTexts = Grouped<typeof english>;
+export const REQUEST_TEXTS = cataloguesBeside<typeof english>(import.meta.url);

@@ -1,10 +1,10 @@
-import { asAnswer, wordsIn } from '@safeguard/contracts';
+import { asAnswer, vocabularyLabelsIn } from '@safeguard/contracts';
 import { html } from '@safeguard/pages';
 import type { Html, Language } from '@safeguard/pages';
 import type { Question } from '../../registration/task-form/questions.js';
 import { fieldOf, ticksOf } from './linked-task.js';
 import type { AnswerField } from './linked-task.js';
-import { TASK_TEXTS } from './texts/task-texts.js';
+import { REQUEST_TEXTS } from './request-texts.js';
 
 interface AnswerInputs {
   mistake(name: AnswerField): Html | undefined;
@@ -13,20 +13,20 @@ interface AnswerInputs {
 
 const vocabularies = new Map<Language, ReadonlyMap<string, string>>();
 
-function wordOf(language: Language, key: string): string | undefined {
-  if (!vocabularies.has(language)) vocabularies.set(language, wordsIn(language));
+function labelOf(language: Language, key: string): string | undefined {
+  if (!vocabularies.has(language)) vocabularies.set(language, vocabularyLabelsIn(language));
   return vocabularies.get(language)?.get(key);
 }
 
-/** The questions of a task, with nothing preselected and nothing of the case. `persons` are named as the issuer knows them. */
+/** Renders a task's questions, with nothing preselected and no case data. `persons` carry the labels that the issuer knows. */
 export function taskQuestions(
   language: Language,
   inputs: AnswerInputs,
   questions: readonly Question[],
   persons: readonly { readonly personRef: string; readonly label: string }[],
 ): Html[] {
-  const texts = TASK_TEXTS[language];
-  const nameOf = (key: string): string => wordOf(language, key) ?? key;
+  const texts = REQUEST_TEXTS[language].task;
+  const nameOf = (key: string): string => labelOf(language, key) ?? key;
   const radios = (question: Question, legend: string, answers: readonly (readonly [string, string])[]): Html => {
     const label = persons.find(({ personRef }) => personRef === question.personRef)?.label;
     const all = [...answers, ['unknown', nameOf('value.unknown')] as const];
@@ -40,7 +40,7 @@ export function taskQuestions(
     const { id, type, facts, values } = question;
     if (type !== 'checklist') {
       const answers = values.map((value) => [value, nameOf(`value.${asAnswer(id, value)}`)] as const);
-      return radios(question, wordOf(language, `ask.${id}`) ?? nameOf(id), answers);
+      return radios(question, labelOf(language, `ask.${id}`) ?? nameOf(id), answers);
     }
     return html`<fieldset>
         <legend>${texts.checklist}</legend>

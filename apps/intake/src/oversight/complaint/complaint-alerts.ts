@@ -9,10 +9,13 @@ interface Owned {
 export type Cause = 'news' | 'reply' | 'outcome';
 
 const complaintKey = (complaintId: string, cause: Cause): string => `AL-60:${cause}:${complaintId}`;
-/** A request that did not stop the return needs a decision, so an earlier alert that is still open must not absorb it. */
+/**
+ * A request that did not stop the return gets a separate alert key. It needs a decision, so it must not be merged into an earlier open
+ * alert.
+ */
 const urgentKey = (complaintId: string, isUnstopped: boolean): string => `AL-59:${isUnstopped ? 'not-stopped:' : ''}${complaintId}`;
 
-/** AL-60. It names no case, country or authority. */
+/** Builds the complaint alert (AL-60). It names no case, country or authority. */
 export const complaintAlert = ({ complaintId, body }: Owned, cause: Cause, at: Date): AttentionRaised =>
   messageOf(AttentionRaised, {
     code: 'AL-60',
@@ -27,7 +30,7 @@ export const complaintAlert = ({ complaintId, body }: Owned, cause: Cause, at: D
     at: at.toISOString(),
   });
 
-/** AL-59. With `caseRef` it also reaches the person's lawyer. */
+/** Builds the urgent-request alert (AL-59). With `caseRef`, it also reaches the person's lawyer. */
 export const urgentAlert = ({ complaintId, body }: Owned, caseRef: string | null, effect: Effect | null, at: Date): AttentionRaised =>
   messageOf(AttentionRaised, {
     code: 'AL-59',
@@ -38,7 +41,7 @@ export const urgentAlert = ({ complaintId, body }: Owned, caseRef: string | null
     country: null,
     dueAt: null,
     audience: [{ role: 'monitor', organisation: body }, ...(caseRef === null ? [] : [{ role: 'representative' }])],
-    reasons: effect === 'not-stopped' ? [effect] : [],
+    reasons: effect === null ? [] : [effect],
     at: at.toISOString(),
   });
 

@@ -13,7 +13,7 @@ import { deleteClosedBefore } from './complaint.queries.js';
 
 const BATCH = 100;
 
-/** Each method does one batch and returns its size. */
+/** Each method processes one batch and returns its size. */
 @Injectable()
 export class ComplaintDeadlines {
   constructor(
@@ -40,7 +40,7 @@ export class ComplaintDeadlines {
     });
   }
 
-  /** A key that is left behind by a crash belongs to nothing, and is purged after a week. */
+  /** Erases complaints whose retention period has ended. A key that a crash leaves orphaned is purged after a week. */
   async eraseExpired(): Promise<number> {
     const now = await this.retentionClock.now();
     const erased = await this.transactions.run(SYSTEM, async (tx) => {

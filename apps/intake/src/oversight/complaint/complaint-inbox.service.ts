@@ -12,15 +12,15 @@ import { ComplaintEntry } from './complaint-entry.entity.js';
 import type { Effect, EntryContent, Progress, Subject } from './complaint-kinds.js';
 import { ComplaintVault } from './complaint-vault.service.js';
 import { Complaint } from './complaint.entity.js';
-import { calendarOf } from './complaint.queries.js';
+import { calendarOf, firstUnansweredOfCard } from './complaint.queries.js';
 
-/** Where something came from, and which body receives it. */
+/** Where a complaint or request came from, and which body receives it. */
 export interface Origin {
   readonly body: string;
   readonly authority: string;
   readonly caseRef?: string | null | undefined;
   readonly cardId?: string | undefined;
-  /** The complaint whose receipt was entered. */
+  /** The earlier complaint whose receipt code the sender entered. */
   readonly follows?: string | undefined;
 }
 
@@ -35,7 +35,7 @@ export interface Message {
 interface Filing {
   readonly subject: Subject;
   readonly receipt?: string;
-  /** The monitor who took it by telephone. */
+  /** The monitor who took the message by telephone. */
   readonly takenBy?: string;
 }
 
@@ -43,7 +43,7 @@ const columnsOf = ({ body, authority, caseRef = null, cardId, follows }: Origin)
   ...{ body, authority, caseRef, cardId: cardId ?? null, follows: follows ?? null, hasNews: true },
 });
 
-/** The sender's side of complaints. Nothing here enters the audit log, where its time could point to the sender. */
+/** Handles the sender's side of complaints. Nothing is written to the audit log, because an entry's timestamp could identify the sender. */
 @Injectable()
 export class ComplaintInbox {
   private readonly logger = new Logger('Complaints');
@@ -57,10 +57,13 @@ export class ComplaintInbox {
 
   async prepare(content: EntryContent, complaintId = newId()): Promise<Message> {
     const entryId = newId();
-    return { complaintId, entryId, sealed: await this.vault.seal(complaintId, entryId, content), isTextLost: false };
+    return { complaintId, entryId, sealed: await this.vault.encrypt(complaintId, entryId, content), isTextLost: false };
   }
 
-  /** A request joins its sender's open one. If the text cannot be encrypted now, the request goes ahead without it. */
+  /**
+   * Prepares an urgent request, as part of the sender's open urgent request if there is one. If the text cannot be encrypted now, the
+   * request is recorded without text.
+   */
   async prepareUrgent({ cardId, follows }: Origin, text: string): Promise<Message> {
     const where = { kind: 'urgent', closedAt: IsNull(), cardId: cardId ?? IsNull(), follows: follows ?? IsNull() } as const;
     const open = await this.transactions.run(SYSTEM, (tx) => tx.getRepository(Complaint).findOneBy(where));
@@ -86,22 +89,27 @@ export class ComplaintInbox {
       receiptDigest: receipt === undefined ? null : this.vault.digestOf(receipt),
     });
     await tx.getRepository(ComplaintEntry).insert({ ...message, kind: 'message', writtenBy: takenBy ?? null, recordedAt: receivedAt });
-    await this.states.announce(tx, [complaintAlert({ complaintId, body: origin.body }, 'news', receivedAt)]);
+    await this.alertToNews(tx, { complaintId, body: origin.body });
   }
 
-  /** `tellsLawyer`: the person has not arrived. */
-  async urgent(tx: Tx, origin: Origin, message: Message, { effect, tellsLawyer }: { effect: Effect | null; tellsLawyer: boolean }) {
+  /** Files an urgent request. `notifiesLawyer` is set if the person has not arrived yet, so that their lawyer is alerted too. */
+  async fileUrgent(
+    tx: Tx,
+    origin: Origin,
+    message: Message,
+    { effect, notifiesLawyer }: { effect: Effect | null; notifiesLawyer: boolean },
+  ) {
     const { complaintId } = message;
     const receivedAt = this.clock.now();
     const complaints = tx.getRepository(Complaint);
     if (!(await complaints.existsBy({ complaintId })))
       await complaints.insert({ ...columnsOf(origin), complaintId, kind: 'urgent', channel: 'page', receivedAt });
     const complaint = await this.append(tx, message, effect);
-    await this.states.announce(tx, [urgentAlert(complaint, tellsLawyer ? complaint.caseRef : null, effect, receivedAt)]);
+    await this.states.announce(tx, [urgentAlert(complaint, notifiesLawyer ? complaint.caseRef : null, effect, receivedAt)]);
   }
 
   async addMessage(tx: Tx, message: Message): Promise<void> {
-    await this.states.announce(tx, [complaintAlert(await this.append(tx, message, null), 'news', this.clock.now())]);
+    await this.alertToNews(tx, await this.append(tx, message, null));
   }
 
   async byReceipt(tx: Tx, receipt: string): Promise<(Origin & { readonly follows: string }) | undefined> {
@@ -118,12 +126,18 @@ export class ComplaintInbox {
         .getRepository(ComplaintEntry)
         .find({ where: { complaintId, kind: 'reply', retractedAt: IsNull() }, order: { recordedAt: 'ASC' } }),
     }));
-    const open = await this.vault.opener(complaintId);
-    const replies = entries.flatMap(({ entryId, sealed, recordedAt: at }) => {
-      const text = sealed === null ? undefined : open(entryId, sealed)?.text;
-      return text === undefined ? [] : [{ at, text }];
-    });
+    const open = await this.vault.decryptorFor(complaintId);
+    const replies = entries.map(({ entryId, sealed, recordedAt: at }) => ({
+      at,
+      text: sealed === null ? undefined : open(entryId, sealed)?.text,
+    }));
     return { outcome, replies };
+  }
+
+  /** Raises one alert for all complaints from the same card, so that a burst of complaints does not crowd out other alerts. */
+  private async alertToNews(tx: Tx, { complaintId, body }: Pick<Complaint, 'complaintId' | 'body'>): Promise<void> {
+    const first = await firstUnansweredOfCard(tx, complaintId);
+    await this.states.announce(tx, [complaintAlert({ complaintId: first, body }, 'news', this.clock.now())]);
   }
 
   private async append(tx: Tx, message: Message, effect: Effect | null): Promise<Complaint> {

@@ -5,14 +5,18 @@ export type Subject = (typeof SUBJECTS)[number];
 export const OUTCOMES = ['upheld', 'not-upheld', 'referred', 'withdrawn', 'handled'] as const;
 export type Outcome = (typeof OUTCOMES)[number];
 
-/** What a monitor adds, and may retract. The sender sees only replies. */
+/** The entries that a monitor can add and retract. The sender sees only replies. */
 export const MONITOR_ENTRIES = ['reply', 'note', 'consent'] as const;
 export const ENTRY_KINDS = ['message', ...MONITOR_ENTRIES, 'closing'] as const;
 export type EntryKind = (typeof ENTRY_KINDS)[number];
 
-/** Whether a card holds an open return after an urgent request. */
+/** Whether an urgent request from a card stopped an open return. */
 export const EFFECTS = ['stopped', 'not-stopped'] as const;
 export type Effect = (typeof EFFECTS)[number];
+
+/** The size limits of an entry, in characters. */
+export const LONGEST_TEXT = 20_000;
+export const LONGEST_CONTACT = 500;
 
 /** The encrypted part of an entry. */
 export interface EntryContent {
@@ -23,5 +27,6 @@ export interface EntryContent {
 /** What a receipt shows. It never includes what the sender wrote. */
 export interface Progress {
   readonly outcome: Outcome | null;
-  readonly replies: readonly { readonly at: Date; readonly text: string }[];
+  /** A reply has no text if its key is lost. */
+  readonly replies: readonly { readonly at: Date; readonly text: string | undefined }[];
 }

@@ -1,32 +1,48 @@
 import { Injectable } from '@nestjs/common';
+import { DAY_MS } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, NotYours } from '@safeguard/platform';
+import { badCursor, decodeCursor, decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
+import { Clock, NotFoundOrDenied } from '@safeguard/platform';
+import { In } from 'typeorm';
 import { Contacts } from '../../case/contacts/contacts.js';
+import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 import { ComplaintEntry } from './complaint-entry.entity.js';
 import { ComplaintVault } from './complaint-vault.service.js';
-import type { ComplaintListView, ComplaintQuery, ComplaintSummaryView, ComplaintView } from './complaint.dto.js';
+import type { ComplaintEntriesQuery, ComplaintListView, ComplaintQuery, ComplaintSummaryView, ComplaintView } from './complaint.dto.js';
 import { Complaint } from './complaint.entity.js';
-import { listComplaints } from './complaint.queries.js';
+import { entriesAfter, listInbox } from './complaint.queries.js';
+import type { InboxPosition } from './complaint.queries.js';
 
 const PAGE = 50;
+/** A page of entries ends once their texts reach this size. Release 0.3.0 stored texts of up to 256 kB. */
+const PAGE_BYTES = 1_048_576;
 
-export const noSuchComplaint = (): NotYours => new NotYours('This complaint does not exist, or you do not have access to it.');
+export const noSuchComplaint = (): NotFoundOrDenied =>
+  new NotFoundOrDenied('This complaint does not exist, or you do not have access to it.');
 
 const iso = (instant: Date | null): string | null => instant?.toISOString() ?? null;
 
 function summaryOf(complaint: Complaint, now: Date): Pick<ComplaintSummaryView, keyof ComplaintSummaryView> {
   const { complaintId, kind, authority, subject, channel, caseRef, follows, outcome, hasNews } = complaint;
-  const { receivedAt, replyDueAt, outcomeDueAt, repliedAt, closedAt } = complaint;
+  const { receivedAt, outcomeDueAt, repliedAt, closedAt } = complaint;
+  // An urgent request has no stored deadline, because its alert is raised at once.
+  const replyDueAt = complaint.replyDueAt ?? new Date(receivedAt.getTime() + PROCESS_RULES.complaints.urgentReplyDays * DAY_MS);
   const dueAt = repliedAt === null ? replyDueAt : outcomeDueAt;
   return {
     ...{ complaintId, kind, authority, subject, channel, caseRef, follows, outcome, hasNews },
+    hasLostText: complaint.hasLostText === true,
     ...{ receivedAt: receivedAt.toISOString(), replyDueAt: iso(replyDueAt), outcomeDueAt: iso(outcomeDueAt) },
     ...{ repliedAt: iso(repliedAt), closedAt: iso(closedAt), isOverdue: closedAt === null && dueAt !== null && dueAt < now },
   };
 }
 
-/** Row-level security limits both reads to the caller's organisation. */
+function inboxPositionOf(cursor: string): InboxPosition {
+  const [urgency, ...position] = decodeCursor(cursor, 3);
+  if (urgency !== 0 && urgency !== 1 && urgency !== 2) throw badCursor();
+  return { urgency, ...decodePosition(encodeCursor(position)) };
+}
+
+/** Reads complaints. Row-level security limits every read to the caller's organisation. */
 @Injectable()
 export class ComplaintReader {
   constructor(
@@ -36,35 +52,56 @@ export class ComplaintReader {
     private readonly clock: Clock,
   ) {}
 
-  async list(caller: Caller, { state, cursor, limit = PAGE }: ComplaintQuery): Promise<ComplaintListView> {
-    const before = cursor === undefined ? undefined : decodePosition(cursor);
-    const rows = await this.transactions.run(caller, (tx) => listComplaints(tx, state !== 'closed', before, limit + 1));
+  async list(caller: Caller, { state, sameCardAs, cursor, limit = PAGE }: ComplaintQuery): Promise<ComplaintListView> {
+    const filter = { isOpen: state !== 'closed', sameCardAs, before: cursor === undefined ? undefined : inboxPositionOf(cursor) };
+    const rows = await this.transactions.run(caller, async (tx) => {
+      const listed = await listInbox(tx, filter, limit + 1);
+      const found = await tx.getRepository(Complaint).findBy({ complaintId: In(listed.map(({ complaintId }) => complaintId)) });
+      return listed.flatMap((row) =>
+        found.filter(({ complaintId }) => complaintId === row.complaintId).map((complaint) => ({ ...row, complaint })),
+      );
+    });
     const last = rows.length > limit ? rows[limit - 1] : undefined;
     return {
-      items: rows.slice(0, limit).map((row) => summaryOf(row, this.clock.now())),
-      nextCursor: last === undefined ? null : encodeCursor([last.receivedAt.toISOString(), last.complaintId]),
+      items: rows.slice(0, limit).map(({ complaint, moreFromCard }) => ({ ...summaryOf(complaint, this.clock.now()), moreFromCard })),
+      nextCursor: last === undefined ? null : encodeCursor([last.urgency, last.complaint.receivedAt.toISOString(), last.complaintId]),
       authorities: [...this.contacts.authorities.keys()].filter((each) => this.contacts.complaintsBodyOf(each) === caller.organisation),
     };
   }
 
-  async read(caller: Caller, complaintId: string): Promise<ComplaintView> {
+  async read(
+    caller: Caller,
+    complaintId: string,
+    { cursor, limit = PAGE, newestFirst = false }: ComplaintEntriesQuery,
+  ): Promise<ComplaintView> {
+    const after = cursor === undefined ? undefined : decodePosition(cursor);
     const now = this.clock.now();
-    const { complaint, entries } = await this.transactions.run(caller, async (tx) => {
+    const { complaint, entries, hasMore } = await this.transactions.run(caller, async (tx) => {
       const found = await tx.getRepository(Complaint).findOneBy({ complaintId });
       if (found === null) throw noSuchComplaint();
       await recordAudit(tx, { action: 'complaint.read', caller, subject: complaintId, detail: {} }, now);
-      const order = { recordedAt: 'ASC', entryId: 'ASC' } as const;
-      return { complaint: found, entries: await tx.getRepository(ComplaintEntry).find({ where: { complaintId }, order }) };
+      const next = await entriesAfter(tx, complaintId, { after, newestFirst }, limit + 1);
+      const ids = next.slice(0, limit).flatMap(({ entryId, bytesBefore }) => (bytesBefore < PAGE_BYTES ? [entryId] : []));
+      const direction = newestFirst ? 'DESC' : 'ASC';
+      const order = { recordedAt: direction, entryId: direction } as const;
+      const page = await tx.getRepository(ComplaintEntry).find({ where: { entryId: In(ids) }, order });
+      return { complaint: found, entries: page, hasMore: ids.length < next.length };
     });
-    const open = await this.vault.opener(complaintId);
+    const last = hasMore ? entries.at(-1) : undefined;
+    const decrypt = await this.vault.decryptorFor(complaintId);
     return {
       ...summaryOf(complaint, now),
       hasReceipt: complaint.receiptDigest !== null,
+      nextCursor: last === undefined ? null : encodeCursor([last.recordedAt.toISOString(), last.entryId]),
       entries: entries.map(({ entryId, kind, writtenBy, recordedAt, effect, isTextLost, sealed, retractedAt }) => {
-        const content = sealed === null ? null : open(entryId, sealed);
+        const content = sealed === null ? null : decrypt(entryId, sealed);
         return {
           ...{ entryId, kind, writtenBy, effect, recordedAt: recordedAt.toISOString(), retractedAt: iso(retractedAt) },
-          ...{ text: content?.text ?? null, contact: content?.contact ?? null, isTextLost: isTextLost || content === undefined },
+          ...{
+            text: content?.text ?? null,
+            contact: content?.contact ?? null,
+            isTextLost: content === null ? isTextLost : content === undefined,
+          },
         };
       }),
     };

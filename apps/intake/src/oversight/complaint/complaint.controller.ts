@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,6 +7,7 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ComplaintReader } from './complaint-reader.service.js';
 import {
   ComplaintClosingDto,
+  ComplaintEntriesQuery,
   ComplaintIdView,
   ComplaintListView,
   ComplaintQuery,
@@ -17,8 +18,7 @@ import {
 } from './complaint.dto.js';
 import { ComplaintService } from './complaint.service.js';
 
-/** Complaints and urgent requests, for the monitors of the complaints body alone. */
-@ApiTags('oversight')
+/** Serves complaints and urgent requests. Only monitors of the complaints body have access. */
 @Controller('api/complaints')
 export class ComplaintController {
   constructor(
@@ -26,7 +26,7 @@ export class ComplaintController {
     private readonly complaints: ComplaintService,
   ) {}
 
-  /** Lists your organisation's complaints and urgent requests, newest first. */
+  /** Lists your organisation's urgent requests and then its complaints, newest first, with one entry for each card. */
   @Get()
   @Allows('complaint.read')
   @ApiOkResponse({ type: ComplaintListView })
@@ -35,13 +35,17 @@ export class ComplaintController {
     return this.reader.list(caller, query);
   }
 
-  /** Returns everything on record, which also answers the sender's access request. */
+  /** Returns the complaint with a page of its entries, oldest first. All pages together fulfil the sender's data access request. */
   @Get(':complaintId')
   @Allows('complaint.read')
   @ApiOkResponse({ type: ComplaintView })
-  @ApiProblems('not-found')
-  read(@CurrentCaller() caller: Caller, @Param('complaintId', UuidPipe) complaintId: string): Promise<ComplaintView> {
-    return this.reader.read(caller, complaintId);
+  @ApiProblems('not-found', 'invalid-fields', 'bad-cursor')
+  read(
+    @CurrentCaller() caller: Caller,
+    @Param('complaintId', UuidPipe) complaintId: string,
+    @Query() query: ComplaintEntriesQuery,
+  ): Promise<ComplaintView> {
+    return this.reader.read(caller, complaintId, query);
   }
 
   /** Records a complaint that came by telephone. */
@@ -54,7 +58,7 @@ export class ComplaintController {
     return this.complaints.take(caller, dto);
   }
 
-  /** Issues a receipt for the sender. Any earlier one stops working. */
+  /** Issues a receipt for the sender. Any earlier receipt stops working. */
   @Post(':complaintId/receipt')
   @Allows('complaint.handle')
   @ApiCreatedResponse({ type: ComplaintReceiptView })
@@ -63,7 +67,7 @@ export class ComplaintController {
     return this.complaints.issueReceipt(caller, complaintId);
   }
 
-  /** Adds a reply, an internal note or the person's consent to passing something on. */
+  /** Adds a reply, an internal note, or the person's consent to passing information on. */
   @Post(':complaintId/entries')
   @Allows('complaint.handle')
   @Idempotent()

@@ -1,22 +1,30 @@
-import { ApiProperty } from '@nestjs/swagger';
-import { PageQuery } from '@safeguard/platform';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { PageQuery, TrueOrFalse } from '@safeguard/platform';
+import { IsBoolean, IsOptional, IsUUID } from 'class-validator';
 import { OneOf, OPTIONAL, ReasonsText, Text } from '../../referral/fields.dto.js';
-import { EFFECTS, ENTRY_KINDS, MONITOR_ENTRIES, OUTCOMES, SUBJECTS } from './complaint-kinds.js';
+import { EFFECTS, ENTRY_KINDS, LONGEST_CONTACT, LONGEST_TEXT, MONITOR_ENTRIES, OUTCOMES, SUBJECTS } from './complaint-kinds.js';
 import type { Effect, EntryKind, Outcome, Subject } from './complaint-kinds.js';
 
-const LONGEST_TEXT = 20_000;
 const INSTANT = { type: String, format: 'date-time', nullable: true } as const;
 const ID = { type: String, format: 'uuid', nullable: true } as const;
 
 export class ComplaintQuery extends PageQuery {
   @OneOf(['open', 'closed'], { ...OPTIONAL, description: 'The default is open' }) state?: 'open' | 'closed';
+  @ApiPropertyOptional({ format: 'uuid', description: 'A complaint. Lists everything sent with the same card, without grouping it' })
+  @IsOptional()
+  @IsUUID()
+  sameCardAs?: string;
+}
+
+export class ComplaintEntriesQuery extends PageQuery {
+  @ApiPropertyOptional({ default: false }) @IsOptional() @TrueOrFalse() @IsBoolean() newestFirst?: boolean;
 }
 
 export class NewComplaintDto {
   @Text(64, { description: 'An authority whose complaints your organisation receives' }) authority!: string;
   @OneOf(SUBJECTS) subject!: Subject;
   @Text(LONGEST_TEXT) text!: string;
-  @Text(500, { ...OPTIONAL, description: 'A safe way to reach the sender' }) contact?: string;
+  @Text(LONGEST_CONTACT, { ...OPTIONAL, description: 'A safe way to reach the sender' }) contact?: string;
 }
 
 export class NewComplaintEntryDto {
@@ -52,11 +60,17 @@ export class ComplaintSummaryView extends ComplaintIdView {
   @ApiProperty(INSTANT) closedAt!: string | null;
   @ApiProperty({ enum: OUTCOMES, nullable: true }) outcome!: Outcome | null;
   @ApiProperty({ description: 'The sender wrote last' }) hasNews!: boolean;
+  @ApiProperty({ description: 'Release 0.3.0 destroyed the key of one or more texts' }) hasLostText!: boolean;
   @ApiProperty() isOverdue!: boolean;
 }
 
+export class ListedComplaintView extends ComplaintSummaryView {
+  @ApiProperty({ description: 'How many other complaints and requests of the same card this entry stands for. `sameCardAs` lists them' })
+  moreFromCard!: number;
+}
+
 export class ComplaintListView {
-  @ApiProperty({ type: [ComplaintSummaryView] }) items!: ComplaintSummaryView[];
+  @ApiProperty({ type: [ListedComplaintView] }) items!: ListedComplaintView[];
   @ApiProperty({ type: String, nullable: true }) nextCursor!: string | null;
   @ApiProperty({ type: [String], description: 'The authorities whose complaints your organisation receives' }) authorities!: string[];
 }
@@ -75,5 +89,6 @@ export class ComplaintEntryView {
 
 export class ComplaintView extends ComplaintSummaryView {
   @ApiProperty() hasReceipt!: boolean;
-  @ApiProperty({ type: [ComplaintEntryView], description: 'Oldest first' }) entries!: ComplaintEntryView[];
+  @ApiProperty({ type: [ComplaintEntryView], description: 'One page, which ends early after 1 MB of text' }) entries!: ComplaintEntryView[];
+  @ApiProperty({ type: String, nullable: true }) nextCursor!: string | null;
 }

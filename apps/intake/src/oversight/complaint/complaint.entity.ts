@@ -52,6 +52,10 @@ export class Complaint {
   @Column('boolean', { name: 'has_news' })
   hasNews!: boolean;
 
+  /** Null until the upgrade from release 0.3.0 has checked the complaint. */
+  @Column('boolean', { name: 'has_lost_text', nullable: true })
+  hasLostText!: boolean | null;
+
   @Column('timestamptz', { name: 'closed_at', nullable: true })
   closedAt!: Date | null;
 

@@ -20,7 +20,7 @@ import { updateRepliedAt } from './complaint.queries.js';
 
 const invalid = (field: string, detail: string): FieldProblems => new FieldProblems([{ pointer: `#/${field}`, rule: 'is-in', detail }]);
 
-/** The complaints body's actions. Their audit entries name only the complaint's id, because every auditor reads the log. */
+/** The complaints body's actions. Their audit entries name only the complaint's id, because the log outlasts the complaint. */
 @Injectable()
 export class ComplaintService {
   constructor(
@@ -46,11 +46,14 @@ export class ComplaintService {
     });
   }
 
-  /** Replaces any earlier receipt. The answer is not remembered for a retry, since only a digest of the code may be stored. */
+  /**
+   * Issues a receipt that replaces any earlier receipt. The response is not stored for a retry, because only a digest of the code may be
+   * stored.
+   */
   issueReceipt(caller: Caller, complaintId: string): Promise<ComplaintReceiptView> {
     const receipt = this.vault.newCode();
     return this.transactions.run(caller, async (tx) => {
-      await this.lock(tx, caller, complaintId);
+      await this.lockAndAudit(tx, caller, complaintId);
       await tx.getRepository(Complaint).update({ complaintId }, { receiptDigest: this.vault.digestOf(receipt) });
       return { receipt: grouped(receipt) };
     });
@@ -59,7 +62,7 @@ export class ComplaintService {
   async add(caller: Caller, complaintId: string, { kind, text }: NewComplaintEntryDto): Promise<ComplaintIdView> {
     const entry = await this.prepare(caller, complaintId, text);
     return this.transactions.answer(caller, async (tx) => {
-      await this.lock(tx, caller, complaintId);
+      await this.lockAndAudit(tx, caller, complaintId);
       const recordedAt = this.clock.now();
       await tx.getRepository(ComplaintEntry).insert({ ...entry, kind, writtenBy: caller.userId, recordedAt });
       await tx.getRepository(Complaint).update({ complaintId }, { hasNews: false });
@@ -71,10 +74,13 @@ export class ComplaintService {
     });
   }
 
-  /** The entry stays in the body's record. A retracted reply leaves the sender's page, and a retracted consent no longer counts. */
+  /**
+   * Retracts an entry, which remains in the complaints body's record. A retracted reply is removed from the sender's page, and a retracted
+   * consent no longer counts.
+   */
   retract(caller: Caller, complaintId: string, entryId: string): Promise<ComplaintIdView> {
     return this.transactions.answer(caller, async (tx) => {
-      await this.lock(tx, caller, complaintId);
+      await this.lockAndAudit(tx, caller, complaintId);
       const entries = tx.getRepository(ComplaintEntry);
       const entry = await entries.findOneBy({ complaintId, entryId, kind: In(MONITOR_ENTRIES) });
       if (entry === null) throw new Problem('not-found', 404, 'This complaint has no such reply, note or consent.');
@@ -87,7 +93,7 @@ export class ComplaintService {
   async close(caller: Caller, complaintId: string, { outcome, reasons }: ComplaintClosingDto): Promise<ComplaintIdView> {
     const entry = await this.prepare(caller, complaintId, reasons);
     return this.transactions.answer(caller, async (tx) => {
-      const complaint = await this.lock(tx, caller, complaintId);
+      const complaint = await this.lockAndAudit(tx, caller, complaintId);
       const entries = tx.getRepository(ComplaintEntry);
       if (complaint.closedAt !== null) throw new Problem('complaint-closed', 409, 'This complaint is already closed.');
       if (outcome === 'handled' && complaint.kind !== 'urgent')
@@ -108,8 +114,8 @@ export class ComplaintService {
     return this.inbox.prepare({ text }, complaintId);
   }
 
-  /** Also writes the audit entry of the action. */
-  private async lock(tx: Tx, caller: Caller, complaintId: string): Promise<Complaint> {
+  /** Locks the complaint and writes the action's audit entry. */
+  private async lockAndAudit(tx: Tx, caller: Caller, complaintId: string): Promise<Complaint> {
     const complaint = await tx.getRepository(Complaint).findOne({ where: { complaintId }, lock: { mode: 'pessimistic_write' } });
     if (complaint === null) throw noSuchComplaint();
     await this.audit(tx, caller, complaintId);

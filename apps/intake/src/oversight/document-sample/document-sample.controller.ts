@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,13 +7,12 @@ import { ApiProblems } from '@safeguard/platform';
 import { DocumentSignsView, DrawDto, DrawnSampleView, PopulationQuery, SampleMonthsView, SignsQuery } from './document-sample.dto.js';
 import { DocumentSampleService } from './document-sample.service.js';
 
-/** What a monitor looks at without being led there: a random sample, and signs of box-ticking. */
-@ApiTags('oversight')
+/** Gives monitors a random sample of evidence, and warning signs that records were created as a mere formality. */
 @Controller('api/document-samples')
 export class DocumentSampleController {
   constructor(private readonly samples: DocumentSampleService) {}
 
-  /** Months that are over: how many records, their digest, the commitment to the secret, and the caller's draw. */
+  /** Lists the closed months, each with its record count, digest, commitment to the secret, and the caller's draw. */
   @Get()
   @Allows('document-sample.read')
   @ApiOkResponse({ type: SampleMonthsView, description: 'Closed months, newest first' })
@@ -21,7 +20,10 @@ export class DocumentSampleController {
     return { items: await this.samples.months(caller) };
   }
 
-  /** Signs, not proofs, of the last days: one file on many cases, nearly empty files, one text again and again, fifty records in an hour. */
+  /**
+   * Lists recent warning signs, which are not proof: one file on many cases, nearly empty files, repeated text, or fifty records in an
+   * hour.
+   */
   @Get('signs')
   @Allows('document-sample.draw')
   @ApiOkResponse({ type: DocumentSignsView, description: 'Suspicious patterns, those affecting the most cases first' })
@@ -30,7 +32,7 @@ export class DocumentSampleController {
     return { items: await this.samples.signs(caller, query.days) };
   }
 
-  /** The sample that the caller's organisation drew, with everything needed to work it out again. */
+  /** Returns the sample that the caller's organisation drew, with everything needed to reproduce it. */
   @Get(':month')
   @Allows('document-sample.draw')
   @ApiOkResponse({ type: DrawnSampleView })
@@ -39,7 +41,7 @@ export class DocumentSampleController {
     return this.samples.sample(caller, month);
   }
 
-  /** The ids that the month's sample is drawn from, in order, 5,000 a page. */
+  /** Lists the ids from which the month's sample is drawn, in order and 5,000 per page. */
   @Get(':month/population')
   @Allows('document-sample.read')
   @ApiOkResponse({ description: 'Ids of evidence records' })
@@ -52,7 +54,7 @@ export class DocumentSampleController {
     return { items: await this.samples.population(caller, month, query.after) };
   }
 
-  /** Draws the sample of a month that is over, once. */
+  /** Draws the sample of a closed month. Each organisation can draw only once. */
   @Post(':month/draw')
   @Allows('document-sample.draw')
   @Idempotent()

@@ -3,14 +3,14 @@ import { Type } from 'class-transformer';
 import { IsInt, IsOptional, IsUUID, Matches, Max, Min } from 'class-validator';
 
 export class DrawDto {
-  /** Chosen by the monitor: a dice roll, the day's lottery numbers, anything nobody here could know before. */
+  /** A value that the monitor chooses and the installation could not predict, such as dice rolls or the day's lottery numbers. */
   @ApiProperty({ pattern: '^[\\x20-\\x7e]{8,200}$' }) @Matches(/^[\x20-\x7e]{8,200}$/) nonce!: string;
 
   @ApiProperty({ minimum: 1, maximum: 200 }) @IsInt() @Min(1) @Max(200) size!: number;
 }
 
 export class PopulationQuery {
-  /** The last id of the page before. */
+  /** The last id of the previous page. */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() after?: string;
 }
 
@@ -52,7 +52,7 @@ class SampledRecordView {
   @ApiProperty() issuerRole!: string;
   @ApiProperty({ description: 'Files attached to the record' }) files!: number;
 }
-/** The sample, with everything needed to work it out again. */
+/** The sample, with everything needed to reproduce it. */
 export class DrawnSampleView extends DrawView {
   @ApiProperty({ example: '2026-11-01' }) month!: string;
   @ApiProperty() population!: number;

@@ -47,7 +47,7 @@ export async function populationOf(tx: Tx, month: string): Promise<{ readonly po
   return row;
 }
 
-/** False where another replica was faster. */
+/** Returns false if another replica inserted the month first. */
 export async function insertMonth(tx: Tx, month: ClosedMonth, at: Date): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
     `INSERT INTO document_sample (month, population, population_digest, commitment, closed_at) VALUES ($1, $2, $3, $4, $5)
@@ -78,7 +78,7 @@ export async function findDraw(tx: Tx, month: string, organisation: string): Pro
   return rows[0];
 }
 
-/** False where this monitor drew already: the first draw counts. */
+/** Returns false if this monitoring body has already drawn. Only the first draw counts. */
 export async function insertDraw(
   tx: Tx,
   month: string,

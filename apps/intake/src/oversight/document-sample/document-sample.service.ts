@@ -26,12 +26,12 @@ const PAGE = 5_000;
 const RECENT_DAYS = 30;
 
 export interface DrawnSample extends ClosedMonth, Draw {
-  /** Told with the draw, so that seed and commitment can be checked. */
+  /** Revealed with the draw, so that the seed and the commitment can be verified. */
   readonly secret: string;
   readonly records: readonly DrawnRecord[];
 }
 
-/** A monthly sample of evidence that nobody chose, and signs that records were made to tick a box. */
+/** Provides a monthly random sample of evidence, and warning signs that records were created as a mere formality. */
 @Injectable()
 export class DocumentSampleService {
   constructor(
@@ -41,7 +41,10 @@ export class DocumentSampleService {
     private readonly clock: Clock,
   ) {}
 
-  /** Fixes the list of the month that is over and publishes it with a commitment to the secret, in the audit log too. Returns how many. */
+  /**
+   * Freezes the past month's list of records and publishes it with a commitment to the secret, also in the audit log. Returns the number of
+   * months closed.
+   */
   closeMonth(): Promise<number> {
     return this.worker.run(SYSTEM, async (tx) => {
       const now = this.clock.now();
@@ -59,7 +62,7 @@ export class DocumentSampleService {
     return this.transactions.run(caller, (tx) => closedMonths(tx, caller.organisation, MONTHS_SHOWN));
   }
 
-  /** Once a month for each monitor. `already-drawn` 409: a second draw would be a choice. */
+  /** Each monitoring body draws once a month. Throws `already-drawn` (409), because a second draw would allow choosing between samples. */
   draw(caller: Caller, month: string, { nonce, size }: DrawDto): Promise<DrawnSample> {
     return this.transactions.answer(caller, async (tx) => {
       const closed = await this.closed(tx, month);
@@ -74,7 +77,7 @@ export class DocumentSampleService {
     });
   }
 
-  /** The sample as it was drawn, worked out anew. */
+  /** Recomputes the sample that was drawn. */
   sample(caller: Caller, month: string): Promise<DrawnSample> {
     return this.transactions.run(caller, async (tx) => {
       const closed = await this.closed(tx, month);
@@ -103,7 +106,7 @@ export class DocumentSampleService {
     return closed;
   }
 
-  /** In the key store alone until the month is drawn. */
+  /** The secret is derived from a key in the key store, and is not revealed until the month is drawn. */
   private secretOf(month: string): string {
     return this.vault.keyedDigests('document-samples')(month);
   }

@@ -16,7 +16,7 @@ import { pdf } from '../../../test/file-services.js';
 import { FileStore } from '../../documents/evidence-file/file-store.js';
 import { FileMaintenance } from '../../documents/evidence-file/file-maintenance.service.js';
 import { KeyStore } from '../../vault/key-store/key-store.service.js';
-import { quartersOver } from '../statistics/quarter.js';
+import { completedQuarters } from '../statistics/quarter.js';
 import { countQuarter } from '../statistics/statistics.queries.js';
 import { StatisticsService } from '../statistics/statistics.service.js';
 import { DocumentSampleService } from './document-sample.service.js';
@@ -46,7 +46,7 @@ const upload = async (user: DemoUserName, path: string, content: Buffer): Promis
     .set('content-type', 'application/pdf')
     .send(content);
 
-test('a monitor calls for a document and reads the redacted copy; identity only with CN-06', async () => {
+test('a monitor requests a document and reads the redacted copy; an unredacted copy needs consent (CN-06)', async () => {
   const file = await intake.given();
   const evidenceId = await recorded(file);
   const calls = `/api/returns/${file.caseRef}/document-calls`;
@@ -80,7 +80,7 @@ test('a monitor calls for a document and reads the redacted copy; identity only 
   expect((await intake.get(foreign, `${copy}?purpose=oversight`)).status).toBe(404);
 });
 
-test('a wrong copy is withdrawn: nobody opens it, its bytes go, and the call waits for another', async () => {
+test('a withdrawn copy cannot be read, its file is deleted, and the request awaits a new copy', async () => {
   const file = await intake.given();
   const call = { evidenceId: await recorded(file), reasons: 'Drawn in the sample.' };
   const { callId, dueAt } = (await intake.act('mona.monitor', file, 'document-calls', call, {})).body;
@@ -115,10 +115,10 @@ test('a wrong copy is withdrawn: nobody opens it, its bytes go, and the call wai
   expect((await read()).body).toEqual(pdf('redacted'));
 });
 
-test('a copy that shows who it is closes when the person takes that word back (CN-06), and dies with the key of the case', async () => {
+test('an unredacted copy becomes unavailable when consent (CN-06) is withdrawn, and is erased with the case key', async () => {
   const file = await intake.given();
   const personRef = await addPerson(intake.acts, file);
-  const say = async (given: boolean): Promise<void> => {
+  const recordConsent = async (given: boolean): Promise<void> => {
     const answer = await intake.post('olga.officer', `/api/returns/${file.caseRef}/consents`, {
       ...{ personRef, code: 'CN-06', given, ...SIGNED },
     });
@@ -131,10 +131,10 @@ test('a copy that shows who it is closes when the person takes that word back (C
     const { status, body } = await intake.get(user, `${copy}?purpose=oversight`);
     return [status, status === 200 ? (body as Buffer).equals(pdf('with name')) : body.type];
   };
-  await say(true);
+  await recordConsent(true);
   expect((await upload('olga.officer', `${copy}?redacted=false`, pdf('with name'))).status).toBe(201);
   expect(await read('mona.monitor')).toEqual([200, true]);
-  await say(false);
+  await recordConsent(false);
   expect(await read('mona.monitor')).toEqual([409, '/problems/identity-not-consented']);
   expect(await read('olga.officer')).toEqual([200, true]);
   await intake.app.get(FileMaintenance).removeErased();
@@ -143,7 +143,7 @@ test('a copy that shows who it is closes when the person takes that word back (C
   expect(await read('olga.officer')).toEqual([503, '/problems/identity-unreadable']);
 });
 
-test('her yes opens no paper that was taken back: it may be about somebody else', async () => {
+test("the person's consent does not cover a retracted record, which may concern somebody else", async () => {
   const file = await intake.given();
   const personRef = await addPerson(intake.acts, file);
   await intake.act('olga.officer', file, 'consents', { personRef, code: 'CN-06', given: true, ...SIGNED }, {});
@@ -158,14 +158,14 @@ test('her yes opens no paper that was taken back: it may be about somebody else'
   expect((await intake.get('mona.monitor', `${copy}?purpose=oversight`)).status).toBe(409);
 });
 
-test('her yes opens no paper about her husband', async () => {
+test("the principal's consent does not cover a document about the spouse", async () => {
   const both = [
     { role: 'principal', ageBand: '30-59' },
     { role: 'accompanying', relation: 'spouse', ageBand: '30-59' },
   ];
   const { caseRef, persons } = (await intake.post('olga.officer', '/api/returns', { persons: both })).body;
-  const [she, he] = (persons as { personRef: string }[]).map(({ personRef }) => personRef);
-  await intake.post('olga.officer', `/api/returns/${caseRef}/consents`, { personRef: she, code: 'CN-06', given: true, ...SIGNED });
+  const [principal, spouse] = (persons as { personRef: string }[]).map(({ personRef }) => personRef);
+  await intake.post('olga.officer', `/api/returns/${caseRef}/consents`, { personRef: principal, code: 'CN-06', given: true, ...SIGNED });
   const calls = `/api/returns/${caseRef}/document-calls`;
   const supplied = async (about: string | undefined): Promise<number> => {
     const record = {
@@ -180,10 +180,10 @@ test('her yes opens no paper about her husband', async () => {
     const { callId } = (await intake.post('mona.monitor', calls, { evidenceId, reasons: 'Drawn in the sample of the month.' })).body;
     return (await upload('olga.officer', `${calls}/${callId}/copy?redacted=false`, pdf('with name'))).status;
   };
-  expect([await supplied(she), await supplied(he)]).toEqual([201, 409]);
+  expect([await supplied(principal), await supplied(spouse)]).toEqual([201, 409]);
 });
 
-test('the sample of a month is drawn once, and anybody can work out that nobody chose it', async () => {
+test("a month's sample is drawn once, and anybody can verify that it was not chosen", async () => {
   const month = monthToClose(intake.clock.now()).slice(0, 7);
   const ids: string[] = [];
   for (let index = 0; index < 6; index += 1) {
@@ -202,7 +202,7 @@ test('the sample of a month is drawn once, and anybody can work out that nobody 
     ids.push(...rows.map(({ id }) => id));
   }
   const path = `/api/document-samples/${month}`;
-  // The service itself closes the month soon after its start, maybe before these records were in it.
+  // The service closes the month soon after it starts, possibly before these records were added.
   await intake.outside.query('DELETE FROM document_sample');
   await intake.app.get(DocumentSampleService).closeMonth();
   const population = (await intake.get('mona.monitor', `${path}/population`)).body.items as string[];
@@ -232,7 +232,7 @@ test('the sample of a month is drawn once, and anybody can work out that nobody 
   expect(audited.rowCount).toBeGreaterThan(0);
 });
 
-test('one file on many cases, nearly empty ones, one text again and again, fifty records in an hour by one issuer: they show', async () => {
+test('reports one file on many cases, nearly empty files, repeated text, and fifty records in an hour by one issuer', async () => {
   const files: CaseFile[] = [];
   for (let index = 0; index < 5; index += 1) files.push(await intake.given());
   const same = pdf('certificate for everybody', 1_000);
@@ -265,7 +265,7 @@ test('one file on many cases, nearly empty ones, one text again and again, fifty
   expect((await intake.get('olga.officer', '/api/document-samples/signs')).status).toBe(403);
 });
 
-test('the answer to an objection counts no more once it is taken back', async () => {
+test('a retracted resolution of an objection no longer counts in the statistics', async () => {
   const ever = { name: 'ever', from: new Date(0), before: new Date('2100-01-01') };
   const worker = intake.app.get<Transactions>(transactionsToken('worker'));
   const answered = async () => (await worker.run(SYSTEM, (tx) => countQuarter(tx, ever))).answered;
@@ -278,11 +278,11 @@ test('the answer to an objection counts no more once it is taken back', async ()
   expect(await answered()).toEqual({});
 });
 
-test('figures of a quarter are counted once when it is over, and small ones are not told', async () => {
-  const [over] = quartersOver(intake.clock.now(), 1);
+test("a quarter's figures are counted once after it ends, and small counts are suppressed", async () => {
+  const [over] = completedQuarters(intake.clock.now(), 1);
   const ids: string[] = [];
   for (let index = 0; index < 6; index += 1) ids.push((await intake.given()).returnId);
-  // A fifth decision that was taken back is none.
+  // A fifth decision does not count, because it is retracted.
   const mistaken = await intake.given();
   const { actId } = (await intake.act('olga.officer', mistaken, 'decision', REFUSE)).body;
   const retraction = { actId, reason: 'wrong-case', explanation: 'Another case was to be refused.' };
@@ -311,18 +311,18 @@ test('figures of a quarter are counted once when it is over, and small ones are 
   const { body } = await intake.get('mona.monitor', '/api/statistics/intake');
   expect(body.items).toEqual([expect.objectContaining({ quarter: over!.name, registered: 6 })]);
   expect(body.items[0].outcomes.total).toBeNull();
-  // That a safeguard is named at all would say it of the one person who was reviewed.
+  // No safeguard is listed, because it would reveal information about the only person who was reviewed.
   expect(body.items[0]).toMatchObject({ reviewed: null, safeguards: [], decided: { total: null } });
   expect(body.items[0].decided.parts).toContainEqual({ code: 'week', count: null });
   expect((await intake.get('olga.officer', '/api/statistics/intake')).status).toBe(403);
 });
 
-test('the data protection officer sees who opened an identity of the own authority, and why', async () => {
+test("a data protection officer sees who accessed an identity on their authority's cases, and why", async () => {
   const { caseRef } = await intake.given();
   await intake.get('olga.officer', `/api/returns/${caseRef}/identity?purpose=support`);
   const { body } = await intake.get('dina.dpo', '/api/identity-accesses?action=return.read-identity&limit=1');
   expect(body.items).toEqual([expect.objectContaining({ caseRef, purpose: 'support', organisation: 'authority-north' })]);
-  // Also an access by others, whose entries are otherwise none of the authority's.
+  // The result includes access by other organisations, whose audit entries the authority cannot otherwise see.
   const opened = await intake.post('mona.monitor', `/api/returns/${caseRef}/emergency-access`, {
     reasons: 'She does not answer, and her brother waits at the airport.',
   });
@@ -337,7 +337,7 @@ test('the data protection officer sees who opened an identity of the own authori
   expect((await intake.get('dina.dpo', '/api/erasures')).body).toMatchObject({ held: [], due: [] });
 });
 
-test('a look is on record with its purpose; a data protection officer reads those of the own organisation, and verifies nothing', async () => {
+test("a read is logged with its purpose; a data protection officer sees their organisation's entries but cannot verify the log", async () => {
   const { caseRef } = await intake.given();
   await intake.get('olga.officer', `/api/returns/${caseRef}`);
   await intake.get('mona.monitor', `/api/returns/${caseRef}`);

@@ -1,4 +1,4 @@
-/** How returns of one kind ended, as far as their persons let it be counted. */
+/** The outcome count for one kind of return. It includes only persons who consented to being counted. */
 export interface Lesson {
   readonly returnBasis: string;
   readonly destinationCountry: string;

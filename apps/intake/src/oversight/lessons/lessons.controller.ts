@@ -1,17 +1,16 @@
 import { Controller, Get, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
 import { LessonsDto, LessonsQuery } from './lessons.dto.js';
 import { LessonsService } from './lessons.service.js';
 
-@ApiTags('statistics')
 @Controller('api/statistics/intake/lessons')
 export class LessonsController {
   constructor(private readonly lessons: LessonsService) {}
 
-  /** How returns of a year ended, for research and lessons: only those whose person agreed to it (CN-07). */
+  /** Returns the outcomes of a year's returns, for research. Only returns whose person consented (CN-07) are counted. */
   @Get()
   @Allows('statistics.read')
   @ApiOkResponse({ type: LessonsDto })

@@ -3,7 +3,7 @@ import { Type } from 'class-transformer';
 import { IsInt, Max, Min } from 'class-validator';
 
 export class LessonsQuery {
-  /** In which the returns were registered; one that is over. */
+  /** The year in which the returns were registered. It must have ended. */
   @ApiProperty({ minimum: 2000, maximum: 2200 }) @Type(() => Number) @IsInt() @Min(2000) @Max(2200) year!: number;
 }
 
@@ -11,7 +11,7 @@ export class LessonView {
   @ApiProperty() returnBasis!: string;
   @ApiProperty() destinationCountry!: string;
   @ApiProperty() outcome!: string;
-  /** Rounded down to fives; fewer than five are left out. */
+  /** Rounded down to a multiple of five. Counts below five are omitted. */
   @ApiProperty() atLeast!: number;
 }
 

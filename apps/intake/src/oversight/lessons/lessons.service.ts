@@ -6,8 +6,8 @@ import type { LessonsDto } from './lessons.dto.js';
 import { lessonsOf } from './lessons.queries.js';
 
 /**
- * What research may learn from returns (CN-07): counts of those alone whose person agreed, and no longer than they do. Of a year that is
- * over, in fives and without totals, so that no two answers tell of one person.
+ * Counts return outcomes for research, only for persons whose consent (CN-07) is still valid. Counts cover a completed year, in multiples
+ * of five and without totals, so comparing responses reveals no individual.
  */
 @Injectable()
 export class LessonsService {

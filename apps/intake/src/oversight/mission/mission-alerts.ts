@@ -29,7 +29,7 @@ const cleared = (code: AlertCode, subject: string, at: Date): AttentionCleared =
 
 const incidentOf = ({ missionId }: Mission, observationId: string): string => `${subjectOf(missionId)}:${observationId}`;
 
-/** Its reason is the mission's id, for the link. */
+/** Builds the incident alert. Its reason is the mission's id, from which the alert's link is built. */
 export function incidentRaised(mission: Mission, observationId: string, caseRef: string | null, at: Date): AttentionRaised {
   const { organisation, authority } = mission;
   const audience = [
@@ -42,7 +42,7 @@ export function incidentRaised(mission: Mission, observationId: string, caseRef:
 export const incidentCleared = (mission: Mission, observationId: string, at: Date): AttentionCleared =>
   cleared('AL-62', incidentOf(mission, observationId), at);
 
-/** It names neither case nor authority, because the mission may be unannounced. */
+/** Builds the overdue-report alert (AL-64). It names neither case nor authority, because the mission may be unannounced. */
 export function reportOverdue({ missionId, organisation }: Mission, dueAt: Date, at: Date): AttentionRaised {
   const audience = [{ role: 'monitor', organisation }];
   return raised('AL-64', missionId, { audience, authority: null, dueAt, reasons: [MISSION_REPORT_REASON] }, at);
@@ -57,7 +57,10 @@ export function answerAwaited(recommendationId: string, authority: string, dueOn
 
 export const answerNoLongerAwaited = (recommendationId: string, at: Date): AttentionCleared => cleared('AL-83', recommendationId, at);
 
-/** Each missed deadline is an alert of its own: acknowledging a late answer does not cover a late action. */
+/**
+ * Builds the alert for an overdue recommendation. Each missed deadline has a separate alert, so acknowledging a late reply does not cover a
+ * late action.
+ */
 export function recommendationOverdue(recommendation: Recommendation, dueOn: string, at: Date): AttentionRaised {
   const { recommendationId, organisation, authority } = recommendation;
   const audience = [

@@ -57,7 +57,10 @@ export class MissionPlanningService {
     });
   }
 
-  /** A monitoring body has one mission for a journey: opening it again returns that one, and undoes its cancellation. */
+  /**
+   * Opens a mission. A monitoring body has one mission per journey, so opening it again returns the existing mission and undoes any
+   * cancellation.
+   */
   async open(caller: Caller, dto: NewMissionDto): Promise<MissionAnswerView> {
     const removal = await this.transactions.run(caller, (tx) => this.removalOf(tx, caller, dto));
     const { organisation, userId } = caller;
@@ -87,7 +90,7 @@ export class MissionPlanningService {
     });
   }
 
-  /** `report-issued` and `mission-observed` 409. */
+  /** Throws `report-issued` or `mission-observed` (409). */
   cancel(caller: Caller, missionId: string): Promise<MissionAnswerView> {
     return this.acts.perform(caller, 'mission.plan', { missionId }, async ({ tx, mission, now }) => {
       refuseOnceIssued(mission);

@@ -1,14 +1,13 @@
 import { Body, Controller, Get, Header, Param, Post, Query } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, PageQuery, UuidPipe } from '@safeguard/platform';
+import { ApiProblems, OptionalIfMatch, PageQuery, UuidPipe } from '@safeguard/platform';
 import { MissionPlanningService } from './mission-planning.service.js';
 import { AddendumDto, ComingJourneyPage, MissionAnswerView, MissionPage, MissionView, NewMissionDto, ReportDto } from './mission.dto.js';
 import { ReportService } from './report.service.js';
 
-@ApiTags('oversight')
 @Controller('api/missions')
 export class MissionController {
   constructor(
@@ -26,7 +25,7 @@ export class MissionController {
     return this.planning.coming(caller, query);
   }
 
-  /** Opens a mission, or returns the one that your organisation already has for the journey. */
+  /** Opens a mission for the journey, or returns your organisation's existing mission for that journey. */
   @Post()
   @Allows('mission.plan')
   @Idempotent()
@@ -36,7 +35,9 @@ export class MissionController {
     return this.planning.open(caller, dto);
   }
 
-  /** Lists a monitoring body's missions, newest first. An authority gets those that are announced, or have an incident or a report. */
+  /**
+   * Lists a monitoring body's missions, newest first. An authority sees only missions that are announced, or have an incident or a report.
+   */
   @Get()
   @Header('cache-control', 'no-store')
   @Allows('mission.read')
@@ -81,13 +82,14 @@ export class MissionController {
   @Allows('mission.report')
   @Idempotent()
   @ApiCreatedResponse({ type: MissionAnswerView })
-  @ApiProblems('not-found', 'report-issued', 'identity-unreadable', 'invalid-fields')
+  @ApiProblems('not-found', 'report-issued', 'identity-unreadable', 'invalid-fields', 'revision-changed', 'revision-required')
   write(
     @CurrentCaller() caller: Caller,
     @Param('missionId', UuidPipe) missionId: string,
+    @OptionalIfMatch() version: number | undefined,
     @Body() dto: ReportDto,
   ): Promise<MissionAnswerView> {
-    return this.reports.write(caller, missionId, dto);
+    return this.reports.write(caller, missionId, dto, version);
   }
 
   /** Corrects or adds to an issued report. */

@@ -1,5 +1,6 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { JOURNEY_PHASES, OVERALL_LEVELS, RETURN_STATES } from '@safeguard/contracts';
+import { IsInt, IsOptional, Min } from 'class-validator';
 import { Flag, OPTIONAL, ReasonsText, Uuid } from '../../referral/fields.dto.js';
 import { ObservationView } from './observation.dto.js';
 import { RecommendationView } from './recommendation.dto.js';
@@ -17,6 +18,8 @@ export class ReportDto {
   @ReasonsText() summary!: string;
   @Flag({ ...OPTIONAL, description: 'Issues the report to the authority and freezes it. Otherwise the summary is a draft.' })
   issue?: boolean;
+  /** How many observations and recommendations you read. The report is not issued if there are more now. */
+  @ApiPropertyOptional() @IsOptional() @IsInt() @Min(0) entriesSeen?: number;
 }
 
 export class AddendumDto {
@@ -27,6 +30,7 @@ export class MissionAnswerView {
   @ApiProperty({ format: 'uuid' }) missionId!: string;
 }
 
+/** In an issued report, everything except `state` is as it was when the report was issued. */
 export class MonitoredCaseView {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
   @ApiProperty({ enum: RETURN_STATES }) state!: string;
@@ -59,15 +63,15 @@ export class MissionSummaryView {
   @ApiProperty() organisation!: string;
   @ApiProperty() authority!: string;
   @ApiProperty({ type: String, format: 'uuid', nullable: true }) journeyId!: string | null;
-  /** Scheduled. Without a journey, these two are the recorded departure or the travel window. */
+  /** The scheduled departure. Without a journey, this and `arrivesAt` come from the recorded departure or the travel window. */
   @ApiProperty(TIME) departsAt!: string;
   @ApiProperty(TIME) arrivesAt!: string;
   @ApiProperty() isJourneyCancelled!: boolean;
   @ApiProperty({ enum: ['open', 'cancelled', 'issued'] }) state!: string;
   @ApiProperty() announced!: boolean;
-  /** It has a serious observation that was not retracted. */
+  /** The mission has a serious observation that was not retracted. */
   @ApiProperty() hasIncident!: boolean;
-  /** null once the report is issued, and where none is owed. */
+  /** When the report is due. Null once it is issued, or if no report is required. */
   @ApiProperty(TIME_OR_NULL) reportDueAt!: string | null;
   @ApiProperty() isOverdue!: boolean;
   @ApiProperty(TIME_OR_NULL) issuedAt!: string | null;
@@ -82,8 +86,10 @@ export class MissionPage {
 export class RestraintTotalView {
   /** null for restraints that were recorded without a case. */
   @ApiProperty({ type: String, format: 'uuid', nullable: true }) caseRef!: string | null;
-  /** Overlapping restraints count once. One without an end is not counted. */
+  /** The total time in restraints. Overlapping restraints count once, and a restraint without an end time is not counted. */
   @ApiProperty() minutes!: number;
+  /** When each restraint without an end time began. If there is one, `minutes` is only a minimum. */
+  @ApiProperty({ type: [String], format: 'date-time' }) withoutEnd!: readonly string[];
 }
 
 export class MissionGateCheckView {
@@ -121,9 +127,11 @@ export class MissionView extends MissionSummaryView {
   @ApiProperty({ type: [RestraintTotalView] }) restraints!: readonly RestraintTotalView[];
   /** The escorts' checks on this journey, up to the report's issue. */
   @ApiProperty({ type: [MissionGateCheckView] }) gateChecks!: readonly MissionGateCheckView[];
-  /** From 24 hours before the departure to 24 hours after the arrival, up to the report's issue. */
+  /** The stops from 24 hours before the departure to 24 hours after the arrival, until the report is issued. */
   @ApiProperty({ type: [MissionStopView] }) stops!: readonly MissionStopView[];
   @ApiProperty({ type: String, nullable: true }) summary!: string | null;
+  /** Send this in `If-Match` when saving the summary. */
+  @ApiProperty() summaryVersion!: number;
   @ApiProperty({ type: [AddendumView] }) addenda!: readonly AddendumView[];
   @ApiProperty({ type: [RecommendationView] }) recommendations!: readonly RecommendationView[];
 }

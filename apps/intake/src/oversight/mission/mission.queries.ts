@@ -1,6 +1,5 @@
 import type { OverallLevel } from '@safeguard/contracts';
 import type { Position, Tx } from '@safeguard/persistence';
-import { LEVEL } from '../../casework/returns/list-columns.js';
 import { HAS_CHILD } from '../../casework/returns/list-filter.js';
 import type { Schedule } from './deadlines.js';
 
@@ -14,7 +13,7 @@ export interface MonitoredCase {
   readonly level: OverallLevel | null;
 }
 
-/** What a mission is opened for. */
+/** The removal that a mission monitors. */
 export interface Removal {
   readonly journeyId: string | null;
   readonly authority: string;
@@ -33,7 +32,7 @@ export interface ScheduledMission extends Schedule, Omit<Removal, 'cases'> {
 }
 
 export interface Mission extends ScheduledMission, Removal {
-  /** The mission key, encrypted once for each case that has joined; in base64. */
+  /** The mission key in base64, encrypted once for each case that has joined. */
   readonly keys: readonly { readonly returnId: string; readonly sealed: string }[];
 }
 
@@ -49,10 +48,14 @@ export interface MissionText {
   readonly recordedAt: Date;
 }
 
-const casesAmong = (returnIds: string): string => `(
+/** SQL for the cases as they were at `asOf`, or as they are now if that is null. */
+const casesAmong = (returnIds: string, asOf = 'NULL::timestamptz'): string => `(
   SELECT coalesce(json_agg(json_build_object('returnId', p.return_id, 'caseRef', p.case_ref, 'state', p.state, 'hasChild', ${HAS_CHILD},
-           'destinationCountry', v.destination_country, 'returnBasis', v.facts ->> 'returnBasis', 'level', ${LEVEL}) ORDER BY p.case_ref), '[]')
-    FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
+           'destinationCountry', v.destination_country, 'returnBasis', v.facts ->> 'returnBasis',
+           'level', (SELECT r.overall_level FROM risk_review r WHERE r.return_id = p.return_id AND r.revision = v.revision
+                        AND r.received_at <= coalesce(${asOf}, 'infinity') ORDER BY r.version DESC LIMIT 1)) ORDER BY p.case_ref), '[]')
+    FROM planned_return p JOIN return_revision v ON v.return_id = p.return_id AND v.revision = coalesce(
+           (SELECT max(e.revision) FROM return_revision e WHERE e.return_id = p.return_id AND e.recorded_at <= ${asOf}), p.revision)
    WHERE p.return_id = ANY (ARRAY(${returnIds})))`;
 
 const ON_JOURNEY = 'SELECT b.return_id FROM journey_return b WHERE b.journey_id = j.journey_id AND b.version = j.version';
@@ -60,7 +63,10 @@ const IS_NEWEST = 'j.version = newest_journey_version(j.journey_id)';
 const JOURNEY = `j.journey_id AS "journeyId", j.organisation AS authority, j.departs_at AS "departsAt", j.arrives_at AS "arrivesAt",
   ${casesAmong(ON_JOURNEY)} AS cases`;
 
-/** A rebooked journey needs a new mission once the report on its earlier attempt is issued. */
+/**
+ * SQL condition: the mission covers this departure. A rebooked journey needs a new mission once the report on its earlier attempt is
+ * issued.
+ */
 const coversJourney = (departsAt: string): string => `(m.issued_at IS NULL OR m.departs_at = ${departsAt})`;
 
 const hasObservation = (condition: string): string => `EXISTS (SELECT FROM mission_observation o
@@ -71,16 +77,16 @@ const SCHEDULED = `m.mission_id AS "missionId", m.organisation, m.authority, m.j
   coalesce(j.departs_at, m.departs_at) AS "departsAt", coalesce(j.arrives_at, m.arrives_at) AS "arrivesAt",
   ${hasObservation('true')} AS "isObserved", ${hasObservation(`o.finding = 'serious'`)} AS "hasIncident"`;
 
-/** A mission follows its journey's times and passengers until its report is issued. */
+/** Joins a mission to its journey, whose current times and passengers apply until the report is issued. */
 const WITH_JOURNEY = `mission m LEFT JOIN journey j ON j.journey_id = m.journey_id AND m.issued_at IS NULL AND ${IS_NEWEST}`;
 
 const MISSIONS = `
-  SELECT ${SCHEDULED}, ${casesAmong(`SELECT c.return_id FROM mission_case c WHERE c.mission_id = m.mission_id UNION ${ON_JOURNEY}`)} AS cases,
+  SELECT ${SCHEDULED}, ${casesAmong(`SELECT c.return_id FROM mission_case c WHERE c.mission_id = m.mission_id UNION ${ON_JOURNEY}`, 'm.issued_at')} AS cases,
          (SELECT coalesce(json_agg(json_build_object('returnId', c.return_id, 'sealed', encode(c.sealed_key, 'base64'))), '[]')
             FROM mission_case c WHERE c.mission_id = m.mission_id) AS keys
     FROM ${WITH_JOURNEY}`;
 
-/** Journeys that have not arrived and still carry a return, first departure first. */
+/** Returns the journeys that have not arrived and still carry a return, earliest departure first. */
 export function comingJourneys(tx: Tx, now: Date, after: Position | undefined, limit: number): Promise<ComingJourney[]> {
   return tx.query(
     `SELECT ${JOURNEY}, (SELECT m.mission_id FROM mission m WHERE m.journey_id = j.journey_id AND m.cancelled_at IS NULL
@@ -102,7 +108,7 @@ export async function monitoredCase(tx: Tx, returnId: string): Promise<readonly 
   return row?.cases ?? [];
 }
 
-/** The organisation's mission for this removal. Two colleagues who open one at the same moment take turns here. */
+/** Returns the organisation's mission for this removal. A lock serialises colleagues who open a mission at the same moment. */
 export async function existingMission(tx: Tx, organisation: string, { journeyId, departsAt, cases }: Removal): Promise<string | undefined> {
   const subject = journeyId ?? cases[0]?.returnId;
   await tx.query('SELECT pg_advisory_xact_lock(hashtextextended($1, 0))', [`mission ${organisation} ${subject ?? ''}`]);
@@ -137,13 +143,13 @@ export async function findMission(tx: Tx, missionId: string): Promise<Mission | 
   return (await tx.query<Mission[]>(`${MISSIONS} WHERE m.mission_id = $1`, [missionId]))[0];
 }
 
-/** Finds only the missions of the caller's own monitoring body. */
+/** Locks and returns a mission. Finds only the missions of the caller's own monitoring body. */
 export async function lockMission(tx: Tx, missionId: string): Promise<Mission | undefined> {
   const locked = await tx.query<unknown[]>('SELECT FROM mission WHERE mission_id = $1 FOR UPDATE', [missionId]);
   return locked.length === 0 ? undefined : findMission(tx, missionId);
 }
 
-/** Those that the organisation runs or is monitored by, the last opened first. */
+/** Lists the missions that the organisation runs or is monitored by, newest first. */
 export function listMissions(tx: Tx, organisation: string, before: Position | undefined, limit: number): Promise<Mission[]> {
   return tx.query(
     `${MISSIONS} WHERE $1 IN (m.organisation, m.authority) AND ($2::timestamptz IS NULL OR (m.opened_at, m.mission_id) < ($2, $3::uuid))
@@ -156,7 +162,7 @@ export async function announce(tx: Tx, missionId: string): Promise<void> {
   await tx.query('UPDATE mission SET announced = true WHERE mission_id = $1', [missionId]);
 }
 
-export async function noteIncident(tx: Tx, missionId: string): Promise<void> {
+export async function markIncident(tx: Tx, missionId: string): Promise<void> {
   await tx.query('UPDATE mission SET had_incident = true WHERE mission_id = $1', [missionId]);
 }
 
@@ -186,7 +192,7 @@ export async function insertText(
   ]);
 }
 
-/** From a day before the departure to a day after the arrival, and up to the report's issue. Automatic holds are left out. */
+/** Returns the stops from a day before departure to a day after arrival, up to the report's issue. Automatic holds are left out. */
 export function stopsDuring(
   tx: Tx,
   { cases, departsAt, arrivesAt, issuedAt }: Mission,
@@ -200,14 +206,15 @@ export function stopsDuring(
   );
 }
 
-export function textsOf(tx: Tx, missionId: string): Promise<MissionText[]> {
+export function textsOf(tx: Tx, missionId: string): Promise<(MissionText & { readonly recordedBy: string })[]> {
   return tx.query(
-    'SELECT text_id AS "textId", kind, sealed, recorded_at AS "recordedAt" FROM mission_text WHERE mission_id = $1 ORDER BY recorded_at, text_id',
+    `SELECT text_id AS "textId", kind, sealed, recorded_at AS "recordedAt", recorded_by AS "recordedBy" FROM mission_text
+      WHERE mission_id = $1 ORDER BY recorded_at, text_id`,
     [missionId],
   );
 }
 
-/** Missions without a report whose journey has arrived, or whose report was overdue before a rebooking. */
+/** Returns the missions without a report whose journey has arrived, or whose report was overdue before a rebooking. */
 export function awaitingReport(tx: Tx, now: Date): Promise<ScheduledMission[]> {
   return tx.query(
     `SELECT ${SCHEDULED} FROM ${WITH_JOURNEY}
@@ -216,7 +223,10 @@ export function awaitingReport(tx: Tx, now: Date): Promise<ScheduledMission[]> {
   );
 }
 
-/** False if another replica did so first, or the report was issued or the mission cancelled meanwhile. */
+/**
+ * Sets whether the mission's alert was raised. Returns false if another replica set it first, or if the report was issued or the mission
+ * cancelled meanwhile.
+ */
 export async function markAlerted(tx: Tx, missionId: string, isAlerted: boolean): Promise<boolean> {
   const [, changed] = await tx.query<[unknown, number]>(
     'UPDATE mission SET is_alerted = $2 WHERE mission_id = $1 AND is_alerted <> $2 AND issued_at IS NULL AND cancelled_at IS NULL',

@@ -8,7 +8,7 @@ import request from 'supertest';
 import { addReview } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 import { legs } from '../../../test/departure-setup.js';
-import { intake, say, setUpHandovers, somebody } from '../../../test/handover-setup.js';
+import { intake, recordConsent, setUpHandovers, somebody } from '../../../test/handover-setup.js';
 import { accountOf, bodyOf, passTo } from '../../../test/referral-setup.js';
 import { MonitoringDeadlines } from './monitoring-deadlines.service.js';
 
@@ -39,7 +39,7 @@ async function registered(facts: object = {}) {
   return { ...file, organisation: 'authority-north', reviewId: await addReview(intake.projections, file, {}), confirmationId: '' };
 }
 
-/** Cases that travel on 15 June 2027 from 10:00 to 12:00, booked at `bookedAt`. */
+/** Creates cases that travel on 15 June 2027 from 10:00 to 12:00, booked at `bookedAt`. */
 async function booked(facts: readonly object[], bookedAt = '2027-06-14T09:00:00Z') {
   await intake.clock.moveTo(new Date('2027-05-24T09:00:00Z'));
   const files = [];
@@ -98,8 +98,9 @@ test('worked example: a late booking, 150 minutes in handcuffs, two phases not o
   await observe(mission, handcuffs('07:10'));
   await observe(mission, { ...handcuffs('08:00', '08:30'), phase: 'waiting' });
   await observe(mission, { ...handcuffs('07:10', '09:40'), phase: 'boarding' });
+  await observe(mission, { ...handcuffs('09:45'), phase: 'boarding' });
   expect(await read('mona.monitor', mission)).toMatchObject({
-    restraints: [{ caseRef: file.caseRef, minutes: 150 }],
+    restraints: [{ caseRef: file.caseRef, minutes: 150, withoutEnd: [`${DAY}T09:45:00.000Z`] }],
     notObserved: ['travel', 'handover'],
     reportDueAt: '2027-06-29T12:00:00.000Z',
   });
@@ -113,7 +114,7 @@ test('worked example: a late booking, 150 minutes in handcuffs, two phases not o
   expect(await alertsAbout(missionId)).toMatchObject({ raised: [{}], cleared: 1 });
 });
 
-test('worked example: AL-63 runs while the answer is late, and again from the action’s date until the monitor closes', async () => {
+test("worked example: the overdue alert (AL-63) is active while the answer is late, and again from the action's due date until the monitor closes it", async () => {
   const { mission, missionId } = await planned();
   const { recommendationId: id = '' } = await done('mona.monitor', 'recommendations', { missionId, text: ADVICE });
   const accepted = { answer: 'accepted', reasons: REASONS, action: 'Train the escorts.', actionDueOn: '2027-09-30' };
@@ -121,6 +122,8 @@ test('worked example: AL-63 runs while the answer is late, and again from the ac
   await passTo(intake, '2027-06-22T15:00:00Z');
   expect((await alertsAbout(id)).raised).toEqual([]);
   await issue(mission);
+  const overdue = await post('sara.senior', `recommendations/${id}/answers`, { ...accepted, actionDueOn: '2027-06-01' });
+  expect(overdue.body.errors).toMatchObject([{ pointer: '#/actionDueOn', rule: 'not-in-past' }]);
   const senior = { role: 'senior-officer', organisation: 'authority-north' };
   expect(await alertsAbout(id, 'AL-83')).toMatchObject({ raised: [{ audience: [senior], dueAt: '2027-07-23T00:00:00.000Z' }], cleared: 0 });
   const countsAt = async (instant: string) => {
@@ -166,7 +169,7 @@ test('worked example: AL-63 runs while the answer is late, and again from the ac
   }
 });
 
-test('AL-61 is for forced returns only, and comes again when the departure moves', async () => {
+test('the booking alert (AL-61) is raised for forced returns only, and again when the departure is rescheduled', async () => {
   const { journeyId, files } = await booked([FORCED, {}], '2027-06-01T09:00:00Z');
   const change = (revision: number, body: object) => intake.send('patch', 'olga.officer', `/api/journeys/${journeyId}`, body, { revision });
   bodyOf(await change(1, { legs: legs(DAY, '10:00', '12:30') }));
@@ -175,7 +178,7 @@ test('AL-61 is for forced returns only, and comes again when the departure moves
   expect([await bookingAlerts(files[0]!), await bookingAlerts(files[1]!)]).toEqual([['info', 'high'], []]);
 });
 
-test('a mission follows its journey, and owes no report once it is cancelled', async () => {
+test('a mission is updated when its journey changes, and needs no report once the mission is cancelled', async () => {
   const { journeyId, file, mission } = await planned();
   await intake.clock.moveTo(new Date('2027-05-24T09:00:00Z'));
   const joined = await registered();
@@ -191,7 +194,7 @@ test('a mission follows its journey, and owes no report once it is cancelled', a
   expect(await refusal('mona.monitor', `${mission}/cancellation`)).toBe('/problems/mission-observed');
 });
 
-test('drafts stay with the monitoring body; an incident and the issued report reach the authority and the case’s lawyer', async () => {
+test('only the monitoring body sees drafts; the authority and the case’s lawyer see incidents and the issued report', async () => {
   const { files, file, mission, missionId } = await planned([FORCED, FORCED]);
   const access = { userId: await accountOf(intake, 'rita.representative'), role: 'representative' };
   await done('olga.officer', `returns/${file.caseRef}/access`, access);
@@ -233,7 +236,41 @@ test('drafts stay with the monitoring body; an incident and the issued report re
   expect((await read(OTHER_MONITOR, `returns/${file.caseRef}/observations`))['items']).toEqual([]);
 });
 
-test('a mission names its departure, and its report lists the stops around the journey until it is issued', async () => {
+test('nobody receives the text of a retracted incident', async () => {
+  const { file, mission } = await planned();
+  const access = { userId: await accountOf(intake, 'rita.representative'), role: 'representative' };
+  await done('olga.officer', `returns/${file.caseRef}/access`, access);
+  const { observationId = '' } = await observe(mission, { caseRef: file.caseRef, topic: 'force', finding: 'serious', note: 'mistaken' });
+  await done('mona.monitor', `${mission}/observations/${observationId}/retraction`);
+  const shown = [
+    (await read('sara.senior', mission))['observations'],
+    (await read('rita.representative', `returns/${file.caseRef}/observations`))['items'],
+    (await intake.get('dina.dpo', `/api/returns/${file.caseRef}/subject-export`)).body.files[0].observations,
+  ];
+  expect(shown.map((observations) => observations.length)).toEqual([1, 1, 1]);
+  expect(JSON.stringify(shown)).not.toContain('mistaken');
+});
+
+test('an issued report describes its cases as they were when it was issued', async () => {
+  const { file, mission } = await planned();
+  await issue(mission);
+  const {
+    cases: [issued],
+  } = await read('mona.monitor', mission);
+  await intake.clock.moveTo(new Date(intake.clock.now().getTime() + 60_000));
+  const revised = await intake.send(
+    'patch',
+    'olga.officer',
+    `/api/returns/${file.caseRef}`,
+    { facts: { destinationCountry: 'GE' } },
+    { revision: 1 },
+  );
+  expect(revised.status).toBe(200);
+  expect(issued).toMatchObject({ destinationCountry: 'NG', level: 'standard' });
+  expect((await read('mona.monitor', mission))['cases']).toEqual([{ ...issued, state: expect.any(String) }]);
+});
+
+test('a mission shows its departure, and its report lists stops around the journey until the report is issued', async () => {
   const { files, mission } = await planned([FORCED, FORCED, FORCED]);
   const stopAt = async (instant: string, { caseRef }: CaseFile) => {
     await intake.clock.moveTo(new Date(instant));
@@ -248,6 +285,22 @@ test('a mission names its departure, and its report lists the stops around the j
       departure: { place: 'VIE', carrier: 'XX 123', timeZone: 'UTC' },
       stops: [{ caseRef: files[1]!.caseRef, at: expect.stringContaining(`${DAY}T09:10`), role: 'monitor' }],
     });
+});
+
+test('a report is not issued with an observation that its author has not read', async () => {
+  const { mission } = await planned();
+  await observe(mission);
+  const send = async (entriesSeen) =>
+    (await intake.post('mona.monitor', `/api/${mission}/report`, { summary: SUMMARY, issue: true, entriesSeen })).status;
+  expect([await send(0), await send(1)]).toEqual([412, 201]);
+});
+
+test('a summary is not replaced by a colleague who has not read it', async () => {
+  const { mission } = await planned();
+  const write = async (user, sent) => (await intake.post(user, `/api/${mission}/report`, { summary: SUMMARY }, sent)).status;
+  expect([await write('mona.monitor', { isBlind: true }), await write('mona.monitor', { isBlind: true })]).toEqual([201, 201]);
+  expect([await write('milan.monitor', { isBlind: true }), await write('milan.monitor', { revision: 2 })]).toEqual([428, 412]);
+  expect(await write('milan.monitor', { revision: (await read('milan.monitor', mission)).summaryVersion })).toBe(201);
 });
 
 test('an issued report is frozen: corrections and late observations are addenda', async () => {
@@ -270,14 +323,14 @@ test('an issued report is frozen: corrections and late observations are addenda'
   });
 });
 
-test('a check after return needs both consents, alerts nobody and stays out of the report', async () => {
+test('a check after return needs consents CN-05 and CN-06, raises no alert and is excluded from the report', async () => {
   const { file, journeyId } = await booked([FORCED]);
   await passTo(intake, '2027-08-02T09:00:00Z');
   const mission = `missions/${(await done('mona.monitor', 'missions', { journeyId }))['missionId'] ?? ''}`;
   const check = { observationId: randomUUID(), caseRef: file.caseRef, phase: 'after-return', topic: 'support', finding: 'serious' };
   for (const code of ['CN-06', 'CN-05']) {
     expect(await refusal('mona.monitor', `${mission}/observations`, seen(check))).toBe('/problems/check-not-consented');
-    bodyOf(await say(file, code, true));
+    bodyOf(await recordConsent(file, code, true));
   }
   await observe(mission, check);
   expect((await alertsAbout(check.observationId)).raised).toEqual([]);
@@ -286,7 +339,7 @@ test('a check after return needs both consents, alerts nobody and stays out of t
   expect((await read('olga.officer', mission))['observations']).toEqual([]);
 });
 
-test('a mission for a case without a journey can be announced, and names each invalid field of an observation', async () => {
+test('a mission for a case without a journey can be announced, and each invalid observation field is reported', async () => {
   await intake.clock.moveTo(new Date('2027-05-24T09:00:00Z'));
   const { caseRef } = await registered(FORCED);
   const mission = `missions/${(await done('mona.monitor', 'missions', { caseRef }))['missionId'] ?? ''}`;
@@ -297,13 +350,15 @@ test('a mission for a case without a journey can be announced, and names each in
     cases: [{ caseRef }],
   });
   const restraint = { kind: 'other', from: `${DAY}T09:00:00Z`, until: `${DAY}T08:00:00Z` };
-  const { body } = await post('mona.monitor', `${mission}/observations`, seen({ caseRef: randomUUID(), restraint }));
-  expect(body.errors.map(({ pointer }: { pointer: string }) => pointer)).toEqual([
-    '#/observedAt',
-    '#/caseRef',
-    '#/topic',
-    '#/restraint/until',
-  ]);
+  const rejected = async (differences: object) =>
+    (await post('mona.monitor', `${mission}/observations`, seen(differences))).body.errors.map(
+      ({ pointer }: { pointer: string }) => pointer,
+    );
+  expect(await rejected({ restraint })).toEqual(['#/observedAt', '#/restraint/until']);
+  const fromWrongClock = { observedAt: '2001-01-01T00:00:00Z', caseRef: randomUUID(), restraint: { ...restraint, until: undefined } };
+  expect(await rejected(fromWrongClock)).toEqual(['#/observedAt', '#/caseRef', '#/topic']);
+  await observe(mission, { observedAt: fromWrongClock.observedAt, finding: 'serious' });
+  expect(await read('mona.monitor', mission)).toMatchObject({ observations: [{ observedAt: expect.stringMatching(/^2027/) }] });
 });
 
 test('a monitor exports the filtered list with authority and type of return', async () => {
@@ -317,7 +372,7 @@ test('a monitor exports the filtered list with authority and type of return', as
   ]);
 });
 
-test('observations are erased with their case and the summary with the last one; recommendations stay', async () => {
+test('observations are erased with their case and the summary with the last case; recommendations are kept', async () => {
   const { files, mission, missionId } = await planned([FORCED, FORCED]);
   for (const { caseRef } of files) await observe(mission, { caseRef, note: caseRef });
   const { recommendationId } = await done('mona.monitor', 'recommendations', { missionId, text: ADVICE });
@@ -336,7 +391,7 @@ test('observations are erased with their case and the summary with the last one;
   ]);
 });
 
-test('a recommendation can stand alone, and is deleted after ten years', async () => {
+test('a recommendation can be made without a mission, and is deleted after ten years', async () => {
   await intake.clock.moveTo(new Date('2017-01-10T09:00:00Z'));
   expect((await post('mona.monitor', 'recommendations', { authority: 'nobody', text: ADVICE })).status).toBe(422);
   const { recommendationId } = await done('mona.monitor', 'recommendations', { authority: 'authority-north', text: ADVICE });

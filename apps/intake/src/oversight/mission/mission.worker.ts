@@ -1,17 +1,23 @@
 import { Injectable } from '@nestjs/common';
-import { HOUR_MS } from '@safeguard/contracts';
-import { atMostEvery, DueTasks } from '@safeguard/platform';
+import { DueTasks } from '@safeguard/platform';
 import { MonitoringDeadlines } from './monitoring-deadlines.service.js';
-
-const EVERY_MS = 60_000;
 
 @Injectable()
 export class MissionWorker extends DueTasks {
   constructor(deadlines: MonitoringDeadlines) {
-    super(EVERY_MS, [
-      { name: 'overdue mission reports', run: () => deadlines.watchReports() },
-      { name: 'overdue recommendations', run: () => deadlines.watchRecommendations() },
-      { name: 'retention of recommendations', run: atMostEvery(HOUR_MS, () => deadlines.deleteExpiredRecommendations()) },
+    super('1m', [
+      { id: 'overdue mission reports', description: 'Raises alerts for overdue mission reports.', run: () => deadlines.watchReports() },
+      {
+        id: 'overdue recommendations',
+        description: 'Raises alerts for unanswered recommendations.',
+        run: () => deadlines.watchRecommendations(),
+      },
+      {
+        id: 'retention of recommendations',
+        every: '1h',
+        description: 'Deletes recommendations after their retention period.',
+        run: () => deadlines.deleteExpiredRecommendations(),
+      },
     ]);
   }
 }

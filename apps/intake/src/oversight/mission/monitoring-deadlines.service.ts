@@ -14,7 +14,10 @@ import type { AlertChange } from './recommendation.queries.js';
 
 const BATCH = 200;
 
-/** Keeps AL-63 and AL-64 in step with the deadlines. Each method returns how many records it changed. */
+/**
+ * Keeps the alerts for overdue recommendations (AL-63) and reports (AL-64) in step with the deadlines. Each method returns how many records
+ * it changed.
+ */
 @Injectable()
 export class MonitoringDeadlines {
   constructor(

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Header, Param, Post } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,14 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { CaseObservationsView, NewObservationDto, ObservationAnswerView } from './observation.dto.js';
 import { ObservationService } from './observation.service.js';
 
-@ApiTags('oversight')
 @Controller('api')
 export class ObservationController {
   constructor(private readonly observations: ObservationService) {}
 
-  /** Records an observation. A `serious` one alerts the authority at once (AL-62), except after return. It does not stop the return. */
+  /**
+   * Records an observation. A `serious` observation alerts the authority at once (AL-62), except in the after-return phase. It does not
+   * stop the return.
+   */
   @Post('missions/:missionId/observations')
   @Allows('mission.observe')
   @Idempotent()
@@ -40,7 +42,10 @@ export class ObservationController {
     return this.observations.retract(caller, missionId, observationId);
   }
 
-  /** Lists the observations on a case: a monitoring body's own, or for others the serious ones and those of issued reports. */
+  /**
+   * Lists the observations on a case. A monitoring body sees its own observations. Other callers see serious observations and any that are
+   * in issued reports.
+   */
   @Get('returns/:caseRef/observations')
   @Header('cache-control', 'no-store')
   @Allows('return.read-observations')

@@ -41,10 +41,10 @@ export class ObservationView extends ObservationAnswerView {
   @ApiProperty({ enum: OBSERVATION_TOPICS }) topic!: string;
   @ApiProperty({ enum: OBSERVATION_FINDINGS }) finding!: string;
   @ApiProperty({ enum: OBSERVATION_SOURCES }) source!: string;
-  /** Empty without a note; null if its key is lost. */
+  /** Empty if there is no note, and null if its key is lost. */
   @ApiProperty({ type: String, nullable: true }) note!: string | null;
   @ApiProperty({ type: RestraintView, nullable: true }) restraint!: RestraintView | null;
-  /** It arrived after the report was issued, and counts as an addendum. */
+  /** The observation arrived after the report was issued, and counts as an addendum. */
   @ApiProperty() isLate!: boolean;
   @ApiProperty() isRetracted!: boolean;
 }

@@ -31,7 +31,7 @@ const observations = (where: string): string => `
          o.is_late AS "isLate", o.retracted_at IS NOT NULL AS "isRetracted"
     FROM mission_observation o LEFT JOIN planned_return p USING (return_id) WHERE ${where} ORDER BY o.observed_at, o.recorded_at`;
 
-/** Row-level security leaves out what the caller may not read, here and in the next two. */
+/** In this query and the next two, row-level security omits what the caller may not read. */
 export const observationsOfMission = (tx: Tx, missionId: string): Promise<Observation[]> =>
   tx.query(observations('o.mission_id = $1'), [missionId]);
 

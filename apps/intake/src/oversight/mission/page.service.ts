@@ -2,7 +2,7 @@ import { encodeCursor } from '@safeguard/persistence';
 
 export const PAGE_SIZE = 50;
 
-/** One page of `rows`, which were fetched with one row more than `limit`. */
+/** Returns one page of `rows`, which must have been fetched with one row more than `limit`. */
 export function pageOf<Row>(
   rows: readonly Row[],
   limit: number,

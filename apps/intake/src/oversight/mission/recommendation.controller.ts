@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Header, Param, Post, Query, StreamableFile } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -17,7 +17,6 @@ import {
 } from './recommendation.dto.js';
 import { RecommendationService } from './recommendation.service.js';
 
-@ApiTags('oversight')
 @Controller('api/recommendations')
 export class RecommendationController {
   constructor(private readonly recommendations: RecommendationService) {}
@@ -62,7 +61,7 @@ export class RecommendationController {
     return this.recommendations.make(caller, dto);
   }
 
-  /** Answers a recommendation for the authority. */
+  /** Records the authority's response to a recommendation. */
   @Post(':recommendationId/answers')
   @Allows('recommendation.answer')
   @Idempotent()
@@ -76,7 +75,7 @@ export class RecommendationController {
     return this.recommendations.answer(caller, recommendationId, dto);
   }
 
-  /** Closes a recommendation. Only the monitoring body that made it can. */
+  /** Closes a recommendation. Only the monitoring body that made it may close it. */
   @Post(':recommendationId/closing')
   @Allows('recommendation.close')
   @Idempotent()

@@ -56,10 +56,10 @@ export class RecommendationView extends RecommendationIdView {
   @ApiProperty() text!: string;
   @ApiProperty({ enum: RECOMMENDATION_STATES }) state!: RecommendationState;
   @ApiProperty({ type: String, format: 'date-time', nullable: true }) issuedAt!: string | null;
-  /** The last day for the answer or, once there is one, for its action. */
+  /** The deadline for replying to the recommendation or, after a reply, for the promised action. */
   @ApiProperty({ type: String, format: 'date', nullable: true }) dueOn!: string | null;
   @ApiProperty() isOverdue!: boolean;
-  /** Oldest first. The last one counts. */
+  /** The authority's responses, oldest first. The last response counts. */
   @ApiProperty({ type: [RecommendationAnswerView] }) answers!: readonly RecommendationAnswerView[];
   @ApiProperty({ type: String, format: 'date-time', nullable: true }) closedAt!: string | null;
   @ApiProperty({ type: String, nullable: true }) closingReasons!: string | null;

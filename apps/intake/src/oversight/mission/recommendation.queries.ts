@@ -34,7 +34,10 @@ export interface Recommendation extends Made {
 const WITH_LAST_ANSWER = `recommendation r LEFT JOIN LATERAL (SELECT a.answer, a.action_due_on FROM recommendation_answer a
   WHERE a.recommendation_id = r.recommendation_id ORDER BY a.answered_at DESC, a.answer_id DESC LIMIT 1) l ON true`;
 
-/** The deadline that runs: for the answer, then for its action. A rejection has none. */
+/**
+ * SQL for the current deadline: first for the authority's response, then for the promised action. A rejected recommendation has no
+ * deadline.
+ */
 const DUE_ON = 'CASE WHEN r.closed_at IS NOT NULL THEN NULL WHEN l.answer IS NULL THEN r.answer_due_on ELSE l.action_due_on END';
 
 const RECOMMENDATIONS = `
@@ -50,21 +53,21 @@ export async function findRecommendation(tx: Tx, recommendationId: string): Prom
   return (await tx.query<Recommendation[]>(`${RECOMMENDATIONS} WHERE r.recommendation_id = $1`, [recommendationId]))[0];
 }
 
-/** Without drafts that were withdrawn. */
+/** Withdrawn drafts are left out. */
 export const recommendationsOfMission = (tx: Tx, missionId: string): Promise<Recommendation[]> =>
   tx.query(`${RECOMMENDATIONS} WHERE r.mission_id = $1 AND (r.issued_at IS NOT NULL OR r.closed_at IS NULL) ORDER BY r.made_at`, [
     missionId,
   ]);
 
-interface Wanted extends Pick<RegisterQuery, 'only'> {
+interface RegisterFilter extends Pick<RegisterQuery, 'only'> {
   readonly today: string;
   readonly before?: Position | undefined;
-  /** null: all of them. */
+  /** Null returns all of them. */
   readonly limit: number | null;
 }
 
-/** The issued recommendations that the organisation made or received, newest first. */
-export function register(tx: Tx, organisation: string, { only, today, before, limit }: Wanted): Promise<Recommendation[]> {
+/** Returns the issued recommendations that the organisation made or received, newest first. */
+export function listRegister(tx: Tx, organisation: string, { only, today, before, limit }: RegisterFilter): Promise<Recommendation[]> {
   return tx.query(
     `${RECOMMENDATIONS} WHERE $1 IN (r.organisation, r.authority) AND r.issued_at IS NOT NULL
         AND CASE $2::text WHEN 'unanswered' THEN r.closed_at IS NULL AND l.answer IS NULL WHEN 'overdue' THEN ${DUE_ON} < $3::date
@@ -101,7 +104,7 @@ export async function insertRecommendation(
   );
 }
 
-/** Returns their ids. */
+/** Issues a mission's recommendations and returns their ids. */
 export async function issueRecommendations(tx: Tx, missionId: string, at: Date, answerDueOn: string): Promise<string[]> {
   const [rows] = await tx.query<[{ id: string }[], number]>(
     'UPDATE recommendation SET issued_at = $2, answer_due_on = $3 WHERE mission_id = $1 AND closed_at IS NULL RETURNING recommendation_id AS id',
@@ -118,7 +121,7 @@ export async function insertAnswer(tx: Tx, recommendationId: string, row: Stored
   );
 }
 
-/** False if it is closed already. */
+/** Closes a recommendation. Returns false if it was already closed. */
 export async function closeRecommendation(tx: Tx, recommendationId: string, outcome: string, sealed: string, at: Date): Promise<boolean> {
   const [, changed] = await tx.query<[unknown, number]>(
     'UPDATE recommendation SET outcome = $2, sealed_closing = $3, closed_at = $4 WHERE recommendation_id = $1 AND closed_at IS NULL',
@@ -133,7 +136,7 @@ export interface AlertChange extends Addressed {
   readonly after: string | null;
 }
 
-/** Records which deadline each recommendation has missed by `today`, and returns those for which that changed. */
+/** Records which deadline each recommendation has missed by `today`, and returns the recommendations whose missed deadline changed. */
 export async function markMissedDeadlines(tx: Tx, today: string, limit: number): Promise<AlertChange[]> {
   const [rows] = await tx.query<[AlertChange[], number]>(
     `WITH changed AS (

@@ -6,11 +6,11 @@ import { Outbox } from '@safeguard/messaging';
 import type { Language } from '@safeguard/pages';
 import { decodePosition, recordAudit, recordList, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, NotFoundOrDenied, Problem } from '@safeguard/platform';
 import { writeWorkbook } from '@safeguard/uploads';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import { answerDueOn } from './deadlines.js';
-import { noMission, refuseOnceIssued } from './mission-act.service.js';
+import { missionNotFound, refuseOnceIssued } from './mission-act.service.js';
 import { answerAwaited, answerNoLongerAwaited } from './mission-alerts.js';
 import { lockMission } from './mission.queries.js';
 import { PAGE_SIZE, pageOf } from './page.service.js';
@@ -29,12 +29,12 @@ import {
   insertAnswer,
   insertRecommendation,
   otherAuthorities,
-  register,
+  listRegister,
 } from './recommendation.queries.js';
 import type { Recommendation } from './recommendation.queries.js';
 import { registerTable } from './register-table.service.js';
 
-const closed = (): Problem => new Problem('recommendation-closed', 409, 'The monitor has closed this recommendation.');
+const recommendationClosed = (): Problem => new Problem('recommendation-closed', 409, 'The monitor has closed this recommendation.');
 const invalid = (field: string, rule: string, detail: string): FieldProblems =>
   new FieldProblems([{ pointer: `#/${field}`, rule, detail }]);
 
@@ -47,8 +47,8 @@ function refuseIncomplete({ answer, action, actionDueOn }: RecommendationAnswerD
 }
 
 /**
- * Monitors recommend, a senior officer answers, and only the monitor closes. Recommendations outlast their cases, so their texts are
- * encrypted like those of a moratorium, with a key of the installation.
+ * Manages recommendations: a monitor makes one, a senior officer replies, and only the monitor closes it. Recommendations outlast their
+ * cases, so their texts are encrypted with an installation key, as moratorium texts are.
  */
 @Injectable()
 export class RecommendationService {
@@ -63,7 +63,7 @@ export class RecommendationService {
     return this.transactions.run(caller, (tx) => otherAuthorities(tx, caller.organisation));
   }
 
-  /** `report-issued` 409, `invalid-fields` 422. */
+  /** Throws `report-issued` (409) or `invalid-fields` (422). */
   make(caller: Caller, dto: NewRecommendationDto): Promise<RecommendationIdView> {
     return this.transactions.answer(caller, async (tx) => {
       const { missionId, authority } = await this.addressee(tx, caller, dto);
@@ -71,7 +71,7 @@ export class RecommendationService {
       await insertRecommendation(tx, {
         ...{ recommendationId, missionId, authority, organisation: caller.organisation, madeBy: caller.userId, madeAt: now },
         ...(missionId === null ? { issuedAt: now, answerDueOn: answerDueOn(now) } : { issuedAt: null, answerDueOn: null }),
-        sealed: this.vault.sealOrder(`recommendation:${recommendationId}`, dto.text),
+        sealed: this.vault.encryptOrder(`recommendation:${recommendationId}`, dto.text),
       });
       if (missionId === null) await this.outbox.add(tx, [answerAwaited(recommendationId, authority, answerDueOn(now), now)]);
       await recordAudit(tx, { action: 'recommendation.make', caller, subject: recommendationId, detail: { missionId, authority } }, now);
@@ -79,15 +79,15 @@ export class RecommendationService {
     });
   }
 
-  /** A later answer replaces an earlier one, which stays visible. `recommendation-closed` 409. */
+  /** Records the authority's response. It replaces any earlier response, which remains visible. Throws `recommendation-closed` (409). */
   answer(caller: Caller, id: string, dto: RecommendationAnswerDto): Promise<RecommendationIdView> {
     return this.transactions.answer(caller, async (tx) => {
-      const { recommendationId, closedAt, state } = await found(tx, id);
-      if (closedAt !== null) throw closed();
+      const { recommendationId, closedAt, state } = await requireRecommendation(tx, id);
+      if (closedAt !== null) throw recommendationClosed();
       refuseIncomplete(dto);
       const { answer, reasons, action = null, actionDueOn = null } = dto;
       const [answerId, now] = [newId(), this.clock.now()];
-      const sealed = this.vault.sealOrder(`recommendation-answer:${answerId}`, JSON.stringify({ reasons, action }));
+      const sealed = this.vault.encryptOrder(`recommendation-answer:${answerId}`, JSON.stringify({ reasons, action }));
       await insertAnswer(tx, recommendationId, { answerId, answer, actionDueOn, sealed, answeredAt: now.toISOString() }, caller.userId);
       if (state === 'open') await this.outbox.add(tx, [answerNoLongerAwaited(recommendationId, now)]);
       await recordAudit(tx, { action: 'recommendation.answer', caller, subject: recommendationId, detail: { answer, actionDueOn } }, now);
@@ -95,14 +95,14 @@ export class RecommendationService {
     });
   }
 
-  /** `recommendation-closed` 409. */
+  /** Throws `recommendation-closed` (409). */
   close(caller: Caller, id: string, { outcome, reasons }: RecommendationClosingDto): Promise<RecommendationIdView> {
     return this.transactions.answer(caller, async (tx) => {
-      const { recommendationId, issuedAt, state } = await found(tx, id);
+      const { recommendationId, issuedAt, state } = await requireRecommendation(tx, id);
       if (issuedAt === null && outcome !== 'withdrawn') throw invalid('outcome', 'is-in', 'must be withdrawn while the report is a draft');
       const now = this.clock.now();
-      const sealed = this.vault.sealOrder(`recommendation-closing:${recommendationId}`, reasons);
-      if (!(await closeRecommendation(tx, recommendationId, outcome, sealed, now))) throw closed();
+      const sealed = this.vault.encryptOrder(`recommendation-closing:${recommendationId}`, reasons);
+      if (!(await closeRecommendation(tx, recommendationId, outcome, sealed, now))) throw recommendationClosed();
       if (state === 'open') await this.outbox.add(tx, [answerNoLongerAwaited(recommendationId, now)]);
       await recordAudit(tx, { action: 'recommendation.close', caller, subject: recommendationId, detail: { outcome } }, now);
       return { recommendationId };
@@ -113,7 +113,7 @@ export class RecommendationService {
     const before = cursor === undefined ? undefined : decodePosition(cursor);
     return this.transactions.run(caller, async (tx) => {
       const now = this.clock.now();
-      const rows = await register(tx, caller.organisation, { ...part, today: dayOf(now), before, limit: limit + 1 });
+      const rows = await listRegister(tx, caller.organisation, { ...part, today: dayOf(now), before, limit: limit + 1 });
       const { items, next } = pageOf(rows, limit, ({ madeAt, recommendationId }) => [madeAt, recommendationId]);
       const shown = items.map(({ recommendationId }) => recommendationId);
       await recordList(tx, { action: 'recommendation.read', caller, shown, purpose: purposeOf(caller.roles) }, now);
@@ -124,7 +124,7 @@ export class RecommendationService {
   async workbook(caller: Caller, language: Language): Promise<Buffer> {
     const now = this.clock.now();
     const all = await this.transactions.run(caller, async (tx) => {
-      const rows = await register(tx, caller.organisation, { today: dayOf(now), limit: null });
+      const rows = await listRegister(tx, caller.organisation, { today: dayOf(now), limit: null });
       await recordAudit(
         tx,
         { action: 'recommendation.read', caller, subject: caller.organisation, detail: { exported: rows.length } },
@@ -140,15 +140,15 @@ export class RecommendationService {
     const { recommendationId, organisation, authority, missionId, state, dueOn, issuedAt, closedAt, sealedClosing } = recommendation;
     return {
       ...{ recommendationId, organisation, authority, missionId, state, dueOn },
-      text: this.vault.openOrder(`recommendation:${recommendationId}`, recommendation.sealed),
+      text: this.vault.decryptOrder(`recommendation:${recommendationId}`, recommendation.sealed),
       issuedAt: issuedAt?.toISOString() ?? null,
       isOverdue: dueOn !== null && dueOn < dayOf(now),
       answers: recommendation.answers.map(({ answerId, answer, actionDueOn, answeredAt, sealed }) => ({
-        ...(JSON.parse(this.vault.openOrder(`recommendation-answer:${answerId}`, sealed)) as { reasons: string; action: string | null }),
+        ...(JSON.parse(this.vault.decryptOrder(`recommendation-answer:${answerId}`, sealed)) as { reasons: string; action: string | null }),
         ...{ answer, actionDueOn, answeredAt: new Date(answeredAt).toISOString() },
       })),
       closedAt: closedAt?.toISOString() ?? null,
-      closingReasons: sealedClosing === null ? null : this.vault.openOrder(`recommendation-closing:${recommendationId}`, sealedClosing),
+      closingReasons: sealedClosing === null ? null : this.vault.decryptOrder(`recommendation-closing:${recommendationId}`, sealedClosing),
     };
   }
 
@@ -159,14 +159,14 @@ export class RecommendationService {
     }
     if (authority != null) throw invalid('authority', 'unknown-field', 'must be left out when missionId is given');
     const mission = await lockMission(tx, missionId);
-    if (mission === undefined) throw noMission();
+    if (mission === undefined) throw missionNotFound();
     refuseOnceIssued(mission);
     return mission;
   }
 }
 
-async function found(tx: Tx, recommendationId: string): Promise<Recommendation> {
+async function requireRecommendation(tx: Tx, recommendationId: string): Promise<Recommendation> {
   const recommendation = await findRecommendation(tx, recommendationId);
-  if (recommendation === undefined) throw new NotYours('This recommendation does not exist, or you do not have access to it.');
+  if (recommendation === undefined) throw new NotFoundOrDenied('This recommendation does not exist, or you do not have access to it.');
   return recommendation;
 }

@@ -1,4 +1,4 @@
-import { wordsIn } from '@safeguard/contracts';
+import { vocabularyLabelsIn } from '@safeguard/contracts';
 import type { Language } from '@safeguard/pages';
 import type { WrittenCell } from '@safeguard/uploads';
 import type { RecommendationView } from './recommendation.dto.js';
@@ -7,9 +7,9 @@ const COLUMNS = ['issued', 'monitor', 'authority', 'text', 'state', 'due', 'answ
 
 const day = (time: string | null | undefined): Date | null => (time == null ? null : new Date(time.slice(0, 10)));
 
-/** One row for each recommendation, with the answer that counts. */
+/** Builds one row for each recommendation, with the authority's latest response. */
 export function registerTable(recommendations: readonly RecommendationView[], language: Language) {
-  const words = wordsIn(language);
+  const words = vocabularyLabelsIn(language);
   const stateOf = (state: string): string => words.get(`recommendation.${state}`) ?? state;
   const rows = recommendations.map(
     ({ issuedAt, organisation, authority, text, state, dueOn, answers, closedAt, closingReasons }): WrittenCell[] => {

@@ -2,12 +2,12 @@ import { Injectable } from '@nestjs/common';
 import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { decodePosition, recordAudit, recordList, Transactions } from '@safeguard/persistence';
-import { Clock, newId, Problem } from '@safeguard/platform';
+import { Clock, newId, Problem, versionRequired } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
 import { GateChecks } from '../../travel/gate/gate-checks.service.js';
 import { JourneyService } from '../../travel/journey/journey.service.js';
 import { answerDueOn } from './deadlines.js';
-import { MissionActService, noMission, refuseOnceIssued } from './mission-act.service.js';
+import { MissionActService, missionNotFound, refuseOnceIssued } from './mission-act.service.js';
 import { answerAwaited, reportNoLongerOverdue } from './mission-alerts.js';
 import { MissionKeys } from './mission-keys.service.js';
 import { departureView, gateCheckViews, observationView, reportFigures, summaryView } from './mission-view.service.js';
@@ -18,6 +18,14 @@ import { observationsOfMission, releaseObservations } from './observation.querie
 import { PAGE_SIZE, pageOf } from './page.service.js';
 import { issueRecommendations, recommendationsOfMission } from './recommendation.queries.js';
 import { RecommendationService } from './recommendation.service.js';
+
+function refuseUnseen(drafts: readonly { readonly recordedBy: string }[], { userId }: Caller, read: number | undefined): void {
+  const revision = drafts.length + 1;
+  if (read === undefined && (drafts.at(-1)?.recordedBy ?? userId) !== userId)
+    throw versionRequired('its summaryVersion in If-Match', revision);
+  if (read !== undefined && read !== revision)
+    throw new Problem('revision-changed', 412, 'The summary has changed since you read it. Read it again, then resend.', { revision });
+}
 
 /** Reads, writes and issues the reports of missions. Row-level security decides how much of a mission the authority gets. */
 @Injectable()
@@ -48,7 +56,7 @@ export class ReportService {
     const now = this.clock.now();
     const { mission, observations, texts, recommendations, checks, stops, journey } = await this.transactions.run(caller, async (tx) => {
       const found = await findMission(tx, missionId);
-      if (found === undefined) throw noMission();
+      if (found === undefined) throw missionNotFound();
       const detail = { purpose: purposeOf(caller.roles), cases: found.cases.map(({ caseRef }) => caseRef) };
       await recordAudit(tx, { action: 'mission.read', caller, subject: missionId, detail }, now);
       const [first] = found.cases;
@@ -68,31 +76,36 @@ export class ReportService {
     });
     const cipher = await this.keys.of(mission);
     // The report stays readable if the journey's key is lost.
-    const told = await journey?.open().catch(() => undefined);
-    const opened = ({ textId, sealed }: MissionText): string | null => cipher.open(textId, null, sealed);
+    const journeyDetails = await journey?.open().catch(() => undefined);
+    const decryptText = ({ textId, sealed }: MissionText): string | null => cipher.decrypt(textId, null, sealed);
     const summary = texts.find(({ kind }) => kind === 'summary') ?? texts.findLast(({ kind }) => kind === 'draft');
     return {
       ...summaryView(mission, now),
       ...reportFigures(observations),
-      observations: observations.map((each) => observationView(each, cipher.open(each.observationId, each.returnId, each.sealed))),
-      departure: departureView(mission, told?.[0]),
+      observations: observations.map((each) => observationView(each, cipher.decrypt(each.observationId, each.returnId, each.sealed))),
+      departure: departureView(mission, journeyDetails?.[0]),
       gateChecks: gateCheckViews(mission, checks),
       stops: stops.map(({ at, ...stop }) => ({ ...stop, at: at.toISOString() })),
-      summary: summary === undefined ? null : opened(summary),
+      summary: summary === undefined ? null : decryptText(summary),
+      summaryVersion: texts.length + 1,
       addenda: texts
         .filter(({ kind }) => kind === 'addendum')
-        .map((each) => ({ recordedAt: each.recordedAt.toISOString(), text: opened(each) })),
+        .map((each) => ({ recordedAt: each.recordedAt.toISOString(), text: decryptText(each) })),
       recommendations: recommendations.map((each) => this.recommendations.viewOf(each, now)),
     };
   }
 
-  /** Saves the summary as a draft, or issues the report with its observations and recommendations. `report-issued` 409. */
-  write(caller: Caller, missionId: string, { summary, issue }: ReportDto): Promise<MissionAnswerView> {
+  /** Saves the summary as a draft, or issues the report with its observations and recommendations. Throws `report-issued` (409). */
+  write(caller: Caller, missionId: string, { summary, issue, entriesSeen }: ReportDto, read?: number): Promise<MissionAnswerView> {
     return this.acts.perform(caller, 'mission.report', { missionId }, async ({ tx, mission, cipher, now }) => {
       refuseOnceIssued(mission);
+      refuseUnseen(await textsOf(tx, missionId), caller, read);
       const [textId, kind] = [newId(), issue === true ? 'summary' : 'draft'] as const;
-      await insertText(tx, missionId, { textId, kind, sealed: cipher.seal(textId, null, summary), recordedAt: now }, caller.userId);
+      await insertText(tx, missionId, { textId, kind, sealed: cipher.encrypt(textId, null, summary), recordedAt: now }, caller.userId);
       if (kind === 'draft') return { detail: { act: 'draft' } };
+      const entries = (await observationsOfMission(tx, missionId)).length + (await recommendationsOfMission(tx, missionId)).length;
+      if (entriesSeen !== undefined && entriesSeen < entries)
+        throw new Problem('revision-changed', 412, 'The report has new observations or recommendations. Read them, then issue it.');
       await releaseObservations(tx, missionId);
       const dueOn = answerDueOn(now);
       const awaited = (await issueRecommendations(tx, missionId, now, dueOn)).map((id) => answerAwaited(id, mission.authority, dueOn, now));
@@ -101,7 +114,7 @@ export class ReportService {
     });
   }
 
-  /** `report-not-issued` 409. */
+  /** Throws `report-not-issued` (409). */
   addAddendum(caller: Caller, missionId: string, text: string): Promise<MissionAnswerView> {
     return this.acts.perform(caller, 'mission.report', { missionId }, async ({ tx, mission, cipher, now }) => {
       if (mission.issuedAt === null)
@@ -110,7 +123,7 @@ export class ReportService {
       await insertText(
         tx,
         missionId,
-        { textId, kind: 'addendum', sealed: cipher.seal(textId, null, text), recordedAt: now },
+        { textId, kind: 'addendum', sealed: cipher.encrypt(textId, null, text), recordedAt: now },
         caller.userId,
       );
       return { detail: { act: 'addendum' } };

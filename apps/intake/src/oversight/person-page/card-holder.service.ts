@@ -14,7 +14,7 @@ import { CaseStateService } from '../../case/state/case-state.service.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { StopService } from '../../decision/stop/stop.service.js';
 import { PROCESS_RULES } from '../../person/rules/process-rules.js';
-import { timeToObject } from '../../travel/departure/departure-obstacles.js';
+import { objectionPeriodOf } from '../../travel/departure/departure-obstacles.js';
 import { DepartureService } from '../../travel/departure/departure.service.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import { digitsIn } from '../complaint/codes.js';
@@ -36,12 +36,15 @@ export interface HeldCard extends Origin {
 const CARD = 'card';
 const AFTER_ARRIVAL: readonly ReturnState[] = ['arrived', 'in-follow-up', 'closed'];
 
-/** Names the return and not the card, so that the authority cannot tell which traveller asked. `is_open_to_link` reads it. */
+/**
+ * Builds the caller for a card's holder. Its id names the return, not the card, so the authority cannot tell which traveller asked.
+ * `is_open_to_link` reads this id.
+ */
 const holderOf = (returnId: string): Caller => ({
   ...{ issuer: 'link', userId: `link|${CARD}|${returnId}`, organisation: CARD, roles: [], name: '', actsAs: CARD },
 });
 
-/** What a card does on its return. Every method expects a transaction in the system's context. */
+/** Performs a card holder's actions on the return. Every method expects a transaction in the system's context. */
 @Injectable()
 export class CardHolder {
   constructor(
@@ -67,26 +70,32 @@ export class CardHolder {
     return found && { ...found, cardId, returnId, personRef, body: this.contacts.complaintsBodyOf(found.authority) ?? card.body };
   }
 
-  /** Stops an open return, unless a card's stop is active, or a senior officer has ended one on a forced return. */
-  requestStop(tx: Tx, card: HeldCard): Promise<{ effect: Effect | null; tellsLawyer: boolean }> {
+  /**
+   * Stops an open return, unless a card's stop is already active. A forced return is not stopped again once a senior officer has lifted a
+   * card's stop.
+   */
+  requestStop(tx: Tx, card: HeldCard): Promise<{ effect: Effect | null; notifiesLawyer: boolean }> {
     return this.onCase(tx, card, async (snapshot, state, isTraveller) => {
-      const tellsLawyer = !AFTER_ARRIVAL.includes(state) && isTraveller;
-      if (!tellsLawyer || state === 'refused' || state === 'withdrawn') return { effect: null, tellsLawyer };
-      if ((await stopsOf(tx, snapshot)).some(({ whose }) => whose === CARD)) return { effect: 'stopped', tellsLawyer };
+      const notifiesLawyer = !AFTER_ARRIVAL.includes(state) && isTraveller;
+      if (!notifiesLawyer || state === 'refused' || state === 'withdrawn') return { effect: null, notifiesLawyer };
+      if ((await stopsOf(tx, snapshot)).some(({ whose }) => whose === CARD)) return { effect: 'stopped', notifiesLawyer };
       if (snapshot.current?.isForced === true && (await wasStoppedBy(tx, card.returnId, CARD)))
-        return { effect: 'not-stopped', tellsLawyer };
+        return { effect: 'not-stopped', notifiesLawyer };
       await this.stops.stopWithin(tx, holderOf(card.returnId), card.caseRef, { channel: 'link' });
-      return { effect: 'stopped', tellsLawyer };
+      return { effect: 'stopped', notifiesLawyer };
     });
   }
 
-  /** Undefined for a wrong PIN, a locked status and a card without a PIN alike. */
-  async status(tx: Tx, card: HeldCard, pin: string): Promise<PersonStatus | undefined> {
-    // The case is locked before the card, as when a card is cancelled or erased.
+  /**
+   * Returns the status that a card shows. Returns undefined for a wrong PIN, a locked status and a card without a PIN, so these cannot be
+   * told apart. A repeated form does not count as another attempt.
+   */
+  async status(tx: Tx, card: HeldCard, pin: string, isRepeated: boolean): Promise<PersonStatus | undefined> {
+    // Locks the case before the card. Cancelling and erasing a card lock in the same order.
     const status = await this.onCase(tx, card, async (snapshot, state, isTraveller): Promise<PersonStatus> => {
       const shown = isTraveller ? statusOf(state, snapshot) : 'not-going-ahead';
       if (shown !== 'approved') return { status: shown };
-      return { status: shown, lastDayToObject: timeToObject(snapshot, await this.departures.ownRecordOf(tx, snapshot))?.lastDay };
+      return { status: shown, lastDayToObject: objectionPeriodOf(snapshot, await this.departures.ownRecordOf(tx, snapshot))?.lastDay };
     });
     const { cardId } = card;
     const cards = tx.getRepository(PersonCard);
@@ -97,7 +106,7 @@ export class CardHolder {
       await cards.update({ cardId }, { wrongPins: 0 });
       return status;
     }
-    if (digitsIn(pin) === '') return undefined;
+    if (isRepeated || digitsIn(pin) === '') return undefined;
     const { pinAttempts, lockHours } = PROCESS_RULES.cards;
     const isLast = wrongPins + 1 >= pinAttempts;
     await cards.update({ cardId }, isLast ? { wrongPins: 0, lockedUntil: addHours(now, lockHours) } : { wrongPins: wrongPins + 1 });

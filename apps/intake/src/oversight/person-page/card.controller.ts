@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Param, Post } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,8 +7,7 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { CardIdView, CardListView, IssuedCardView, NewCardDto } from './card.dto.js';
 import { CardService } from './card.service.js';
 
-/** Cards that lead a traveller to the person's page. */
-@ApiTags('oversight')
+/** Manages the cards that give a traveller access to the person's page. */
 @Controller('api/returns/:caseRef/cards')
 export class CardController {
   constructor(private readonly cards: CardService) {}
@@ -31,7 +30,7 @@ export class CardController {
     return this.cards.issue(caller, caseRef, dto);
   }
 
-  /** Cancels a card. Officers cannot. */
+  /** Cancels a card. Officers may not cancel cards. */
   @Post(':cardId/cancellation')
   @Allows('return.cancel-card')
   @Idempotent()

@@ -5,7 +5,7 @@ import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { actingRole } from '../../case/act/acting-role.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import { seenCase } from '../../case/act/roles-on-case.service.js';
+import { requireVisibleCase } from '../../case/act/roles-on-case.service.js';
 import { Contacts } from '../../case/contacts/contacts.js';
 import { grouped } from '../complaint/codes.js';
 import { ComplaintVault } from '../complaint/complaint-vault.service.js';
@@ -14,7 +14,7 @@ import type { CardIdView, CardListView, IssuedCardView, NewCardDto } from './car
 import { PAGE_PATH } from './page-frame.js';
 import { PersonCard } from './person-card.entity.js';
 
-/** Issuing and cancelling cards. No answer says whether a card was used or has a PIN. */
+/** Issues and cancels cards. No response reveals whether a card was used or has a PIN. */
 @Injectable()
 export class CardService {
   constructor(
@@ -26,7 +26,9 @@ export class CardService {
     private readonly clock: Clock,
   ) {}
 
-  /** The answer is not remembered for a retry, since only a digest of the code may be stored. A retry issues another card. */
+  /**
+   * Issues a card. The response is not stored for a retry, because only a digest of the code may be stored. A retry issues another card.
+   */
   issue(caller: Caller, caseRef: string, { personRef, pin }: NewCardDto): Promise<IssuedCardView> {
     const right = 'return.issue-card';
     return this.transactions.run(caller, async (tx) => {
@@ -50,7 +52,7 @@ export class CardService {
 
   list(caller: Caller, caseRef: string): Promise<CardListView> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId, authority, roles } = await seenCase(tx, caller, caseRef, 'return.read-cards');
+      const { returnId, authority, roles } = await requireVisibleCase(tx, caller, caseRef, 'return.read-cards');
       const detail = { purpose: purposeOf(roles), what: 'cards' };
       await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, this.clock.now());
       const cards = await tx.getRepository(PersonCard).find({ where: { returnId }, order: { issuedAt: 'DESC' } });
@@ -63,7 +65,7 @@ export class CardService {
     });
   }
 
-  /** A stop that the card made stays active, and receipts keep working. */
+  /** Cancels a card. A stop requested with the card remains active, and receipts keep working. */
   cancel(caller: Caller, caseRef: string, cardId: string): Promise<CardIdView> {
     const right = 'return.cancel-card';
     return this.transactions.answer(caller, async (tx) => {

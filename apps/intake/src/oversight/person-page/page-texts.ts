@@ -13,11 +13,24 @@ const KEYS = [
   ...(['open', 'upheld', 'not-upheld', 'referred', 'withdrawn', 'handled'] as const).map((state) => `complaint.${state}` as const),
 ];
 
-export type PageKey = (typeof KEYS)[number];
-export const PAGE_TEMPLATE: Template<PageKey> = { keys: KEYS, placeholders: { 'status.object-until': ['{date}'] } };
+/** Texts that an operator's language file may lack. Missing texts are shown in English. */
+const LATER_TEXTS = {
+  'reply-lost': 'A reply was written, but a technical fault deleted it. We are sorry. Please write to us again below.',
+  unsure: 'We cannot tell whether this was received. Try again, or call for help.',
+  'too-long': 'Not sent. The text is too long. Please shorten it.',
+  limit: 'At most {count} characters.',
+  'machine-made': 'Translations are machine-made and may contain mistakes.',
+};
+
+export type PageKey = (typeof KEYS)[number] | keyof typeof LATER_TEXTS;
+export const PAGE_TEMPLATE: Template<PageKey> = {
+  keys: KEYS,
+  defaults: LATER_TEXTS,
+  placeholders: { 'status.object-until': ['{date}'], limit: ['{count}'] },
+};
 
 export type PageLanguage = Translation<PageKey>;
-/** By language tag. */
+/** The installed languages, by language tag. */
 export type PageLanguages = ReadonlyMap<string, PageLanguage>;
 export const PAGE_LANGUAGES = Symbol('PageLanguages');
 

@@ -1,43 +1,59 @@
-import { html } from '@safeguard/pages';
+import { dateLocaleOf } from '@safeguard/contracts';
+import { html, phoneLink } from '@safeguard/pages';
 import type { Html } from '@safeguard/pages';
 import { grouped } from '../complaint/codes.js';
 import type { Progress } from '../complaint/complaint-kinds.js';
-import { SUBJECTS } from '../complaint/complaint-kinds.js';
-import { addressIn, languageList, pageOf, phoneLink } from './page-frame.js';
+import { LONGEST_CONTACT, LONGEST_TEXT, SUBJECTS } from '../complaint/complaint-kinds.js';
+import { addressIn, languageList, pageOf } from './page-frame.js';
 import type { Visit } from './page-frame.js';
 import type { PageKey } from './page-texts.js';
 import type { PersonStatus } from './person-status.js';
 
-/** A form that is shown again, with why and with what was typed. */
-export interface Again {
+/** A form that is shown again, with the reason and the values entered. */
+export interface Redisplay {
   readonly notice: PageKey;
   readonly typed: URLSearchParams;
+  readonly dutyNumbers?: readonly string[];
 }
 
-const notice = ({ language }: Visit, key: PageKey | undefined): Html | undefined =>
-  key && html`<p class="alert" role="alert"><strong>${language.texts[key]}</strong></p>`;
+function notice({ language: { texts } }: Visit, key: PageKey | undefined, dutyNumbers: readonly string[] = []): Html | undefined {
+  const numbers = dutyNumbers.map((number) => html`<br />${phoneLink(number)}`);
+  const call = numbers.length === 0 ? undefined : html`${texts['received.call']} ${numbers}`;
+  return key && html`<p class="alert" role="alert"><strong>${texts[key]}</strong> ${call}</p>`;
+}
 
 const homeLink = ({ language: { language, texts } }: Visit): Html => html`<p><a href="${addressIn(language)}">${texts.home}</a></p>`;
 
 const button = (step: string, label: string): Html => html`<p><button class="wide" name="step" value="${step}">${label}</button></p>`;
 
-/** Codes travel in the body, never in an address. */
-const form = ({ language, token }: Visit, code: string | undefined, fields: Html, below = ''): Html =>
+/** Renders a POST form, so that codes are sent in the request body and never in a URL. */
+const form = ({ language, token, authority }: Visit, code: string | undefined, fields: Html, below = ''): Html =>
   html`<form method="post" action="${addressIn(language.language, below)}" autocomplete="off" accept-charset="utf-8">
     <input type="hidden" name="token" value="${token}" />
-    ${code === undefined ? undefined : html`<input type="hidden" name="code" value="${code}" />`} ${fields}
+    ${code === undefined ? undefined : html`<input type="hidden" name="code" value="${code}" />`}
+    ${code === undefined || authority === undefined ? undefined : html`<input type="hidden" name="authority" value="${authority}" />`}
+    ${fields}
   </form>`;
 
 const flag = (name: 'required' | 'checked', isSet: boolean): Html | undefined =>
   isSet ? { required: html`required`, checked: html`checked` }[name] : undefined;
 
-const textField = (label: string, isRequired: boolean, again?: Again): Html =>
+const limitOf = ({ language: { language, texts } }: Visit, count: number): Html =>
+  html`<small>${texts.limit.replace('{count}', count.toLocaleString([language, 'en']))}</small>`;
+
+const textField = (visit: Visit, label: string, isRequired: boolean, again?: Redisplay): Html =>
   html`<label
-    >${label}<textarea name="text" rows="5" dir="auto" maxlength="20000" ${flag('required', isRequired)}>
+    >${label} ${limitOf(visit, LONGEST_TEXT)}<textarea
+      name="text"
+      rows="5"
+      dir="auto"
+      maxlength="${String(LONGEST_TEXT)}"
+      ${flag('required', isRequired)}
+    >
 ${again?.typed.get('text') ?? ''}</textarea>
   </label>`;
 
-const choices = (name: string, legend: string, options: readonly (readonly [string, string])[], again?: Again): Html =>
+const choices = (name: string, legend: string, options: readonly (readonly [string, string])[], again?: Redisplay): Html =>
   html`<fieldset>
     <legend>${legend}</legend>
     ${options.map(
@@ -50,7 +66,7 @@ const choices = (name: string, legend: string, options: readonly (readonly [stri
     )}
   </fieldset>`;
 
-export function homePage(visit: Visit, said?: PageKey, typedCode = ''): string {
+export function homePage(visit: Visit, noticeKey?: PageKey, typedCode = '', dutyNumbers?: readonly string[]): string {
   const { texts } = visit.language;
   const fields = html`<label
       >${texts.code}<input name="code" type="tel" dir="ltr" autocomplete="off" value="${grouped(typedCode)}"
@@ -58,7 +74,7 @@ export function homePage(visit: Visit, said?: PageKey, typedCode = ''): string {
     ${button('urgent', texts.urgent)} ${button('complain', texts.complain)} ${button('status', texts.status)}`;
   return pageOf(
     visit,
-    html`${languageList(visit)} ${notice(visit, said)} ${form(visit, undefined, fields)}
+    html`${languageList(visit)} ${notice(visit, noticeKey, dutyNumbers)} ${form(visit, undefined, fields)}
       <p>${texts['complain.no-card']}</p>
       <section>
         <h2>${texts.rights}</h2>
@@ -69,13 +85,19 @@ export function homePage(visit: Visit, said?: PageKey, typedCode = ''): string {
   );
 }
 
-export function urgentPage(visit: Visit, code: string, again?: Again): string {
+export function urgentPage(visit: Visit, code: string, again?: Redisplay): string {
   const { texts } = visit.language;
-  const fields = html`${textField(texts['urgent.text'], false, again)} ${button('send-urgent', texts.send)}`;
-  return pageOf(visit, html`${notice(visit, again?.notice ?? 'urgent.not-yet')} ${form(visit, code, fields)} ${homeLink(visit)}`);
+  const fields = html`${textField(visit, texts['urgent.text'], false, again)} ${button('send-urgent', texts.send)}`;
+  return pageOf(
+    visit,
+    html`${notice(visit, again?.notice ?? 'urgent.not-yet', again?.dutyNumbers)} ${form(visit, code, fields)} ${homeLink(visit)}`,
+  );
 }
 
-/** With a card it never reveals the effect. A receipt stops nothing, and its holder must know. */
+/**
+ * Renders the confirmation of an urgent request. For a card, the page never reveals whether the return was stopped. For a receipt, it must
+ * say that a receipt cannot stop a return.
+ */
 export function urgentReceivedPage(visit: Visit, dutyNumber: string | undefined, hasCard: boolean): string {
   const { texts } = visit.language;
   const next = dutyNumber === undefined ? html`${texts['received.tell']}` : html`${texts['received.call']} <br />${phoneLink(dutyNumber)}`;
@@ -88,18 +110,24 @@ export function urgentReceivedPage(visit: Visit, dutyNumber: string | undefined,
   );
 }
 
-/** Without a code, the sender picks the authority. */
-export function complaintPage(visit: Visit, code: string | undefined, again?: Again): string {
+/** Renders the complaint form. Without a code, the sender picks the authority. */
+export function complaintPage(visit: Visit, code: string | undefined, again?: Redisplay): string {
   const { texts } = visit.language;
   const authorities = visit.contacts.withComplaintsBody().map(([id, { name }]) => [id, name ?? id] as const);
   const subjects = SUBJECTS.map((subject) => [subject, texts[`subject.${subject}`]] as const);
   const fields = html`${code === undefined && authorities.length > 1 ? choices('authority', texts.authority, authorities, again) : undefined}
-    ${choices('subject', texts.subject, subjects, again)} ${textField(texts.text, true, again)}
-    <label>${texts.contact}<input name="contact" dir="auto" maxlength="500" value="${again?.typed.get('contact') ?? ''}" /></label>
+    ${choices('subject', texts.subject, subjects, again)} ${textField(visit, texts.text, true, again)}
+    <label
+      >${texts.contact} ${limitOf(visit, LONGEST_CONTACT)}<input
+        name="contact"
+        dir="auto"
+        maxlength="${String(LONGEST_CONTACT)}"
+        value="${again?.typed.get('contact') ?? ''}"
+    /></label>
     ${button('send-complaint', texts.send)}`;
   return pageOf(
     visit,
-    html`${notice(visit, again?.notice)}
+    html`${notice(visit, again?.notice, again?.dutyNumbers)}
       <p>${texts['rights.complaint']}</p>
       ${form(visit, code, fields, code === undefined ? '/complaint' : '')} ${homeLink(visit)}`,
   );
@@ -123,7 +151,9 @@ export function pinPage(visit: Visit, code: string): string {
 }
 
 const dayInWords = ({ language }: Visit, day: Date): string =>
-  new Intl.DateTimeFormat([language.language, 'en'], { dateStyle: 'long', timeZone: 'UTC', calendar: 'gregory' }).format(day);
+  new Intl.DateTimeFormat([language.language, 'en'].map(dateLocaleOf), { dateStyle: 'long', timeZone: 'UTC', calendar: 'gregory' }).format(
+    day,
+  );
 
 export function statusPage(visit: Visit, found: PersonStatus | undefined): string {
   const { texts } = visit.language;
@@ -136,16 +166,20 @@ export function statusPage(visit: Visit, found: PersonStatus | undefined): strin
   );
 }
 
-const messageForm = (visit: Visit, receipt: string, again?: Again): Html =>
-  form(visit, receipt, html`${textField(visit.language.texts.message, true, again)} ${button('send-message', visit.language.texts.send)}`);
+const messageForm = (visit: Visit, receipt: string, again?: Redisplay): Html =>
+  form(
+    visit,
+    receipt,
+    html`${textField(visit, visit.language.texts.message, true, again)} ${button('send-message', visit.language.texts.send)}`,
+  );
 
-export const messagePage = (visit: Visit, receipt: string, again: Again): string =>
-  pageOf(visit, html`${notice(visit, again.notice)} ${messageForm(visit, receipt, again)} ${homeLink(visit)}`);
+export const messagePage = (visit: Visit, receipt: string, again: Redisplay): string =>
+  pageOf(visit, html`${notice(visit, again.notice, again.dutyNumbers)} ${messageForm(visit, receipt, again)} ${homeLink(visit)}`);
 
 export function progressPage(visit: Visit, receipt: string, { outcome, replies }: Progress): string {
   const { texts } = visit.language;
   const shown = replies.map(
-    ({ at, text }) =>
+    ({ at, text = texts['reply-lost'] }) =>
       html`<section>
         <h2>${dayInWords(visit, at)}</h2>
         ${text.split(/\n+/).map((line) => html`<p dir="auto">${line}</p>`)}

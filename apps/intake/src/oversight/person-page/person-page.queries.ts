@@ -9,7 +9,7 @@ export async function caseOfCard(tx: Tx, returnId: string): Promise<{ caseRef: s
   return rows[0];
 }
 
-/** Also counts stops that have ended. */
+/** Returns whether this role has ever stopped the return, including stops that have ended. */
 export async function wasStoppedBy(tx: Tx, returnId: string, role: string): Promise<boolean> {
   return (await tx.query<unknown[]>('SELECT FROM stop WHERE return_id = $1 AND stopped_role = $2 LIMIT 1', [returnId, role])).length > 0;
 }
@@ -33,6 +33,6 @@ export async function useForm(tx: Tx, formDigest: string, { contentDigest, usedA
   return rows[0];
 }
 
-export async function forgetForms(tx: Tx, before: Date): Promise<void> {
+export async function deleteUsedForms(tx: Tx, before: Date): Promise<void> {
   await tx.query('DELETE FROM used_form WHERE used_at < $1', [before]);
 }

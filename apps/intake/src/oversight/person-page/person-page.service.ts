@@ -1,11 +1,13 @@
 import { Inject, Injectable, Logger } from '@nestjs/common';
+import { dutyNumbersFor, SERVICE_DEADLINE_MS, withinDeadline } from '@safeguard/pages';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
+import type { Page } from '@safeguard/pages';
 import { Contacts } from '../../case/contacts/contacts.js';
 import { digitsIn } from '../complaint/codes.js';
 import { ComplaintInbox } from '../complaint/complaint-inbox.service.js';
 import type { Origin } from '../complaint/complaint-inbox.service.js';
-import { SUBJECTS } from '../complaint/complaint-kinds.js';
+import { LONGEST_CONTACT, LONGEST_TEXT, SUBJECTS } from '../complaint/complaint-kinds.js';
 import { CardHolder } from './card-holder.service.js';
 import type { HeldCard } from './card-holder.service.js';
 import type { Visit } from './page-frame.js';
@@ -13,11 +15,6 @@ import { PAGE_LANGUAGES, pageLanguageOf } from './page-texts.js';
 import type { PageKey, PageLanguages } from './page-texts.js';
 import * as views from './page-views.js';
 import { FormUsed, SingleUseForms } from './single-use-forms.service.js';
-
-export interface Page {
-  readonly status: number;
-  readonly html: string;
-}
 
 /** One posted form. `code` is undefined where none was entered. */
 interface Posted {
@@ -30,13 +27,16 @@ interface Posted {
 
 const shown = (html: string): Page => ({ status: 200, html });
 
-/** The same form again, with what was typed. */
-function again({ visit, form: typed, step, code }: Posted, status: number, notice: PageKey): Page {
-  const kept = { notice, typed };
+/** Truncates overlong text, so that an urgent request is never refused for its size. */
+const shortened = (text: string): string => (text.length > LONGEST_TEXT ? `${text.slice(0, LONGEST_TEXT - 1)}…` : text);
+
+/** Shows the same form again, with the values entered. */
+function redisplay({ visit, form: typed, step, code }: Posted, status: number, notice: PageKey, dutyNumbers: readonly string[] = []): Page {
+  const kept = { notice, typed, dutyNumbers };
   if (step === 'send-complaint') return { status, html: views.complaintPage(visit, code, kept) };
   if (step === 'send-urgent' && code !== undefined) return { status, html: views.urgentPage(visit, code, kept) };
   if (step === 'send-message' && code !== undefined) return { status, html: views.messagePage(visit, code, kept) };
-  return { status, html: views.homePage(visit, notice) };
+  return { status, html: views.homePage(visit, notice, '', dutyNumbers) };
 }
 
 /** The person's page. Assume that a trafficker holds the phone and the card (docs/concepts/person-page.md). */
@@ -57,7 +57,7 @@ export class PersonPage {
     return shown(views.homePage(this.visit(wanted)));
   }
 
-  /** 404 means an unknown code, which is the only answer that the gateway slows down. */
+  /** Handles a posted form. Status 404 means an unknown code, and is the only response that the gateway throttles. */
   answer(wanted: readonly string[], form: URLSearchParams): Promise<Page> {
     const posted = this.read(wanted, form);
     const { visit, step, code } = posted;
@@ -72,8 +72,8 @@ export class PersonPage {
       if (code !== undefined && receipt !== undefined) return this.withReceipt(posted, code, receipt);
       // A card may be cancelled while a complaint is being written.
       if (step === 'send-complaint') return this.refuse({ ...posted, code: undefined }, 404, 'unknown');
-      // A nearly correct code is as secret as the code.
-      await this.forms.once(form, () => Promise.resolve());
+      // Invalidates this form too, because a nearly correct code is as secret as the real code.
+      await this.forms.discard(form);
       return { status: 404, html: views.homePage(visit, 'unknown', code) };
     });
   }
@@ -88,14 +88,15 @@ export class PersonPage {
   }
 
   private async withCard(posted: Posted, code: string, card: HeldCard): Promise<Page> {
-    const { visit, form, step } = posted;
+    const { form, step } = posted;
+    const visit = { ...posted.visit, authority: card.authority };
     if (step === 'send-urgent') return this.sendUrgent(posted, card, card);
     if (step === 'send-complaint') return this.complain(posted, card);
     if (step === 'show-status') {
-      const status = await this.forms.once(form, (tx) => this.cards.status(tx, card, form.get('pin') ?? ''));
+      const status = await this.forms.read(form, (tx, isRepeated) => this.cards.status(tx, card, form.get('pin') ?? '', isRepeated));
       return shown(views.statusPage(visit, status));
     }
-    await this.forms.onceOrDoubleTap(form);
+    await this.forms.once(form);
     if (step === 'complain') return shown(views.complaintPage(visit, code));
     return shown(step === 'status' ? views.pinPage(visit, code) : views.urgentPage(visit, code));
   }
@@ -106,23 +107,24 @@ export class PersonPage {
     if (step === 'send-urgent') return this.sendUrgent(posted, origin);
     if (step === 'send-message') {
       if (text === '') return this.refuse(posted, 422, 'incomplete');
+      if (text.length > LONGEST_TEXT) return this.refuse(posted, 422, 'too-long');
       const message = await this.inbox.prepare({ text }, origin.follows);
-      await this.forms.onceOrDoubleTap(form, (tx) => this.inbox.addMessage(tx, message));
+      await this.forms.once(form, (tx) => this.inbox.addMessage(tx, message));
       return shown(views.homePage(visit, 'received'));
     }
     if (step === 'urgent') {
-      await this.forms.onceOrDoubleTap(form);
-      return shown(views.urgentPage(visit, receipt));
+      await this.forms.once(form);
+      return shown(views.urgentPage({ ...visit, authority: origin.authority }, receipt));
     }
-    await this.forms.once(form, () => Promise.resolve());
+    await this.forms.once(form);
     return shown(views.progressPage(visit, receipt, await this.inbox.progressOf(origin.follows)));
   }
 
   private async sendUrgent({ visit, form, text }: Posted, origin: Origin, card?: HeldCard): Promise<Page> {
-    const message = await this.inbox.prepareUrgent(origin, text);
-    await this.forms.onceOrDoubleTap(form, async (tx) => {
-      const result = card === undefined ? { effect: null, tellsLawyer: false } : await this.cards.requestStop(tx, card);
-      await this.inbox.urgent(tx, origin, message, result);
+    const message = await this.inbox.prepareUrgent(origin, shortened(text));
+    await this.forms.once(form, async (tx) => {
+      const result = card === undefined ? { effect: null, notifiesLawyer: false } : await this.cards.requestStop(tx, card);
+      await this.inbox.fileUrgent(tx, origin, message, result);
     });
     return shown(views.urgentReceivedPage(visit, this.contacts.dutyNumberOf(origin.authority), card !== undefined));
   }
@@ -132,34 +134,52 @@ export class PersonPage {
     if (text === '') return this.refuse(posted, 422, 'incomplete');
     const subject = SUBJECTS.find((each) => each === form.get('subject')) ?? 'other';
     const contact = (form.get('contact') ?? '').trim();
+    if (text.length > LONGEST_TEXT || contact.length > LONGEST_CONTACT) return this.refuse(posted, 422, 'too-long');
     const receipt = this.forms.receiptOf(form);
     const message = await this.inbox.prepare({ text, contact: contact === '' ? undefined : contact });
-    await this.forms.onceOrDoubleTap(form, (tx) => this.inbox.file(tx, origin, { subject, receipt }, message));
+    await this.forms.once(form, (tx) => this.inbox.file(tx, origin, { subject, receipt }, message));
     return shown(views.receiptPage(visit, receipt));
   }
 
-  /** The answer holds the code and what was typed, so the browser's history must not bring it back. */
+  /**
+   * Shows the form again and invalidates its token. The response contains the entered code and text, so the browser's history must not be
+   * able to reload it.
+   */
   private async refuse(posted: Posted, status: number, notice: PageKey): Promise<Page> {
     await this.forms.discard(posted.form);
-    return again(posted, status, notice);
+    return redisplay(posted, status, notice);
   }
 
-  private async guarded(posted: Posted, work: () => Promise<Page>): Promise<Page> {
+  /** Responds within the deadline. The work continues after a timeout, so the page cannot say that nothing was sent. */
+  private guarded(posted: Posted, work: () => Promise<Page>): Promise<Page> {
+    const late = (): Page => this.failure(posted, posted.step.startsWith('send-') ? 'unsure' : 'not-sent');
+    return withinDeadline(SERVICE_DEADLINE_MS, this.attempt(posted, work), late);
+  }
+
+  private failure(posted: Posted, notice: 'unsure' | 'not-sent'): Page {
+    const dutyNumbers = posted.code === undefined ? [] : dutyNumbersFor(this.contacts.dutyNumbers(), posted.form.get('authority'));
+    return redisplay(posted, 503, notice, dutyNumbers);
+  }
+
+  private async attempt(posted: Posted, work: () => Promise<Page>): Promise<Page> {
     try {
       return await work();
     } catch (error) {
       if (error instanceof FormUsed) return { status: 409, html: views.homePage(posted.visit, 'used') };
       this.logger.error({ err: error }, 'a form of the public page could not be handled');
-      // If the database is what failed, the form stays usable.
-      if (posted.text !== '') await this.forms.discard(posted.form).catch(() => undefined);
-      return again(posted, 503, 'not-sent');
+      // Invalidates the form if possible. If the database has failed, the form remains usable.
+      const wasSent =
+        posted.text !== '' && (await this.forms.discard(posted.form).catch((cause: unknown) => cause instanceof FormUsed)) === true;
+      // Reports an urgent request's result as uncertain, because a connection can break just after the commit.
+      return this.failure(posted, wasSent || posted.step === 'send-urgent' ? 'unsure' : 'not-sent');
     }
   }
 
   private read(wanted: readonly string[], form: URLSearchParams): Posted {
     const code = digitsIn(form.get('code') ?? '');
-    const [step, text] = [form.get('step') ?? 'urgent', (form.get('text') ?? '').trim()];
-    return { visit: this.visit(wanted), form, step, text, code: code === '' ? undefined : code };
+    const [step, text] = [form.get('step') ?? 'urgent', (form.get('text') ?? '').replaceAll('\r\n', '\n').trim()];
+    const visit = { ...this.visit(wanted), authority: form.get('authority') ?? undefined };
+    return { visit, form, step, text, code: code === '' ? undefined : code };
   }
 
   private visit(wanted: readonly string[]): Visit {

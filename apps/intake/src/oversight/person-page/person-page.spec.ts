@@ -1,16 +1,18 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { AttentionCleared, AttentionRaised } from '@safeguard/contracts';
+import { AttentionCleared, AttentionRaised, DAY_MS } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
-import { LANGUAGES } from '@safeguard/pages';
-import { testNow } from '@safeguard/testing';
+import { PERSON_LANGUAGES } from '@safeguard/contracts';
+import { testNow, until } from '@safeguard/testing';
 import type { TestUser } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
 import { addPerson, listPersons } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 import { ErasureWorker } from '../../privacy/erasure/erasure.worker.js';
+import { KeyHousekeepingService } from '../../vault/key-store/key-housekeeping.service.js';
 import { KeyStore } from '../../vault/key-store/key-store.service.js';
+import { ComplaintInbox } from '../complaint/complaint-inbox.service.js';
 import { ComplaintDeadlines } from '../complaint/complaint-deadlines.service.js';
 
 const PIN = '402719';
@@ -69,7 +71,7 @@ const enter = async (code: string, step: string) => press(await load('/api/info'
 const urgent = async (code: string, text = '') => press(await enter(code, 'urgent'), 'send-urgent', { text });
 const status = async (code: string, pin: string) => (await press(await enter(code, 'status'), 'show-status', { pin })).says;
 const receiptIn = ({ html }: Shown) => /<code[^>]*>([\d ]{24})</.exec(html)![1]!;
-/** By its transaction, since each test sets the clock back. */
+/** Orders by transaction id, because each test sets the clock back. */
 const newest = async () => (await rows('SELECT complaint_id AS "complaintId" FROM complaint ORDER BY xmin::text::bigint DESC LIMIT 1'))[0];
 const opened = async (complaintId: string) => (await intake.get('mona.monitor', `/api/complaints/${complaintId}`)).body;
 const handle = (complaintId: string, action: string, body: object = {}) =>
@@ -81,7 +83,7 @@ async function complain(code: string, typed: Record<string, string> = {}) {
   return { receipt, complaintId: (await newest()).complaintId as string };
 }
 
-/** The alerts about a complaint or urgent request that reached notification. */
+/** Returns the alerts about a complaint or urgent request that reached the notification service. */
 async function alertsOf(complaintId: string, message: { type: string } = AttentionRaised) {
   await intake.drain();
   const { events } = intake.notification.neighbour;
@@ -104,7 +106,7 @@ const endStop = async (file: CaseFile) =>
   expect((await intake.act('sara.senior', file, 'stop/end', { reasons: REASONS })).status).toBeLessThan(300);
 
 describe('the page', () => {
-  test.each([...LANGUAGES, 'fa-AF'])('in %s is small and neutral, and needs no script or cookie', async (language) => {
+  test.each([...PERSON_LANGUAGES, 'fa-AF'])('in %s is small and neutral, and needs no script or cookie', async (language) => {
     const response = await fetch(`${address}/api/info`, { headers: { 'accept-language': `xx, ${language.slice(0, 2)};q=0.5` } });
     const html = await response.text();
     expect(html).toContain(`<html lang="${language}" dir="${['ar', 'fa-AF'].includes(language) ? 'rtl' : 'ltr'}">`);
@@ -114,7 +116,7 @@ describe('the page', () => {
     expect([response.headers.get('set-cookie'), response.headers.get('cache-control')]).toEqual([null, 'no-store']);
   });
 
-  test('reads a code in any script, and reports an unknown or cancelled one', async () => {
+  test('reads a code in any script, and reports an unknown or cancelled code', async () => {
     const card = await approvedWithCard();
     const arabic = (digits: string) => digits.replaceAll(/\d/g, (digit) => '٠١٢٣٤٥٦٧٨٩'[Number(digit)]!);
     expect(await status(`\u200f${arabic(card.code)} `, arabic(PIN))).toBe('Your return has been approved.');
@@ -126,7 +128,7 @@ describe('the page', () => {
     expect(await enter(card.code, 'urgent')).toMatchObject(unknown);
   });
 
-  test('the Back button replays neither a PIN nor a receipt, while a double tap gets its answer', async () => {
+  test('a complaint repeated within two minutes gets its receipt, and a later repeat neither shows it nor denies it', async () => {
     const { code, caseRef } = await approvedWithCard();
     const [pinForm, complaintForm] = [await enter(code, 'status'), await enter(code, 'complain')];
     const send = () => press(complaintForm, 'send-complaint', { subject: 'escort', text: WORDS });
@@ -134,12 +136,16 @@ describe('the page', () => {
     expect(receiptIn(second)).toBe(receiptIn(first));
     expect((await press(pinForm, 'show-status', { pin: '000000' })).says).toBe('No news.');
     expect((await press(pinForm, 'show-status', { pin: PIN })).status).toBe(409);
-    await intake.clock.moveTo(new Date(intake.clock.now().getTime() + 4_000));
-    expect(await send()).toMatchObject({ status: 409, html: expect.not.stringContaining(receiptIn(first)) });
+    await intake.clock.moveTo(new Date(intake.clock.now().getTime() + 60_000));
+    expect(receiptIn(await send())).toBe(receiptIn(first));
+    await intake.clock.advance({ minutes: 2 });
+    const late = await send();
+    expect(late).toMatchObject({ status: 409, html: expect.not.stringContaining(receiptIn(first)) });
+    expect(late.says).toMatch(/already received still counts/);
     expect(await rows('SELECT FROM complaint WHERE case_ref = $1', caseRef)).toHaveLength(1);
   });
 
-  test('the status and the replies never open a second time, not even at once', async () => {
+  test('the status and the replies can be reloaded for two minutes only', async () => {
     const { code } = await approvedWithCard();
     const { complaintId, receipt } = await complain(code);
     await handle(complaintId, 'entries', { kind: 'reply', text: 'We will visit you.' });
@@ -148,12 +154,13 @@ describe('the page', () => {
       [() => press(pinForm, 'show-status', { pin: PIN }), 'has been approved'],
       [() => press(home, 'status', { code: receipt }), 'We will visit you.'],
     ] as const) {
-      expect((await send()).html).toContain(secret);
+      expect([(await send()).html, (await send()).html]).toEqual([expect.stringContaining(secret), expect.stringContaining(secret)]);
+      await intake.clock.advance({ minutes: 3 });
       expect(await send()).toMatchObject({ status: 409, html: expect.not.stringContaining(secret) });
     }
   });
 
-  test('a refused form does not bring back its text or receipt from the history', async () => {
+  test('a rejected form’s text or receipt cannot be reloaded from the browser history', async () => {
     const { receipt } = await complain('', { authority: 'authority-south' });
     const [complaintForm, messageForm] = [await enter('', 'complain'), await enter(receipt, 'status')];
     for (const [send, secret] of [
@@ -161,7 +168,7 @@ describe('the page', () => {
       [() => press(messageForm, 'send-message', { text: ' ' }), receipt.replaceAll(' ', '')],
     ] as const) {
       expect(await send()).toMatchObject({ status: 422, html: expect.stringContaining(secret) });
-      await intake.clock.advance({ minutes: 1 });
+      await intake.clock.advance({ minutes: 3 });
       expect(await send()).toMatchObject({ status: 409, html: expect.not.stringContaining(secret) });
     }
   });
@@ -170,11 +177,20 @@ describe('the page', () => {
     const home = await load('/api/info');
     const send = () => press(home, 'urgent', { code: '12345678901234567890' });
     expect(await send()).toMatchObject({ status: 404, html: expect.stringContaining('value="1234 5678 9012 3456 7890"') });
+    expect((await send()).status).toBe(404);
+    await intake.clock.advance({ minutes: 3 });
     expect(await send()).toMatchObject({ status: 409, html: expect.not.stringContaining('1234 5678') });
     expect(await enter(' ', 'urgent')).toMatchObject({ status: 422, says: expect.stringContaining('The number is missing') });
   });
 
-  test('five wrong PINs in a row lock the status for 24 hours, and nothing else', async () => {
+  test('repeating a wrong PIN counts as one attempt', async () => {
+    const { code } = await approvedWithCard();
+    const pinForm = await enter(code, 'status');
+    for (let tap = 0; tap < 6; tap += 1) expect((await press(pinForm, 'show-status', { pin: '111111' })).says).toBe('No news.');
+    expect(await status(code, PIN)).toContain('has been approved');
+  });
+
+  test('five wrong PINs in a row lock only the status page, for 24 hours', async () => {
     const card = await approvedWithCard();
     const guess = async (times: number) => {
       for (let count = 0; count < times; count += 1) expect(await status(card.code, '111111')).toBe('No news.');
@@ -191,19 +207,19 @@ describe('the page', () => {
     expect(await status(card.code, PIN)).toBe('Your return is on hold.');
   });
 
-  test('shows the last day to object once the person was notified, and is no notification itself', async () => {
+  test('shows the last day to object once the person was notified, and does not itself count as notification', async () => {
     const card = await approvedWithCard();
     expect(await status(card.code, PIN)).toBe('Your return has been approved.');
     expect(await intake.count('notified', card)).toBe(0);
     await intake.act('olga.officer', card, 'notified', { told: ['person'], language: 'fr', understood: true, copyHandedOver: true });
-    expect(await status(card.code, PIN)).toBe('Your return has been approved. The last day to object is November 23, 2026.');
+    expect(await status(card.code, PIN)).toBe('Your return has been approved. The last day to object is 23 November 2026.');
   });
 });
 
 describe('an urgent request', () => {
   const RECEIVED = 'Received. If you are travelling, tell the escort and call this number: +1 555 0100';
 
-  test('sent twice on an approved voluntary return, makes one stop and one alert', async () => {
+  test('creates one stop and one alert when sent twice on an approved voluntary return', async () => {
     const card = await approvedWithCard({ returnBasis: 'voluntary' });
     const lawyer = { userId: `${intake.issuer.issuers[0]!.issuer}|rita.representative`, role: 'representative' };
     expect((await intake.act('olga.officer', card, 'access', lawyer)).status).toBeLessThan(300);
@@ -220,7 +236,7 @@ describe('an urgent request', () => {
       { text: null, effect: 'stopped' },
       { text: WORDS, effect: 'stopped' },
     ]);
-    // Notification keeps one alert for each key until it is acknowledged.
+    // The notification service keeps one alert for each key until it is acknowledged.
     const alerts = await alertsOf(complaintId);
     expect(new Set(alerts.map(({ dedupeKey }) => dedupeKey)).size).toBe(1);
     expect(alerts[0]).toMatchObject({ code: 'AL-59', caseRef: card.caseRef, audience: [BODY, { role: 'representative' }] });
@@ -240,16 +256,17 @@ describe('an urgent request', () => {
     expect((await urgent(card.code)).says).toBe(RECEIVED);
     expect(await intake.count('stop', card)).toBe(1);
     const alerts = await alertsOf((await newest()).complaintId);
-    expect(alerts.map(({ reasons }) => reasons)).toEqual([[], ['not-stopped']]);
+    expect(alerts.map(({ reasons }) => reasons)).toEqual([['stopped'], ['not-stopped']]);
     expect(alerts[1]!['dedupeKey']).not.toBe(alerts[0]!['dedupeKey']);
   });
 
-  test('stops a person in transit, and after arrival reaches only the complaints body', async () => {
+  test('stops the return of a person in transit, but after arrival is only sent to the complaints body', async () => {
     const [travelling, arrived] = [await approvedWithCard(), await approvedWithCard()];
     for (const card of [travelling, arrived])
       await intake.act('olga.officer', card, 'departure-outside', { by: 'police', knownThrough: 'representative', account: REASONS });
     await urgent(travelling.code);
     await intake.alert('AL-36', travelling);
+    expect(await status(travelling.code, PIN)).toContain('has been stopped during the journey');
 
     await rows(
       `INSERT INTO arrival_event VALUES ($1, 1, 'confirmed', NULL, $2, '{"handoverAccepted": true}', $2)`,
@@ -264,11 +281,11 @@ describe('an urgent request', () => {
     expect([await intake.count('stop', arrived), await status(arrived.code, PIN)]).toEqual([0, 'You are recorded as having travelled.']);
   });
 
-  test('stops without its text while the key store is down, whereas a complaint says "Not sent" and keeps its text', async () => {
+  test('stops the return but loses its text if the key store is down; a complaint shows "Not sent" and keeps its text', async () => {
     const card = await approvedWithCard();
-    const keys = Object.assign(intake.app.get(KeyStore), { keep: () => Promise.reject(new Error('down')) });
+    const keys = Object.assign(intake.app.get(KeyStore), { save: () => Promise.reject(new Error('down')) });
     const answers = [await urgent(card.code, WORDS), await press(await enter(card.code, 'complain'), 'send-complaint', { text: WORDS })];
-    Reflect.deleteProperty(keys, 'keep');
+    Reflect.deleteProperty(keys, 'save');
     expect(answers).toMatchObject([{ says: RECEIVED }, { status: 503, says: expect.stringContaining('Not sent.') }]);
     expect(answers[1]!.html).toContain(WORDS);
     expect(await intake.stateOf(card)).toBe('suspended');
@@ -319,7 +336,7 @@ describe('a complaint', () => {
     for (const secret of [receipt, card.code]) expect(dump.replaceAll(' ', '')).not.toContain(secret.replaceAll(' ', ''));
   });
 
-  test('about the partner on 07-05 at 10:00 is due on 07-12 and 09-03, and belongs to one body', async () => {
+  test('filed about the partner on 07-05 at 10:00 has deadlines on 07-12 and 09-03, and belongs to one complaints body', async () => {
     const card = await approvedWithCard();
     await intake.clock.moveTo(new Date('2027-07-05T10:00:00Z'));
     const { complaintId } = await complain(card.code);
@@ -349,7 +366,7 @@ describe('a complaint', () => {
     expect(await keysOf(AttentionCleared)).toEqual(expect.arrayContaining(await keysOf(AttentionRaised)));
   });
 
-  test('needs no card, and its receipt shows replies but never what the sender or a note said', async () => {
+  test('needs no card, and its receipt shows replies but never the sender’s messages or internal notes', async () => {
     const incomplete = await press(await enter('', 'complain'), 'send-complaint', { subject: 'officer', text: '<b>Help</b>' });
     expect(incomplete).toMatchObject({ status: 422, html: expect.stringContaining('&#60;b&#62;Help') });
     const { complaintId, receipt } = await complain('', { authority: 'authority-south', contact: 'My sister' });
@@ -381,7 +398,7 @@ describe('a complaint', () => {
     expect((await enter(receipt, 'status')).says).toContain('it was passed to another body');
   });
 
-  test('outlasts its case and card, and is erased 12 months after its own closing', async () => {
+  test('outlasts its case and card, and is erased 12 months after the complaint is closed', async () => {
     const card = await approvedWithCard();
     const { complaintId, receipt } = await complain(card.code);
     const exported = await intake.get('dina.dpo', `/api/returns/${card.caseRef}/subject-export`);
@@ -405,10 +422,111 @@ describe('a complaint', () => {
   });
 });
 
+describe('a flood from one card', () => {
+  const inbox = async (query = '') => (await intake.get('mona.monitor', `/api/complaints?${query}`)).body;
+  async function allPages(path: string) {
+    const pages = [(await intake.get('mona.monitor', path)).body];
+    while (pages.at(-1).nextCursor !== null)
+      pages.push((await intake.get('mona.monitor', `${path}&cursor=${pages.at(-1).nextCursor}`)).body);
+    return pages;
+  }
+
+  test('an urgent request over the stated size limit is truncated, and a complaint over it is rejected', async () => {
+    const card = await approvedWithCard();
+    const form = await enter(card.code, 'complain');
+    expect(form.html).toContain('At most 20,000 characters.');
+    const tooLong = { status: 422, says: expect.stringContaining('too long') };
+    expect(await press(form, 'send-complaint', { text: 'x'.repeat(20_001) })).toMatchObject(tooLong);
+    const { receipt } = await complain(card.code, { text: `${'x\r\n'.repeat(9_999)}xx` });
+    expect(await press(await enter(receipt, 'status'), 'send-message', { text: 'x'.repeat(20_001) })).toMatchObject(tooLong);
+    expect((await urgent(card.code, 'x'.repeat(250_000))).says).toContain('Received.');
+    expect(await intake.stateOf(card)).toBe('suspended');
+    expect((await opened((await newest()).complaintId)).entries).toMatchObject([{ text: `${'x'.repeat(19_999)}…` }]);
+  });
+
+  test('produces one inbox item and one alert, listed below other people’s urgent requests', async () => {
+    const [waiting, flooding] = [await approvedWithCard(), await approvedWithCard()];
+    await urgent(waiting.code);
+    await intake.clock.advance({ minutes: 1 });
+    const sent = [await complain(flooding.code), await complain(flooding.code), await complain(flooding.code)];
+    const { items } = await inbox('limit=200');
+    const kinds = items.map(({ kind }) => kind);
+    expect(kinds.lastIndexOf('urgent')).toBe(kinds.indexOf('complaint') - 1);
+    const own = items.filter(({ caseRef }) => caseRef === flooding.caseRef);
+    expect(own).toMatchObject([{ moreFromCard: 2 }]);
+    expect((await allPages('/api/complaints?limit=2')).flatMap((page) => page.items)).toEqual(items);
+    const counts = [];
+    for (const { complaintId } of sent) counts.push((await alertsOf(complaintId)).length);
+    expect(counts).toEqual([3, 0, 0]);
+
+    await urgent(sent[0]!.receipt);
+    const regrouped = (await inbox('limit=200')).items.filter(({ caseRef }) => [waiting.caseRef, flooding.caseRef].includes(caseRef));
+    expect(regrouped).toMatchObject([{ caseRef: waiting.caseRef }, { kind: 'urgent', moreFromCard: 3 }]);
+    expect((await inbox(`sameCardAs=${own[0].complaintId}`)).items).toHaveLength(4);
+  });
+
+  test('is returned in pages of limited size, even if its entries were stored without a size limit', async () => {
+    await urgent((await approvedWithCard()).code, 'first');
+    const { complaintId } = await newest();
+    for (let count = 0; count < 8; count += 1) {
+      const { entryId, sealed } = await intake.app.get(ComplaintInbox).prepare({ text: String(count).repeat(250_000) }, complaintId);
+      const at = new Date(intake.clock.now().getTime() + 1_000);
+      await rows(`INSERT INTO complaint_entry VALUES ($1, $2, 'message', NULL, $3, NULL, false, $4)`, entryId, complaintId, at, sealed);
+    }
+    const starts = async (query: string) =>
+      (await allPages(`/api/complaints/${complaintId}?${query}`)).map(({ entries }) => entries.map(({ text }) => text[0]).join(''));
+    expect(await starts('limit=200')).toEqual(['f01234', '567']);
+    expect(await starts('limit=4&newestFirst=true')).toEqual(['7654', '3210', 'f']);
+  });
+});
+
+test('while the database hangs, the page reports an uncertain result and the duty number, and the stop is recorded later', async () => {
+  const card = await approvedWithCard();
+  const form = await enter(card.code, 'urgent');
+  await rows('BEGIN');
+  await rows('LOCK person_card');
+  const page = await press(form, 'send-urgent');
+  await rows('ROLLBACK');
+  expect(page).toMatchObject({ status: 503, says: expect.stringMatching(/^We cannot tell whether.* number: \+1 555 0100$/) });
+  await until(async () => (await intake.count('stop', card)) === 1);
+});
+
+test('only the complaints body finds a complaint in the audit log', async () => {
+  const { complaintId } = await complain((await approvedWithCard()).code);
+  await opened(complaintId);
+  const counts = [];
+  for (const user of ['mona.monitor', OTHER_MONITOR, { sub: 'auditor', organisation: 'audit-office', roles: ['auditor'] }] as const)
+    counts.push((await intake.get(user, `/api/audit/intake/entries?subject=${complaintId}`)).body.items.length);
+  expect(counts).toEqual([1, 0, 0]);
+});
+
 test('an operator sees which authorities have a duty number and a complaints body', async () => {
   await intake.get({ sub: 'east.officer', organisation: 'authority-east', roles: ['officer'] }, '/api/returns');
   expect((await intake.get('otto.operator', '/api/authority-contacts')).body.items.slice(0, 2)).toEqual([
-    { authority: 'authority-east', dutyNumber: null, complaintsBody: null },
-    { authority: 'authority-north', dutyNumber: '+1 555 0100', complaintsBody: 'monitor-rapporteur' },
+    { authority: 'authority-east', dutyNumber: null, complaintsBody: null, hasDecisionTexts: false },
+    { authority: 'authority-north', dutyNumber: '+1 555 0100', complaintsBody: 'monitor-rapporteur', hasDecisionTexts: false },
   ]);
+});
+
+test('an urgent request is overdue after a day without a reply', async () => {
+  await urgent((await approvedWithCard()).code);
+  const { complaintId, receivedAt, replyDueAt, isOverdue } = await opened((await newest()).complaintId);
+  expect([Date.parse(replyDueAt) - Date.parse(receivedAt), isOverdue]).toEqual([DAY_MS, false]);
+  await intake.clock.moveTo(new Date(Date.parse(replyDueAt) + 60_000));
+  expect((await opened(complaintId)).isOverdue).toBe(true);
+  await handle(complaintId, 'entries', { kind: 'reply', text: 'We will call you.' });
+  expect((await opened(complaintId)).isOverdue).toBe(false);
+});
+
+test('complaints and urgent requests stay readable after weeks of key housekeeping', async () => {
+  const { code } = await approvedWithCard();
+  const { complaintId } = await complain(code);
+  await urgent(code, WORDS);
+  const request = await newest();
+  for (const days of [1, 9, 17]) {
+    await intake.clock.moveTo(new Date(testNow().getTime() + days * DAY_MS));
+    await intake.app.get(KeyHousekeepingService).purgeUnclaimed();
+  }
+  for (const id of [complaintId, request.complaintId])
+    expect((await opened(id)).entries).toMatchObject([{ text: WORDS, isTextLost: false }]);
 });

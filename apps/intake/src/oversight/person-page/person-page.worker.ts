@@ -1,13 +1,17 @@
 import { Injectable } from '@nestjs/common';
-import { HOUR_MS } from '@safeguard/contracts';
-import { atMostEvery, DueTasks } from '@safeguard/platform';
+import { DueTasks } from '@safeguard/platform';
 import { SingleUseForms } from './single-use-forms.service.js';
-
-const EVERY_MS = 60_000;
 
 @Injectable()
 export class PersonPageWorker extends DueTasks {
   constructor(forms: SingleUseForms) {
-    super(EVERY_MS, [{ name: 'used forms', run: atMostEvery(HOUR_MS, () => forms.forgetOld()) }]);
+    super('1m', [
+      {
+        id: 'used forms',
+        every: '1h',
+        description: 'Deletes the expired single-use tokens of the person’s page.',
+        run: () => forms.deleteExpired(),
+      },
+    ]);
   }
 }

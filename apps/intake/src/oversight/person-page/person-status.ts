@@ -1,16 +1,18 @@
 import type { ReturnState } from '@safeguard/contracts';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
+import { arrivalOf } from '../../case/state/return-state.js';
 
-export const STATUSES = ['being-checked', 'approved', 'on-hold', 'not-going-ahead', 'travelled'] as const;
+export const STATUSES = ['being-checked', 'approved', 'on-hold', 'not-going-ahead', 'travelled', 'stopped-in-transit'] as const;
 
-/** All that a card with its PIN reveals. */
+/** Everything that a card reveals with its PIN. */
 export interface PersonStatus {
   readonly status: (typeof STATUSES)[number];
   readonly lastDayToObject?: string | undefined;
 }
 
-export function statusOf(state: ReturnState, { departure, halts }: Pick<CaseSnapshot, 'departure' | 'halts'>): PersonStatus['status'] {
-  if (departure !== null) return 'travelled';
+export function statusOf(state: ReturnState, snapshot: CaseSnapshot): PersonStatus['status'] {
+  const { departure, halts } = snapshot;
+  if (departure !== null) return halts.includes('stop') && arrivalOf(snapshot) === null ? 'stopped-in-transit' : 'travelled';
   if (state === 'refused' || state === 'withdrawn' || state === 'closed') return 'not-going-ahead';
   if (state === 'suspended' || halts.length > 0) return 'on-hold';
   return state === 'approved' ? 'approved' : 'being-checked';

@@ -17,7 +17,7 @@ export interface CountedPayment {
   readonly paidOn: string;
 }
 
-/** What the figures need to know of one plan. Days are `YYYY-MM-DD`. */
+/** The data of one plan that the figures need. Days are `YYYY-MM-DD`. */
 export interface CountedPlan {
   /** Shared by the plans of one case. */
   readonly caseId: string;
@@ -27,10 +27,10 @@ export interface CountedPlan {
   readonly openedOn: string;
   readonly ended: { readonly on: string; readonly as: (typeof PLAN_ENDINGS)[number] } | null;
   readonly goals: readonly (typeof GOAL_RESULTS)[number][];
-  /** Whoever has a budget line. */
+  /** The funders that have a budget line. */
   readonly funders: readonly Funder[];
   readonly payments: readonly CountedPayment[];
-  /** null: fewer than two visits have an index. */
+  /** Null if fewer than two visits have an index. */
   readonly index: { readonly first: number; readonly latest: number } | null;
   readonly harm: boolean;
 }
@@ -56,7 +56,7 @@ export const fundedBy = (plans: readonly CountedPlan[], funderId: string): Count
     .filter(({ funders }) => funders.some(({ id }) => id === funderId))
     .map((plan) => ({ ...plan, payments: plan.payments.filter(({ funder }) => funder.id === funderId) }));
 
-/** Adds the names, and sorts by them. An authority goes by its organisation. */
+/** Adds the funders' names and sorts by them. An authority's name is its organisation id. */
 export const withNames = <F extends Funder>(funders: readonly F[], donors: ReadonlyMap<string, string>): (F & { name: string })[] =>
   funders
     .map((funder) => ({ ...funder, name: donors.get(funder.id) ?? funder.id }))

@@ -2,7 +2,7 @@ import { GOAL_RESULTS, PLAN_ENDINGS } from '@safeguard/contracts';
 import { INDEX_CHANGES, isWithin, paymentsIn } from './counted-plan.js';
 import type { CountedPlan, Period } from './counted-plan.js';
 
-/** null: suppressed. */
+/** A null count is suppressed. */
 export interface Row {
   readonly code: string;
   readonly count: number | null;
@@ -16,10 +16,10 @@ export interface Spending {
 
 export interface OutcomeFigures {
   readonly changes: readonly Row[];
-  /** Means over the plans that have both values. null: no such plan, or too few to publish. */
+  /** The means over the plans that have both a first and a latest value. They are null if there is no such plan, or too few to publish. */
   readonly meanFirst: number | null;
   readonly meanLatest: number | null;
-  /** Plans with harm or signs of re-trafficking. It is never part of the index. */
+  /** The number of plans with harm or signs of re-trafficking. Harm is never part of the index. */
   readonly harm: number | null;
 }
 
@@ -64,7 +64,7 @@ export interface Cell {
   readonly cases: ReadonlySet<string>;
 }
 
-/** The payments of a period by currency and service. `shown` chooses the cells of each currency; one without cells is left out. */
+/** Returns a period's payments by currency and service. `shown` selects the cells of each currency; a currency without cells is omitted. */
 export function spendingOf(plans: readonly CountedPlan[], period: Period, shown = (cells: readonly Cell[]) => cells): Spending[] {
   const payments = plans.flatMap((plan) => paymentsIn(plan, period).map((payment) => ({ ...payment, caseId: plan.caseId })));
   return [...new Set(payments.map(({ currency }) => currency))].toSorted().flatMap((currency) => {
@@ -78,7 +78,7 @@ export function spendingOf(plans: readonly CountedPlan[], period: Period, shown 
   });
 }
 
-/** One partner's own figures on the plans that were active in a period. Goals and outcomes are as they stand today. */
+/** Returns one partner's own figures on the plans that were active in a period. Goals and outcomes show their current state. */
 export function exactFigures(plans: readonly CountedPlan[], period: Period): ExactFigures {
   const endings = plans.map(({ ended }) => (ended !== null && ended.on <= period.to ? ended.as : 'running'));
   const goals = plans.flatMap((plan) => plan.goals);

@@ -25,7 +25,7 @@ const byCode = (rows: readonly { code: string; count: number | null }[]) =>
   Object.fromEntries(rows.filter(({ count }) => count !== 0).map(({ code, count }) => [code, count]));
 
 describe('exact figures', () => {
-  test('count people, endings, goals and each currency, with harm beside an unchanged index', () => {
+  test('count people, endings, goals and each currency, and report harm separately without changing the index', () => {
     const figures = exactFigures(
       [
         plan({ people: 3, payments: [paid(120_050), paid(9_000, { currency: 'JPY' }), paid(7, { paidOn: '2028-01-01' })] }),
@@ -47,7 +47,7 @@ describe('exact figures', () => {
 });
 
 describe('the donor version', () => {
-  test('says nothing about four cases, however many people, goals and payments they have', () => {
+  test('reveals nothing about four cases, however many people, goals and payments they have', () => {
     const figures = donorFigures(plans(4, { people: 3, goals: ['achieved', 'achieved'], payments: [paid(10), paid(20)] }), 2027);
     expect(figures).toMatchObject({ ended: null, outcome: { meanFirst: null, meanLatest: null, harm: null }, funders: [{ spending: [] }] });
     expect([...figures.endings, ...figures.goals, ...figures.outcome.changes].filter(({ count }) => count !== null)).toEqual([]);
@@ -60,7 +60,7 @@ describe('the donor version', () => {
     expect(byCode(figures.endings)).toEqual({ completed: 9, moved: null, died: null });
   });
 
-  test('gives two funders the same figures, whatever became of the one person whom only one of them funded', () => {
+  test('gives two funders the same figures, whatever the outcome for a person whom only one funder supported', () => {
     const shared = plans(6, { payments: [paid(100), paid(30, { funder: BIRCH })] });
     const fundersWith = (more: Partial<CountedPlan>) => donorFigures([...shared, plan({ payments: [paid(55)], ...more })], 2027).funders;
     expect(fundersWith({ ended: { on: '2027-06-01', as: 'died' }, index: null, harm: true })).toEqual(fundersWith({}));
@@ -70,7 +70,7 @@ describe('the donor version', () => {
     ]);
   });
 
-  test('publishes no amount of fewer than five cases, and leaves no remainder to subtract', () => {
+  test('publishes no amount that covers fewer than five cases, and none can be derived by subtraction', () => {
     const payment = fc.record({ funder: fc.constantFrom(ALDER, BIRCH), service: fc.constantFrom('SV-01', 'SV-01', 'SV-02', 'SV-03') });
     const one = fc.record({
       payments: fc.uniqueArray(payment, { maxLength: 3, selector: ({ funder }) => funder }),
@@ -78,7 +78,7 @@ describe('the donor version', () => {
     });
     fc.assert(
       fc.property(fc.array(one, { maxLength: 30, size: 'max' }), (drawn) => {
-        // Each case pays its own power of two, so the binary digits of an amount are the cases in it.
+        // Each case pays its own power of two, so an amount's binary digits show which cases it includes.
         const all = drawn.map(({ payments, as }, at) =>
           plan({ ended: { on: '2027-06-01', as }, payments: payments.map((each) => paid(2 ** at, each)) }),
         );

@@ -9,7 +9,7 @@ import { exactFigures } from './exact-figures.js';
 import type { OwnFiguresQuery, OwnFiguresView } from './reintegration-figures.dto.js';
 import { plansIn } from './reintegration-figures.queries.js';
 
-/** Exact figures. Row-level security limits them to the plans that the coordinator could open one by one. */
+/** Provides a partner's exact figures. Row-level security limits them to the plans that the coordinator could open individually. */
 @Injectable()
 export class OwnFiguresService {
   constructor(

@@ -5,7 +5,7 @@ import type { CountedPlan, Funder, Period } from './counted-plan.js';
 import { changeOf, countHarmed, meansOf, peopleOn, spendingOf, sumOf, tally } from './exact-figures.js';
 import type { Cell, OutcomeFigures, Row, Spending } from './exact-figures.js';
 
-/** An amount or a mean needs this many cases. */
+/** The minimum number of cases for publishing an amount or a mean. */
 const LEAST_CASES = 5;
 const DESTINATION_MEAN_STEP = 5;
 const PLAN_RESULTS = ['all-achieved', 'some-achieved', 'none-achieved', 'no-goals'] as const;
@@ -17,28 +17,28 @@ export interface FunderFigures extends Funder {
 }
 
 /**
- * One partner's year, for its donors. Funders share plans, so the difference between two funders' outcomes could describe one person.
- * Outcomes are therefore given once, for the whole organisation. Only payments, which each have one funder, are divided.
+ * One partner's yearly figures for its donors. Outcomes are given only for the whole organisation: funders share plans, so the difference
+ * between two funders' outcomes could describe one person. Only payments, which each have one funder, are broken down by funder.
  */
 export interface DonorFigures {
   readonly peopleAtMost: number;
-  /** Plans that ended in the year. Endings, goals and outcome describe these. */
+  /** The number of plans that ended in the year. `endings`, `goals` and `outcome` describe these plans. */
   readonly ended: number | null;
   readonly endings: readonly Row[];
-  /** Counts plans, not goals: five goals could be one person's. */
+  /** Counts plans, not goals, because five goals could belong to one person. */
   readonly goals: readonly Row[];
   readonly outcome: OutcomeFigures;
   readonly funders: readonly FunderFigures[];
 }
 
 /**
- * The cases whose plan ended in a year, in one destination. A reader may also hold a partner's donor version and subtract it.
- * Every count is therefore rounded up to a multiple of five, and every mean to the nearest.
+ * Figures for one destination on the cases whose plan ended in a year. Counts are rounded up to a multiple of five, and means to the
+ * nearest multiple of five, because a reader could subtract a partner's donor version.
  */
 export interface DestinationFigures {
   readonly country: string;
   readonly endedAtMost: number;
-  /** This and the following are null where fewer than five plans ended. */
+  /** This field and the following fields are null if fewer than five plans ended. */
   readonly completedAtMost: number | null;
   readonly meanFirst: number | null;
   readonly meanLatest: number | null;
@@ -61,7 +61,10 @@ function goalResultOf({ goals }: CountedPlan): (typeof PLAN_RESULTS)[number] {
   return goals.some((state) => state === 'achieved' || state === 'partly') ? 'some-achieved' : 'none-achieved';
 }
 
-/** A funder knows its own total, from which a blank cell would follow. So small cells are merged into `other` until that has five cases. */
+/**
+ * Merges small cells into `other` until it covers five cases. Blanking a cell is not enough, because a funder could derive it from its own
+ * total.
+ */
 function mergeSmall(cells: readonly Cell[]): readonly Cell[] {
   const merged: Cell[] = [];
   const casesOfMerged = (): Set<string> => new Set(merged.flatMap(({ cases }) => [...cases]));
@@ -73,7 +76,7 @@ function mergeSmall(cells: readonly Cell[]): readonly Cell[] {
   return isSmall(other.cases.size) ? [] : [...cells.filter((cell) => !merged.includes(cell)), other];
 }
 
-/** From one partner's plans that ran or had a payment in the year. */
+/** Computes the donor figures from one partner's plans that ran or had a payment in the year. */
 export function donorFigures(plans: readonly CountedPlan[], year: number): DonorFigures {
   const period = periodOf(year);
   const ended = endedIn(plans, period);
@@ -92,7 +95,7 @@ export function donorFigures(plans: readonly CountedPlan[], year: number): Donor
   };
 }
 
-/** In the order of country codes. Of a case with several plans, the last one given counts. */
+/** Returns the figures in order of country code. If a case has several plans, the last one in `plans` counts. */
 export function destinationFigures(plans: readonly CountedPlan[], year: number): DestinationFigures[] {
   const ended = [...new Map(endedIn(plans, periodOf(year)).map((plan) => [plan.caseId, plan])).values()];
   return [...new Set(ended.flatMap(({ destination }) => destination ?? []))].toSorted().map((country) => {

@@ -1,5 +1,5 @@
 import { Controller, Get, Header, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
@@ -7,7 +7,6 @@ import { OwnFiguresService } from './own-figures.service.js';
 import { DestinationYearsView, DonorYearsView, OwnFiguresQuery, OwnFiguresView } from './reintegration-figures.dto.js';
 import { YearlyFiguresService } from './yearly-figures.service.js';
 
-@ApiTags('statistics')
 @Controller('api/statistics/intake/reintegration')
 export class ReintegrationFiguresController {
   constructor(

@@ -30,7 +30,10 @@ class PlanSpendingView implements Spending {
 }
 
 class PlanOutcomesView implements OutcomeFigures {
-  /** Plans whose index is `higher`, the `same` or `lower` than at first; `unmeasured` without two indexes. The index is not validated. */
+  /**
+   * Counts plans whose latest index is `higher`, the `same` or `lower` than the first. Plans without two indexes are `unmeasured`. The
+   * index is not validated.
+   */
   @ApiProperty({ isArray: true, type: PlanCountView }) changes!: readonly PlanCountView[];
   @ApiProperty(NULLABLE) meanFirst!: number | null;
   @ApiProperty(NULLABLE) meanLatest!: number | null;

@@ -6,7 +6,9 @@ import type { DestinationFigures, DonorFigures } from './published-figures.servi
 const dayOf = (column: string): string => `(${column} AT TIME ZONE 'UTC')::date`;
 const FUNDER = `jsonb_build_object('kind', l.funder, 'id', coalesce(l.donor_id::text, n.authority))`;
 
-/** The plans that ran or had a payment in the period, in the order in which they ended. Without a partner: those of all partners. */
+/**
+ * Returns the plans that ran or had a payment in the period, in the order in which they ended. Without `partner`, it covers all partners.
+ */
 export function plansIn(tx: Tx, { from, to }: Period, partner?: string): Promise<CountedPlan[]> {
   // Exact figures can describe one person, so they show no outcome that the plan itself withholds for lack of consent (CN-02).
   const showsOutcome = partner === undefined ? 'true' : '(n.return_id IS NULL OR partner_may_know(n.return_id, NULL))';

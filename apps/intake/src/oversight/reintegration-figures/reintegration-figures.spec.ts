@@ -1,5 +1,5 @@
 import type { DemoUserName } from '@safeguard/identity';
-import { intake, registered, say, setUpHandovers } from '../../../test/handover-setup.js';
+import { intake, registered, recordConsent, setUpHandovers } from '../../../test/handover-setup.js';
 import { bodyOf } from '../../../test/referral-setup.js';
 import type { DestinationYearsView, DonorYearsView, OwnFiguresView } from './reintegration-figures.dto.js';
 import { YearlyFiguresService } from './yearly-figures.service.js';
@@ -89,7 +89,7 @@ describe('reintegration figures', () => {
     expect((await intake.get(HARBOUR, `${FIGURES}/own?${query}`)).status).toBe(422);
   });
 
-  test('a partner gets none of another’s figures, even with the id of its donor', async () => {
+  test('a partner gets none of another partner’s figures, even with the id of that partner’s donor', async () => {
     const { funders, ...lighthouse } = await own(LIGHTHOUSE, 'to=2026-12-31');
     expect([lighthouse.plans, totals(lighthouse), funders.map(({ name }) => name)]).toEqual([1, [['EUR', 77]], ['Cedar Aid']]);
     expect(await own(HARBOUR, `to=2026-12-31&funder=${funders[0].id}`)).toMatchObject({ plans: 0, spending: [] });
@@ -99,7 +99,7 @@ describe('reintegration figures', () => {
     expect((await intake.get(HARBOUR, `${FIGURES}/destinations`)).status).toBe(403);
   });
 
-  test('a year is counted once, on 1 February, and each partner gets only its own donor version', async () => {
+  test('are calculated once per year, on 1 February, and each partner gets only its own donor version', async () => {
     await countOn('2027-01-31T12:00:00Z');
     expect([await forDonors(HARBOUR), await byDestination()]).toEqual(Array(2).fill({ items: [], nextCountOn: '2027-02-01' }));
     await countOn('2027-02-01T12:00:00Z');
@@ -128,7 +128,7 @@ describe('reintegration figures', () => {
     const withdrawing = await planned(LIGHTHOUSE, 'Cedar Aid', 1);
     const shown = () => own(LIGHTHOUSE, 'from=2027-02-01&to=2027-12-31');
     expect(await shown()).toMatchObject({ plans: 1, outcome: { meanFirst: 50, harm: 1 } });
-    expect((await say(withdrawing, 'CN-02', false)).status).toBe(201);
+    expect((await recordConsent(withdrawing, 'CN-02', false)).status).toBe(201);
     expect(await shown()).toMatchObject({ plans: 1, outcome: { meanFirst: null, harm: 0 } });
   });
 });

@@ -20,7 +20,10 @@ export class YearlyFiguresService {
     private readonly clock: Clock,
   ) {}
 
-  /** Returns how many years it counted. A service that was stopped for a year still counts the one it missed. */
+  /**
+   * Calculates missing yearly figures and returns the number of years calculated. A service that was stopped for a year still calculates
+   * the missed year.
+   */
   countYears(): Promise<number> {
     const last = lastCountedYear(this.clock.now());
     return this.worker.run(SYSTEM, async (tx) => {

@@ -1,17 +1,29 @@
-/** A number that may be told; null: it may not, being small or giving away a small one. */
-type Told = number | null;
+import type { ReportTable } from '../../registration/create/list-selections.js';
+
+/** A publishable number. Null means suppressed, because the number is small or would reveal a small one. */
+type PublishedCount = number | null;
 
 export interface Parts {
-  readonly total: Told;
-  readonly parts: readonly { readonly code: string; readonly count: Told }[];
+  readonly total: PublishedCount;
+  readonly parts: readonly { readonly code: string; readonly count: PublishedCount }[];
 }
 
-/** What is kept and published of a quarter. */
+/** The figures of a quarter that are stored and published. */
 export interface Figures {
-  readonly registered: Told;
+  readonly registered: PublishedCount;
   readonly outcomes: Parts;
-  readonly reviewed: Told;
-  readonly safeguards: readonly { readonly code: string; readonly count: Told; readonly rate: Told }[];
+  readonly reviewed: PublishedCount;
+  readonly safeguards: readonly { readonly code: string; readonly count: PublishedCount; readonly rate: PublishedCount }[];
   readonly decided: Parts;
   readonly answered: Parts;
 }
+
+/** The figures of a year that are stored and published. */
+export interface YearFigures {
+  readonly total: PublishedCount;
+  readonly tables: readonly { readonly name: ReportTable; readonly rows: Parts['parts'] }[];
+}
+
+/** The features whose report is offered only once they are in use. */
+export const FEATURES = ['missions', 'recommendations', 'claims', 'reintegration-outcomes'] as const;
+export type Feature = (typeof FEATURES)[number];

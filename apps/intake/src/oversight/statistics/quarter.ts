@@ -1,12 +1,12 @@
-/** A quarter by name and by its instants: from, and without before. */
+/** A named quarter. `from` is inclusive and `before` is exclusive. */
 export interface Quarter {
   readonly name: string;
   readonly from: Date;
   readonly before: Date;
 }
 
-/** The quarters that are over, the last one first. */
-export function quartersOver(now: Date, count: number): Quarter[] {
+/** Returns the latest completed quarters, newest first. */
+export function completedQuarters(now: Date, count: number): Quarter[] {
   const current = now.getUTCFullYear() * 4 + Math.floor(now.getUTCMonth() / 3);
   return Array.from({ length: count }, (_, back) => {
     const at = current - 1 - back;

@@ -1,20 +1,31 @@
 import { Controller, Get } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { QuarterListView } from './statistics.dto.js';
+import { FeaturesView, QuarterListView } from './statistics.dto.js';
 import { StatisticsService } from './statistics.service.js';
+import { YearlyReportService } from './yearly-report.service.js';
 
-@ApiTags('statistics')
 @Controller('api/statistics/intake')
 export class StatisticsController {
-  constructor(private readonly statistics: StatisticsService) {}
+  constructor(
+    private readonly statistics: StatisticsService,
+    private readonly years: YearlyReportService,
+  ) {}
 
-  /** Registrations, outcomes, safeguards and time to answer, by quarter; small numbers are suppressed. */
+  /** Returns registrations, outcomes, safeguards and response times by quarter, and outcomes by year. Small numbers are suppressed. */
   @Get()
   @Allows('statistics.read')
   @ApiOkResponse({ type: QuarterListView })
   async list(@CurrentCaller() caller: Caller): Promise<QuarterListView> {
-    return { items: await this.statistics.list(caller) };
+    return { items: await this.statistics.list(caller), years: await this.years.list(caller) };
+  }
+
+  /** Lists the features for which the caller has something to read, so that a client can hide the other reports. */
+  @Get('features')
+  @Allows('statistics.list-features')
+  @ApiOkResponse({ type: FeaturesView })
+  async features(@CurrentCaller() caller: Caller): Promise<FeaturesView> {
+    return { items: await this.statistics.features(caller) };
   }
 }

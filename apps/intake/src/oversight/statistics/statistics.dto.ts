@@ -1,5 +1,8 @@
 import { ApiProperty } from '@nestjs/swagger';
-import type { Figures, Parts } from './figures.js';
+import { REPORT_TABLES } from '../../registration/create/list-selections.js';
+import type { ReportTable } from '../../registration/create/list-selections.js';
+import { FEATURES } from './figures.js';
+import type { Feature, Figures, Parts, YearFigures } from './figures.js';
 
 class PartView {
   @ApiProperty() code!: string;
@@ -16,22 +19,36 @@ class StandingView {
     | number
     | null;
 }
-/** null: 1 to 4, or a number from which such a one would follow. */
+/** Null replaces a count of 1 to 4, and any count from which such a count could be derived. */
 class QuarterFigures implements Figures {
   @ApiProperty({ nullable: true, type: Number }) registered!: number | null;
-  /** Returns by what was decided or became of them last in the quarter: approved, departed, refused, withdrawn, departed-outside. */
+  /** Counts returns by their last outcome in the quarter: approved, departed, refused, withdrawn or departed-outside. */
   @ApiProperty({ type: PartsView }) outcomes!: PartsView;
   @ApiProperty({ nullable: true, type: Number }) reviewed!: number | null;
-  /** For how many of the returns reviewed each safeguard stood open, the most frequent first. */
+  /** Counts, for each safeguard, the reviewed returns on which it was open. The most frequent comes first. */
   @ApiProperty({ isArray: true, type: StandingView }) safeguards!: readonly StandingView[];
-  /** First decisions by the time since registration: within a week, a month, a quarter, longer. */
+  /** Counts first decisions by the time since registration: within a week, a month, a quarter, or longer. */
   @ApiProperty({ type: PartsView }) decided!: PartsView;
-  /** Answered objections by the time since they were lodged. */
+  /** Counts resolved objections by the time since they were lodged. */
   @ApiProperty({ type: PartsView }) answered!: PartsView;
 }
 export class QuarterView extends QuarterFigures {
   @ApiProperty({ example: '2027-Q1' }) quarter!: string;
 }
+class YearTableView {
+  @ApiProperty({ enum: REPORT_TABLES }) name!: ReportTable;
+  @ApiProperty({ isArray: true, type: PartView }) rows!: readonly PartView[];
+}
+/** The tables of the authorities' own report, for all authorities together. Small counts are suppressed, and the others rounded up to fives. */
+class YearView implements YearFigures {
+  @ApiProperty() year!: number;
+  @ApiProperty({ nullable: true, type: Number }) total!: number | null;
+  @ApiProperty({ isArray: true, type: YearTableView }) tables!: readonly YearTableView[];
+}
+export class FeaturesView {
+  @ApiProperty({ isArray: true, enum: FEATURES }) items!: readonly Feature[];
+}
 export class QuarterListView {
+  @ApiProperty({ isArray: true, type: YearView, description: 'Completed years, newest first' }) years!: readonly YearView[];
   @ApiProperty({ isArray: true, type: QuarterView, description: 'Completed quarters, newest first' }) items!: readonly QuarterView[];
 }

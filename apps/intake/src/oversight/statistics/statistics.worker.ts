@@ -1,13 +1,19 @@
 import { Injectable } from '@nestjs/common';
-import { HOUR_MS } from '@safeguard/contracts';
-import { atMostEvery, DueTasks } from '@safeguard/platform';
+import { DueTasks } from '@safeguard/platform';
 import { StatisticsService } from './statistics.service.js';
-
-const EVERY_MS = 60_000;
+import { YearlyReportService } from './yearly-report.service.js';
 
 @Injectable()
 export class StatisticsWorker extends DueTasks {
-  constructor(statistics: StatisticsService) {
-    super(EVERY_MS, [{ name: 'figures of the quarter', run: atMostEvery(HOUR_MS, () => statistics.closeQuarters()) }]);
+  constructor(statistics: StatisticsService, years: YearlyReportService) {
+    super('1m', [
+      {
+        id: 'figures of the quarter',
+        every: '1h',
+        description: 'Counts the statistics of completed quarters.',
+        run: () => statistics.closeQuarters(),
+      },
+      { id: 'figures of the year', every: '1h', description: 'Counts the outcomes of completed years.', run: () => years.countYears() },
+    ]);
   }
 }

@@ -33,7 +33,7 @@ const before: RevisionContent = {
 };
 const after = (changes: Partial<RevisionContent>): RevisionContent => ({ ...before, ...changes });
 
-test('a renewal, further favourable evidence, or nothing coded at all is additive', () => {
+test('a renewal, further favourable evidence, or a revision without coded changes is additive', () => {
   expect(isAdditive(before, after({ evidence: [ev17, { ...ev17, validFrom: '2026-06-14' }] }), TODAY)).toBe(true);
   expect(isAdditive(before, after({ evidence: [{ ...ev17, kind: 'EV-35' }, ev17] }), TODAY)).toBe(true);
   expect(isAdditive(before, after({}), TODAY)).toBe(true);
@@ -52,7 +52,7 @@ test.each<[string, Partial<RevisionContent>]>([
   ['a person of another age', { persons: before.persons.map((person) => ({ ...person, ageBand: '16-17' })) }],
   ['an added service', { addedServices: ['SV-18'] }],
   ['an excluded place', { excludedPlaces: ['AL-1'] }],
-  ['evidence taken back', { evidence: [] }],
+  ['retracted evidence', { evidence: [] }],
   ['evidence replaced', { evidence: [{ ...ev17, validUntil: '2026-07-20' }] }],
   ['an adverse finding', { evidence: [ev17, { ...ev17, kind: 'EV-16', outcome: 'adverse' }] }],
   ['evidence that does not reach the last day of travel', { evidence: [ev17, { ...ev17, kind: 'EV-16', validUntil: '2026-07-02' }] }],
@@ -61,6 +61,6 @@ test.each<[string, Partial<RevisionContent>]>([
   expect(isAdditive(before, after(changes), TODAY)).toBe(false);
 });
 
-test('the same record twice needs to be there twice', () => {
+test('a revision that drops one of two identical records is not additive', () => {
   expect(isAdditive(after({ evidence: [ev17, ev17] }), before, TODAY)).toBe(false);
 });

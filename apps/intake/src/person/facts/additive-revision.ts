@@ -2,10 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CodedPerson, EvidenceRecord, Facts, TravelWindow } from '@safeguard/contracts';
 import { isInForce } from './evidence-in-force.js';
 
-/** What a revision says, as far as a judgement can rest on it. */
+/** The content of a revision that a review or decision can rely on. */
 export interface RevisionContent {
   readonly facts: Facts;
-  /** Facts kept in intake (disclosures): they count for `exposedGroup`, and a change of them is a change. */
+  /** The disclosures, which never leave intake. They feed `exposedGroup`, and changing one counts as a change of the facts. */
   readonly keptFacts: Facts;
   readonly persons: readonly CodedPerson[];
   readonly travelWindow: TravelWindow | null;
@@ -16,7 +16,7 @@ export interface RevisionContent {
 
 const sorted = <T>(values: readonly T[]): readonly T[] => [...values].sort();
 
-/** Records of `after` that are not in `before`, and whether all of `before` are still there; equal records are counted. */
+/** Returns the records of `after` that are not in `before`, and whether all of `before` are still present. Duplicates are counted. */
 function difference(before: readonly EvidenceRecord[], after: readonly EvidenceRecord[]): { added: EvidenceRecord[]; complete: boolean } {
   const rest = [...after];
   const complete = before.every((record) => {
@@ -28,8 +28,8 @@ function difference(before: readonly EvidenceRecord[], after: readonly EvidenceR
 }
 
 /**
- * See docs/concepts/lifecycle.md: every coded fact unchanged, only further valid and favourable evidence or a renewal, or a correction that
- * changes nothing coded. Such a revision may carry an approval on; anything else suspends it.
+ * Returns whether a revision is additive (docs/concepts/lifecycle.md). Every coded fact must be unchanged, and any added evidence must be
+ * valid and favourable, such as a renewal. An approval can continue across an additive revision; any other revision suspends it.
  */
 export function isAdditive(before: RevisionContent, after: RevisionContent, asOf: string): boolean {
   const { added, complete } = difference(before.evidence, after.evidence);

@@ -1,4 +1,4 @@
-import { ageBandOf, ageBandOn, isPartialDay, later, oldestOf, possibleDays } from './age.js';
+import { ageBandOf, ageBandOn, isPartialDay, addYearsAndMonths, oldestOf, possibleDays } from './age.js';
 
 test.each([
   ['2020-06-01', '2031-05-31', '0-11'],
@@ -9,7 +9,7 @@ test.each([
   ['1996-01-01', '2026-01-01', '30-59'],
   ['1966-01-02', '2026-01-01', '30-59'],
   ['1966-01-01', '2026-01-01', '60-plus'],
-])('F-ID-04: born %s, on %s → %s', (born, day, band) => {
+])('age band (F-ID-04): born %s, on %s → %s', (born, day, band) => {
   expect(ageBandOn(day, born)).toBe(band);
 });
 
@@ -21,11 +21,11 @@ test.each([
   ['2008-06', 'unknown', 'the birthday may be before or after the day'],
   ['1966', '60-plus', 'across 59 and 60 the band that asks for more'],
   ['2005', '18-20', 'across 20 and 21 the band that counts as a factor'],
-])('a birth date known in part (%s) on 15 June 2026 reads %s: %s', (born, band) => {
+])('a partial birth date (%s) gives %s on 15 June 2026: %s', (born, band) => {
   expect(ageBandOn('2026-06-15', born)).toBe(band);
 });
 
-test('born on 29 February: the birthday of a common year is 1 March, so nobody turns 18 a day early', () => {
+test('a birthday on 29 February falls on 1 March in a common year, so nobody turns 18 a day early', () => {
   expect(ageBandOn('2026-02-28', '2008-02-29')).toBe('16-17');
   expect(ageBandOn('2026-03-01', '2008-02-29')).toBe('18-20');
 });
@@ -34,7 +34,7 @@ test('a birth date in the future gives no band', () => {
   expect(ageBandOn('2026-06-15', '2031')).toBe('unknown');
 });
 
-test.each(['2026-02-30', '2026-13', '1899', '26', '2026-00-01', '2026-4-1', '', 2026, null])('%p is no day, month or year', (value) => {
+test.each(['2026-02-30', '2026-13', '1899', '26', '2026-00-01', '2026-4-1', '', 2026, null])('%p is not a day, month or year', (value) => {
   expect(isPartialDay(value)).toBe(false);
 });
 
@@ -42,17 +42,17 @@ test.each(['2024-02-29', '2024-02', '1900'])('%s may be a birth date', (value) =
   expect(isPartialDay(value)).toBe(true);
 });
 
-test('possible days of a month end on its last day', () => {
+test('the possible days of a month or year end on its last day', () => {
   expect(possibleDays('2024-02')).toEqual({ earliest: '2024-02-01', latest: '2024-02-29' });
   expect(possibleDays('2023')).toEqual({ earliest: '2023-01-01', latest: '2023-12-31' });
 });
 
 test('six months after 31 August is the last day of February', () => {
-  expect(later('2025-08-31', 0, 6)).toBe('2026-02-28');
-  expect(later('2008-02-29', 18)).toBe('2026-02-28');
+  expect(addYearsAndMonths('2025-08-31', 0, 6)).toBe('2026-02-28');
+  expect(addYearsAndMonths('2008-02-29', 18)).toBe('2026-02-28');
 });
 
-test('bands know their oldest age; the last has none', () => {
+test('each age band has an oldest age, except the last', () => {
   expect([oldestOf('under-18'), oldestOf('21-29'), oldestOf('60-plus'), oldestOf('unknown')]).toEqual([17, 29, undefined, undefined]);
   expect(ageBandOf(0, 40)).toBe('unknown');
 });

@@ -1,4 +1,4 @@
-/** A birth date as far as it is known: `YYYY`, `YYYY-MM` or `YYYY-MM-DD` (docs/concepts/risk-review.md: identity may be partial). */
+/** A birth date as far as it is known: `YYYY`, `YYYY-MM` or `YYYY-MM-DD` (docs/concepts/risk-review.md). */
 export type PartialDay = string;
 
 const PARTIAL = /^(19|20|21)\d\d(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?$/;
@@ -17,7 +17,7 @@ export function isPartialDay(value: unknown): value is PartialDay {
   return day === undefined || day <= daysInMonth(year ?? 0, month ?? 1);
 }
 
-/** Earliest and latest day that a partial day can mean. */
+/** Returns the earliest and latest day that a partial date can mean. */
 export function possibleDays(partial: PartialDay): { earliest: string; latest: string } {
   const [year, month, day] = partial.split('-');
   if (month === undefined) return { earliest: `${year ?? ''}-01-01`, latest: `${year ?? ''}-12-31` };
@@ -27,8 +27,8 @@ export function possibleDays(partial: PartialDay): { earliest: string; latest: s
   return { earliest: partial, latest: partial };
 }
 
-/** The same day `years` and `months` later; the last day of the month where that day does not exist (29 February → 28). */
-export function later(day: string, years: number, months = 0): string {
+/** Returns the same day `years` and `months` later. If that day does not exist, returns the month's last day (29 February → 28). */
+export function addYearsAndMonths(day: string, years: number, months = 0): string {
   const [year = 0, month = 1, date = 1] = day.split('-').map(Number);
   const total = year * 12 + (month - 1) + years * 12 + months;
   const toYear = Math.floor(total / 12);
@@ -36,7 +36,10 @@ export function later(day: string, years: number, months = 0): string {
   return `${String(toYear)}-${pad(toMonth)}-${pad(Math.min(date, daysInMonth(toYear, toMonth)))}`;
 }
 
-/** Completed years of life on a day. Somebody born on 29 February is a year older on 1 March of a common year: younger is the safe error. */
+/**
+ * Returns the age in completed years on a day. A birthday on 29 February falls on 1 March in a common year, because erring younger is
+ * safer.
+ */
 function ageOn(day: string, bornOn: string): number {
   const years = Number(day.slice(0, 4)) - Number(bornOn.slice(0, 4));
   return day.slice(5) < bornOn.slice(5) ? years - 1 : years;
@@ -53,9 +56,9 @@ const BANDS: readonly (readonly [band: string, from: number, to: number])[] = [
 ];
 
 /**
- * The age band (F-ID-04) that a range of ages lies in. A range across bands takes, below 18, `under-18`; above 18 the one that asks
- * for more (60-plus needs a special-needs plan, 18-20 counts as a factor); across the 18th birthday it is unknown, so that the
- * safeguards for children stand.
+ * Returns the age band (F-ID-04) for a range of ages. A range across several bands below 18 gives `under-18`. A range across adult bands
+ * gives the more protective band: 60-plus needs a special-needs plan, and 18-20 is a risk factor. A range across the 18th birthday is
+ * unknown, so that the safeguards for children apply.
  */
 export function ageBandOf(youngest: number, oldest: number): string {
   const single = BANDS.find(([, from, to]) => youngest >= from && oldest <= to);
@@ -66,14 +69,14 @@ export function ageBandOf(youngest: number, oldest: number): string {
   return youngest <= 20 ? '18-20' : '21-29';
 }
 
-/** The age band on a day of somebody born on a day that may be known in part. */
+/** Returns the age band on a given day, for a birth date that may be partial. */
 export function ageBandOn(day: string, born: PartialDay): string {
   const { earliest, latest } = possibleDays(born);
   if (latest > day && earliest > day) return 'unknown';
   return ageBandOf(Math.max(0, ageOn(day, latest)), Math.max(0, ageOn(day, earliest)));
 }
 
-/** Oldest age of a band; undefined where the band has no upper end or is unknown. */
+/** Returns the oldest age of a band, or undefined if the band is unknown or has no upper end. */
 export function oldestOf(band: string): number | undefined {
   if (band === 'under-18') return 17;
   const found = BANDS.find(([name]) => name === band);
@@ -81,16 +84,19 @@ export function oldestOf(band: string): number | undefined {
 }
 
 export interface Aged {
-  /** Birth date as far as known: class A, never stored or sent with what is derived from it. */
+  /** The birth date as far as known. It is identity data (class A), and is never stored or sent with values derived from it. */
   readonly bornOn?: PartialDay;
-  /** For people whose birth date nobody knows. */
+  /** Used if the birth date is unknown. */
   readonly ageBand?: string;
 }
 
-/** Days between which somebody was born, by birth date or else by the age band on `day`; undefined where neither bounds them. */
+/**
+ * Returns the range of possible birth days, from the birth date or else from the age band on `day`. Returns undefined if neither gives a
+ * range.
+ */
 export function bornBetween({ bornOn, ageBand = 'unknown' }: Aged, day: string): { earliest: string; latest: string } | undefined {
   if (bornOn !== undefined) return possibleDays(bornOn);
   const youngest = BANDS.find(([name]) => name === ageBand)?.[1] ?? 0;
   const oldest = oldestOf(ageBand);
-  return oldest === undefined ? undefined : { earliest: later(day, -oldest - 1), latest: later(day, -youngest) };
+  return oldest === undefined ? undefined : { earliest: addYearsAndMonths(day, -oldest - 1), latest: addYearsAndMonths(day, -youngest) };
 }

@@ -8,6 +8,7 @@ const cases: readonly (readonly [string, string, Facts])[] = [
   ['pregnancy', 'ageBand', { pregnancy: 'late', ageBand: '0-11' }],
   ['loneParent', 'ageBand', { loneParent: 'yes', ageBand: '0-11' }],
   ['soleCarerInHost', 'ageBand', { soleCarerInHost: 'yes', ageBand: '0-11' }],
+  ['departurePeriodFrom', 'departurePeriodUntil', { departurePeriodFrom: '2027-03-02', departurePeriodUntil: '2027-03-01' }],
   ['yearsAway', 'ageBand', { yearsAway: 18, ageBand: '16-17' }],
   ['destinationRegion', 'destinationCountry', { destinationRegion: 'AL-11', destinationCountry: 'NG' }],
   ['destinationRegion', 'destinationCountry', { destinationRegion: 'AL-11' }],
@@ -23,7 +24,7 @@ const cases: readonly (readonly [string, string, Facts])[] = [
   ['consentUnderstood', 'consentStatus', { consentUnderstood: 'yes', consentStatus: 'not-asked' }],
 ];
 
-test.each(cases)('%s against %s is refused at both and names both', (first, second, facts) => {
+test.each(cases)('%s contradicting %s gives an error at both fields that names both', (first, second, facts) => {
   const problems = contradictionsIn(facts);
   expect(problems.map((problem) => problem.pointer).sort()).toEqual([`/${first}`, `/${second}`].sort());
   for (const problem of problems) {
@@ -33,7 +34,7 @@ test.each(cases)('%s against %s is refused at both and names both', (first, seco
   }
 });
 
-test('every line of the table has its case above', () => {
+test('every entry of the contradiction table has a test case above', () => {
   for (const { between, holds } of CONTRADICTIONS) {
     const tested = cases.some(([, , facts]) => {
       const [a, b] = [facts[between[0]], facts[between[1]]];
@@ -43,7 +44,7 @@ test('every line of the table has its case above', () => {
   }
 });
 
-test('unknown contradicts nothing, and neither does silence', () => {
+test('an unknown or omitted fact contradicts nothing', () => {
   for (const [, , facts] of cases) {
     for (const name of Object.keys(facts)) {
       if (name === 'destinationCountry' || Object.keys(facts).length < 2 || 'destinationRegion' in facts) continue;

@@ -6,7 +6,7 @@ type Names = readonly [FactName, FactName];
 
 interface Contradiction {
   readonly between: Names;
-  /** Both values are known when it is asked. */
+  /** Called only if both values are known. */
   readonly holds: (first: FactValue, second: FactValue) => boolean;
   readonly because: string;
 }
@@ -20,7 +20,10 @@ const pair =
 
 const filled = (value: FactValue): boolean => Array.isArray(value) && value.length > 0;
 
-/** See docs/concepts/risk-review.md: contradictory facts are refused at entry, naming both. Unknown contradicts nothing. */
+/**
+ * Pairs of facts that are rejected on entry, with an error that names both (docs/concepts/risk-review.md). An unknown value contradicts
+ * nothing.
+ */
 export const CONTRADICTIONS: readonly Contradiction[] = [
   {
     between: ['childSituation', 'isChild'],
@@ -77,6 +80,11 @@ export const CONTRADICTIONS: readonly Contradiction[] = [
     holds: pair(['yes'], ['none', 'refused-final']),
     because: 'there is no open claim to take over',
   },
+  {
+    between: ['departurePeriodFrom', 'departurePeriodUntil'],
+    holds: (from, until) => typeof from === 'string' && typeof until === 'string' && until < from,
+    because: 'the period cannot end before it starts',
+  },
   { between: ['consentUnderstood', 'consentStatus'], holds: pair(['yes'], ['not-asked']), because: 'the person has not been asked' },
 ];
 
@@ -90,7 +98,7 @@ function contradicts(facts: Facts, { between, holds }: Contradiction): boolean {
   return first !== undefined && second !== undefined && holds(first, second);
 }
 
-const shortly = (value: FactValue): string => (typeof value === 'object' ? `a list of ${String(value.length)}` : String(value));
+const summarise = (value: FactValue): string => (typeof value === 'object' ? `a list of ${String(value.length)}` : String(value));
 
 function contradictory([first, second]: Names, rule: string, detail: string): FieldProblem[] {
   return [first, second].map((name) => ({ pointer: `/${name}`, rule, detail }));
@@ -108,21 +116,27 @@ function nationalElsewhere(facts: Facts): FieldProblem[] {
   );
 }
 
-/** Of facts as they were stated, where the admission is the principal's own. */
+/**
+ * Returns whether the destination is the principal's own country. Expects the stated facts, in which `destinationAdmission` is the
+ * principal's individual value.
+ */
 function leadsToOwnCountry({ destinationAdmission, destinationCountry, nationalities }: Facts): boolean {
   return destinationAdmission === 'national' || (Array.isArray(nationalities) && nationalities.includes(destinationCountry));
 }
 
-/** Countries of her nationality on the way to another. */
-export function ownCountriesPassed({ transitCountries, destinationCountry, nationalities }: Facts): string[] {
+/** Returns the principal's countries of nationality that the route passes through on the way to another destination. */
+export function ownTransitCountries({ transitCountries, destinationCountry, nationalities }: Facts): string[] {
   if (!Array.isArray(transitCountries) || !Array.isArray(nationalities)) return [];
   return (transitCountries as readonly string[]).filter((country) => country !== destinationCountry && nationalities.includes(country));
 }
 
-/** F-LP-16 lifts SG-20, and nobody's asylum claim is examined by the State that it is made against (Refugee Convention 33). */
+/**
+ * Rejects the transfer of an asylum claim (F-LP-16) to or through the person's own country. A transfer satisfies the asylum safeguard
+ * (SG-20), but the State that a claim is made against cannot examine it (Refugee Convention, Article 33).
+ */
 export function transferToOwnCountry(stated: Facts): FieldProblem[] {
   if (stated.responsibleStateTransfer !== 'yes') return [];
-  if (ownCountriesPassed(stated).length > 0)
+  if (ownTransitCountries(stated).length > 0)
     return contradictory(
       ['responsibleStateTransfer', 'transitCountries'],
       'contradiction',
@@ -137,7 +151,8 @@ export function transferToOwnCountry(stated: Facts): FieldProblem[] {
 }
 
 /**
- * Whose town a place of risk is (docs/concepts/support.md#matching): while any of them may be there, a safeguard asks for a safety plan.
+ * The facts about the people who make a location a place of risk (docs/concepts/support.md#matching). While any of them may apply, a
+ * safeguard requires a safety plan.
  */
 const RISK_PERSONS = [
   'traffickersAtDestination',
@@ -147,7 +162,7 @@ const RISK_PERSONS = [
   'familyInvolved',
 ] as const;
 
-/** Whether the return leads where somebody who is a danger lives or works, or may, while the facts say that there is nobody. */
+/** Returns whether the return may lead to a place of risk, although the facts deny that anybody there is a danger. */
 export function deniesPlaceOfRisk(facts: Facts, places: readonly string[]): boolean {
   const region = known(facts, 'destinationRegion');
   const mayLeadTo = (place: string): boolean =>
@@ -156,13 +171,13 @@ export function deniesPlaceOfRisk(facts: Facts, places: readonly string[]): bool
 }
 
 /**
- * While the age is open, `not-a-child` may wait for the document check: SG-31 bars the return. A guardian meets SG-31, and she would
- * leave as a possible child for whom nobody has arranged care (SG-32).
+ * Whether `not-a-child` is stated for a person of unresolved age who has a guardian. Without a guardian, the guardianship safeguard (SG-31)
+ * bars the return until the document check. A guardian satisfies SG-31, so a possible child could leave without care arrangements (SG-32).
  */
 const isWardCalledAdult = (facts: Facts): boolean =>
   facts.childSituation === 'not-a-child' && known(facts, 'isChild') === undefined && facts.guardianAppointed === 'yes';
 
-/** Whether `not-a-child` is said of somebody who is treated as one. */
+/** Returns whether `not-a-child` is stated for a person who is treated as a child. */
 export const deniesChild = (facts: Facts): boolean =>
   (facts.childSituation === 'not-a-child' && facts.isChild === 'yes') || isWardCalledAdult(facts);
 
@@ -184,10 +199,10 @@ function regionWithoutCountry(facts: Facts): FieldProblem[] {
   );
 }
 
-/** Two problems for every contradiction, one at each of the facts, each naming both. */
+/** Returns two problems for each contradiction, one at each fact. Both messages name both facts. */
 export function contradictionsIn(facts: Facts): FieldProblem[] {
   const found = CONTRADICTIONS.filter((each) => contradicts(facts, each)).flatMap(({ between, because }) => {
-    const [first, second] = between.map((name) => `${name} ${shortly(facts[name] ?? 'unknown')}`) as [string, string];
+    const [first, second] = between.map((name) => `${name} ${summarise(facts[name] ?? 'unknown')}`) as [string, string];
     const detail = `${first} and ${second} contradict each other: ${because}`;
     return contradictory(between, 'contradiction', detail);
   });

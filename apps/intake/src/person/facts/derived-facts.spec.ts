@@ -44,19 +44,19 @@ describe('F-ID-04 ageBand and F-ID-06 isChild', () => {
     expect([facts.isChild, facts.ageBand]).toEqual([isChild, ageBand]);
   });
 
-  test('a dispelled doubt about age needs its document check: without EV-28 the person may be a child', () => {
+  test('ruling out doubt about age needs a document check (EV-28); without one, the person may be a child', () => {
     const persons = [principal({ bornOn: '2000-01-01' }), companion()];
     expect(derive({ persons: persons.slice(0, 1), facts: { ageInDoubt: 'no' } }).isChild).toBeUndefined();
     const evidence = [record('EV-28', { persons: [BEN] })];
     expect(derive({ persons, facts: { ageInDoubt: 'no' }, evidence }).isChild).toBeUndefined();
   });
 
-  test('nor does somebody’s word that the document was checked dispel it', () => {
+  test('a merely stated document check does not rule out doubt about age', () => {
     const evidence = [record('EV-28', { basis: 'stated' })];
     expect(derive({ persons: [principal({ bornOn: '2007-01-01' })], facts: { ageInDoubt: 'no' }, evidence }).isChild).toBeUndefined();
   });
 
-  test('who turns 18 in the process keeps the safeguards of a child for 6 months', () => {
+  test("a person who turns 18 during the process keeps a child's safeguards for 6 months", () => {
     const at = (asOf: string): unknown =>
       derive({
         asOf,
@@ -68,7 +68,7 @@ describe('F-ID-04 ageBand and F-ID-06 isChild', () => {
     expect([at('2026-02-28'), at('2026-03-01'), at('2026-08-31'), at('2026-09-01')]).toEqual(['yes', 'yes', 'yes', 'no']);
   });
 
-  test('who was 18 before the process began is no child', () => {
+  test('a person who turned 18 before the process began is not a child', () => {
     const facts = derive({
       processStartedOn: '2026-03-02',
       persons: [principal({ bornOn: '2008-03-01' })],
@@ -78,13 +78,13 @@ describe('F-ID-04 ageBand and F-ID-06 isChild', () => {
     expect(facts.isChild).toBe('no');
   });
 
-  test('a band stated for somebody whose birth date nobody knows counts as it is', () => {
+  test('a stated age band is used if the birth date is unknown', () => {
     expect(derive({ persons: [principal({ ageBand: '12-15' })] })).toMatchObject({ ageBand: '12-15', isChild: 'yes' });
   });
 });
 
 describe('F-CO-05 timeToDecide', () => {
-  const told = (advice: string, counselling: string, consent: string): unknown =>
+  const timeToDecideFor = (advice: string, counselling: string, consent: string): unknown =>
     derive({
       evidence: [
         record('EV-11', { validFrom: advice }),
@@ -98,22 +98,22 @@ describe('F-CO-05 timeToDecide', () => {
     ['2026-06-03', '2026-06-01', '2026-06-10', 'yes'],
     ['2026-06-01', '2026-06-04', '2026-06-10', 'no'],
     ['2026-06-10', '2026-06-10', '2026-06-09', 'no'],
-  ])('T-13: advice %s, counselling %s, consent %s → %s', (advice, counselling, consent, expected) => {
-    expect(told(advice, counselling, consent)).toBe(expected);
+  ])('time to decide (T-13): advice %s, counselling %s, consent %s → %s', (advice, counselling, consent, expected) => {
+    expect(timeToDecideFor(advice, counselling, consent)).toBe(expected);
   });
 
-  test('without one of the three it is unknown', () => {
+  test('is unknown if advice, counselling or consent is missing', () => {
     expect(derive({ evidence: [record('EV-11'), record('EV-12')] }).timeToDecide).toBeUndefined();
   });
 
-  test('a consent signed before coercion was found is not made good by counselling alone', () => {
+  test('new counselling is not enough to restore consent that was signed before coercion was found', () => {
     const before = [record('EV-11'), record('EV-13'), record('EV-12', { validFrom: '2026-06-09' })];
     const found = record('EV-13', { outcome: 'adverse', validFrom: '2026-06-10' });
     expect(derive({ evidence: before }).timeToDecide).toBe('yes');
     expect(derive({ evidence: [...before, found, record('EV-13', { validFrom: '2026-06-11' })] }).timeToDecide).toBe('no');
   });
 
-  test('what a guardian signed is no consent of somebody who is no child any more', () => {
+  test("a guardian's signature is not consent for a person who is no longer a child", () => {
     const evidence = [
       record('EV-11'),
       record('EV-13'),
@@ -125,7 +125,7 @@ describe('F-CO-05 timeToDecide', () => {
     expect(derive({ evidence, persons, facts: { ageInDoubt: 'no' } }).timeToDecide).toBeUndefined();
   });
 
-  test('a child’s later signature does not make up for a guardian who had no time', () => {
+  test('a child’s later signature does not make up for a guardian who had no time to decide', () => {
     const evidence = [
       record('EV-11'),
       record('EV-13'),
@@ -135,7 +135,7 @@ describe('F-CO-05 timeToDecide', () => {
     expect(derive({ evidence, persons: [principal({ ageBand: '12-15' })] }).timeToDecide).toBe('no');
   });
 
-  test('a renewed counselling does not take back the time that was given', () => {
+  test('renewed counselling does not reset the time to decide', () => {
     const evidence = [
       record('EV-11', { validFrom: '2026-05-01' }),
       record('EV-13', { validFrom: '2026-05-01' }),
@@ -145,7 +145,7 @@ describe('F-CO-05 timeToDecide', () => {
     expect(derive({ evidence }).timeToDecide).toBe('yes');
   });
 
-  test('what a companion was told gives the principal no time', () => {
+  test("a companion's advice and counselling do not count for the principal", () => {
     const persons = [principal(), companion()];
     const ofBen = (['EV-11', 'EV-13'] as const).map((kind) => record(kind, { persons: [BEN], validFrom: '2026-06-01' }));
     const ofAnna = (['EV-11', 'EV-13', 'EV-12'] as const).map((kind) => record(kind, { persons: [ANNA], validFrom: '2026-06-09' }));
@@ -153,7 +153,7 @@ describe('F-CO-05 timeToDecide', () => {
     expect(derive({ persons, evidence: [...ofBen, ...ofAnna.slice(2)] }).timeToDecide).toBeUndefined();
   });
 
-  test('counselling that ran out informs nobody', () => {
+  test('expired counselling does not count', () => {
     const evidence = [
       record('EV-11', { validFrom: '2026-05-01' }),
       record('EV-13', { validFrom: '2026-03-01', validUntil: '2026-04-30' }),
@@ -187,7 +187,7 @@ describe('F-TX-12 recruitedInReturnRegion', () => {
     expect(derive({ facts, evidence }).recruitedInReturnRegion).toBe(expected);
   });
 
-  test('a region inside the region of return counts as it, a coarser one stays open', () => {
+  test('a recruitment region inside the region of return gives yes, and a broader region gives unknown', () => {
     const at = (destinationRegion: string, region: string): unknown =>
       derive({
         facts: { destinationCountry: 'IT', destinationRegion, traffickingPlaces: [{ country: 'IT', region, stage: 'recruitment' }] },
@@ -196,7 +196,7 @@ describe('F-TX-12 recruitedInReturnRegion', () => {
     expect([at('IT-25', 'IT-MI'), at('IT-MI', 'IT-25'), at('IT-25', 'IT-RM')]).toEqual(['yes', undefined, 'no']);
   });
 
-  test('that recruitment took place elsewhere needs the identification record EV-07', () => {
+  test('recruitment elsewhere is concluded only with an identification record (EV-07)', () => {
     expect(derive({ facts: places('AL-02') }).recruitedInReturnRegion).toBeUndefined();
     expect(derive({ facts: places('AL-11') }).recruitedInReturnRegion).toBe('yes');
     const ofBen = { persons: [principal(), companion()], evidence: [record('EV-07', { persons: [BEN], validUntil: null })] };
@@ -204,21 +204,21 @@ describe('F-TX-12 recruitedInReturnRegion', () => {
   });
 });
 
-describe('persons: the least favourable over all of them', () => {
+describe('the least favourable value across all persons', () => {
   const family = (
     facts: Facts,
     other: Partial<PersonStated>,
     evidence: EvidenceRecord[] = [record('EV-17'), record('EV-18'), record('EV-28')],
   ) => derive({ facts, persons: [principal({ bornOn: '1990-01-01' }), companion({ bornOn: '2020-01-01', ...other })], evidence });
 
-  test('dependentChildren: yes with a child, unknown while nobody said who travels along, no with adults only', () => {
+  test('dependentChildren is yes with a child, unknown until companions are stated, and no with adults only', () => {
     expect(family({}, {}).dependentChildren).toBe('yes');
     expect(derive({ persons: [principal(), companion()] }).dependentChildren).toBeUndefined();
     expect(derive({ companionsKnown: false }).dependentChildren).toBeUndefined();
     expect(derive({ persons: [principal(), companion({ ageBand: '30-59' })] }).dependentChildren).toBe('no');
   });
 
-  test('destinationAdmission is the least secure', () => {
+  test('destinationAdmission is the least secure value among the persons', () => {
     expect(family({ destinationAdmission: 'national' }, { destinationAdmission: 'temporary-right' }).destinationAdmission).toBe(
       'temporary-right',
     );
@@ -226,12 +226,12 @@ describe('persons: the least favourable over all of them', () => {
     expect(family({ destinationAdmission: 'national' }, { destinationAdmission: 'none' }).destinationAdmission).toBe('none');
   });
 
-  test('one person unfit to travel stops all', () => {
+  test('one person who is unfit to travel makes the whole return unfit', () => {
     expect(family({ travelFitness: 'fit' }, { travelFitness: 'unfit' }).travelFitness).toBe('unfit');
     expect(family({ travelFitness: 'unfit' }, { travelFitness: 'fit' }).travelFitness).toBe('unfit');
   });
 
-  test('one negative determination stops all, whatever the order', () => {
+  test('one negative best-interests determination applies to the whole return, in any order', () => {
     const [first, second] = [
       companion({ ageBand: '0-11', bestInterestsOutcome: 'for-return' }),
       companion({ personRef: CLEO, ageBand: '12-15', bestInterestsOutcome: 'against-return' }),
@@ -246,7 +246,7 @@ describe('persons: the least favourable over all of them', () => {
     }
   });
 
-  test('EV-17, EV-18 and EV-28 must exist for each person: a good value without its own reads unknown', () => {
+  test("a favourable value counts as unknown without that person's own evidence (EV-17, EV-18, EV-28)", () => {
     const facts = { travelFitness: 'fit', destinationAdmission: 'national', ageInDoubt: 'no' };
     const other = { travelFitness: 'fit', destinationAdmission: 'national', bestInterestsOutcome: 'for-return' };
     const forAnna = (kind: EvidenceKind): EvidenceRecord => record(kind, { persons: [ANNA] });
@@ -259,22 +259,23 @@ describe('persons: the least favourable over all of them', () => {
     });
   });
 
-  test('a child alone: the values are the ones stated', () => {
+  test('the stated values are used for a child who travels alone', () => {
     const facts = derive({ persons: [principal({ ageBand: '12-15' })], facts: { bestInterestsOutcome: 'pending', childHeard: 'yes' } });
     expect(facts).toMatchObject({ bestInterestsOutcome: 'pending', childHeard: 'yes' });
   });
 });
 
-test('F-PR-07: a disclosure makes exposedGroup, silence is not-disclosed', () => {
+test('a disclosure sets exposedGroup (F-PR-07), and its absence gives not-disclosed', () => {
   expect(derive({ facts: { lgbti: 'yes' } }).exposedGroup).toBe('yes');
   expect(derive({ facts: { minorityAtRisk: 'yes', lgbti: 'not-disclosed' } }).exposedGroup).toBe('yes');
   expect(derive({ facts: {} }).exposedGroup).toBe('not-disclosed');
 });
 
-test('the system derives exactly the facts of column s', () => {
+test('the system derives exactly the facts that are declared as system facts', () => {
   expect([...SYSTEM_FACTS].sort()).toEqual(
     [
       'ageBand',
+      'departurePeriodStatus',
       'isChild',
       'recruitedInReturnRegion',
       'dependentChildren',
@@ -286,7 +287,7 @@ test('the system derives exactly the facts of column s', () => {
   );
 });
 
-test('nothing known, nothing derived: every time-dependent question stays open', () => {
+test('derives nothing if nothing is known', () => {
   expect(derive({ companionsKnown: false })).toEqual({ exposedGroup: 'not-disclosed' });
 });
 
@@ -302,7 +303,7 @@ const person = (personRef: string, role: 'principal' | 'accompanying'): fc.Arbit
     childHeard: tri,
   });
 
-test('what people stated comes back from a stored revision, and deriving again changes nothing', () => {
+test('stated facts can be recovered from a stored revision, and deriving again changes nothing', () => {
   fc.assert(
     fc.property(
       person(ANNA, 'principal'),
@@ -324,7 +325,7 @@ test('what people stated comes back from a stored revision, and deriving again c
   );
 });
 
-test('adding a person never makes a value of the return better', () => {
+test('adding a person never makes a value of the return more favourable', () => {
   fc.assert(
     fc.property(person(ANNA, 'principal'), person(BEN, 'accompanying'), (first, second) => {
       const facts = Object.fromEntries(FACTS_PER_PERSON.map((name) => [name, first[name] ?? 'unknown']));
@@ -342,9 +343,12 @@ test('adding a person never makes a value of the return better', () => {
 });
 
 describe('a relation that the birth dates rule out', () => {
-  const age = (said: string): Partial<PersonStated> => (/^\d{4}/.test(said) ? { bornOn: said } : { ageBand: said });
-  const relations = (own: string, along: Record<string, string>, facts: Facts = {}): unknown[] => {
-    const persons = [principal(age(own)), ...Object.entries(along).map(([relation, said]) => companion({ relation, ...age(said) }))];
+  const age = (dateOrBand: string): Partial<PersonStated> => (/^\d{4}/.test(dateOrBand) ? { bornOn: dateOrBand } : { ageBand: dateOrBand });
+  const relations = (own: string, companions: Record<string, string>, facts: Facts = {}): unknown[] => {
+    const persons = [
+      principal(age(own)),
+      ...Object.entries(companions).map(([relation, dateOrBand]) => companion({ relation, ...age(dateOrBand) })),
+    ];
     const derived = deriveFacts(stated({ persons, facts: { ageInDoubt: 'no', ...facts }, evidence: [record('EV-28')] }));
     return derived.persons.slice(1).map(({ relation }) => relation);
   };
@@ -361,11 +365,11 @@ describe('a relation that the birth dates rule out', () => {
     ['2021-01-01', { mother: '2002-01-01', sister: '2009-01-01' }, ['mother', 'too-close-in-age']],
     ['2021-01-01', { mother: '2002-01-01', father: '1985', sister: '2009-01-01' }, ['mother', 'father', 'sister']],
     ['2004-01-01', { mother: '2002-01-01', sister: '2020-01-01' }, ['too-close-in-age', 'sister']],
-  ])('gives no child a parent: born %s, with %j', (own, along, expected) => {
-    expect(relations(own, along)).toEqual(expected);
+  ])('gives no child a parent: born %s, with %j', (own, companions, expected) => {
+    expect(relations(own, companions)).toEqual(expected);
   });
 
-  test('stays where it spares no child a guardian', () => {
+  test('is kept if no child would go without a guardian because of it', () => {
     expect(relations('1990-01-01', { father: '1985', son: '1995' })).toEqual(['father', 'son']);
     expect(relations('2009-03-01', { carer: '2005' }, { childSituation: 'separated' })).toEqual(['carer']);
     expect(relations('2009-03-01', { carer: '2005' }, { childSituation: 'with-parent' })).toEqual(['too-close-in-age']);

@@ -1,14 +1,17 @@
-import { addDays, concerns, countryOfRegion, FACTS, regionContains, T_13_DAYS, UNDER_18 } from '@safeguard/contracts';
+import { addDays, concerns, countryOfRegion, FACTS, regionContains, TIME_TO_DECIDE_DAYS, UNDER_18 } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceKind, EvidenceRecord, FactName, Facts, TraffickingPlace, TravelWindow, Tri } from '@safeguard/contracts';
-import { ageBandOn, later, possibleDays } from './age.js';
+import { ageBandOn, addYearsAndMonths, possibleDays } from './age.js';
 import type { Aged } from './age.js';
 import { isInForce } from './evidence-in-force.js';
 import { isRuledOutByAge, TOO_CLOSE_IN_AGE } from './kinship.js';
 
-/** Facts that intake derives and refuses in requests (docs/concepts/risk-review.md). */
+/** The facts that intake derives, and rejects in requests (docs/concepts/risk-review.md). */
 export const SYSTEM_FACTS = (Object.keys(FACTS) as FactName[]).filter((name) => (FACTS[name].by as readonly string[]).includes('system'));
 
-/** Values of the whole return, taken over all its persons, the least favourable first (docs/concepts/risk-review.md). */
+/**
+ * The facts whose value for the whole return is the least favourable among its persons. Values are listed worst first
+ * (docs/concepts/risk-review.md).
+ */
 const WORST_FIRST = {
   destinationAdmission: ['none', 'unknown', 'temporary-right', 'permanent-right', 'national'],
   travelFitness: ['unfit', 'not-assessed', 'unknown', 'fit-with-conditions', 'fit'],
@@ -16,10 +19,10 @@ const WORST_FIRST = {
   childHeard: ['no', 'unknown', 'yes'],
 } as const satisfies Partial<Record<FactName, readonly string[]>>;
 
-type OverPersons = keyof typeof WORST_FIRST;
+type PerPersonFact = keyof typeof WORST_FIRST;
 
-/** The facts that every person has for herself; the principal's are stated among the facts. */
-export const FACTS_PER_PERSON = Object.keys(WORST_FIRST) as readonly OverPersons[];
+/** The facts that each person has individually. The principal's values are stated among the return's facts. */
+export const FACTS_PER_PERSON = Object.keys(WORST_FIRST) as readonly PerPersonFact[];
 
 /** What is stated about one person; the principal's admission, fitness and hearing are stated among the facts of the return. */
 export interface PersonStated extends Aged {
@@ -36,20 +39,20 @@ export interface PersonStated extends Aged {
 export interface Stated {
   readonly facts: Facts;
   readonly persons: readonly PersonStated[];
-  /** False: nobody has said who travels along, so children may. */
+  /** False if nobody has stated who accompanies the principal. Children might then be travelling too. */
   readonly companionsKnown: boolean;
   readonly evidence: readonly EvidenceRecord[];
   readonly travelWindow: TravelWindow | null;
   /** Day for which time-dependent facts are derived. */
   readonly asOf: string;
-  /** Day the return was first submitted: somebody who turned 18 since keeps the safeguards of a child for 6 months. */
+  /** The day the return was first submitted. A person who has turned 18 since keeps a child's safeguards for 6 months. */
   readonly processStartedOn: string;
-  /** The person disclosed something that was erased since: it counts until both disclosures are answered anew. */
+  /** The person made a disclosure that has since been erased. It counts until both disclosure questions are answered again. */
   readonly disclosedBefore?: boolean;
 }
 
 export interface Derived {
-  /** Stated and derived facts: what the revision is judged on. */
+  /** The stated and derived facts on which the revision is reviewed. */
   readonly facts: Facts;
   readonly persons: CodedPerson[];
 }
@@ -68,15 +71,15 @@ function inForce(stated: Stated, kind: EvidenceKind, personRef?: string): Eviden
   );
 }
 
-/** Of the person the facts are about: what a companion was told, signed or showed says nothing about them. */
+/** Returns the principal's valid records of a kind. A companion's records say nothing about the principal. */
 const ofPrincipal = (stated: Stated, kind: EvidenceKind): EvidenceRecord[] =>
   inForce(stated, kind, stated.persons.find(({ role }) => role === 'principal')?.personRef);
 
-/** Reached 18 during this process, less than 6 months ago (docs/concepts/lifecycle.md, ours). */
-function turnedEighteenHere(person: PersonStated, stated: Stated): boolean {
+/** Whether the person turned 18 during this process, less than 6 months ago. This is project policy (docs/concepts/lifecycle.md). */
+function turnedEighteenDuringProcess(person: PersonStated, stated: Stated): boolean {
   if (person.bornOn === undefined) return false;
-  const eighteen = later(possibleDays(person.bornOn).latest, 18);
-  return eighteen >= stated.processStartedOn && eighteen <= stated.asOf && stated.asOf < later(eighteen, 0, 6);
+  const eighteen = addYearsAndMonths(possibleDays(person.bornOn).latest, 18);
+  return eighteen >= stated.processStartedOn && eighteen <= stated.asOf && stated.asOf < addYearsAndMonths(eighteen, 0, 6);
 }
 
 const bandOf = ({ bornOn, ageBand = 'unknown' }: PersonStated, day: string): string =>
@@ -85,17 +88,17 @@ const bandOf = ({ bornOn, ageBand = 'unknown' }: PersonStated, day: string): str
 function isChild(person: PersonStated, doubtOfPrincipal: string, stated: Stated): Tri {
   const band = bandOf(person, stated.asOf);
   const ageInDoubt = person.role === 'principal' ? doubtOfPrincipal : 'no';
-  if (UNDER_18.includes(band) || ageInDoubt === 'yes' || turnedEighteenHere(person, stated)) return 'yes';
+  if (UNDER_18.includes(band) || ageInDoubt === 'yes' || turnedEighteenDuringProcess(person, stated)) return 'yes';
   return band === 'unknown' || ageInDoubt === 'unknown' ? 'unknown' : 'no';
 }
 
-/** A doubt about age is dispelled by a document check, and by nobody's word for one: absolute bars rest on it. */
+/** Returns `ageInDoubt`. A "no" counts only with a document check that is not merely stated, because legal bars depend on it. */
 function ageInDoubt(stated: Stated): string {
   const value = text(stated.facts, 'ageInDoubt');
   return value === 'no' && ofPrincipal(stated, 'EV-28').every(({ basis }) => basis === 'stated') ? 'unknown' : value;
 }
 
-function least(name: OverPersons, values: readonly string[]): string {
+function leastFavourable(name: PerPersonFact, values: readonly string[]): string {
   return WORST_FIRST[name].find((value) => values.includes(value)) ?? 'unknown';
 }
 
@@ -106,16 +109,16 @@ const REASSURING: Readonly<Record<keyof typeof EVIDENCE_PER_PERSON, readonly str
   destinationAdmission: ['national', 'permanent-right', 'temporary-right'],
 };
 
-/** EV-17, EV-18 and EV-28 must exist for each person they concern: with several persons, a good value without its own reads unknown. */
-function shown(person: CodedPerson, name: OverPersons, stated: Stated): string {
+/** With several persons, a favourable value counts as unknown unless that person has their own evidence (EV-17, EV-18 or EV-28). */
+function provenValue(person: CodedPerson, name: PerPersonFact, stated: Stated): string {
   const value = person[name];
   if (stated.persons.length < 2 || name === 'childHeard' || !REASSURING[name].includes(value)) return value;
   return inForce(stated, EVIDENCE_PER_PERSON[name], person.personRef).length > 0 ? value : 'unknown';
 }
 
-function coded(person: PersonStated, stated: Stated): CodedPerson {
+function toCodedPerson(person: PersonStated, stated: Stated): CodedPerson {
   const principal = person.role === 'principal';
-  const own = (name: OverPersons): string => (principal ? text(stated.facts, name) : (person[name] ?? 'unknown'));
+  const own = (name: PerPersonFact): string => (principal ? text(stated.facts, name) : (person[name] ?? 'unknown'));
   return {
     personRef: person.personRef,
     role: person.role,
@@ -126,11 +129,14 @@ function coded(person: PersonStated, stated: Stated): CodedPerson {
     travelFitness: own('travelFitness'),
     bestInterestsOutcome: own('bestInterestsOutcome'),
     childHeard: own('childHeard'),
-    ...(!principal && turnedEighteenHere(person, stated) ? { countsAsChild: 'yes' } : {}),
+    ...(!principal && turnedEighteenDuringProcess(person, stated) ? { countsAsChild: 'yes' } : {}),
   };
 }
 
-/** Not outweighed by a later adverse record of its kind: after coercion was found, the person is counselled and asked anew. */
+/**
+ * Returns true unless a later adverse record of the same kind outweighs this record. After coercion is found, the person must be counselled
+ * and asked for consent again.
+ */
 export function isUndisputed({ kind, validFrom }: EvidenceRecord, { evidence, persons }: Pick<Stated, 'evidence' | 'persons'>): boolean {
   const principal = persons.find(({ role }) => role === 'principal')?.personRef;
   const against = evidence.filter((record) => record.kind === kind && record.outcome === 'adverse');
@@ -138,9 +144,9 @@ export function isUndisputed({ kind, validFrom }: EvidenceRecord, { evidence, pe
 }
 
 /**
- * F-CO-05: some valid consent of the principal is dated at least T-13 after the later of the advice (EV-11) and the counselling (EV-13).
- * For a child the time is the guardian's; who is none any more has not consented by what a guardian signed (docs/concepts/evidence.md
- * EV-12).
+ * Derives `timeToDecide` (F-CO-05). A valid consent of the principal must follow both the advice (EV-11) and the counselling (EV-13) by the
+ * minimum period (T-13). For a child, the guardian's consent counts. A guardian's signature does not count once the person is no longer a
+ * child (docs/concepts/evidence.md, EV-12).
  */
 function timeToDecide(stated: Stated, child: Tri): Tri {
   const [consents, advices, counsellings] = (['EV-12', 'EV-11', 'EV-13'] as const).map((kind) =>
@@ -152,10 +158,10 @@ function timeToDecide(stated: Stated, child: Tri): Tri {
   const [consent, advice, counselling] = [consents?.at(-1), advices?.[0], counsellings?.[0]];
   if (consent === undefined || advice === undefined || counselling === undefined) return 'unknown';
   const informed = advice > counselling ? advice : counselling;
-  return consent >= addDays(informed, T_13_DAYS) ? 'yes' : 'no';
+  return consent >= addDays(informed, TIME_TO_DECIDE_DAYS) ? 'yes' : 'no';
 }
 
-/** F-TX-12; places that nobody has formally recorded (EV-07) never show that recruitment took place elsewhere. */
+/** Derives `recruitedInReturnRegion` (F-TX-12). Places prove recruitment elsewhere only if an identification record (EV-07) exists. */
 function recruitedInReturnRegion(stated: Stated): Tri {
   const { facts } = stated;
   const country = text(facts, 'destinationCountry');
@@ -173,7 +179,10 @@ function recruitedInReturnRegion(stated: Stated): Tri {
   return ofPrincipal(stated, 'EV-07').length > 0 ? 'no' : 'unknown';
 }
 
-/** Where the trafficker is a relative, a no is refused; left open, a grave factor (RF-03) would count one class lower, and SG-45 not apply. */
+/**
+ * Derives `familyInvolved`. If the trafficker is a relative, "no" is rejected and unknown becomes "yes". Otherwise a grave factor (RF-03)
+ * would count one class lower, and the safeguard on multiple grave factors (SG-45) would not apply.
+ */
 function familyInvolved(facts: Facts): string {
   const value = text(facts, 'familyInvolved');
   return value === 'unknown' && facts.traffickerRelation === 'family' ? 'yes' : value;
@@ -184,14 +193,14 @@ function dependentChildren(accompanying: readonly Tri[], companionsKnown: boolea
   return accompanying.includes('unknown') || !companionsKnown ? 'unknown' : 'no';
 }
 
-/** Not refused: whoever enters the birth date that gives a false parent away must be heard. */
+/** An impossible relation is marked instead of rejected, so that a birth date that exposes a false parent can always be entered. */
 function withPossibleRelations(stated: Stated, doubt: string): (PersonStated & { readonly child: Tri })[] {
   const all = stated.persons.map((person) => ({ ...person, child: isChild(person, doubt, stated) }));
   const isWithParent = stated.facts.childSituation === 'with-parent';
   return all.map((one) => (isRuledOutByAge(one, all, isWithParent, stated.asOf) ? { ...one, relation: TOO_CLOSE_IN_AGE } : one));
 }
 
-/** Drops what says nothing: an absent name is unknown, and a disclosure that was not made is `not-disclosed`. */
+/** Drops unknown values, because an absent fact already means unknown. A disclosure that was not made is `not-disclosed`. */
 export function withoutUnknown(facts: Readonly<Record<string, unknown>>): Facts {
   for (const name in facts) if (facts[name] === 'unknown') return withoutUnknownIn(facts);
   return facts;
@@ -202,22 +211,22 @@ function withoutUnknownIn(facts: Readonly<Record<string, unknown>>): Facts {
 }
 
 /**
- * Facts by the system and the values of the whole return, from what people stated (docs/concepts/risk-review.md,
+ * Derives the system facts and the values for the whole return from what users stated (docs/concepts/risk-review.md,
  * docs/reference/generated/codes.md#facts).
  */
 export function deriveFacts(stated: Stated): Derived {
   const doubt = ageInDoubt(stated);
-  const children = withPossibleRelations(stated, doubt).map((one) => ({ person: coded(one, stated), child: one.child }));
+  const children = withPossibleRelations(stated, doubt).map((one) => ({ person: toCodedPerson(one, stated), child: one.child }));
   const persons = children.map(({ person }) => person);
   const principal = children.find(({ person }) => person.role === 'principal');
   const companions = children.filter(({ person }) => person.role === 'accompanying').map(({ child }) => child);
   const maybeChildren = children.filter(({ child }) => child !== 'no').map(({ person }) => person);
-  const over = (name: OverPersons, concerned: readonly CodedPerson[]): string =>
+  const acrossPersons = (name: PerPersonFact, concerned: readonly CodedPerson[]): string =>
     concerned.length === 0
       ? text(stated.facts, name)
-      : least(
+      : leastFavourable(
           name,
-          concerned.map((person) => shown(person, name, stated)),
+          concerned.map((person) => provenValue(person, name, stated)),
         );
   const { lgbti, minorityAtRisk } = stated.facts;
   const isLost = stated.disclosedBefore === true && (lgbti === undefined || minorityAtRisk === undefined);
@@ -230,11 +239,11 @@ export function deriveFacts(stated: Stated): Derived {
       ageBand: principal?.person.ageBand ?? 'unknown',
       isChild: principal?.child ?? 'unknown',
       dependentChildren: dependentChildren(companions, stated.companionsKnown),
-      destinationAdmission: over('destinationAdmission', persons),
-      travelFitness: over('travelFitness', persons),
-      bestInterestsOutcome: over('bestInterestsOutcome', maybeChildren),
+      destinationAdmission: acrossPersons('destinationAdmission', persons),
+      travelFitness: acrossPersons('travelFitness', persons),
+      bestInterestsOutcome: acrossPersons('bestInterestsOutcome', maybeChildren),
       childHeard:
-        principal === undefined || principal.child === 'no' ? text(stated.facts, 'childHeard') : over('childHeard', maybeChildren),
+        principal === undefined || principal.child === 'no' ? text(stated.facts, 'childHeard') : acrossPersons('childHeard', maybeChildren),
       recruitedInReturnRegion: recruitedInReturnRegion(stated),
       timeToDecide: timeToDecide(stated, principal?.child ?? 'unknown'),
       exposedGroup: disclosed ? 'yes' : 'not-disclosed',
@@ -242,7 +251,7 @@ export function deriveFacts(stated: Stated): Derived {
   };
 }
 
-/** The facts as people stated them, from a stored revision: the values of the whole return give way to the principal's own. */
+/** Recovers the stated facts from a stored revision. The principal's own values replace those for the whole return. */
 export function statedFacts(facts: Facts, persons: readonly CodedPerson[]): Facts {
   const principal = persons.find((person) => person.role === 'principal');
   const own = principal === undefined ? {} : Object.fromEntries(FACTS_PER_PERSON.map((name) => [name, principal[name]]));

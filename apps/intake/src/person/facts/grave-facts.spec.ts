@@ -1,44 +1,44 @@
-import { GRAVE_FACTS, graveEntries, graveFactsGone } from './grave-facts.js';
-import { isWarning, paperFor } from './risk-indicators.js';
+import { GRAVE_FACTS, graveEntries, removedGraveFacts } from './grave-facts.js';
+import { isRiskIndicator, evidenceKindFor } from './risk-indicators.js';
 
-test.each(Object.entries(GRAVE_FACTS))('%s is a warning that some paper can answer', (name, values) => {
-  expect(values.filter((value) => !isWarning({ name, companion: null, value }))).toEqual([]);
-  expect(paperFor(name)).toMatch(/^EV-/);
+test.each(Object.entries(GRAVE_FACTS))('%s is a risk indicator that some kind of evidence can answer', (name, values) => {
+  expect(values.filter((value) => !isRiskIndicator({ name, companion: null, value }))).toEqual([]);
+  expect(evidenceKindFor(name)).toMatch(/^EV-/);
 });
 
-const said = (name: string, value: string, companion: string | null = null) => ({ name, value, companion });
+const statement = (name: string, value: string, companion: string | null = null) => ({ name, value, companion });
 
-test('each person’s own value counts', () => {
-  const before = ['a', 'b'].map((child) => said('travelFitness', 'unfit', child));
-  expect(graveFactsGone(before, [before[0]!, said('travelFitness', 'fit', 'b')])).toEqual([before[1]]);
+test('a grave fact counts as removed for one person even if another person still has it', () => {
+  const before = ['a', 'b'].map((child) => statement('travelFitness', 'unfit', child));
+  expect(removedGraveFacts(before, [before[0]!, statement('travelFitness', 'fit', 'b')])).toEqual([before[1]]);
 });
 
 test.each([
   ['with-parent', 1],
   ['separated', 0],
-])('a child on its own that is called %s loses %i', (value, lost) => {
-  expect(graveFactsGone([said('childSituation', 'unaccompanied')], [said('childSituation', value)])).toHaveLength(lost);
+])('changing an unaccompanied child to %s removes %i grave facts', (value, lost) => {
+  expect(removedGraveFacts([statement('childSituation', 'unaccompanied')], [statement('childSituation', value)])).toHaveLength(lost);
 });
 
-test('a transfer takes the asylum claim off, and one that is only repeated nothing', () => {
-  const [claim, transfer] = [said('asylumStatus', 'pending'), said('responsibleStateTransfer', 'yes')];
-  expect([graveFactsGone([claim], [transfer]), graveFactsGone([claim, transfer], [transfer])]).toEqual([[claim], []]);
+test('a newly stated transfer removes the asylum claim, and a repeated transfer removes nothing', () => {
+  const [claim, transfer] = [statement('asylumStatus', 'pending'), statement('responsibleStateTransfer', 'yes')];
+  expect([removedGraveFacts([claim], [transfer]), removedGraveFacts([claim, transfer], [transfer])]).toEqual([[claim], []]);
 });
 
-test('protection goes where it is called a claim that another State takes over', () => {
-  const [held, claim] = [said('asylumStatus', 'protected'), said('asylumStatus', 'pending')];
-  const transfer = said('responsibleStateTransfer', 'yes');
-  expect([graveFactsGone([held], [claim, transfer]), graveFactsGone([held, transfer], [claim])]).toEqual([[held], [held]]);
-  expect([graveFactsGone([held], [claim]), graveFactsGone([held], [held, transfer])]).toEqual([[], []]);
-  expect(graveFactsGone([held, transfer], [claim, { ...transfer, value: 'no' }])).toEqual([]);
+test('protection is removed if it is restated as a claim that another State takes over', () => {
+  const [held, claim] = [statement('asylumStatus', 'protected'), statement('asylumStatus', 'pending')];
+  const transfer = statement('responsibleStateTransfer', 'yes');
+  expect([removedGraveFacts([held], [claim, transfer]), removedGraveFacts([held, transfer], [claim])]).toEqual([[held], [held]]);
+  expect([removedGraveFacts([held], [claim]), removedGraveFacts([held], [held, transfer])]).toEqual([[], []]);
+  expect(removedGraveFacts([held, transfer], [claim, { ...transfer, value: 'no' }])).toEqual([]);
 });
 
 test.each([
   ['rita', '2026-03-01'],
   ['olga', null],
-])('an entry of %s that Rita brings up to date is hers since %s', (by, ownSince) => {
+])('an entry by %s that Rita updates counts as her own since %s', (by, ownSince) => {
   const first = {
-    ...said('asylumStatus', 'wishes-to-claim'),
+    ...statement('asylumStatus', 'wishes-to-claim'),
     was: 'none',
     by,
     saidOn: '2026-03-01',

@@ -1,15 +1,15 @@
 import type { Tri } from '@safeguard/contracts';
-import { bornBetween, later } from './age.js';
+import { bornBetween, addYearsAndMonths } from './age.js';
 import type { Aged } from './age.js';
 
-/** What a companion is to the principal, in the words that the guards of the database know. */
+/** A companion's relation to the principal, using the values that the database guards recognise. */
 export const CHILD = ['child', 'son', 'daughter'];
 export const PARENT = ['parent', 'mother', 'father'];
 export const SIBLING = ['sibling', 'brother', 'sister'];
-/** Stands for a relation that the birth dates rule out. It gives no child a parent. */
+/** The value that replaces a relation ruled out by the birth dates. A person with this relation never counts as a child's parent. */
 export const TOO_CLOSE_IN_AGE = 'too-close-in-age';
 
-/** Ours (ADR 0011). */
+/** Project policy (ADR 0011). */
 const YOUNGEST_PARENT_YEARS = 9;
 
 interface Kin extends Aged {
@@ -18,16 +18,19 @@ interface Kin extends Aged {
   readonly child: Tri;
 }
 
-/** Age bands alone are compared by the database, which knows no birth date. */
+/**
+ * Returns whether two persons are too close in age, given at least one birth date. If only age bands are known, the database compares them;
+ * it has no access to birth dates.
+ */
 function isTooClose(elder: Kin, younger: Kin, day: string): boolean {
   if (elder.bornOn === undefined && younger.bornOn === undefined) return false;
   const [first, last] = [bornBetween(elder, day)?.earliest, bornBetween(younger, day)?.latest];
-  return first !== undefined && last !== undefined && last < later(first, YOUNGEST_PARENT_YEARS);
+  return first !== undefined && last !== undefined && last < addYearsAndMonths(first, YOUNGEST_PARENT_YEARS);
 }
 
 /**
- * Whether what a companion is called would spare a child its guardian, and cannot be true by their ages on `day`.
- * @param isWithParent the principal is said to be with a parent, for whom a carer then stands
+ * Returns whether a companion's stated relation would spare a child a guardian, but is impossible given their ages on `day`.
+ * @param isWithParent the principal is stated to be with a parent, so a carer counts as that parent
  */
 export function isRuledOutByAge(person: Kin, all: readonly Kin[], isWithParent: boolean, day: string): boolean {
   const principal = all.find(({ role }) => role === 'principal');
@@ -38,8 +41,8 @@ export function isRuledOutByAge(person: Kin, all: readonly Kin[], isWithParent: 
     const parents = all.filter((one) => is(PARENT, one) && !isTooClose(one, principal, day));
     return person.child !== 'no' && parents.length > 0 && parents.every((parent) => isTooClose(parent, person, day));
   }
-  const standsAsParent = is(PARENT, person)
+  const countsAsParent = is(PARENT, person)
     ? all.some((one) => one.child !== 'no' && (one === principal || is(SIBLING, one)))
     : isWithParent && person.relation === 'carer';
-  return standsAsParent && isTooClose(person, principal, day);
+  return countsAsParent && isTooClose(person, principal, day);
 }

@@ -2,37 +2,43 @@ import { FACTS, MILD_WARNINGS, regionContains, WARNINGS } from '@safeguard/contr
 import type { CodedPerson, EvidenceRecord, FactDeclaration, FactName, Facts, FieldProblem, TraffickingPlace } from '@safeguard/contracts';
 import { FACTS_PER_PERSON, statedFacts } from './derived-facts.js';
 
-/** A fact of the return or of whoever returns; with `companion`, of somebody who travels along. */
+/** A fact about the return or its principal. If `companion` is set, it is about that accompanying person. */
 export interface Statement {
   readonly name: string;
   readonly companion: string | null;
   readonly value: string;
 }
 
-/** A value that somebody gave a fact. */
+/** A value that a user recorded for a fact. */
 export interface StatementOnRecord extends Statement {
   readonly saidOn: string;
-  /** What the file said before; the same where she only said it again. */
+  /** The previous value. It equals `value` if the statement only repeated it. */
   readonly was: string | null;
-  /** It unsaid a warning by a paper: no correction by whoever warned, in whosever name it was written down. */
+  /**
+   * The statement overruled a risk indicator based on evidence. This does not count as a correction by the original reporter, regardless of
+   * the name it was recorded in.
+   */
   readonly overrules: boolean;
-  /** Who travelled then. */
+  /** The persons who were on the return when the statement was recorded. */
   readonly among: readonly string[];
-  /** Account that recorded it. */
+  /** The account that recorded it. */
   readonly by: string;
-  /** Records that came onto the file after it. */
+  /** The evidence records that were filed after the statement. */
   readonly filedSince: readonly string[];
 }
 
-/** The kind of paper on which the reassuring value of a fact rests. */
-export const paperFor = (name: string): string => (FACTS[name as FactName] as FactDeclaration).evidence ?? '';
-/** Its value is the list as JSON. */
+/** Returns the evidence kind that must support a fact's reassuring value. */
+export const evidenceKindFor = (name: string): string => (FACTS[name as FactName] as FactDeclaration).evidence ?? '';
+/** In a statement, this fact's value is the list as JSON. */
 export const PLACES = 'traffickingPlaces';
-export const isWarning = ({ name, value }: Statement): boolean => name === PLACES || WARNINGS.get(name)?.includes(value) === true;
-export const isGrave = (one: Statement): boolean => isWarning(one) && MILD_WARNINGS[one.name] !== one.value;
+export const isRiskIndicator = ({ name, value }: Statement): boolean => name === PLACES || WARNINGS.get(name)?.includes(value) === true;
+export const isGrave = (one: Statement): boolean => isRiskIndicator(one) && MILD_WARNINGS[one.name] !== one.value;
 export const isAboutSame = (one: Statement, other: Statement): boolean => one.name === other.name && one.companion === other.companion;
 
-/** Everything on a file that could be warned of, each person's own value and not the least favourable of all. */
+/**
+ * Returns a statement for every fact that can be a risk indicator. Each person's own value is used, not the least favourable across all
+ * persons.
+ */
 export function statementsIn({ facts, persons }: { readonly facts: Facts; readonly persons: readonly CodedPerson[] }): Statement[] {
   const own = statedFacts(facts, persons);
   const ofReturn = [...WARNINGS.keys()].map((name) => ({ name, companion: null, value: (own[name as FactName] ?? 'unknown') as string }));
@@ -43,39 +49,39 @@ export function statementsIn({ facts, persons }: { readonly facts: Facts; readon
 }
 
 /**
- * What a change unsays: facts that get a known value that is no warning, and warnings that become unknown or mild, which weighs less.
- * A transfer to another State ends the wait for an asylum claim (SG-20).
+ * Returns the statements that could override a risk indicator. These are facts that get a known, harmless value, and indicators that become
+ * unknown or mild. A transfer to another State ends the wait for an asylum claim (SG-20).
  */
-export function unsaidBy(before: readonly Statement[], stated: readonly Statement[]): Statement[] {
+export function overridingStatements(before: readonly Statement[], stated: readonly Statement[]): Statement[] {
   return stated.flatMap((statement) => {
     const { name, value } = statement;
     const was = before.find((one) => isAboutSame(one, statement)) ?? { ...statement, value: 'unknown' };
     if (was.value === value || isGrave(statement)) return [];
-    if (value === 'unknown' || isWarning(statement)) return isWarning(was) ? [statement] : [];
+    if (value === 'unknown' || isRiskIndicator(statement)) return isRiskIndicator(was) ? [statement] : [];
     return name === 'responsibleStateTransfer' ? [statement, { ...statement, name: 'asylumStatus' }] : [statement];
   });
 }
 
 /**
- * Of what was said, that which is about these statements. What was said of a companion who is gone is about whoever came since: it may be
- * the same child, entered again.
+ * Returns the part of the history that concerns these statements. An entry about a removed companion applies to any companion added since,
+ * who may be the same child entered again.
  */
-export function saidAbout(
+export function historyAbout(
   statements: readonly Statement[],
   said: readonly StatementOnRecord[],
   travelling: readonly string[],
 ): StatementOnRecord[] {
-  return said.flatMap((word) => {
-    const isGone = word.companion !== null && !travelling.includes(word.companion);
+  return said.flatMap((entry) => {
+    const isGone = entry.companion !== null && !travelling.includes(entry.companion);
     const isAbout = ({ companion }: Statement): boolean =>
-      companion === word.companion || (isGone && companion !== null && !word.among.includes(companion));
-    const companions = statements.filter((one) => one.name === word.name && isAbout(one)).map(({ companion }) => companion);
-    return [...new Set(companions)].map((companion) => ({ ...word, companion }));
+      companion === entry.companion || (isGone && companion !== null && !entry.among.includes(companion));
+    const companions = statements.filter((one) => one.name === entry.name && isAbout(one)).map(({ companion }) => companion);
+    return [...new Set(companions)].map((companion) => ({ ...entry, companion }));
   });
 }
 
-/** Whether somebody named a place of recruitment that a change takes off, and does not only make more precise (SG-09, RF-12). */
-export function losesRecruitment(said: Statement, before: Facts, after: Facts): boolean {
+/** Returns whether a change removes a reported place of recruitment, as opposed to making it more precise (SG-09, RF-12). */
+export function losesRecruitment(statements: Statement, before: Facts, after: Facts): boolean {
   const recruitedIn = (places: unknown): TraffickingPlace[] =>
     Array.isArray(places)
       ? (places as TraffickingPlace[]).filter(({ stage, country }) => stage === 'recruitment' && country !== 'unknown')
@@ -85,37 +91,41 @@ export function losesRecruitment(said: Statement, before: Facts, after: Facts): 
       ({ country, region }) =>
         country === was.country && (was.region === undefined || (region !== undefined && regionContains(was.region, region) === 'yes')),
     );
-  return recruitedIn(JSON.parse(said.value)).some((place) => has(before, place) && !has(after, place));
+  return recruitedIn(JSON.parse(statements.value)).some((place) => has(before, place) && !has(after, place));
 }
 
-/** As `fact`, or `fact:companion`. */
+/** Returns `fact`, or `fact:companion` for a companion's fact. */
 export const nameOf = ({ name, companion }: Statement): string => (companion === null ? name : `${name}:${companion}`);
 
-/** Warnings that whoever gave them has not corrected. @param said newest first */
-export const standingWarnings = <S extends StatementOnRecord>(said: readonly S[]): S[] =>
-  said.filter(
-    (one, at) => isWarning(one) && !said.slice(0, at).some((later) => isAboutSame(later, one) && later.by === one.by && !later.overrules),
+/**
+ * Returns the risk indicators that their reporter has not corrected.
+ * @param said newest first
+ */
+export const activeRiskIndicators = <S extends StatementOnRecord>(statements: readonly S[]): S[] =>
+  statements.filter(
+    (one, at) =>
+      isRiskIndicator(one) && !statements.slice(0, at).some((later) => isAboutSame(later, one) && later.by === one.by && !later.overrules),
   );
 
-/** The first about each fact and person. */
+/** Keeps the first statement about each fact and person. */
 export const onePerFact = <S extends Statement>(all: readonly S[]): S[] =>
   all.filter((one) => all.find((other) => isAboutSame(other, one)) === one);
 
 /**
- * What a lawyer, counsellor or guardian has warned of, and not corrected, nobody else unsays on the strength of a paper that knew
- * nothing of it. Answers those warnings, newest first.
+ * Returns the risk indicators that no later evidence answers, newest first. An uncorrected report by a lawyer, counsellor or guardian
+ * cannot be overridden with evidence that predates it.
  * @param said newest first
- * @param papersOf favourable records that count for a person; those that a change brings have no id yet
+ * @param evidenceOf favourable records that count for a person; those that the change adds have no id yet
  */
-export function unansweredWarnings<S extends StatementOnRecord>(
-  said: readonly S[],
-  papersOf: (companion: string | null) => readonly (EvidenceRecord & { readonly evidenceId?: string })[],
+export function unansweredRiskIndicators<S extends StatementOnRecord>(
+  statements: readonly S[],
+  evidenceOf: (companion: string | null) => readonly (EvidenceRecord & { readonly evidenceId?: string })[],
 ): S[] {
-  const warnings = standingWarnings(said);
+  const warnings = activeRiskIndicators(statements);
   const isAnswered = ({ name, companion, saidOn, filedSince }: StatementOnRecord): boolean =>
-    papersOf(companion).some(
+    evidenceOf(companion).some(
       ({ kind, basis, validFrom, evidenceId }) =>
-        kind === paperFor(name) &&
+        kind === evidenceKindFor(name) &&
         basis !== 'stated' &&
         validFrom >= saidOn &&
         (evidenceId === undefined || filedSince.includes(evidenceId)),
@@ -123,17 +133,17 @@ export function unansweredWarnings<S extends StatementOnRecord>(
   return warnings.filter((one) => !isAnswered(one));
 }
 
-/** Where a request says it. */
+/** Returns the JSON pointer to a statement in the request. */
 export function pointerTo({ name, companion }: Statement, persons: readonly CodedPerson[]): string {
   return `${companion === null ? '/facts' : `/persons/${String(persons.findIndex(({ personRef }) => personRef === companion))}`}/${name}`;
 }
 
-/** A warning as the refusal of the fact that would unsay it. */
-export function warnedOf(warning: StatementOnRecord, persons: readonly CodedPerson[]): FieldProblem {
+/** Builds the field error for a change that would override a reported risk indicator. */
+export function riskIndicatorProblem(warning: StatementOnRecord, persons: readonly CodedPerson[]): FieldProblem {
   const { name, saidOn } = warning;
   return {
     pointer: pointerTo(warning, persons),
     rule: 'warned-of',
-    detail: `an external user recorded a different answer on ${saidOn}: only they, or an ${paperFor(name)} of that day or later, can change it`,
+    detail: `an external user recorded a different answer on ${saidOn}: only they, or an ${evidenceKindFor(name)} of that day or later, can change it`,
   };
 }

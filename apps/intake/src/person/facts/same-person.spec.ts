@@ -1,4 +1,4 @@
-import { firstNamesOf, isPersonOnFile, isSamePerson } from './same-person.js';
+import { referenceNamesOf, isPersonOnFile, isSamePerson } from './same-person.js';
 
 const anna = {
   names: [{ given: 'Olena', family: 'Invented' }],
@@ -9,10 +9,10 @@ const anna = {
 test.each([
   ['a typing error', { ...anna, names: [{ given: 'Ollena', family: 'Invented' }] }],
   ['another script, written in one', { ...anna, names: [{ full: 'Инвентед Олена' }] }],
-  ['a name she is known by', { ...anna, names: [...anna.names, { kind: 'known-as' as const, full: 'Little Bird' }] }],
+  ['a name that the person is known by', { ...anna, names: [...anna.names, { kind: 'known-as' as const, full: 'Little Bird' }] }],
   ['a new passport', { ...anna, documents: [{ kind: 'passport', number: 'CD 456' }] }],
   ['a doubt', { ...anna, inDoubt: true }],
-])('%s leaves the papers with whom they are about', (_what, after) => {
+])('%s keeps the evidence with the same person', (_what, after) => {
   expect(isPersonOnFile(anna, after)).toBe(true);
 });
 
@@ -25,7 +25,7 @@ test.each([
   ['a name that sounds alike, and another passport', anna, { ...anna, names: [{ given: 'Alina', family: 'Invented' }], documents: [] }],
   ['another accent, and another passport', anna, { ...anna, names: [{ given: 'Oléna', family: 'Invented' }], documents: [] }],
   ['a number in place of the only thing known', { documents: anna.documents }, { documents: [{ kind: 'passport', number: 'CD 456' }] }],
-])('%s: somebody else', (_what, before, after) => {
+])('%s counts as a different person', (_what, before, after) => {
   expect(isPersonOnFile(before, after)).toBe(false);
 });
 
@@ -42,23 +42,23 @@ test.each([
   ['Mia Hassan', 'Emma Hassan', false],
   ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'ⵜⴰⵣⵉ ⴰⵎⵉⵏⴰ', true],
   ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'ⴼⴰⵟⵎⴰ ⵜⴰⵣⵉ', false],
-])('a space or a passport’s spelling makes no other person, and hides none: %s is %s: %s', (one, other, isSame) => {
+])('spacing and passport spelling neither create nor hide a different person: %s is %s: %s', (one, other, isSame) => {
   const called = (full: string) => ({ ...anna, names: [{ full }] });
   expect([isPersonOnFile(called(one), called(other)), isPersonOnFile(called(other), called(one))]).toEqual([isSame, isSame]);
 });
 
-test('who was on file by half a name or a year is who is named whole later', () => {
+test('a person entered with a partial name or only a birth year is the same when completed later', () => {
   expect(isPersonOnFile({ names: [{ kind: 'known-as', full: 'Olena' }], birthDate: '1990' }, anna)).toBe(true);
   expect(isPersonOnFile(undefined, anna)).toBe(true);
 });
 
-test('corrections are held to the first official name; one that she was known by counts until there is such a name', () => {
+test('corrections are compared with the first official name, or with an alias until there is an official name', () => {
   const [bird, corrected] = [[{ kind: 'known-as', full: 'Little Bird' }] as const, [{ full: 'Ollena Invented' }]];
-  expect([firstNamesOf(undefined, bird), firstNamesOf(bird, [{ ...bird[0], full: 'Littlebird' }])]).toEqual([bird, bird]);
-  expect([firstNamesOf(bird, [...bird, ...anna.names]), firstNamesOf(anna.names, corrected)]).toEqual([anna.names, anna.names]);
+  expect([referenceNamesOf(undefined, bird), referenceNamesOf(bird, [{ ...bird[0], full: 'Littlebird' }])]).toEqual([bird, bird]);
+  expect([referenceNamesOf(bird, [...bird, ...anna.names]), referenceNamesOf(anna.names, corrected)]).toEqual([anna.names, anna.names]);
 });
 
-test('an approval is carried on to the same person with another telephone, and to nobody who is named only now', () => {
+test('an approval continues after a changed telephone number, but not for a person who is named only afterwards', () => {
   const contact = { phones: ['+1 555 0199'] };
   expect([isSamePerson(anna, { ...anna, contact }), isSamePerson(undefined, { contact }), isSamePerson(undefined, undefined)]).toEqual([
     true,

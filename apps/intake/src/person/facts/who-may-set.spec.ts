@@ -1,16 +1,16 @@
 import { FACT_NAMES } from '@safeguard/contracts';
 import { SYSTEM_FACTS } from './derived-facts.js';
-import { factsNotTheirs, personOfTheirs } from './who-may-set.js';
+import { factAuthorProblems, visiblePerson } from './who-may-set.js';
 
-test.each([...SYSTEM_FACTS])('%s is derived: nobody states it', (name) => {
+test.each([...SYSTEM_FACTS])('%s is derived, so no role may state it', (name) => {
   for (const role of ['officer', 'senior-officer', 'identifier', 'counsellor']) {
-    expect(factsNotTheirs([name], [role])).toEqual([expect.objectContaining({ pointer: `/${name}`, rule: 'fact-derived' })]);
+    expect(factAuthorProblems([name], [role])).toEqual([expect.objectContaining({ pointer: `/${name}`, rule: 'fact-derived' })]);
   }
 });
 
-test('an officer enters what others established', () => {
+test('an officer may enter facts that others established', () => {
   expect(
-    factsNotTheirs(
+    factAuthorProblems(
       FACT_NAMES.filter((name) => !SYSTEM_FACTS.includes(name)),
       ['officer'],
     ),
@@ -27,13 +27,13 @@ test.each([
   ['counsellor', ['destinationCountry'], ['/destinationCountry']],
   ['monitor', ['detained'], ['/detained']],
 ])('%s and %j: refused at %j', (role, names, refused) => {
-  expect(factsNotTheirs(names, [role]).map((problem) => problem.pointer)).toEqual(refused);
+  expect(factAuthorProblems(names, [role]).map((problem) => problem.pointer)).toEqual(refused);
 });
 
 test.each([
   ['counsellor', { gender: 'feminine' }],
   ['identifier', { bestInterestsOutcome: 'pending' }],
-])('of somebody who travels, a %s is shown what tells them apart, and no finding of others', (role, theirs) => {
+])('a %s sees what distinguishes a traveller, but no findings of other roles', (role, theirs) => {
   const known = { personRef: 'p-1', role: 'accompanying', relation: 'child', ageBand: '0-11' } as const;
   const found = {
     gender: 'feminine',
@@ -42,5 +42,5 @@ test.each([
     bestInterestsOutcome: 'pending',
     childHeard: 'no',
   };
-  expect(personOfTheirs({ ...known, ...found, countsAsChild: 'yes' }, [role])).toEqual({ ...known, ...theirs });
+  expect(visiblePerson({ ...known, ...found, countsAsChild: 'yes' }, [role])).toEqual({ ...known, ...theirs });
 });

@@ -2,35 +2,37 @@ import { ENTERS_FINDINGS_OF, FACTS } from '@safeguard/contracts';
 import type { CodedPerson, FactAuthor, FactName, FieldProblem, Role } from '@safeguard/contracts';
 import { SYSTEM_FACTS } from './derived-facts.js';
 
-/** Where the return leads and on what basis: nobody looks after a person without knowing it. */
+/** The destination and basis of the return, which everybody who supports the person needs to know. */
 const KNOWN_TO_ALL: readonly string[] = ['returnBasis', 'destinationCountry', 'destinationRegion'] satisfies FactName[];
 
-/** As far as the reader may know them. */
+/** A person, limited to the fields that the reader may see. */
 export type PersonShown = Pick<CodedPerson, 'personRef' | 'role' | 'relation' | 'ageBand'> & Partial<CodedPerson>;
 
-/** What somebody is shown who does not see the whole file: the facts that are theirs to establish, and where the return leads. */
-export const isKnownTo = (name: string, roles: readonly string[]): boolean =>
-  KNOWN_TO_ALL.includes(name) || factsNotTheirs([name], roles).length === 0;
+/**
+ * Returns whether a user without full access may see a fact. They see the facts that their roles establish, and the destination and basis.
+ */
+export const isFactVisibleTo = (name: string, roles: readonly string[]): boolean =>
+  KNOWN_TO_ALL.includes(name) || factAuthorProblems([name], roles).length === 0;
 
-export function factsOfTheirs(facts: Readonly<Record<string, unknown>>, roles: readonly string[]): Record<string, unknown> {
-  const names = Object.keys(facts).filter((name) => isKnownTo(name, roles));
+export function visibleFacts(facts: Readonly<Record<string, unknown>>, roles: readonly string[]): Record<string, unknown> {
+  const names = Object.keys(facts).filter((name) => isFactVisibleTo(name, roles));
   return Object.fromEntries(names.map((name) => [name, facts[name]]));
 }
 
-/** Somebody who travels: what tells them apart from the others, and as much as `factsOfTheirs` of the rest. */
-export const personOfTheirs = (
+/** Returns the fields that distinguish a traveller from the others, plus the facts that `visibleFacts` allows. */
+export const visiblePerson = (
   { personRef, role, relation, ageBand, countsAsChild: _noFact, ...facts }: CodedPerson,
   roles: readonly string[],
 ): PersonShown => ({
   ...{ personRef, role, ageBand },
   ...(relation === undefined ? {} : { relation }),
-  ...factsOfTheirs(facts, roles),
+  ...visibleFacts(facts, roles),
 });
 
 const DERIVED: ReadonlySet<string> = new Set(SYSTEM_FACTS);
 
-/** Facts that nobody states (By = s), and facts that are not for these roles to state. */
-export function factsNotTheirs(names: readonly string[], roles: readonly string[]): FieldProblem[] {
+/** Returns a problem for each fact that the system derives, or that these roles may not state. */
+export function factAuthorProblems(names: readonly string[], roles: readonly string[]): FieldProblem[] {
   const authors = roles.map((role) => ENTERS_FINDINGS_OF[role as Role] ?? []);
   const everything = authors.includes('all');
   const allowed = new Set(authors.flatMap((entry) => (entry === 'all' ? [] : entry)));

@@ -1,14 +1,17 @@
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
-
-/** Stated together: filled up from the file, somebody else's name would pass with her birth date and passport. */
-const WHO = ['names', 'birthDate', 'numbers', 'documents'] as const;
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 
 /**
- * What a correction leaves on file. It replaces, so that a telephone that is left out is called no more; but how to reach her safely, and
- * a doubt, end only by another word: the system that sends it may never have known of them.
+ * These fields are replaced together. If missing fields were filled in from the case, another person's name could be accepted with the old
+ * birth date and passport.
+ */
+const IDENTIFYING_FIELDS = ['names', 'birthDate', 'numbers', 'documents'] as const;
+
+/**
+ * Returns the identity after a correction. A correction replaces values, so an omitted telephone number is no longer used. The safe contact
+ * method and any doubt about the identity are kept unless restated, because the sending system may not know them.
  */
 export function correctedIdentity(kept: Identity, stated: Identity): Identity {
-  const whole = WHO.some((part) => part in stated) ? stated : { ...kept, ...stated };
+  const whole = IDENTIFYING_FIELDS.some((part) => part in stated) ? stated : { ...kept, ...stated };
   const safeWay = kept.contact?.safeWay;
   return {
     ...(kept.inDoubt === undefined ? {} : { inDoubt: kept.inDoubt }),

@@ -1,14 +1,14 @@
 import { isCountryCode, isDay } from '@safeguard/contracts';
 import { isPartialDay } from '../facts/age.js';
 import { MOST_NAME_WORDS, soundsOf } from '../../vault/identity-vault/name-sounds.js';
-import { NAME_KINDS } from '../../vault/identity-vault/sealed-values.js';
-import type { Contact, Identity, PersonName, PersonNumber } from '../../vault/identity-vault/sealed-values.js';
+import { NAME_KINDS } from '../../vault/identity-vault/encrypted-values.js';
+import type { Contact, Identity, PersonName, PersonNumber } from '../../vault/identity-vault/encrypted-values.js';
 import type { FieldReading } from '../field-reading.js';
 
-/** Enough to find and to call somebody. */
+/** The fields needed to find and contact a person. */
 export const NAMES_AND_CONTACT = ['names', 'contact'] as const satisfies readonly (keyof Identity)[];
 
-/** What of it somebody may know; what was never recorded is not there. */
+/** Returns only the given parts of an identity. Parts that were never recorded are omitted. */
 export const partsOf = <K extends keyof Identity>(identity: Identity, parts: readonly K[]): Pick<Identity, K> =>
   Object.fromEntries(parts.filter((part) => identity[part] !== undefined).map((part) => [part, identity[part]])) as Pick<Identity, K>;
 
@@ -62,7 +62,7 @@ function readContact(reading: FieldReading, value: unknown, at: string): Contact
   });
 }
 
-/** Identity as far as known; problems never quote a value of it. */
+/** Reads an identity as far as it is known. Error messages never quote its values. */
 export function readIdentity(reading: FieldReading, value: unknown, at: string): Identity | undefined {
   const fields = reading.object(value, at, ['names', 'birthDate', 'birthPlace', 'numbers', 'documents', 'contact', 'inDoubt']);
   if (fields === undefined) return undefined;

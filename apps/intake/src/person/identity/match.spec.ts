@@ -1,7 +1,7 @@
 import { searchCompounds } from '../../vault/identity-vault/search-words.js';
 import { compareIdentities } from './match.js';
 
-/** "Given/Family", or a full name. All are invented. */
+/** Takes "Given/Family" or a full name. All names are invented. */
 function person(name: string, birthDate?: string, passport?: string) {
   const [given, family] = name.split('/');
   return {
@@ -76,13 +76,13 @@ test.each<[string, Person, Person, boolean, string]>([
   if (strength === 'weak') expect(areCandidates(one, other, mayBeChild)).toBe(true);
 });
 
-test('takes similar names in one family for possible twins', () => {
+test('treats similar names in one family as possible twins', () => {
   const [one, other] = [person('Florentin/Ciobotaru', DAY), person('Florentina/Ciobotaru', DAY)];
   expect([compareIdentities(one, other).strength, compareIdentities(one, other, { relatives: true }).strength]).toEqual(['strong', 'weak']);
   expect(compareIdentities(one, one, { relatives: true }).strength).toBe('strong');
 });
 
-test('explains a match without any value', () => {
+test('explains a match without revealing any value', () => {
   expect(compareIdentities(person('Efosa/Igbinade', DAY, 'A1234567'), person('Efosa/Igbinadde', '1995-04-03', 'B7654321')).fields).toEqual([
     { field: 'name', agreement: 'similar', counts: 'much' },
     { field: 'birthDate', agreement: 'similar', counts: 'little' },
@@ -90,11 +90,11 @@ test('explains a match without any value', () => {
   ]);
 });
 
-test('does not compare everybody who shares two widespread name parts and a year', () => {
+test('people who share only two common name parts and a birth year are not match candidates', () => {
   expect(areCandidates(person('Thi Lan/Nguyen', DAY), person('Thi Huong/Nguyen', '1995-10-24'))).toBe(false);
 });
 
-test('stores no compound of one name part alone', () => {
+test('stores no search compound that consists of a single name part', () => {
   const texts = (name: string, birthDate?: string) => searchCompounds(person(name, birthDate)).map(({ text }) => text);
   const sharedWith = (other: string[]) => texts('Efosa/Igbinade', DAY).filter((text) => other.includes(text));
   expect([sharedWith(texts('Taiwo/Igbinade', '1995-10-24')), sharedWith(texts('Efosa/Okafor'))]).toEqual([[], []]);

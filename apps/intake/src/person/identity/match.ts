@@ -1,4 +1,4 @@
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { identifyingNumbers } from '../../vault/identity-vault/search-words.js';
 import { MATCH_WEIGHTS } from './match-weights.js';
 import { compareNames, isOneEditApart } from './name-comparison.js';
@@ -12,7 +12,7 @@ export const INFLUENCES = ['much', 'little', 'none', 'against'] as const;
 export interface FieldComparison {
   readonly field: (typeof MATCH_FIELDS)[number];
   readonly agreement: (typeof AGREEMENTS)[number];
-  /** How much it speaks for one person. */
+  /** How strongly the field suggests that the two are one person. */
   readonly counts: (typeof INFLUENCES)[number];
 }
 
@@ -73,9 +73,9 @@ function influenceOf(weight: number): FieldComparison['counts'] {
 }
 
 /**
- * Weighs the evidence that two identities are one person. Pure, and independent of where the identities are stored.
- * `relatives`: they were registered as members of one family, where similar names and one birthday mean twins.
- * `mayBeChild`: either is a child, or of doubtful age.
+ * Weighs the evidence that two identities are one person. It is pure, and independent of where the identities are stored. `relatives` means
+ * that they were registered as one family, where similar names and one birthday suggest twins. `mayBeChild` means that either is a child or
+ * of doubtful age.
  */
 export function compareIdentities(one: Identity, other: Identity, { relatives = false, mayBeChild = false } = {}): Match {
   const name = compareNames(one.names ?? [], other.names ?? []);
@@ -88,10 +88,10 @@ export function compareIdentities(one: Identity, other: Identity, { relatives = 
   const sharesNumber = number.agreement === 'same';
   const sharesYear = !['different', 'missing'].includes(birthDate.agreement);
   const mayBeTwins = relatives && name !== undefined && name.agreement !== 'same';
-  // Relatives sometimes travel on one passport.
+  // A shared number is not decisive if the names suggest relatives, who sometimes travel on one passport.
   const isNumberDecisive = sharesNumber && name?.suggestsRelative !== true;
   const isStrong = weight >= thresholds.strong && (isNumberDecisive || sharesYear) && !mayBeTwins;
-  // The same number, or the same full name with a birth year that fits, is never dismissed by its weight.
+  // A pair with the same number, or the same full name and a compatible birth year, is at least a weak match, however low its weight.
   const isWeak =
     sharesNumber || isDisputed || (birthDate.agreement !== 'different' && (weight >= thresholds.weak || name?.isSameFullName === true));
   const fields = MATCH_FIELDS.map((field) => ({

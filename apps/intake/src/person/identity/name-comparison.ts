@@ -14,7 +14,7 @@ interface Part {
   readonly letters: string;
   readonly spelling: string;
   readonly frequency: Frequency;
-  /** From a script that leaves vowels out. */
+  /** Whether the part is written in a script that omits vowels. */
   readonly lacksVowels: boolean;
 }
 
@@ -35,7 +35,7 @@ export interface NameComparison {
   readonly agreement: 'same' | 'similar' | 'partly' | 'different';
   /** Every part of each name is in the other, in some spelling. */
   readonly isSameFullName: boolean;
-  /** The names share a part but not the given name, as those of relatives do. */
+  /** The names share a part but not the given name, which is typical of relatives. */
   readonly suggestsRelative?: boolean;
 }
 
@@ -55,7 +55,7 @@ function readings(name: Name): Reading[] {
   });
 }
 
-/** One character added, dropped or replaced, or two neighbours swapped. */
+/** Whether two strings differ by one added, dropped or replaced character, or by two swapped adjacent characters. */
 export function isOneEditApart(one: string, other: string): boolean {
   if (one === other) return false;
   let at = 0;
@@ -72,7 +72,7 @@ function likenessOf(one: Part, other: Part): Likeness | undefined {
   const soundsAlike = consonants !== '' && consonants === consonantsOf(other.spelling);
   const joined = [one, other].filter(({ positions }) => positions.length > 1).length;
   if (one.lacksVowels !== other.lacksVowels && soundsAlike && joined < 2) return 'variant';
-  // Two listed names are two names, however alike: Hassan and Hussein, Lan and Loan.
+  // Two names from the list of common names never match, however alike they are: Hassan and Hussein, or Lan and Loan.
   if (joined === 2 || (one.frequency !== 'rare' && other.frequency !== 'rare')) return undefined;
   const lengths = [one.letters.length, other.letters.length];
   if (soundsAlike && consonants.length >= 2 + joined && Math.min(...lengths) >= 5) return 'sound';
@@ -82,7 +82,7 @@ function likenessOf(one: Part, other: Part): Likeness | undefined {
   return joined === 0 ? 'shortTypo' : undefined;
 }
 
-/** Joining common words does not make a rare name. */
+/** Returns a name part's weight, capped at the sum of its words' weights so that joined common words do not count as a rare name. */
 function weightOf({ words }: Reading, { positions, frequency }: Part): number {
   const separately = positions.reduce((sum, at) => sum + WEIGHTS.shared[standardSpelling(words[at] ?? '').frequency], 0);
   return Math.min(WEIGHTS.shared[frequency], separately);
@@ -111,7 +111,7 @@ function sharedParts(one: Reading, other: Reading): SharedPart[] {
 const isJoined = ({ positions }: Part): boolean => positions.length > 1;
 const overlap = (one: Part, other: Part): boolean => one.positions.some((at) => other.positions.includes(at));
 
-/** The words that no shared part covers, without particles. */
+/** Returns the words that no shared part covers, excluding particles. */
 const wordsLeft = ({ words }: Reading, covered: readonly Part[]): string[] =>
   words.filter((word, at) => !covered.some(({ positions }) => positions.includes(at)) && standardSpelling(word).frequency !== 'particle');
 
@@ -135,7 +135,7 @@ function compareReadings(one: Reading, other: Reading): NameComparison {
   return { weight: inFavour + omitted * WEIGHTS.omitted, agreement: isSameFullName ? agreement : 'partly', isSameFullName };
 }
 
-/** Compares the closest of each person's names. Undefined if either has none. */
+/** Compares two persons by their closest pair of names. Returns undefined if either person has no name. */
 export function compareNames(one: readonly Name[], other: readonly Name[]): NameComparison | undefined {
   const [mine = [], theirs = []] = [one, other].map((names) => names.flatMap(readings).filter(({ words }) => words.length > 0));
   const all = mine.flatMap((reading) => theirs.map((each) => compareReadings(reading, each)));

@@ -6,7 +6,7 @@ interface Revision {
   readonly persons: readonly CodedPerson[];
 }
 
-/** Whether a traveller is a child or of doubtful age, for identity matching. The database's `may_be_child` gives the same answer. */
+/** Whether a traveller is a child or of doubtful age, for identity matching. The database's `may_be_child` gives the same result. */
 export function mayBeChild({ facts, persons }: Revision, personRef: string): boolean {
   const person = persons.find((each) => each.personRef === personRef);
   if (person === undefined) return false;

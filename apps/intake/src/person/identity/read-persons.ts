@@ -1,11 +1,13 @@
 import { FACTS } from '@safeguard/contracts';
 import { ageBandOn, possibleDays } from '../facts/age.js';
 import { FACTS_PER_PERSON } from '../facts/derived-facts.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import type { FieldReading } from '../field-reading.js';
 import { readIdentity } from './identity.js';
 
-/** A person as a request states her: new where `personRef` is absent. `key` lets evidence of the same request name a new person. */
+/**
+ * A person as stated in a request. Without `personRef`, the person is new. `key` lets evidence in the same request refer to a new person.
+ */
 export interface PersonInput {
   readonly key?: string;
   readonly personRef?: string;
@@ -21,10 +23,13 @@ export interface PersonInput {
 }
 
 const FIELDS = ['key', 'personRef', 'role', 'relation', 'ageBand', 'gender', 'identity', ...FACTS_PER_PERSON];
-/** What is stated of the principal among the facts and of nobody else there. */
+/** The fields that, for the principal, are stated among the return's facts instead. */
 const AMONG_FACTS = ['gender', ...FACTS_PER_PERSON];
 const MAX_PERSONS = 40;
-/** Before it lie the days that older systems write for an unknown one: by them a child would be taken for an adult. */
+/**
+ * The earliest accepted birth year. Older systems write earlier dates to mean "unknown", and accepting them would make a child count as an
+ * adult.
+ */
 export const EARLIEST_BIRTH = '1910';
 const ROLES = ['principal', 'accompanying'] as const;
 export const PERSON_KEY = /^[a-z0-9][a-z0-9-]{0,39}$/;
@@ -42,7 +47,7 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
   childHeard: ['yes', 'no', 'unknown'],
 };
 
-/** A band that is stated beside a birth date must be the one that follows from it. */
+/** An age band that is stated together with a birth date must match it. */
 function checkBand(reading: FieldReading, person: PersonInput, at: string, today: string): void {
   const born = person.identity?.birthDate;
   if (born === undefined) return;
@@ -91,7 +96,7 @@ function checkTogether(reading: FieldReading, persons: readonly PersonInput[], a
   }
 }
 
-/** The persons of a return, one principal among them. Problems name fields, never what somebody is called. */
+/** Reads the persons of a return, exactly one of whom is the principal. Error messages name fields, never people. */
 export function readPersons(reading: FieldReading, value: unknown, at: string, today: string): PersonInput[] {
   const before = reading.problems.length;
   const persons = reading.list(value, at, MAX_PERSONS, (entry, where) => readPerson(reading, entry, where, today)) ?? [];

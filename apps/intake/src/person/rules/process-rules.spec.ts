@@ -3,7 +3,7 @@ import { parseProcessRules, PROCESS_RULES } from './process-rules.js';
 
 const YAML = readFileSync('apps/intake/rules/process.yaml', 'utf8');
 
-test('the digest follows values and ignores comments', () => {
+test('the digest of the process rules changes with their values and ignores comments', () => {
   expect(parseProcessRules(`# A comment.\n${YAML}`).digest).toBe(PROCESS_RULES.digest);
   expect(parseProcessRules(YAML.replace('usual: 5', 'usual: 6')).digest).not.toBe(PROCESS_RULES.digest);
 });

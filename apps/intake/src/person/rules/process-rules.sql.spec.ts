@@ -1,28 +1,15 @@
 import { addMonths, OVERALL_LEVELS } from '@safeguard/contracts';
 import { intakeDatabase } from '../../../test/database.js';
-import {
-  act,
-  addPerson,
-  approve,
-  becomes,
-  Connections,
-  givenCase,
-  OLGA,
-  OMAR,
-  revise,
-  SARA,
-  SELIM,
-  sign,
-} from '../../../test/case-file.js';
+import { act, addPerson, approve, actAs, Connections, givenCase, OLGA, OMAR, revise, SARA, SELIM, sign } from '../../../test/case-file.js';
 import type { CaseFile, Given } from '../../../test/case-file.js';
 import { departureRows } from '../../../test/departure-rows.js';
 import { GUARD_TABLE } from '../../case/clearance/guard-table.js';
 import { requiredSignatures } from '../../case/approval-rules/required-signatures.js';
-import { objectionWindowWorkingDays } from '../../travel/notified/objection-window.js';
+import { objectionWindowWorkingDays } from '../../travel/notification/objection-window.js';
 import { dueAt } from '../../case/time/timers.js';
 import { PROCESS_RULES } from './process-rules.js';
 
-// The database guards hold their own literals. Each test takes a value from process.yaml and probes the guard on both sides of it.
+// The database guards hard-code their limits. Each test takes a limit from process.yaml and probes the guard on both sides of that limit.
 
 const database = await intakeDatabase();
 const connections = new Connections(database);
@@ -37,7 +24,7 @@ afterAll(async () => {
 const { BOARDING, hours, clockAt, boarding, told, recheck, depart } = departureRows(() => ({ acts, outside }));
 afterEach(async () => {
   await clockAt('0');
-  await becomes(acts, OLGA);
+  await actAs(acts, OLGA);
 });
 
 const valueOf = async <T>(sql: string, ...values: unknown[]): Promise<T> => (await outside.query(`SELECT (${sql}) AS v`, values)).rows[0].v;
@@ -51,7 +38,7 @@ async function backdate(sql: string, ...values: unknown[]): Promise<void> {
   await outside.query('RESET session_replication_role');
 }
 
-async function weighing(level: Given['level'] & string, trait: string): Promise<CaseFile> {
+async function caseWith(level: Given['level'] & string, trait: string): Promise<CaseFile> {
   const file = await givenCase(acts, projections, { level, child: trait === 'child' });
   if (trait === 'detained' || trait === 'interimMeasure')
     await backdate('UPDATE return_revision SET facts = facts || $2 WHERE return_id = $1', file.returnId, { [trait]: 'yes' });
@@ -87,13 +74,13 @@ describe.each(
     unverified: false,
   };
 
-  test('the objection period has the same length', async () => {
-    const { returnId } = await weighing(level, trait);
+  test('the objection period has the same length in SQL and TypeScript', async () => {
+    const { returnId } = await caseWith(level, trait);
     expect(await valueOf('days_to_object($1, 1)', returnId)).toBe(objectionWindowWorkingDays(weight));
   });
 
-  test('the same signatures suffice', async () => {
-    const { returnId } = await weighing(level, trait);
+  test('SQL and TypeScript require the same signatures', async () => {
+    const { returnId } = await caseWith(level, trait);
     const { first, second } = requiredSignatures(weight);
     for (const [index, signers] of [[OMAR], [SARA], [OMAR, OLGA], [SARA, OMAR], [OMAR, SARA], [SARA, SELIM]].entries()) {
       const attempt = index + 2;
@@ -110,7 +97,7 @@ describe.each(
   });
 });
 
-test('T-06: the first signature lapses at the same time', async () => {
+test('a first signature lapses at the same time in SQL and TypeScript (T-06)', async () => {
   const file = await givenCase(acts, projections, { level: 'high' });
   await sign(acts, file, OLGA);
   const due = dueAt('T-06', await valueOf('SELECT decided_at FROM decision WHERE return_id = $1', file.returnId));
@@ -121,7 +108,7 @@ test('T-06: the first signature lapses at the same time', async () => {
   expect(await valueOf('signature_obstacles($1, 1, 1)', file.returnId)).toEqual([]);
 });
 
-test('T-09: the cooling-off ends at the same time', async () => {
+test('the cooling-off period ends at the same time in SQL and TypeScript (T-09)', async () => {
   const file = await givenCase(acts, projections, { ownWish: false });
   await revise(acts, file.returnId, 2, { ownWish: false, facts: { consentStatus: 'withdrawn' } });
   const due = dueAt('T-09', await valueOf('consent_withdrawn_at($1)', file.returnId));
@@ -140,7 +127,7 @@ async function notified() {
   return { file, approvalId };
 }
 
-test('G-11: a pre-departure check counts equally long', async () => {
+test('a pre-departure check is valid for the same period in SQL and TypeScript (G-11)', async () => {
   const { file, approvalId } = await notified();
   const oldest = new Date(hours(-PROCESS_RULES.preDepartureChecks.hours));
   await recheck(file, undefined, { at: minuteBefore(oldest) });
@@ -149,7 +136,7 @@ test('G-11: a pre-departure check counts equally long', async () => {
   await expect(depart(file, approvalId)).resolves.toBeDefined();
 });
 
-test('T-16: an approval expires at the same time', async () => {
+test('an approval expires at the same time in SQL and TypeScript (T-16)', async () => {
   const { file, approvalId } = await notified();
   await recheck(file);
   const leaves = new Date(BOARDING);

@@ -16,8 +16,12 @@ interface CaseFilter {
   readonly cases?: readonly CaseTrait[];
 }
 
-/** A fact, or the list of places of risk, where each place is a risk by itself. */
-export type RiskName = FactName | 'placesOfRisk';
+/** The risks that arise when something is replaced, each with the fact that describes it. */
+export const REPLACEMENTS = { newDecision: 'returnDecision', newDocument: 'travelDocument' } as const satisfies Record<string, FactName>;
+export type Replacement = keyof typeof REPLACEMENTS;
+
+/** A fact, a replacement, or the list of places of risk, where each place is a risk by itself. */
+export type RiskName = FactName | Replacement | 'placesOfRisk';
 /** Facts with the values that make them a risk. */
 export type Risks = Readonly<Partial<Record<RiskName, readonly string[]>>>;
 
@@ -42,8 +46,10 @@ export interface ProcessRules {
   readonly alertLeadTimes: Readonly<Record<'evidenceDays' | 'plannedDateDays' | 'criticalHours', number>>;
   readonly monitoring: Readonly<Record<'reportWorkingDays' | 'answerDays' | 'recommendationMonths', number>>;
   readonly reintegration: Readonly<Record<'planMonths' | 'reportDays' | 'unfundedReportMonths' | 'paidWithinDays', number>>;
+  readonly afterRefusal: Readonly<Record<'notifyWorkingDays' | 'outcomeDays', number>>;
+  readonly closingTask: Readonly<Record<'endedDays' | 'arrivedMonths', number>>;
   readonly cards: Readonly<Record<'pinAttempts' | 'lockHours', number>>;
-  readonly complaints: Readonly<Record<'replyWorkingDays' | 'outcomeDays' | 'retentionMonths', number>>;
+  readonly complaints: Readonly<Record<'urgentReplyDays' | 'replyWorkingDays' | 'outcomeDays' | 'retentionMonths', number>>;
   readonly signatures: readonly { readonly for: CaseFilter; readonly first: readonly Role[]; readonly second: readonly Role[] }[];
   readonly retention: Readonly<Record<'healthReports' | 'file' | 'record', { readonly months: number }>> & {
     readonly draft: { readonly days: number };
@@ -57,7 +63,7 @@ export interface ProcessRules {
 }
 
 interface Guidance extends Readonly<Record<'question' | 'sources' | 'whose' | 'nextStep', string>> {
-  /** Replaces a next step that presumes a finding, while nothing has been found. */
+  /** The next step to show while the safeguard has no finding yet, in place of a step that presumes a finding. */
   readonly ifUnanswered?: { readonly whose?: string; readonly nextStep: string };
 }
 
@@ -74,11 +80,13 @@ const readRuleFile = (name: string): string => readFileSync(new URL(`../../../ru
 const ajv = new Ajv({ meta: false, validateSchema: false, inlineRefs: false, code: { optimize: false } });
 const hasShape = ajv.compile<Content>(JSON.parse(readRuleFile('process.schema.json')) as object);
 
-/** What the schema cannot know: the shared vocabulary. Fact names and values also become part of SQL text. */
+/** Checks the rules against the shared vocabulary, which the schema cannot do. Fact names and values also become part of SQL text. */
 function vocabularyProblems({ signatures, newRisks: { groups, conclusions, evidence }, guidance }: Content): string[] {
   const risks = [...Object.values(groups), ...[...conclusions, ...evidence].map((rule) => rule.risks)];
+  const isFact = ([name, values]: [string, readonly string[]]): boolean =>
+    values.length > 0 || !(name === 'placesOfRisk' || name in REPLACEMENTS);
   const facts = [
-    ...risks.flatMap((each) => Object.entries(each)).filter(([name, values]) => name !== 'placesOfRisk' || values.length > 0),
+    ...risks.flatMap((each) => Object.entries(each)).filter(isFact),
     ...conclusions.map(({ fact, reassuring, awaited }) => [fact, [...reassuring, awaited]] as const),
   ];
   const kinds = [...conclusions.map((rule) => rule.evidence), ...evidence.flatMap((rule) => rule.kinds)];

@@ -22,6 +22,6 @@ test('a task addresses every safeguard that casework can satisfy', () => {
     ...safeguards,
     ...parts.flatMap((part) => part.ifApplicable ?? []),
   ]);
-  // An advisory against forced returns, a moratorium, the partner's services and two grave factors.
+  // The exceptions are an advisory against forced returns, a moratorium, the partner's services and two safeguards on grave factors.
   expect(SAFEGUARD_CODES.filter((code) => !addressed.includes(code))).toEqual(['SG-12', 'SG-14', 'SG-33', 'SG-34', 'SG-45', 'SG-51']);
 });

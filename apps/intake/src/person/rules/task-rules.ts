@@ -33,11 +33,12 @@ export interface RecordRule {
 export interface PartRule {
   readonly id: string;
   readonly issuer?: IssuerRole;
-  /** The questions are required, the document is not. */
+  /** If set, the questions are still required, but the document is not. */
   readonly optional?: boolean;
   readonly when?: Condition;
   readonly whenAny?: Condition;
-  readonly ifApplicable?: readonly SafeguardCode[];
+  /** Safeguards of the core or of a national overlay. */
+  readonly ifApplicable?: readonly string[];
   readonly questions?: readonly QuestionRule[];
   readonly records?: readonly RecordRule[];
 }
@@ -68,8 +69,10 @@ const conditionProblems = (condition: Condition = {}): string[] =>
     .filter(([name]) => name !== 'mayBePregnant' && name !== 'isNational')
     .flatMap(([name, values]) => values.flatMap((value) => factProblems({ [name]: value }).map(({ detail }) => `${name} ${detail}`)));
 
+const NATIONAL_SAFEGUARD = /^SG-[A-Z]{2}-\d{2}$/;
+
 const unknownSafeguards = (codes: readonly string[] = []): string[] =>
-  codes.filter((code) => !Object.hasOwn(SAFEGUARDS, code)).map((code) => `${code} is not a safeguard`);
+  codes.filter((code) => !Object.hasOwn(SAFEGUARDS, code) && !NATIONAL_SAFEGUARD.test(code)).map((code) => `${code} is not a safeguard`);
 
 function questionProblems(question: QuestionRule): string[] {
   const { checklist, values = [], otherwise = 'unknown', when } = question;
@@ -100,7 +103,7 @@ const partProblems = ({ id, issuer, when, whenAny, ifApplicable, questions = [],
 
 const repeated = (ids: readonly string[]): string[] => ids.filter((id, at) => ids.indexOf(id) < at).map((id) => `${id} is used twice`);
 
-/** What the schema cannot know: the shared vocabulary and the order of the tasks. */
+/** Checks what the schema cannot: the shared vocabulary and the order of the tasks. */
 function vocabularyProblems({ adverseIf, tasks }: TaskRules): string[] {
   const ids = tasks.map(({ id }) => id);
   const parts = tasks.flatMap((task) => task.parts);

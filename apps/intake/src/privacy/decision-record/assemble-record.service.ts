@@ -1,27 +1,38 @@
 import { caseNumberOf, entryFile, proofFile, RECORD_FILES, sha256 } from '@safeguard/contracts';
 import type { ProvenEntry } from '@safeguard/audit';
-import type { AbsentPart, ConfirmedSupport, RecordedDecision, ReviewBasisAnswer, SignedAction } from '@safeguard/contracts';
+import type {
+  AbsentPart,
+  ConfirmedSupport,
+  DocumentPart,
+  RecordedDecision,
+  RecordFiles,
+  ReviewBasisAnswer,
+  SignedAction,
+} from '@safeguard/contracts';
 import type { SignedParts } from '../../decision/approval/signed-parts.service.js';
 import { recordedLines } from '../../registration/revision/recorded-digest.js';
-import type { CompleteDecision, StoredRevision, StoredSignature } from './decision-record.queries.js';
+import type { CompleteDecision, StoredSignature } from '../signed-decisions.queries.js';
+import type { StoredRevision } from './decision-record.queries.js';
 
-/** `parts` is undefined if its text can no longer be decrypted. */
-export type OpenedSignature = Omit<StoredSignature, 'sealed'> & { readonly parts: SignedParts | undefined };
+/** `parts` is undefined if the signature's text can no longer be decrypted. */
+export type DecryptedSignature = Omit<StoredSignature, 'sealed'> & { readonly parts: SignedParts | undefined };
 
-export interface RecordSources extends Pick<RecordedDecision, 'caseRef' | 'download' | 'withheld'> {
+export interface RecordSources extends Pick<RecordedDecision, 'caseRef' | 'download' | 'withheld' | 'evidence'> {
+  /** The document's page, and the parts that it was rendered from if it was frozen. */
+  readonly document: { readonly page: string; readonly parts: readonly DocumentPart[] | undefined };
   readonly decision: CompleteDecision;
-  readonly signatures: readonly OpenedSignature[];
+  readonly signatures: readonly DecryptedSignature[];
   readonly revision: StoredRevision;
   readonly basis: ReviewBasisAnswer;
   readonly person: object | undefined;
-  /** By action. */
+  /** The audit entries, by action id. */
   readonly entries: ReadonlyMap<string, ProvenEntry>;
   readonly earlierSupport: readonly ConfirmedSupport[];
 }
 
 const json = (value: unknown): string => `${JSON.stringify(value, null, 2)}\n`;
 
-/** The text whose digest the log holds. Early versions hashed it without the last line, and an erasure removes its salt. */
+/** Returns the text whose digest is in the audit log. Early versions hashed it without the last line. An erasure removes its salt. */
 function loggedText({ revision, entries }: RecordSources): string | undefined {
   const logged = entries.get(revision.actId)?.detail['recorded'];
   if (logged === undefined || revision.row['salt'] === null) return undefined;
@@ -30,9 +41,11 @@ function loggedText({ revision, entries }: RecordSources): string | undefined {
   return sha256(early) === logged ? early : lines.join('\n');
 }
 
-const hasDigests = ({ entries }: RecordSources, actId: string): boolean => entries.get(actId)?.detail['digests'] !== undefined;
+const digestsOf = ({ entries }: RecordSources, actId: string): Readonly<Record<string, string>> | undefined =>
+  entries.get(actId)?.detail['digests'] as Record<string, string> | undefined;
+const hasDigests = (sources: RecordSources, actId: string): boolean => digestsOf(sources, actId) !== undefined;
 
-function signedAction({ parts, safeguard, signedAt, ...signature }: OpenedSignature, sources: RecordSources): SignedAction {
+function signedAction({ parts, safeguard, signedAt, ...signature }: DecryptedSignature, sources: RecordSources): SignedAction {
   const statement = parts && (hasDigests(sources, signature.actId) ? parts.statement : { value: parts.statement.value });
   return {
     ...signature,
@@ -52,13 +65,14 @@ function absentParts(sources: RecordSources): AbsentPart[] {
     revision: loggedText(sources) === undefined,
     'audit-entries': entries.size <= signatures.length,
     digests: !hasDigests(sources, decision.actId),
+    document: sources.document.parts === undefined,
   };
   return (Object.keys(isAbsent) as AbsentPart[]).filter((part) => isAbsent[part]);
 }
 
-/** Every file of a record except the summary and the manifest. */
-export function assembleRecord(sources: RecordSources): { readonly files: Map<string, Buffer>; readonly decision: RecordedDecision } {
-  const { caseRef, signatures, revision, basis, person, entries, download, withheld } = sources;
+/** Builds every file of a decision record except the manifest. */
+export function assembleRecord(sources: RecordSources): RecordFiles {
+  const { caseRef, signatures, revision, basis, person, entries, download, withheld, evidence, document } = sources;
   const { actId, authority, outcome, reviewId, outcomeDigest } = sources.decision;
   const actions = signatures.map((signature) => signedAction(signature, sources));
   const signedSupport = hasDigests(sources, actId) ? signatures.find((each) => each.actId === actId)?.parts?.support : undefined;
@@ -67,10 +81,13 @@ export function assembleRecord(sources: RecordSources): { readonly files: Map<st
     signatures: actions.filter(({ kind }) => kind !== 'lift'),
     waivers: actions.filter(({ kind }) => kind === 'lift'),
     support: signedSupport ?? { value: sources.earlierSupport },
+    ...(evidence !== undefined && digestsOf(sources, actId)?.['evidence'] !== undefined && { evidence }),
     revisionEntry: entries.get(revision.actId)?.entry ?? null,
     ...{ download, withheld, absent: absentParts(sources) },
   };
   const contents: (readonly [string, string | Buffer | undefined])[] = [
+    [RECORD_FILES.document, document.page],
+    [RECORD_FILES.documentParts, document.parts && json(document.parts)],
     [RECORD_FILES.decision, json(decision)],
     [RECORD_FILES.person, person && json(person)],
     [RECORD_FILES.facts, basis.facts ?? json(revision.facts)],
@@ -80,5 +97,5 @@ export function assembleRecord(sources: RecordSources): { readonly files: Map<st
     [RECORD_FILES.review, basis.review],
     ...[...entries.values()].flatMap(({ entry, bytes, proof }) => [[entryFile(entry), bytes] as const, [proofFile(entry), proof] as const]),
   ];
-  return { decision, files: new Map(contents.flatMap(([name, content]) => (content === undefined ? [] : [[name, Buffer.from(content)]]))) };
+  return new Map(contents.flatMap(([name, content]) => (content === undefined ? [] : [[name, Buffer.from(content)]])));
 }

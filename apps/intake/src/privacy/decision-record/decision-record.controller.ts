@@ -1,5 +1,5 @@
 import { Controller, Get, Header, Param, Query, StreamableFile } from '@nestjs/common';
-import { ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { caseNumberOf } from '@safeguard/contracts';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
@@ -8,21 +8,23 @@ import { zipSync } from 'fflate';
 import { CompleteDecisionView, DecisionRecordQuery } from './decision-record.dto.js';
 import { DecisionRecordService } from './decision-record.service.js';
 
-@ApiTags('decisions')
 @Controller('api/returns/:caseRef')
 export class DecisionRecordController {
   constructor(private readonly records: DecisionRecordService) {}
 
-  /** The approvals and refusals that have a decision record, newest first. */
+  /** Lists the approvals and refusals that have a decision document and record, newest first. */
   @Get('decision-records')
-  @Allows('return.decision-record')
+  @Allows('return.decision-document')
   @ApiOkResponse({ type: [CompleteDecisionView] })
   @ApiProblems('not-found')
   list(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<CompleteDecisionView[]> {
     return this.records.list(caller, caseRef);
   }
 
-  /** One decision with its basis and proofs, which `return-safeguard verify` checks offline. A monitor gets no identity or free text. */
+  /**
+   * Downloads one decision with its basis and proofs, which `return-safeguard verify` checks offline. A monitor gets no identity or free
+   * text.
+   */
   @Get('decision-record')
   @Allows('return.decision-record')
   @Header('cache-control', 'no-store')

@@ -9,7 +9,7 @@ export class DecisionRecordQuery {
   @IsUUID()
   decision?: string;
 
-  @ApiPropertyOptional({ enum: LANGUAGES, default: 'en', description: 'Of the summary' })
+  @ApiPropertyOptional({ enum: LANGUAGES, default: 'en', description: 'Of the decision document' })
   @IsOptional()
   @IsIn(LANGUAGES)
   language?: Language;

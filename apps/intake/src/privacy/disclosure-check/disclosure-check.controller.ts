@@ -1,5 +1,5 @@
 import { Body, Controller, Param, Post } from '@nestjs/common';
-import { ApiCreatedResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,11 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { DisclosureCheckAnswerDto, DisclosureCheckDto } from './disclosure-check.dto.js';
 import { DisclosureCheckService } from './disclosure-check.service.js';
 
-@ApiTags('data protection')
 @Controller('api/returns/:caseRef/disclosure-check')
 export class DisclosureCheckController {
   constructor(private readonly checks: DisclosureCheckService) {}
 
-  /** Records the disclosure check (EV-29) of the data protection officer; it holds for 30 days. */
+  /** Records the data protection officer's disclosure check (EV-29). It is valid for 30 days. */
   @Post()
   @Allows('return.check-disclosure')
   @Idempotent()

@@ -6,7 +6,7 @@ import { ActDto } from '../../case/act/act.dto.js';
 import { CaseAnswerDto } from '../../case/act/case-answer.dto.js';
 
 export class DisclosureCheckDto extends ActDto {
-  /** `favourable`: what was sent to whom is known, and each disclosure had its basis. */
+  /** `favourable` means that all disclosures and their recipients are known, and that each had a basis. */
   @ApiProperty({ enum: EVIDENCE_OUTCOMES }) @IsIn(EVIDENCE_OUTCOMES) outcome!: EvidenceOutcome;
 }
 

@@ -10,7 +10,10 @@ import type { DisclosureCheckDto } from './disclosure-check.dto.js';
 
 const RIGHT = 'return.check-disclosure';
 
-/** EV-29: what was sent to whom, and on which basis. The data protection officer's own word, and all that they say about a case. */
+/**
+ * Records the disclosure check (EV-29): what was sent to whom, and on which basis. It is the only statement that a data protection officer
+ * makes on a case.
+ */
 @Injectable()
 export class DisclosureCheckService {
   constructor(
@@ -19,13 +22,13 @@ export class DisclosureCheckService {
   ) {}
 
   record(caller: Caller, caseRef: string, dto: DisclosureCheckDto): Promise<CaseAnswer & { readonly evidenceIds: readonly string[] }> {
-    return this.cases.perform(caller, { caseRef, right: RIGHT }, async (tx, standing, now) => {
+    return this.cases.perform(caller, { caseRef, right: RIGHT }, async (tx, snapshot, now) => {
       const { outcome, ...act } = dto;
       const validFrom = dayOf(now);
       const issuerRole = 'data-protection-officer' as const;
       const check = { kind: 'EV-29', outcome, basis: 'issued', issuerRole, validFrom, validUntil: usualEnd('EV-29', validFrom) } as const;
       const patch = { ...NO_PATCH, evidence: [check], act };
-      const { result, ...more } = await this.revisions.change(tx, caller, standing, { right: RIGHT, kind: 'add-evidence' }, patch, now);
+      const { result, ...more } = await this.revisions.change(tx, caller, snapshot, { right: RIGHT, kind: 'add-evidence' }, patch, now);
       return { ...more, result: { evidenceIds: result.evidenceIds } };
     });
   }

@@ -4,8 +4,8 @@ import { ConcernRaised, messageOf, ReturnErased } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { DeadLetterAlerts } from '@safeguard/messaging';
 import { until } from '@safeguard/testing';
-import { ActingIntake } from '../../../test/acting-intake.js';
-import { act, becomes, dayFromNow, OLGA, SARA } from '../../../test/case-file.js';
+import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
+import { act, actAs, dayFromNow, OLGA, SARA } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 import {
   confirmationMessage,
@@ -26,12 +26,12 @@ beforeAll(async () => {
   intake = await ActingIntake.start();
 });
 afterAll(() => intake.stop());
-beforeEach(() => becomes(intake.acts, OLGA));
+beforeEach(() => actAs(intake.acts, OLGA));
 
 const DPO: DemoUserName = 'dina.dpo';
 const TEN_YEARS = 3_653;
-/** As once an hour, and every quarter of a minute. */
-const due = async (): Promise<void> => {
+/** Runs the hourly retention planning and the erasure worker. */
+const runDueErasures = async (): Promise<void> => {
   await intake.app.get(ErasureService).planRetention();
   await intake.app.get(ErasureWorker).runDue();
 };
@@ -63,12 +63,12 @@ async function closed(file: CaseFile): Promise<CaseFile> {
 async function erased(file: CaseFile): Promise<void> {
   const reasons = 'The person asked for it, and no claim is pending any more.';
   expect((await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons, despite: ['danger'] })).status).toBe(202);
-  await due();
+  await runDueErasures();
 }
 const newest = async ({ returnId }: CaseFile) =>
   (await intake.outside.query('SELECT * FROM return_revision WHERE return_id = $1 ORDER BY revision DESC LIMIT 1', [returnId])).rows[0];
-const told = (file: CaseFile) =>
-  Promise.all([intake.countryRisk, intake.partner, intake.notification].map((by) => intake.heard(by, ReturnErased, file)));
+const erasureMessages = (file: CaseFile) =>
+  Promise.all([intake.countryRisk, intake.partner, intake.notification].map((by) => intake.lastMessage(by, ReturnErased, file)));
 const entries = async ({ caseRef }: CaseFile, action: string) =>
   (await intake.outside.query('SELECT detail FROM audit_entry WHERE subject = $1 AND action = $2', [caseRef, action])).rows;
 async function findingsOn({ caseRef }: CaseFile): Promise<string[]> {
@@ -76,7 +76,7 @@ async function findingsOn({ caseRef }: CaseFile): Promise<string[]> {
   for await (const { place, fault } of changedRecords(intake.outside)) if (place.includes(caseRef)) faults.push(fault);
   return faults;
 }
-/** Every table that names a return, whoever adds one. */
+/** Lists every table that has rows for the return, including tables added in the future. */
 async function tablesNaming({ returnId }: CaseFile): Promise<string[]> {
   const { rows } = await intake.outside.query<{ name: string }>(
     `SELECT c.table_name AS name FROM information_schema.columns c JOIN information_schema.tables t USING (table_schema, table_name)
@@ -86,8 +86,8 @@ async function tablesNaming({ returnId }: CaseFile): Promise<string[]> {
   return counts.filter(([, count]) => count > 0).map(([name]) => name);
 }
 
-/** What another service said of the case, and intake could not deal with. */
-const lost = ({ caseRef }: Pick<CaseFile, 'caseRef'>, type = 'risk-review.completed', alertKey: string | null = null) =>
+/** Inserts a dead letter: a message about the case that intake could not handle. */
+const addDeadLetter = ({ caseRef }: Pick<CaseFile, 'caseRef'>, type = 'risk-review.completed', alertKey: string | null = null) =>
   intake.outside.query(
     `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at, alert_key)
      VALUES (gen_random_uuid(), gen_random_uuid(), 'intake.events', $3, 'rejected', 'Error: no', 1, $1, convert_to($2, 'UTF8'), guard_now(), guard_now(), $4)`,
@@ -96,68 +96,71 @@ const lost = ({ caseRef }: Pick<CaseFile, 'caseRef'>, type = 'risk-review.comple
 const lettersOf = async ({ caseRef }: Pick<CaseFile, 'caseRef'>) =>
   (await intake.outside.query(`SELECT FROM dead_letter WHERE headers ->> 'cloudEvents:subject' = $1`, [caseRef])).rowCount;
 
-test('what nobody could deal with goes with the person it was about, also when it comes later', async () => {
+test('dead letters are erased with the person they concern, even if they arrive later', async () => {
   const [file, other] = [await closed(await registered('60-plus')), await registered('60-plus')];
-  await lost(file);
-  await lost(other);
+  await addDeadLetter(file);
+  await addDeadLetter(other);
   await erased(file);
   expect([await lettersOf(file), await lettersOf(other)]).toEqual([0, 1]);
-  await lost(file);
-  const raise = () => intake.app.get(DeadLetterAlerts).raise(); // as every minute, and with each that is given up
+  await addDeadLetter(file);
+  const raise = () => intake.app.get(DeadLetterAlerts).raise(); // In production, this runs every minute and after each dead letter.
   await raise();
   expect([await lettersOf(file), await lettersOf(other)]).toEqual([0, 1]);
-  // Told of already, as a version left them that forgot none; word of the erasure itself still has to be heard.
-  for (const type of ['risk-review.completed', ReturnErased.type]) await lost(file, type, `AL-33:intake:${type}:${file.caseRef}`);
+  // Adds dead letters that already have an alert, as left by a release that never deleted dead letters. The erasure message itself must
+  // still be delivered.
+  for (const type of ['risk-review.completed', ReturnErased.type]) await addDeadLetter(file, type, `AL-33:intake:${type}:${file.caseRef}`);
   await raise();
   expect([await lettersOf(file), await lettersOf(other)]).toEqual([1, 1]);
 });
 
-test('what may protect her family stays, and is told of, until somebody has dealt with it', async () => {
+test("a dead letter that may protect the person's family is kept and alerted until it is handled", async () => {
   const file = await closed(await registered('60-plus'));
-  await lost(file, 'concern.raised');
+  await addDeadLetter(file, 'concern.raised');
   await erased(file);
-  await lost(file, 'support.partner-barred');
+  await addDeadLetter(file, 'support.partner-barred');
   await intake.app.get(DeadLetterAlerts).raise();
-  const standing = `alert_key LIKE '%${file.caseRef}'`;
-  expect((await intake.outside.query(`SELECT FROM dead_letter WHERE ${standing}`)).rowCount).toBe(2);
-  await intake.outside.query(`UPDATE dead_letter SET settled_at = guard_now(), settled_as = 'replayed', body = NULL WHERE ${standing}`);
+  const alertCondition = `alert_key LIKE '%${file.caseRef}'`;
+  expect((await intake.outside.query(`SELECT FROM dead_letter WHERE ${alertCondition}`)).rowCount).toBe(2);
+  await intake.outside.query(
+    `UPDATE dead_letter SET settled_at = guard_now(), settled_as = 'replayed', body = NULL WHERE ${alertCondition}`,
+  );
   await intake.app.get(DeadLetterAlerts).raise();
   expect(await lettersOf(file)).toBe(2);
-  await intake.outside.query(`UPDATE dead_letter SET alert_key = NULL WHERE ${standing}`); // handled
+  await intake.outside.query(`UPDATE dead_letter SET alert_key = NULL WHERE ${alertCondition}`); // Marks it as handled.
   await intake.app.get(DeadLetterAlerts).raise();
   expect(await lettersOf(file)).toBe(0);
 });
 
-test('what was sent again before the erasure, and dies again after it, leaves no alert behind', async () => {
+test('a message that is replayed before the erasure and fails again after it leaves no alert', async () => {
   const file = await closed(await registered('60-plus'));
-  await lost(file, 'risk-review.completed', `AL-33:intake:risk-review.completed:${file.caseRef}`);
-  const hers = `headers ->> 'cloudEvents:subject' = '${file.caseRef}'`;
-  await intake.outside.query(`UPDATE dead_letter SET settled_at = guard_now(), settled_as = 'replayed', body = NULL WHERE ${hers}`);
+  await addDeadLetter(file, 'risk-review.completed', `AL-33:intake:risk-review.completed:${file.caseRef}`);
+  const aboutCase = `headers ->> 'cloudEvents:subject' = '${file.caseRef}'`;
+  await intake.outside.query(`UPDATE dead_letter SET settled_at = guard_now(), settled_as = 'replayed', body = NULL WHERE ${aboutCase}`);
   await erased(file);
   await intake.outside.query(
     `INSERT INTO dead_letter (dead_letter_id, death_key, queue, type, reason, error, attempts, headers, body, died_at, collected_at)
      SELECT gen_random_uuid(), gen_random_uuid(), queue, type, reason, error, 1, headers || jsonb_build_object('x-safeguard-replay-of', dead_letter_id),
-            '{}', guard_now(), guard_now() FROM dead_letter WHERE ${hers}`,
+            '{}', guard_now(), guard_now() FROM dead_letter WHERE ${aboutCase}`,
   );
   for (let minute = 0; minute < 2; minute += 1) await intake.app.get(DeadLetterAlerts).raise();
   expect(await lettersOf(file)).toBe(0);
 });
 
-test('a message about many cases that is given up lies as one for each: to be told of, erased and sent again by itself', async () => {
+test('a failed message about many cases becomes one dead letter per case, each alerted, erased and replayed separately', async () => {
   const [gone, one, two] = [await closed(await registered('60-plus')), await registered('60-plus'), await registered('60-plus')];
-  await intake.countryRisk.say(renewalMessage([gone, one, two, { caseRef: randomUUID() }], intake.clock.now(), 1));
+  await intake.countryRisk.publish(renewalMessage([gone, one, two, { caseRef: randomUUID() }], intake.clock.now(), 1));
   expect(await intake.alert('AL-33', one)).toMatchObject({ audience: [{ role: 'operator' }, { organisation: 'authority-north' }] });
   await erased(gone);
   expect([await lettersOf(gone), await lettersOf(one)]).toEqual([0, 1]);
   const all = { type: 'risk-review.renewed', why: 'one of them is nobody’s, the others are sound' };
   expect((await intake.post('otto.operator', '/api/dead-letters/intake/replays', all)).body).toEqual({ replayed: 3 });
   await until(async () => (await intake.count('risk_review', one)) + (await intake.count('risk_review', two)) === 2);
-  // Whose authority nobody knows is named to none: it would go up to the senior officers of all.
+  // A case of unknown authority is not named in an alert, which would otherwise escalate to every authority's senior officers.
   const named = intake.notification.neighbour.events.filter(({ data }) => data['code'] === 'AL-33' && data['caseRef'] !== null);
   expect(named.filter(({ data }) => (data['audience'] as object[]).length === 1)).toEqual([]);
 });
 
-test('of a person whom few others are like only codes stay, and the other services are told by the same commit', async () => {
+test('if few similar cases exist, erasure leaves only codes, and the same commit notifies the other services', async () => {
   const file = await closed(await registered('60-plus'));
   await erased(file);
   expect(await newest(file)).toMatchObject({
@@ -166,7 +169,7 @@ test('of a person whom few others are like only codes stay, and the other servic
     window_latest: null,
   });
   expect(JSON.stringify(await newest(file))).not.toMatch(/GE|threats|60-plus|feminine/);
-  expect(await told(file)).toEqual(Array(3).fill(expect.objectContaining({ caseRef: file.caseRef, left: 'codes' })));
+  expect(await erasureMessages(file)).toEqual(Array(3).fill(expect.objectContaining({ caseRef: file.caseRef, left: 'codes' })));
   expect(await entries(file, 'person.erase')).toContainEqual({ detail: expect.objectContaining({ part: 'file', left: 'codes' }) });
   expect(await findingsOn(file)).toEqual([]);
   const view = await intake.get('olga.officer', `/api/returns/${file.caseRef}`);
@@ -177,10 +180,10 @@ test('of a person whom few others are like only codes stay, and the other servic
   expect([reopened.status, reopened.body.type]).toEqual([409, '/problems/not-retractable']);
 });
 
-test('what partners say late does not bring back where an erased person was to go', async () => {
+test("late partner messages do not restore an erased person's destination", async () => {
   const file = await closed(await registered('60-plus'));
   const support = intake.app.get(SupportService);
-  await support.saidToBeOut(file.caseRef, [randomUUID()]);
+  await support.applyReportedExclusions(file.caseRef, [randomUUID()]);
   expect(await tablesNaming(file)).toContain('partner_heard_out');
   await erased(file);
   const confirmation = confirmationMessage(file.caseRef, [dayFromNow(20), dayFromNow(20)]);
@@ -190,9 +193,9 @@ test('what partners say late does not bring back where an erased person was to g
   expect((await tablesNaming(file)).filter((name) => /^(support|partner)_/.test(name))).toEqual([]);
 });
 
-test('nor does it stay who looked after her, what they found, when she was to land and which profile judged her; that harm was reported does', async () => {
+test('erasure removes the partner, its findings, the arrival time and the country profile, but keeps the harm flag', async () => {
   const partnerId = randomUUID();
-  const said = async ({ caseRef }: CaseFile, version: number): Promise<void> => {
+  const sendPartnerMessages = async ({ caseRef }: CaseFile, version: number): Promise<void> => {
     const at = intake.clock.now();
     const concern = {
       caseRef,
@@ -214,14 +217,14 @@ test('nor does it stay who looked after her, what they found, when she was to la
     const file = await registered('60-plus');
     await intake.act('olga.officer', file, 'departure-outside', outside, {});
     await intake.act('olga.officer', file, 'diverted', { reasons: 'Weather.', place: 'ACC', scheduledArrivalAt }, {});
-    await said(file, 1);
+    await sendPartnerMessages(file, 1);
     await intake.act('sara.senior', file, 'closing', { reason: 'death', explanation: 'The partner has told of her death.' });
     await erased(file);
     return file;
   };
   const before = await gone();
   const since = await gone();
-  await said(since, 2);
+  await sendPartnerMessages(since, 2);
   for (const [file, harms] of [
     [before, 1],
     [since, 2],
@@ -240,10 +243,10 @@ test('nor does it stay who looked after her, what they found, when she was to la
   }
 });
 
-test('nor which partner issued her papers: it names the place', async () => {
+test('erasure removes the partner that issued evidence, because it reveals the place', async () => {
   const file = await registered('60-plus');
-  const paper = { kind: 'EV-03', outcome: 'favourable', basis: 'shown', issuerRole: 'partner', validFrom: dayFromNow(0) };
-  await intake.act('olga.officer', file, 'evidence', { ...paper, issuer: { partnerId: randomUUID() } });
+  const record = { kind: 'EV-03', outcome: 'favourable', basis: 'shown', issuerRole: 'partner', validFrom: dayFromNow(0) };
+  await intake.act('olga.officer', file, 'evidence', { ...record, issuer: { partnerId: randomUUID() } });
   await intake.act(
     'sara.senior',
     file,
@@ -260,36 +263,51 @@ test('nor which partner issued her papers: it names the place', async () => {
   expect(await findingsOn(file)).toEqual([]);
 });
 
-test('where five went to one place in one month and look alike, their facts stay', async () => {
+test('a reduced case keeps no service or risk factor that implies a sensitive fact', async () => {
+  const file = await intake.given();
+  expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body.state).toBe('approved');
+  await intake.outside.query(`SET LOCAL session_replication_role = replica;
+    UPDATE approval SET required_services = '{SV-25}' WHERE return_id = '${file.returnId}';
+    UPDATE risk_review SET factors = '{RF-17}' WHERE return_id = '${file.returnId}';
+    UPDATE return_revision SET added_services = '{SV-25}' WHERE return_id = '${file.returnId}'`);
+  await erased(await closed(file));
+  for (const table of await tablesNaming(file)) {
+    const { rows } = await intake.outside.query(`SELECT * FROM ${table} WHERE return_id = $1`, [file.returnId]);
+    expect([table, /SV-25|RF-17/.test(JSON.stringify(rows))]).toEqual([table, false]);
+  }
+  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body.state).toBe('closed');
+});
+
+test('the facts are kept if five similar cases went to one place in one month', async () => {
   const files = [];
   for (let count = 0; count < 5; count += 1) files.push(await registered('21-29'));
   const file = await closed(files[0]!);
   await erased(file);
   expect(await newest(file)).toMatchObject({ destination_country: 'GE', facts: expect.objectContaining({ threatsReceived: 'yes' }) });
-  expect(await told(file)).toEqual(Array(3).fill(expect.objectContaining({ left: 'facts' })));
+  expect(await erasureMessages(file)).toEqual(Array(3).fill(expect.objectContaining({ left: 'facts' })));
   expect(await findingsOn(file)).toEqual([]);
 });
 
-test('ten years after its closing the whole record goes by itself; what is open, or held, stays', async () => {
+test('the whole record is deleted automatically ten years after closing, unless the case is open or held', async () => {
   const [file, held, open] = [
     await registered('30-59'),
     await registered('30-59', { remedyStatus: 'claim-pending' }),
     await registered('30-59'),
   ];
-  await becomes(intake.acts, SARA);
+  await actAs(intake.acts, SARA);
   await act(intake.acts, file.returnId, 'add-evidence');
   await closed(file);
   await closed(held);
   await intake.clock.advance({ days: TEN_YEARS - 2 });
-  await due();
+  await runDueErasures();
   expect((await intake.outside.query('SELECT FROM delete_expired_cases($1, 10)', [intake.clock.now()])).rowCount).toBe(0);
   expect(await tablesNaming(file)).toEqual(expect.arrayContaining(['act', 'closing', 'planned_return', 'return_revision']));
   await intake.clock.advance({ days: 3 });
-  await due();
+  await runDueErasures();
   expect(await tablesNaming(file)).toEqual([]);
   expect(await entries(file, 'record.end')).toHaveLength(1);
   expect(await entries(file, 'person.erase')).toHaveLength(1);
-  expect(await told(file)).toEqual(Array(3).fill(expect.objectContaining({ left: 'nothing' })));
+  expect(await erasureMessages(file)).toEqual(Array(3).fill(expect.objectContaining({ left: 'nothing' })));
   expect(await findingsOn(file)).toEqual([]);
   for (const kept of [held, open]) expect(await tablesNaming(kept)).toEqual(expect.arrayContaining(['person', 'return_revision']));
 });

@@ -3,11 +3,11 @@ import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { decodeId, decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, newId, Problem } from '@safeguard/platform';
+import { Clock, newId, Problem, versionRequired } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import { notFound, seenCase } from '../../case/act/roles-on-case.service.js';
-import { handoverOver } from '../../case/disclosure/deletion-notices.service.js';
+import { notFound, requireVisibleCase } from '../../case/act/roles-on-case.service.js';
+import { handoverEndedAlerts } from '../../case/disclosure/deletion-notices.service.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type {
   ErasurePage,
@@ -23,11 +23,11 @@ import {
   confirmErasure,
   holdsOf,
   insertErasure,
-  isPastHolding,
+  isTooLateToHold,
   keptCases,
   listErasures,
-  personStanding,
-  standingGrounds,
+  findPersonStatus,
+  activeHoldGrounds,
 } from './erasure.queries.js';
 import { closedBefore, erasedFrom } from './retention.js';
 
@@ -35,7 +35,7 @@ const MAX_GROUNDS = 100;
 
 const alreadyErased = (): Problem => new Problem('already-erased', 409, 'This person’s data has been erased or is being erased.');
 
-/** What the data protection officer sees, holds, asks for and confirms. */
+/** Lets the data protection officer list, request and confirm erasures, and manage legal holds. */
 @Injectable()
 export class ErasureRequestService {
   constructor(
@@ -65,11 +65,14 @@ export class ErasureRequestService {
     });
   }
 
-  /** `not-closed` 409: an open case needs to know whom it is about, but not who was taken off it. `already-erased`, `file-held` 409. */
+  /**
+   * Requests an erasure. An open case must keep its travellers' identities, so only a removed person can be erased from it. Throws
+   * `not-closed`, `already-erased` or `file-held` (409).
+   */
   request(caller: Caller, caseRef: string, dto: ErasureRequestDto): Promise<{ readonly erasureId: string }> {
     return this.transactions.answer(caller, async (tx) => {
-      const found = await seenCase(tx, caller, caseRef, 'erasure.request');
-      const person = dto.personRef === undefined ? undefined : await personStanding(tx, found.returnId, dto.personRef);
+      const found = await requireVisibleCase(tx, caller, caseRef, 'erasure.request');
+      const person = dto.personRef === undefined ? undefined : await findPersonStatus(tx, found.returnId, dto.personRef);
       if (person === undefined && dto.personRef !== undefined) throw new Problem('not-found', 404, 'There is no such person on this case.');
       if (found.state !== 'closed' && person?.hasLeft !== true)
         throw new Problem('not-closed', 409, 'Close the case before erasing a person’s data.', { state: found.state });
@@ -80,10 +83,11 @@ export class ErasureRequestService {
       const holds = await holdsOf(tx, found.returnId);
       if (holds.some((hold) => dto.despite?.includes(hold) !== true))
         throw new Problem('file-held', 409, 'The case has retention holds. To erase it anyway, list each hold in `despite`.', { holds });
-      // Now, since an alert about an erased case reaches nobody. Of who was taken off the return partners were told then.
+      // Partners are alerted now, because an alert about an erased case reaches nobody. For a removed person, they were alerted at the
+      // removal.
       const of = { returnId: found.returnId, caseRef, organisation: caller.organisation };
-      if (person?.hasLeft !== true) await this.outbox.add(tx, await handoverOver(tx, of, at, alone === null ? null : [alone]));
-      // The reasons may name the person: the audit keeps that they were given, not what they say.
+      if (person?.hasLeft !== true) await this.outbox.add(tx, await handoverEndedAlerts(tx, of, at, alone === null ? null : [alone]));
+      // The reasons may name the person, so the audit log records only that they were given.
       const detail = { erasureId, personRef: alone, reasons: dto.reasons.length, ...(holds.length > 0 && { despite: holds }) };
       await recordAudit(tx, { action: 'erasure.request', caller, subject: caseRef, detail }, at);
       return { erasureId };
@@ -92,35 +96,40 @@ export class ErasureRequestService {
 
   legalHold(caller: Caller, caseRef: string): Promise<HoldGroundsView> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId, roles } = await seenCase(tx, caller, caseRef, 'erasure.hold');
+      const { returnId, roles } = await requireVisibleCase(tx, caller, caseRef, 'erasure.hold');
       const detail = { purpose: purposeOf(roles), what: 'legal-hold' };
       await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, this.clock.now());
-      const acts = (await isPastHolding(tx, returnId)) ? [] : (await standingGrounds(tx, returnId, MAX_GROUNDS)).reverse();
-      const texts = await this.vault.openReadableTexts(returnId, acts);
+      const acts = (await isTooLateToHold(tx, returnId)) ? [] : (await activeHoldGrounds(tx, returnId, MAX_GROUNDS)).reverse();
+      const texts = await this.vault.decryptReadableTexts(returnId, acts);
       const grounds = acts.map(({ actId, recordedAt }) => ({ actId, recordedAt, reasons: texts.get(actId)?.reasons ?? null }));
       return { isHeld: grounds.length > 0, grounds };
     });
   }
 
-  /** `already-erased` 409. How the case stands is not in the answer: the data protection officer does not read cases. */
+  /**
+   * Places or releases a legal hold. Throws `already-erased` (409). The response omits the case's state, because a data protection officer
+   * does not read cases.
+   */
   setLegalHold(caller: Caller, caseRef: string, { isHeld, reasons, groundSeen }: LegalHoldDto): Promise<LegalHoldView> {
     const of = { caseRef, right: 'erasure.hold' } as const;
     return this.cases.withKeys(caller, of, () =>
       this.transactions.answer(caller, async (tx) => {
-        const standing = await this.cases.lock(tx, caller, of);
-        if (await isPastHolding(tx, standing.returnId)) throw alreadyErased();
-        if (!isHeld && groundSeen != null) {
-          const [newest] = await standingGrounds(tx, standing.returnId, 1);
-          if (newest?.actId !== groundSeen.toLowerCase())
+        const snapshot = await this.cases.lock(tx, caller, of);
+        if (await isTooLateToHold(tx, snapshot.returnId)) throw alreadyErased();
+        if (!isHeld) {
+          const grounds = await activeHoldGrounds(tx, snapshot.returnId, null);
+          if (groundSeen == null && grounds.some(({ recordedBy }) => recordedBy !== caller.userId))
+            throw versionRequired('the newest ground’s actId as groundSeen');
+          if (groundSeen != null && grounds[0]?.actId !== groundSeen.toLowerCase())
             throw new Problem('revision-changed', 412, 'The grounds of the hold have changed. Read them again.');
         }
-        await this.acts.record(tx, standing, { kind: isHeld ? 'hold-file' : 'release-file', caller, right: of.right, reasons });
+        await this.acts.record(tx, snapshot, { kind: isHeld ? 'hold-file' : 'release-file', caller, right: of.right, reasons });
         return { isHeld };
       }),
     );
   }
 
-  /** `not-erased` 409 until the key is destroyed. */
+  /** Throws `not-erased` (409) until the key is destroyed. */
   confirm(caller: Caller, erasureId: string): Promise<ErasureView> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();

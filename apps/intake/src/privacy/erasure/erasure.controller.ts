@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiAcceptedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiAcceptedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -8,12 +8,11 @@ import { ErasurePage, ErasureQuery, ErasureRequestDto, ErasureView, HoldGroundsV
 import { ErasureRequestService } from './erasure-request.service.js';
 
 /** The retention queue of the data protection officer (docs/concepts/data-protection.md). */
-@ApiTags('data protection')
 @Controller('api')
 export class ErasureController {
   constructor(private readonly erasures: ErasureRequestService) {}
 
-  /** What was erased and when, newest first, and what is kept beyond its time. */
+  /** Lists what was erased and when, newest first, and the cases that are kept beyond their retention period. */
   @Get('erasures')
   @Allows('erasure.read')
   @ApiOkResponse({ type: ErasurePage })
@@ -22,7 +21,10 @@ export class ErasureController {
     return this.erasures.list(caller, query);
   }
 
-  /** Erases the persons of a closed case, or one of them alone, before their time; who was taken off a case, at any time. Done within seconds; the list says when. */
+  /**
+   * Erases all persons of a closed case, or one of them, before the retention period ends. A person who was removed from a case can be
+   * erased at any time. The erasure completes within seconds, and the list of erasures shows when.
+   */
   @Post('returns/:caseRef/erasure')
   @HttpCode(202)
   @Allows('erasure.request')
@@ -37,7 +39,7 @@ export class ErasureController {
     return this.erasures.request(caller, caseRef, dto);
   }
 
-  /** Whether the file is under a legal hold, and on which grounds. */
+  /** Returns whether the case is under a legal hold, and on which grounds. */
   @Get('returns/:caseRef/legal-hold')
   @Allows('erasure.hold')
   @ApiOkResponse({ type: HoldGroundsView })
@@ -46,13 +48,16 @@ export class ErasureController {
     return this.erasures.legalHold(caller, caseRef);
   }
 
-  /** Puts a legal hold on the file, or takes it off: for a claim or proceeding that its facts do not tell of, as after the case has ended. */
+  /**
+   * Places or releases a legal hold. Use it for a claim or proceeding that the case's facts do not show, such as one after the case has
+   * ended.
+   */
   @Post('returns/:caseRef/legal-hold')
   @HttpCode(200)
   @Allows('erasure.hold')
   @Idempotent()
   @ApiOkResponse({ type: LegalHoldView })
-  @ApiProblems('not-found', 'not-submitted', 'already-erased', 'revision-changed', 'invalid-fields')
+  @ApiProblems('not-found', 'not-submitted', 'already-erased', 'revision-changed', 'invalid-fields', 'revision-required')
   setLegalHold(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,
@@ -61,7 +66,7 @@ export class ErasureController {
     return this.erasures.setLegalHold(caller, caseRef, dto);
   }
 
-  /** Confirms that an erasure was carried out, backups of the key store included. */
+  /** Confirms that an erasure was carried out, including in the key store's backups. */
   @Post('erasures/:erasureId/confirmation')
   @HttpCode(200)
   @Allows('erasure.confirm')

@@ -1,8 +1,8 @@
-import { FACTS_LEFT_UNLINKED } from '@safeguard/contracts';
+import { FACTS_KEPT_AFTER_ERASURE } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import type { Position, Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
-import type { SealedText } from '../../vault/identity-vault/sealed-values.js';
+import type { EncryptedText } from '../../vault/identity-vault/encrypted-values.js';
 
 export interface PendingErasure {
   readonly erasureId: string;
@@ -11,7 +11,7 @@ export interface PendingErasure {
   readonly part: 'disclosures' | 'reports' | 'person' | 'file';
   readonly cause: 'closing' | 'retention' | 'request';
   readonly organisation: string;
-  /** Whose keys go: that person's, or with the file everybody's; in the order of their references. */
+  /** The persons whose keys are destroyed, ordered by reference: one person, or everybody if the whole case is erased. */
   readonly persons: readonly string[];
 }
 
@@ -32,11 +32,11 @@ export interface ErasureOnRecord {
 const planned = async (tx: Tx, calls: string, parameters: readonly unknown[]): Promise<number> =>
   (await tx.query<{ planned: number }[]>(`SELECT ${calls} AS planned`, [...parameters]))[0]?.planned ?? 0;
 
-/** What the persons of closed cases disclosed. Returns how many erasures were planned, as the next one does. */
+/** Plans the erasure of disclosures on closed cases. Returns how many erasures were planned. */
 export const planDisclosureErasures = (tx: Tx, at: Date, limit: number): Promise<number> =>
   planned(tx, 'plan_disclosure_erasures($1, $2)', [at, limit]);
 
-/** Files, persons who were taken off a return, and health reports whose time is over. */
+/** Plans the erasure of cases, removed persons and health reports whose retention period has ended. */
 export const planRetention = (
   tx: Tx,
   at: Date,
@@ -50,7 +50,7 @@ export const planRetention = (
     limit,
   ]);
 
-/** What somebody asked for, and what goes at closing, before all that a year has brought together. */
+/** Returns the pending erasures. Requested erasures and erasures due at closing come before the retention backlog. */
 export function pendingErasures(tx: Tx, { limit, except }: Portion): Promise<PendingErasure[]> {
   return tx.query<PendingErasure[]>(
     `SELECT e.erasure_id AS "erasureId", e.return_id AS "returnId", p.case_ref AS "caseRef", e.part, e.cause, p.organisation,
@@ -62,17 +62,20 @@ export function pendingErasures(tx: Tx, { limit, except }: Portion): Promise<Pen
   );
 }
 
-/** Deletes an erasure that has not begun, where the case is open again or has been held since retention planned it; null: it is to go ahead. */
+/**
+ * Cancels an erasure that has not begun, if the case was reopened or has been held since retention planned it. Returns the cause, or null
+ * if the erasure proceeds.
+ */
 export async function lapseErasure(tx: Tx, { erasureId, returnId, part, persons }: PendingErasure): Promise<'reopening' | 'hold' | null> {
   const rows = await tx.query<{ lapsed: boolean }[]>('SELECT lapse_erasure($1) AS lapsed', [erasureId]);
   if (rows[0]?.lapsed !== true) return null;
   if (part === 'reports') return 'hold';
-  const goingOn = await tx.query<object[]>(
+  const reopened = await tx.query<object[]>(
     `SELECT FROM planned_return p WHERE p.return_id = $1 AND p.state <> 'closed'
         AND NOT EXISTS (SELECT FROM person n WHERE n.person_ref = $2 AND n.left_at IS NOT NULL)`,
     [returnId, part === 'person' ? persons[0] : null],
   );
-  return goingOn.length > 0 ? 'reopening' : 'hold';
+  return reopened.length > 0 ? 'reopening' : 'hold';
 }
 
 export async function eraseContents(tx: Tx, erasureId: string, commitment: string | null, at: Date): Promise<boolean> {
@@ -80,7 +83,7 @@ export async function eraseContents(tx: Tx, erasureId: string, commitment: strin
   return rows[0]?.erased ?? false;
 }
 
-/** The digest of the key as it was first written down; undefined where somebody else finished it. */
+/** Marks the erasure as finished and returns the key's first recorded commitment. Returns undefined if another worker finished it. */
 export async function finishErasure(tx: Tx, erasureId: string, at: Date): Promise<{ readonly commitment: string | null } | undefined> {
   const [rows] = await tx.query<[{ commitment: string | null }[], number]>(
     'UPDATE erasure SET key_destroyed_at = $2 WHERE erasure_id = $1 AND key_destroyed_at IS NULL RETURNING commitment',
@@ -89,13 +92,17 @@ export async function finishErasure(tx: Tx, erasureId: string, at: Date): Promis
   return rows[0];
 }
 
-/** Takes away what an erased case could be recognised by, unless at least `crowd` are like it. */
+/** Removes the details by which an erased case could be recognised, unless at least `crowd` cases are alike. */
 export async function unlinkCase(tx: Tx, returnId: string, crowd: number): Promise<LeftOfCase> {
-  const rows = await tx.query<{ left: LeftOfCase }[]>('SELECT unlink_case($1, $2, $3) AS left', [returnId, FACTS_LEFT_UNLINKED, crowd]);
+  const rows = await tx.query<{ left: LeftOfCase }[]>('SELECT unlink_case($1, $2, $3) AS left', [
+    returnId,
+    FACTS_KEPT_AFTER_ERASURE,
+    crowd,
+  ]);
   return rows[0]?.left ?? 'codes';
 }
 
-/** Those of the cases whose file is erased, or about to be. */
+/** Returns the given cases that are erased or about to be erased. */
 export async function erasedAmong(tx: Tx, caseRefs: readonly string[]): Promise<ReadonlySet<string>> {
   const rows = await tx.query<{ ref: string }[]>(
     `SELECT p.case_ref AS ref FROM erasure e JOIN planned_return p USING (return_id) WHERE p.case_ref = ANY ($1::uuid[]) AND e.part = 'file'`,
@@ -104,8 +111,8 @@ export async function erasedAmong(tx: Tx, caseRefs: readonly string[]): Promise<
   return new Set(rows.map(({ ref }) => ref));
 }
 
-/** Deletes records whose time is over, and says whose they were. */
-export function endRecords(
+/** Deletes the records whose retention period has ended, and returns their cases and organisations. */
+export function deleteExpiredRecords(
   tx: Tx,
   closedBefore: Date,
   limit: number,
@@ -113,8 +120,8 @@ export function endRecords(
   return tx.query('SELECT case_ref AS "caseRef", organisation FROM delete_expired_cases($1, $2)', [closedBefore, limit]);
 }
 
-/** How somebody stands who is to be erased alone; undefined where this is nobody of the case. */
-export async function personStanding(
+/** Returns the status of a person who is to be erased separately from the case, or undefined if the person is not on this case. */
+export async function findPersonStatus(
   tx: Tx,
   returnId: string,
   personRef: string,
@@ -128,24 +135,29 @@ export async function personStanding(
   return rows[0];
 }
 
-/** All that keeps the file from being erased by the rules, danger first. */
+/** Returns every hold that prevents the case's routine erasure, with danger first. */
 export async function holdsOf(tx: Tx, returnId: string): Promise<string[]> {
   const rows = await tx.query<{ hold: string }[]>('SELECT unnest(retention_holds($1)) AS hold', [returnId]);
   return rows.map(({ hold }) => hold);
 }
 
-/** The legal holds that no release has followed, the newest first. */
-export function standingGrounds(tx: Tx, returnId: string, limit: number): Promise<(SealedText & { readonly recordedAt: Date })[]> {
+/** Returns the legal holds that have not been released, newest first. */
+export function activeHoldGrounds(
+  tx: Tx,
+  returnId: string,
+  limit: number | null,
+): Promise<(EncryptedText & { readonly recordedAt: Date; readonly recordedBy: string })[]> {
   return tx.query(
-    `SELECT act_id AS "actId", recorded_at AS "recordedAt", sealed FROM act a WHERE return_id = $1 AND kind = 'hold-file'
+    `SELECT act_id AS "actId", recorded_at AS "recordedAt", recorded_by AS "recordedBy", sealed FROM act a
+      WHERE return_id = $1 AND kind = 'hold-file'
         AND NOT EXISTS (SELECT FROM act r WHERE r.return_id = $1 AND r.kind = 'release-file' AND (r.recorded_at, r.act_id) > (a.recorded_at, a.act_id))
       ORDER BY recorded_at DESC, act_id DESC LIMIT $2`,
     [returnId, limit],
   );
 }
 
-/** No hold stops an erasure that has begun, or that somebody asked for. */
-export async function isPastHolding(tx: Tx, returnId: string): Promise<boolean> {
+/** Returns whether it is too late for a hold. No hold stops an erasure that has begun or was requested. */
+export async function isTooLateToHold(tx: Tx, returnId: string): Promise<boolean> {
   const rows = await tx.query<object[]>(
     `SELECT FROM erasure WHERE return_id = $1 AND part = 'file' AND (cause = 'request' OR contents_erased_at IS NOT NULL)`,
     [returnId],
@@ -153,7 +165,7 @@ export async function isPastHolding(tx: Tx, returnId: string): Promise<boolean> 
   return rows.length > 0;
 }
 
-/** Of one person, or without one of the whole file. False where it is asked for already. */
+/** Requests the erasure of one person, or of the whole case if `personRef` is null. Returns false if it was already requested. */
 export async function insertErasure(
   tx: Tx,
   of: { readonly erasureId: string; readonly returnId: string; readonly personRef: string | null; readonly userId: string },
@@ -195,7 +207,7 @@ export async function confirmErasure(tx: Tx, erasureId: string, userId: string, 
   return rows[0];
 }
 
-/** Closed cases of the organisation whose time is not over, in the order in which it ends. */
+/** Returns the organisation's closed cases whose retention period is still running, in the order in which it ends. */
 export function closedAfter(tx: Tx, organisation: string, after: Date, limit: number): Promise<{ caseRef: string; closedAt: Date }[]> {
   return tx.query(
     `SELECT p.case_ref AS "caseRef", p.state_since AS "closedAt" FROM planned_return p
@@ -205,7 +217,7 @@ export function closedAfter(tx: Tx, organisation: string, after: Date, limit: nu
   );
 }
 
-/** Cases of the organisation that ended that long ago and are not erased, oldest first; without a hold, one is about to be. */
+/** Returns the organisation's unerased cases that ended before `endedBefore`, oldest first. A case without a hold is about to be erased. */
 export function keptCases(
   tx: Tx,
   organisation: string,

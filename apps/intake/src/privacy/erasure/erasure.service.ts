@@ -5,13 +5,13 @@ import { DeadLetterAlerts, Outbox } from '@safeguard/messaging';
 import { InjectTransactions, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
-import { retentionOver } from '../../case/disclosure/deletion-notices.service.js';
-import { keyCommitment, readCaseKeys, renewed } from '../../vault/identity-vault/case-keys.js';
+import { retentionEndedAlerts } from '../../case/disclosure/deletion-notices.service.js';
+import { keyCommitment, readCaseKeys, withRenewedKey } from '../../vault/identity-vault/case-keys.js';
 import { rememberErasedNumbers } from '../../registration/external-reference/erased-numbers.service.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import { isUnreadable, KeyStore } from '../../vault/key-store/key-store.service.js';
 import {
-  endRecords,
+  deleteExpiredRecords,
   eraseContents,
   finishErasure,
   lapseErasure,
@@ -22,17 +22,20 @@ import {
 } from './erasure.queries.js';
 import type { PendingErasure } from './erasure.queries.js';
 import { RetentionClock } from '../../vault/key-store/retention-clock.service.js';
-import { arrivedBefore, closedBefore, CROWD, recordClosedBefore } from './retention.js';
+import { arrivedBefore, closedBefore, MIN_SIMILAR_CASES, recordClosedBefore } from './retention.js';
 
 const BATCH = 100;
-/** Each portion looks through all closings of ten years again. */
+/** The batch size is large because each batch scans ten years of closings again. */
 const PLANNED_AT_ONCE = 10_000;
 
 const erased = (caseRef: string, left: LeftOfCase, at: Date): ReturnErased =>
   messageOf(ReturnErased, { caseRef, left, at: at.toISOString() });
 
-/** Whoever asked has told the person that it will be done, and is the only one who can ask anew. */
-const notErased = ({ erasureId, caseRef, organisation }: PendingErasure, at: Date): AttentionRaised =>
+/**
+ * Alerts the data protection officer that a requested erasure lapsed (AL-38). The officer has promised the erasure to the person, and
+ * nobody else can request it again.
+ */
+const erasureLapsedAlert = ({ erasureId, caseRef, organisation }: PendingErasure, at: Date): AttentionRaised =>
   messageOf(AttentionRaised, {
     code: 'AL-38',
     severity: ALERTS['AL-38'].severity,
@@ -46,12 +49,12 @@ const notErased = ({ erasureId, caseRef, organisation }: PendingErasure, at: Dat
     at: at.toISOString(),
   });
 
-/** Of the keys that an erasure is about. */
-const idsOf = ({ part, returnId, persons }: PendingErasure): readonly string[] => (part === 'person' ? persons : [returnId, ...persons]);
+/** Returns the ids of the keys that an erasure affects. */
+const keyIdsOf = ({ part, returnId, persons }: PendingErasure): readonly string[] => (part === 'person' ? persons : [returnId, ...persons]);
 
 /**
- * Erases what is due: first what the key sealed, then the key itself, then the entry that says so. Two databases share no transaction;
- * each step can be done again, and until the last one the erasure counts as open.
+ * Carries out due erasures in three steps: the encrypted data, then the key, then the completion record. The two databases share no
+ * transaction, so each step is repeatable. An erasure counts as open until the last step.
  */
 @Injectable()
 export class ErasureService {
@@ -67,14 +70,17 @@ export class ErasureService {
     private readonly retentionClock: RetentionClock,
   ) {}
 
-  /** Plans a portion of what the retention rules ask for; `eraseDue` does it. Nothing of it falls due by the minute. */
+  /**
+   * Plans one batch of the erasures that the retention rules require, which `eraseDue` then carries out. None of them is urgent to the
+   * minute.
+   */
   async planRetention(): Promise<number> {
     const now = await this.retentionClock.now();
     const due = { closedBefore: closedBefore(now), arrivedBefore: arrivedBefore(now) };
     return this.transactions.run(SYSTEM, (tx) => planRetention(tx, now, due, PLANNED_AT_ONCE));
   }
 
-  /** Erases a portion of what was planned or asked for, and what was disclosed in cases that closed. Returns how many were erased. */
+  /** Carries out one batch of planned or requested erasures, including the disclosures of closed cases. Returns how many it completed. */
   async eraseDue(portions: Portions): Promise<number> {
     await this.transactions.run(SYSTEM, (tx) => planDisclosureErasures(tx, this.clock.now(), BATCH));
     const pending = await this.transactions.run(SYSTEM, (tx) => portions.take(BATCH, (portion) => pendingErasures(tx, portion)));
@@ -89,12 +95,12 @@ export class ErasureService {
     return erased;
   }
 
-  /** Deletes records ten years after their closing, here and, told by the same commit, in the other services. Returns how many. */
-  async endRecords(): Promise<number> {
+  /** Deletes records ten years after their closing, and notifies the other services in the same commit. Returns how many it deleted. */
+  async deleteExpiredRecords(): Promise<number> {
     const at = await this.retentionClock.now();
     return this.transactions.run(SYSTEM, async (tx) => {
-      const ended = await endRecords(tx, recordClosedBefore(at), BATCH);
-      await this.deadLetters.forget(
+      const ended = await deleteExpiredRecords(tx, recordClosedBefore(at), BATCH);
+      await this.deadLetters.deleteForCases(
         tx,
         ended.map(({ caseRef }) => caseRef),
       );
@@ -127,21 +133,21 @@ export class ErasureService {
         { action: 'erasure.request', caller, subject: caseRef, detail: { act: `end-by-${lapse}`, erasureId, part } },
         at,
       );
-      if (erasure.cause === 'request') await this.outbox.add(tx, [notErased(erasure, at)]);
+      if (erasure.cause === 'request') await this.outbox.add(tx, [erasureLapsedAlert(erasure, at)]);
       return false;
     });
     if (!begun) return false;
-    if (part === 'file' || part === 'person') await this.keys.destroy(idsOf(erasure));
-    else await this.keys.change(returnId, (keys) => renewed(keys, part));
+    if (part === 'file' || part === 'person') await this.keys.destroy(keyIdsOf(erasure));
+    else await this.keys.change(returnId, (keys) => withRenewedKey(keys, part));
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
       const done = await finishErasure(tx, erasureId, at);
       if (done === undefined) return false;
-      const left = part === 'file' ? { left: await unlinkCase(tx, returnId, CROWD) } : {};
+      const left = part === 'file' ? { left: await unlinkCase(tx, returnId, MIN_SIMILAR_CASES) } : {};
       if (left.left !== undefined) {
-        await this.deadLetters.forget(tx, [caseRef]);
-        // Of a request partners were told when it was made.
-        const toDelete = erasure.cause === 'retention' ? await retentionOver(tx, erasure, at) : [];
+        await this.deadLetters.deleteForCases(tx, [caseRef]);
+        // For a requested erasure, partners were notified when the request was made.
+        const toDelete = erasure.cause === 'retention' ? await retentionEndedAlerts(tx, erasure, at) : [];
         await this.outbox.add(tx, [...toDelete, erased(caseRef, left.left, at)]);
       }
       const whose = part === 'person' ? { personRef: persons[0] } : {};
@@ -152,20 +158,21 @@ export class ErasureService {
   }
 
   /**
-   * null where there is no key, or none that anybody can open. That of a file or a person is destroyed all the same. That of a part is not,
-   * and its erasure stays open: it is wrapped together with the key of the file, which may yet be restored.
+   * Returns the commitment to the key, or null if the key is missing or cannot be unwrapped. A case's or person's key is destroyed
+   * regardless. The key of a case part is kept and its erasure remains open, because it is wrapped together with the case key, which may
+   * yet be restored.
    */
   private async commitment(erasure: PendingErasure): Promise<string | null> {
     const { returnId, part, caseRef, persons } = erasure;
     try {
-      const keys = await this.keys.open(idsOf(erasure));
+      const keys = await this.keys.open(keyIdsOf(erasure));
       const own = persons.flatMap((personRef) => keys.get(personRef) ?? []);
       if (part === 'person') return own.length === 0 ? null : keyCommitment(persons.join(), ...own);
       const bytes = keys.get(returnId);
       const key = bytes === undefined ? null : readCaseKeys(bytes)[part];
       return key === null ? null : keyCommitment(returnId, key, ...own);
     } catch (error) {
-      // Away for now is no reason: then the erasure waits.
+      // If the key store is only temporarily unavailable, the erasure waits.
       if (!isUnreadable(error)) throw error;
       this.logger.warn({ caseRef, problem: error.slug }, 'a key whose erasure is due cannot be opened');
       return null;

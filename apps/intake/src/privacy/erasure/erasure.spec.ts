@@ -1,11 +1,12 @@
 import { createDecipheriv, randomUUID } from 'node:crypto';
 import { AttentionRaised, ConcernRaised, FollowUpRecorded, messageOf } from '@safeguard/contracts';
+import { DEMO_USERS } from '@safeguard/identity';
 import type { DemoUserName } from '@safeguard/identity';
 import { Portions } from '@safeguard/platform';
 import { baselineEvidence, dumpOf, until, untilWaitingForLock } from '@safeguard/testing';
 import pg from 'pg';
 import { ActingIntake } from '../../../test/acting-intake.js';
-import { act, becomes, dayFromNow, OLGA, revise, SARA } from '../../../test/case-file.js';
+import { act, actAs, dayFromNow, OLGA, revise, SARA } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 import { DueService } from '../../case/due/due.service.js';
 import { keyCommitment } from '../../vault/identity-vault/case-keys.js';
@@ -21,18 +22,18 @@ let erasures: ErasureService;
 beforeAll(async () => {
   intake = await ActingIntake.start();
   erasures = intake.app.get(ErasureService);
-  // Tests act between a closing and its erasure: no round of the worker may come first.
+  // The tests act between a closing and its erasure, so the worker must not run first.
   await intake.app.get(ErasureWorker).onModuleDestroy();
 });
 afterAll(() => intake.stop());
-beforeEach(() => becomes(intake.acts, OLGA));
+beforeEach(() => actAs(intake.acts, OLGA));
 
-/** What the retention rules ask for, too: a service plans it once an hour. */
+/** Plans retention, which the service does once an hour, and carries out the due erasures. */
 const eraseDue = async (): Promise<void> => {
   await erasures.planRetention();
   await erasures.eraseDue(new Portions());
 };
-/** What the worker does at its start, and then once an hour. */
+/** Runs what the worker runs at start-up, and then once an hour. */
 const nextHour = () => new ErasureWorker(erasures, intake.app.get(RetentionClock)).runDue();
 
 const DPO: DemoUserName = 'dina.dpo';
@@ -59,8 +60,8 @@ async function closed(file: CaseFile, dated: { readonly happenedAt?: string; rea
   expect([response.status, response.body.state]).toEqual([200, 'closed']);
   return file;
 }
-/** Tries every key on everything that looks sealed, wherever it is thought to belong. */
-function opened(dump: string, keys: readonly Buffer[], places: readonly string[]): string[] {
+/** Tries every key and label on every value that looks encrypted. */
+function decryptAll(dump: string, keys: readonly Buffer[], places: readonly string[]): string[] {
   const sealed = [...dump.matchAll(/\\x(01[0-9a-f]{58,})/g)].map(([, hex = '']) => Buffer.from(hex, 'hex'));
   return sealed.flatMap((bytes) =>
     keys.flatMap((key) =>
@@ -78,7 +79,7 @@ function opened(dump: string, keys: readonly Buffer[], places: readonly string[]
   );
 }
 const partsOf = (bytes: Buffer): Buffer[] => [0, 32, 64].flatMap((from) => (from < bytes.length ? [bytes.subarray(from, from + 32)] : []));
-/** Of the cases, then of everybody on them. */
+/** Returns the cases' encryption keys, followed by their persons' keys. */
 const keysOf = async (...files: CaseFile[]): Promise<Buffer[]> => {
   const ids = files.map(({ returnId }) => returnId);
   const { rows } = await intake.outside.query<{ id: string }>('SELECT person_ref AS id FROM person WHERE return_id = ANY ($1) ORDER BY 1', [
@@ -87,7 +88,7 @@ const keysOf = async (...files: CaseFile[]): Promise<Buffer[]> => {
   const kept = await intake.app.get(KeyStore).open([...ids, ...rows.map(({ id }) => id)]);
   return [...ids, ...rows.map(({ id }) => id)].flatMap((id) => partsOf(kept.get(id) ?? Buffer.alloc(0)));
 };
-/** Whatever is in the key store, as somebody has it who took all of it. */
+/** Returns every key, as an attacker who took the whole key store would have them. */
 const everyKey = async (): Promise<Buffer[]> => {
   const client = new pg.Client({ connectionString: intake.keys.superUrl });
   await client.connect();
@@ -102,7 +103,7 @@ const entry = async (file: CaseFile) =>
     ])
   ).rows;
 
-test('after an erasure nothing opens: not in the database, not in a dump made before, with every key that is left', async () => {
+test('after an erasure, no remaining key decrypts anything in the database or in an earlier dump', async () => {
   const [file, other] = [await registered(), await registered()];
   const { rows } = await intake.outside.query<{ person_ref: string }>('SELECT person_ref FROM person WHERE return_id = $1', [
     file.returnId,
@@ -111,7 +112,7 @@ test('after an erasure nothing opens: not in the database, not in a dump made be
   const dump = await dumpOf(intake.database.superUrl);
   expect(dump).not.toContain('Voltolini');
   const [key, , , person] = await keysOf(file);
-  expect(opened(dump, await keysOf(file, other), places).join()).toMatch(/Voltolini.*lgbti|lgbti.*Voltolini/);
+  expect(decryptAll(dump, await keysOf(file, other), places).join()).toMatch(/Voltolini.*lgbti|lgbti.*Voltolini/);
 
   const late = { system: 'asylum', number: 'LATE-4711' };
   const putLate = () => intake.send('put', 'olga.officer', `/api/returns/${file.caseRef}/external-references`, late, { key: 'late' });
@@ -121,13 +122,13 @@ test('after an erasure nothing opens: not in the database, not in a dump made be
   const asked = await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS });
   expect(asked.status).toBe(202);
   while ((await erasures.eraseDue(new Portions())) > 0);
-  expect(opened(dump, await keysOf(file, other), places)).toEqual([]);
-  // A file number would lead to the person again, under a key that nobody destroys.
+  expect(decryptAll(dump, await keysOf(file, other), places)).toEqual([]);
+  // Adding a file number is rejected, because it would identify the person again, under a key that is never destroyed.
   const number = { system: 'own', number: 'V-1' };
   const put = await intake.send('put', 'olga.officer', `/api/returns/${file.caseRef}/external-references`, number);
   expect([put.status, put.body.type]).toEqual([409, '/problems/already-erased']);
   expect(await dumpOf(intake.keys.superUrl)).not.toContain(file.returnId);
-  // So would whatever is written in an act.
+  // The text of a case action would also identify the person again.
   const emergency = await intake.act('mona.monitor', file, 'emergency-access', { reasons: 'Voltolini called, and is in danger.' }, {});
   expect([emergency.status, emergency.body.type]).toEqual([409, '/problems/already-erased']);
   for (const table of ['person_identity', 'person_token', 'return_disclosure', 'external_reference', 'case_key'])
@@ -147,7 +148,7 @@ test('after an erasure nothing opens: not in the database, not in a dump made be
   expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/identity?purpose=oversight`)).body.persons).toEqual([]);
 });
 
-/** A mother and her child, drafted first as families often are, and a physician asked about the child. */
+/** Registers a mother and her child, starting from a draft as families often do. */
 async function family() {
   const identity = (full: string) => ({ names: [{ full }], birthDate: String((born += 1)), numbers: [{ kind: 'passport', number: full }] });
   const draft = await intake.post('olga.officer', '/api/returns', {
@@ -177,7 +178,7 @@ async function family() {
   return { ...file, mother: mother as string, child: child as string, places, drafted };
 }
 
-test('one person of a family is erased: no dump and no key that is left says who it was, and the others stay', async () => {
+test('erasing one family member leaves no dump or key that identifies them, and keeps the others', async () => {
   const file = await family();
   const ask = { kinds: ['EV-17'], issuerRole: 'physician', language: 'en', dueOn: dayFromNow(5), email: 'clinic@example.org' };
   const persons = [{ personRef: file.child, label: 'Child Voltolini, ward 3' }];
@@ -186,7 +187,7 @@ test('one person of a family is erased: no dump and no key that is left says who
   const names = async () =>
     [
       ...new Set(
-        opened(dump, await everyKey(), file.places)
+        decryptAll(dump, await everyKey(), file.places)
           .join()
           .match(/(Mother|Child) Voltolini/g),
       ),
@@ -211,7 +212,7 @@ test('one person of a family is erased: no dump and no key that is left says who
     expect.objectContaining({ erasureId: asked.body.erasureId, part: 'person', personRef: file.child, commitment }),
   );
 
-  // Whoever looks is told, and the case cannot go on with somebody whom nobody knows.
+  // Readers are told of the erasure, and the case cannot continue with an unidentified person.
   const known = (await intake.get('olga.officer', `/api/returns/${file.caseRef}/identity?purpose=oversight`)).body.persons;
   expect(known).toEqual([
     {
@@ -231,23 +232,23 @@ test('one person of a family is erased: no dump and no key that is left says who
   const seen = await intake.get('mona.monitor', `/api/returns/${file.caseRef}/emergency-access`);
   expect(seen.body.map(({ identity }: { identity: object | null }) => identity === null)).toEqual([false, true]);
 
-  // With the last one goes what was written about both.
+  // Erasing the last person also erases the texts written about both persons.
   await erase(file.mother);
   while ((await erasures.eraseDue(new Portions())) > 0);
   expect([await names(), await intake.count('case_key', file), await intake.count('erasure', file, `part = 'file'`)]).toEqual([[], 0, 1]);
 });
 
-test('what was written in acts goes with the key, also from a dump made before, and the acts stay', async () => {
+test('the texts of case actions are erased with the key, also from an earlier dump, and the actions remain', async () => {
   const file = await registered();
   const grounds = 'Her uncle Canary Voltolini waits for her in the village.';
-  // Numbers of papers are what their authorities made them.
+  // A document's reference is chosen by its issuer, and may contain a name.
   const document = 'B 1234/26, Canary Voltolini';
   const lodged = await intake.act('mona.monitor', file, 'objections', { grounds, document });
   expect(lodged.status).toBe(201);
   await closed(file);
   const dump = await dumpOf(intake.database.superUrl);
   const places = [`act:${String(lodged.body.actId)}`];
-  expect([dump.includes('Voltolini'), opened(dump, await keysOf(file), places)]).toEqual([
+  expect([dump.includes('Voltolini'), decryptAll(dump, await keysOf(file), places)]).toEqual([
     false,
     [JSON.stringify({ reasons: grounds, document })],
   ]);
@@ -257,18 +258,18 @@ test('what was written in acts goes with the key, also from a dump made before, 
   };
   expect(await shown()).toBe(grounds);
 
-  // Written before the erasure began and never wiped: the key decides, not the row.
+  // A text that was written before the erasure and never wiped is unreadable too, because its key is gone.
   const [keys] = [...(await intake.app.get(KeyStore).open([file.returnId])).values()];
   await intake.app.get(KeyStore).destroy([file.returnId]);
   expect(await shown()).toBeNull();
-  await intake.app.get(KeyStore).keep([{ id: file.returnId, bytes: keys! }]);
+  await intake.app.get(KeyStore).save([{ id: file.returnId, bytes: keys! }]);
   await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS, despite: ['objection'] });
   while ((await erasures.eraseDue(new Portions())) > 0);
-  expect(opened(dump, await keysOf(file), places)).toEqual([]);
+  expect(decryptAll(dump, await keysOf(file), places)).toEqual([]);
   expect([await shown(), await intake.count('act', file, 'sealed IS NOT NULL')]).toEqual([null, 0]);
 });
 
-test('what a paper is called lies sealed, of a record as of an order about no case, and is shown to whoever may read it', async () => {
+test('document references of records and suspension orders are stored encrypted, and shown only to authorised readers', async () => {
   const document = 'B 1234/26, Canary Voltolini';
   const [record] = baselineEvidence(dayFromNow(0));
   const registration = { persons: [{ ageBand: '21-29' }], evidence: [{ ...record, document }] };
@@ -282,7 +283,7 @@ test('what a paper is called lies sealed, of a record as of an order about no ca
   expect(items).toContainEqual(expect.objectContaining({ document, reasons: order.reasons, endReasons: null }));
 });
 
-test('a no on an erased file is taken, from her lawyer too, and brings back nothing that was erased', async () => {
+test('a refusal of consent on an erased case is accepted, also from the lawyer, and restores no erased data', async () => {
   const file = await registered();
   const access = { userId: `${intake.issuer.issuers[0]!.issuer}|rita.representative`, role: 'representative' };
   expect((await intake.act('olga.officer', file, 'access', access, {})).status).toBe(201);
@@ -307,7 +308,7 @@ test('a no on an erased file is taken, from her lawyer too, and brings back noth
   expect(await keysOf(file)).toEqual([]);
 });
 
-test('a case whose key was lost goes on with another one: what is written from then on can be read', async () => {
+test('a case whose key was lost continues with a new key, and later texts are readable', async () => {
   const file = await registered();
   const object = (grounds: string) => intake.act('mona.monitor', file, 'objections', { grounds });
   await object('Written before the key store was lost.');
@@ -318,7 +319,7 @@ test('a case whose key was lost goes on with another one: what is written from t
   expect(body.entries.flatMap(({ reasons }: { reasons: string | null }) => reasons ?? [])).toEqual([since]);
 });
 
-test('who somebody is whose key was lost is put on record anew, and the case goes on', async () => {
+test('an identity whose key was lost can be entered again, and the case continues', async () => {
   const file = await registered();
   const { rows } = await intake.outside.query<{ id: string }>('SELECT person_ref AS id FROM person WHERE return_id = $1', [file.returnId]);
   await intake.app.get(KeyStore).destroy(rows.map(({ id }) => id));
@@ -348,7 +349,7 @@ async function onOneJourney() {
   return { files, legs, journeyId: planned.body.journeyId as string };
 }
 
-test('her record has the journey that she left on, none that she was taken off, and says where the key of one is lost', async () => {
+test('the export includes the person’s journey, omits journeys they were removed from, and marks a lost key', async () => {
   const { files, legs, journeyId } = await onOneJourney();
   const [stays, other] = files;
   const journeysOf = async ({ caseRef }: CaseFile) =>
@@ -371,7 +372,7 @@ test('her record has the journey that she left on, none that she was taken off, 
   expect(await journeysOf(other)).toMatchObject([{ returns: [other.caseRef], legs }]);
 });
 
-test('who was taken off a journey is not on it again when the one who stayed on it is erased', async () => {
+test('a person removed from a journey does not reappear on it when the remaining traveller is erased', async () => {
   const erase = async (file: CaseFile): Promise<void> => {
     await closed(file);
     await intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS });
@@ -390,11 +391,11 @@ test('who was taken off a journey is not on it again when the one who stayed on 
   expect((await intake.outside.query('SELECT FROM journey WHERE journey_id = $1', [journeyId])).rowCount).toBe(0);
 });
 
-test('who waits on a journey is erased with the last person who travels on it', async () => {
+test("a journey's contact person is erased with its last traveller", async () => {
   const { files, legs, journeyId } = await onOneJourney();
   const dump = await dumpOf(intake.database.superUrl);
   expect(dump.includes('Voltolini')).toBe(false);
-  const keysFound = async () => opened(dump, await keysOf(...files), [`journey:${journeyId}:1`]).length;
+  const keysFound = async () => decryptAll(dump, await keysOf(...files), [`journey:${journeyId}:1`]).length;
   const found = [await keysFound()];
   for (const file of files) {
     expect((await intake.get('olga.officer', `/api/journeys/${journeyId}?purpose=support`)).body).toMatchObject({ legs });
@@ -407,7 +408,7 @@ test('who waits on a journey is erased with the last person who travels on it', 
   expect((await intake.get('olga.officer', `/api/journeys/${journeyId}?purpose=support`)).status).toBe(404);
 });
 
-test('the audit log says what a revision changed, and from where, by commitments that only the key of the case explains', async () => {
+test("the audit log records a revision's old and new values as commitments that only the case key can verify", async () => {
   const file = await registered({ yearsAway: 2 });
   const revise = { facts: { yearsAway: 3 } };
   expect((await intake.send('patch', 'olga.officer', `/api/returns/${file.caseRef}`, revise, { revision: 1 })).status).toBe(200);
@@ -420,7 +421,7 @@ test('the audit log says what a revision changed, and from where, by commitments
   expect(other.commitment('yearsAway', 2)).not.toBe(yearsAway[0]);
 });
 
-test('an open case is not erased, nor by anybody but the data protection officer of its authority', async () => {
+test("an open case cannot be erased, and only the authority's data protection officer can request an erasure", async () => {
   const file = await registered();
   const ask = (user: DemoUserName) => intake.post(user, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS });
   expect((await ask('sara.senior')).status).toBe(403);
@@ -436,7 +437,7 @@ test.each([
     '/problems/not-closed',
   ],
   ['the end of its time', 367, () => erasures.planRetention(), 0],
-])('a case that is opened again while %s is about to erase it keeps its people', async (_, days, erase, answer) => {
+])('a case that is reopened while %s is about to erase it keeps its persons', async (_, days, erase, answer) => {
   const file = await registered();
   const closing = { reason: 'duplicate', explanation: 'Thought to be registered twice by the other office.' };
   const { actId } = (await intake.act('sara.senior', file, 'closing', closing)).body;
@@ -458,7 +459,7 @@ test.each([
 test.each([
   ['asked for', 0, (file: CaseFile) => intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS })],
   ['due', 367, () => erasures.planRetention()],
-])('an erasure that is %s and has not begun lapses when the person is removed: she must be found and met', async (_, days, plan) => {
+])('an erasure that is %s but has not begun lapses when the person is deported, who must then be found and met', async (_, days, plan) => {
   const file = await closed(await registered());
   await eraseDue();
   await intake.clock.advance({ days });
@@ -471,17 +472,17 @@ test.each([
   const logged = `SELECT FROM audit_entry WHERE subject = $1 AND detail ->> 'act' = 'end-by-reopening'`;
   expect((await intake.outside.query(logged, [file.caseRef])).rowCount).toBe(1);
   if (days > 0) return;
-  const told = await until(() => intake.notification.neighbour.of(AttentionRaised, file.caseRef).find(({ code }) => code === 'AL-38'));
-  expect(told['audience']).toEqual([{ role: 'dpo', organisation: 'authority-north' }]);
+  const alert = await until(() => intake.notification.neighbour.of(AttentionRaised, file.caseRef).find(({ code }) => code === 'AL-38'));
+  expect(alert['audience']).toEqual([{ role: 'dpo', organisation: 'authority-north' }]);
 });
 
-test('a case that is opened and closed anew while the end of its time is planned has another year', async () => {
+test('a case that is reopened and closed again while retention is being planned is kept for another year', async () => {
   const file = await registered();
   const closing = { reason: 'duplicate', explanation: 'Thought to be registered twice by the other office.' };
   const { actId } = (await intake.act('sara.senior', file, 'closing', closing)).body;
   await eraseDue();
   await intake.clock.advance({ days: 367 });
-  // Holds the planning when it has begun to read and has locked nothing yet.
+  // Pauses the planning after it has begun to read, but before it has locked anything.
   await intake.outside.query(`
     CREATE FUNCTION pause() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_advisory_xact_lock(1); RETURN NULL; END';
     CREATE TRIGGER pause BEFORE INSERT ON erasure EXECUTE FUNCTION pause();
@@ -501,7 +502,7 @@ test('a case that is opened and closed anew while the end of its time is planned
   expect(await intake.count('person_identity', file)).toBe(1);
 });
 
-test('the rules run by themselves: disclosures go at closing, the file a year later, unless a claim runs', async () => {
+test('retention runs automatically: disclosures are erased at closing and the case a year later, unless a claim is pending', async () => {
   const [file, claimed] = [await closed(await registered()), await closed(await registered({ remedyStatus: 'claim-pending' }))];
   await eraseDue();
   expect([await intake.count('return_disclosure', file), await intake.count('person_identity', file)]).toEqual([0, 1]);
@@ -517,7 +518,7 @@ test('the rules run by themselves: disclosures go at closing, the file a year la
   expect((await intake.get(DPO, '/api/erasures')).body.held).toContainEqual({ caseRef: claimed.caseRef, hold: 'claim' });
 });
 
-test('after a start with a clock that is far ahead nothing is erased for its age, until that has lasted', async () => {
+test('after a start with the clock far ahead, no retention erasure runs until the new time has persisted', async () => {
   const [old, asked] = [await closed(await registered()), await closed(await registered())];
   await intake.clock.advance({ days: 367 });
   await intake.outside.query(`UPDATE retention_clock SET reached = now() - interval '11 days'`);
@@ -525,30 +526,30 @@ test('after a start with a clock that is far ahead nothing is erased for its age
   await nextHour();
   await nextHour();
   expect([await intake.count('person_identity', old), await intake.count('person_identity', asked)]).toEqual([1, 0]);
-  await expect(erasures.endRecords()).rejects.toThrow('days ahead');
+  await expect(erasures.deleteExpiredRecords()).rejects.toThrow('days ahead');
   await expect(intake.app.get(DueService).eraseDrafts()).rejects.toThrow('days ahead');
   await nextHour();
   expect(await intake.count('person_identity', old)).toBe(0);
 });
 
-test('danger that is reported after the closing keeps the file for a year, also where its erasure waits already; silence does not', async () => {
+test('a danger reported after closing delays even a pending erasure by a year, but loss of contact does not', async () => {
   const files = [await closed(await registered()), await closed(await registered()), await closed(await registered())] as const;
   const [harmed, waiting, silent] = files;
   const about = ({ caseRef }: CaseFile) => ({ caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() });
   const visit = { followUpId: randomUUID(), month: 12, adverse: true, last: true, stopped: false };
-  const heard = (file: CaseFile) => until(async () => (await intake.count('arrival_event', file)) === 1);
+  const waitForArrival = (file: CaseFile) => until(async () => (await intake.count('arrival_event', file)) === 1);
   const left = async () => {
     await eraseDue();
     return Promise.all(files.map((file) => intake.count('person_identity', file)));
   };
   await intake.clock.advance({ days: 360 });
-  await intake.partner.say(messageOf(FollowUpRecorded, { ...about(harmed), ...visit }));
-  await intake.partner.say(messageOf(FollowUpRecorded, { ...about(silent), ...visit, notReached: true }));
-  await Promise.all([heard(harmed), heard(silent)]);
+  await intake.partner.publish(messageOf(FollowUpRecorded, { ...about(harmed), ...visit }));
+  await intake.partner.publish(messageOf(FollowUpRecorded, { ...about(silent), ...visit, notReached: true }));
+  await Promise.all([waitForArrival(harmed), waitForArrival(silent)]);
   await intake.clock.advance({ days: 7 });
   await erasures.planRetention();
-  await intake.partner.say(messageOf(ConcernRaised, { ...about(waiting), organisation: 'ngo-harbour', safety: 'harmed' }));
-  await heard(waiting);
+  await intake.partner.publish(messageOf(ConcernRaised, { ...about(waiting), organisation: 'ngo-harbour', safety: 'harmed' }));
+  await waitForArrival(waiting);
   expect(await left()).toEqual([1, 1, 0]);
   expect((await intake.get(DPO, '/api/erasures')).body.held).toContainEqual({ caseRef: waiting.caseRef, hold: 'danger' });
   await intake.clock.advance({ days: 361 });
@@ -566,11 +567,11 @@ async function withdrawn(file: CaseFile): Promise<CaseFile> {
   return file;
 }
 
-test('danger keeps the health reports when the case is opened again to help her, also where their erasure waits already', async () => {
+test('danger keeps the health reports when the case is reopened to help the person, even if their erasure is pending', async () => {
   const file = await registered();
   const { actId } = (await intake.act('sara.senior', file, 'closing', { reason: 'duplicate', explanation: REASONS })).body;
   const about = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
-  await intake.partner.say(messageOf(ConcernRaised, { ...about, organisation: 'ngo-harbour', safety: 'harmed' }));
+  await intake.partner.publish(messageOf(ConcernRaised, { ...about, organisation: 'ngo-harbour', safety: 'harmed' }));
   await until(async () => (await intake.count('arrival_event', file)) === 1);
   expect((await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS }, {})).status).toBe(200);
   await intake.outside.query(
@@ -585,7 +586,7 @@ test('danger keeps the health reports when the case is opened again to help her,
   expect(await holdsOn(await closed(file))).toEqual(['danger']);
 });
 
-test('the file of somebody who is missing is closed by a senior officer, and kept until that stop is ended', async () => {
+test("a missing person's case is closed by a senior officer, and kept until that stop is lifted", async () => {
   const file = await registered();
   await intake.act('olga.officer', file, 'stop', { cause: 'person-missing', reasons: 'Not at the shelter.' }, {});
   await withdrawn(file);
@@ -602,7 +603,7 @@ test('the file of somebody who is missing is closed by a senior officer, and kep
   expect([halts, ended.body.state, await isKept(file)]).toEqual([['person-missing'], 'closed', false]);
 });
 
-test('a file is kept while another of hers is open, but not for a namesake, nor to tell what became of another authority’s', async () => {
+test("a case is kept while a linked case is open, but not for a mere possible match or another authority's case", async () => {
   const file = await closed(await registered());
   born -= 1;
   const later = await registered({}, 'again');
@@ -621,7 +622,7 @@ test('a file is kept while another of hers is open, but not for a namesake, nor 
   expect(await isKept(file)).toBe(false);
 });
 
-test('so is the file of somebody abroad who is to be returned again', async () => {
+test('the case of a person abroad is kept while another return is planned', async () => {
   const file = await registered();
   born -= 1;
   const later = await registered({}, 'again');
@@ -634,7 +635,7 @@ test('so is the file of somebody abroad who is to be returned again', async () =
   expect(await holdsOnceArrived(later)).toEqual([[], []]);
 });
 
-test('a legal hold keeps the rest of a file while one person is erased, and is not shown of one that was erased despite it', async () => {
+test('a legal hold keeps the rest of a case when one person is erased, and is not shown after an overriding erasure', async () => {
   const [file, family] = [await closed(await registered()), await closed(await registered())];
   const path = ({ caseRef }: CaseFile) => `/api/returns/${caseRef}/legal-hold`;
   await intake.post(DPO, path(file), { isHeld: true, reasons: REASONS });
@@ -649,7 +650,7 @@ test('a legal hold keeps the rest of a file while one person is erased, and is n
   await eraseDue();
 });
 
-test('a legal hold keeps a closed file until it is taken off, and is not promised where it comes too late', async () => {
+test('a legal hold keeps a closed case until it is released, and is rejected if it comes too late', async () => {
   const [file, asked] = [await closed(await registered()), await closed(await registered())];
   const path = ({ caseRef }: CaseFile) => `/api/returns/${caseRef}/legal-hold`;
   const hold = (of: CaseFile, isHeld: boolean) => intake.post(DPO, path(of), { isHeld, reasons: 'The prosecutor wrote about the trial.' });
@@ -664,16 +665,21 @@ test('a legal hold keeps a closed file until it is taken off, and is not promise
   expect([await isKept(file), (await hold(file, true)).body.type]).toEqual([false, '/problems/already-erased']);
 });
 
-test('the grounds of a legal hold are read by the data protection officer alone, while they stand', async () => {
+test("only the data protection officer can read a legal hold's grounds, and only while they are active", async () => {
   const path = `/api/returns/${(await closed(await registered())).caseRef}`;
-  const said = [true, false, true, true].map((isHeld, nth) => ({ isHeld, reasons: `Letter ${String(nth)} on the trial of the officer.` }));
-  for (const each of said) await intake.post(DPO, `${path}/legal-hold`, each);
+  const holdChanges = [true, false, true, true].map((isHeld, nth) => ({
+    isHeld,
+    reasons: `Letter ${String(nth)} on the trial of the officer.`,
+  }));
+  for (const each of holdChanges) await intake.post(DPO, `${path}/legal-hold`, each);
   const history = JSON.stringify((await intake.get('olga.officer', `${path}/timeline`)).body);
   expect([history.includes('hold-file'), history.includes('the trial')]).toEqual([true, false]);
-  expect((await intake.get(DPO, `${path}/legal-hold`)).body.grounds).toMatchObject(said.slice(2).map(({ reasons }) => ({ reasons })));
+  expect((await intake.get(DPO, `${path}/legal-hold`)).body.grounds).toMatchObject(
+    holdChanges.slice(2).map(({ reasons }) => ({ reasons })),
+  );
 });
 
-test('a legal hold is not taken off by somebody who has not read its newest ground', async () => {
+test('a legal hold cannot be released by a user who has not read its newest ground', async () => {
   const path = `/api/returns/${(await closed(await registered())).caseRef}/legal-hold`;
   const held = async (): Promise<string> => {
     await intake.post(DPO, path, { isHeld: true, reasons: REASONS });
@@ -681,10 +687,12 @@ test('a legal hold is not taken off by somebody who has not read its newest grou
   };
   const release = async (groundSeen: string) => (await intake.post(DPO, path, { isHeld: false, reasons: REASONS, groundSeen })).status;
   const [first, second] = [await held(), await held()];
+  const colleague = { sub: 'dora.dpo', organisation: DEMO_USERS[DPO].organisation, roles: DEMO_USERS[DPO].roles };
+  expect((await intake.post(colleague, path, { isHeld: false, reasons: REASONS })).status).toBe(428);
   expect([await release(first), await release(second)]).toEqual([412, 200]);
 });
 
-test('all that is kept beyond its time is listed page by page, with the cases that ended and were never closed', async () => {
+test('lists overdue cases page by page, including those that ended but were never closed', async () => {
   const [claimed, idle] = [await closed(await registered({ remedyStatus: 'claim-pending' })), await withdrawn(await registered())];
   const refused = await registered();
   await intake.act('olga.officer', refused, 'decision', { outcome: 'refuse', reasons: REASONS });
@@ -702,12 +710,12 @@ test('all that is kept beyond its time is listed page by page, with the cases th
   ]);
 });
 
-test('a held file is erased only by who names all that holds it, and that is on record', async () => {
+test('a held case is erased only if the request names every hold, which is logged', async () => {
   const file = await closed(await registered({ remedyStatus: 'claim-pending', interimMeasure: 'yes' }));
   const ask = (despite?: string[]) => intake.post(DPO, `/api/returns/${file.caseRef}/erasure`, { reasons: REASONS, despite });
   expect((await ask()).body).toMatchObject({ status: 409, type: '/problems/file-held', holds: ['claim', 'proceeding'] });
   const about = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
-  await intake.partner.say(messageOf(ConcernRaised, { ...about, organisation: 'ngo-harbour', safety: 'harmed' }));
+  await intake.partner.publish(messageOf(ConcernRaised, { ...about, organisation: 'ngo-harbour', safety: 'harmed' }));
   await until(async () => (await intake.count('arrival_event', file)) === 1);
   const holds = ['danger', 'claim', 'proceeding'];
   expect((await ask(['claim', 'proceeding'])).body.holds).toEqual(holds);
@@ -734,14 +742,14 @@ test('erasures are listed newest first, whatever their ids', async () => {
 });
 
 test.each([{ interimMeasure: 'yes' }, { asylumStatus: 'appeal-pending' }, { identificationChallenge: 'court-pending' }])(
-  '%j is a proceeding that keeps a closed file',
+  '%j counts as a proceeding that keeps a closed case',
   async (facts) => {
     const { returnId } = await closed(await registered(facts));
     expect((await intake.outside.query('SELECT retention_hold($1) AS hold', [returnId])).rows).toEqual([{ hold: 'proceeding' }]);
   },
 );
 
-test('a closing that is taken back does not take back what the person disclosed, though nobody can read it any more', async () => {
+test("after a closing is retracted, the person's erased disclosures still count", async () => {
   const file = await registered();
   const closing = { reason: 'duplicate', explanation: 'Thought to be registered twice by the other office.' };
   const { actId } = (await intake.act('sara.senior', file, 'closing', closing)).body;
@@ -756,16 +764,16 @@ test('a closing that is taken back does not take back what the person disclosed,
   expect(await exposed({ yearsAway: 3 }, 1)).toBe('yes');
   await expect(revise(intake.acts, file.returnId, 3)).rejects.toThrow('What the person disclosed was erased, not taken back');
   expect(await exposed({ lgbti: 'not-disclosed', minorityAtRisk: 'not-disclosed' }, 2)).toBe('not-disclosed');
-  // What she discloses anew goes with the next closing.
+  // A new disclosure is erased at the next closing.
   expect(await exposed({ lgbti: 'yes' }, 3)).toBe('yes');
   const [dump, places] = [await dumpOf(intake.database.superUrl), [`disclosure:${file.returnId}:4`]];
-  expect(opened(dump, await keysOf(file), places)).toHaveLength(1);
+  expect(decryptAll(dump, await keysOf(file), places)).toHaveLength(1);
   expect((await intake.act('sara.senior', file, 'closing', closing, { revision: 4 })).status).toBe(200);
   await eraseDue();
-  expect([await intake.count('return_disclosure', file), opened(dump, await keysOf(file), places)]).toEqual([0, []]);
+  expect([await intake.count('return_disclosure', file), decryptAll(dump, await keysOf(file), places)]).toEqual([0, []]);
 });
 
-test('who was taken off a return is erased by the same rules, or at once when asked, while the return goes on', async () => {
+test('a person removed from a return is erased by the same rules, or at once on request, while the return continues', async () => {
   const files = [await family(), await family()];
   for (const file of files) {
     const persons = [{ role: 'principal' }];
@@ -777,7 +785,7 @@ test('who was taken off a return is erased by the same rules, or at once when as
   expect(erasure.status).toBe(202);
   await eraseDue();
   expect(await left()).toEqual([1, 2]);
-  // Nobody asks for the name of somebody who does not travel: it would hold up the others for good.
+  // A person who does not travel need not be identified, or the others would be blocked permanently.
   expect((await intake.outside.query('SELECT are_all_identified($1) AS named', [asked.returnId])).rows).toEqual([{ named: true }]);
   await intake.clock.advance({ days: 364 });
   await eraseDue();
@@ -788,13 +796,13 @@ test('who was taken off a return is erased by the same rules, or at once when as
   expect([...(await intake.app.get(KeyStore).open([waiting.child, waiting.mother])).keys()]).toEqual([waiting.mother]);
 });
 
-test('a closing that is dated back erases nothing before its time', async () => {
+test('a backdated closing does not bring the erasure forward', async () => {
   const file = await closed(await registered(), { happenedAt: '2020-01-01T00:00:00Z', document: 'note 17' });
   await eraseDue();
   expect(await intake.count('person_identity', file)).toBe(1);
 });
 
-test('an erasure that cannot be finished holds up nobody else’s', async () => {
+test('an erasure that cannot be finished does not delay the others', async () => {
   const [broken, other] = [await closed(await registered()), await closed(await registered())];
   await intake.outside.query(`
     CREATE FUNCTION broken() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN RAISE 'broken'; END $$;
@@ -805,7 +813,7 @@ test('an erasure that cannot be finished holds up nobody else’s', async () => 
   expect(await intake.count('erasure', other, `part = 'file' AND key_destroyed_at IS NOT NULL`)).toBe(1);
 });
 
-/** Damages the key of a case, or mends it again. */
+/** Damages a case's key. Calling it again repairs the key. */
 async function flipKey({ returnId }: CaseFile): Promise<void> {
   const store = new pg.Client({ connectionString: intake.keys.superUrl });
   await store.connect();
@@ -813,7 +821,7 @@ async function flipKey({ returnId }: CaseFile): Promise<void> {
   await store.end();
 }
 
-test('with a damaged key what she disclosed is deleted, and nothing is said to be destroyed before the key is restored', async () => {
+test('with a damaged key, disclosures are deleted, but no destruction is reported until the key is restored', async () => {
   const file = await registered();
   await closed(file);
   await flipKey(file);
@@ -825,7 +833,7 @@ test('with a damaged key what she disclosed is deleted, and nothing is said to b
   expect(await entry(file)).toMatchObject([{ detail: { part: 'disclosures', commitment: expect.any(String) } }]);
 });
 
-test('a key that a backup brings back is destroyed again, but not while something newer is sealed with it', async () => {
+test('a key restored from a backup is destroyed again, but not while newer data is encrypted with it', async () => {
   const [file, reopened, damaged] = [await registered(), await registered(), await registered()];
   const [keys, restored] = [intake.app.get(KeyStore), intake.app.get(RestoredKeys)];
   const backup = await keys.open([file.returnId, reopened.returnId]);
@@ -859,10 +867,10 @@ test('a key that a backup brings back is destroyed again, but not while somethin
   expect([await restored.destroyAgain(), await listed(reopened)]).toMatchObject([1, done]);
 });
 
-test('a service that died half way goes on where it stopped, and says what it destroyed', async () => {
+test('an interrupted erasure resumes where it stopped, and logs the key that it destroyed', async () => {
   const file = await closed(await registered());
   const [key, , , person] = await keysOf(file);
-  await becomes(intake.acts, SARA);
+  await actAs(intake.acts, SARA);
   await act(intake.acts, file.returnId, 'add-evidence');
   await intake.outside.query(
     `INSERT INTO erasure (erasure_id, return_id, part, cause, asked_by, asked_at) VALUES ('00000000-0000-7000-8000-00000000000e', $1, 'file', 'request', 'x', guard_now())`,
@@ -871,14 +879,14 @@ test('a service that died half way goes on where it stopped, and says what it de
   await intake.outside.query(`SELECT erase_contents('00000000-0000-7000-8000-00000000000e', $1, guard_now())`, [
     keyCommitment(file.returnId, key!, person!),
   ]);
-  await intake.app.get(KeyStore).destroy([file.returnId]); // and here it died
+  await intake.app.get(KeyStore).destroy([file.returnId]); // The service crashes here.
   await eraseDue();
   expect(await entry(file)).toContainEqual({
     detail: expect.objectContaining({ part: 'file', commitment: keyCommitment(file.returnId, key!, person!) }),
   });
 });
 
-test('while the key store is away nothing sealed is read or written, and the rest goes on', async () => {
+test('while the key store is down, no encrypted data is read or written, and everything else works', async () => {
   const file = await registered();
   const sealed = { persons: [{ identity: { names: [{ full: 'Canary Voltolini' }] } }] };
   const health = async (): Promise<unknown[]> => {
@@ -886,26 +894,26 @@ test('while the key store is away nothing sealed is read or written, and the res
     return [status, body.checks];
   };
   const identity = () => intake.get('olga.officer', `/api/returns/${file.caseRef}/identity?purpose=support`);
-  expect(await health()).toEqual([200, { database: 'up', keys: 'up', messaging: 'up' }]);
-  await intake.keys.whileAway(async () => {
-    expect(await health()).toEqual([200, { database: 'up', keys: 'down', messaging: 'up' }]);
+  expect(await health()).toEqual([200, { database: 'up', keys: 'up', messaging: 'up', publishing: 'up' }]);
+  await intake.keys.whileUnavailable(async () => {
+    expect(await health()).toEqual([200, { database: 'up', keys: 'down', messaging: 'up', publishing: 'up' }]);
     expect((await identity()).status).toBe(503);
     expect((await intake.post('olga.officer', '/api/returns', sealed)).status).toBe(503);
     expect((await intake.post('olga.officer', '/api/returns', { persons: [{ ageBand: '21-29' }] })).status).toBe(201);
     expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).status).toBe(200);
-    // Who stops a boarding has seconds: the halt counts more than its words. An objection is its grounds.
+    // Stopping a boarding is urgent, so a stop is accepted without its reasons. An objection needs its grounds.
     const reasons = 'Her uncle waits for her at the airport.';
     expect((await intake.act('mona.monitor', file, 'objections', { grounds: reasons })).status).toBe(503);
     expect((await intake.act('mona.monitor', file, 'stop', { reasons })).body.actId).toBeDefined();
   });
-  expect(await health()).toEqual([200, { database: 'up', keys: 'up', messaging: 'up' }]);
+  expect(await health()).toEqual([200, { database: 'up', keys: 'up', messaging: 'up', publishing: 'up' }]);
   expect((await intake.post('olga.officer', '/api/returns', sealed)).status).toBe(201);
   expect((await identity()).status).toBe(200);
   const { body } = await intake.get('mona.monitor', `/api/returns/${file.caseRef}/timeline`);
   expect(body.entries.find(({ kind }: { kind: string }) => kind === 'stop')).toMatchObject({ reasons: null });
 });
 
-test('while the key store hangs a stop gets through a crowd of readers, and says that its words are lost', async () => {
+test('while the key store hangs, a stop succeeds despite many waiting readers, and reports that its reasons were lost', async () => {
   const file = await registered();
   const identity = () => intake.get('olga.officer', `/api/returns/${file.caseRef}/identity?purpose=support`);
   const store = new pg.Client({ connectionString: intake.keys.superUrl });
@@ -925,7 +933,7 @@ test('while the key store hangs a stop gets through a crowd of readers, and says
   ]);
 });
 
-test('a document that a monitor called for is waited for no longer once the person is erased', async () => {
+test("a monitor's document request is no longer pending once the person is erased", async () => {
   const file = await intake.given();
   const { rows } = await intake.outside.query('SELECT evidence_id AS "evidenceId" FROM evidence WHERE return_id = $1 LIMIT 1', [
     file.returnId,
@@ -946,7 +954,7 @@ test('a document that a monitor called for is waited for no longer once the pers
   expect(await waiting()).not.toContain(file.caseRef);
 });
 
-test('no special fact is named among the logged changes, and after the closing no key confirms a guess at a disclosure', async () => {
+test('logged changes name no sensitive fact, and after closing no key can confirm a guessed disclosure', async () => {
   const file = await registered({ lgbti: 'not-disclosed' });
   const facts = { lgbti: 'yes' };
   expect((await intake.send('patch', 'olga.officer', `/api/returns/${file.caseRef}`, { facts }, { revision: 1 })).status).toBe(200);

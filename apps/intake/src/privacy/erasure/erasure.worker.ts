@@ -1,19 +1,25 @@
 import { Injectable } from '@nestjs/common';
-import { HOUR_MS } from '@safeguard/contracts';
-import { atMostEvery, DueTasks } from '@safeguard/platform';
+import { DueTasks } from '@safeguard/platform';
 import { ErasureService } from './erasure.service.js';
 import { RetentionClock } from '../../vault/key-store/retention-clock.service.js';
-
-const EVERY_MS = 15_000;
 
 @Injectable()
 export class ErasureWorker extends DueTasks {
   constructor(erasures: ErasureService, clock: RetentionClock) {
-    super(EVERY_MS, [
-      { name: 'retention clock', run: atMostEvery(HOUR_MS, () => clock.step()) },
-      { name: 'retention', run: atMostEvery(HOUR_MS, () => erasures.planRetention()) },
-      { name: 'erasures', run: (portions) => erasures.eraseDue(portions) },
-      { name: 'ends of records', run: () => erasures.endRecords() },
+    super('15s', [
+      { id: 'retention clock', every: '1h', description: 'Advances the date that retention trusts.', run: () => clock.step() },
+      {
+        id: 'retention',
+        every: '1h',
+        description: 'Plans the erasure of cases whose retention period has ended.',
+        run: () => erasures.planRetention(),
+      },
+      { id: 'erasures', description: 'Carries out erasures that are due.', run: (portions) => erasures.eraseDue(portions) },
+      {
+        id: 'ends of records',
+        description: 'Deletes decision records after their retention period.',
+        run: () => erasures.deleteExpiredRecords(),
+      },
     ]);
   }
 }

@@ -1,6 +1,9 @@
-import { ArrivalConfirmed, ArrivalMissed, ConcernRaised, FollowUpRecorded, PartnerBarred } from '@safeguard/contracts';
+import { ArrivalConfirmed, ArrivalMissed, ArrivalRetracted, ConcernRaised, FollowUpRecorded, PartnerBarred } from '@safeguard/contracts';
 
-const PROTECTING = [ArrivalConfirmed, ArrivalMissed, ConcernRaised, FollowUpRecorded, PartnerBarred];
+const PROTECTING = [ArrivalConfirmed, ArrivalMissed, ArrivalRetracted, ConcernRaised, FollowUpRecorded, PartnerBarred];
 
-/** What may halt her family or another file of hers, or keep a partner from them. Whether it does shows only when it is handled. */
+/**
+ * Whether a dead letter of this type is kept after an erasure. The message may put the person's family or linked case on hold, or bar a
+ * partner from those cases, which is known only once it is handled.
+ */
 export const outlastsErasure = (type: string): boolean => PROTECTING.some((message) => message.type === type);

@@ -1,17 +1,18 @@
 import { Controller, Get, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
 import { IdentityAccessPage, IdentityAccessQuery } from './identity-access.dto.js';
 import { IdentityAccessService } from './identity-access.service.js';
 
-@ApiTags('data protection')
 @Controller('api/identity-accesses')
 export class IdentityAccessController {
   constructor(private readonly accesses: IdentityAccessService) {}
 
-  /** Who read who a person is, or their papers, and for what purpose; emergencies and consents among them. Newest first. */
+  /**
+   * Lists who accessed a person's identity or documents, and for what purpose, newest first. Emergency accesses and consents are included.
+   */
   @Get()
   @Allows('identity-access.read')
   @ApiOkResponse({ type: IdentityAccessPage })

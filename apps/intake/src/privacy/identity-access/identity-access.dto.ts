@@ -5,11 +5,11 @@ import { PERSONAL_ACTS } from '@safeguard/contracts';
 import type { PersonalAct } from '@safeguard/contracts';
 
 export class IdentityAccessQuery extends PageQuery {
-  /** Only this act; left out, all of them. */
+  /** Filters the list to this action. If omitted, all actions are listed. */
   @ApiPropertyOptional({ enum: PERSONAL_ACTS }) @IsOptional() @IsIn(PERSONAL_ACTS) action?: PersonalAct;
 }
 class IdentityAccessView {
-  /** Number of the entry in the audit log, which proves it. */
+  /** The number of the audit log entry that proves the access. */
   @ApiProperty() entry!: string;
   @ApiProperty({ type: Date }) at!: Date;
   @ApiProperty({ enum: PERSONAL_ACTS }) action!: string;

@@ -12,7 +12,7 @@ export interface IdentityAccess {
   readonly purpose: string | null;
 }
 
-/** Those on cases the caller's organisation answers for, newest first, whoever they were by. */
+/** Returns all users' accesses to the cases of the caller's organisation, newest first. */
 export function accessesOf(tx: Tx, acts: readonly PersonalAct[], before: string | null, limit: number): Promise<IdentityAccess[]> {
   return tx.query<IdentityAccess[]>(
     'SELECT entry, at, action, actor, organisation, roles, case_ref AS "caseRef", purpose FROM accesses_to_cases($1, $2, $3)',

@@ -5,7 +5,7 @@ import type { IdentityAccessPage, IdentityAccessQuery } from './identity-access.
 import { accessesOf } from './identity-access.queries.js';
 import { PERSONAL_ACTS } from '@safeguard/contracts';
 
-/** Who opened whose identity, for what purpose: what a data protection officer looks through. */
+/** Lets a data protection officer review who accessed which identity, and for what purpose. */
 @Injectable()
 export class IdentityAccessService {
   constructor(private readonly transactions: Transactions) {}

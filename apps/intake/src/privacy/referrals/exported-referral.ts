@@ -1,14 +1,18 @@
 import { referralNumberOf } from '@safeguard/contracts';
 import type { ReferralFile } from '../../referral/file/referral-file.js';
-import type { Open } from '../../referral/file/sealed-records.js';
+import type { DecryptRecord } from '../../referral/file/encrypted-records.js';
 import { identificationOf } from '../../referral/identification/identification.js';
 
-/** They say how the service combines and stores records, and nothing about the person. */
+/** These facts describe how the service combines and stores records, and say nothing about the person. */
 const INTERNAL_FACTS = ['leads', 'outweighed', 'isJoined', 'parentId', 'mediaType', 'isScanned'];
 
-/** Every record of every kind, decrypted, with the retracted ones marked. */
-export function exportedReferral(file: ReferralFile, open: Open, now: Date): Record<string, unknown> {
+/** Exports every record of every kind, decrypted, with the retracted ones marked. */
+export function exportedReferral(file: ReferralFile, open: DecryptRecord, now: Date): Record<string, unknown> {
   const { steps, bodies } = file.mechanism.description;
+  const currencyOf = (claimId: unknown): { readonly currency?: string } => {
+    const { currency } = (file.history.find(({ recordId }) => recordId === claimId)?.facts ?? {}) as { readonly currency?: string };
+    return currency === undefined ? {} : { currency };
+  };
   return {
     number: referralNumberOf(file.referralId),
     mechanism: file.mechanism.title,
@@ -24,7 +28,7 @@ export function exportedReferral(file: ReferralFile, open: Open, now: Date): Rec
         ...(step !== undefined && { identificationStep: steps.find(({ id }) => id === step)?.title ?? step }),
         ...(body !== undefined && { decidingBody: bodies[body]?.title ?? body }),
         ...(kind !== 'retraction' && !file.records.includes(record) && { isRetracted: true }),
-        facts: { ...facts, ...open(record) },
+        facts: { ...facts, ...currencyOf(facts['claimId']), ...open(record) },
       };
     }),
   };

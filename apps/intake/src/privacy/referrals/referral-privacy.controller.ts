@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { Body, Controller, Get, Header, Query, StreamableFile } from '@nestjs/common';
-import { ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems, PageQuery } from '@safeguard/platform';
@@ -16,7 +16,6 @@ import { ReferralPrivacy } from './referral-privacy.service.js';
 const streamed = (content: AsyncIterable<string>, type: string): StreamableFile =>
   new StreamableFile(Readable.from(content, { objectMode: false }), { type: `${type}; charset=utf-8` });
 
-@ApiTags('data protection')
 @Controller('api/referrals/:referralId')
 export class ReferralPrivacyController {
   constructor(private readonly privacy: ReferralPrivacy) {}
@@ -30,7 +29,7 @@ export class ReferralPrivacyController {
     return this.privacy.accesses(caller, referralId, page);
   }
 
-  /** Everything on record in a referral, as JSON. */
+  /** Exports everything recorded in a referral, as JSON. */
   @Get('export')
   @Header('cache-control', 'no-store')
   @Allows('referral.export')
@@ -40,7 +39,7 @@ export class ReferralPrivacyController {
     return streamed(portableExport(await this.privacy.export(caller, referralId)), 'application/json');
   }
 
-  /** The same as a page to read and print. */
+  /** Exports the referral as a page to read and print. */
   @Get('export/page')
   @Header('cache-control', 'no-store')
   @Header('content-security-policy', "default-src 'none'; sandbox")
@@ -56,7 +55,7 @@ export class ReferralPrivacyController {
     return streamed(readableExport(await this.privacy.export(caller, referralId), query.language), 'text/html');
   }
 
-  /** Both forms and every uploaded file, in one archive. */
+  /** Exports the JSON, the page and every uploaded file in one archive. */
   @Get('export/archive')
   @Header('cache-control', 'no-store')
   @Allows('referral.export')

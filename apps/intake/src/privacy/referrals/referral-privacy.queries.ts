@@ -1,7 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import type { ReferralAccessEntryView } from './referral-privacy.dto.js';
 
-/** Newest first, by every organisation. Needs the system context. `limit` null: all of them. */
+/** Returns every organisation's accesses, newest first. It needs the system context. A null `limit` returns all of them. */
 export async function accessesTo(
   tx: Tx,
   referralIds: readonly string[],

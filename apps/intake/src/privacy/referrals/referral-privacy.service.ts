@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
-import type { Language } from '@safeguard/pages';
+import type { PersonLanguage } from '@safeguard/contracts';
 import { decodeSerial, encodeCursor } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
@@ -38,7 +38,7 @@ async function exportOf({ tx, file, open, now }: ReferralReading): Promise<Subje
   };
 }
 
-/** What the keeper's data protection officer does for a referred person. */
+/** Provides a referral's access logs, exports and erasure to the data protection officer of the organisation that owns the referral. */
 @Injectable()
 export class ReferralPrivacy {
   constructor(
@@ -59,17 +59,17 @@ export class ReferralPrivacy {
     return this.files.read(caller, referralId, 'referral.export', exportOf);
   }
 
-  /** The export together with every uploaded file. */
-  archive(caller: Caller, referralId: string, language: Language | undefined): Promise<AsyncIterable<ArchivedFile>> {
+  /** Returns the export together with every uploaded file. */
+  archive(caller: Caller, referralId: string, language: PersonLanguage | undefined): Promise<AsyncIterable<ArchivedFile>> {
     return this.files.read(caller, referralId, 'referral.export', async (reading) => {
       const documents = new Map(recordsOf(reading.file, 'document').map((each) => [each.facts.fileId, each]));
       const opened = (_: string, fileId: string): Promise<OpenedFile> =>
-        this.documents.opened(documents.get(fileId) as ReferralRecord<'document'>, reading.open);
+        this.documents.openDocument(documents.get(fileId) as ReferralRecord<'document'>, reading.open);
       return exportArchive(await exportOf(reading), opened, language);
     });
   }
 
-  /** An open file protects the person, so it must be closed first. */
+  /** An open referral protects the person, so it must be closed first. */
   requestErasure(caller: Caller, referralId: string, reasons: string): Promise<ReferralAnswer> {
     return this.files.act(caller, referralId, 'referral.erase', ({ file, add }) => {
       if (closingOf(file) === undefined)

@@ -1,9 +1,9 @@
 import { Readable } from 'node:stream';
 import { Logger } from '@nestjs/common';
-import type { Language } from '@safeguard/pages';
+import type { PersonLanguage } from '@safeguard/contracts';
 import { Problem } from '@safeguard/platform';
 import type { OpenedFile } from '../../documents/evidence-file/evidence-file.service.js';
-import { FileDamaged } from '../../documents/evidence-file/file-seal.js';
+import { FileDamaged } from '../../documents/evidence-file/file-encryption.js';
 import type { FileView } from '../../documents/evidence-file/filing.js';
 import type { Pages, SubjectExport } from './export-parts.js';
 import { portableExport } from './portable-export.js';
@@ -14,21 +14,22 @@ type OpenDocument = (caseRef: string, fileId: string) => Promise<OpenedFile>;
 
 const logger = new Logger('ExportArchive');
 
-/** From its beginning, or from a later part on. */
+/** Whether an error means a damaged file. The damage may be detected in the first chunk or in a later chunk. */
 const isDamaged = (error: unknown): boolean => error instanceof FileDamaged || (error instanceof Problem && error.slug === 'file-damaged');
 
-async function* saidDamaged(documents: Pages<FileView>, damaged: ReadonlySet<string>): AsyncGenerator<readonly object[]> {
+async function* markDamaged(documents: Pages<FileView>, damaged: ReadonlySet<string>): AsyncGenerator<readonly object[]> {
   for await (const page of documents) yield page.map((each) => (damaged.has(each.fileId) ? { ...each, state: 'damaged' } : each));
 }
 
 /**
- * Each document as it was filed, then the record as data and as a page. The record comes last, because only then is it known which
- * documents are damaged. Those are included as far as they can be read. One that was erased, or whose key is lost, is only named.
+ * Yields each document as it was filed, then the record as data and as a page. The record comes last, because only then is it known which
+ * documents are damaged. Damaged documents are included as far as they can be read. A document that was erased, or whose key is lost, is
+ * only listed.
  */
 export async function* exportArchive(
   all: SubjectExport<FileView>,
   open: OpenDocument,
-  language: Language | undefined,
+  language: PersonLanguage | undefined,
 ): AsyncGenerator<ArchivedFile> {
   const damaged = new Set<string>();
   async function* readable(caseRef: string, fileId: string): AsyncGenerator<Uint8Array> {
@@ -43,11 +44,11 @@ export async function* exportArchive(
   for (const { caseRef, lists } of all.files)
     for await (const page of lists.documents())
       for (const { fileId, name } of page.filter(({ state, unreadable }) => state !== 'erased' && unreadable !== true))
-        // By its id: two documents may have one name.
+        // The name includes the id, because two documents may have the same name.
         yield { name: `documents/${caseRef.slice(0, 8)}/${fileId} ${name ?? ''}`.trim(), content: () => readable(caseRef, fileId) };
   const files = all.files.map((file) => ({
     ...file,
-    lists: { ...file.lists, documents: () => saidDamaged(file.lists.documents(), damaged) },
+    lists: { ...file.lists, documents: () => markDamaged(file.lists.documents(), damaged) },
   }));
   yield { name: 'record.json', content: () => Readable.from(portableExport({ ...all, files }), { objectMode: false }) };
   yield { name: 'record.html', content: () => Readable.from(readableExport({ ...all, files }, language), { objectMode: false }) };

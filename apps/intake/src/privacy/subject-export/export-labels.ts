@@ -1,37 +1,53 @@
-import { readFileSync } from 'node:fs';
-import { languageNamesIn, wordsIn } from '@safeguard/contracts';
-import type { Language } from '@safeguard/pages';
+import { stringsBeside } from '@safeguard/pages';
+import { formatAmount, dateLocaleOf, languageNamesIn, vocabularyLabelsIn } from '@safeguard/contracts';
+import type { PersonLanguage } from '@safeguard/contracts';
+import { iso31662 } from 'iso-3166';
 
-const ROLES = /^(whose|roles?|issuerRole|lodgedBy|told|by|knownThrough)$/;
+const ROLES = /^(whose|roles?|issuerRole|lodgedBy|told|by|takenBy|knownThrough)$/;
 const COUNTRIES = /countr|nationalit/i;
 const LANGUAGES = /^languages?$/;
-/** What people wrote may read like a code. */
-const WRITTEN =
-  /^(name|given|family|full|birthPlace|address|safeWay|number|system|team|document|text|organisation|partner|member|signedBy|subject)$/;
-/** Regions have codes too, and some of them read like those of safeguards and services. */
+/** Free-text fields, whose values must not be mistaken for codes. */
+const FREE_TEXT_FIELDS =
+  /^(name|given|family|full|birthPlace|address|safeWay|number|system|team|document|text|organisation|partner|member|signedBy|subject|quotation|sourceSummary|publisher)$/;
+/** Matches region fields, because some region codes look like the codes of safeguards and services. */
 const REGIONS = /region|place/i;
-/** Where codes are looked for that stand under no name of their own. */
-const GROUPS = ['value', 'who', 'level', 'age', 'state', 'kind', 'progress', 'signs', 'safety', 'reason', 'condition', 'service'];
+const REGION_NAMES: ReadonlyMap<string, string> = new Map(iso31662.map(({ code, name }) => [code, name]));
+/** The label groups to search for a code that has no label under its own field. */
+const GROUPS = [
+  'value',
+  'who',
+  'level',
+  'age',
+  'state',
+  'kind',
+  'progress',
+  'signs',
+  'safety',
+  'reason',
+  'condition',
+  'service',
+  'protection',
+];
 
 const DAY = /^\d{4}-\d\d-\d\d$/;
 const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d/;
 const HAS_ZONE = /(Z|[+-]\d\d:\d\d)$/;
 
-/** How a record is told in one language. */
-export class RecordWords {
+/** Provides the labels and formats for an export in one language. */
+export class ExportLabels {
   private readonly own: Readonly<Record<string, string>>;
   private readonly shared: ReadonlyMap<string, string>;
   private readonly countries: Intl.DisplayNames;
   private readonly languageName: (code: string) => string;
 
-  constructor(private readonly language: Language) {
-    this.own = JSON.parse(readFileSync(new URL(`./strings/${language}.json`, import.meta.url), 'utf8')) as Record<string, string>;
-    this.shared = wordsIn(language);
+  constructor(private readonly language: PersonLanguage) {
+    this.own = stringsBeside(import.meta.url, language);
+    this.shared = vocabularyLabelsIn(language);
     this.countries = new Intl.DisplayNames(language, { type: 'region' });
     this.languageName = languageNamesIn(language);
   }
 
-  /** Of the page, of a field, or of a code; undefined where it has no words. */
+  /** Returns the label for the first key that has one, or undefined. A key names a page text, a field or a code. */
   get(...keys: readonly string[]): string | undefined {
     for (const key of keys) {
       const words = this.own[key] ?? this.shared.get(key);
@@ -40,21 +56,26 @@ export class RecordWords {
     return undefined;
   }
 
-  /** What a code stands for; undefined for all else. */
+  /** Returns a code's label, or undefined if the value is not a known code. */
   ofCode(code: string, field: string): string | undefined {
     if (COUNTRIES.test(field) && /^[A-Z]{2}$/.test(code)) return this.countries.of(code);
     if (LANGUAGES.test(field) && /^[a-z]{2,3}$/.test(code)) return this.languageName(code);
-    if (WRITTEN.test(field) || (REGIONS.test(field) && /^[A-Z]/.test(code))) return undefined;
+    if (REGIONS.test(field) && REGION_NAMES.has(code)) return REGION_NAMES.get(code);
+    if (FREE_TEXT_FIELDS.test(field) || (REGIONS.test(field) && /^[A-Z]/.test(code))) return undefined;
     const groups = ROLES.test(field) ? ['who', ...GROUPS] : GROUPS;
     return this.get(`${field}.${code}`, ...groups.map((group) => `${group}.${code}`), code);
   }
 
-  /** A day or a time as the language writes it; undefined for all else. Times of a place have no zone. */
+  ofAmount(minorUnits: number, currency: string): string {
+    return formatAmount(minorUnits, currency, this.language);
+  }
+
+  /** Formats a day or time for the language, and returns undefined for any other text. Local times have no zone. */
   ofTime(text: string): string | undefined {
     if (!DAY.test(text) && !TIME.test(text)) return undefined;
     const style = DAY.test(text) ? {} : ({ timeStyle: HAS_ZONE.test(text) ? 'long' : 'short' } as const);
     const at = new Date(DAY.test(text) || HAS_ZONE.test(text) ? text : `${text}Z`);
     if (Number.isNaN(at.getTime())) return undefined;
-    return new Intl.DateTimeFormat(this.language, { dateStyle: 'long', ...style, timeZone: 'UTC' }).format(at);
+    return new Intl.DateTimeFormat(dateLocaleOf(this.language), { dateStyle: 'long', ...style, timeZone: 'UTC' }).format(at);
   }
 }

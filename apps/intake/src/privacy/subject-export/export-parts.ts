@@ -1,18 +1,18 @@
-/** `next`: what the page after it begins behind; null where there is none. */
+/** `next` is the cursor for the following page, or null on the last one. */
 export interface Page<T> {
   readonly items: readonly T[];
   readonly next: string | null;
 }
 
-/** A list of which one page at a time is in memory. */
+/** A list that is loaded one page at a time. */
 export type Pages<T = object> = AsyncIterable<readonly T[]>;
 
 /** Everything on record about one return. */
 export interface ExportedFile<Document = object> {
   readonly caseRef: string;
-  /** What is in it speaks for itself. */
+  /** The case's data, in a self-describing form. */
   readonly record: Readonly<Record<string, unknown>>;
-  /** Of these there may be very many, and all of them are told. */
+  /** These lists can be very long, and are exported in full. */
   readonly lists: { readonly documents: () => Pages<Document>; readonly accesses: () => Pages };
 }
 
@@ -23,7 +23,7 @@ export interface SubjectExport<Document = object> {
   readonly files: readonly ExportedFile<Document>[];
 }
 
-/** Why something is not in an export, for whoever reads it as data; the page to read says it in its language. */
+/** The reasons why something is left out of an export, as the JSON gives them. The readable page translates them. */
 export const LEFT_OUT = {
   'left-out': 'documents from retracted records, which may concern another person; contact the authority’s data protection officer',
   'left-out-others': 'information about other people on this return; contact the authority’s data protection officer',

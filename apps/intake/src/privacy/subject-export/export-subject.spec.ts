@@ -25,7 +25,7 @@ const personOf = (name: string, born: string) => ({
   documents: [{ kind: 'passport', number: `${name}-passport` }],
   contact: { address: `${name} street`, safeWay: `ask ${name}’s sister` },
 });
-const paperOf = (name: string, more: object = {}) => ({
+const evidenceOf = (name: string, more: object = {}) => ({
   ...{ kind: 'EV-17', outcome: 'favourable', basis: 'shown', issuerRole: 'physician', validFrom: dayFromNow(0) },
   issuer: { name: `${name}’s physician`, organisation: 'A practice' },
   ...more,
@@ -51,13 +51,13 @@ const scan = async (caseRef: string, name: string, evidence: string | undefined)
     .expect(201);
 };
 
-test('whoever was on the file by mistake is nobody’s client there: the side of the next person reads and takes along nothing of hers', async () => {
+test("the next principal's representatives can neither read nor export the data of a person entered by mistake", async () => {
   const registration = await intake.post('olga.officer', '/api/returns', {
     facts: { destinationCountry: 'AL', lgbti: 'yes' },
     persons: [{ identity: personOf('Berta', '1971-02-03') }],
     placesOfRisk: [{ place: 'AL-11', reason: 'Berta’s uncle lives there' }],
     externalReferences: [{ system: 'asylum', number: 'Berta-1971' }],
-    evidence: [paperOf('Berta'), paperOf('Berta', { outcome: 'adverse' })],
+    evidence: [evidenceOf('Berta'), evidenceOf('Berta', { outcome: 'adverse' })],
   });
   expect([registration.status, registration.body.errors]).toEqual([201, undefined]);
   const { caseRef, persons } = registration.body as { caseRef: string; persons: { personRef: string }[] };
@@ -79,7 +79,7 @@ test('whoever was on the file by mistake is nobody’s client there: the side of
     const seen = await textAt(user, identity);
     expect({ user, seen: [seen.includes('Anna street'), /Berta|lgbti/.test(seen)] }).toEqual({ user, seen: [true, false] });
   }
-  // The authority answers for the mistake.
+  // The authority is responsible for entering the wrong person, so it still sees that person's data.
   expect(await textAt('olga.officer', identity)).toMatch(/Berta street/);
   for (const user of ['rita.representative', 'dina.dpo'] as const) {
     const taken = await textAt(user, `${caseRef}/subject-export`);
@@ -96,7 +96,7 @@ test('whoever was on the file by mistake is nobody’s client there: the side of
   const former = `/api/returns/${caseRef}/subject-export?persons=${persons[0]?.personRef ?? ''}`;
   expect((await intake.get('rita.representative', former)).status).toBe(404);
 
-  // Whatever statement asks.
+  // The database enforces this for any query.
   const client = await intake.connectionsOf('law-firm');
   const as = { 'app.user_id': `${intake.issuer.issuers[0]?.issuer ?? ''}|rita.representative`, 'app.roles': 'representative' };
   for (const [setting, value] of Object.entries(as)) await client.query('SELECT set_config($1, $2, false)', [setting, value]);
@@ -107,7 +107,7 @@ test('whoever was on the file by mistake is nobody’s client there: the side of
   expect(rows).toEqual([{ person_ref: replaced.body.persons[0].personRef }]);
 });
 
-test('of a family each is given what is about nobody else, and nobody anything before it is said whose record it is', async () => {
+test('each family member gets only their own data, and no export is made until its subject is named', async () => {
   const registration = await intake.post('olga.officer', '/api/returns', {
     facts: { destinationCountry: 'AL', debtOutstanding: 'yes' },
     persons: [
@@ -115,21 +115,21 @@ test('of a family each is given what is about nobody else, and nobody anything b
       { key: 'he', role: 'accompanying', relation: 'spouse', identity: personOf('Dario', '1979-02-03') },
     ],
     placesOfRisk: [{ place: 'AL-11', reason: 'Carla’s uncle lives there' }],
-    evidence: [paperOf('Carla', { persons: ['she'] }), paperOf('Dario', { persons: ['he'] })],
+    evidence: [evidenceOf('Carla', { persons: ['she'] }), evidenceOf('Dario', { persons: ['he'] })],
   });
   expect([registration.status, registration.body.errors]).toEqual([201, undefined]);
   const { caseRef, persons } = registration.body as { caseRef: string; persons: { personRef: string; key: string }[] };
-  const [she = '', he = ''] = ['she', 'he'].map((key) => persons.find((person) => person.key === key)?.personRef);
-  for (const personRef of [she, he]) {
+  const [she = '', companion = ''] = ['she', 'he'].map((key) => persons.find((person) => person.key === key)?.personRef);
+  for (const personRef of [she, companion]) {
     const consent = { personRef, code: 'CN-07', given: true, ...SIGNED };
     expect((await intake.post('olga.officer', `/api/returns/${caseRef}/consents`, consent)).status).toBe(201);
   }
   const acts = [
-    ['evidence', { evidence: [paperOf('Dario', { persons: [he] })], act: { reasons: 'Dario has hepatitis' } }, 1],
-    ['rechecks', { kind: 'fitness', outcome: 'fails', personRef: he, document: 'Dario’s hospital letter' }, 2],
-    ['evidence', { evidence: [paperOf('Carla', { persons: [she] })], act: { reasons: 'Carla has recovered' } }, 2],
+    ['evidence', { evidence: [evidenceOf('Dario', { persons: [companion] })], act: { reasons: 'Dario has hepatitis' } }, 1],
+    ['rechecks', { kind: 'fitness', outcome: 'fails', personRef: companion, document: 'Dario’s hospital letter' }, 2],
+    ['evidence', { evidence: [evidenceOf('Carla', { persons: [she] })], act: { reasons: 'Carla has recovered' } }, 2],
     ['rechecks', { kind: 'fitness', outcome: 'fails', personRef: she, document: 'Carla’s hospital letter' }, 3],
-    ['consents', { personRef: he, code: 'CN-07', given: false, ...SIGNED }, 3],
+    ['consents', { personRef: companion, code: 'CN-07', given: false, ...SIGNED }, 3],
   ] as const;
   for (const [act, body, revision] of acts) {
     const { status, body: answer } = await intake.act('olga.officer', { caseRef }, act, body, { revision });
@@ -137,70 +137,81 @@ test('of a family each is given what is about nobody else, and nobody anything b
   }
   const unnamed = await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export`);
   expect([unnamed.status, unnamed.body.errors]).toEqual([422, [expect.objectContaining({ pointer: '?persons', rule: 'one-of-several' })]]);
-  expect((await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export?persons=${she},${he}`)).status).toBe(422);
+  expect((await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export?persons=${she},${companion}`)).status).toBe(422);
   const compared = (await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export/others`)).body;
-  expect(compared).toMatchObject([{ caseRef, persons: [{ personRef: she }, { personRef: he }] }]);
+  expect(compared).toMatchObject([{ caseRef, persons: [{ personRef: she }, { personRef: companion }] }]);
 
-  const hers = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${she}`);
-  expect([/Carla street.*Carla’s uncle/.test(hers), hers.includes('Carla’s physician'), /Dario/.test(hers), hers.includes(he)]).toEqual([
-    ...[true, true, false, false],
-  ]);
-  expect(hers).toContain('Carla has recovered');
-  const ofBoth = { evidence: [paperOf('Both', { persons: [she, he] })], act: { reasons: 'Carla was there too' } };
+  const subjectExport = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${she}`);
+  expect([
+    /Carla street.*Carla’s uncle/.test(subjectExport),
+    subjectExport.includes('Carla’s physician'),
+    /Dario/.test(subjectExport),
+    subjectExport.includes(companion),
+  ]).toEqual([...[true, true, false, false]]);
+  expect(subjectExport).toContain('Carla has recovered');
+  const ofBoth = { evidence: [evidenceOf('Both', { persons: [she, companion] })], act: { reasons: 'Carla was there too' } };
   expect((await intake.act('olga.officer', { caseRef }, 'evidence', ofBoth, { revision: 3 })).status).toBe(201);
   const { evidence } = JSON.parse(await textAt('olga.officer', caseRef)) as { evidence: { evidenceId: string; persons: string[] }[] };
   for (const [name, whose] of [
-    ['passport.pdf', he],
-    ['Carla-and-him.pdf', he],
+    ['passport.pdf', companion],
+    ['Carla-and-him.pdf', companion],
     ['Carla-and-him.pdf', she],
   ] as const)
     await scan(caseRef, name, evidence.find((each) => each.persons.join() === whose)?.evidenceId);
-  const his = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${he}`);
+  const his = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${companion}`);
   expect(his).toContain('passport.pdf');
   expect([his.includes('Dario street'), /Carla|AL-11|debtOutstanding/.test(his), his.includes(she)]).toEqual([true, false, false]);
-  expect(JSON.parse(his).files[0].case).toMatchObject({ consents: [{ personRef: he }], evidence: [{ persons: [he] }, { persons: [he] }] });
-  expect(await textAt('dina.dpo', `${caseRef}/subject-export/page?persons=${he}&language=en`)).toContain('other people on this return');
+  expect(JSON.parse(his).files[0].case).toMatchObject({
+    consents: [{ personRef: companion }],
+    evidence: [{ persons: [companion] }, { persons: [companion] }],
+  });
+  expect(await textAt('dina.dpo', `${caseRef}/subject-export/page?persons=${companion}&language=en`)).toContain(
+    'other people on this return',
+  );
   const { consents, history } = JSON.parse(his).files[0];
   expect(consents).toHaveLength(2);
   expect(history).toHaveLength(4);
   for (const words of ['Dario has hepatitis', 'Dario’s hospital letter']) expect(his).toContain(words);
 
-  // What was taken back may have been hers; and his record does not begin anew when she gives way to another.
-  const papers = (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body.evidence as { evidenceId: string; revision: number }[];
-  const wrong = papers.find(({ revision }) => revision === 2)?.evidenceId ?? '';
+  // A retracted record may have been the principal's. The companion's record does not restart when the principal is replaced.
+  const records = (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body.evidence as { evidenceId: string; revision: number }[];
+  const wrong = records.find(({ revision }) => revision === 2)?.evidenceId ?? '';
   const why = { reasons: 'It is Carla who has it' };
   expect((await intake.act('sara.senior', { caseRef }, `evidence/${wrong}/retraction`, why, { revision: 4 })).status).toBe(201);
   expect(await textAt('dina.dpo', `${caseRef}/subject-export?persons=${she}`)).not.toContain(why.reasons);
   await intake.clock.advance({ minutes: 1 });
-  const others = [{ identity: personOf('Greta', '1990-05-06') }, { personRef: he, role: 'accompanying', relation: 'spouse' }];
+  const others = [{ identity: personOf('Greta', '1990-05-06') }, { personRef: companion, role: 'accompanying', relation: 'spouse' }];
   expect((await intake.send('patch', 'sara.senior', `/api/returns/${caseRef}`, { persons: others }, { revision: 5 })).status).toBe(200);
-  const later = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${he}`);
+  const later = await textAt('dina.dpo', `${caseRef}/subject-export?persons=${companion}`);
   expect([/Carla|Greta|hepatitis/.test(later), later.includes('Dario’s hospital letter')]).toEqual([false, true]);
-  expect(JSON.parse(later).files[0]).toMatchObject({ case: { evidence: [{ persons: [he] }] }, evidenceTakenBack: [{ evidenceId: wrong }] });
+  expect(JSON.parse(later).files[0]).toMatchObject({
+    case: { evidence: [{ persons: [companion] }] },
+    evidenceTakenBack: [{ evidenceId: wrong }],
+  });
 });
 
-test('a companion is given a scan whose record was taken back and made anew, unless that was about somebody else', async () => {
+test('a companion gets a scan whose record was retracted and recreated, unless that record was about somebody else', async () => {
   const both = [
     { role: 'principal', ageBand: '30-59' },
     { role: 'accompanying', relation: 'spouse', ageBand: '30-59' },
   ];
   const { caseRef, persons } = (await intake.post('olga.officer', '/api/returns', { persons: both })).body;
-  const [she = '', he = ''] = (persons as { personRef: string }[]).map(({ personRef }) => personRef);
+  const [she = '', companion = ''] = (persons as { personRef: string }[]).map(({ personRef }) => personRef);
   const record = async (name: string, whose: string) => {
-    const { body } = await intake.act('olga.officer', { caseRef }, 'evidence', { evidence: [paperOf('A', { persons: [whose] })] }, {});
+    const { body } = await intake.act('olga.officer', { caseRef }, 'evidence', { evidence: [evidenceOf('A', { persons: [whose] })] }, {});
     await scan(caseRef, name, body.evidenceIds[0]);
     return body;
   };
-  for (const [name, first] of Object.entries({ 'his.pdf': he, 'both.pdf': she })) {
+  for (const [name, first] of Object.entries({ 'his.pdf': companion, 'both.pdf': she })) {
     const { evidenceIds, revision } = await record(name, first);
     const why = { reasons: 'The date was mistyped.' };
     expect((await intake.act('sara.senior', { caseRef }, `evidence/${evidenceIds[0]}/retraction`, why, { revision })).status).toBe(201);
-    await record(name, he);
+    await record(name, companion);
   }
-  expect((await textAt('dina.dpo', `${caseRef}/subject-export?persons=${he}`)).match(/\w+\.pdf/g)).toEqual(['his.pdf']);
+  expect((await textAt('dina.dpo', `${caseRef}/subject-export?persons=${companion}`)).match(/\w+\.pdf/g)).toEqual(['his.pdf']);
 });
 
-test('her history does not say what was found of a companion', async () => {
+test("the principal's history omits findings about a companion", async () => {
   const child = { role: 'accompanying', relation: 'child', ageBand: '0-11', bestInterestsOutcome: 'against-return' };
   const { body } = await intake.post('olga.officer', '/api/returns', { persons: [{ role: 'principal', ageBand: '21-29' }, child] });
   expect(body.errors).toBeUndefined();
@@ -213,7 +224,7 @@ test('her history does not say what was found of a companion', async () => {
   );
 });
 
-test('nor is she told who else is of her party and how their returns stand', async () => {
+test("the export omits the other members of the person's group and the state of their returns", async () => {
   const register = async (party: object) => (await intake.post('olga.officer', '/api/returns', { party })).body.caseRef as string;
   const other = await register({ kind: 'companions' });
   const { partyId } = (await intake.get('olga.officer', `/api/returns/${other}`)).body.party;
@@ -223,20 +234,20 @@ test('nor is she told who else is of her party and how their returns stand', asy
   expect(JSON.parse(taken).files[0].case.party).toMatchObject({ kind: 'companions', members: [{ caseRef }] });
 });
 
-test('why a journey was changed or called off is for officers: it is written into the file of everybody on it', async () => {
+test("the export omits why a journey was changed or cancelled, because that is recorded on every traveller's case", async () => {
   const day = dayFromNow(21);
   const register = async () => {
     const planned = { facts: { destinationCountry: 'AL' }, travelWindow: { earliest: day, latest: day } };
     return (await intake.post('olga.officer', '/api/returns', planned)).body.caseRef as string;
   };
-  const [hers, his] = [await register(), await register()];
+  const [subjectExport, his] = [await register(), await register()];
   await invite(his, 'rita.representative');
   const leg = {
     ...{ from: 'VIE', fromCountry: 'AT', departsLocal: `${day}T08:00`, departsZone: 'Europe/Vienna', carrier: 'XX 1' },
     ...{ to: 'TIA', toCountry: 'AL', arrivesLocal: `${day}T10:00`, arrivesZone: 'Europe/Tirane' },
     contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
   };
-  const { body } = await intake.post('olga.officer', '/api/journeys', { legs: [leg], returns: [hers, his] });
+  const { body } = await intake.post('olga.officer', '/api/journeys', { legs: [leg], returns: [subjectExport, his] });
   expect(body).toMatchObject({ version: 1 });
   expect(JSON.parse(await textAt('dina.dpo', `${his}/subject-export`)).files[0].leftOut).toEqual([]);
   const path = `/api/journeys/${body.journeyId}`;
@@ -252,7 +263,7 @@ test('why a journey was changed or called off is for officers: it is written int
   expect(await textAt('dina.dpo', `${his}/subject-export/page?language=en`)).toContain('why a journey was changed');
 });
 
-test('she is given the name that she was first registered under, since it is kept', async () => {
+test('the export includes the name first registered, because it is still stored', async () => {
   const called = (full: string) => ({ persons: [{ role: 'principal', identity: { names: [{ full }], birthDate: '1999-01-01' } }] });
   const { caseRef } = (await intake.post('olga.officer', '/api/returns', called('Leena Invented'))).body;
   expect((await intake.send('patch', 'olga.officer', `/api/returns/${caseRef}`, called('Lina Invented'), { revision: 1 })).status).toBe(
@@ -262,7 +273,7 @@ test('she is given the name that she was first registered under, since it is kep
   expect(file.beforeCorrection).toMatchObject({ names: [{ full: 'Leena Invented' }] });
 });
 
-test('and the passport that a correction took off her file', async () => {
+test('the export includes a passport that a correction removed', async () => {
   const identity = { names: [{ full: 'Renewed Passport' }], birthDate: '1998-01-01' };
   const holding = (number: string) => ({
     persons: [{ role: 'principal', identity: { ...identity, documents: [{ kind: 'passport', number }] } }],
@@ -273,21 +284,56 @@ test('and the passport that a correction took off her file', async () => {
   expect(file.beforeCorrection).toEqual({ numbers: [{ kind: 'passport', number: 'OLD 1234' }] });
 });
 
-test('nor is she given the papers of a companion while her return is a draft', async () => {
+test("a draft's export omits a companion's evidence", async () => {
   const { body: draft } = await intake.post('olga.officer', '/api/returns', {
     draft: true,
     persons: [
       { key: 'she', identity: personOf('Elira', '1983-02-03') },
       { key: 'he', role: 'accompanying', identity: personOf('Fatos', '1977-02-03') },
     ],
-    evidence: [paperOf('Elira', { persons: ['she'] }), paperOf('Fatos', { persons: ['he'] }), paperOf('Everybody')],
+    evidence: [evidenceOf('Elira', { persons: ['she'] }), evidenceOf('Fatos', { persons: ['he'] }), evidenceOf('Everybody')],
   });
   const taken = await textAt('dina.dpo', `${draft.caseRef as string}/subject-export`);
   expect(taken).toMatch(/Elira’s physician.*Everybody’s physician/);
   expect(taken).not.toMatch(/Fatos/);
 });
 
-test('whoever is replaced while her export is put together gets nothing of the next person', async () => {
+test('the data protection officer exports a removed person, who learns nothing of the others or their travel', async () => {
+  const { body } = await intake.post('olga.officer', '/api/returns', {
+    facts: { destinationCountry: 'AL', debtOutstanding: 'yes' },
+    travelWindow: { earliest: dayFromNow(20), latest: dayFromNow(20) },
+    persons: [
+      { key: 'stays', identity: personOf('Hana', '1983-02-03') },
+      { key: 'leaves', role: 'accompanying', relation: 'spouse', identity: personOf('Ilir', '1977-02-03') },
+    ],
+    evidence: [evidenceOf('Hana', { persons: ['stays'] }), evidenceOf('Ilir', { persons: ['leaves'] })],
+  });
+  const { caseRef, persons } = body as { caseRef: string; persons: { personRef: string; key: string }[] };
+  const [stays = '', leaves = ''] = ['stays', 'leaves'].map((key) => persons.find((person) => person.key === key)?.personRef);
+  await intake.clock.advance({ minutes: 1 });
+  const alone = { persons: [{ personRef: stays, role: 'principal' }] };
+  expect((await intake.send('patch', 'sara.senior', `/api/returns/${caseRef}`, alone, { revision: 1 })).status).toBe(200);
+  await intake.clock.advance({ minutes: 1 });
+  await invite(caseRef, 'rita.representative');
+  await textAt('rita.representative', `${caseRef}/identity?purpose=support`);
+
+  const path = `${caseRef}/subject-export`;
+  expect(JSON.parse(await textAt('dina.dpo', `${path}/others`))[0].persons).toMatchObject([
+    { personRef: stays, isRemoved: false },
+    { personRef: leaves, isRemoved: true },
+  ]);
+  const exported = await textAt('dina.dpo', `${path}?persons=${leaves}`);
+  expect(exported).toMatch(/Ilir street/);
+  expect(JSON.parse(exported).files[0].case.evidence).toMatchObject([{ persons: [leaves] }]);
+  expect(exported).not.toMatch(/Hana|debtOutstanding|travelWindow|law-firm/);
+  expect(await textAt('dina.dpo', `${path}/page?persons=${leaves}&language=en`)).toContain('Ilir street');
+  expect(await textAt('dina.dpo', path)).not.toContain('Ilir');
+  expect((await intake.get('dina.dpo', `/api/returns/${path}?persons=${stays},${leaves}`)).status).toBe(422);
+  expect(await textAt('rita.representative', `${path}/others`)).toBe('[]');
+  expect((await intake.get('rita.representative', `/api/returns/${path}?persons=${leaves}`)).status).toBe(404);
+});
+
+test('a person who is replaced during the export gets no data of the next person', async () => {
   const { caseRef } = (await intake.post('olga.officer', '/api/returns', { persons: [{ identity: personOf('Dora', '1973-02-03') }] })).body;
   const views = intake.app.get(ReturnViewService);
   const get = views.get.bind(views);

@@ -1,22 +1,48 @@
 import type { TimelineEntry } from '../../casework/timeline/timeline-entry.js';
 
-export interface PersonOnFile {
+interface PersonOnFile {
   readonly personRef: string;
   readonly role: 'principal' | 'accompanying';
 }
 
-/** The one person whom an export tells of. What is on record of a return is about its principal; of whoever goes along there is less. */
-export interface Subject {
-  /** null: nobody was recorded yet. */
-  readonly personRef: string | null;
-  readonly isPrincipal: boolean;
-  readonly isAlone: boolean;
-  /** When the principal took the place of somebody else, whose record the one before is. Whoever goes along stays who he was. */
+/** A person who was removed from the return, or replaced, and whose data is not yet erased. */
+interface RemovedPerson {
+  readonly personRef: string;
+  readonly leftAt: string;
+}
+
+export interface PersonsOnFile {
+  readonly persons: readonly PersonOnFile[];
+  readonly removed: readonly RemovedPerson[];
+  /** Since when the current principal has been on the return, if they replaced another person. */
   readonly since: Date | null;
 }
 
-/** undefined: several are on the file, and nobody, or more than one of them, was named. */
-export function subjectAmong(persons: readonly PersonOnFile[], named: readonly string[], since: Date | null): Subject | undefined {
+/** The person whom an export is about. Most of a return's records concern its principal; fewer concern a companion. */
+export interface Subject {
+  /** Null if no person has been recorded yet. */
+  readonly personRef: string | null;
+  readonly isPrincipal: boolean;
+  readonly isAlone: boolean;
+  /**
+   * The time when this principal replaced another person; earlier records belong to that person. Null for a companion, whom a replacement
+   * does not affect.
+   */
+  readonly since: Date | null;
+  /** The time when the person was removed. They must learn nothing of what happened to the return afterwards. */
+  readonly until?: Date;
+}
+
+/**
+ * Returns undefined if the case has several persons and `named` does not select exactly one. A removed person must be named, and counts as
+ * a companion, because facts that were recorded under a mistaken name belong to the true principal.
+ */
+export function subjectAmong({ persons, removed, since }: PersonsOnFile, named: readonly string[]): Subject | undefined {
+  const former = removed.find(({ personRef }) => named.includes(personRef));
+  if (former !== undefined) {
+    if ([...persons, ...removed].filter(({ personRef }) => named.includes(personRef)).length > 1) return undefined;
+    return { personRef: former.personRef, isPrincipal: false, isAlone: false, since: null, until: new Date(former.leftAt) };
+  }
   const isAlone = persons.length <= 1;
   const [person, ...others] = persons.filter(({ personRef }) => isAlone || named.includes(personRef));
   if ((person === undefined && !isAlone) || others.length > 0) return undefined;
@@ -24,21 +50,28 @@ export function subjectAmong(persons: readonly PersonOnFile[], named: readonly s
   return { personRef: person?.personRef ?? null, isPrincipal, isAlone, since: isPrincipal ? since : null };
 }
 
-/** `at`: when it was recorded. */
-export const isSince = ({ since }: Pick<Subject, 'since'>, at: unknown): boolean =>
-  since === null || (typeof at === 'string' && new Date(at) >= since);
+/** Returns whether something recorded at `at` dates from the subject's time on the case. */
+export const isSince = ({ since, until }: Pick<Subject, 'since' | 'until'>, at: unknown): boolean =>
+  (since === null || (typeof at === 'string' && new Date(at) >= since)) &&
+  (until === undefined || (typeof at === 'string' && new Date(at) <= until));
 
-/** `persons`: who is named in it. What names nobody is about the return, and so about its principal. */
+/**
+ * Returns whether a record concerns the subject. `persons` lists the persons that the record names. A record that names nobody concerns the
+ * return, and therefore its principal.
+ */
 export function isAbout(
   { personRef, isPrincipal }: Pick<Subject, 'personRef' | 'isPrincipal'>,
   persons: readonly string[] | null,
 ): boolean {
   if (persons === null || persons.length === 0) return isPrincipal;
-  // A paper of several tells of the others too: its principal has it, and nobody else.
+  // A record about several persons reveals the others too, so only the principal gets it.
   return personRef !== null && persons.includes(personRef) && (isPrincipal || persons.length === 1);
 }
 
-/** The word on a consent names whose it is; of other acts only their records say that they are `aboutOthers`. */
+/**
+ * Whether a timeline entry belongs in the subject's history. A consent entry names its person. For other actions, only their evidence
+ * records show that they concern other persons (`aboutOthers`).
+ */
 export const isInHistoryOf = (
   subject: Subject,
   { id, retracts, recordedAt, changed }: TimelineEntry,

@@ -1,14 +1,15 @@
 import { decimalsOf, minorUnitsIn } from '@safeguard/contracts';
 import type { PlanView } from '../../casework/reintegration/plan-view.dto.js';
+import type { WholePlan } from '../../casework/reintegration/plan-view.js';
 import { fileName } from '../../documents/evidence-file/file-kind.js';
 import type { FileKind } from '../../documents/evidence-file/file-kind.js';
 import type { FileView } from '../../documents/evidence-file/filing.js';
 
-/** In whole units, as the person would write it. */
+/** Formats an amount in major units, as the person would write it. */
 const money = (amount: number, currency: string) => ({ amount: (amount / minorUnitsIn(currency)).toFixed(decimalsOf(currency)), currency });
 
-/** A reintegration plan as the person gets it. Donors' names are not about the person, and are left out. */
-export function exportedPlan({ organisation, goals, lines, payments, claims, surveys, report }: PlanView): object {
+/** Returns a reintegration plan for the person's export. Donors' names are not about the person, and are left out. */
+export function exportedPlan({ organisation, goals, lines, payments, claims, fundingRequests, surveys, report }: WholePlan): object {
   return {
     organisation,
     goals: goals.map(({ area, words, actor, agreedOn, dueOn, result }) => ({
@@ -32,6 +33,13 @@ export function exportedPlan({ organisation, goals, lines, payments, claims, sur
       ...{ on: submittedOn, ...money(amount, currency), state },
       reasons: items.flatMap(({ reasons }) => reasons ?? []),
     })),
+    ...(fundingRequests.length > 0 && {
+      fundingRequests: fundingRequests.map(({ requestedOn, ceiling, currency, reasons, declineReasons }) => ({
+        on: requestedOn,
+        ...money(ceiling, currency),
+        reasons: [reasons ?? [], declineReasons ?? []].flat(),
+      })),
+    }),
     surveys: surveys.map(({ surveyId: _id, surveyedOn, ...scores }) => ({ on: surveyedOn, ...scores })),
     finalReport: report && {
       on: report.recordedOn,

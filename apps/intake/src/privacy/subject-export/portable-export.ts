@@ -9,7 +9,7 @@ async function* entries(pages: Pages): AsyncGenerator<string> {
   }
 }
 
-/** The export to carry elsewhere, as JSON that comes into being while it is sent. */
+/** Streams the portable export as JSON, generating it while it is sent. */
 export async function* portableExport({ exportedAt, files }: SubjectExport): AsyncGenerator<string> {
   yield `{"exportedAt":${JSON.stringify(exportedAt)},"files":[`;
   for (const [index, { caseRef, record, lists }] of files.entries()) {

@@ -1,6 +1,5 @@
 import { Readable } from 'node:stream';
-import { wordsIn } from '@safeguard/contracts';
-import { LANGUAGES } from '@safeguard/pages';
+import { dateLocaleOf, PERSON_LANGUAGES, vocabularyLabelsIn } from '@safeguard/contracts';
 import type { Language } from '@safeguard/pages';
 import type { Pages } from './export-parts.js';
 import { readableExport } from './readable-export.js';
@@ -19,7 +18,7 @@ async function pageOf(record: Readonly<Record<string, unknown>>, { accesses = []
   return parts.join('').replace(/\s*\n\s*/g, '');
 }
 
-test('everything is there to read, and nothing of it is markup', async () => {
+test('shows all data and escapes any markup', async () => {
   const page = await pageOf({ identity: [{ names: ['<img src=x onerror=alert(1)>', `O'Neill & "Co"`] }], travelWindow: null, '<b>': 0 });
   expect(page).toContain('&#60;img src=x onerror=alert(1)&#62;');
   expect(page).toContain('O&#39;Neill &#38; &#34;Co&#34;');
@@ -28,13 +27,13 @@ test('everything is there to read, and nothing of it is markup', async () => {
   expect(page).not.toMatch(/<(img|script|link|style|b>)/);
 });
 
-// The look fails where the answer is yes. The history in the console and the report for a court have the same words.
-test('a court’s order that was found before departure is not told as a no', async () => {
+// The court order check fails if its question is answered with yes. The console's history uses the same wording.
+test('a court order found before departure is shown as a failed check, not as "no"', async () => {
   const page = await pageOf({ history: [{ kind: 'recheck', changed: { kind: 'litigation', outcome: 'fails' } }] });
   expect(page).toMatch(/Is there any new court order\?.*Check failed/);
 });
 
-/** A field without words says in English what it is. */
+/** Marks a field that has no label and is therefore shown in English. */
 const NOT_TRANSLATED = '<span lang="en">';
 const RECORD = {
   openSafeguards: ['SG-34'],
@@ -47,7 +46,7 @@ const RECORD = {
   journeys: [{ departsLocal: '2026-03-02T10:11', contact: { name: 'partner' } }],
 };
 
-test('codes are told in words, and those that people ask for by telephone stand behind', async () => {
+test('shows codes as labels, and adds the code itself if people quote it by telephone', async () => {
   const page = await pageOf(RECORD, { accesses: [[{ action: 'return.read-file' }], [{ action: 'person.export', roles: ['partner'] }]] });
   for (const words of [
     'Reintegration support (SG-34)',
@@ -61,18 +60,26 @@ test('codes are told in words, and those that people ask for by telephone stand 
     'All data exported',
     '<bdi>SV-02</bdi>',
     '<bdi>partner</bdi>',
-    '<time datetime="2026-03-02T10:11:12.000Z">March 2, 2026 at 10:11:12 AM UTC</time>',
-    '<time datetime="2026-03-02T10:11">March 2, 2026 at 10:11 AM</time>',
+    '<time datetime="2026-03-02T10:11:12.000Z">2 March 2026 at 10:11:12 UTC</time>',
+    '<time datetime="2026-03-02T10:11">2 March 2026 at 10:11</time>',
   ])
     expect(page).toContain(words);
   expect(page).not.toContain('In English');
 });
 
-test.each(LANGUAGES)('%s: whoever speaks it reads all of it in their language and direction', async (language) => {
+test('regions, organisations and amounts are written as people read them', async () => {
+  const claim = { amountClaimed: 900_000, currency: 'EUR' };
+  const page = await pageOf({ authority: 'authority-north', facts: { destinationRegion: 'GE-TB' }, claim }, { spoken: ['en'] });
+  for (const words of ['Authority north', 'Tbilisi', '€9,000.00']) expect(page).toContain(words);
+});
+
+test.each(PERSON_LANGUAGES)('%s: a speaker gets the whole page in that language and its direction', async (language) => {
   const page = await pageOf(RECORD, { spoken: ['xx', language, 'en'] });
   expect(page).toContain(`<html lang="${language}" dir="${language === 'ar' ? 'rtl' : 'ltr'}">`);
-  expect(page).toContain(new Intl.DateTimeFormat(language, { dateStyle: 'long', timeZone: 'UTC' }).format(new Date('2026-03-02')));
-  const words = wordsIn(language);
+  expect(page).toContain(
+    new Intl.DateTimeFormat(dateLocaleOf(language), { dateStyle: 'long', timeZone: 'UTC' }).format(new Date('2026-03-02')),
+  );
+  const words = vocabularyLabelsIn(language);
   for (const code of ['SG-34', 'EV-17', 'kind.second-approve', 'CN-05', 'value.hostile', 'SG-04.question', 'threatsReceived'])
     expect(page).toContain(words.get(code) ?? code);
   expect(page).not.toContain(NOT_TRANSLATED);

@@ -1,49 +1,52 @@
-import { framed, html, Html, isLanguage } from '@safeguard/pages';
-import type { Language } from '@safeguard/pages';
+import { isPersonLanguage, organisationLabel } from '@safeguard/contracts';
+import { renderPage, html, Html } from '@safeguard/pages';
+import type { PersonLanguage } from '@safeguard/contracts';
+import { unitsOf } from '../../referral/justice/amount-check.js';
 import { LEFT_OUT } from './export-parts.js';
 import type { SubjectExport } from './export-parts.js';
-import { RecordWords } from './export-labels.js';
+import { ExportLabels } from './export-labels.js';
 
-/** What only programs need, or what is known of rules and countries and not of the person: the part to carry elsewhere has it. */
-const NOT_TO_READ: ReadonlySet<string> = new Set([
+/** The fields that only programs need, or that describe rules and countries instead of the person. The portable export still has them. */
+const HIDDEN_FIELDS: ReadonlySet<string> = new Set([
   ...['act', 'additive', 'attempt', 'bytes', 'cause', 'channel', 'column', 'counts', 'crisisSince', 'dimensions', 'flags', 'identical'],
   ...['last', 'lift', 'named', 'nextStep', 'profileVersion', 'questions', 'residual', 'returns', 'serves', 'source', 'sources', 'step'],
   ...['stopped', 'stops', 'title', 'turn', 'version', 'weight', 'arrivesAt', 'arrivesZone', 'departsAt', 'departsZone'],
   ...['answeredByPaper', 'outcomeDigest', 'refusedRevision', 'repeated', 'revived', 'rulebookDigest', 'traceDigest', 'unsaid', 'wordsLost'],
-  ...['alerted', 'clears', 'invalidSheet', 'obstacles'],
+  ...['alerted', 'clears', 'dropped', 'invalidSheet', 'obstacles', 'replaced', 'decimals'],
 ]);
-/** `maybe(threatsReceived)`, `ev(EV-01)`: the fact or paper that a rule looked at. */
-const LOOKED_AT = /\((?:[a-z]\.)?([\w-]+)/;
+const ORGANISATION_FIELDS = ['organisation', 'authority'];
+/** Extracts the fact or evidence kind from a rule expression such as `maybe(threatsReceived)` or `ev(EV-01)`. */
+const EXPRESSION_ARGUMENT = /\((?:[a-z]\.)?([\w-]+)/;
 
-/** The page is sent in parts: here its frame is taken apart. */
-const SEAM = new Html('<!-- record -->');
+/** The page is streamed in parts, so its frame is split at this marker. */
+const RECORD_MARKER = new Html('<!-- record -->');
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** Writes records as tables, with their codes in words. */
-export class RecordPage {
-  private readonly words: RecordWords;
+/** Renders records as tables, with labels in place of codes. */
+class RecordPage {
+  private readonly words: ExportLabels;
 
-  constructor(private readonly language: Language) {
-    this.words = new RecordWords(language);
+  constructor(private readonly language: PersonLanguage) {
+    this.words = new ExportLabels(language);
   }
 
-  /** What stands before the record, and what behind it. */
+  /** Returns the HTML before and after the record. */
   around(exportedAt: string): readonly [string, string] {
-    const content = html`<p>${this.said(exportedAt, '')}</p>
+    const content = html`<p>${this.renderText(exportedAt, '')}</p>
       <p>${this.text('page.explained')}</p>
-      ${SEAM}`;
-    const [before = '', after = ''] = framed({ language: this.language, title: this.text('page.title'), head: html`` }, content).split(
-      SEAM.text,
+      ${RECORD_MARKER}`;
+    const [before = '', after = ''] = renderPage({ language: this.language, title: this.text('page.title'), head: html`` }, content).split(
+      RECORD_MARKER.text,
     );
     return [before, after];
   }
 
-  /** `within`: the field around it, where a name means something else there. */
+  /** Returns a field's label. `within` is the enclosing field, because some field names have a different meaning inside it. */
   label(name: string, within = ''): string | Html {
     const words =
       this.words.get(`${within}.${name}`, name, `flag.${name}`) ?? (/(Id|Ref)s?$|^id$/.test(name) ? this.text('number') : undefined);
-    // A part that is new says in English what it is rather than nothing.
+    // A new field without a label is named in English instead of being left blank.
     return words ?? html`<span lang="en">${name.replace(/([a-z])([A-Z])/g, '$1 $2').toLowerCase()}</span>`;
   }
 
@@ -56,7 +59,7 @@ export class RecordPage {
     return values.map((value) => html`<li>${this.value(value, field)}</li>`);
   }
 
-  /** `field`: the one that the value stands in. */
+  /** `field` is the name of the field that holds the value. */
   value(value: unknown, field: string): string | Html {
     if (value === null || value === undefined || value === '') return '–';
     if (Array.isArray(value))
@@ -67,33 +70,44 @@ export class RecordPage {
           </ol>`;
     if (typeof value === 'object') return this.table(value as Fields, field);
     if (typeof value === 'boolean') return this.text(value ? 'value.yes' : 'value.no');
-    return typeof value === 'string' ? this.said(value, field) : JSON.stringify(value);
+    return typeof value === 'string' ? this.renderText(value, field) : JSON.stringify(value);
   }
 
   private table(fields: Fields, within: string): Html {
-    const rows = Object.entries(fields).filter(([name]) => !NOT_TO_READ.has(name));
+    const rows = Object.entries(fields).filter(([name]) => !HIDDEN_FIELDS.has(name));
     return html`<table>
       ${rows.map(([name, value]) => {
-        // What a rule asks and advises is said in every language; the record has it in English.
+        // Uses the translation of a rule's question or advice, because the record has them only in English.
         const ofRule = this.words.get(`${String(fields['code'])}.${name}`);
         return html`<tr>
           <th scope="row">${this.label(name, within)}</th>
-          <td>${ofRule ?? this.value(value, name)}</td>
+          <td>${ofRule ?? this.amountIn(fields, name) ?? this.value(value, name)}</td>
         </tr>`;
       })}
     </table>`;
+  }
+
+  /** Formats a field that holds minor units. An amount whose unit is uncertain stays as it was stored. */
+  private amountIn({ currency, decimals, ...fields }: Fields, name: string): string | undefined {
+    const amount = fields[name];
+    if (!name.startsWith('amount') || typeof amount !== 'number' || typeof currency !== 'string') return undefined;
+    return unitsOf(currency).decimals === decimals ? this.words.ofAmount(amount, currency) : undefined;
   }
 
   private text(key: string): string {
     return this.words.get(key) ?? key;
   }
 
-  /** A code in words, with itself behind where people ask for it by telephone; all else as it was written, in its own direction. */
-  private said(text: string, field: string): string | Html {
+  /**
+   * Renders a code as its label, and adds the code itself if people quote it by telephone. Other text is shown as written, in its own
+   * writing direction.
+   */
+  private renderText(text: string, field: string): string | Html {
     const time = this.words.ofTime(text);
     if (time !== undefined) return html`<time datetime="${text}">${time}</time>`;
     if (field === 'leftOut') return this.text(`page.${Object.entries(LEFT_OUT).find(([, why]) => why === text)?.[0] ?? 'left-out-others'}`);
-    const code = field === 'expression' ? (LOOKED_AT.exec(text)?.[1] ?? text) : text;
+    const code = field === 'expression' ? (EXPRESSION_ARGUMENT.exec(text)?.[1] ?? text) : text;
+    if (ORGANISATION_FIELDS.includes(field) && /^[a-z\d]+(-[a-z\d]+)+$/.test(text)) return html`<bdi>${organisationLabel(text)}</bdi>`;
     const words = this.words.ofCode(code, field);
     if (words === undefined) return html`<bdi>${text}</bdi>`;
     return /^[A-Z]/.test(code) ? `${words} (${code})` : words;
@@ -101,11 +115,11 @@ export class RecordPage {
 }
 
 /**
- * The export as a page that needs nothing else: no script, no style from elsewhere, readable on paper. It is in the language that was
- * asked for, else in the first of the person's that there are words for, and comes into being while it is sent.
+ * Streams the export as a self-contained, printable page without scripts or external styles. It uses the requested language, or else the
+ * first supported language of the person.
  */
-export async function* readableExport({ exportedAt, spoken, files }: SubjectExport, asked?: Language): AsyncGenerator<string> {
-  const page = new RecordPage(asked ?? spoken.find(isLanguage) ?? 'en');
+export async function* readableExport({ exportedAt, spoken, files }: SubjectExport, asked?: PersonLanguage): AsyncGenerator<string> {
+  const page = new RecordPage(asked ?? spoken.find(isPersonLanguage) ?? 'en');
   const [before, after] = page.around(exportedAt);
   yield before;
   for (const { caseRef, record, lists } of files) {

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { Controller, Get, Header, Param, Query, StreamableFile } from '@nestjs/common';
-import { ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
@@ -13,23 +13,25 @@ import { zipArchive } from './zip-archive.js';
 const streamed = (content: AsyncIterable<string | Uint8Array>, type: string, disposition?: string): StreamableFile =>
   new StreamableFile(Readable.from(content, { objectMode: false }), { type, ...(disposition === undefined ? {} : { disposition }) });
 
-/** What the person may ask for (docs/concepts/data-protection.md). */
-@ApiTags('data protection')
+/** Handles a person's request for access to their data (docs/concepts/data-protection.md). */
 @Controller('api/returns/:caseRef/subject-export')
 export class SubjectExportController {
   constructor(private readonly exports: SubjectExportService) {}
 
-  /** Files of the authority that may be about the same person, behind the file itself; empty where there are none, and one person is on it. */
+  /**
+   * Lists this case, then the authority's other cases that may concern the same person. The list is empty if there are no other cases and
+   * this case has only one person.
+   */
   @Get('others')
   @Header('cache-control', 'no-store')
   @Allows('person.export')
   @ApiOkResponse({ type: [FileToCompare] })
   @ApiProblems('not-found', 'identity-unreadable')
   others(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<FileToCompare[]> {
-    return this.exports.alike(caller, caseRef);
+    return this.exports.casesToCompare(caller, caseRef);
   }
 
-  /** Everything on record about the person, in this file and those that are named besides: to carry elsewhere. */
+  /** Exports everything recorded about the person, in this case and any others named, in a portable form. */
   @Get()
   @Header('cache-control', 'no-store')
   @Allows('person.export')
@@ -43,7 +45,7 @@ export class SubjectExportController {
     return streamed(portableExport(await this.exports.export(caller, caseRef, asked)), 'application/json; charset=utf-8');
   }
 
-  /** The same to read and to print. */
+  /** Exports the same data as a page to read and print. */
   @Get('page')
   @Header('cache-control', 'no-store')
   @Header('content-security-policy', "default-src 'none'; sandbox")
@@ -59,7 +61,9 @@ export class SubjectExportController {
     return streamed(readableExport(await this.exports.export(caller, caseRef, asked), language), 'text/html; charset=utf-8');
   }
 
-  /** Both, and every document on file: one archive to hand over. Of a document that is damaged they say so. */
+  /**
+   * Exports the portable data, the readable page and every document in one archive. The data and the page both mark any damaged document.
+   */
   @Get('archive')
   @Header('cache-control', 'no-store')
   @Allows('person.export')

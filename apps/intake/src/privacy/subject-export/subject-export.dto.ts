@@ -1,12 +1,12 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { LANGUAGES } from '@safeguard/pages';
-import type { Language } from '@safeguard/pages';
+import { PERSON_LANGUAGES } from '@safeguard/contracts';
+import type { PersonLanguage } from '@safeguard/contracts';
 import { CommaSeparated } from '@safeguard/platform';
 import { ArrayMaxSize, IsArray, IsIn, IsOptional, IsUUID } from 'class-validator';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 
 export class SubjectExportQuery {
-  /** Other files that are about the same person, separated by commas: whoever asks has made sure of it. */
+  /** Other cases about the same person, separated by commas. The caller must have verified that it is the same person. */
   @ApiPropertyOptional({ type: String, example: '0198f0a2-7c1e-7b63-9d55-3f1f2a9c0e11' })
   @IsOptional()
   @CommaSeparated()
@@ -15,7 +15,9 @@ export class SubjectExportQuery {
   @IsUUID(undefined, { each: true })
   also?: string[];
 
-  /** Whose record it is to be: one person of each file that is about several, separated by commas. Nobody is given what is on record of the others. */
+  /**
+   * The subject of the export: one person for each case that has several, separated by commas. Data about the other persons is left out.
+   */
   @ApiPropertyOptional({ type: String, example: '0198f0a2-7c1e-7b63-9d55-3f1f2a9c0e12' })
   @IsOptional()
   @CommaSeparated()
@@ -26,14 +28,16 @@ export class SubjectExportQuery {
 }
 
 export class ReadableExportQuery extends SubjectExportQuery {
-  /** Of the part to read; without it the first of the person's that there is, else English. */
-  @ApiPropertyOptional({ enum: LANGUAGES }) @IsOptional() @IsIn(LANGUAGES) language?: Language;
+  /** The language of the readable page. The default is the person's first supported language, or else English. */
+  @ApiPropertyOptional({ enum: PERSON_LANGUAGES }) @IsOptional() @IsIn(PERSON_LANGUAGES) language?: PersonLanguage;
 }
 
 export class PersonToCompare {
   @ApiProperty({ format: 'uuid' }) personRef!: string;
-  /** Names, birth and numbers, as far as they are known; null: nobody recorded it, or it was erased. */
+  /** Names, birth details and numbers, as far as they are known. Null if none were recorded, or if they were erased. */
   @ApiProperty({ type: 'object', additionalProperties: true, nullable: true }) identity!: Omit<Identity, 'contact'> | null;
+  /** The person is no longer on the return. Only the data protection officer sees such persons. */
+  @ApiProperty() isRemoved!: boolean;
 }
 
 export class FileToCompare {

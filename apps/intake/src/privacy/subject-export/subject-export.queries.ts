@@ -1,8 +1,8 @@
 import type { Facts } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { presentSince, revisedAt } from '../../case/state/principal-since-sql.js';
+import { principalSince, revisedAt } from '../../case/state/principal-since-sql.js';
 import type { Page } from './export-parts.js';
-import type { PersonOnFile, Subject } from './export-subject.js';
+import type { PersonsOnFile, Subject } from './export-subject.js';
 
 export interface AccessToPerson {
   readonly at: string;
@@ -14,7 +14,10 @@ export interface AccessToPerson {
 
 const ACCESSES = 1_000;
 
-/** Who read what about the person: organisations and roles, no accounts. Newest first, those before the entry that the page before ended with. */
+/**
+ * Returns who read what about the person, by organisation and role but not account. Entries are newest first, starting after the previous
+ * page.
+ */
 export async function accessesTo(tx: Tx, caseRef: string, before: string | null): Promise<Page<AccessToPerson>> {
   const rows = await tx.query<(Omit<AccessToPerson, 'at'> & { readonly at: Date; readonly entry: string })[]>(
     'SELECT entry, at, action, organisation, roles, purpose FROM accesses_to_person($1, $2, $3)',
@@ -24,17 +27,20 @@ export async function accessesTo(tx: Tx, caseRef: string, before: string | null)
   return { items, next: rows.length < ACCESSES ? null : (rows.at(-1)?.entry ?? null) };
 }
 
-/** Who is on the return now, and since when its principal is who it is. */
-export async function personsOnFile(tx: Tx, returnId: string): Promise<{ readonly persons: PersonOnFile[]; readonly since: Date | null }> {
-  const [row] = await tx.query<{ persons: PersonOnFile[]; since: Date | null }[]>(
+/** Returns the persons who are or were on the return. Only the data protection officer learns of removed persons. */
+export async function personsOnFile(tx: Tx, returnId: string): Promise<PersonsOnFile> {
+  const [row] = await tx.query<PersonsOnFile[]>(
     `SELECT (SELECT coalesce(json_agg(json_build_object('personRef', n.person_ref, 'role', n.role) ORDER BY n.role DESC, n.person_ref), '[]')
-               FROM person n WHERE n.return_id = $1 AND n.left_at IS NULL) AS persons, nullif(${presentSince('$1')}, '-infinity') AS since`,
+               FROM person n WHERE n.return_id = $1 AND n.left_at IS NULL) AS persons,
+            (SELECT coalesce(json_agg(json_build_object('personRef', n.person_ref, 'leftAt', n.left_at) ORDER BY n.left_at, n.person_ref), '[]') FROM person n
+              WHERE n.return_id = $1 AND n.left_at IS NOT NULL AND n.erased_at IS NULL AND app_has_role('dpo')) AS removed,
+            nullif(${principalSince('$1')}, '-infinity') AS since`,
     [returnId],
   );
-  return row ?? { persons: [], since: null };
+  return row ?? { persons: [], removed: [], since: null };
 }
 
-/** Returns of the same authority that may be about the same person: of another one's nobody here learns the reference. */
+/** Returns the same authority's cases that may concern the same person. Another authority's case references are never revealed. */
 export async function linkedCases(tx: Tx, returnId: string): Promise<string[]> {
   const rows = await tx.query<{ caseRef: string }[]>(
     'SELECT f.case_ref AS "caseRef" FROM linked_case_summaries($1) f WHERE f.case_ref IS NOT NULL',
@@ -43,8 +49,8 @@ export async function linkedCases(tx: Tx, returnId: string): Promise<string[]> {
   return rows.map(({ caseRef }) => caseRef);
 }
 
-/** Sealed parts are base64. */
-export interface KeptRow {
+/** Encrypted fields are in base64. */
+export interface StoredSubjectData {
   readonly persons: readonly string[];
   readonly firstNames: string | null;
   readonly firstBirthDate: string | null;
@@ -59,14 +65,18 @@ export interface KeptRow {
     readonly excludedPlaces: readonly string[];
     readonly disclosed: string | null;
   }[];
-  /** Without what the paper is called: a record is taken back because it was of the wrong case, and its title may name somebody else. */
+  /**
+   * Retracted evidence, without the document's title. A record is retracted when it was filed on the wrong case, so its title may name
+   * somebody else.
+   */
   readonly evidenceTakenBack: readonly { readonly evidenceId: string; readonly persons: readonly string[] | null }[];
   readonly formerPlaces: readonly { readonly id: string; readonly place: string; readonly sealed: string | null }[];
   readonly requests: readonly { readonly requestId: string; readonly sealed: string }[];
   readonly notes: readonly { readonly noteId: string; readonly organisation: string; readonly at: string; readonly sealed: string }[];
+  readonly texts: readonly { readonly evidenceId: string; readonly kind: string; readonly sealed: string }[];
   readonly waitingChanges: string | null;
   readonly cards: readonly object[];
-  /** What the papers are called. */
+  /** The encrypted titles of the documents. */
   readonly titles: readonly { readonly evidenceId: string; readonly sealed: string }[];
   readonly consents: readonly object[];
   readonly acts: readonly {
@@ -75,19 +85,21 @@ export interface KeptRow {
     readonly onBehalfOf: string | null;
     readonly sealed: string | null;
   }[];
-  /** Last checks of somebody else, and papers of nobody but others that were filed or taken back. */
+  /** Pre-departure checks of other persons, and the filing or retraction of records that concern only others. */
   readonly actsAboutOthers: readonly string[];
-  /** Last checks of the person, and papers that were filed together, name nobody else and still count. */
+  /** The person's pre-departure checks, and filings whose records all name only this person and are not retracted. */
   readonly actsAboutNobodyElse: readonly string[];
-  /** What a return that is not submitted yet is to say. */
+  /** The content of a return that has not been submitted yet. */
   readonly draft: { readonly keyId: string; readonly sealed: string } | null;
 }
 
 const all = (select: string, order: string): string => `(SELECT coalesce(json_agg(x ORDER BY ${order}), '[]') FROM (${select}) x)`;
 
-/** Whatever a case holds beside what its views show, of one person and since she or he is on it as its principal. */
-export async function keptOf(tx: Tx, returnId: string, { personRef, since }: Subject): Promise<KeptRow> {
-  const [row] = await tx.query<KeptRow[]>(
+/**
+ * Returns what a case stores about one person beyond what its views show. For a principal, the data starts when they became the principal.
+ */
+export async function loadSubjectData(tx: Tx, returnId: string, { personRef, since }: Subject): Promise<StoredSubjectData> {
+  const [row] = await tx.query<StoredSubjectData[]>(
     `SELECT ARRAY(SELECT n.person_ref::text FROM person n WHERE n.return_id = $1) AS persons,
       (SELECT encode(w.sealed, 'base64') FROM waiting_change w WHERE w.return_id = $1 AND w.person_ref = $2) AS "waitingChanges",
       (SELECT encode(i.first_names, 'base64') FROM person_identity i WHERE i.person_ref = $2) AS "firstNames",
@@ -125,6 +137,12 @@ export async function keptOf(tx: Tx, returnId: string, { personRef, since }: Sub
          FROM case_note n WHERE n.return_id = $1 AND n.recorded_at >= $3`,
         'x.at, x."noteId"',
       )} AS notes,
+      ${all(
+        `SELECT e.evidence_id AS "evidenceId", e.kind, ${revisedAt('e')} AS at, encode(e.sealed_text, 'base64') AS sealed FROM evidence e
+          WHERE e.return_id = $1 AND e.sealed_text IS NOT NULL AND ${revisedAt('e')} >= $3
+            AND NOT EXISTS (SELECT FROM evidence_retraction r WHERE r.return_id = $1 AND r.evidence_id = e.evidence_id)`,
+        'x.at, x."evidenceId"',
+      )} AS texts,
       ${all(
         `SELECT c.issued_at AS at, c.issued_role AS "issuerRole", c.cancelled_at AS cancelled FROM person_card c
           WHERE c.return_id = $1 AND c.person_ref = $2`,

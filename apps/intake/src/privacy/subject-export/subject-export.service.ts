@@ -1,14 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
-import { FindingsAnswer, FindingsQuestion, messageOf, MOST_ON_RECORD, ReviewsAnswer, ReviewsQuestion } from '@safeguard/contracts';
+import { FindingsAnswer, FindingsQuestion, messageOf, MAX_EXPORT_ENTRIES, ReviewsAnswer, ReviewsQuestion } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { RabbitMqClient } from '@safeguard/messaging';
-import type { Language } from '@safeguard/pages';
+import type { PersonLanguage } from '@safeguard/contracts';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, Problem } from '@safeguard/platform';
-import { namingOnly } from '../../case/act/named-facts.js';
-import { notFound, seenCase } from '../../case/act/roles-on-case.service.js';
+import { redactFactNames } from '../../case/act/named-facts.js';
+import { notFound, requireVisibleCase } from '../../case/act/roles-on-case.service.js';
 import { EvidenceFileService } from '../../documents/evidence-file/evidence-file.service.js';
 import type { FileView } from '../../documents/evidence-file/filing.js';
 import { partsOf } from '../../person/identity/identity.js';
@@ -25,25 +25,25 @@ import type { FileToCompare } from './subject-export.dto.js';
 import { accessesTo, linkedCases, personsOnFile } from './subject-export.queries.js';
 import { caseOf, ofCompanion, SubjectRecordsService } from './subject-records.service.js';
 import { isAbout, isInHistoryOf, isSince, subjectAmong } from './export-subject.js';
-import type { Subject } from './export-subject.js';
+import type { PersonsOnFile, Subject } from './export-subject.js';
 import type { ArchivedFile } from './zip-archive.js';
 
 const RIGHT = 'person.export';
 const PAGE = 200;
-/** Which record, and of whom in it. */
-export interface Asked {
+/** Selects the cases and the person to export. */
+export interface ExportSelection {
   readonly also?: readonly string[];
-  /** By reference, where several people are on a file. */
+  /** Person references, needed where a case has several persons. */
   readonly persons?: readonly string[];
 }
 const ANSWER_WITHIN_MS = 5_000;
-const TOLD_APART_BY = ['names', 'birthDate', 'birthPlace', 'numbers', 'documents'] as const;
+const DISTINGUISHING_FIELDS = ['names', 'birthDate', 'birthPlace', 'numbers', 'documents'] as const;
 
 type Export = SubjectExport<FileView>;
 
 /**
- * Everything on record about one person, for the person (GDPR 15 and 20). Files are linked because a name sounds alike, and two people may
- * have it: a linked file is added by whoever made sure that it is the same person, and never by itself.
+ * Exports everything recorded about one person, for that person (GDPR Articles 15 and 20). Cases are linked by similar names, which two
+ * people may share. A linked case is therefore included only if the caller has verified that it is the same person.
  */
 @Injectable()
 export class SubjectExportService {
@@ -60,21 +60,21 @@ export class SubjectExportService {
   ) {}
 
   /**
-   * The file that is named, and those `also` named. What may be very much is fetched while it is sent; all else is there before anything is
-   * answered. `invalid-fields` 422 where several people are on a file and nobody said which of them it is about;
-   * `revision-changed` 412 where they change meanwhile.
+   * Exports the given case and the cases in `also`. Long lists are fetched while they are sent; everything else is loaded before the
+   * response starts. Throws `invalid-fields` (422) if a case has several persons and none was named, or `revision-changed` (412) if the
+   * persons change meanwhile.
    */
-  async export(caller: Caller, caseRef: string, { also = [], persons = [] }: Asked): Promise<Export> {
+  async export(caller: Caller, caseRef: string, { also = [], persons = [] }: ExportSelection): Promise<Export> {
     const named = [...new Set([caseRef, ...also])];
     const subjects = new Map<string, Subject>();
     for (const each of named) subjects.set(each, await this.subject(caller, each, persons));
-    // Whoever is not on any of them, or not any more, is somebody else than those who are.
+    // Rejects a named person who is not on any of the cases, so that they do not get other persons' data.
     if (!persons.every((person) => [...subjects.values()].some(({ personRef }) => personRef === person))) throw notFound();
     const files = [];
     for (const [each, subject] of subjects) {
       files.push(await this.file(caller, each, subject, named));
       await this.transactions.run(caller, async (tx) =>
-        refuseOtherPersons(tx, (await seenCase(tx, caller, each, RIGHT)).returnId, subject),
+        requireSamePersons(tx, (await requireVisibleCase(tx, caller, each, RIGHT)).returnId, subject),
       );
     }
     const at = this.clock.now();
@@ -87,40 +87,50 @@ export class SubjectExportService {
   }
 
   /**
-   * The file itself and those that may be about the same person, to tell by who is who. Where one person is on one file there is nothing to
-   * tell, and nobody is looked at.
+   * Returns the case and the other cases that may concern the same person, with identities to compare. For one person on one case there is
+   * nothing to compare, and no identity is read.
    */
-  async alike(caller: Caller, caseRef: string): Promise<FileToCompare[]> {
+  async casesToCompare(caller: Caller, caseRef: string): Promise<FileToCompare[]> {
     const compared = await this.transactions.run(caller, async (tx) => {
-      const { returnId } = await seenCase(tx, caller, caseRef, RIGHT);
-      const look = { action: 'return.read', caller, subject: caseRef, detail: { purpose: 'legal-claim' } };
-      await recordAudit(tx, look, this.clock.now());
+      const { returnId } = await requireVisibleCase(tx, caller, caseRef, RIGHT);
+      const readEntry = { action: 'return.read', caller, subject: caseRef, detail: { purpose: 'legal-claim' } };
+      await recordAudit(tx, readEntry, this.clock.now());
       const others = await linkedCases(tx, returnId);
-      return others.length === 0 && (await personsOnFile(tx, returnId)).persons.length <= 1 ? [] : [caseRef, ...others];
+      const { persons, removed } = await personsOnFile(tx, returnId);
+      return others.length === 0 && persons.length + removed.length <= 1 ? [] : [caseRef, ...others];
     });
     const files = [];
     for (const each of compared) {
-      const { persons } = await this.views.identity(caller, each, 'legal-claim', RIGHT);
+      const { persons: current, removed } = await this.personsOf(caller, each);
+      const { persons } = await this.views.identity(caller, each, 'legal-claim', RIGHT, removed.length > 0);
+      const known = (personRef: string, isRemoved: boolean) => {
+        const identity = persons.find((person) => person.personRef === personRef)?.identity ?? null;
+        return { personRef, identity: identity && partsOf(identity, DISTINGUISHING_FIELDS), isRemoved };
+      };
       files.push({
         caseRef: each,
-        persons: persons.map(({ personRef, identity }) => ({ personRef, identity: identity && partsOf(identity, TOLD_APART_BY) })),
+        persons: [...current.map(({ personRef }) => known(personRef, false)), ...removed.map(({ personRef }) => known(personRef, true))],
       });
     }
     return files;
   }
 
+  private personsOf(caller: Caller, caseRef: string): Promise<PersonsOnFile> {
+    return this.transactions.run(caller, async (tx) => personsOnFile(tx, (await requireVisibleCase(tx, caller, caseRef, RIGHT)).returnId));
+  }
+
   private async subject(caller: Caller, caseRef: string, named: readonly string[]): Promise<Subject> {
-    const { persons, since } = await this.transactions.run(caller, async (tx) =>
-      personsOnFile(tx, (await seenCase(tx, caller, caseRef, RIGHT)).returnId),
-    );
-    const subject = subjectAmong(persons, named, since);
+    const subject = subjectAmong(await this.personsOf(caller, caseRef), named);
     if (subject !== undefined) return subject;
     throw new FieldProblems([
       { pointer: '?persons', rule: 'one-of-several', detail: 'must name one person for each case that concerns several' },
     ]);
   }
 
-  /** Of whoever goes along only what is about nobody else: the rest tells where the principal lives, what happened to her, and who knows. */
+  /**
+   * Builds the export of one case. A companion gets only data that concerns nobody else. The rest would reveal where the principal lives,
+   * what happened to them, and who knows.
+   */
   private async file(caller: Caller, caseRef: string, subject: Subject, named: readonly string[]) {
     const whole = await this.views.get(caller, caseRef, RIGHT);
     const {
@@ -134,45 +144,51 @@ export class SubjectExportService {
       fromReferral: _locks,
       ...view
     } = whole;
-    const { persons, placesOfRisk, issuers, disclosures } = await this.views.identity(caller, caseRef, 'legal-claim', RIGHT);
+    const { persons, placesOfRisk, issuers, disclosures } = await this.views.identity(
+      caller,
+      caseRef,
+      'legal-claim',
+      RIGHT,
+      subject.until !== undefined,
+    );
     const shown = caseOf(subject, view, placesOfRisk);
     const own = new Set(shown.evidence.map(({ evidenceId }) => evidenceId));
     const identity = persons.filter(({ personRef }) => personRef === subject.personRef);
     const ofOthers = subject.isAlone && subject.since === null ? [] : [LEFT_OUT['left-out-others']];
     const history = await this.history(caller, caseRef);
     const open = await this.transactions.run(caller, async (tx) => {
-      const { returnId } = await seenCase(tx, caller, caseRef, RIGHT);
-      const leftOut = (await this.documents.anyTakenBack(tx, returnId)) ? [LEFT_OUT['left-out']] : [];
+      const { returnId } = await requireVisibleCase(tx, caller, caseRef, RIGHT);
+      const leftOut = (await this.documents.hasRetractedFiles(tx, returnId)) ? [LEFT_OUT['left-out']] : [];
       const records = await this.records.of(tx, { returnId, caseRef }, subject);
       return async () => ({ leftOut: [...leftOut, ...ofOthers], ...(await records()) });
     });
-    const { lostTitles, ...opened } = await open();
-    const takenBack = opened.evidenceTakenBack.filter((record) => isAbout(subject, record.persons)).map(({ evidenceId }) => evidenceId);
+    const { lostTitles, ...decrypted } = await open();
+    const takenBack = decrypted.evidenceTakenBack.filter((record) => isAbout(subject, record.persons)).map(({ evidenceId }) => evidenceId);
     const lists = this.lists(caller, caseRef, subject, own, takenBack);
     const seen = {
       ...shown,
       evidence: shown.evidence.map(({ ...each }) => (lostTitles.includes(each.evidenceId) ? { ...each, unreadable: true } : each)),
     };
     if (!subject.isPrincipal)
-      return { caseRef, record: { leftOut: ofOthers, case: seen, identity, ...ofCompanion(subject, opened, history) }, lists };
-    const { words, actsAboutOthers, actsAboutNobodyElse: _own, hasJourneyReasons, leftOut, ...records } = opened;
+      return { caseRef, record: { leftOut: ofOthers, case: seen, identity, ...ofCompanion(subject, decrypted, history) }, lists };
+    const { words, actsAboutOthers, actsAboutNobodyElse: _own, hasJourneyReasons, leftOut, ...records } = decrypted;
     const plans = await (await this.transactions.run(caller, (tx) => this.plans.forExport(tx, caseRef)))();
     const record = {
       leftOut: [...leftOut, ...(hasJourneyReasons ? [LEFT_OUT['left-out-journeys']] : [])],
-      // That there is a file of somebody with a name like this is nobody else's to know.
+      // The export must not reveal that a person with a similar name has a case.
       case: { ...seen, relatedFiles: view.relatedFiles.filter((file) => file.caseRef !== null && named.includes(file.caseRef)) },
       identity,
       placesOfRisk,
       issuers: issuers.filter(({ evidenceId }) => own.has(evidenceId)),
       disclosures,
       ...records,
-      ...(await this.heldByOthers(caseRef, subject)),
+      ...(await this.fetchFromPeers(caseRef, subject)),
       ...(plans.length > 0 && { reintegrationPlans: plans.map(exportedPlan) }),
       history: history
         .filter((entry) => isInHistoryOf(subject, entry, actsAboutOthers))
         .map(({ changed: { suspensionCause: _ofAnybody, ...changed }, ...entry }) => ({
           ...entry,
-          changed: namingOnly(changed, (_, of) => of === undefined || of === subject.personRef),
+          changed: redactFactNames(changed, (_, of) => of === undefined || of === subject.personRef),
           ...words.get(entry.id),
         })),
     };
@@ -194,7 +210,10 @@ export class SubjectExportService {
     return history;
   }
 
-  /** `own`, `takenBack`: records of the person, which a document stands behind; behind none it is about the return. */
+  /**
+   * Builds the lists of documents and accesses. `own` and `takenBack` are the person's valid and retracted evidence records. A document
+   * that supports no record concerns the return as a whole.
+   */
   private lists(
     caller: Caller,
     caseRef: string,
@@ -202,13 +221,14 @@ export class SubjectExportService {
     own: ReadonlySet<string>,
     takenBack: readonly string[],
   ): Export['files'][number]['lists'] {
-    // One scan of the papers of a family would give hers to whoever goes along.
+    // A companion gets a document only if all its records are theirs, because one scan of a family's documents would reveal the principal's
+    // data.
     const areOwn = (ids: readonly string[]): boolean =>
       ids.some((id) => own.has(id)) && (subject.isPrincipal || ids.every((id) => own.has(id) || takenBack.includes(id)));
     const isOwn = ({ evidenceIds, filedAt }: FileView): boolean =>
       isSince(subject, filedAt) && (evidenceIds.length === 0 ? isAbout(subject, null) : areOwn(evidenceIds));
     const documents = async (tx: Tx, returnId: string, after: string | null): Promise<Page<FileView>> => {
-      await refuseOtherPersons(tx, returnId, subject);
+      await requireSamePersons(tx, returnId, subject);
       const { items, next } = await this.documents.page(tx, returnId, { takenBack: false, named: true, after });
       return { items: items.filter(isOwn), next };
     };
@@ -222,7 +242,7 @@ export class SubjectExportService {
     };
   }
 
-  /** Each page in a transaction of its own: whoever reads slowly keeps nobody waiting. */
+  /** Reads each page in its own transaction, so that a slow reader blocks nobody. */
   private async *pages<T>(
     caller: Caller,
     caseRef: string,
@@ -231,21 +251,23 @@ export class SubjectExportService {
     let last: string | null = null;
     do {
       const page: Page<T> = await this.transactions.run(caller, async (tx) =>
-        read(tx, (await seenCase(tx, caller, caseRef, RIGHT)).returnId, last),
+        read(tx, (await requireVisibleCase(tx, caller, caseRef, RIGHT)).returnId, last),
       );
       yield page.items;
       last = page.next;
     } while (last !== null);
   }
 
-  /** The review with its trace, the support that was sought, and what was found after the return: all of it, one answer after another. */
-  private async heldByOthers(caseRef: string, subject: Subject) {
+  /**
+   * Fetches everything that other services hold, page by page: reviews with their traces, support requests, and findings after the return.
+   */
+  private async fetchFromPeers(caseRef: string, subject: Subject) {
     const reviews: ReviewsAnswer['reviews'] = [];
     const { support, findings: afterReturn }: FindingsAnswer = { support: [], findings: [] };
-    const reviewed = (skip: number) => this.heldBy('country-risk', messageOf(ReviewsQuestion, { caseRef, skip }), ReviewsAnswer);
-    for await (const page of answersOf('country-risk', reviewed, (answer) => [answer.reviews])) reviews.push(...page.reviews);
-    const found = (skip: number) => this.heldBy('reintegration-partner', messageOf(FindingsQuestion, { caseRef, skip }), FindingsAnswer);
-    for await (const page of answersOf('reintegration-partner', found, (answer) => [answer.support, answer.findings])) {
+    const reviewed = (skip: number) => this.askPeer('country-risk', messageOf(ReviewsQuestion, { caseRef, skip }), ReviewsAnswer);
+    for await (const page of answersOf(reviewed, (answer) => [answer.reviews])) reviews.push(...page.reviews);
+    const found = (skip: number) => this.askPeer('reintegration-partner', messageOf(FindingsQuestion, { caseRef, skip }), FindingsAnswer);
+    for await (const page of answersOf(found, (answer) => [answer.support, answer.findings])) {
       support.unshift(...page.support);
       afterReturn.unshift(...page.findings);
     }
@@ -253,8 +275,8 @@ export class SubjectExportService {
     return { reviews: since(reviews), support: since(support), afterReturn: since(afterReturn) };
   }
 
-  /** What another service has on record. Without it this would not be everything: `service-unavailable` 503. */
-  private async heldBy<A extends object>(service: string, question: object, answer: new () => A): Promise<A> {
+  /** Asks another service for its records. Throws `service-unavailable` (503) on failure, because the export would be incomplete. */
+  private async askPeer<A extends object>(service: string, question: object, answer: new () => A): Promise<A> {
     try {
       return await this.client.ask(question, answer, { timeoutMs: ANSWER_WITHIN_MS });
     } catch {
@@ -262,7 +284,7 @@ export class SubjectExportService {
     }
   }
 
-  async archive(caller: Caller, caseRef: string, asked: Asked, language?: Language): Promise<AsyncIterable<ArchivedFile>> {
+  async archive(caller: Caller, caseRef: string, asked: ExportSelection, language?: PersonLanguage): Promise<AsyncIterable<ArchivedFile>> {
     const all = await this.export(caller, caseRef, asked);
     const open = (of: string, fileId: string) =>
       this.documents.read(caller, of, fileId, 'legal-claim', RIGHT).catch((error: unknown) => {
@@ -278,30 +300,20 @@ const unavailable = (service: string): Problem =>
     service,
   });
 
-/**
- * Answer after answer, as long as one of its lists is full. A service of an earlier version skips nothing and begins each with the same:
- * it never ends, and what is older cannot be had of it.
- */
-async function* answersOf<A>(
-  service: string,
-  ask: (skip: number) => Promise<A>,
-  listsOf: (answer: A) => readonly (readonly object[])[],
-): AsyncGenerator<A> {
-  let before: readonly unknown[] = [];
-  for (let [skip, isMore] = [0, true]; isMore; skip += MOST_ON_RECORD) {
+/** Requests further pages while any list in the reply is full. */
+async function* answersOf<A>(ask: (skip: number) => Promise<A>, listsOf: (answer: A) => readonly (readonly object[])[]): AsyncGenerator<A> {
+  for (let [skip, isMore] = [0, true]; isMore; skip += MAX_EXPORT_ENTRIES) {
     const answer = await ask(skip);
-    const lists = listsOf(answer);
-    const begin = lists.map(([first]) => first);
-    if (isDeepStrictEqual(begin, before)) throw unavailable(service);
     yield answer;
-    before = begin;
-    isMore = lists.some(({ length }) => length === MOST_ON_RECORD);
+    isMore = listsOf(answer).some(({ length }) => length === MAX_EXPORT_ENTRIES);
   }
 }
 
-/** An export is read in many transactions: what they found is hers only while the file is about the same people. */
-async function refuseOtherPersons(tx: Tx, returnId: string, subject: Subject): Promise<void> {
-  const { persons, since } = await personsOnFile(tx, returnId);
-  if (!isDeepStrictEqual(subjectAmong(persons, [subject.personRef ?? ''], since), subject))
+/**
+ * Throws if the case's persons have changed. An export spans many transactions, whose results belong to the subject only while the persons
+ * are unchanged.
+ */
+async function requireSamePersons(tx: Tx, returnId: string, subject: Subject): Promise<void> {
+  if (!isDeepStrictEqual(subjectAmong(await personsOnFile(tx, returnId), [subject.personRef ?? '']), subject))
     throw new Problem('revision-changed', 412, 'The persons on the case changed during the export. Try again.');
 }

@@ -1,61 +1,74 @@
 import { Injectable } from '@nestjs/common';
 import type { Facts } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { isSaidOfJourney } from '../../case/act/act-kind.js';
+import { appliesToWholeJourney } from '../../case/act/act-kind.js';
 import type { BeforeCorrection } from '../../person/facts/same-person.js';
 import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
-import type { ActText, WaitingChange } from '../../vault/identity-vault/sealed-values.js';
+import type { ActText, WaitingChange } from '../../vault/identity-vault/encrypted-values.js';
+import { FrozenDocuments } from '../../decision/document/frozen-document.service.js';
 import { JourneyService } from '../../travel/journey/journey.service.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
+import { AssessmentStore } from '../../casework/assessment/assessment-store.service.js';
 import { OTHER } from '../../casework/register-sync/register-fields.js';
 import type { ReturnView } from '../../casework/returns/return-view.dto.js';
 import type { TimelineEntry } from '../../casework/timeline/timeline-entry.js';
 import type { ObservationView } from '../../oversight/mission/observation.dto.js';
 import { ObservationService } from '../../oversight/mission/observation.service.js';
-import { keptOf } from './subject-export.queries.js';
-import type { KeptRow } from './subject-export.queries.js';
+import { loadSubjectData } from './subject-export.queries.js';
+import type { StoredSubjectData } from './subject-export.queries.js';
+import { exportedAssessments } from './exported-assessment.js';
+import { exportedDecisions } from './exported-decisions.js';
 import { isAbout, isSince } from './export-subject.js';
 import type { Subject } from './export-subject.js';
 
 interface SubjectRecords {
-  /** What a return that is not submitted yet is to say. */
+  /** The content of a return that has not been submitted yet. */
   readonly draft: object | null;
   readonly beforeCorrection: BeforeCorrection | null;
-  /** All of them, as the case was told then. */
-  readonly revisions: readonly (Omit<KeptRow['revisions'][number], 'disclosed'> & { readonly disclosed: Facts | null })[];
-  readonly evidenceTakenBack: KeptRow['evidenceTakenBack'];
+  /** All revisions, as the case was stated at each time. */
+  readonly revisions: readonly (Omit<StoredSubjectData['revisions'][number], 'disclosed'> & { readonly disclosed: Facts | null })[];
+  readonly evidenceTakenBack: StoredSubjectData['evidenceTakenBack'];
   readonly formerPlacesOfRisk: readonly object[];
-  /** Records that were asked for, of whom, and in which words about whom. */
+  /** The evidence requests, with their recipients and the labels used for the person. */
   readonly evidenceRequests: readonly object[];
-  /** Every word on them; the newest of each counts. */
+  /** Every consent statement. The newest for each consent counts. */
   readonly consents: readonly object[];
   readonly journeys: readonly object[];
+  /** The signed versions of the risk assessment, newest first. */
+  readonly assessments: readonly object[];
+  /** What the decision documents say about the person, newest first. */
+  readonly decisionDocuments: readonly object[];
   /** Case notes of every organisation, without their authors. */
   readonly caseNotes: readonly object[];
+  /** The written safety plans and senior reviews. A retracted one is left out, because it may have been about somebody else. */
+  readonly writtenEvidence: readonly object[];
   /** When the person's cards were issued and cancelled, but not how they were used. */
   readonly cards: readonly object[];
-  /** Serious ones and those of issued reports. The monitoring body answers requests for the others. */
+  /**
+   * The serious observations and the observations in issued reports. The monitoring body handles access requests for all other
+   * observations.
+   */
   readonly observations: readonly object[];
   /** Values from the authority's register that no officer has accepted or declined yet. */
   readonly waitingChanges: readonly object[];
-  /** Records of which it cannot be read any more what their paper is called. */
+  /** The evidence records whose document title can no longer be decrypted. */
   readonly lostTitles: readonly string[];
-  readonly actsAboutOthers: KeptRow['actsAboutOthers'];
-  readonly actsAboutNobodyElse: KeptRow['actsAboutNobodyElse'];
-  /** All that was written in an act and for whom it was recorded, by the act. */
+  readonly actsAboutOthers: StoredSubjectData['actsAboutOthers'];
+  readonly actsAboutNobodyElse: StoredSubjectData['actsAboutNobodyElse'];
+  /** The text of each case action, and on whose behalf it was recorded, by action id. */
   readonly words: ReadonlyMap<string, ActText>;
-  /** Somebody wrote why a journey was changed or called off, which is not among `words`. */
+  /** Whether reasons for changing or cancelling a journey exist. They are left out of `words`. */
   readonly hasJourneyReasons: boolean;
 }
 
-/** null where there is nothing; undefined for what nobody can open any more: its key was lost or destroyed. */
-type Open = <T>(sealed: string | null, how: (vault: CaseVault, sealed: Buffer) => T) => T | null | undefined;
+/** Returns null if there is no value, and undefined if its key was lost or destroyed. */
+type Decrypt = <T>(sealed: string | null, how: (vault: CaseVault, sealed: Buffer) => T) => T | null | undefined;
 
-/** What is missing is told from what was never there. */
-const marked = (...opened: readonly unknown[]) => (opened.includes(undefined) ? { unreadable: true } : {});
+/** Marks unreadable data, to distinguish it from data that never existed. */
+const marked = (...decryptRecords: readonly unknown[]) => (decryptRecords.includes(undefined) ? { unreadable: true } : {});
 
-/** What is on record of a case and no view of it shows: what was so before, and what people wrote besides their reasons. */
+/** Loads the case data that no view shows: earlier values, and free text other than reasons. */
 @Injectable()
 export class SubjectRecordsService {
   constructor(
@@ -63,57 +76,74 @@ export class SubjectRecordsService {
     private readonly journeys: JourneyService,
     private readonly observations: ObservationService,
     private readonly states: CaseStateService,
+    private readonly assessments: AssessmentStore,
+    private readonly documents: FrozenDocuments,
   ) {}
 
-  /** Loads them, and answers what opens them: the key service is asked once the transaction is over. */
+  /** Loads the records and returns a function that decrypts them. The key service is therefore called after the transaction. */
   async of(tx: Tx, of: { readonly returnId: string; readonly caseRef: string }, subject: Subject): Promise<() => Promise<SubjectRecords>> {
-    const [standing] = await this.states.load(tx, [of.returnId]);
-    const leftOn = standing?.departure?.journeyId ?? null;
-    const [kept, journeys] = [await keptOf(tx, of.returnId, subject), await this.journeys.onRecord(tx, of.returnId, leftOn)];
+    const [snapshot] = await this.states.load(tx, [of.returnId]);
+    const leftOn = snapshot?.departure?.journeyId ?? null;
+    const [storedData, journeys] = [
+      await loadSubjectData(tx, of.returnId, subject),
+      await this.journeys.forSubjectExport(tx, of.returnId, leftOn),
+    ];
     const observations = await this.observations.onCase(tx, of.returnId);
+    const assessments = await this.assessments.loadVersions(tx, of.returnId);
+    const documents = await this.documents.load(tx, of.returnId);
     return async () => ({
-      ...(await this.opened(of.returnId, kept, subject)),
+      ...(await this.decryptRecords(of.returnId, storedData, subject)),
       observations: (await observations()).filter(({ observedAt }) => isSince(subject, observedAt)).map(exportedObservation),
-      // Others may be on the same journey: they are nobody's to know.
+      assessments: exportedAssessments(await assessments(), subject),
+      decisionDocuments: exportedDecisions((await documents()).values(), subject),
+      // Other travellers on the same journey must not be revealed.
       journeys: (await journeys()).map((journey) => ({ ...journey, returns: [of.caseRef] })),
     });
   }
 
-  private async opened(returnId: string, kept: KeptRow, subject: Subject): Promise<Omit<SubjectRecords, 'journeys' | 'observations'>> {
-    const { draft } = kept;
-    const open = await this.opener(returnId, [...kept.persons, ...(draft === null ? [] : [draft.keyId])]);
-    const written = (id: string, text: string | null) => open(text, (vault, sealed) => vault.open(`act:${id}`, sealed));
+  private async decryptRecords(
+    returnId: string,
+    storedData: StoredSubjectData,
+    subject: Subject,
+  ): Promise<Omit<SubjectRecords, 'journeys' | 'observations' | 'assessments' | 'decisionDocuments'>> {
+    const { draft } = storedData;
+    const open = await this.decryptorFor(returnId, [...storedData.persons, ...(draft === null ? [] : [draft.keyId])]);
+    const written = (id: string, text: string | null) => open(text, (vault, sealed) => vault.decrypt(`act:${id}`, sealed));
     return {
-      ...formerOf(returnId, kept, subject, open),
+      ...formerOf(returnId, storedData, subject, open),
       draft:
         draft === null
           ? null
-          : (open(draft.sealed, (vault, sealed) => ofPrincipal(vault.open(`draft:${draft.keyId}`, sealed))) ?? { unreadable: true }),
-      lostTitles: kept.titles
+          : (open(draft.sealed, (vault, sealed) => ofPrincipal(vault.decrypt(`draft:${draft.keyId}`, sealed))) ?? { unreadable: true }),
+      lostTitles: storedData.titles
         .filter(({ evidenceId, sealed }) => written(evidenceId, sealed) === undefined)
         .map(({ evidenceId }) => evidenceId),
-      evidenceRequests: kept.requests.flatMap((request) => requestOf(request, subject, open)),
-      consents: kept.consents,
-      cards: kept.cards,
-      waitingChanges: waitingOf(open(kept.waitingChanges, (vault, sealed) => vault.open(`changes:${returnId}`, sealed))),
-      caseNotes: kept.notes.map(({ noteId, sealed: stored, ...note }) => {
-        const text = open(stored, (vault, sealed) => vault.open(`note:${noteId}`, sealed));
+      evidenceRequests: storedData.requests.flatMap((request) => requestOf(request, subject, open)),
+      consents: storedData.consents,
+      cards: storedData.cards,
+      waitingChanges: waitingOf(open(storedData.waitingChanges, (vault, sealed) => vault.decrypt(`changes:${returnId}`, sealed))),
+      caseNotes: storedData.notes.map(({ noteId, sealed: stored, ...note }) => {
+        const text = open(stored, (vault, sealed) => vault.decrypt(`note:${noteId}`, sealed));
         return { ...note, text: text ?? null, ...marked(text) };
       }),
-      actsAboutOthers: kept.actsAboutOthers,
-      actsAboutNobodyElse: kept.actsAboutNobodyElse,
-      hasJourneyReasons: kept.acts.some(({ kind, sealed }) => isSaidOfJourney(kind) && sealed !== null),
+      writtenEvidence: storedData.texts.map(({ sealed: stored, ...record }) => {
+        const text = open(stored, (vault, sealed) => vault.decrypt(`evidence:${record.evidenceId}`, sealed));
+        return { ...record, ...text, ...marked(text) };
+      }),
+      actsAboutOthers: storedData.actsAboutOthers,
+      actsAboutNobodyElse: storedData.actsAboutNobodyElse,
+      hasJourneyReasons: storedData.acts.some(({ kind, sealed }) => appliesToWholeJourney(kind) && sealed !== null),
       words: new Map(
-        kept.acts.map(({ actId, kind, onBehalfOf, sealed }) => {
-          const text = isSaidOfJourney(kind) ? null : written(actId, sealed);
+        storedData.acts.map(({ actId, kind, onBehalfOf, sealed }) => {
+          const text = appliesToWholeJourney(kind) ? null : written(actId, sealed);
           return [actId, { ...text, ...marked(text), ...(onBehalfOf === null ? {} : { onBehalfOf }) }];
         }),
       ),
     };
   }
 
-  private async opener(returnId: string, own: readonly string[]): Promise<Open> {
-    // Nothing was ever sealed of some cases.
+  private async decryptorFor(returnId: string, own: readonly string[]): Promise<Decrypt> {
+    // Some cases have never had any encrypted data.
     const vault = (await this.vault.openCases([returnId])).has(returnId) ? await this.vault.openCase(returnId, own) : undefined;
     return (sealed, how) => (sealed === null ? null : vault && unlessLost(() => how(vault, Buffer.from(sealed, 'base64'))));
   }
@@ -126,7 +156,7 @@ function exportedObservation({ organisation, observedAt, phase, topic, finding, 
   };
 }
 
-/** The remaining parts of a JSON line are left out: they may be about other people. */
+/** Returns the waiting changes for the export. The remaining parts of a JSON line are omitted, because they may be about other people. */
 function waitingOf(changes: readonly WaitingChange[] | null | undefined): object[] {
   if (changes === undefined) return [{ unreadable: true }];
   return (changes ?? []).flatMap(({ field, value, source, receivedAt }) =>
@@ -136,36 +166,36 @@ function waitingOf(changes: readonly WaitingChange[] | null | undefined): object
 
 function formerOf(
   returnId: string,
-  { firstNames, firstBirthDate, formerNumbers, revisions, evidenceTakenBack, formerPlaces }: KeptRow,
+  { firstNames, firstBirthDate, formerNumbers, revisions, evidenceTakenBack, formerPlaces }: StoredSubjectData,
   subject: Subject,
-  open: Open,
+  open: Decrypt,
 ): Pick<SubjectRecords, 'beforeCorrection' | 'revisions' | 'evidenceTakenBack' | 'formerPlacesOfRisk'> {
-  const names = open(firstNames, (vault, sealed) => ({ names: vault.open(`names:${String(subject.personRef)}`, sealed) }));
-  const born = open(firstBirthDate, (vault, sealed) => ({ birthDate: vault.open(`born:${String(subject.personRef)}`, sealed) }));
-  const numbers = open(formerNumbers, (vault, sealed) => ({ numbers: vault.open(`numbers:${String(subject.personRef)}`, sealed) }));
+  const names = open(firstNames, (vault, sealed) => ({ names: vault.decrypt(`names:${String(subject.personRef)}`, sealed) }));
+  const born = open(firstBirthDate, (vault, sealed) => ({ birthDate: vault.decrypt(`born:${String(subject.personRef)}`, sealed) }));
+  const numbers = open(formerNumbers, (vault, sealed) => ({ numbers: vault.decrypt(`numbers:${String(subject.personRef)}`, sealed) }));
   return {
     beforeCorrection:
       names === null && born === null && numbers === null ? null : { ...names, ...born, ...numbers, ...marked(names, born, numbers) },
     revisions: revisions.map(({ disclosed: text, persons, ...revision }) => {
-      const disclosed = open(text, (vault, sealed) => vault.open(`disclosure:${returnId}:${String(revision.revision)}`, sealed));
+      const disclosed = open(text, (vault, sealed) => vault.decrypt(`disclosure:${returnId}:${String(revision.revision)}`, sealed));
       const own = persons.filter(({ personRef }) => personRef === subject.personRef);
       return { ...revision, persons: own, disclosed: disclosed ?? null, ...marked(disclosed) };
     }),
     evidenceTakenBack,
     formerPlacesOfRisk: formerPlaces.map(({ id, place, sealed: text }) => {
-      const reason = open(text, (vault, sealed) => vault.open(`place-of-risk:${id}`, sealed));
+      const reason = open(text, (vault, sealed) => vault.decrypt(`place-of-risk:${id}`, sealed));
       return { place, reason: reason ?? null, ...marked(reason) };
     }),
   };
 }
 
-/** As it was sent: what is left out may be null. */
+/** A draft as it was sent, in which an omitted field may be null. */
 interface Drafted {
   readonly persons?: readonly { readonly key?: string; readonly role?: string }[] | null;
   readonly evidence?: readonly { readonly persons?: readonly string[] | null }[] | null;
 }
 
-/** Nobody has a reference yet: papers name people by their keys. */
+/** Limits a draft to the principal's data. Persons in a draft have no reference yet, so evidence names them by their keys. */
 function ofPrincipal(draft: Drafted): object {
   const persons = draft.persons?.filter(({ role }) => role !== 'accompanying');
   if (persons === undefined) return draft;
@@ -173,17 +203,21 @@ function ofPrincipal(draft: Drafted): object {
   return { ...draft, persons, evidence: draft.evidence?.filter((record) => isAbout(subject, record.persons ?? null)) };
 }
 
-function requestOf({ requestId, sealed: text, ...request }: KeptRow['requests'][number], subject: Subject, open: Open): object[] {
-  const asked = open(text, (vault, sealed) => vault.open(`request:${requestId}`, sealed));
+function requestOf(
+  { requestId, sealed: text, ...request }: StoredSubjectData['requests'][number],
+  subject: Subject,
+  open: Decrypt,
+): object[] {
+  const asked = open(text, (vault, sealed) => vault.decrypt(`request:${requestId}`, sealed));
   const persons = asked?.persons ?? [];
   const named = persons.map(({ personRef }) => personRef);
   if (!isAbout(subject, named)) return [];
   const own = persons.filter(({ personRef }) => personRef === subject.personRef);
-  const about = own.map(({ personRef, label }) => open(label, (vault, sealed) => vault.open(`label:${personRef}`, sealed)));
+  const about = own.map(({ personRef, label }) => open(label, (vault, sealed) => vault.decrypt(`label:${personRef}`, sealed)));
   return [{ ...request, sentTo: asked?.email ?? null, about, ...marked(asked, ...about) }];
 }
 
-/** Of these records, and of what happened, what is about somebody who goes along and nobody else. */
+/** Returns the records and history entries that concern only this companion. */
 export function ofCompanion(subject: Subject, records: Omit<SubjectRecords, 'lostTitles'>, history: readonly TimelineEntry[]): object {
   const own = history.filter(({ id, changed }) => changed['personRef'] === subject.personRef || records.actsAboutNobodyElse.includes(id));
   return {
@@ -191,11 +225,13 @@ export function ofCompanion(subject: Subject, records: Omit<SubjectRecords, 'los
     evidenceTakenBack: records.evidenceTakenBack.filter(({ persons }) => isAbout(subject, persons)),
     consents: records.consents,
     cards: records.cards,
+    assessments: records.assessments,
+    decisionDocuments: records.decisionDocuments,
     history: own.map((entry) => ({
       ...entry,
-      // What was taken back may have been about somebody else.
+      // Omits the texts of a retracted entry, because it may have been about somebody else.
       ...(entry.retractedBy === null ? records.words.get(entry.id) : { reasons: null, document: null }),
-      // The facts that a paper moves are those of the whole return.
+      // Omits the facts that an evidence record changed, because they describe the whole return.
       ...(entry.kind === 'add-evidence' ? { changed: {} } : {}),
     })),
   };
@@ -206,7 +242,7 @@ type ExportedCase = Omit<
   'yourTurn' | 'haltsForOthers' | 'lateRefusalPossible' | 'marks' | 'stops' | 'liftedStops' | 'ownEvidence' | 'fromReferral'
 >;
 
-/** What the view of a case says of one person. `places`: of risk, as far as they were named for her. */
+/** Limits the case view to one person. `places` are the places of risk that were named for that person. */
 export function caseOf(
   subject: Subject,
   view: ExportedCase,
@@ -215,16 +251,20 @@ export function caseOf(
   const { caseRef, authority, revision, state, registeredAt, submittedAt, travelWindow, party } = view;
   const own = {
     persons: view.persons.filter(({ personRef }) => personRef === subject.personRef),
-    // Her words as she said them: a former entry may have been somebody else.
-    consents: view.consents.flatMap(({ note, ...word }) =>
-      word.personRef === subject.personRef && note !== 'of-former-entry' ? [word] : [],
+    // Only the person's own statements are exported, because a former entry may have been somebody else.
+    consents: view.consents.flatMap(({ note, ...statement }) =>
+      statement.personRef === subject.personRef && note !== 'of-former-entry'
+        ? [{ ...statement, given: statement.given || note === 'refused-on-linked-case' }]
+        : [],
     ),
     evidence: view.evidence.filter(({ persons, recordedAt }) => isAbout(subject, persons) && isSince(subject, recordedAt)),
   };
+  // A removed person may be the trafficker, and must not learn whether or when the others travel.
+  if (subject.until !== undefined) return { caseRef, authority, registeredAt, facts: {}, ...own };
   if (!subject.isPrincipal) return { caseRef, authority, revision, state, registeredAt, submittedAt, travelWindow, facts: {}, ...own };
-  // The cause of a suspension may name a fact about somebody else.
+  // Omits the cause of a suspension, because it may name a fact about somebody else.
   const { suspensionCause: _ofAnybody, ...approval } = view.approval ?? {};
-  // Task counts describe the officer's work, not the person.
+  // Omits task counts, because they describe the officer's work, not the person.
   const { progress: _ofOfficer, hasWaitingChanges: _listedApart, ...recorded } = view;
   return {
     ...recorded,
@@ -232,11 +272,12 @@ export function caseOf(
     approval: view.approval === null ? null : approval,
     asked: view.asked.filter(({ at }) => isSince(subject, at)),
     objections: view.objections.filter(({ lodgedAt }) => isSince(subject, lodgedAt)),
-    // As on a journey, the others are nobody's to know.
+    // Lists only this case, because the group's other members must not be revealed.
     party: party && { partyId: party.partyId, kind: party.kind, members: party.members.filter((member) => member.caseRef === caseRef) },
-    // An import left them with the first person of the file.
+    // Hints come from an import, and belong to the case's first principal.
     hints: subject.since === null ? view.hints : [],
-    // Nothing says whose they are, and under one of them the first person is found in another register.
+    // Only the first principal gets the external references. They do not say whose they are, and could identify that principal in another
+    // register.
     externalReferences: subject.since === null ? view.externalReferences : [],
     excludedPlaces: view.excludedPlaces.filter((excluded) => subject.since === null || places.some(({ place }) => place === excluded)),
   };

@@ -1,5 +1,5 @@
 import { Body, Controller, Get } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
@@ -10,7 +10,6 @@ import { ReferralAnswerLinkDto } from '../answer-link/answer-link.dto.js';
 import { FullRolesView, ReferralInvitationDto } from './referral-access.dto.js';
 import { ReferralInvitations } from './referral-access.service.js';
 
-@ApiTags('referrals')
 @Controller('api/referrals/:referralId')
 export class ReferralAccessController {
   constructor(
@@ -18,7 +17,9 @@ export class ReferralAccessController {
     private readonly links: AnswerLinks,
   ) {}
 
-  /** Says which roles are full. The issuer asks this before it sends an invitation by e-mail. */
+  /**
+   * Returns the roles that have reached their limit of invited accounts. The issuer checks this before it sends an invitation by e-mail.
+   */
   @Get('invitations')
   @Allows('referral.read')
   @ApiOkResponse({ type: FullRolesView })

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { accountMark, INVITED_AS, messageOf, ReturnInvited } from '@safeguard/contracts';
+import { accountPseudonym, INVITED_AS, messageOf, ReturnInvited } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { Problem } from '@safeguard/platform';
@@ -12,18 +12,18 @@ import type { PartOf, Reasons } from '../record/record-kind.js';
 import { ReferralAccess } from '../referral-access.entity.js';
 import type { AccountInRoleDto, FullRolesView, ReferralInvitationDto } from './referral-access.dto.js';
 
-/** More would crowd each other out of an alert's audience. */
+/** The maximum number of accounts in one role. More would not fit in an alert's audience. */
 const MOST_IN_A_ROLE = 8;
 
 interface Revocation extends Reasons, PartOf {
-  /** The account goes back to the referral from which it came. Otherwise it loses the joined referrals too. */
+  /** If set, the account returns to the referral from which it came. Otherwise it loses access to the joined referrals too. */
   readonly isSeparation?: boolean;
 }
 
 export const isSameAccess = (one: AccountInRoleDto, other: AccountInRoleDto): boolean =>
   one.userId === other.userId && one.role === other.role;
 
-/** An invitation opens one referral to one account in one role. */
+/** Manages invitations. Each gives one account access to one referral in one role. */
 @Injectable()
 export class ReferralInvitations {
   constructor(
@@ -51,7 +51,7 @@ export class ReferralInvitations {
     return this.files.act(caller, referralId, 'referral.invite', (act) => this.revoke(act, { userId, role }, { reasons }));
   }
 
-  /** `too-many-let-in` 409. */
+  /** Throws `too-many-let-in` (409). */
   async grant(
     act: ReferralAct,
     { userId, role }: AccountInRoleDto,
@@ -72,7 +72,7 @@ export class ReferralInvitations {
     await this.announce(act);
   }
 
-  /** The monitor is told when a representative or guardian loses access (AL-31). `not-found` 404. */
+  /** Alerts the monitor when a representative or guardian loses access (AL-31). Throws `not-found` (404). */
   async revoke(
     act: ReferralAct,
     { userId, role }: AccountInRoleDto,
@@ -89,9 +89,9 @@ export class ReferralInvitations {
       await this.files.alert(tx, file, { code: 'AL-31', subject: recordId }, now);
   }
 
-  /** Notification then shows the file's open alerts to those who have access now, and to nobody else. */
+  /** Announces who has access, so that the notification service shows the referral's open alerts only to those accounts. */
   private async announce({ tx, file, now }: ReferralAct): Promise<void> {
-    const invited = (await this.store.invited(tx, file.referralId)).map((each) => ({ role: each.role, account: accountMark(each) }));
+    const invited = (await this.store.invited(tx, file.referralId)).map((each) => ({ role: each.role, account: accountPseudonym(each) }));
     await this.outbox.add(tx, [messageOf(ReturnInvited, { caseRef: file.referralId, invited, at: now.toISOString() })]);
   }
 }

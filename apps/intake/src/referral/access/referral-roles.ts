@@ -7,8 +7,8 @@ interface Account {
 }
 
 /**
- * The account's roles that count on a referral. Its counterpart is `referral_roles` in the database. Monitors, lawyers and guardians
- * are independent of the keeper. A counsellor need not be, because some keepers run the shelters.
+ * Returns the account's roles that count on a referral. Its counterpart is `referral_roles` in the database. Monitors, lawyers and
+ * guardians must be independent of the keeper. A counsellor need not be, because some keepers run the shelters.
  */
 export function rolesOnReferral({ organisation, roles }: Account, keeper: string, invitedAs: readonly string[]): ReferralRole[] {
   const isOwn = organisation === keeper;

@@ -1,13 +1,8 @@
-import { LANGUAGES } from '@safeguard/pages';
-import { OneOf, OPTIONAL, Text } from '../fields.dto.js';
+import { OneOf, Text } from '../fields.dto.js';
 
 export class ReferralAnswerLinkDto {
   @Text(40) step!: string;
   @Text(40, { description: 'A body without accounts' }) body!: string;
   @OneOf(['decision', 'opinion']) asks!: 'decision' | 'opinion';
   @Text(200, { description: 'Whom it concerns, in words that the body knows. The page shows nothing else of the file' }) subject!: string;
-}
-
-export class AnswerPageQuery {
-  @OneOf(LANGUAGES, OPTIONAL) lang?: string;
 }

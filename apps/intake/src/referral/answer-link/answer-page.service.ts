@@ -1,9 +1,11 @@
 import { Injectable } from '@nestjs/common';
 import { referralNumberOf } from '@safeguard/contracts';
-import type { Language } from '@safeguard/pages';
+import { REPEAT_MS } from '@safeguard/pages';
+import type { Language, Page } from '@safeguard/pages';
 import { SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
+import { recordsOf } from '../file/referral-file.js';
 import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
 import { ReferralFiles } from '../file/referral-files.service.js';
 import { answerStep, stepNamed } from '../identification/body-answers.service.js';
@@ -11,14 +13,9 @@ import { quorumOf } from '../mechanism/mechanism.js';
 import type { Body } from '../mechanism/mechanism.js';
 import { AnswerLinks } from './answer-links.service.js';
 import { noticePage, questionPage } from './answer-page.js';
-import type { Complaint, Question } from './answer-page.js';
+import type { FormError, Question } from './answer-page.js';
 import { openLinks } from './open-links.js';
 import { postedAnswer } from './posted-answer.js';
-
-export interface Page {
-  readonly status: number;
-  readonly html: string;
-}
 
 interface OpenLink {
   readonly referralId: string;
@@ -27,14 +24,14 @@ interface OpenLink {
   readonly question: Question;
 }
 
-const COMPLAINTS: Readonly<Record<string, Complaint>> = { 'invalid-fields': 'panel-invalid', 'step-not-open': 'not-yet' };
+const FORM_ERRORS: Readonly<Record<string, FormError>> = { 'invalid-fields': 'panel-invalid', 'step-not-open': 'not-yet' };
 
 const linkIn = (file: ReferralFile, linkId: string, now: Date): ReferralRecord<'answer-link'> | undefined =>
   openLinks(file, now).find(({ recordId }) => recordId === linkId);
 
 const invalid = (language: Language): Page => ({ status: 404, html: noticePage(language, 'invalid') });
 
-/** The page behind an answer link. Opening it changes nothing, and it takes one answer. */
+/** Serves the page of an answer link. Opening the page changes nothing, and the link accepts one submission. */
 @Injectable()
 export class AnswerPages {
   constructor(
@@ -51,9 +48,9 @@ export class AnswerPages {
 
   async answer(token: string, language: Language, form: URLSearchParams): Promise<Page> {
     const opened = await this.open(token);
-    if (opened === undefined) return invalid(language);
+    if (opened === undefined) return this.afterUse(token, language, form);
     const { referralId, link, caller, question } = opened;
-    const again = (complaint: Complaint): Page => ({ status: 422, html: questionPage(language, question, form, complaint) });
+    const again = (formError: FormError): Page => ({ status: 422, html: questionPage(language, question, form, formError) });
     const posted = postedAnswer(form, question.members);
     if (posted === null) return again('incomplete');
     const { signedBy, positions, ...answer } = posted;
@@ -72,10 +69,22 @@ export class AnswerPages {
       );
     } catch (error) {
       if (!(error instanceof Problem) || error.status >= 500) throw error;
-      const complaint = COMPLAINTS[error.slug];
-      return complaint === undefined ? invalid(language) : again(complaint);
+      const formError = FORM_ERRORS[error.slug];
+      return formError === undefined ? this.afterUse(token, language, form) : again(formError);
     }
     return { status: 200, html: noticePage(language, 'recorded') };
+  }
+
+  /** Gives a repeated form its first answer. */
+  private async afterUse(token: string, language: Language, form: URLSearchParams): Promise<Page> {
+    const signed = this.links.read(token);
+    const file = signed && (await this.transactions.run(SYSTEM, (tx) => this.files.loadCurrent(tx, signed.referralId)));
+    const answers = file === undefined ? [] : [...recordsOf(file, 'decision'), ...recordsOf(file, 'opinion')];
+    const since = this.clock.now().getTime() - REPEAT_MS;
+    const isRepeat = answers.some(
+      ({ facts, recordedAt }) => facts.linkId === signed?.linkId && facts.outcome === form.get('outcome') && recordedAt.getTime() >= since,
+    );
+    return isRepeat ? { status: 200, html: noticePage(language, 'recorded') } : invalid(language);
   }
 
   private async open(token: string): Promise<OpenLink | undefined> {

@@ -1,4 +1,4 @@
-import { framed, html, STYLE_WITHIN, textsBeside } from '@safeguard/pages';
+import { renderPage, html, INLINE_STYLE, textsBeside } from '@safeguard/pages';
 import type { Html, Language, Texts } from '@safeguard/pages';
 import { OUTCOMES, VOTES } from '../identification/identification-kinds.js';
 import { LEAST_REASONS, MOST_DISSENT, MOST_NAME, MOST_REASONS } from './posted-answer.js';
@@ -9,19 +9,19 @@ export interface Question {
   readonly subject: string;
   readonly step: string;
   readonly body: string;
-  /** Of a panel. */
+  /** The number of members, if the body is a panel. */
   readonly members: number | undefined;
   readonly quorum: number | null;
 }
 
-export type Complaint = 'incomplete' | 'panel-invalid' | 'not-yet';
+export type FormError = 'incomplete' | 'panel-invalid' | 'not-yet';
 
 const textsIn = (language: Language): Texts => textsBeside(import.meta.url, language);
 
 export function noticePage(language: Language, notice: 'invalid' | 'recorded'): string {
   const text = textsIn(language);
   const again = notice === 'invalid' ? { again: {} } : {};
-  return framed({ language, title: text(notice), head: STYLE_WITHIN, ...again }, html`<p>${text(`${notice}.next`)}</p>`);
+  return renderPage({ language, title: text(notice), head: INLINE_STYLE, ...again }, html`<p>${text(`${notice}.next`)}</p>`);
 }
 
 const choices = (name: string, values: readonly string[], entered: URLSearchParams, text: Texts): Html[] =>
@@ -43,16 +43,16 @@ function memberRow(row: string, entered: URLSearchParams, text: Texts): Html {
   </fieldset>`;
 }
 
-/** After a complaint the form keeps what was entered. */
-export function questionPage(language: Language, question: Question, entered = new URLSearchParams(), complaint?: Complaint): string {
+/** Renders the form for a decision or opinion. After an error, the form keeps what was entered. */
+export function questionPage(language: Language, question: Question, entered = new URLSearchParams(), formError?: FormError): string {
   const text = textsIn(language);
   const { asks, members = 0, quorum } = question;
   const [least, most] = [String(LEAST_REASONS), String(MOST_REASONS)];
   // prettier-ignore
   const reasons = html`<textarea id="reasons" name="reasons" rows="8" required minlength="${least}" maxlength="${most}">${entered.get('reasons') ?? ''}</textarea>`;
-  return framed(
-    { language, title: text(asks), head: STYLE_WITHIN, ...(complaint === undefined && { again: {} }) },
-    html`${complaint && html`<p class="wrong" role="alert">${text(complaint)}</p>`}
+  return renderPage(
+    { language, title: text(asks), head: INLINE_STYLE, ...(formError === undefined && { again: {} }) },
+    html`${formError && html`<p class="wrong" role="alert">${text(formError)}</p>`}
       <dl>
         ${(['number', 'subject', 'step', 'body'] as const).map(
           (part) =>

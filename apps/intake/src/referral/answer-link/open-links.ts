@@ -2,7 +2,7 @@ import { closingOf, recordsOf } from '../file/referral-file.js';
 import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
 import { currentRound } from '../identification/steps.js';
 
-/** The links that can still be answered: not expired, retracted or used, and for a question that is still open. */
+/** Returns the links that can still be answered. They are not expired, retracted or used, and their question is still open. */
 export function openLinks(file: ReferralFile, now: Date): ReferralRecord<'answer-link'>[] {
   if (closingOf(file) !== undefined) return [];
   const round = currentRound(file);

@@ -11,7 +11,9 @@ export interface PostedAnswer {
   readonly positions: Position[] | undefined;
 }
 
-/** The page's form, or null if it is incomplete. `members`: of a panel. A row without a name is an absent member. */
+/**
+ * Parses the page's form, and returns null if it is incomplete. `members` is the size of a panel. A row without a name is an absent member.
+ */
 export function postedAnswer(form: URLSearchParams, members: number | undefined): PostedAnswer | null {
   const field = (name: string): string => form.get(name)?.replaceAll('\r\n', '\n').trim() ?? '';
   const outcome = OUTCOMES.find((each) => each === field('outcome'));

@@ -3,7 +3,7 @@ import { CASEWORKERS } from '../record/record-kind.js';
 import type { KindsOf, Reasons } from '../record/record-kind.js';
 
 export interface AssistanceRecords {
-  /** A request in the host country. Its record id is the `caseRef` by which the partner service knows it. */
+  /** A request for assistance in the host country. The partner service uses the record's id as the request's `caseRef`. */
   assistance: {
     facts: {
       readonly from: string;
@@ -21,6 +21,8 @@ export interface AssistanceRecords {
   /** What the partner service reported. The highest version counts. */
   'assistance-state': { facts: Omit<HostSupportChanged, 'caseRef'> & { readonly assistanceId: string }; content: object };
   'assistance-end': { facts: { readonly assistanceId: string }; content: Reasons };
+  /** Urgent needs that arose, or arose again, after the referral. */
+  'urgent-need': { facts: { readonly needs: readonly Urgency[] }; content: Reasons };
   /** Help was given, or is no longer needed. */
   'urgent-help': { facts: { readonly needs: readonly Urgency[] }; content: Reasons };
 }
@@ -29,5 +31,6 @@ export const ASSISTANCE_KINDS: KindsOf<AssistanceRecords> = {
   assistance: { addedBy: ['counsellor', 'identifier'], readers: CASEWORKERS, isFinal: true },
   'assistance-state': { addedBy: [], readers: CASEWORKERS, isFinal: true, afterClosing: true },
   'assistance-end': { addedBy: ['counsellor', 'identifier'], readers: CASEWORKERS, isFinal: true, afterClosing: true },
+  'urgent-need': { addedBy: CASEWORKERS, readers: CASEWORKERS },
   'urgent-help': { addedBy: CASEWORKERS, readers: CASEWORKERS },
 };

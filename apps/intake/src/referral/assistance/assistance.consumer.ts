@@ -14,7 +14,7 @@ export class AssistanceConsumer {
 
   @EventPattern<string>(HostSupportChanged.type)
   async onChanged(@Payload() batch: Received<HostSupportChanged>[]): Promise<void> {
-    // The newest first, so that a batch adds one record for each request.
+    // Processes the newest reports first, so that a batch adds only one record for each request.
     await this.inbox.batch(batch, async (tx, fresh) => {
       for (const report of fresh.toSorted((a, b) => b.version - a.version)) await this.assistance.record(tx, report);
     });

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Param } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
@@ -10,7 +10,6 @@ import { AssistanceListView, AssistanceRequestDto, AssistedPersonView } from './
 import { ReferralAssistance } from './assistance.service.js';
 import { EmergencyBedDto } from './emergency-bed.dto.js';
 
-@ApiTags('referrals')
 @Controller('api')
 export class AssistanceController {
   constructor(private readonly assistance: ReferralAssistance) {}
@@ -53,7 +52,10 @@ export class AssistanceController {
     return this.assistance.endBed(caller, referralId, dto.reasons);
   }
 
-  /** Gives a confirming partner the person's name and contact. `assistanceId` is the `caseRef` of its support request. */
+  /**
+   * Returns the person's name and contact details to a partner that has confirmed support. `assistanceId` is the `caseRef` of the partner's
+   * support request.
+   */
   @Get('assistance/:assistanceId/contact')
   @Allows('referral.read-contact')
   @ApiOkResponse({ type: AssistedPersonView })

@@ -62,4 +62,6 @@ export class AssistanceListView {
 
 export class AssistedPersonView {
   @ApiProperty({ type: ReferralIdentityBody, description: 'Names and contact only' }) person!: object;
+  @ApiProperty({ required: false, description: 'Contact details are withheld until it is clear which are safe. Do not use earlier ones' })
+  isContactWithheld?: boolean;
 }

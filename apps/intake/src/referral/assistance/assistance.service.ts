@@ -15,7 +15,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, NotYours, Problem } from '@safeguard/platform';
+import { Clock, NotFoundOrDenied, Problem } from '@safeguard/platform';
 import { NAMES_AND_CONTACT, partsOf } from '../../person/identity/identity.js';
 import { hasConsent } from '../file/person.js';
 import { recordsOf } from '../file/referral-file.js';
@@ -27,6 +27,7 @@ import { dayIn } from '../mechanism/duration.js';
 import { problemIf } from '../record/record-times.js';
 import { refuseFields } from '../record/refuse-fields.service.js';
 import { StoredRecord } from '../referral-record.entity.js';
+import { differingContacts, identitiesIn } from '../file/referred-identity.js';
 import { Referral } from '../referral.entity.js';
 import { assistanceOf, emergencyBedFor, proposalFor, reportOn } from './assistance.js';
 import type { AssistanceListView, AssistanceRequestDto, AssistedPersonView } from './assistance.dto.js';
@@ -35,13 +36,12 @@ import { consentsAlone, runningBeds } from './emergency-bed.js';
 import { hostRequestOf, placeProblems } from './host-request.js';
 import { urgentMarkOf } from './urgent-needs.js';
 
-const notFound = (): Problem => new NotYours('There is no such request for assistance, or you have no access to it.');
+const notFound = (): Problem => new NotFoundOrDenied('There is no such request for assistance, or you have no access to it.');
 
 function requestProblems({ from, until }: AssistanceRequestDto, file: ReferralFile, now: Date): FieldProblem[] {
   const { timeZone } = file.mechanism.description;
   return [
     ...problemIf(from < dayIn(now, timeZone), 'from', 'not-in-past', 'must be today or a later day'),
-    ...problemIf(until < from, 'until', 'too-early', 'must not be before the first day'),
     ...problemIf(
       daysBetween(from, until) > LONGEST_HOST_DAYS,
       'until',
@@ -51,7 +51,9 @@ function requestProblems({ from, until }: AssistanceRequestDto, file: ReferralFi
   ];
 }
 
-/** Assistance in the host country. The partner service matches the requests; it learns neither a name nor the referral. */
+/**
+ * Requests assistance in the host country. The partner service matches the requests, and learns neither the person's name nor the referral.
+ */
 @Injectable()
 export class ReferralAssistance implements OnModuleInit {
   constructor(
@@ -62,7 +64,7 @@ export class ReferralAssistance implements OnModuleInit {
   ) {}
 
   onModuleInit(): void {
-    this.files.listen({ changed: (tx, change) => this.tellOfWithdrawal(tx, change), erasing: (tx, file) => this.erase(tx, file) });
+    this.files.listen({ changed: (tx, change) => this.notifyOfWithdrawal(tx, change), erasing: (tx, file) => this.erase(tx, file) });
     this.files.listen({ changed: (tx, { file }) => storeUrgentMark(tx, file) });
   }
 
@@ -84,7 +86,7 @@ export class ReferralAssistance implements OnModuleInit {
     });
   }
 
-  /** Ending a request again changes nothing. */
+  /** Ends an assistance request. Ending it again changes nothing. */
   end(caller: Caller, referralId: string, assistanceId: string, reasons: string): Promise<ReferralAnswer> {
     return this.files.act(caller, referralId, 'referral.assist', async ({ tx, file, now, add }) => {
       const request = assistanceOf(file, now).find((each) => each.assistanceId === assistanceId);
@@ -95,7 +97,7 @@ export class ReferralAssistance implements OnModuleInit {
     });
   }
 
-  /** It replaces a request that found no partner. While any other is running, it changes nothing. */
+  /** Requests an emergency bed, replacing a bed request that found no partner. Does nothing while any other bed request is running. */
   requestBed(caller: Caller, referralId: string, dto: EmergencyBedDto): Promise<ReferralAnswer> {
     return this.files.act(caller, referralId, 'referral.request-bed', async (act) => {
       const { tx, file, now, add } = act;
@@ -112,7 +114,7 @@ export class ReferralAssistance implements OnModuleInit {
     return this.files.act(caller, referralId, 'referral.request-bed', (act) => this.endBeds(act, reasons));
   }
 
-  /** As the system. A report on an erased referral is dropped. */
+  /** Records the partner service's report, running as the system. A report on an erased referral is dropped. */
   async record(tx: Tx, { caseRef, ...report }: HostSupportChanged): Promise<void> {
     const assistanceId = caseRef.toLowerCase();
     const referralId = await referralOf(tx, assistanceId);
@@ -122,7 +124,10 @@ export class ReferralAssistance implements OnModuleInit {
     });
   }
 
-  /** For a partner whose confirmation is valid. `not-found` 404, `consent-missing` 409. */
+  /**
+   * Returns the person's name and contact details, only to a partner with a valid confirmation. Throws `not-found` (404) or
+   * `consent-missing` (409).
+   */
   contact(caller: Caller, assistanceId: string): Promise<AssistedPersonView> {
     return this.transactions.run(caller, async (tx) => {
       const referralId = await asSystem(tx, () => referralOf(tx, assistanceId));
@@ -137,9 +142,10 @@ export class ReferralAssistance implements OnModuleInit {
           409,
           'The person has not agreed to share their name and contact. Their counsellor or, for an emergency bed, an identification officer can record consent.',
         );
-      const [identity = {}] = await this.files.identitiesOf(file);
+      const open = await this.files.decryptorFor(file);
+      const [identity = {}] = identitiesIn(file, open);
       await recordAudit(tx, { action: 'referral.read-contact', caller, subject: file.referralId, detail: { purpose: 'support' } }, now);
-      return { person: partsOf(identity, NAMES_AND_CONTACT) };
+      return { person: partsOf(identity, NAMES_AND_CONTACT), ...(differingContacts(file, open).length > 0 && { isContactWithheld: true }) };
     });
   }
 
@@ -150,8 +156,8 @@ export class ReferralAssistance implements OnModuleInit {
     }
   }
 
-  /** AL-15 to the partners that could read the name until this change. */
-  private async tellOfWithdrawal(tx: Tx, { file, added, now }: ReferralChange): Promise<void> {
+  /** Raises the consent-withdrawn alert (AL-15) for the partners that could read the name until this change. */
+  private async notifyOfWithdrawal(tx: Tx, { file, added, now }: ReferralChange): Promise<void> {
     const before = { records: file.records.filter((record) => !added.includes(record)) };
     if (!hasConsent(before, 'CN-02') || hasConsent(file, 'CN-02')) return;
     const alerts = assistanceOf(file, now)
@@ -169,7 +175,7 @@ export class ReferralAssistance implements OnModuleInit {
     await this.outbox.add(tx, alerts);
   }
 
-  /** The other services delete each request and release its places. */
+  /** Announces the erasure, so that the other services delete each assistance request and release its reserved places. */
   private async erase(tx: Tx, file: ReferralFile): Promise<void> {
     const at = this.clock.now().toISOString();
     await this.outbox.add(
@@ -179,7 +185,7 @@ export class ReferralAssistance implements OnModuleInit {
   }
 }
 
-/** The queue is ordered by it. */
+/** Stores the urgency mark by which the referral queue is ordered. */
 async function storeUrgentMark(tx: Tx, file: ReferralFile): Promise<void> {
   await tx.getRepository(Referral).update(file.referralId, urgentMarkOf(file));
 }

@@ -45,13 +45,13 @@ async function requested(form: object = {}) {
 
 async function report({ id, caseRef }: { id: string; caseRef: string }, version: number, state: object, expected: string) {
   const fields = { caseRef, version, number: 'SR-000007', providers: [], nobodyFor: [], lost: false, ended: false, ...state };
-  await intake.partner.say(messageOf(HostSupportChanged, fields));
+  await intake.partner.publish(messageOf(HostSupportChanged, fields));
   await until(async () => (await listOf(id, 'ida.identifier')).items[0].state === expected);
 }
 
 test('the request is anonymous, names no referral and proposes a care placement for a child', async () => {
   const { id, caseRef } = await requested({ ageGroup: 'in-doubt', consent: 'child' });
-  const sent = await intake.heard(intake.partner, HostSupportRequested, { caseRef });
+  const sent = await intake.lastMessage(intake.partner, HostSupportRequested, { caseRef });
   expect(sent).toEqual({
     ...{ caseRef, country: 'GB', region: null, ...DAYS, services: ['SV-12', ...SERVICES.slice(1)], urgent: false },
     ...{ ageBand: 'unknown', gender: 'feminine', languages: ['vi'], children: 0, excludedPlaces: [] },
@@ -64,7 +64,7 @@ test('the request is anonymous, names no referral and proposes a care placement 
   expect((await attempt(intake, COUNSELLOR, id, 'assistance', { ...DAYS, services: ['SV-01'] })).status).toBe(422);
 });
 
-test('name and contact need a confirmation and consent, and end with either', async () => {
+test('a partner reads name and contact only while it has both a confirmation and consent', async () => {
   const request = await requested({
     identity: { names: [{ full: 'Linh Example' }], birthDate: '1994-05-17', contact: { phones: ['+44 1632 960000'] } },
   });
@@ -77,16 +77,20 @@ test('name and contact need a confirmation and consent, and end with either', as
   expect((await contact(SHELTER, caseRef)).body).toEqual({
     person: { names: [{ full: 'Linh Example' }], contact: { phones: ['+44 1632 960000'] } },
   });
+  const duplicate = await refer(intake, { identity: { contact: { safeWay: 'Never by telephone' } } });
+  const join = await record(intake, 'ida.identifier', id, 'attachments', { referralId: duplicate, reasons: WHY });
+  expect((await contact(SHELTER, caseRef)).body).toEqual({ person: { names: [{ full: 'Linh Example' }] }, isContactWithheld: true });
+  await record(intake, 'ida.identifier', id, 'retractions', { recordId: join.recordId, reasons: WHY });
   expect(refusalOf(await contact('carla.coordinator', caseRef))).toBe('404 not-found');
   const logged = await intake.outside.query(
     `SELECT organisation FROM audit_entry WHERE action = 'referral.read-contact' AND subject = $1`,
     [id],
   );
-  expect(logged.rows).toEqual([{ organisation: 'ngo-haven' }]);
+  expect(logged.rows).toEqual([{ organisation: 'ngo-haven' }, { organisation: 'ngo-haven' }]);
 
   await record(intake, COUNSELLOR, id, 'consents', { code: 'CN-02', given: false });
   expect(refusalOf(await contact(SHELTER, caseRef))).toBe('409 consent-missing');
-  expect(await intake.heard(intake.notification, AttentionRaised, { caseRef })).toMatchObject({
+  expect(await intake.lastMessage(intake.notification, AttentionRaised, { caseRef })).toMatchObject({
     code: 'AL-15',
     authority: '(host)',
     audience: [{ role: 'partner-coordinator', organisation: 'ngo-haven' }],
@@ -113,17 +117,17 @@ test('the counsellor is alerted while a partner is missing, and an older report 
   expect(stored.rowCount).toBe(2);
 });
 
-test('ending a request ends access at once, and erasure reaches the partner service', async () => {
+test('ending a request ends access at once, and an erasure is announced to the partner service', async () => {
   const request = await requested();
   const { id, caseRef } = request;
   await record(intake, COUNSELLOR, id, 'consents', { code: 'CN-02', given: true });
   await report(request, 2, { providers: [HAVEN] }, 'confirmed');
   await record(intake, COUNSELLOR, id, `assistance/${caseRef}/end`, { reasons: WHY });
   expect(refusalOf(await contact(SHELTER, caseRef))).toBe('404 not-found');
-  await intake.heard(intake.partner, HostSupportEnded, { caseRef });
+  await intake.lastMessage(intake.partner, HostSupportEnded, { caseRef });
 
   await intake.outside.query('UPDATE referral SET erase_at = $2 WHERE referral_id = $1', [id, new Date('2020-01-01')]);
-  expect(await intake.heard(intake.partner, ReturnErased, { caseRef })).toMatchObject({ left: 'nothing' });
+  expect(await intake.lastMessage(intake.partner, ReturnErased, { caseRef })).toMatchObject({ left: 'nothing' });
 });
 
 describe('urgent needs', () => {
@@ -141,7 +145,7 @@ describe('urgent needs', () => {
     return seen.filter((id) => ids.includes(id));
   }
 
-  test('come first and stay marked, through a decision and a correction, until the help is recorded', async () => {
+  test('are listed first and stay marked until help is recorded, even after a decision or a correction', async () => {
     const usual = await refer(intake);
     await intake.clock.advance({ days: 1 });
     const [detained, id] = [await refer(intake, { urgency: ['detained'] }), await refer(intake, { urgency: ['danger', 'medical'] })];
@@ -167,7 +171,22 @@ describe('urgent needs', () => {
     expect(await urgentAlerts(id)).toHaveLength(2);
   });
 
-  test('move to the file that a duplicate is joined to, without reviving a need that was met', async () => {
+  test('can be reported again in one step, before or after help, and each report raises an alert', async () => {
+    const id = await refer(intake, { urgency: ['danger'] });
+    const reportNeeds = (needs: string[]) => record(intake, IDA, id, 'urgent-needs', { needs, reasons: WHY });
+    const marks = async () => [(await fileOf(intake, id)).urgentNeeds, (await urgentAlerts(id)).length];
+    await reportNeeds(['danger']);
+    expect(await marks()).toEqual([['danger'], 2]);
+    await help(id, ['danger']);
+    expect(await marks()).toEqual([[], 0]);
+    const { recordId } = await reportNeeds(['danger', 'detained']);
+    expect(await marks()).toEqual([['danger', 'detained'], 2]);
+    expect((await fileOf(intake, id)).person).toMatchObject({ urgency: ['danger', 'detained'] });
+    await record(intake, IDA, id, 'retractions', { recordId, reasons: WHY });
+    expect(await marks()).toEqual([[], 0]);
+  });
+
+  test('move to the referral that a duplicate is joined to, without reviving a need that was met', async () => {
     const id = await refer(intake);
     const duplicate = await refer(intake, { urgency: ['danger', 'medical'], emergencyBed: { personAgrees: true } });
     await help(duplicate, ['medical']);
@@ -195,7 +214,7 @@ describe('urgent needs', () => {
     expect(receipt).toMatchObject({ isBedRequested: true, isScreened: false });
     const id = receipt.referralId;
     const caseRef = (await listOf(id, IDA)).items[0].assistanceId;
-    expect(await intake.heard(intake.partner, HostSupportRequested, { caseRef })).toEqual({
+    expect(await intake.lastMessage(intake.partner, HostSupportRequested, { caseRef })).toEqual({
       ...{
         caseRef,
         country: 'GB',
@@ -229,7 +248,7 @@ describe('urgent needs', () => {
     expect((await activeAlerts(intake, id)).filter((key) => key.startsWith('AL-56'))).toEqual([]);
   });
 
-  test('no bed found stays on the file until other help is recorded, also when a shelter withdraws after the first help', async () => {
+  test('a failed bed search stays flagged until other help is recorded, also when a shelter withdraws after earlier help', async () => {
     const callback = 'Fiona, +44 1632 960002';
     const id = await refer(intake, { emergencyBed: { personAgrees: true, callback } });
     const request = { id, caseRef: (await listOf(id, IDA)).items[0].assistanceId };
@@ -247,7 +266,7 @@ describe('urgent needs', () => {
     expect(await shown()).toEqual([false, []]);
   });
 
-  test('consent to share the name is taken with a bed, or later by an identifier, but never for a child', async () => {
+  test('consent to share the name is recorded with a bed request, or later by an identifier, but never for a child', async () => {
     const consent = async (id: string, code = 'CN-02') => (await attempt(intake, IDA, id, 'consents', { code, given: true })).status;
     const shares = async (id: string) => (await listOf(id, IDA)).sharesContact;
     const emergencyBed = { personAgrees: true, sharesContact: true };
@@ -265,20 +284,20 @@ describe('urgent needs', () => {
     expect(await shares(later)).toBe(true);
   });
 
-  test('a referral time before the encounter says which time to change', async () => {
+  test('a referral time before the encounter gives an error that says which time to change', async () => {
     const form = referralForm({ encounteredAt: '2027-05-10T08:00:00Z', referredAt: '2027-05-01T08:00:00Z' });
     expect((await intake.post('fiona.responder', '/api/referrals', form)).body.errors).toMatchObject([
       { pointer: '#/referredAt', rule: 'before-encounter', detail: expect.stringContaining('change the time of the encounter') },
     ]);
   });
 
-  test('an identifier requests a bed once, tries again if nobody has one, and releases it', async () => {
+  test('an identifier requests a bed once, retries if no partner has a bed, and releases the bed', async () => {
     const id = await refer(intake, { ageGroup: 'child', consent: 'child' });
     const ask = async () => (await record(intake, IDA, id, 'emergency-bed', { personAgrees: true })).recordId;
     const caseRef = await ask();
     expect(await ask()).toBeNull();
     expect((await intake.get('fiona.responder', `/api/referral-receipts/${id}`)).body.isBedRequested).toBe(false);
-    await intake.partner.say(
+    await intake.partner.publish(
       messageOf(HostSupportChanged, {
         caseRef,
         version: 2,
@@ -297,6 +316,6 @@ describe('urgent needs', () => {
     const second = await ask();
     expect((await listOf(id, IDA)).items).toMatchObject([{ state: 'requested', services: ['SV-12'] }, { state: 'ended' }]);
     await record(intake, IDA, id, 'emergency-bed/end', { reasons: WHY });
-    expect(await intake.heard(intake.partner, HostSupportEnded, { caseRef: second })).toEqual({ caseRef: second });
+    expect(await intake.lastMessage(intake.partner, HostSupportEnded, { caseRef: second })).toEqual({ caseRef: second });
   });
 });

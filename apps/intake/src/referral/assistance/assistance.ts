@@ -7,11 +7,11 @@ import type { AlertCondition, ReferralRule } from '../file/referral-rule.js';
 import { afterDay, dayIn, startOfDay } from '../mechanism/duration.js';
 import type { FactsOf } from '../record/record-kinds.js';
 
-/** The first that applies. `no-partner`: at least one service has nobody left to ask. */
+/** The first state that applies is used. `no-partner` means that at least one service has no partner left to ask. */
 export const ASSISTANCE_STATES = ['ended', 'confirmed', 'no-partner', 'partly-confirmed', 'requested'] as const;
 
 const USUAL_DAYS = 30;
-/** Long enough to invite a counsellor, also over a holiday weekend. */
+/** The duration of an emergency bed. It is long enough to invite a counsellor, even over a holiday weekend. */
 const EMERGENCY_DAYS = 7;
 
 export interface Assistance extends FactsOf<'assistance'> {
@@ -19,7 +19,7 @@ export interface Assistance extends FactsOf<'assistance'> {
   readonly requestedAt: Date;
   readonly isEmergency: boolean;
   readonly state: (typeof ASSISTANCE_STATES)[number];
-  /** null until the partner service has answered. */
+  /** The request's number. Null until the partner service has replied. */
   readonly number: string | null;
   /** Empty once the request has ended. */
   readonly providers: readonly HostProvider[];
@@ -40,7 +40,7 @@ function stateOf(
   return providers.length > 0 ? 'partly-confirmed' : 'requested';
 }
 
-/** The requests of a file, oldest first. */
+/** Returns a referral's assistance requests, oldest first. */
 export function assistanceOf(file: ReferralFile, now: Date): Assistance[] {
   const today = dayIn(now, file.mechanism.calendar.timeZone);
   return recordsOf(file, 'assistance').map(({ recordId: assistanceId, facts, recordedAt }) => {
@@ -60,7 +60,9 @@ export function assistanceOf(file: ReferralFile, now: Date): Assistance[] {
   });
 }
 
-/** What a new request proposes. It follows on from the latest running request, but does not wait for an emergency bed to end. */
+/**
+ * Returns the default terms of a new request. It starts after the latest running request, but does not wait for an emergency bed to end.
+ */
 export function proposalFor(file: ReferralFile, now: Date): Pick<Assistance, 'from' | 'until' | 'services' | 'urgent'> {
   const { ageGroup, urgency } = personOf(file);
   const running = assistanceOf(file, now).findLast(({ state, isEmergency }) => state !== 'ended' && !isEmergency);
@@ -91,7 +93,7 @@ export function emergencyBedFor(
   };
 }
 
-/** AL-56 on the last two days of an emergency bed that no other request continues. */
+/** Raises the assistance alert (AL-56) on the last two days of an emergency bed that no other request continues. */
 function endingBeds(file: ReferralFile, now: Date): AlertCondition[] {
   const { timeZone } = file.mechanism.calendar;
   const running = assistanceOf(file, now).filter(({ state }) => state !== 'ended');
@@ -105,7 +107,10 @@ function endingBeds(file: ReferralFile, now: Date): AlertCondition[] {
     }));
 }
 
-/** AL-56 while a running request lacks a partner, or has lost one. An emergency bed that nobody has raises AL-96 instead. */
+/**
+ * Raises the assistance alert (AL-56) while a running request lacks a partner, or has lost one. An emergency bed that no partner can
+ * provide raises AL-96 instead.
+ */
 export const assistanceRule: ReferralRule = (file, now) => ({
   alerts: assistanceOf(file, now)
     .flatMap(({ assistanceId, requestedAt, until, nobodyFor, lost, isEmergency }): AlertCondition[] => {

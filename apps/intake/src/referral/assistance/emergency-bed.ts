@@ -3,7 +3,7 @@ import { countsAsChild, personOf } from '../file/person.js';
 import { latestOf, recordsOf } from '../file/referral-file.js';
 import type { ReferralFile } from '../file/referral-file.js';
 import type { ReferralRule } from '../file/referral-rule.js';
-import type { Open } from '../file/sealed-records.js';
+import type { DecryptRecord } from '../file/encrypted-records.js';
 import { afterDay, dayIn } from '../mechanism/duration.js';
 import { assistanceOf } from './assistance.js';
 import type { Assistance } from './assistance.js';
@@ -12,13 +12,13 @@ import type { EmergencyBedView } from './emergency-bed.dto.js';
 export const runningBeds = (file: ReferralFile, now: Date): Assistance[] =>
   assistanceOf(file, now).filter(({ isEmergency, state }) => isEmergency && state !== 'ended');
 
-/** For anybody else, only a counsellor, lawyer or guardian may record consent. */
+/** Whether the person is an adult who is able to decide. For anybody else, only a counsellor, lawyer or guardian may record consent. */
 export function consentsAlone(file: Pick<ReferralFile, 'records'>): boolean {
   const { ageGroup, consent } = personOf(file);
   return !countsAsChild(ageGroup) && (latestOf(file, 'capacity')?.facts.isAble ?? consent !== 'unable');
 }
 
-/** Help that was recorded before the search failed does not count: a shelter may withdraw later. */
+/** Whether help was recorded after the search for a bed failed. Earlier help does not count, because a shelter may withdraw later. */
 function wasHelpedSince(file: ReferralFile, { assistanceId }: Assistance): boolean {
   const reports = recordsOf(file, 'assistance-state').filter(({ facts }) => facts.assistanceId === assistanceId);
   const failure = reports[reports.findLastIndex(({ facts }) => facts.nobodyFor.length === 0) + 1];
@@ -27,7 +27,7 @@ function wasHelpedSince(file: ReferralFile, { assistanceId }: Assistance): boole
   );
 }
 
-/** Emergency beds for which no partner is left to ask, unless the person was housed in another way. */
+/** Returns the emergency beds for which no partner is left to ask, unless the person was housed in another way. */
 function bedsNotFound(file: ReferralFile, now: Date): Assistance[] {
   const today = dayIn(now, file.mechanism.calendar.timeZone);
   const provided = assistanceOf(file, now).flatMap(({ from, providers }) =>
@@ -38,7 +38,7 @@ function bedsNotFound(file: ReferralFile, now: Date): Assistance[] {
   );
 }
 
-/** AL-96 while no bed is found. */
+/** Raises an alert (AL-96) while no bed is found. */
 export const emergencyBedRule: ReferralRule = (file, now) => ({
   alerts: bedsNotFound(file, now).map(({ assistanceId, requestedAt, until }) => ({
     ...{ code: 'AL-96', subject: assistanceId, reasons: ['no-bed-found'] },
@@ -46,9 +46,9 @@ export const emergencyBedRule: ReferralRule = (file, now) => ({
   })),
 });
 
-export function emergencyBedView(file: ReferralFile, open: Open, now: Date): EmergencyBedView | null {
+export function emergencyBedView(file: ReferralFile, open: DecryptRecord, now: Date): EmergencyBedView | null {
   if (runningBeds(file, now).length === 0) return null;
-  // A second attempt keeps the number that was given with the first.
+  // A second attempt keeps the callback number that was given with the first.
   const callbacks = recordsOf(file, 'assistance').flatMap((record) => open(record).callback ?? []);
   return { isNotFound: bedsNotFound(file, now).length > 0, callback: callbacks.at(-1) ?? null, consentsAlone: consentsAlone(file) };
 }

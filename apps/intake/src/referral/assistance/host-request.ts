@@ -8,7 +8,7 @@ import { problemIf } from '../record/record-times.js';
 
 const AGE_BANDS = { adult: 'adult', child: 'child', 'in-doubt': 'unknown' } as const;
 
-/** `path`: where the request is in the body, such as `emergencyBed/`. */
+/** `path` is the request's location in the body, such as `emergencyBed/`. */
 export function placeProblems(
   { region, excludedPlaces }: { readonly region?: string | null; readonly excludedPlaces?: readonly string[] | null },
   { description: { state } }: BoundMechanism,
@@ -21,7 +21,7 @@ export function placeProblems(
   ];
 }
 
-/** The anonymous request to the partner service. */
+/** Builds the anonymous request to the partner service. */
 export function hostRequestOf(
   file: Pick<ReferralFile, 'records' | 'mechanism'>,
   assistanceId: string,

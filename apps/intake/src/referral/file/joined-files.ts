@@ -3,23 +3,26 @@ import { closingOf, isOfKind, recordsOf, withHistory } from './referral-file.js'
 import type { ReferralFile, ReferralRecord } from './referral-file.js';
 
 /*
- * A join copies nothing. The attached referral keeps its records and its key, and the open file is read together with it. Every kind of
- * record therefore carries over, and retracting the join leaves nothing of one person in the other's file.
+ * A join copies nothing. The attached referral keeps its records and its key, and is read together with the open referral. Every kind of
+ * record therefore carries over, and retracting the join has to assign only the records that were made in between.
  */
 
-/** These are about the attached file, not about the person. */
-const STAY_BEHIND: readonly RecordKind[] = ['closing', 'erasure-request', 'access'];
+/** These records concern the attached referral itself, not the person, so they are not carried over. */
+const NOT_CARRIED_OVER: readonly RecordKind[] = ['closing', 'erasure-request', 'access'];
 
-/** The file in which this one continues. An attachment of release 0.2.0 copied the form instead, and is no join. */
+/**
+ * Returns the id of the referral that this referral was joined into. An attachment from release 0.2.0 only copied the form, and does not
+ * count as a join.
+ */
 export function joinedInto(file: Pick<ReferralFile, 'records'>): string | undefined {
   const { attachedTo, isJoined } = closingOf(file)?.facts ?? {};
   return isJoined === true ? attachedTo : undefined;
 }
 
-/** The referrals that are read with this file, directly or through another one. */
+/** Returns the referrals that are joined to this referral, directly or indirectly. */
 export const joinedIds = (file: ReferralFile): string[] => recordsOf(file, 'join').map(({ facts }) => facts.referralId);
 
-/** The accounts that referred the person, those of joined referrals included. */
+/** Returns the accounts that referred the person, including the referrers of joined referrals. */
 export const referrersOf = (file: ReferralFile): string[] => [
   file.referredBy,
   ...recordsOf(file, 'form').flatMap(({ joined, recordedBy }) => (joined === undefined ? [] : [recordedBy])),
@@ -28,13 +31,13 @@ export const referrersOf = (file: ReferralFile): string[] => [
 export const ownOf = (records: readonly ReferralRecord[]): ReferralRecord[] =>
   records.filter(({ joined }) => joined === undefined || joined.via.length === 0);
 
-/** The records that one join brings, as their own file has them. */
+/** Returns the records that one join adds, as they appear in their own referral. */
 export const broughtBy = (join: ReferralRecord, records: readonly ReferralRecord[]): ReferralRecord[] =>
   records.flatMap(({ joined, ...record }) =>
     joined?.via[0] === join.recordId ? [{ ...record, joined: { ...joined, via: joined.via.slice(1) } }] : [],
   );
 
-/** Whether `earlier` was in the file on which `record` was made, at that time. */
+/** Whether `earlier` was visible in the referral on which `record` was made, at the time it was made. */
 export function wasKnownTo(record: ReferralRecord, earlier: ReferralRecord, file: ReferralFile): boolean {
   const [own, theirs] = [record.joined?.via ?? [], earlier.joined?.via ?? []];
   const between = recordsOf(file, 'join').filter(({ recordId }) => own.includes(recordId) !== theirs.includes(recordId));
@@ -43,7 +46,7 @@ export function wasKnownTo(record: ReferralRecord, earlier: ReferralRecord, file
 
 function carriedBy(join: ReferralRecord<'join'>, attached: ReferralFile): ReferralRecord[] {
   const end = closingOf(attached)?.position ?? Infinity;
-  const staying = attached.history.filter(({ kind }) => STAY_BEHIND.includes(kind)).map(({ recordId }) => recordId);
+  const staying = attached.history.filter(({ kind }) => NOT_CARRIED_OVER.includes(kind)).map(({ recordId }) => recordId);
   return attached.history
     .filter(
       (record) => record.position < end && !staying.includes(isOfKind(record, 'retraction') ? record.facts.recordId : record.recordId),
@@ -54,7 +57,7 @@ function carriedBy(join: ReferralRecord<'join'>, attached: ReferralFile): Referr
     }));
 }
 
-/** In the order of recording. Each list keeps its own order, and the first record of `own` stays first. */
+/** Merges two lists in order of recording. Each list keeps its own order, and the first record of `own` stays first. */
 export function interleaved(own: readonly ReferralRecord[], other: readonly ReferralRecord[]): ReferralRecord[] {
   const waiting = [...other];
   const merged = own.flatMap((record, index) => {
@@ -64,7 +67,7 @@ export function interleaved(own: readonly ReferralRecord[], other: readonly Refe
   return [...merged, ...waiting];
 }
 
-/** A file with the records of every referral that is joined to it. `stored` holds each file with its own records. */
+/** Returns a referral with the records of every referral that is joined to it. `stored` holds each referral with only its own records. */
 export function withJoinedFiles(own: ReferralFile, stored: ReadonlyMap<string, ReferralFile>): ReferralFile {
   return recordsOf(own, 'join').reduce((file, join) => {
     const found = stored.get(join.facts.referralId);

@@ -2,6 +2,7 @@ import type { AgeGroup, ReferralConsentCode } from '@safeguard/contracts';
 import { durationFor, lastDayOf, latestDay } from '../mechanism/duration.js';
 import type { Circumstances, VaryingDuration } from '../mechanism/duration.js';
 import type { FormFacts } from '../record/file-kinds.js';
+import { withCorrection } from './details-correction.js';
 import { broughtBy, ownOf } from './joined-files.js';
 import { isOfKind, recordsOf } from './referral-file.js';
 import type { ReferralFile, ReferralRecord } from './referral-file.js';
@@ -14,7 +15,7 @@ export interface ReferredPerson extends FormFacts {
 
 const united = <T>(one: readonly T[], other: readonly T[]): T[] => [...new Set([...one, ...other])];
 
-/** A later referral adds to what is known. If it reports a child where the file has an adult, the age is in doubt. */
+/** A later referral adds to what is known. If it reports a child where an adult was recorded, the age is in doubt. */
 const withLaterForm = (known: FormFacts, later: FormFacts): FormFacts => ({
   ...known,
   ageGroup: known.ageGroup === 'adult' && later.ageGroup !== 'adult' ? 'in-doubt' : known.ageGroup,
@@ -38,7 +39,9 @@ const withLaterForm = (known: FormFacts, later: FormFacts): FormFacts => ({
 
 function amended(known: FormFacts, record: ReferralRecord): FormFacts {
   if (isOfKind(record, 'form')) return withLaterForm(known, record.facts);
-  return isOfKind(record, 'details') || isOfKind(record, 'age') ? { ...known, ...record.facts } : known;
+  if (isOfKind(record, 'details')) return withCorrection(known, record.facts);
+  if (isOfKind(record, 'urgent-need')) return { ...known, urgency: united(known.urgency ?? [], record.facts.needs) };
+  return isOfKind(record, 'age') ? { ...known, ...record.facts } : known;
 }
 
 interface Known {
@@ -47,7 +50,7 @@ interface Known {
   readonly childSince: Date | null;
 }
 
-/** What is known after each record. A file always begins with its form, and a joined referral counts from its join. */
+/** Returns what is known after each record. A referral always begins with its form, and a joined referral counts from its join. */
 function timeline({ records }: WithRecords): Known[] {
   const all: Known[] = [];
   for (const record of ownOf(records)) {
@@ -64,7 +67,7 @@ function timeline({ records }: WithRecords): Known[] {
 
 const isDetained = ({ urgency }: FormFacts): boolean => urgency?.includes('detained') === true;
 
-/** The form with its later corrections. */
+/** Returns the form's data with its later corrections applied. */
 export function personOf(file: WithRecords): ReferredPerson {
   const facts = timeline(file).at(-1)?.facts as FormFacts;
   return { ...facts, detained: isDetained(facts) };
@@ -73,11 +76,14 @@ export function personOf(file: WithRecords): ReferredPerson {
 /** A person whose age is in doubt is treated as a child. */
 export const countsAsChild = (ageGroup: AgeGroup): boolean => ageGroup !== 'adult';
 
-/** At any time. A later finding of adulthood is one side of an age dispute, so matching still allows for another birth year. */
+/**
+ * Whether the person was ever recorded as a child. A later finding of adulthood is one side of an age dispute, so matching still allows for
+ * another birth year.
+ */
 export const isReferredAsChild = (file: WithRecords): boolean =>
   [...recordsOf(file, 'form'), ...recordsOf(file, 'age')].some(({ facts }) => countsAsChild(facts.ageGroup));
 
-/** Since when the person has counted as a child without a break; null for an adult. */
+/** Returns since when the person has continuously counted as a child, or null for an adult. */
 export const childSince = (file: WithRecords): Date | null => timeline(file).at(-1)?.childSince ?? null;
 
 const circumstancesOf = (facts: FormFacts): Circumstances => ({
@@ -85,13 +91,19 @@ const circumstancesOf = (facts: FormFacts): Circumstances => ({
   isDetained: isDetained(facts),
 });
 
-/** Screening and border procedures are short, so decisions are due as for detention. The person's own periods stay as they are. */
+/**
+ * Returns the circumstances that set decision deadlines. Screening and border procedures are short, so they use the deadlines for
+ * detention. The periods that protect the person are unchanged.
+ */
 export const decisionCircumstancesOf = (facts: FormFacts): Circumstances => ({
   ...circumstancesOf(facts),
   isDetained: isDetained(facts) || facts.urgency?.includes('border-procedure') === true,
 });
 
-/** The last day of a period that protects the person. It is the latest that ever applied, so a change of circumstances never shortens it. */
+/**
+ * Returns the last day of a period that protects the person. The longest duration that ever applied is used, so a change of circumstances
+ * never shortens it.
+ */
 export function protectedThrough(file: ReferralFile, start: Date, duration: VaryingDuration): string {
   const all = timeline(file);
   const first = Math.max(0, all.findLastIndex(({ at }) => at <= start)); // prettier-ignore

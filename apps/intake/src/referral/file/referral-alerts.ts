@@ -1,10 +1,10 @@
 import {
-  accountMark,
+  accountPseudonym,
   ALERTS,
   AttentionCleared,
   AttentionRaised,
   messageOf,
-  MOST_AUDIENCE,
+  MAX_AUDIENCE,
   REFERRAL_ALERT_REASON,
 } from '@safeguard/contracts';
 import type { Audience } from '@safeguard/contracts';
@@ -24,10 +24,10 @@ function audienceOf({ code }: ReferralAlert, keeper: string, invited: readonly I
   const audience = [
     ...(roles.includes('identifier') ? [identifiers] : []),
     ...(roles.includes('monitor') ? [{ role: 'monitor' }] : []),
-    ...invited.filter(({ role }) => roles.includes(role)).map(({ role, userId }) => ({ role, account: accountMark({ userId }) })),
+    ...invited.filter(({ role }) => roles.includes(role)).map(({ role, userId }) => ({ role, account: accountPseudonym({ userId }) })),
   ];
-  // Where the person has no counsellor or lawyer, the keeper must act.
-  return audience.length === 0 ? [identifiers] : audience.slice(0, MOST_AUDIENCE);
+  // Alerts the keeper's identifiers if the person has no counsellor or lawyer.
+  return audience.length === 0 ? [identifiers] : audience.slice(0, MAX_AUDIENCE);
 }
 
 export const raisedAlert = (file: ReferralFile, alert: ReferralAlert, invited: readonly Invited[], at: Date): AttentionRaised =>

@@ -6,7 +6,7 @@ import type { FactsOf, RecordKind } from '../record/record-kinds.js';
 
 export interface ReferralRecord<Kind extends RecordKind = RecordKind> {
   readonly recordId: string;
-  /** Counts from 1 in the order of recording. */
+  /** The position in order of recording, starting at 1. */
   readonly position: number;
   readonly kind: Kind;
   readonly facts: FactsOf<Kind>;
@@ -17,23 +17,23 @@ export interface ReferralRecord<Kind extends RecordKind = RecordKind> {
   readonly role: string;
   readonly happenedAt: Date;
   readonly recordedAt: Date;
-  /** Set if it is stored in another referral. `via` lists the joins that bring it here, this file's own first. */
+  /** Set if the record is stored in another referral. `via` lists the joins that bring it here, starting with the join on this referral. */
   readonly joined?: { readonly referralId: string; readonly via: readonly string[] };
 }
 
-/** A referral with the records of every kind, whoever may read them. Nothing in it is decrypted. */
+/** A referral with all of its records, regardless of who may read them. Nothing in it is decrypted. */
 export interface ReferralFile {
   readonly referralId: string;
-  /** The keeper. */
+  /** The keeper, which is the organisation that owns the referral. */
   readonly organisation: string;
   readonly referredBy: string;
   readonly referrerOrganisation: string;
   readonly referrerKind: ReferrerKind;
   readonly referredAt: Date;
   readonly mechanism: BoundMechanism;
-  /** Set if the identification of a joined referral continues here: the form that started it. */
+  /** If the identification of a joined referral continues here, this is the form that started it. */
   readonly identifiedFrom?: ReferralRecord | undefined;
-  /** The records in force, oldest first: without retractions, what they retracted, and what a join outweighs. */
+  /** The records in force, oldest first. Retractions, retracted records and records that a join overrides are left out. */
   readonly records: readonly ReferralRecord[];
   /** Everything that was ever recorded. */
   readonly history: readonly ReferralRecord[];
@@ -52,7 +52,7 @@ export const latestOf = <Kind extends RecordKind>(file: WithRecords, kind: Kind)
 
 export const parentOf = ({ facts }: ReferralRecord): string | undefined => (facts as PartOf).parentId;
 
-/** By a retraction of its own, or with the record that it is part of. */
+/** Returns the ids of records that were retracted, either directly or with their parent record. */
 export function retractedIn(history: readonly ReferralRecord[]): Set<string> {
   const named = new Set(recordsOf({ records: history }, 'retraction').map(({ facts }) => facts.recordId));
   return new Set([...named, ...history.filter((record) => named.has(parentOf(record) ?? '')).map(({ recordId }) => recordId)]);
@@ -64,15 +64,20 @@ export function withHistory(file: Omit<ReferralFile, 'records' | 'history'>, his
   const joinIds = recordsOf({ records: unretracted }, 'join').map(({ recordId }) => recordId);
   const records = unretracted.filter(({ joined }) => joined?.via.every((joinId) => joinIds.includes(joinId)) ?? true);
   const outweighed = recordsOf({ records }, 'join').flatMap(({ facts }) =>
-    facts.outweighed.filter(({ byId = '' }) => !retracted.has(byId)).map(({ recordId }) => recordId),
+    facts.outweighed
+      .filter(({ byId }) => byId === undefined || records.some(({ recordId }) => recordId === byId))
+      .map(({ recordId }) => recordId),
   );
   return { ...file, history, records: records.filter(({ recordId }) => !outweighed.includes(recordId)) };
 }
 
-/** A join is recorded only on an open file, and may outweigh what had reopened it. */
+/**
+ * The record kinds that open or close a referral. A join counts as opening, because it is recorded only on an open referral and may
+ * override the record that had reopened it.
+ */
 const OPENS_OR_CLOSES: readonly RecordKind[] = ['closing', 'reopening', 'challenge', 'join'];
 
-/** The closing in force. New facts and a court challenge open a closed file again. */
+/** Returns the closing in force. New facts or a court challenge reopen a closed referral. */
 export function closingOf(file: WithRecords): ReferralRecord<'closing'> | undefined {
   const last = file.records.findLast(({ kind }) => OPENS_OR_CLOSES.includes(kind));
   return last !== undefined && isOfKind(last, 'closing') ? last : undefined;

@@ -6,9 +6,9 @@ import type { Act } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, NotYours, Problem } from '@safeguard/platform';
+import { Clock, NotFoundOrDenied, Problem, versionRequired } from '@safeguard/platform';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { rolesOnReferral } from '../access/referral-roles.js';
 import type { PartOf } from '../record/record-kind.js';
 import { RECORD_KINDS } from '../record/record-kinds.js';
@@ -22,31 +22,29 @@ import type { Reader, ReferralFile, ReferralRecord } from './referral-file.js';
 import type { ReferralAlert } from './referral-rule.js';
 import { ReferralStore } from './referral-store.service.js';
 import type { ReferralListener, StoredFile } from './referral-store.service.js';
-import { overwritesUnseen, revisionFor } from './revision.js';
-import { nextRecord, openerOf } from './sealed-records.js';
-import type { Author, NewRecord, Open, ReferralSeal } from './sealed-records.js';
+import { overwritesAnother, overwritesUnseen, revisionFor } from './revision.js';
+import { nextRecord, decryptorOf } from './encrypted-records.js';
+import type { DecryptRecord, ReferralCipher } from './encrypted-records.js';
 
 export interface ReferralReading {
-  /** In the system context. */
+  /** Runs in the system context. */
   readonly tx: Tx;
-  /** Holds every record: filter with `mayRead` before showing any. */
+  /** Contains every record. Filter with `mayRead` before showing any. */
   readonly file: ReferralFile;
   readonly now: Date;
   /** The caller's roles on this file that allow the action. */
   readonly roles: readonly ReferralRole[];
-  readonly open: Open;
+  readonly open: DecryptRecord;
 }
 
 export interface ReferralAct extends ReferralReading {
-  /** Returns the new record's id. It is stored when the work ends, and `file` does not show it. */
+  /** Adds a record and returns its id. The record is stored when the action ends, and does not appear in `file`. */
   readonly add: <Kind extends RecordKind>(
     kind: Kind,
     facts: FactsOf<Kind> & PartOf,
     content?: ContentOf<Kind>,
     happenedAt?: Date,
   ) => string;
-  /** Adds a record of another file in its author's name. It checks nothing. */
-  readonly copy: (record: ReferralRecord, content: ContentOf<RecordKind>) => string;
 }
 
 export interface ReferralAnswer {
@@ -57,29 +55,38 @@ export interface ReferralAnswer {
 }
 
 type Work<Result> = (act: ReferralAct) => Result | Promise<Result>;
-/** The work's result is part of the answer only where it is an object. */
+/** The work's result is included in the response only if it is an object. */
 type AnswerWith<Result> = Result extends object ? ReferralAnswer & Result : ReferralAnswer;
 
-/** On a closed file, other actions are refused. These may add only the kinds marked `afterClosing`; a match can always be answered. */
+/**
+ * The only actions allowed on a closed referral. They may add only the record kinds marked `afterClosing`, but a possible identity match
+ * can always be resolved.
+ */
 const AFTER_CLOSING: readonly Act[] = [
   ...(['referral.link', 'referral.invite', 'referral.retract', 'referral.consent'] as const),
   ...(['referral.challenge', 'referral.decide', 'referral.erase', 'referral.assist', 'referral.close'] as const),
 ];
 
-/** Whoever follows a signed link has no roles. The code that read the link has checked what it allows. */
+/**
+ * Whether the caller is the system or holds a signed link. A link holder has no roles; the code that verified the link has already checked
+ * its permissions.
+ */
 const isTrusted = (caller: AccessContext): boolean => caller === SYSTEM || (caller.userId.startsWith('link|') && caller.roles.length === 0);
 
-const notFound = (): Problem => new NotYours('There is no such referral, or you have no access to it.');
+const notFound = (): Problem => new NotFoundOrDenied('There is no such referral, or you have no access to it.');
 const changedSince = (revision: number): Problem =>
   new Problem('revision-changed', 412, 'Somebody has changed this since you read the referral. Read it again, then resend.', { revision });
 
-function closed(file: ReferralFile): Problem {
+function referralClosed(file: ReferralFile): Problem {
   const intoId = joinedInto(file);
   const fix = intoId === undefined ? 'An identifier must reopen it first' : `It continues in referral ${referralNumberOf(intoId)}`;
   return new Problem('referral-closed', 409, `This referral is closed. ${fix}.`);
 }
 
-/** A closed file can still be attached to another. A joined one takes nothing about the person. */
+/**
+ * Whether a closed referral accepts this record. It can still be attached to another referral. A joined referral accepts no records about
+ * the person.
+ */
 function fitsClosedFile(file: ReferralFile, kind: RecordKind, facts: object): boolean {
   if (joinedInto(file) !== undefined) return kind === 'retraction' || kind === 'access';
   return RECORD_KINDS[kind].afterClosing === true || (kind === 'closing' && 'attachedTo' in facts);
@@ -93,7 +100,9 @@ function authorRole(kind: RecordKind, caller: AccessContext, roles: readonly Ref
   return role;
 }
 
-/** The frame of every action on a referral: rights, lock, records, derived state, alerts and audit entry in one transaction. */
+/**
+ * Wraps every action on a referral. It handles permissions, locking, records, derived state, alerts and the audit entry in one transaction.
+ */
 @Injectable()
 export class ReferralFiles {
   constructor(
@@ -104,35 +113,38 @@ export class ReferralFiles {
     private readonly clock: Clock,
   ) {}
 
-  /** For an `@Idempotent()` handler. `not-found` 404, `referral-closed` 409. */
+  /** Performs an action for an `@Idempotent()` handler. Throws `not-found` (404) or `referral-closed` (409). */
   act<Result>(caller: AccessContext, referralId: string, right: Act, work: Work<Result>): Promise<AnswerWith<Result>> {
     return this.transactions.answer(caller, (tx) => this.actIn(tx, caller, referralId, right, work));
   }
 
-  /** The same inside a transaction that runs in the caller's context. `SYSTEM` needs no right and may act on a closed file. */
+  /**
+   * Performs an action within an existing transaction that runs in the caller's context. `SYSTEM` needs no permission and may act on a
+   * closed referral.
+   */
   async actIn<Result>(tx: Tx, caller: AccessContext, referralId: string, right: Act, work: Work<Result>): Promise<AnswerWith<Result>> {
     const added: ReferralRecord[] = [];
     const { id, now, state, result } = await asSystem(tx, async () => {
-      // An answer from outside and a withdrawal of consent must reach the file in which the person's case continues.
+      // Follows a join for an external body's decision or opinion and for a consent withdrawal, which must reach the referral in which the
+      // person's case continues.
       const follow = isTrusted(caller) || right === 'referral.consent';
-      const { stored, seal, reading, reader } = await this.enter(tx, caller, referralId, right, { lock: true, follow });
+      const { stored, seal: cipher, reading, reader } = await this.enter(tx, caller, referralId, right, { lock: true, follow });
       const { file } = stored;
       const isClosed = caller !== SYSTEM && closingOf(file) !== undefined;
-      if (isClosed && !AFTER_CLOSING.includes(right)) throw closed(file);
+      if (isClosed && !AFTER_CLOSING.includes(right)) throw referralClosed(file);
       const revision = isTrusted(caller) ? undefined : readRevisionOf(file.referralId);
-      const push = <Kind extends RecordKind>(record: NewRecord<Kind>, author: Author): ReferralRecord =>
-        added[added.push(nextRecord([...file.history, ...added], record, author, seal)) - 1] as ReferralRecord;
       const add: ReferralAct['add'] = (kind, facts, content, happenedAt) => {
-        if (isClosed && right !== 'referral.link' && !fitsClosedFile(file, kind, facts)) throw closed(file);
+        if (isClosed && right !== 'referral.link' && !fitsClosedFile(file, kind, facts)) throw referralClosed(file);
         const role = authorRole(kind, caller, reading.roles);
         const author = { recordedBy: caller.userId, organisation: caller.organisation, role, recordedAt: reading.now };
-        const record = push({ kind, facts, content, happenedAt }, author);
-        if (revision !== undefined && overwritesUnseen(record, file, reader, revision)) throw changedSince(revisionFor(file, reader));
+        const record: ReferralRecord = nextRecord([...file.history, ...added], { kind, facts, content, happenedAt }, author, cipher);
+        added.push(record);
+        if (revision === 'none' && overwritesAnother(record, file, reader))
+          throw versionRequired('the referral’s revision in If-Match', revisionFor(file, reader));
+        if (typeof revision === 'number' && overwritesUnseen(record, file, reader, revision)) throw changedSince(revisionFor(file, reader));
         return record.recordId;
       };
-      const copy: ReferralAct['copy'] = ({ kind, facts, happenedAt, recordedBy, organisation, role }, content) =>
-        push({ kind, facts, content, happenedAt }, { recordedBy, organisation, role, recordedAt: reading.now }).recordId;
-      const done = await work({ ...reading, add, copy });
+      const done = await work({ ...reading, add });
       return {
         id: file.referralId,
         now: reading.now,
@@ -145,20 +157,20 @@ export class ReferralFiles {
     return { referralId: id, recordId: recordIds[0] ?? null, state, ...(typeof result === 'object' ? result : {}) } as AnswerWith<Result>;
   }
 
-  /** Asks row-level security, so `tx` must run in the caller's context. `not-found` 404. */
-  async refuseUnseen(tx: Tx, referralId: string): Promise<void> {
+  /** Relies on row-level security, so `tx` must run in the caller's context. Throws `not-found` (404). */
+  async requireVisible(tx: Tx, referralId: string): Promise<void> {
     if (!(await tx.getRepository(Referral).existsBy({ referralId }))) throw notFound();
   }
 
-  /** Checks the caller's right before a long upload. It logs nothing. `not-found` 404, `referral-closed` 409. */
-  refuseUnlessOpen(caller: AccessContext, referralId: string, right: Act): Promise<void> {
+  /** Checks the caller's permission before a long upload, and logs nothing. Throws `not-found` (404) or `referral-closed` (409). */
+  requireOpen(caller: AccessContext, referralId: string, right: Act): Promise<void> {
     return this.transactions.run(caller, async (tx) => {
       const { file } = (await asSystem(tx, () => this.enter(tx, caller, referralId, right))).stored;
-      if (closingOf(file) !== undefined) throw closed(file);
+      if (closingOf(file) !== undefined) throw referralClosed(file);
     });
   }
 
-  /** Logs the access. `not-found` 404. */
+  /** Reads a referral and logs the access. Throws `not-found` (404). */
   read<View>(
     caller: AccessContext,
     referralId: string,
@@ -167,27 +179,35 @@ export class ReferralFiles {
     detail: Readonly<Record<string, string | undefined>> = {},
   ): Promise<View> {
     return this.transactions.run(caller, async (tx) => {
-      // Row-level security has its say before the system context is entered.
-      if (!isTrusted(caller)) await this.refuseUnseen(tx, referralId);
+      // Row-level security is checked before the system context is entered.
+      if (!isTrusted(caller)) await this.requireVisible(tx, referralId);
       const result = await asSystem(tx, async () => view((await this.enter(tx, caller, referralId, right)).reading));
       await recordAudit(tx, { action: right, caller, subject: referralId, detail }, this.clock.now());
       return result;
     });
   }
 
-  /** Without rights check or key. */
+  /** Loads referrals without checking permissions or fetching keys. */
   async load(tx: Tx, referralIds: readonly string[], options?: { readonly lock: boolean }): Promise<ReferralFile[]> {
     return (await asSystem(tx, () => this.store.load(tx, referralIds, options))).map(({ file }) => file);
   }
 
-  /** The same for the file in which a referral continues: itself, unless it is joined to another. */
+  /** Loads a referral or, if it was joined to another, the referral in which the case continues. */
   async loadCurrent(tx: Tx, referralId: string): Promise<ReferralFile | undefined> {
     return (await asSystem(tx, () => this.store.loadCurrent(tx, referralId)))?.file;
   }
 
-  /** The current identity first, then earlier ones and those of attached referrals. Empty where nobody knows who the person is. */
+  /**
+   * Returns the current identity, then earlier identities and the identities in attached referrals. The list is empty if the person is
+   * unidentified.
+   */
   identitiesOf(file: ReferralFile): Promise<Identity[]> {
     return this.store.identitiesOf(file);
+  }
+
+  /** Checks no permissions. */
+  decryptorFor(file: ReferralFile): Promise<DecryptRecord> {
+    return this.store.decryptorFor(file);
   }
 
   listen(listener: ReferralListener): void {
@@ -210,7 +230,7 @@ export class ReferralFiles {
     referralId: string,
     right: Act,
     { lock = false, follow = false } = {},
-  ): Promise<{ stored: StoredFile; seal: ReferralSeal; reading: ReferralReading; reader: Reader }> {
+  ): Promise<{ stored: StoredFile; seal: ReferralCipher; reading: ReferralReading; reader: Reader }> {
     const stored = follow ? await this.store.loadCurrent(tx, referralId, { lock }) : (await this.store.load(tx, [referralId], { lock }))[0];
     if (stored === undefined) throw notFound();
     const { file } = stored;
@@ -220,19 +240,22 @@ export class ReferralFiles {
     const allowing = (act: Act): ReferralRole[] => held.filter((role) => isAllowed([role], act));
     const roles = allowing(right);
     if (roles.length === 0 && !isTrusted(caller)) throw notFound();
-    const seal = await this.sealOf(file.referralId);
-    const joined = new Map(await Promise.all(joinedIds(file).map(async (id) => [id, await this.sealOf(id)] as const)));
-    const reading = { tx, file, now: this.clock.now(), roles, open: openerOf(seal, joined) };
-    return { stored, seal, reading, reader: { organisation: caller.organisation, roles: allowing('referral.read') } };
+    const cipher = await this.cipherOf(file.referralId);
+    const joined = new Map(await Promise.all(joinedIds(file).map(async (id) => [id, await this.cipherOf(id)] as const)));
+    const reading = { tx, file, now: this.clock.now(), roles, open: decryptorOf(cipher, joined) };
+    return { stored, seal: cipher, reading, reader: { organisation: caller.organisation, roles: allowing('referral.read') } };
   }
 
-  /** Fails only when it is used: reporting a person missing or withdrawing consent must work while the key store is away. */
-  private sealOf(referralId: string): Promise<ReferralSeal> {
+  /**
+   * Returns a cipher that fails only when the key is used. Reporting a missing person or withdrawing consent must work while the key store
+   * is down.
+   */
+  private cipherOf(referralId: string): Promise<ReferralCipher> {
     return this.vault.openCase(referralId).catch((error: unknown) => {
       const fail = (): never => {
         throw error;
       };
-      return { seal: fail, open: fail };
+      return { encrypt: fail, decrypt: fail };
     });
   }
 }

@@ -3,13 +3,13 @@ import type { ReferralFile } from './referral-file.js';
 
 export interface ReferralAlert {
   readonly code: AlertCode;
-  /** Tells apart two alerts of one code and file. At most 70 characters. */
+  /** Distinguishes alerts with the same code on one referral. At most 70 characters. */
   readonly subject: string;
   readonly dueAt?: Date;
   readonly reasons?: readonly string[];
 }
 
-/** Raised at `from`. Cleared at `until`, or when its rule no longer lists it. */
+/** An alert that is raised at `from`. It is cleared at `until`, or when its rule no longer lists it. */
 export interface AlertCondition extends ReferralAlert {
   readonly from: Date;
   readonly until?: Date;
@@ -17,11 +17,11 @@ export interface AlertCondition extends ReferralAlert {
 
 export interface RuleResult {
   readonly alerts?: readonly AlertCondition[];
-  /** Codes of what keeps the file from closing. */
+  /** The codes of the conditions that prevent closing the referral. */
   readonly closingBlocks?: readonly string[];
-  /** When the result, or anything else that follows from the file, changes by the passing of time. */
+  /** The times at which this result, or anything else derived from the referral, changes without a new record. */
   readonly changesAt?: readonly Date[];
-  /** What the keeper has to do. The earliest deadline places the file in the queue. */
+  /** The keeper's open tasks. The earliest deadline determines the referral's place in the queue. */
   readonly work?: readonly { readonly dueFor: string; readonly dueAt: Date | null }[];
 }
 

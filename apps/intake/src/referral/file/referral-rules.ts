@@ -20,7 +20,7 @@ export interface Derived {
   readonly state: ReferralState;
   readonly dueFor: string | null;
   readonly dueAt: Date | null;
-  /** Those that are active now. */
+  /** The alerts that are active now. */
   readonly alerts: readonly ReferralAlert[];
   readonly closingBlocks: readonly string[];
   readonly nextChangeAt: Date | null;
@@ -30,7 +30,7 @@ export interface Derived {
 
 const orderOf = (at: Date | null): number => at?.getTime() ?? Number.MAX_SAFE_INTEGER;
 
-/** Applies every rule to a file. A closed file has no work and no alerts. */
+/** Applies every rule to a referral. A closed referral has no tasks and no alerts. */
 export function derive(file: ReferralFile, now: Date): Derived {
   const results = REFERRAL_RULES.map((rule) => rule(file, now));
   const closing = closingOf(file);
@@ -47,7 +47,7 @@ export function derive(file: ReferralFile, now: Date): Derived {
     closingBlocks: [...new Set(results.flatMap((result) => result.closingBlocks ?? []))],
     nextChangeAt: changes.filter((at) => at > now).toSorted((a, b) => orderOf(a) - orderOf(b))[0] ?? null,
     closedAt: closing?.recordedAt ?? null,
-    // A joined referral is erased with the file in which it continues.
+    // A joined referral is erased together with the referral in which it continues.
     eraseAt:
       closing === undefined || joinedInto(file) !== undefined
         ? null

@@ -2,34 +2,38 @@ import { Injectable } from '@nestjs/common';
 import type { ReferralState } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { AccessContext, Tx } from '@safeguard/persistence';
+import { newId } from '@safeguard/platform';
 import { In, IsNull } from 'typeorm';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
+import { withCorrectedDates } from '../identification/date-corrections.js';
 import { Mechanisms } from '../mechanism/mechanisms.service.js';
 import { ReferralAccess } from '../referral-access.entity.js';
 import { StoredRecord } from '../referral-record.entity.js';
 import { ReferralToken } from '../referral-token.entity.js';
 import { Referral } from '../referral.entity.js';
-import { joinedIds, joinedInto, ownOf, withJoinedFiles } from './joined-files.js';
+import { joinedIds, joinedInto, withJoinedFiles } from './joined-files.js';
 import { countsAsChild, isReferredAsChild, personOf } from './person.js';
 import { alertKeyOf, clearedAlert, raisedAlert } from './referral-alerts.js';
 import { recordsOf, withHistory } from './referral-file.js';
 import type { ReferralFile, ReferralRecord } from './referral-file.js';
 import { derive } from './referral-rules.js';
-import { identitiesIn, openerOf, withSilentGrants } from './sealed-records.js';
-import type { ReferralSeal } from './sealed-records.js';
+import { identitiesIn } from './referred-identity.js';
+import { decryptorOf, withSilentGrants } from './encrypted-records.js';
+import { moveRecord } from './move-record.queries.js';
+import type { DecryptRecord, ReferralCipher } from './encrypted-records.js';
 
 export interface ReferralChange {
-  /** After the change. */
+  /** The referral after the change. */
   readonly file: ReferralFile;
-  /** Empty when only time has passed. */
+  /** The added records. Empty if the change is due only to the passage of time. */
   readonly added: readonly ReferralRecord[];
   readonly retracted: readonly ReferralRecord[];
   readonly caller: AccessContext;
   readonly now: Date;
 }
 
-/** How other features follow a referral. Both run in the transaction of the change, as the system, with the referral locked. */
+/** Lets other features react to a referral. Both methods run in the change's transaction, as the system, with the referral locked. */
 export interface ReferralListener {
   changed?(tx: Tx, change: ReferralChange): Promise<void>;
   erasing?(tx: Tx, file: ReferralFile): Promise<void>;
@@ -41,15 +45,15 @@ export interface StoredFile {
   readonly file: ReferralFile;
 }
 
-const isAboutIdentity = ({ kind, sealed }: ReferralRecord): boolean =>
-  kind === 'join' || ((kind === 'form' || kind === 'details') && sealed !== null);
+const isAboutIdentity = ({ kind, facts, sealed }: ReferralRecord): boolean =>
+  kind === 'join' || 'isJoined' in facts || ((kind === 'form' || kind === 'details') && sealed !== null);
 
 function retractedBy(added: readonly ReferralRecord[], { history }: ReferralFile): ReferralRecord[] {
   const retractedIds = recordsOf({ records: added }, 'retraction').map(({ facts }) => facts.recordId);
   return history.filter(({ recordId }) => retractedIds.includes(recordId));
 }
 
-/** Reads and writes referral files. It checks no rights, so every method needs the system context. */
+/** Reads and writes referrals. It checks no permissions, so every method needs the system context. */
 @Injectable()
 export class ReferralStore {
   readonly listeners: ReferralListener[] = [];
@@ -60,7 +64,7 @@ export class ReferralStore {
     private readonly outbox: Outbox,
   ) {}
 
-  /** Each file comes with the records of the referrals that are joined to it. Its lock stands for theirs. */
+  /** Loads each referral with the records of the referrals joined to it. A referral's lock also covers its joined referrals. */
   async load(tx: Tx, referralIds: readonly string[], { lock = false } = {}): Promise<StoredFile[]> {
     const found = await this.loadAlone(tx, referralIds, lock);
     const stored = new Map<string, ReferralFile>();
@@ -69,10 +73,10 @@ export class ReferralStore {
       const missing = level.flatMap(({ file }) => joinedIds(file)).filter((referralId) => !stored.has(referralId));
       level = missing.length === 0 ? [] : await this.loadAlone(tx, missing, false);
     }
-    return found.map(({ row, file }) => ({ row, file: withJoinedFiles(file, stored) }));
+    return found.map(({ row, file }) => ({ row, file: withCorrectedDates(withJoinedFiles(file, stored)) }));
   }
 
-  /** The file in which a referral continues: itself, unless it is joined to another. */
+  /** Loads the referral that this referral was joined into, or the referral itself if it was not joined. */
   async loadCurrent(tx: Tx, referralId: string, options?: { readonly lock: boolean }): Promise<StoredFile | undefined> {
     const [stored] = await this.load(tx, [referralId], options);
     const intoId = stored && joinedInto(stored.file);
@@ -102,10 +106,14 @@ export class ReferralStore {
   }
 
   async identitiesOf(file: ReferralFile): Promise<Identity[]> {
-    return identitiesIn(file, openerOf(await this.vault.openCase(file.referralId), await this.joinedSeals(file)));
+    return identitiesIn(file, await this.decryptorFor(file));
   }
 
-  private async joinedSeals(file: ReferralFile): Promise<ReadonlyMap<string, ReferralSeal>> {
+  async decryptorFor(file: ReferralFile): Promise<DecryptRecord> {
+    return decryptorOf(await this.vault.openCase(file.referralId), await this.joinedCiphers(file));
+  }
+
+  private async joinedCiphers(file: ReferralFile): Promise<ReadonlyMap<string, ReferralCipher>> {
     const referralIds = joinedIds(file);
     return referralIds.length === 0 ? new Map() : this.vault.openCases(referralIds);
   }
@@ -128,7 +136,7 @@ export class ReferralStore {
     if (tokens.size > 0) await tx.getRepository(ReferralToken).insert([...tokens.values()]);
   }
 
-  /** Appends records to a locked file, stores what follows from them, and tells the listeners. */
+  /** Appends records to a locked referral, stores the derived state, and notifies the listeners. */
   async append(tx: Tx, before: StoredFile, records: readonly ReferralRecord[], caller: AccessContext, now: Date): Promise<ReferralState> {
     const recorded = await this.insert(tx, before.file, records);
     const file = withSilentGrants(recorded, now);
@@ -142,15 +150,39 @@ export class ReferralStore {
     return state;
   }
 
+  /** Moves records made during a join to the end of the attached referral. A copy has no content, and leaves the original in place. */
+  async handOver(
+    tx: Tx,
+    referralId: string,
+    records: readonly { readonly record: ReferralRecord; readonly isCopy: boolean }[],
+    open: DecryptRecord,
+  ): Promise<void> {
+    await this.loadAlone(tx, [referralId], true);
+    const cipher = await this.vault.openCase(referralId);
+    for (const { record, isCopy } of records) {
+      const { recordId, sealed, readers } = record;
+      if (isCopy) {
+        const copy = { referralId, recordId: newId(), position: (await this.lastPosition(tx, referralId)) + 1, sealed: null };
+        await tx.getRepository(StoredRecord).insert({ ...record, ...copy, readers: [...readers] });
+      } else
+        await moveRecord(tx, recordId, referralId, sealed && cipher.encrypt(`referral:${recordId}`, open(record, { withSecret: true })));
+    }
+  }
+
+  /** Positions have gaps where records were moved to another referral. */
+  private async lastPosition(tx: Tx, referralId: string): Promise<number> {
+    return (await tx.getRepository(StoredRecord).maximum('position', { referralId })) ?? 0;
+  }
+
   /** Returns the file with the new records at its end. */
   private async insert(tx: Tx, file: ReferralFile, records: readonly ReferralRecord[]): Promise<ReferralFile> {
     if (records.length === 0) return file;
     const { referralId, history } = file;
-    const first = ownOf(history).length + 1;
+    const first = (await this.lastPosition(tx, referralId)) + 1;
     const rows = records.map((each, index) => ({ ...each, referralId, position: first + index, readers: [...each.readers] }));
     await tx.getRepository(StoredRecord).insert(rows);
-    const changesJoins = [...records, ...retractedBy(records, file)].some(({ kind }) => kind === 'join');
-    const [reloaded] = changesJoins ? await this.load(tx, [referralId]) : [];
+    const changesOthers = [...records, ...retractedBy(records, file)].some(({ kind }) => kind === 'join' || kind === 'date-confirmation');
+    const [reloaded] = changesOthers ? await this.load(tx, [referralId]) : [];
     return reloaded?.file ?? withHistory(file, [...history, ...records]);
   }
 
@@ -160,6 +192,7 @@ export class ReferralStore {
     const keys = alerts.map(alertKeyOf);
     await tx.getRepository(Referral).update(file.referralId, {
       ...{ state, dueFor, dueAt, nextChangeAt, closedAt, eraseAt },
+      referredAt: file.referredAt,
       isChild: countsAsChild(ageGroup),
       urgency: [...(urgency ?? [])],
       alerts: keys,

@@ -1,6 +1,6 @@
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 
-/** The first name of an identity, in full. */
+/** Returns an identity's first listed name, in full. */
 export function nameOf(identity: Identity | undefined): string | null {
   const [name] = identity?.names ?? [];
   return name === undefined ? null : (name.full ?? [name.given, name.family].filter(Boolean).join(' '));

@@ -2,7 +2,7 @@ import { addMonths, dayOf, SCREENING_INDICATORS, screeningResult, startOf } from
 import type { FieldProblem } from '@safeguard/contracts';
 import { FieldReading } from '../../person/field-reading.js';
 import { readIdentity } from '../../person/identity/identity.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { countsAsChild } from '../file/person.js';
 import type { FormFacts, PersonDetails } from '../record/file-kinds.js';
 import type { ContentOf } from '../record/record-kinds.js';
@@ -33,7 +33,7 @@ export function readDetails(dto: ReferralDetailsDto, now: Date): ReadDetails {
   return { details: Object.fromEntries(given.map((name) => [name, dto[name]])), identity, problems: reading.problems };
 }
 
-/** Even the earliest day that a partial birth date allows is less than 18 years ago. */
+/** Whether even the earliest day that a partial birth date allows is less than 18 years ago. */
 const isUnderAge = (birthDate: string | undefined, now: Date): boolean =>
   birthDate !== undefined && addMonths(startOf(`${birthDate}-01-01`.slice(0, 10)), ADULT_MONTHS) > now;
 

@@ -1,6 +1,6 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 
-/** A referral form that was saved before submission, encrypted with a key of its own. */
+/** A referral form that was saved before submission. Each draft is encrypted with a separate key. */
 @Entity('referral_draft')
 export class ReferralDraft {
   @PrimaryColumn('uuid', { name: 'draft_id' })

@@ -3,7 +3,7 @@ import { addDaysTo } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import { afterCommit, InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, newId, NotYours, Problem } from '@safeguard/platform';
+import { Clock, newId, NotFoundOrDenied, Problem } from '@safeguard/platform';
 import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import { RetentionClock } from '../../vault/key-store/retention-clock.service.js';
@@ -22,9 +22,9 @@ const savedView = (draftId: string, savedAt: Date): SavedReferralDraftView => ({
   keptUntil: addDaysTo(savedAt, KEPT_DAYS).toISOString(),
 });
 
-const noDraft = (): Problem => new NotYours('You have no such draft. It may have been submitted or deleted.');
+const draftNotFound = (): Problem => new NotFoundOrDenied('You have no such draft. It may have been submitted or deleted.');
 
-/** Unfinished forms. Row-level security shows a draft to its author alone, and it is never matched with a return. */
+/** Stores unfinished forms. Row-level security shows a draft only to its author, and a draft is never matched with a return. */
 @Injectable()
 export class ReferralDrafts {
   private readonly logger = new Logger('ReferralDrafts');
@@ -39,12 +39,12 @@ export class ReferralDrafts {
 
   async create(caller: Caller, form: object): Promise<SavedReferralDraftView> {
     const [draftId, savedAt] = [newId(), this.clock.now()];
-    const sealed = await this.sealed(draftId, form);
+    const encryptedForm = await this.encryptedForm(draftId, form);
     return this.transactions.answer(caller, async (tx) => {
       const drafts = tx.getRepository(ReferralDraft);
       if ((await drafts.countBy({ userId: caller.userId })) >= MOST_DRAFTS)
         throw new Problem('too-many-drafts', 409, `You have ${String(MOST_DRAFTS)} drafts. Submit or delete one first.`);
-      await drafts.insert({ draftId, userId: caller.userId, organisation: caller.organisation, sealed, savedAt });
+      await drafts.insert({ draftId, userId: caller.userId, organisation: caller.organisation, sealed: encryptedForm, savedAt });
       return savedView(draftId, savedAt);
     });
   }
@@ -52,33 +52,33 @@ export class ReferralDrafts {
   save(caller: Caller, draftId: string, form: object): Promise<SavedReferralDraftView> {
     return this.transactions.run(caller, async (tx) => {
       const drafts = tx.getRepository(ReferralDraft);
-      if (!(await drafts.existsBy({ draftId }))) throw noDraft();
+      if (!(await drafts.existsBy({ draftId }))) throw draftNotFound();
       const savedAt = this.clock.now();
-      await drafts.update(draftId, { sealed: await this.sealed(draftId, form), savedAt });
+      await drafts.update(draftId, { sealed: await this.encryptedForm(draftId, form), savedAt });
       return savedView(draftId, savedAt);
     });
   }
 
   async list(caller: Caller): Promise<ReferralDraftListView> {
-    return { items: await this.opened(caller, { userId: caller.userId }) };
+    return { items: await this.loadDecrypted(caller, { userId: caller.userId }) };
   }
 
   async one(caller: Caller, draftId: string): Promise<ReferralDraftView> {
-    const [draft] = await this.opened(caller, { draftId });
-    if (draft === undefined) throw noDraft();
+    const [draft] = await this.loadDecrypted(caller, { draftId });
+    if (draft === undefined) throw draftNotFound();
     return draft;
   }
 
   async remove(caller: Caller, draftId: string): Promise<void> {
-    if (!(await this.transactions.run(caller, (tx) => this.removeIn(tx, draftId)))) throw noDraft();
+    if (!(await this.transactions.run(caller, (tx) => this.removeIn(tx, draftId)))) throw draftNotFound();
   }
 
-  /** Whether the caller had this draft. */
+  /** Removes a draft, and returns whether the caller had it. */
   async removeIn(tx: Tx, draftId: string): Promise<boolean> {
     const { affected } = await tx.getRepository(ReferralDraft).delete({ draftId });
     if (affected !== 1) return false;
     afterCommit(tx, () => {
-      this.vault.forget([draftId]).catch((error: unknown) => {
+      this.vault.destroyKeys([draftId]).catch((error: unknown) => {
         this.logger.warn({ err: error }, 'the key of a deleted draft stays until the key store is next purged');
       });
     });
@@ -92,22 +92,24 @@ export class ReferralDrafts {
       tx.createQueryBuilder().delete().from(ReferralDraft).where('saved_at < :idleSince', { idleSince }).returning('draft_id').execute(),
     );
     const draftIds = (deleted.raw as { draft_id: string }[]).map((row) => row.draft_id);
-    await this.vault.forget(draftIds);
+    await this.vault.destroyKeys(draftIds);
     return draftIds.length;
   }
 
-  private async sealed(draftId: string, form: object): Promise<Buffer> {
+  private async encryptedForm(draftId: string, form: object): Promise<Buffer> {
     const isTooLong = JSON.stringify(form).length > MOST_CHARACTERS;
     refuseFields(problemIf(isTooLong, 'form', 'too-large', `must have at most ${String(MOST_CHARACTERS)} characters`));
-    return (await this.vault.including(await this.vault.openPersons([]), [draftId])).seal(`draft:${draftId}`, form);
+    return (await this.vault.including(await this.vault.openPersons([]), [draftId])).encrypt(`draft:${draftId}`, form);
   }
 
-  /** Without drafts whose key is lost. */
-  private async opened(caller: Caller, where: { draftId: string } | { userId: string }): Promise<ReferralDraftView[]> {
+  /** Drafts whose key is lost are left out. */
+  private async loadDecrypted(caller: Caller, where: { draftId: string } | { userId: string }): Promise<ReferralDraftView[]> {
     const drafts = await this.transactions.run(caller, (tx) => tx.getRepository(ReferralDraft).find({ where, order: { savedAt: 'DESC' } }));
     const vault = await this.vault.openReadablePersons(drafts.map(({ draftId }) => draftId));
     return drafts
-      .filter(({ draftId }) => vault.knows(draftId))
-      .map(({ draftId, savedAt, sealed }) => Object.assign(savedView(draftId, savedAt), { form: vault.open(`draft:${draftId}`, sealed) }));
+      .filter(({ draftId }) => vault.hasKeyOf(draftId))
+      .map(({ draftId, savedAt, sealed: encryptedForm }) =>
+        Object.assign(savedView(draftId, savedAt), { form: vault.decrypt(`draft:${draftId}`, encryptedForm) }),
+      );
   }
 }

@@ -1,5 +1,5 @@
 import { Body, Controller, Delete, Get, HttpCode, Param, Post, Put, Query } from '@nestjs/common';
-import { ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiNoContentResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -21,7 +21,6 @@ import { ReferralIntake } from './referral-intake.service.js';
 
 const DraftId = (): ParameterDecorator => Param('draftId', UuidPipe);
 
-@ApiTags('referrals')
 @Controller('api')
 export class ReferralFormController {
   constructor(

@@ -13,8 +13,8 @@ import {
 import type { AgeGroup, ReferralConsentAnswer, ReferralExploitationType, ScreeningAnswers, Urgency } from '@safeguard/contracts';
 import { PageQuery, TrueOrFalse } from '@safeguard/platform';
 import { ArrayMaxSize, ArrayUnique, IsArray, IsInt, IsObject, Matches, Max, Min } from 'class-validator';
-import { NAME_KINDS } from '../../vault/identity-vault/sealed-values.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import { NAME_KINDS } from '../../vault/identity-vault/encrypted-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { EmergencyBedDto } from '../assistance/emergency-bed.dto.js';
 import { Field, Flag, Instant, OneOf, OPTIONAL, Part, Parts, ReasonsText, SomeOf, Text, Uuid } from '../fields.dto.js';
 import { TRAFFICKING_STAGES } from '../record/file-kinds.js';
@@ -37,7 +37,7 @@ export class ReferralNumberBody {
   @ApiPropertyOptional({ format: 'date' }) validUntil?: string;
 }
 
-class ReferralContactBody {
+export class ReferralContactBody {
   @ApiPropertyOptional({ type: [String] }) emails?: readonly string[];
   @ApiPropertyOptional({ type: [String] }) phones?: readonly string[];
   @ApiPropertyOptional() address?: string;

@@ -6,7 +6,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, decodeId, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, newId, NotYours } from '@safeguard/platform';
+import { Clock, newId, NotFoundOrDenied } from '@safeguard/platform';
 import { LessThan } from 'typeorm';
 import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
 import { emergencyBedFor } from '../assistance/assistance.js';
@@ -17,7 +17,7 @@ import { recordsOf } from '../file/referral-file.js';
 import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
 import { ReferralStore } from '../file/referral-store.service.js';
 import type { StoredFile } from '../file/referral-store.service.js';
-import { nextRecord, openerOf } from '../file/sealed-records.js';
+import { nextRecord, decryptorOf } from '../file/encrypted-records.js';
 import { dayIn } from '../mechanism/duration.js';
 import type { BoundMechanism } from '../mechanism/mechanism.js';
 import { Mechanisms } from '../mechanism/mechanisms.service.js';
@@ -68,7 +68,7 @@ const receiptOf = (
   language: facts.language,
 });
 
-/** On the form itself. A bed that others request later is no business of the referrer. */
+/** Whether the form itself asked for a bed. The referrer must not learn of beds that others request later. */
 function askedForBed(file: ReferralFile): boolean {
   const form = firstForm(file);
   const isOfForm = ({ recordedBy, recordedAt }: ReferralRecord): boolean =>
@@ -79,7 +79,7 @@ function askedForBed(file: ReferralFile): boolean {
 const receiptOfFile = (file: ReferralFile): ReferralReceiptView =>
   receiptOf(file.referralId, file.mechanism, firstForm(file).recordedAt, firstForm(file).facts, askedForBed(file));
 
-/** Receives referral forms. A referrer sees their own form and its receipt, and nothing that happens to the file afterwards. */
+/** Receives referral forms. A referrer sees their own form and its receipt, but nothing that happens to the referral afterwards. */
 @Injectable()
 export class ReferralIntake {
   constructor(
@@ -96,7 +96,7 @@ export class ReferralIntake {
     return this.transactions.answer(caller, (tx) => this.submit(tx, caller, form));
   }
 
-  /** `tx` must run in the caller's context. `no-mechanism` 409, `invalid-fields` 422. */
+  /** `tx` must run in the caller's context. Throws `no-mechanism` (409) or `invalid-fields` (422). */
   async submit(
     tx: Tx,
     caller: Caller,
@@ -112,7 +112,9 @@ export class ReferralIntake {
     const referredAt = instantOr(form.referredAt, now);
     const submission = { ...read, caller, mechanism, referrerKind, referredAt, shareWithReturn: form.shareWithReturn, emergencyBed, now };
     const referralId = read.facts.consent === 'refused' ? null : newId();
-    await asSystem(tx, () => (referralId === null ? this.notify(tx, submission) : this.openFile(tx, referralId, submission)));
+    await asSystem(tx, () =>
+      referralId === null ? this.recordAnonymousNotification(tx, submission) : this.openFile(tx, referralId, submission),
+    );
     if (form.draftId !== undefined) await this.drafts.removeIn(tx, form.draftId);
     await recordAudit(
       tx,
@@ -145,22 +147,22 @@ export class ReferralIntake {
     };
   }
 
-  /** `not-found` 404. */
+  /** Throws `not-found` (404). */
   submitted(caller: Caller, referralId: string): Promise<SubmittedReferralView> {
     return this.transactions.run(caller, async (tx) => {
       const file = (await asSystem(tx, () => this.store.load(tx, [referralId])))[0]?.file;
       if (file?.referredBy !== caller.userId || file.referrerOrganisation !== caller.organisation)
-        throw new NotYours('You have submitted no such referral.');
+        throw new NotFoundOrDenied('You have submitted no such referral.');
       await recordAudit(tx, { action: 'referral.read', caller, subject: referralId, detail: { part: 'own-form' } }, this.clock.now());
       const record = firstForm(file);
       const referredAt = record.happenedAt < record.recordedAt ? record.happenedAt.toISOString() : null;
-      const fields = Object.entries({ ...record.facts, referredAt, ...openerOf(await this.vault.openCase(referralId))(record) });
+      const fields = Object.entries({ ...record.facts, referredAt, ...decryptorOf(await this.vault.openCase(referralId))(record) });
       const form = Object.fromEntries(fields.filter(([name, value]) => value !== null && name !== 'screeningResult'));
       return Object.assign(receiptOfFile(file), { form });
     });
   }
 
-  /** The name as the referrer entered it, never a later correction. */
+  /** Adds each name as the referrer entered it, never a later correction. */
   private async withNames(caller: Caller, files: readonly ReferralFile[]): Promise<ReferralReceiptView[]> {
     const referralIds = files.map(({ referralId }) => referralId);
     const entries = referralIds.map((subject) => ({ action: 'referral.read', caller, subject, detail: { part: 'own-form' } }));
@@ -168,14 +170,14 @@ export class ReferralIntake {
     const vaults = await this.vault.openCases(referralIds);
     return files.map((file) => {
       const vault = vaults.get(file.referralId);
-      return Object.assign(receiptOfFile(file), { name: nameOf(vault && unlessLost(() => openerOf(vault)(firstForm(file)).identity)) });
+      return Object.assign(receiptOfFile(file), { name: nameOf(vault && unlessLost(() => decryptorOf(vault)(firstForm(file)).identity)) });
     });
   }
 
-  private async notify(tx: Tx, { facts, mechanism, referrerKind, now }: Submission): Promise<void> {
+  private async recordAnonymousNotification(tx: Tx, { facts, mechanism, referrerKind, now }: Submission): Promise<void> {
     const day = dayIn(now, mechanism.calendar.timeZone);
     await tx.getRepository(AnonymousNotification).insert({
-      // Random: an id that holds the time would point to the referrer's audit entry.
+      // The id is random, because a time-based id would point to the referrer's audit entry.
       notificationId: randomUUID(),
       organisation: mechanism.keeper,
       mechanism: mechanism.id,
@@ -189,14 +191,14 @@ export class ReferralIntake {
 
   private async openFile(tx: Tx, referralId: string, submission: Submission): Promise<void> {
     const { caller, mechanism, referrerKind, facts, content, shareWithReturn, emergencyBed, referredAt, now } = submission;
-    const seal = await this.vault.vaultOf(referralId);
+    const cipher = await this.vault.vaultOf(referralId);
     await this.mechanisms.store(tx, mechanism);
     await tx.getRepository(Referral).insert({
       ...{ referralId, organisation: mechanism.keeper, mechanism: mechanism.id, mechanismDigest: mechanism.digest },
       ...{ referredBy: caller.userId, referrerOrganisation: caller.organisation, referrerKind, referredAt },
     });
     const author = { recordedBy: caller.userId, organisation: caller.organisation, role: caller.roles[0] ?? 'system', recordedAt: now };
-    const records: ReferralRecord[] = [nextRecord([], { kind: 'form', facts, content, happenedAt: referredAt }, author, seal)];
+    const records: ReferralRecord[] = [nextRecord([], { kind: 'form', facts, content, happenedAt: referredAt }, author, cipher)];
     if (facts.consent === 'given') {
       records.push(nextRecord(records, { kind: 'consent', facts: { code: 'CN-08', given: true } }, author));
       if (shareWithReturn !== undefined)
@@ -205,7 +207,7 @@ export class ReferralIntake {
     if (emergencyBed !== undefined) {
       const { callback, sharesContact } = emergencyBed;
       const terms = emergencyBedFor({ records, mechanism }, emergencyBed, now);
-      const bed = nextRecord(records, { kind: 'assistance', facts: terms, content: { callback } }, author, seal);
+      const bed = nextRecord(records, { kind: 'assistance', facts: terms, content: { callback } }, author, cipher);
       records.push(bed);
       if (typeof sharesContact === 'boolean' && consentsAlone({ records }))
         records.push(nextRecord(records, { kind: 'consent', facts: { code: 'CN-02', given: sharesContact } }, author));

@@ -4,18 +4,18 @@ import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
 import type { ReferralAct } from '../file/referral-files.service.js';
 import { dayIn } from '../mechanism/duration.js';
 import type { Body, BoundMechanism } from '../mechanism/mechanism.js';
-import { futureDay, futureInstant, instantBefore, instantOr, problemIf } from '../record/record-times.js';
+import { dayBefore, futureDay, futureInstant, instantBefore, instantOr, problemIf } from '../record/record-times.js';
 import { refuseFields } from '../record/refuse-fields.service.js';
 import type { AnswerContent, AnswerFacts } from './identification-kinds.js';
 import type { ReferralBodyAnswerDto, ReferralDecisionDto } from './identification.dto.js';
 import { lateEntry, lateEntryOfDay } from './late-entry.js';
 import { panelProblems, votesOf } from './panel.js';
-import { decisionObstacle, opinionObstacle } from './step-obstacle.js';
-import type { StepObstacle } from './step-obstacle.js';
+import { decisionBlocker, opinionBlocker } from './step-blocker.js';
+import type { StepBlocker } from './step-blocker.js';
 import { currentRound } from './steps.js';
 import type { StepState } from './steps.js';
 
-/** Who answers, and how. */
+/** The body that gives a decision or opinion, and the channel that it uses. */
 export type Answering = Omit<AnswerFacts, 'votes'> & { readonly signedBy?: string };
 
 const notAmong = (field: string, values: readonly string[]): FieldProblems =>
@@ -28,7 +28,10 @@ export function stepNamed(file: ReferralFile, id: string): StepState {
   return state;
 }
 
-/** An organisation answers for its own bodies. The keeper also enters the written answers of bodies without accounts. */
+/**
+ * Determines the body on whose behalf an organisation replies. An organisation replies for its own bodies. The referral's keeper also
+ * enters the written replies of bodies without accounts.
+ */
 export function answeringFor(
   mechanism: BoundMechanism,
   bodies: readonly string[],
@@ -39,29 +42,21 @@ export function answeringFor(
   if (named !== undefined && !bodies.includes(named)) throw notAmong('body', bodies);
   const meant = named === undefined ? bodies : [named];
   const own = meant.filter((body) => mechanism.organisations.get(body) === organisation);
-  const onPaper = organisation === mechanism.keeper ? meant.filter((body) => !mechanism.organisations.has(body)) : [];
-  const [body, ...others] = own.length > 0 ? own : onPaper;
+  const offlineBodies = organisation === mechanism.keeper ? meant.filter((body) => !mechanism.organisations.has(body)) : [];
+  const [body, ...others] = own.length > 0 ? own : offlineBodies;
   if (body === undefined) throw new Problem('not-your-body', 403, `Your organisation does not answer for ${meant.join(' or ')}.`);
   if (others.length > 0) throw notAmong('body', [body, ...others]);
   return { body, source: own.length > 0 ? 'account' : 'paper' };
 }
 
-export function refuseObstacle(obstacle: StepObstacle | null): void {
+export function rejectIfBlocked(obstacle: StepBlocker | null): void {
   if (obstacle !== null) throw new Problem('step-not-open', 409, obstacle.detail, { obstacle: obstacle.code });
 }
 
 export function notificationProblems(notifiedOn: string | undefined, decidedAt: Date, { file, now }: ReferralAct): FieldProblem[] {
   const { timeZone } = file.mechanism.calendar;
   const decidedOn = dayIn(decidedAt, timeZone);
-  return [
-    ...futureDay('notifiedOn', notifiedOn, now, timeZone),
-    ...problemIf(
-      notifiedOn !== undefined && notifiedOn < decidedOn,
-      'notifiedOn',
-      'too-early',
-      `must not be before the decision (${decidedOn})`,
-    ),
-  ];
+  return [...futureDay('notifiedOn', notifiedOn, now, timeZone), ...dayBefore('notifiedOn', notifiedOn, decidedOn, 'the decision')];
 }
 
 export function addNotification({ file, now, add }: ReferralAct, recordId: string, notifiedOn: string | undefined): void {
@@ -71,11 +66,11 @@ export function addNotification({ file, now, add }: ReferralAct, recordId: strin
 
 interface Question {
   readonly isFavourable: boolean;
-  /** The earliest time of the answer, and what set it. */
+  /** The earliest allowed time of the decision or opinion, and the event that set this limit. */
   readonly since: Pick<ReferralRecord, 'happenedAt'> & { readonly what: string };
 }
 
-/** Checks what every answer of a body has in common. `invalid-fields` 422. */
+/** Validates the fields that all decisions and opinions of a body have in common. Throws `invalid-fields` (422). */
 export function checkedAnswer(
   act: ReferralAct,
   { signedBy, ...answering }: Answering,
@@ -100,13 +95,13 @@ export function checkedAnswer(
   return { facts, content: { reasons, positions, document, signedBy }, at };
 }
 
-/** Records a body's decision or opinion on a step. `step-not-open` 409, `invalid-fields` 422. */
+/** Records a body's decision or opinion on a step. Throws `step-not-open` (409) or `invalid-fields` (422). */
 export function answerStep(act: ReferralAct, kind: 'decision' | 'opinion', answering: Answering, dto: ReferralDecisionDto): void {
   const { step, outcome, notifiedOn } = dto;
   const state = stepNamed(act.file, step);
   const { body } = answering;
-  refuseObstacle(
-    kind === 'opinion' ? opinionObstacle(state, body) : decisionObstacle(state, body, outcome, instantOr(dto.happenedAt, act.now)),
+  rejectIfBlocked(
+    kind === 'opinion' ? opinionBlocker(state, body) : decisionBlocker(state, body, outcome, instantOr(dto.happenedAt, act.now)),
   );
   const since = { happenedAt: state.openedAt as Date, what: 'the start of the step' };
   const { facts, content, at } = checkedAnswer(act, answering, dto, { isFavourable: outcome === 'positive', since });

@@ -13,7 +13,7 @@ import { refuseInvolved } from './decision.service.js';
 import type { ReferralChallengeDto, ReferralChallengeOutcomeDto, ReferralReviewDecisionDto } from './identification.dto.js';
 import { identificationOf } from './identification.js';
 
-/** Reviews of a refusal, and challenges in court. */
+/** Records reviews of a refusal, and challenges in court. */
 @Injectable()
 export class ReferralChallenges {
   constructor(private readonly files: ReferralFiles) {}
@@ -58,7 +58,7 @@ export class ReferralChallenges {
     });
   }
 
-  /** A court's judgment, or the withdrawal of any challenge. */
+  /** Records a court's judgment, or the withdrawal of any challenge. */
   recordOutcome(caller: Caller, referralId: string, dto: ReferralChallengeOutcomeDto): Promise<ReferralAnswer> {
     const { challengeId, outcome, reasons, document, happenedAt } = dto;
     const isWithdrawn = outcome === 'withdrawn';

@@ -13,19 +13,19 @@ export const CHALLENGE_STATUSES = ['none', 'review-pending', 'court-pending', 'e
 type Challenge = ReferralRecord<'challenge'>;
 
 export interface ReviewWindow {
-  /** The refusal, or the dismissed review, that the window follows. */
+  /** The id of the refusal or dismissed review that opened the review window. */
   readonly recordId: string;
-  /** null: the person has not been notified, so the window has not started. */
+  /** Null if the person has not been notified, so the window has not started. */
   readonly through: string | null;
   readonly isOpen: boolean;
-  /** The notification, while the window stays open until its date is confirmed. */
+  /** Contains the notification's id while the review window stays open because the notification date is unconfirmed. */
   readonly unconfirmedDates: readonly string[];
 }
 
 /** A negative decision that is in force. */
 export interface Refusal {
   readonly decision: ReferralRecord<'decision'>;
-  /** It refuses the status of a victim, and not only one step such as a permit. */
+  /** Whether it refuses victim status, as opposed to a single step such as a permit. */
   readonly isOfStatus: boolean;
   readonly reviewWindow: ReviewWindow;
   readonly pendingReviews: readonly Challenge[];
@@ -35,9 +35,9 @@ export interface Refusal {
 export interface Challenges {
   readonly challenge: (typeof CHALLENGE_STATUSES)[number];
   readonly pendingChallenges: readonly Challenge[];
-  /** That of the status first, then those of single steps, the latest first. */
+  /** The refusal of the status comes first, then refusals of individual steps, latest first. */
   readonly refusals: readonly Refusal[];
-  /** Of the first refusal. */
+  /** The review window of the first refusal. */
   readonly reviewWindow: ReviewWindow | null;
 }
 
@@ -69,7 +69,7 @@ const refusesStatus = (step: Step | undefined, round: Round): boolean => round.s
 
 function refusalOf({ step, decision, setAside }: StepState, file: ReferralFile, round: Round, now: Date): Refusal[] {
   const isOfStatus = refusesStatus(step, round);
-  // Where several steps refuse the status, the latest refusal stands for all.
+  // If several steps refuse the status, the latest refusal represents them all.
   if (decision?.facts.outcome !== 'negative' || (isOfStatus && decision !== round.decision)) return [];
   const concernsIt = (challenged: Step | undefined): boolean =>
     isOfStatus ? refusesStatus(challenged, round) : challenged?.id === step.id;
@@ -91,7 +91,8 @@ function refusalOf({ step, decision, setAside }: StepState, file: ReferralFile, 
 
 function statusOf(refusals: readonly Refusal[], inCourt: readonly Challenge[], { status }: Round): Challenges['challenge'] {
   const ofStatus = refusals.find(({ isOfStatus }) => isOfStatus);
-  // A return rejects a review beside the status "referred" as a contradiction. That status protects by itself.
+  // Ignores a pending review while the status is "referred", because a return would reject that combination as a contradiction. That status
+  // already protects the person.
   const isInReview = status !== 'referred' && refusals.some(({ pendingReviews }) => pendingReviews.length > 0);
   if (isInReview || ofStatus?.reviewWindow.isOpen === true) return 'review-pending';
   if (inCourt.length > 0) return 'court-pending';
@@ -99,7 +100,7 @@ function statusOf(refusals: readonly Refusal[], inCourt: readonly Challenge[], {
 }
 
 export function challengesOf(file: ReferralFile, round: Round, now: Date): Challenges {
-  // A court case goes on whatever the mechanism does meanwhile.
+  // A court case continues regardless of what the mechanism does meanwhile.
   const inCourt = recordsOf(file, 'challenge').filter((each) => each.facts.type === 'court' && outcomeOf(file, each) === undefined);
   const refusals = round.steps
     .flatMap((state) => refusalOf(state, file, round, now))
@@ -112,7 +113,7 @@ export function challengesOf(file: ReferralFile, round: Round, now: Date): Chall
   };
 }
 
-/** The refusal in force on a step, or the first one if no step is named. */
+/** Returns the refusal in force on a step, or the first refusal if no step is named. */
 export function refusalOn(file: ReferralFile, refusals: readonly Refusal[], stepId: string | undefined): Refusal | undefined {
   if (stepId === undefined) return refusals[0];
   const givesStatus = file.mechanism.description.steps.some(({ id, gives }) => id === stepId && gives !== undefined);

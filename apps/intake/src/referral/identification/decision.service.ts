@@ -23,7 +23,7 @@ import type {
 } from './identification.dto.js';
 import { identificationOf } from './identification.js';
 
-/** `separation-of-duties` 403 if the caller referred the person or is one of `deciders`. */
+/** Throws `separation-of-duties` (403) if the caller referred the person or is one of `deciders`. */
 export async function refuseInvolved({ tx, file }: ReferralAct, caller: Caller, deciders: readonly string[] = []): Promise<void> {
   if (await isOneOf(tx, caller.userId, referrersOf(file)))
     throw new Problem('separation-of-duties', 403, 'You referred this person, so another identifier must decide.', {
@@ -35,7 +35,7 @@ export async function refuseInvolved({ tx, file }: ReferralAct, caller: Caller, 
     });
 }
 
-/** Decisions on the steps of a mechanism, and the reflection period. */
+/** Records decisions on a mechanism's steps and on the reflection period. */
 @Injectable()
 export class ReferralDecisions {
   constructor(private readonly files: ReferralFiles) {}
@@ -66,7 +66,10 @@ export class ReferralDecisions {
     });
   }
 
-  /** A refused status starts identification again. Any other refusal opens only its own step, so the person keeps their status. */
+  /**
+   * Reopening a refused status restarts identification. Reopening any other refusal affects only its own step, so the person keeps their
+   * status.
+   */
   reopen(caller: Caller, referralId: string, { step, reasons }: ReferralReopeningDto): Promise<ReferralAnswer> {
     return this.files.act(caller, referralId, 'referral.decide', ({ file, now, add }) => {
       if (step !== undefined) stepNamed(file, step);
@@ -97,7 +100,14 @@ export class ReferralDecisions {
     return this.files.act(caller, referralId, 'referral.decide', ({ file, now, add }) => {
       const today = dayIn(now, file.mechanism.calendar.timeZone);
       const earliest = latestDay([today, identificationOf(file, now).reflection.minimumThrough ?? today]);
-      refuseFields(problemIf(through < earliest, 'through', 'too-early', `must be ${earliest} or later: the period is never shortened`));
+      refuseFields(
+        problemIf(
+          through < earliest,
+          'through',
+          'too-early',
+          `must be ${earliest} or later; to shorten an extension, send a date correction`,
+        ),
+      );
       add('reflection', { through }, { reasons });
     });
   }

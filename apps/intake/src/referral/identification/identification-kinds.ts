@@ -2,7 +2,7 @@ import type { DisqualificationGround } from '@safeguard/contracts';
 import { CASEWORKERS, CASEWORKERS_AND_MONITOR, PERSONS_SIDE } from '../record/record-kind.js';
 import type { KindRules, KindsOf, Reasons } from '../record/record-kind.js';
 
-/** Stored with the record, so that records from before this rule keep their effect. */
+/** Marks a record that was entered late. The flag is stored with the record, so that records from before this rule keep their effect. */
 export interface LateEntry {
   readonly enteredLater?: true | undefined;
 }
@@ -22,13 +22,13 @@ export interface Position {
   readonly reasons?: string;
 }
 
-/** How a body's answer reached the file. `paper`: the keeper entered it for a body without accounts. */
+/** How a body's decision or opinion was recorded. `paper` means that the keeper entered it for a body without accounts. */
 export type Source = 'account' | 'paper' | 'link' | 'silence';
 
 export interface AnswerFacts extends LateEntry {
   readonly body: string;
   readonly source: Source;
-  /** Of a panel. */
+  /** The vote counts, if the body is a panel. */
   readonly votes?: Readonly<Record<Vote, number>> | undefined;
   readonly linkId?: string | undefined;
 }
@@ -49,16 +49,21 @@ export interface IdentificationRecords {
     facts: { readonly step: string; readonly body: string; readonly asks: 'decision' | 'opinion'; readonly validUntil: string };
     content: { readonly subject: string };
   };
-  /** When the person was told of a decision or of a dismissed review. */
+  /** Records when the person was notified of a decision or of a dismissed review. */
   notification: { facts: LateEntry & { readonly recordId: string; readonly notifiedOn: string }; content: object };
   challenge: { facts: { readonly type: (typeof CHALLENGE_TYPES)[number]; readonly decisionId: string }; content: Reasons };
   'challenge-outcome': {
     facts: Partial<AnswerFacts> & { readonly challengeId: string; readonly outcome: (typeof CHALLENGE_OUTCOMES)[number] };
     content: AnswerContent;
   };
-  /** New facts: identification starts again. With `step`, only that step is decided again. */
+  /** Restarts identification on new facts. With `step`, only that step is decided again. */
   reopening: { facts: { readonly step?: string | undefined }; content: Reasons };
-  /** A second identifier has checked the dates of records that were entered later. */
+  /** Corrects either the date of the form `recordId`, or the last day of an extension or of a departure period. */
+  'date-correction': {
+    facts: { readonly recordId?: string; readonly referredAt?: string; readonly through?: string };
+    content: Reasons;
+  };
+  /** A second identifier has checked the dates of late entries or date corrections. */
   'date-confirmation': { facts: { readonly recordIds: readonly string[] }; content: Reasons };
   /** Grants or extends the reflection period. */
   reflection: { facts: { readonly through: string }; content: Reasons };
@@ -81,6 +86,7 @@ export const IDENTIFICATION_KINDS: KindsOf<IdentificationRecords> = {
   challenge: { addedBy: PERSONS_SIDE, readers: CASEWORKERS_AND_MONITOR, afterClosing: true },
   'challenge-outcome': { ...BY_IDENTIFIER, addedBy: CASEWORKERS },
   reopening: { ...BY_IDENTIFIER, isFinal: true, afterClosing: true },
+  'date-correction': BY_IDENTIFIER,
   'date-confirmation': BY_IDENTIFIER,
   reflection: { ...BY_IDENTIFIER, isFinal: true },
   'reflection-waiver': { addedBy: ['counsellor'], readers: CASEWORKERS_AND_MONITOR },

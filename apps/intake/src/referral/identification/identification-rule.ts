@@ -1,6 +1,6 @@
 import { addDays } from '@safeguard/contracts';
 import { recordsOf } from '../file/referral-file.js';
-import type { ReferralFile } from '../file/referral-file.js';
+import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
 import type { AlertCondition, ReferralRule, RuleResult } from '../file/referral-rule.js';
 import { afterDay, dayIn, startOfDay } from '../mechanism/duration.js';
 import { identificationOf } from './identification.js';
@@ -13,7 +13,7 @@ function endingSoon(what: string, lastDay: string | null, timeZone: string): Ale
   return [{ code: 'AL-54', subject: `${what}-${lastDay}`, from, until, dueAt: new Date(until.getTime() - 1), reasons: [what] }];
 }
 
-/** A lawyer or guardian is often invited only after the file was entered, so each invitation raises it again. */
+/** A lawyer or guardian is often invited only after the referral was entered, so each invitation raises this alert again. */
 function datesAlert(file: ReferralFile, { unconfirmedDates }: Identification): AlertCondition[] {
   const entered = file.records.find(({ recordId }) => unconfirmedDates.includes(recordId));
   if (entered === undefined) return [];
@@ -25,16 +25,27 @@ function datesAlert(file: ReferralFile, { unconfirmedDates }: Identification): A
 
 const OUTCOME_ALERT_DAYS = 30;
 
-/** The identifiers learn of a request for review, and the person's side of an outcome that an identifier records. */
+/** Returns the positive decisions on steps that had been refused. */
+function reversals(file: ReferralFile): ReferralRecord[] {
+  const decisions = recordsOf(file, 'decision');
+  const wasRefused = (step: string, before: number): boolean =>
+    decisions.some(({ facts, position }) => facts.outcome === 'negative' && facts.step === step && position < before);
+  return decisions.filter(({ facts, position }) => facts.outcome === 'positive' && wasRefused(facts.step, position));
+}
+
+/**
+ * Identifiers are alerted to a request for review. The person's representatives are alerted to an outcome that an identifier records, and
+ * to the positive decision that follows it.
+ */
 function challengeAlerts(file: ReferralFile, { pendingChallenges }: Identification): AlertCondition[] {
   const { timeZone } = file.mechanism.calendar;
   const requests = pendingChallenges.filter(({ facts }) => facts.type === 'review');
   const outcomes = recordsOf(file, 'challenge-outcome').filter(({ role }) => role === 'identifier');
   return [
     ...requests.map(({ recordId, recordedAt }): AlertCondition => ({ code: 'AL-81', subject: recordId, from: recordedAt })),
-    ...outcomes.map(({ recordId, recordedAt }): AlertCondition => {
+    ...[...outcomes, ...reversals(file)].map(({ kind, recordId, recordedAt }): AlertCondition => {
       const until = afterDay(addDays(dayIn(recordedAt, timeZone), OUTCOME_ALERT_DAYS), timeZone);
-      return { code: 'AL-82', subject: recordId, from: recordedAt, until };
+      return { code: 'AL-82', subject: recordId, from: recordedAt, until, reasons: kind === 'decision' ? ['refusal-reversed'] : [] };
     }),
   ];
 }

@@ -1,16 +1,17 @@
 import { Body, Controller } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { ReferralAnswer } from '../file/referral-files.service.js';
 import { ReferralAction, ReferralId } from '../referral-route.decorator.js';
 import { ReferralReasonsDto } from '../fields.dto.js';
 import { ReferralChallenges } from './challenge.service.js';
+import { ReferralDateCorrections } from './date-correction.service.js';
 import { ReferralDecisions } from './decision.service.js';
 import {
   ReferralChallengeDto,
   ReferralChallengeOutcomeDto,
   ReferralDateConfirmationDto,
+  ReferralDateCorrectionDto,
   ReferralDecisionDto,
   ReferralDisqualificationDto,
   ReferralNotificationDto,
@@ -20,10 +21,10 @@ import {
   ReferralReviewDecisionDto,
 } from './identification.dto.js';
 
-@ApiTags('referrals')
 @Controller('api/referrals/:referralId')
 export class ReferralIdentificationController {
   constructor(
+    private readonly corrections: ReferralDateCorrections,
     private readonly decisions: ReferralDecisions,
     private readonly challenges: ReferralChallenges,
   ) {}
@@ -52,6 +53,17 @@ export class ReferralIdentificationController {
   @ReferralAction('reopenings', 'referral.decide', { summary: 'Reopens a refusal on new facts', problems: ['not-refused'] })
   reopen(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() dto: ReferralReopeningDto): Promise<ReferralAnswer> {
     return this.decisions.reopen(caller, referralId, dto);
+  }
+
+  @ReferralAction('date-corrections', 'referral.decide', {
+    summary: 'Corrects the referral’s date, or an extension of the reflection period. It counts once another identifier confirms it',
+  })
+  correctDate(
+    @CurrentCaller() caller: Caller,
+    @ReferralId() referralId: string,
+    @Body() dto: ReferralDateCorrectionDto,
+  ): Promise<ReferralAnswer> {
+    return this.corrections.correct(caller, referralId, dto);
   }
 
   @ReferralAction('date-confirmations', 'referral.decide', {

@@ -63,6 +63,13 @@ export class ReferralReopeningDto extends ReferralReasonsDto {
   @Text(40, REFUSED_STEP) step?: string;
 }
 
+export class ReferralDateCorrectionDto extends ReferralReasonsDto {
+  @Instant({ optional: true, description: 'When the referral was really made' }) referredAt?: string;
+  @Uuid({ optional: true, description: 'With `referredAt`: the form of an attached referral. Without it, this file’s own' })
+  recordId?: string;
+  @Day({ optional: true, description: 'The right last day of a reflection period that was extended too far' }) through?: string;
+}
+
 export class ReferralDateConfirmationDto extends ReferralReasonsDto {
   @Field(
     { description: 'The records whose dates you have checked, from `unconfirmedDates`' },

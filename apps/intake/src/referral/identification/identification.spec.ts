@@ -23,13 +23,13 @@ beforeAll(async () => {
   intake = await startWithMechanisms();
 }, 60_000);
 afterAll(() => intake.stop());
-// A Wednesday.
+// This day is a Wednesday.
 beforeEach(() => passTo(intake, '2027-09-01T10:00:00Z'));
 
 const reasons = WHY;
 const votes = (...cast: string[]) => cast.map((vote, index) => ({ member: `Member ${String(index)}`, vote, reasons }));
 
-/** The problem type with its obstacle or first field. */
+/** Returns the problem type with its blocking condition or first invalid field. */
 async function refused(user: DemoUserName, id: string, path: string, body: object): Promise<string> {
   const response = await attempt(intake, user, id, path, { reasons, ...body });
   const { obstacle, errors } = response.body;
@@ -76,7 +76,7 @@ describe('decisions', () => {
     expect(await panel(votes('for', 'for', 'against'))).toBe('201');
   });
 
-  test('a body without accounts answers once by link, and its confirmation outweighs the panel’s refusal', async () => {
+  test('a body without accounts decides once by link, and its confirmation outweighs the panel’s refusal', async () => {
     const id = await refer(intake, { mechanism: 'ge' });
     expect((await decide(intake, id, 'status', 'negative', { positions: votes('against', 'against', 'for') })).state).toBe('contested');
     const asked = { step: 'status', body: 'law-enforcement', asks: 'decision', subject: 'Your file <b>17</b>' };
@@ -91,7 +91,8 @@ describe('decisions', () => {
     const incomplete = await post({ outcome: 'positive', reasons });
     expect([incomplete.status, incomplete.text.includes(reasons)]).toEqual([422, true]);
     const answer = { outcome: 'positive', reasons, signedBy: 'Investigator Beridze' };
-    expect([(await post(answer)).status, (await post(answer)).status]).toEqual([200, 404]);
+    expect([(await post(answer)).status, (await post(answer)).status]).toEqual([200, 200]);
+    expect((await post({ ...answer, outcome: 'negative' })).status).toBe(404);
 
     const file = await fileOf(intake, id);
     expect(file).toMatchObject({ state: 'confirmed', challenge: 'none', answerLinks: [] });
@@ -101,7 +102,7 @@ describe('decisions', () => {
     });
   });
 
-  test('silence grants a step where the mechanism says so, and a panel can answer the next one by link', async () => {
+  test('a missed deadline grants a step if the mechanism says so, and a panel can decide the next step by link', async () => {
     const [id, british] = [await refer(intake, { mechanism: 'template', urgency: ['detained'] }), await refer(intake)];
     await passTo(intake, '2027-10-15T10:00:00Z');
     const file = await fileOf(intake, id);
@@ -134,33 +135,35 @@ describe('decisions', () => {
 
   test('in Belgium permits need a statement, and the prosecutor’s own identifier confirms', async () => {
     const id = await refer(intake, { mechanism: 'be' });
-    const onPaper = { outcome: 'positive', document: 'File 4711' };
-    expect(await refused('ida.identifier', id, 'decisions', { step: 'document', ...onPaper })).toBe('409 step-not-open opinion-missing');
+    const documentedDecision = { outcome: 'positive', document: 'File 4711' };
+    expect(await refused('ida.identifier', id, 'decisions', { step: 'document', ...documentedDecision })).toBe(
+      '409 step-not-open opinion-missing',
+    );
     await record(intake, 'ida.identifier', id, 'opinions', { step: 'document', outcome: 'positive', reasons });
     expect(await refused('ida.identifier', id, 'decisions', { step: 'document', outcome: 'positive' })).toBe(
       '422 invalid-fields #/document',
     );
-    await decide(intake, id, 'document', 'positive', onPaper);
-    expect(await refused('ida.identifier', id, 'decisions', { step: 'statement', ...onPaper })).toBe(
+    await decide(intake, id, 'document', 'positive', documentedDecision);
+    expect(await refused('ida.identifier', id, 'decisions', { step: 'statement', ...documentedDecision })).toBe(
       '409 step-not-open cooperation-missing',
     );
     await record(intake, 'ida.identifier', id, 'cooperation', { given: true });
-    await decide(intake, id, 'statement', 'positive', onPaper);
+    await decide(intake, id, 'statement', 'positive', documentedDecision);
     await record(intake, 'ida.identifier', id, 'permits', { event: 'requested' });
     expect((await fileOf(intake, id)).permit).toEqual({ status: 'valid', validUntil: '2027-12-01' });
 
     await passTo(intake, '2027-11-24T00:00:00+01:00');
-    // Nobody is invited for the person, so the keeper is told.
+    // No counsellor or lawyer has been invited, so the keeper is alerted.
     expect(await alertFor(intake, id, 'permit')).toMatchObject({ code: 'AL-54', audience: [{ role: 'identifier' }] });
     await passTo(intake, '2027-12-02T00:00:00+01:00');
     expect((await fileOf(intake, id)).permit.status).toBe('requested');
-    expect(await refused('ida.identifier', id, 'decisions', { step: 'recognition', ...onPaper })).toBe('403 not-your-body');
+    expect(await refused('ida.identifier', id, 'decisions', { step: 'recognition', ...documentedDecision })).toBe('403 not-your-body');
     await invite(intake, id, 'iris.identifier');
     await record(intake, 'iris.identifier', id, 'decisions', { step: 'recognition', outcome: 'positive', reasons });
     expect(await fileOf(intake, id)).toMatchObject({ state: 'confirmed', permit: { status: 'valid', validUntil: '2028-06-02' } });
   });
 
-  test('a mistaken decision is retracted after the records that rest on it', async () => {
+  test('a mistaken decision can be retracted only after the records that depend on it', async () => {
     const id = await refusedPerson();
     const [decision, notification] = (await fileOf(intake, id)).records.slice(-2).map(({ recordId }) => ({ recordId, reasons }));
     expect(await refused('ida.identifier', id, 'retractions', { ...decision })).toBe('409 not-retractable');
@@ -175,7 +178,7 @@ describe('decisions', () => {
 });
 
 describe('challenges', () => {
-  test('a dismissed review opens the window again from its notification, through the next working day', async () => {
+  test('a dismissed review restarts the review window from its notification, extended to the next working day', async () => {
     const id = await refusedPerson();
     await record(intake, 'rita.representative', id, 'challenges', { type: 'review', reasons });
     await passTo(intake, '2027-10-07T10:00:00Z');
@@ -211,7 +214,7 @@ describe('challenges', () => {
     expect(await fileOf(intake, id)).toMatchObject({ state: 'refused', challenge: 'exhausted' });
   });
 
-  test('new facts reopen a refusal, and nothing else', async () => {
+  test('new facts can reopen only a refusal', async () => {
     const id = await refusedPerson();
     expect((await record(intake, 'ida.identifier', id, 'reopenings', { reasons })).state).toBe('referred');
     expect(await activeAlerts(intake, id)).toEqual([expect.stringMatching(/^AL-52:received/)]);
@@ -250,7 +253,7 @@ describe('a refused step that gives no status', () => {
     expect(await statusesOf(id)).toBe('positive positive open');
   });
 
-  test('is reopened alone on new facts, and the person keeps their status', async () => {
+  test('is the only step reopened on new facts, and the person keeps their status', async () => {
     const id = await refusedPermit();
     await passTo(intake, '2027-12-01T10:00:00Z');
     expect(await refused('ida.identifier', id, 'reopenings', { step: 'document' })).toBe('409 not-refused');
@@ -259,7 +262,7 @@ describe('a refused step that gives no status', () => {
     expect(await fileOf(intake, id)).toMatchObject({ dueFor: 'statement', refusals: [], reflection: { status: 'ended' } });
   });
 
-  test('is challenged apart from a refused status', async () => {
+  test('is challenged separately from a refused status', async () => {
     const id = await refer(intake, { mechanism: 'ge' });
     await invite(intake, id, 'rita.representative');
     await decide(intake, id, 'questionnaire', 'negative');
@@ -275,7 +278,7 @@ describe('an existing caseload', () => {
   const referredAt = '2027-03-01T09:00:00.000Z';
   const confirmation = async (id: string) => ({ recordIds: (await fileOf(intake, id)).unconfirmedDates, reasons });
 
-  test('keeps its real dates, and periods that they end stay open until a second identifier confirms them', async () => {
+  test('keeps its real dates, and periods ended by those dates remain open until a second identifier confirms the dates', async () => {
     const id = await refer(intake, { referredAt });
     await decide(intake, id, 'initial', 'positive', { happenedAt: '2027-03-04T09:00:00Z' });
     await decide(intake, id, 'final', 'negative', { happenedAt: '2027-06-01T09:00:00Z', notifiedOn: '2027-06-02' });
@@ -309,16 +312,17 @@ describe('an existing caseload', () => {
     expect((await fileOf(intake, id)).reflection.status).toBe(status);
   });
 
-  test('raises one alert for all overdue work on a file', async () => {
+  test('raises one alert for all overdue work on a file, and replaces it when that work changes', async () => {
     const id = await refer(intake, { referredAt, ageGroup: 'child', consent: 'child' });
     await decide(intake, id, 'initial', 'positive', { happenedAt: '2027-08-25T09:00:00Z' });
     await intake.drain();
     expect(intake.notification.neighbour.of(AttentionRaised, id)).toMatchObject([
       { code: 'AL-52', dueAt: '2027-03-03T09:00:00.000Z', reasons: expect.arrayContaining(['step-overdue', 'guardian-overdue']) },
+      { code: 'AL-52', reasons: ['referral', 'guardian-overdue'] },
     ]);
   });
 
-  test('is not granted by silence before the real decision can be entered', async () => {
+  test('gets no automatic positive decision for a missed deadline before the real decision can be entered', async () => {
     const [decided, silent] = [
       await refer(intake, { mechanism: 'template', referredAt }),
       await refer(intake, { mechanism: 'template', referredAt }),
@@ -362,6 +366,51 @@ test('reflection is granted or extended, never shortened, and only an adult’s 
   expect(await refused('konrad.counsellor', child, 'age', { ageGroup: 'adult' })).toBe('403 forbidden');
 });
 
+test('a decision is refused if the file has changed since it was read', async () => {
+  const id = await refer(intake);
+  const { revision } = await fileOf(intake, id);
+  await invite(intake, id, 'rita.representative');
+  const decision = { step: 'initial', outcome: 'positive', reasons };
+  const send = async (read) => (await intake.post('ida.identifier', `/api/referrals/${id}/decisions`, decision, { revision: read })).status;
+  expect([await send(revision), await send((await fileOf(intake, id)).revision)]).toEqual([412, 201]);
+});
+
+describe('a mistyped date', () => {
+  const confirm = (user: DemoUserName, id: string, recordId: string) =>
+    attempt(intake, user, id, 'date-confirmations', { recordIds: [recordId], reasons });
+
+  test('an extension is shortened only by two identifiers, and never below the legal minimum', async () => {
+    const id = await refer(intake, { mechanism: 'ge' });
+    expect(await refused('ida.identifier', id, 'reflection', { through: '2072-10-15' })).toBe('422 invalid-fields #/through');
+    expect(await refused('ida.identifier', id, 'date-corrections', { through: '2027-09-15' })).toBe('422 invalid-fields #/through');
+    await record(intake, 'ida.identifier', id, 'reflection', { through: '2029-10-15', reasons });
+    const { recordId } = await record(intake, 'ida.identifier', id, 'date-corrections', { through: '2027-09-15', reasons });
+    expect(refusalOf(await confirm('ida.identifier', id, recordId))).toBe('403 separation-of-duties');
+    expect(await fileOf(intake, id)).toMatchObject({ reflection: { through: '2029-10-15' }, unconfirmedDates: [recordId] });
+    await confirm('ivan.identifier', id, recordId);
+    expect(await fileOf(intake, id)).toMatchObject({ reflection: { through: '2027-10-01' }, unconfirmedDates: [] });
+    await record(intake, 'ida.identifier', id, 'reflection', { through: '2027-11-15', reasons });
+    expect((await fileOf(intake, id)).reflection.through).toBe('2027-11-15');
+  });
+
+  test('the referral’s date and its deadlines change once a second identifier confirms the correction', async () => {
+    const id = await refer(intake, { mechanism: 'ge' });
+    const referredAt = '2027-07-20T10:00:00.000Z';
+    expect(await refused('ida.identifier', id, 'date-corrections', { referredAt: '2027-09-01T20:00:00Z' })).toBe(
+      '422 invalid-fields #/referredAt',
+    );
+    const { recordId } = await record(intake, 'ida.identifier', id, 'date-corrections', { referredAt, reasons });
+    expect(await fileOf(intake, id)).toMatchObject({ isOverdue: false, reflection: { status: 'running' } });
+    const confirmation = await confirm('ivan.identifier', id, recordId);
+    expect(await fileOf(intake, id)).toMatchObject({ referredAt, isOverdue: true, reflection: { status: 'ended' }, unconfirmedDates: [] });
+    const listed = async () =>
+      (await intake.outside.query('SELECT referred_at FROM referral WHERE referral_id = $1', [id])).rows[0].referred_at;
+    expect(await listed()).toEqual(new Date(referredAt));
+    await record(intake, 'ivan.identifier', id, 'retractions', { recordId: confirmation.body.recordId, reasons });
+    expect((await listed()).toISOString()).toMatch(/^2027-09-01/);
+  });
+});
+
 test.each(['allowed', 'dismissed'])('a review alerts the identifiers until it is %s, and then the lawyer', async (outcome) => {
   const id = await refusedPerson();
   const reviewAlerts = async () => (await activeAlerts(intake, id)).map((key) => key.slice(0, 5)).filter((code) => /8[12]/.test(code));
@@ -373,4 +422,11 @@ test.each(['allowed', 'dismissed'])('a review alerts the identifiers until it is
   const raised = (wanted: string) => intake.notification.neighbour.of(AttentionRaised, id).filter(({ code }) => code === wanted);
   expect(raised('AL-81')).toMatchObject([{ audience: [{ role: 'identifier', organisation: 'authority-north' }] }]);
   expect(raised('AL-82')).toMatchObject([{ audience: [{ role: 'representative' }] }]);
+  const { recordId } = (await fileOf(intake, id)).records.findLast(({ kind }) => kind === 'challenge-outcome');
+  const letter = await intake.get('rita.representative', `/api/referrals/${id}/decisions/${recordId}/letter?language=en`);
+  expect(letter.body.sections[0].paragraphs.at(-1)).toMatch(outcome === 'allowed' ? /review was successful/ : /review was dismissed/);
+  if (outcome === 'dismissed') return;
+  await record(intake, 'ivan.identifier', id, 'decisions', { step: 'initial', outcome: 'positive', reasons });
+  await intake.drain();
+  expect(raised('AL-82').at(-1)).toMatchObject({ reasons: expect.arrayContaining(['refusal-reversed']) });
 });

@@ -3,6 +3,7 @@ import { closingOf } from '../file/referral-file.js';
 import type { ReferralFile } from '../file/referral-file.js';
 import { challengesOf } from './challenge.js';
 import type { Challenges } from './challenge.js';
+import { unconfirmedCorrections } from './date-corrections.js';
 import { permitOf } from './permit.js';
 import type { Permit } from './permit.js';
 import { reflectionOf } from './reflection.js';
@@ -12,7 +13,7 @@ import type { Round } from './steps.js';
 
 export interface Identification extends Pick<Round, 'status' | 'decision' | 'steps'>, Challenges {
   readonly state: ReferralState;
-  /** The referral, or the latest reopening. */
+  /** The time of the referral, or of the latest reopening. */
   readonly roundStartedAt: Date;
   readonly reflection: Reflection;
   readonly permit: Permit;
@@ -20,7 +21,7 @@ export interface Identification extends Pick<Round, 'status' | 'decision' | 'ste
   readonly unconfirmedDates: readonly string[];
 }
 
-/** Where a file stands at an instant. It follows from the records and the mechanism's description alone. */
+/** Returns a referral's identification state at an instant. It depends only on the records and the mechanism's description. */
 export function identificationOf(file: ReferralFile, now: Date): Identification {
   const rounds = roundsOf(file);
   const round = rounds.at(-1) as Round;
@@ -34,7 +35,7 @@ export function identificationOf(file: ReferralFile, now: Date): Identification 
     ...{ status, decision, steps, reflection, ...challenges },
     state: closingOf(file) === undefined ? openState : 'closed',
     roundStartedAt: round.startedAt,
-    unconfirmedDates: periods.flatMap(({ unconfirmedDates }) => unconfirmedDates),
+    unconfirmedDates: [...periods.flatMap(({ unconfirmedDates }) => unconfirmedDates), ...unconfirmedCorrections(file)],
     permit: permitOf(file, rounds, now),
   };
 }

@@ -2,17 +2,18 @@ import { addDays, addHours } from '@safeguard/contracts';
 import { isOfKind, recordsOf } from '../file/referral-file.js';
 import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
 import { dayIn } from '../mechanism/duration.js';
+import { hasCorrectedDate } from './date-corrections.js';
 import type { LateEntry } from './identification-kinds.js';
 
-/** How many days before its end the person's side is warned of a protective period. */
+/** How many days before a protective period ends the person's representatives are warned. */
 export const WARNING_DAYS = 7;
 const USUAL_DELAY_HOURS = 24;
 
-/** The mark for something that happened more than a day before it is entered. */
+/** Flags an event that happened more than a day before it was entered. */
 export const lateEntry = (happenedAt: Date, now: Date): LateEntry =>
   addHours(happenedAt, USUAL_DELAY_HOURS) < now ? { enteredLater: true } : {};
 
-/** The same for something that is dated by its day. */
+/** Flags an event that is dated only by its day as a late entry if that day is before yesterday. */
 export const lateEntryOfDay = (day: string, now: Date, timeZone: string): LateEntry =>
   addDays(day, 1) < dayIn(now, timeZone) ? { enteredLater: true } : {};
 
@@ -22,11 +23,11 @@ export function isEnteredLater(record: ReferralRecord): boolean {
 }
 
 /**
- * The record that starts a protective period, if the period must stay open until a second identifier confirms its date.
- * That is so when it was entered later and left too little of the period for the usual warning.
+ * Returns the record that starts a protective period, if the period must stay open until a second identifier confirms its date. That
+ * applies if the record was entered late and left too little time for the usual warning.
  */
 export function unconfirmedStart(file: ReferralFile, start: ReferralRecord | undefined, lastDay: string): string[] {
-  if (start === undefined || !isEnteredLater(start)) return [];
+  if (start === undefined || !isEnteredLater(start) || hasCorrectedDate(file, start)) return [];
   if (lastDay >= addDays(dayIn(start.recordedAt, file.mechanism.calendar.timeZone), WARNING_DAYS)) return [];
   return recordsOf(file, 'date-confirmation').some(({ facts }) => facts.recordIds.includes(start.recordId)) ? [] : [start.recordId];
 }

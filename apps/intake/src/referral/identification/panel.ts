@@ -9,7 +9,7 @@ export function votesOf(positions: readonly Position[]): Record<Vote, number> {
   return { for: count('for'), against: count('against'), abstain: count('abstain') };
 }
 
-/** A panel answers with a quorum and by majority, and each dissent has its reasons. */
+/** A panel needs a quorum and decides by majority. Each dissent must give reasons. */
 export function panelProblems(body: Body, positions: readonly Position[] | undefined, isFavourable: boolean): FieldProblem[] {
   const quorum = quorumOf(body);
   if (quorum === null)

@@ -9,7 +9,7 @@ export const PERMIT_STATUSES = ['none', 'requested', 'valid', 'ended'] as const;
 
 export interface Permit {
   readonly status: (typeof PERMIT_STATUSES)[number];
-  /** null: none was granted, or it does not expire. */
+  /** Null if no permit was granted, or if it does not expire. */
   readonly validUntil: string | null;
 }
 
@@ -22,7 +22,7 @@ const grantedBySteps = ({ steps }: Round, file: ReferralFile): PermitEvent[] =>
       : [{ event: 'granted', position: decision.position, validUntil: protectedThrough(file, decision.happenedAt, step.permit) }],
   );
 
-/** Asking for a renewal, or being refused one, leaves a valid permit valid. */
+/** Returns the state of the person's permit. Requesting a renewal, or having a renewal refused, does not end a valid permit. */
 export function permitOf(file: ReferralFile, rounds: readonly Round[], now: Date): Permit {
   const events = [
     ...rounds.flatMap((round) => grantedBySteps(round, file)),

@@ -3,19 +3,23 @@ import { latestOf, recordsOf } from '../file/referral-file.js';
 import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
 import { afterDay, dayIn, latestDay } from '../mechanism/duration.js';
 import { REFERRAL } from '../mechanism/mechanism.js';
+import { correctedLastDay } from './date-corrections.js';
 import { unconfirmedStart } from './late-entry.js';
 import type { Round } from './steps.js';
 
 export const REFLECTION_STATUSES = ['not-offered', 'running', 'ended', 'waived'] as const;
+const NEVER = '9999-12-31';
 
 export interface Reflection {
   readonly status: (typeof REFLECTION_STATUSES)[number];
-  /** The earliest day on which it can end, extensions included. */
+  /** The earliest day on which the reflection period can end, including extensions. */
   readonly minimumThrough: string | null;
-  /** Its last day; null while it waits for a decision. */
+  /** The last day of the reflection period, or null while its end depends on a pending decision. */
   readonly through: string | null;
-  /** The records that start it, while it stays open until their dates are confirmed. */
+  /** The records that start the period, while it stays open pending confirmation of their dates. */
   readonly unconfirmedDates: readonly string[];
+  /** Set if the period has started, and the mechanism makes it a statutory period for departure. */
+  readonly departure?: { readonly from: string; readonly isShortened: boolean };
 }
 
 interface Period {
@@ -23,6 +27,8 @@ interface Period {
   readonly startedBy?: ReferralRecord | undefined;
   readonly minimum: string;
   readonly last: string | null;
+  /** Whether two identifiers have moved the last day forward. */
+  readonly isCorrected?: boolean;
 }
 
 function periodIn({ startedAt, startedBy, steps }: Round, file: ReferralFile): Period[] {
@@ -37,24 +43,45 @@ function periodIn({ startedAt, startedBy, steps }: Round, file: ReferralFile): P
   return [{ ...period, last: untilEnded === undefined ? minimum : latestDay([minimum, dayIn(untilEnded, timeZone)]) }];
 }
 
-/** It lasts through the latest day that any round or extension gives. */
+/** Only a departure period can end before its legal minimum. */
+function shortened(period: Period, file: ReferralFile): Period {
+  if (file.mechanism.description.reflection.isDeparturePeriod !== true || period.startedBy === undefined) return period;
+  const last = correctedLastDay(file, period.startedBy, period.last ?? NEVER);
+  return last === (period.last ?? NEVER) ? period : { startedAt: period.startedAt, minimum: last, last, isCorrected: true };
+}
+
+/** A departure period counts from the latest round that started one, or else from the first extension. */
+function departureOf(
+  file: ReferralFile,
+  ofRounds: readonly Period[],
+  extensions: readonly Period[],
+  through: string | null,
+): Pick<Reflection, 'departure'> {
+  const { reflection, timeZone } = file.mechanism.description;
+  const start = (ofRounds.at(-1) ?? extensions[0])?.startedAt;
+  if (reflection.isDeparturePeriod !== true || start === undefined) return {};
+  const isEarly = through !== null && through < protectedThrough(file, start, reflection.minimum);
+  const isShortened = isEarly && [...ofRounds, ...extensions].some(({ isCorrected }) => isCorrected === true);
+  return { departure: { from: dayIn(start, timeZone), isShortened } };
+}
+
+/** The reflection period lasts through the latest day that any round or extension gives. */
 export function reflectionOf(file: ReferralFile, rounds: readonly Round[], now: Date): Reflection {
-  const periods: Period[] = [
-    ...rounds.flatMap((round) => periodIn(round, file)),
-    ...recordsOf(file, 'reflection').map(({ happenedAt, facts }) => ({
-      startedAt: happenedAt,
-      minimum: facts.through,
-      last: facts.through,
-    })),
-  ];
+  const ofRounds = rounds.flatMap((round) => periodIn(round, file)).map((period) => shortened(period, file));
+  const extensions = recordsOf(file, 'reflection').map((extension): Period => {
+    const last = correctedLastDay(file, extension, extension.facts.through);
+    return { startedAt: extension.happenedAt, minimum: last, last, isCorrected: last !== extension.facts.through };
+  });
+  const periods = [...ofRounds, ...extensions];
   if (periods.length === 0) return { status: 'not-offered', minimumThrough: null, through: null, unconfirmedDates: [] };
   const minimumThrough = latestDay(periods.map(({ minimum }) => minimum));
   const lastDays = periods.flatMap(({ last }) => last ?? []);
   const through = lastDays.length < periods.length ? null : latestDay(lastDays);
+  const dates = { minimumThrough, through, ...departureOf(file, ofRounds, extensions, through) };
   const waiver = latestOf(file, 'reflection-waiver');
   if (waiver !== undefined && periods.every(({ startedAt }) => startedAt <= waiver.happenedAt))
-    return { status: 'waived', minimumThrough, through, unconfirmedDates: [] };
+    return { status: 'waived', ...dates, unconfirmedDates: [] };
   const unconfirmedDates = periods.flatMap(({ startedBy, minimum }) => unconfirmedStart(file, startedBy, minimum));
   const isOver = unconfirmedDates.length === 0 && through !== null && now >= afterDay(through, file.mechanism.calendar.timeZone);
-  return { status: isOver ? 'ended' : 'running', minimumThrough, through, unconfirmedDates };
+  return { status: isOver ? 'ended' : 'running', ...dates, unconfirmedDates };
 }

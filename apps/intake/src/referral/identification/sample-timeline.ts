@@ -1,8 +1,8 @@
 import { localTime } from '@safeguard/contracts';
 import { withHistory } from '../file/referral-file.js';
 import type { ReferralFile } from '../file/referral-file.js';
-import { nextRecord } from '../file/sealed-records.js';
-import type { NewRecord } from '../file/sealed-records.js';
+import { nextRecord } from '../file/encrypted-records.js';
+import type { NewRecord } from '../file/encrypted-records.js';
 import { dayIn } from '../mechanism/duration.js';
 import type { Circumstances } from '../mechanism/duration.js';
 import { reviewOf } from '../mechanism/mechanism.js';
@@ -33,7 +33,7 @@ function sampleFile(mechanism: BoundMechanism, { referredAt, isChild, isDetained
   return withRecord(withHistory({ ...head, referrerKind: 'other', referredAt, mechanism }, []), { kind: 'form', facts }, referredAt);
 }
 
-/** At its deadline, or else as soon as it may be decided. */
+/** The sample decides a step at its deadline, or else as soon as it may be decided. */
 const decidedAt = ({ openedAt, notBefore, dueAt }: StepState): Date =>
   new Date(Math.max(Number(openedAt), notBefore === null ? 0 : Number(notBefore) + 1, Number(dueAt)));
 
@@ -63,7 +63,7 @@ function stepLines(state: StepState, file: ReferralFile): string[] {
   return [`${momentIn(at, timeZone)}  ${step.title ?? step.id}`, ...details.flatMap((line) => (line === false ? [] : `    ${line}`))];
 }
 
-/** What the rules make of a referral whose every step is positive, as lines of text. */
+/** Returns, as lines of text, the timeline of a referral in which every step is positive. */
 export function sampleTimeline(mechanism: BoundMechanism, sample: SampleReferral): string[] {
   const { timeZone } = mechanism.calendar;
   let file = sampleFile(mechanism, sample);
@@ -85,7 +85,9 @@ export function sampleTimeline(mechanism: BoundMechanism, sample: SampleReferral
         `Final status: ${status}`,
         ...(status === 'confirmed'
           ? []
-          : ['Note: no step gives "confirmed". Unless the status is refused, SG-16 keeps barring a forced return.']),
+          : [
+              `Note: no step gives "confirmed". ${reflection.departure === undefined ? 'Unless the status is refused, SG-16 keeps barring a forced return.' : 'For a linked return, identification ends with the departure period.'}`,
+            ]),
       ];
     now = decidedAt(next);
     lines.push(...stepLines(next, file));

@@ -7,7 +7,7 @@ import { REFERRAL } from '../mechanism/mechanism.js';
 import type { Step } from '../mechanism/mechanism.js';
 import { isEnteredLater } from './late-entry.js';
 
-/** `not-needed`: open, but the status was settled without it. */
+/** `not-needed` means that the step is undecided, but the status was settled without it. */
 export const STEP_STATUSES = ['waiting', 'open', 'positive', 'negative', 'unreachable', 'not-needed'] as const;
 export const IDENTIFICATION_STATUSES = ['referred', 'reasonable-grounds', 'confirmed', 'refused'] as const;
 
@@ -19,11 +19,14 @@ export interface StepState {
   readonly openedAt: Date | null;
   readonly notBefore: Date | null;
   readonly dueAt: Date | null;
-  /** When silence grants it. After a late entry this counts from the entry, which leaves time to enter the real decision. */
+  /**
+   * When the step is granted by default if nobody decides it. After a late entry, the period runs from the time of entry, which leaves time
+   * to enter the real decision.
+   */
   readonly grantedAt: Date | null;
   /** The latest successful challenge or reopening of this step. It sets aside the refusals before it. */
   readonly setAside: ReferralRecord | undefined;
-  /** When it was decided, or no longer could or needed to be. */
+  /** When the step was decided, became unreachable or was no longer needed. */
   readonly endedAt: Date | null;
   /** The first positive decision, or else the latest negative one. */
   readonly decision: Decision | undefined;
@@ -33,7 +36,7 @@ export interface StepState {
   readonly lacksCooperation: boolean;
 }
 
-/** Identification from the referral or from a reopening. */
+/** One round of identification, which starts with the referral or with a reopening. */
 export interface Round {
   readonly startedAt: Date;
   /** The form or the reopening. */
@@ -41,7 +44,7 @@ export interface Round {
   readonly records: readonly ReferralRecord[];
   readonly steps: readonly StepState[];
   readonly status: (typeof IDENTIFICATION_STATUSES)[number];
-  /** The decision behind the status. */
+  /** The decision that determines the status. */
   readonly decision: Decision | undefined;
 }
 
@@ -49,12 +52,12 @@ type Context = Pick<Round, 'startedAt' | 'startedBy' | 'records'> & { readonly f
 
 /** The step whose decision a challenge concerns. */
 export function challengedStep(file: ReferralFile, challenge: ReferralRecord<'challenge'> | undefined): Step | undefined {
-  // A join may have outweighed the decision.
+  // Searches the whole history, because a join may have overridden the decision.
   const decision = recordsOf({ records: file.history }, 'decision').find(({ recordId }) => recordId === challenge?.facts.decisionId);
   return file.mechanism.description.steps.find(({ id }) => id === decision?.facts.step);
 }
 
-/** A successful challenge to a refused status sets aside every refusal. Any other concerns its own step. */
+/** A successful challenge to a refused status sets aside every refusal. Any other challenge affects only its own step. */
 function setsAside(record: ReferralRecord, stepId: string, file: ReferralFile): boolean {
   if (isOfKind(record, 'reopening')) return (record.facts.step ?? stepId) === stepId;
   if (!isOfKind(record, 'challenge-outcome') || record.facts.outcome !== 'allowed') return false;
@@ -65,12 +68,34 @@ function setsAside(record: ReferralRecord, stepId: string, file: ReferralFile): 
 const setAsideOf = (step: Step, { file, records }: Context): ReferralRecord | undefined =>
   records.findLast((record) => setsAside(record, step.id, file));
 
-/** When a successful challenge or a reopening set a refusal aside. Undefined for any other record. */
+/** Whether a positive decision outweighs a refusal: it decides the same step, or it confirms a person whose status was refused. */
+function outweighs(record: ReferralRecord, refusal: Decision, { mechanism }: ReferralFile): boolean {
+  if (!isOfKind(record, 'decision') || record.facts.outcome !== 'positive') return false;
+  const givenBy = ({ facts }: Decision): Step['gives'] => mechanism.description.steps.find(({ id }) => id === facts.step)?.gives;
+  return record.facts.step === refusal.facts.step || (givenBy(record) === 'confirmed' && givenBy(refusal) !== undefined);
+}
+
+/**
+ * Returns when a refusal ceased to apply, or undefined for any other record. A successful challenge, a reopening or another body's positive
+ * decision sets it aside, as does a join with a referral that protects the person more.
+ */
 export function setAsideAt(file: ReferralFile, recordId: string): Date | undefined {
-  const refusal = recordsOf(file, 'decision').find((each) => each.recordId === recordId && each.facts.outcome === 'negative');
-  return (
-    refusal && file.records.find((record) => record.position > refusal.position && setsAside(record, refusal.facts.step, file))?.happenedAt
-  );
+  const refusal = recordsOf({ records: file.history }, 'decision').find((each) => each.recordId === recordId);
+  if (refusal?.facts.outcome !== 'negative') return undefined;
+  const rounds = roundsOf(file);
+  const round = rounds.find(({ records }) => records.includes(refusal));
+  const join = recordsOf(file, 'join').find(({ facts }) => facts.outweighed.some((each) => each.recordId === recordId));
+  const cause =
+    round === undefined
+      ? rounds.at(-1)?.status === 'refused'
+        ? undefined
+        : join
+      : file.records.find(
+          (record) =>
+            (record.position > refusal.position && setsAside(record, refusal.facts.step, file)) ||
+            (round.records.includes(record) && outweighs(record, refusal, file)),
+        );
+  return cause && new Date(Math.max(cause.happenedAt.getTime(), refusal.happenedAt.getTime()));
 }
 
 function decisionsOn(step: Step, context: Context, setAside: ReferralRecord | undefined): Decision[] {
@@ -164,7 +189,7 @@ function roundOf(context: Context): Round {
   return { ...round, steps: settled, status, decision };
 }
 
-/** Oldest first. There is always one. */
+/** Returns the rounds, oldest first. There is always at least one. */
 export function roundsOf(file: ReferralFile): Round[] {
   const reopenings = recordsOf(file, 'reopening').filter(({ facts }) => facts.step === undefined);
   return [undefined, ...reopenings].map((reopening, index) => {

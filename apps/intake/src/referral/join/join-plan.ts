@@ -7,10 +7,10 @@ import { latestDay } from '../mechanism/duration.js';
 import type { FactsOf, RecordKind } from '../record/record-kinds.js';
 import { protectionOf, replaces } from '../record/replacing-kinds.js';
 
-/** An undecided referral protects more than a refusal, as it does when it is reopened on new facts. */
+/** Ordered from least to most protective. An undecided referral protects more than a refusal, as it does after reopening on new facts. */
 const BY_PROTECTION: readonly Identification['status'][] = ['refused', 'referred', 'reasonable-grounds', 'confirmed'];
 
-/** They make sense only together, so one file's identification counts as a whole. */
+/** The record kinds that make up an identification. They make sense only together, so a join takes all of them from one referral. */
 const COURSE_OF_IDENTIFICATION: readonly RecordKind[] = ['decision', 'challenge', 'challenge-outcome', 'reopening', 'disqualification'];
 
 interface Side extends Identification {
@@ -18,13 +18,13 @@ interface Side extends Identification {
 }
 
 export interface JoinPlan extends Omit<FactsOf<'join'>, 'referralId'> {
-  /** The last day of a reflection period that would be lost. */
+  /** The last day of a reflection period that the join would otherwise lose. */
   readonly reflectionThrough: string | undefined;
-  /** A valid permit that might be lost. */
+  /** A valid permit that the join might otherwise lose. */
   readonly permit: { readonly validUntil: string | undefined } | undefined;
 }
 
-/** Compared from the left; more is better for the person. */
+/** Returns scores that are compared in order. Higher is better for the person. */
 const meritsOf = ({ status, steps, reviewWindow, pendingChallenges, roundStartedAt }: Side): number[] => [
   BY_PROTECTION.indexOf(status),
   Number(pendingChallenges.some(({ facts }) => facts.type === 'review')),
@@ -39,7 +39,7 @@ function isAhead(one: Side, other: Side): boolean {
   return (differences.find((difference) => difference !== 0) ?? 0) > 0;
 }
 
-/** The records of `other` that would replace a more protective statement which is in force in `file`. */
+/** Returns the records of `other` that would replace a more protective statement in force in `file`. */
 function weakerThan(file: ReferralFile, other: ReferralFile, order: readonly ReferralRecord[]): JoinPlan['outweighed'] {
   return file.records.flatMap((record, index) => {
     const weaker = other.records.filter((each) => replaces(each, record) && protectionOf(each) < protectionOf(record));
@@ -50,8 +50,11 @@ function weakerThan(file: ReferralFile, other: ReferralFile, order: readonly Ref
   });
 }
 
-/** A pending court case goes on, and so does a review while the person is still refused. */
-function overtaken(behind: Side, ahead: Side): ReferralRecord[] {
+/**
+ * Returns the records that the leading identification supersedes. A pending court case continues, as does a review while the person is
+ * still refused.
+ */
+function supersededRecords(behind: Side, ahead: Side): ReferralRecord[] {
   const pending: readonly ReferralRecord[] = behind.pendingChallenges.filter(
     ({ facts }) => facts.type === 'court' || ahead.status === 'refused',
   );
@@ -67,7 +70,10 @@ function reflectionToKeep(behind: Side, ahead: Side): string | undefined {
   return status === 'running' && last !== null && last > (ahead.reflection.minimumThrough ?? '') ? last : undefined;
 }
 
-/** A permit may rest on a decision that no longer counts, and the other file may report one as ended. */
+/**
+ * Returns the valid permit that the join must keep. The permit may rest on a decision that no longer counts, and the other referral may
+ * report a permit as ended.
+ */
 function permitToKeep(behind: Side, ahead: Side): JoinPlan['permit'] {
   const valid = [behind, ahead].map(({ permit }) => permit).filter(({ status }) => status === 'valid');
   if (valid.length === 0 || behind.permit.status === 'none') return undefined;
@@ -75,14 +81,14 @@ function permitToKeep(behind: Side, ahead: Side): JoinPlan['permit'] {
   return { validUntil: lastDays.length < valid.length ? undefined : latestDay(lastDays) };
 }
 
-/** Settles where two files of one person disagree: the more protective value wins. */
+/** Resolves conflicts between two referrals of one person. The more protective value wins. */
 export function planJoin(file: ReferralFile, attached: ReferralFile, now: Date): JoinPlan {
   const sideOf = (each: ReferralFile): Side => ({ ...identificationOf(each, now), file: each });
   const [own, other] = [sideOf(file), sideOf(attached)];
   const leads = isAhead(other, own);
   const [ahead, behind] = leads ? [other, own] : [own, other];
   const order = interleaved(file.records, attached.records);
-  const dropped = [...overtaken(behind, ahead), ...waiversAgainst(own, other), ...waiversAgainst(other, own)];
+  const dropped = [...supersededRecords(behind, ahead), ...waiversAgainst(own, other), ...waiversAgainst(other, own)];
   return {
     leads,
     outweighed: [
@@ -93,14 +99,4 @@ export function planJoin(file: ReferralFile, attached: ReferralFile, now: Date):
     reflectionThrough: reflectionToKeep(behind, ahead),
     permit: permitToKeep(behind, ahead),
   };
-}
-
-/** What was recorded on the joined file about the attached referral's own records, such as a payment on its claim. Oldest first. */
-export function recordsToHandBack(file: ReferralFile, join: ReferralRecord): ReferralRecord[] {
-  const theirs = new Set<unknown>(file.history.filter(({ joined }) => joined?.via[0] === join.recordId).map(({ recordId }) => recordId));
-  return file.history.filter((record) => {
-    const isAboutThem = record.joined === undefined && Object.values(record.facts).some((value) => theirs.has(value));
-    if (isAboutThem) theirs.add(record.recordId);
-    return isAboutThem;
-  });
 }

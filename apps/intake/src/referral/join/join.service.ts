@@ -13,10 +13,13 @@ import { ReferralStore } from '../file/referral-store.service.js';
 import { refuseUnlessKeeper, retractIn } from '../lifecycle/record-checks.service.js';
 import { problemIf } from '../record/record-times.js';
 import { refuseFields } from '../record/refuse-fields.service.js';
-import { planJoin, recordsToHandBack } from './join-plan.js';
+import type { ReferralRetractionDto } from '../lifecycle/lifecycle.dto.js';
+import { planJoin } from './join-plan.js';
+import { isRefusal, planSeparation, recordsToAssign } from './separation.js';
+import type { Owner } from './separation.js';
 import type { ReferralAttachmentDto } from './join.dto.js';
 
-/** A join in force, and the open file that holds it. */
+/** A join in force, and the open referral that holds it. */
 interface Join {
   readonly referralId: string;
   readonly record: ReferralRecord<'join'>;
@@ -24,6 +27,23 @@ interface Join {
 
 const accessUnder = (file: ReferralFile, parentId: string): ReferralRecord<'access'>[] =>
   recordsOf(file, 'access').filter(({ facts }) => facts.parentId === parentId);
+
+/** Returns the owner of each record that needs one. Throws `owners-needed` (409) or `invalid-fields` (422). */
+function answersFor(asked: readonly ReferralRecord[], owners: NonNullable<ReferralRetractionDto['owners']>): Map<string, Owner> {
+  const answers = new Map(owners.map(({ recordId, owner }) => [recordId, owner]));
+  const recordIds = asked.map(({ recordId }) => recordId).filter((recordId) => !answers.has(recordId));
+  if (recordIds.length > 0)
+    throw new Problem('owners-needed', 409, 'Say in `owners` whose each record is that was made during the join.', { recordIds });
+  refuseFields(
+    ...owners.map(({ recordId, owner }, index) => {
+      const record = asked.find((each) => each.recordId === recordId);
+      const at = `owners/${String(index)}`;
+      if (record === undefined) return problemIf(true, `${at}/recordId`, 'is-in', 'must be one of the join’s recordsToAssign');
+      return problemIf(owner === 'both' && !isRefusal(record), `${at}/owner`, 'is-in', 'can be both only for a refusal of consent');
+    }),
+  );
+  return answers;
+}
 
 /** Joins two referrals of one person, and separates them again. */
 @Injectable()
@@ -40,8 +60,8 @@ export class ReferralJoins {
     const attachedId = dto.referralId.toLowerCase();
     refuseFields(problemIf(attachedId === referralId.toLowerCase(), 'referralId', 'is-other', 'must be another referral'));
     return this.transactions.answer(caller, async (tx) => {
-      // The other file hands over its matches as it closes, so this one must exist.
-      await this.files.refuseUnseen(tx, referralId);
+      // Checks first that the target referral exists, because the attached referral transfers its matches to it when it closes.
+      await this.files.requireVisible(tx, referralId);
       const second = await this.files.actIn(tx, caller, attachedId, 'referral.close', async (act) => {
         const { file } = act;
         refuseUnlessKeeper(file, caller);
@@ -63,13 +83,16 @@ export class ReferralJoins {
         const invited = await this.store.invited(tx, referralId);
         for (const each of second.moving.filter((one) => !invited.some((known) => isSameAccess(known, one))))
           await this.invitations.grant(act, each, caller, { parentId });
-        await this.tell(act, 'AL-76', parentId);
+        await this.alertInvitees(act, 'AL-76', parentId);
       });
     });
   }
 
-  /** The join that a record stands for: the join itself, or the closing of the attached referral. It checks no rights. */
-  async joinBehind(tx: Tx, referralId: string, recordId: string): Promise<Join | undefined> {
+  /**
+   * Returns the join that a record represents, whether the record is the join itself or the attached referral's closing. It checks no
+   * permissions.
+   */
+  async findJoin(tx: Tx, referralId: string, recordId: string): Promise<Join | undefined> {
     const [named] = await this.files.load(tx, [referralId]);
     if (named === undefined) return undefined;
     const intoId = closingOf(named)?.recordId === recordId ? joinedInto(named) : undefined;
@@ -80,40 +103,43 @@ export class ReferralJoins {
     return record && { referralId: file.referralId, record };
   }
 
-  /** Each file gets back its own records, access and matches. */
+  /** Undoes a join. Each referral gets back its own records, access and matches. Throws `owners-needed` (409). */
   async separate(
     tx: Tx,
     caller: Caller,
-    { referralId, record }: Join,
-    reasons: string,
+    { referralId, record: { recordId: joinId, facts: joined } }: Join,
+    { reasons, owners = [] }: ReferralRetractionDto,
   ): Promise<Record<'kept' | 'separated', ReferralAnswer>> {
-    const { handedBack, ...kept } = await this.files.actIn(tx, caller, referralId, 'referral.retract', async (act) => {
-      const { file, open, add } = act;
-      retractIn(act, caller, record.recordId, reasons);
-      const records = recordsToHandBack(file, record);
-      for (const each of records.filter((one) => file.records.includes(one))) add('retraction', { recordId: each.recordId });
+    const attachedId = joined.referralId;
+    const { newAccess, ...kept } = await this.files.actIn(tx, caller, referralId, 'referral.retract', async (act) => {
+      const { file, roles, open } = act;
+      retractIn(act, caller, joinId, reasons);
+      const join = recordsOf(file, 'join').find(({ recordId }) => recordId === joinId) as Join['record'];
+      const answers = answersFor(recordsToAssign(file, join, { organisation: caller.organisation, roles }), owners);
+      const invitedThere = (await this.store.invited(tx, attachedId)).map(({ userId }) => userId);
+      const leaving = planSeparation(file, join, answers, invitedThere);
+      const records = leaving.filter(({ record }) => record.kind !== 'access');
+      await this.store.handOver(tx, attachedId, records.map(({ record, owner }) => ({ record, isCopy: owner === 'both' })), open); // prettier-ignore
+      const granted = recordsOf({ records: leaving.map(({ record }) => record) }, 'access');
       const invited = await this.store.invited(tx, referralId);
-      for (const { facts } of accessUnder(file, record.recordId))
-        if (invited.some((each) => isSameAccess(each, facts))) await this.invitations.revoke(act, facts, { isSeparation: true });
-      await this.tell(act, 'AL-77', record.recordId);
-      return { handedBack: records.map((each) => ({ record: each, content: open(each) })) };
+      for (const access of invited.filter((each) =>
+        [...accessUnder(file, joinId), ...granted].some(({ facts }) => isSameAccess(each, facts)),
+      ))
+        await this.invitations.revoke(act, access, { isSeparation: true });
+      await this.alertInvitees(act, 'AL-77', joinId);
+      return { newAccess: granted };
     });
-    const separated = await this.files.actIn(tx, caller, record.facts.referralId, 'referral.retract', async (act) => {
-      const closingId = closingOf(act.file)?.recordId ?? '';
+    const separated = await this.files.actIn(tx, caller, attachedId, 'referral.retract', async (act) => {
+      const closingId = recordsOf(act.file, 'closing').findLast(({ facts }) => facts.isJoined)?.recordId ?? '';
       retractIn(act, caller, closingId, reasons);
-      const newIds = new Map<unknown, string>();
-      for (const { record: each, content } of handedBack) {
-        const facts = Object.fromEntries(Object.entries(each.facts).map(([name, value]) => [name, newIds.get(value) ?? value]));
-        newIds.set(each.recordId, act.copy({ ...each, facts }, content));
-      }
-      for (const { facts } of accessUnder(act.file, closingId)) await this.invitations.grant(act, facts, caller);
-      await this.tell(act, 'AL-77', record.recordId);
+      for (const { facts } of [...accessUnder(act.file, closingId), ...newAccess]) await this.invitations.grant(act, facts, caller);
+      await this.alertInvitees(act, 'AL-77', joinId);
     });
     return { kept, separated };
   }
 
-  /** Only those who act for the person need telling. */
-  private async tell({ tx, file, now }: ReferralAct, code: 'AL-76' | 'AL-77', subject: string): Promise<void> {
+  /** Raises the alert only if somebody who acts for the person is invited. */
+  private async alertInvitees({ tx, file, now }: ReferralAct, code: 'AL-76' | 'AL-77', subject: string): Promise<void> {
     const invited = await this.store.invited(tx, file.referralId);
     if (invited.some(({ role }) => role !== 'identifier')) await this.files.alert(tx, file, { code, subject }, now);
   }

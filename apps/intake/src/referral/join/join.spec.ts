@@ -1,5 +1,6 @@
 import { referralNumberOf } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
+import fc from 'fast-check';
 import { answerMatch, intake, matchesOf, registerReturn, returnOf, setUpLinks, somebody } from '../../../test/link-setup.js';
 import {
   accountOf,
@@ -25,13 +26,16 @@ const reasons = WHY;
 const twoFiles = async (one: object = {}, other: object = {}) => [await refer(intake, one), await refer(intake, other, 'felix.responder')];
 const join = (id: string, referralId: string, more: object = {}) =>
   record(intake, IDA, id, 'attachments', { referralId, reasons, ...more });
-const retract = (id: string, recordId: string) => record(intake, IDA, id, 'retractions', { recordId, reasons });
+const retract = async (id: string, recordId: string, owner = 'kept') => {
+  const { recordsToAssign = [] } = (await fileOf(intake, id)).records.find((each) => each.recordId === recordId) ?? {};
+  return record(intake, IDA, id, 'retractions', { recordId, reasons, owners: recordsToAssign.map((each) => ({ recordId: each, owner })) });
+};
 const statusFor = async (user: DemoUserName, id: string) => (await intake.get(user, `/api/referrals/${id}`)).status;
 const claimsIn = async (id: string) => (await intake.get(RITA, `/api/referrals/${id}/justice`)).body.claims;
 const BED = { personAgrees: true };
 const CLAIM = { route: 'civil', country: 'GB', currency: 'GBP', limitationDate: 'unknown' };
 
-describe('two files with work on both', () => {
+describe('two referrals that both have records', () => {
   const guardian = { name: 'Gerda Warden', appointedOn: '2027-09-01', appointedBy: 'court' };
   const cases: [path: string, protective: object, weaker: object, expected: object][] = [
     ['asylum', { status: 'wish' }, { status: 'wish' }, { person: { asylum: 'wish' } }],
@@ -71,7 +75,7 @@ describe('two files with work on both', () => {
     }
   });
 
-  test('an outweighed record stays in the history, and later records replace as usual', async () => {
+  test('a record overridden by the join stays in the history, and later records still replace earlier ones', async () => {
     const [first, second] = await twoFiles();
     await record(intake, IDA, second, 'asylum', { status: 'claimed', reasons: 'Lodged at the airport.' });
     await record(intake, IDA, first, 'asylum', { status: 'none' });
@@ -91,10 +95,43 @@ describe('two files with work on both', () => {
       { identity: { names: [{ full: 'Mercy Ajoa' }], contact: { safeWay: 'Her sister' } } },
     );
     await join(first, second);
-    expect((await fileOf(intake, first)).person?.identity).toEqual({ names, contact: { safeWay: 'Her sister' } });
+    expect((await fileOf(intake, first)).person?.identity).toEqual({
+      names: [...names, { full: 'Mercy Ajoa' }],
+      contact: { safeWay: 'Her sister' },
+    });
   });
 
-  test('an undecided referral outweighs a refusal, with its own deadline, and a court case goes on', async () => {
+  test('differing safe contacts are shown together, and neither is used until somebody records the right one', async () => {
+    const names = [{ full: 'Blessing Invented' }];
+    const [call, never] = [
+      { safeWay: 'Call her sister', phones: ['+447700900123'] },
+      { safeWay: 'Never call the sister, she recruited her' },
+    ];
+    const [first, second] = await twoFiles(
+      { identity: { names, contact: call } },
+      { identity: { names, contact: never }, summary: 'Second account.' },
+    );
+    await invite(intake, first, KONRAD);
+    const { recordId } = await join(first, second);
+    await record(intake, KONRAD, first, 'details', { identity: { names, birthDate: '1990' } });
+    const { person, records } = await fileOf(intake, first, KONRAD);
+    expect(person?.identity).toEqual({ names, birthDate: '1990' });
+    expect(person?.differingContacts).toEqual([
+      { referralId: first, contact: call },
+      { referralId: second, contact: never },
+    ]);
+    expect(records.find(({ joinedFrom }) => joinedFrom === second)?.content).toMatchObject({ summary: 'Second account.' });
+
+    await record(intake, KONRAD, first, 'details', { identity: { names, contact: never } });
+    const resolved = await fileOf(intake, first);
+    expect([resolved.person?.identity, resolved.person?.differingContacts]).toEqual([{ names, contact: never }, []]);
+    expect(resolved.records.at(-1)?.content).toEqual({ removedIdentity: { birthDate: '1990', contact: call } });
+    await retract(first, recordId, 'attached');
+    expect((await fileOf(intake, first)).person?.identity).toEqual({ names, contact: call });
+    expect((await intake.get(IDA, `/api/referrals/${second}`)).text).not.toContain('7700900123');
+  });
+
+  test('an undecided referral overrides a refusal and keeps its deadline, while a court case continues', async () => {
     const first = await refer(intake);
     await invite(intake, first, RITA);
     await decide(intake, first, 'initial', 'negative');
@@ -109,7 +146,7 @@ describe('two files with work on both', () => {
     expect((await record(intake, IDA, first, 'decisions', decision)).state).toBe('reasonable-grounds');
   });
 
-  test('pending reviews of two refusals both go on', async () => {
+  test('pending reviews of two refusals both continue', async () => {
     const [first, second] = await twoFiles();
     for (const id of [first, second]) {
       await invite(intake, id, RITA);
@@ -120,7 +157,7 @@ describe('two files with work on both', () => {
     expect(await fileOf(intake, first)).toMatchObject({ state: 'contested', pendingChallenges: { length: 2 } });
   });
 
-  test('an urgent need stays open until help is recorded with knowledge of it, and the emergency bed carries over', async () => {
+  test('an urgent need stays open until help is recorded on a referral that shows it, and the emergency bed carries over', async () => {
     const [first, second] = await twoFiles({ urgency: ['danger'] }, { urgency: ['danger', 'medical'] });
     await record(intake, IDA, second, 'urgent-help', { needs: ['medical'], reasons });
     await record(intake, IDA, second, 'emergency-bed', BED);
@@ -153,7 +190,7 @@ describe('two files with work on both', () => {
     expect((await fileOf(intake, first)).unconfirmedDates).toEqual([]);
   });
 
-  test('a joined file can be joined to a third, and the second takes no more work', async () => {
+  test('a joined referral can be joined to a third, and then accepts no more work', async () => {
     const [first, second] = await twoFiles({}, { ageGroup: 'child', consent: 'child' });
     await join(first, second);
     const third = await refer(intake);
@@ -162,13 +199,13 @@ describe('two files with work on both', () => {
     expect(refusalOf(await attempt(intake, IDA, third, 'attachments', { referralId: second, reasons }))).toBe('409 not-attachable');
     expect(refusalOf(await attempt(intake, IDA, second, 'attachments', { referralId: third, reasons }))).toBe('409 referral-closed');
     expect((await attempt(intake, IDA, first, 'asylum', { status: 'wish' })).body.detail).toContain(referralNumberOf(third));
-    // A withdrawal is never refused.
+    // A withdrawal of consent is never rejected.
     expect(await record(intake, IDA, second, 'consents', { code: 'CN-09', given: false })).toMatchObject({ referralId: third });
   });
 });
 
 describe('access', () => {
-  test('moves with the referral, and the lawyer is told and keeps her privileged records', async () => {
+  test('transfers with a joined referral, and the lawyer is notified and keeps the privileged records', async () => {
     const [first, second] = await twoFiles();
     await invite(intake, second, RITA);
     await record(intake, RITA, second, 'claims', CLAIM);
@@ -182,7 +219,7 @@ describe('access', () => {
     expect([await statusFor(RITA, first), await statusFor(RITA, second)]).toEqual([404, 404]);
   });
 
-  test('moves only for those who are confirmed, and the monitor is told of a lawyer who is not', async () => {
+  test('transfers only for the confirmed accounts, and the monitor is alerted if a lawyer loses access', async () => {
     const identity = somebody();
     const [first, second] = await twoFiles({ identity }, { identity });
     for (const user of [RITA, KONRAD]) await invite(intake, second, user);
@@ -222,7 +259,7 @@ describe('a wrong join', () => {
     expect((await join(first, second)).state).toBe('reasonable-grounds');
   });
 
-  test.each(['join', 'closing'])('is made and retracted by its %s with the revision of the addressed file', async (kind) => {
+  test.each(['join', 'closing'])('is made, and retracted by its %s, with the revision of the referral in the URL', async (kind) => {
     const [first, second] = await twoFiles();
     const post = async (id: string, path: string, body: object) => {
       const { revision } = await fileOf(intake, id);
@@ -237,7 +274,7 @@ describe('a wrong join', () => {
     expect((await fileOf(intake, second)).attachedTo).toBeNull();
   });
 
-  test('hands back what was recorded meanwhile about the other referral’s claim', async () => {
+  test('undoing it moves later records about the attached referral’s claim back to that referral', async () => {
     const [first, second] = await twoFiles();
     await invite(intake, second, RITA);
     const { recordId: claimId } = await record(intake, RITA, second, 'claims', CLAIM);
@@ -247,19 +284,105 @@ describe('a wrong join', () => {
     expect(await claimsIn(second)).toMatchObject([{ state: 'lodged', amountClaimed: 900 }]);
   });
 
-  test('waits for the retraction of a decision that rests on the other referral', async () => {
+  test('is retracted only once each later record has an owner, and the records and invitations go to their owners', async () => {
     const [first, second] = await twoFiles();
     await decide(intake, second, 'initial', 'positive');
     const { recordId } = await join(first, second);
     await passTo(intake, '2027-10-05T10:00:00Z');
-    const final = await decide(intake, first, 'final', 'positive');
-    expect(final.state).toBe('confirmed');
-    expect(refusalOf(await attempt(intake, IDA, first, 'retractions', { recordId, reasons }))).toBe('409 not-retractable');
-    await retract(first, final.recordId);
-    expect((await retract(first, recordId)).state).toBe('referred');
+    const final = await decide(intake, first, 'final', 'positive', { notifiedOn: '2027-10-05' });
+    const invitation = await invite(intake, first, RITA);
+    await record(intake, RITA, first, 'claims', CLAIM);
+    const refused = await attempt(intake, IDA, first, 'retractions', { recordId, reasons });
+    expect([refusalOf(refused), refused.body.recordIds]).toEqual(['409 owners-needed', [final.recordId, invitation.recordId]]);
+    expect((await retract(first, recordId, 'attached')).state).toBe('referred');
+    expect(await fileOf(intake, second)).toMatchObject({ state: 'confirmed', steps: [{}, { notifiedOn: '2027-10-05' }] });
+    expect([await statusFor(RITA, first), await claimsIn(second)]).toMatchObject([404, { length: 1 }]);
   });
 
-  test('gives a linked return back to its own referral', async () => {
+  test('a link that was made during the join goes to the owner of its record', async () => {
+    const identity = somebody();
+    const [first, second] = await twoFiles({}, { identity });
+    const { recordId } = await join(first, second);
+    await registerReturn(identity);
+    bodyOf(await answerMatch(first, 'same'));
+    await retract(first, recordId, 'attached');
+    expect([await matchesOf(first), await matchesOf(second)]).toMatchObject([[], [{ status: 'linked' }]]);
+  });
+
+  test('property: afterwards each file holds only its own person’s data, and no refusal of consent is lost', async () => {
+    const step = fc.record({
+      side: fc.constantFrom(0, 1),
+      what: fc.constantFrom(
+        'name',
+        'passport',
+        'nationality',
+        'asylum',
+        'note',
+        'claim',
+        'refusal',
+        'misassigned refusal',
+        'unsure refusal',
+      ),
+    });
+    const [lawyers, owners] = [
+      [KONRAD, RITA],
+      ['kept', 'attached'],
+    ] as const;
+    const [marks, countries] = [
+      ['Akoto', 'Bexhet'],
+      [
+        ['VN', 'KH'],
+        ['NG', 'GH'],
+      ],
+    ] as const;
+    const check = async (steps: readonly { side: 0 | 1; what: string }[]) => {
+      const formOf = (side: 0 | 1) => ({
+        identity: { names: [{ full: `${marks[side]} Invented` }], documents: [{ kind: 'passport', number: `${marks[side]}1` }] },
+        nationalities: [countries[side][0]],
+        summary: `About ${marks[side]}.`,
+      });
+      const ids = await twoFiles(formOf(0), formOf(1));
+      const [first, second] = ids;
+      for (const side of [0, 1] as const) await invite(intake, ids[side], lawyers[side]);
+      const joined = await join(first, second);
+      const answers = new Map<string, string>();
+      const expected = [[`${marks[0]}1`], [`${marks[1]}1`]];
+      const refuses = [false, false];
+      for (const [index, { side, what }] of steps.entries()) {
+        const text = `${marks[side]}${'xyzuvw'.charAt(index)}`;
+        const { identity, nationalities } = (await intake.get(IDA, `/api/referrals/${first}`)).body.person;
+        const add = (path: string, body: object) => record(intake, lawyers[side], first, path, body);
+        const added = await {
+          name: () => add('details', { identity: { ...identity, names: [{ full: text }, ...identity.names] } }),
+          passport: () =>
+            add('details', { identity: { ...identity, documents: [...identity.documents, { kind: 'passport', number: text }] } }),
+          nationality: () => add('details', { nationalities: [...new Set([...nationalities, countries[side][1]])] }),
+          asylum: () => add('asylum', { status: 'wish', reasons: text }),
+          note: () => add('notes', { kind: 'meeting', text }),
+          claim: () => record(intake, RITA, first, 'claims', CLAIM),
+        }[what]?.();
+        const refusal = added ?? (await add('consents', { code: 'CN-08', given: false }));
+        const owner = { 'misassigned refusal': owners[1 - side], 'unsure refusal': 'both' }[what] ?? owners[side];
+        answers.set(refusal.recordId, owner);
+        if (['name', 'passport', 'asylum', 'note'].includes(what)) expected[side]?.push(text);
+        if (what.endsWith('refusal')) for (const each of what === 'refusal' ? [side] : [0, 1]) refuses[each] = true;
+      }
+      const asked = (await fileOf(intake, first)).records.find(({ kind }) => kind === 'join')?.recordsToAssign ?? [];
+      const body = { recordId: joined.recordId, reasons, owners: asked.map((recordId) => ({ recordId, owner: answers.get(recordId) })) };
+      await record(intake, IDA, first, 'retractions', body);
+      for (const side of [0, 1] as const) {
+        const [view, other] = [await fileOf(intake, ids[side], lawyers[side]), side === 0 ? 1 : 0] as const;
+        const everything = `${JSON.stringify(view)}${(await intake.get('dina.dpo', `/api/referrals/${ids[side]}/export`)).text}`;
+        expect(everything).not.toMatch(new RegExp(`${marks[other]}|"(${countries[other].join('|')})"`, 'i'));
+        for (const text of expected[side] ?? []) expect(everything).toMatch(new RegExp(text, 'i'));
+        expect(view.consents.find(({ code }) => code === 'CN-08')?.given).toBe(!refuses[side]);
+      }
+      expect(await claimsIn(second)).toHaveLength(steps.filter(({ what }) => what === 'claim').length);
+    };
+    await fc.assert(fc.asyncProperty(fc.array(step, { minLength: 4, maxLength: 6 }), check), { seed: 4, numRuns: 8, endOnFailure: true });
+  });
+
+  test('restores a linked return to its original referral when the join is retracted', async () => {
     const identity = somebody();
     const [first, second] = await twoFiles({}, { identity });
     await record(intake, IDA, first, 'asylum', { status: 'wish' });
@@ -274,7 +397,7 @@ describe('a wrong join', () => {
   });
 });
 
-test('an attached referral shows neither a consent nor a refusal that has since ended in the kept file', async () => {
+test('an attached referral shows neither a consent nor a refusal that has since ended in the continuing referral', async () => {
   const [first, second] = await twoFiles();
   await invite(intake, second, RITA);
   await decide(intake, first, 'initial', 'negative', { notifiedOn: '2027-09-01' });
@@ -287,7 +410,7 @@ test('an attached referral shows neither a consent nor a refusal that has since 
   expect((await intake.get(RITA, `/api/referrals/${second}/decisions/${recordId}/letter?language=en`)).text).toContain('was set aside');
 });
 
-test('a closed referral joins a new one, and is kept and erased with it', async () => {
+test('a closed referral can be joined to a new referral, and is then retained and erased with the new referral', async () => {
   const earlier = await refer(intake, { mechanism: 'ge' });
   await decide(intake, earlier, 'status', 'positive', { body: 'law-enforcement', document: 'Order 12' });
   await passTo(intake, '2027-10-05T10:00:00Z');
@@ -302,5 +425,5 @@ test('a closed referral joins a new one, and is kept and erased with it', async 
   await record(intake, 'dina.dpo', later, 'erasure', { reasons });
   await intake.drain();
   expect([await statusFor(IDA, later), await statusFor(IDA, earlier)]).toEqual([404, 404]);
-  expect((await intake.app.get(IdentityVault).openPersons([earlier])).knows(earlier)).toBe(false);
+  expect((await intake.app.get(IdentityVault).openPersons([earlier])).hasKeyOf(earlier)).toBe(false);
 });

@@ -5,7 +5,10 @@ import { claimsOf } from './claims.js';
 
 const WARNING_DAYS = [90, 30, 7];
 
-/** Raises AL-55 before an unlodged claim's limitation date, each alert replacing the one before. An open claim keeps the file open. */
+/**
+ * Raises the limitation alert (AL-55) before an unlodged claim's limitation date. Each alert replaces the previous one. An open claim keeps
+ * the referral open.
+ */
 export const claimRule: ReferralRule = (file) => {
   const claims = claimsOf(file);
   const alerts = claims.flatMap(({ claimId, state, limitationDate }) => {

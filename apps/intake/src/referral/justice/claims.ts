@@ -1,9 +1,15 @@
+import { minorUnitsIn } from '@safeguard/contracts';
 import type { ClaimRoute, ClaimState } from '@safeguard/contracts';
 import { recordsOf } from '../file/referral-file.js';
 import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
+import { checkOf, uncheckedAmountsOf } from './amount-check.js';
+import type { UncheckedAmount } from './amount-check.js';
 import type { ArrangementsAbroad } from './justice-records.js';
 
-/** What may be recorded next. `paid` follows from payments, and a second `awarded` amends the amount, for example with interest. */
+/**
+ * The states that may be recorded next. `paid` is derived from payments, and a second `awarded` amends the amount, for example with
+ * interest.
+ */
 export const NEXT_STATES: Readonly<Record<ClaimState, readonly ClaimState[]>> = {
   considered: ['lodged', 'waived', 'time-barred'],
   lodged: ['awarded', 'dismissed', 'dismissed-final', 'waived', 'time-barred'],
@@ -22,7 +28,7 @@ export interface Claim {
   readonly route: ClaimRoute;
   readonly country: string;
   readonly currency: string;
-  /** Null if the lawyer does not know it. */
+  /** The limitation date, or null if the lawyer does not know it. */
   readonly limitationDate: string | null;
   readonly state: ClaimState;
   readonly isFinal: boolean;
@@ -31,6 +37,7 @@ export interface Claim {
   readonly amountAwarded: number | null;
   readonly amountPaid: number;
   readonly outstanding: number;
+  readonly uncheckedAmounts: readonly UncheckedAmount[];
   readonly abroad: ArrangementsAbroad;
   readonly continuesAbroad: boolean;
   readonly recordedAt: Date;
@@ -42,7 +49,11 @@ export interface Claim {
 
 const NOT_ARRANGED: ArrangementsAbroad = { representative: false, powerOfAttorney: false, safeContact: false, paymentRoute: false };
 
-function claimOf(file: ReferralFile, { recordId: claimId, facts, recordedAt }: ReferralRecord<'claim'>): Claim {
+function claimOf(file: ReferralFile, first: ReferralRecord<'claim'>, checked: ReferralFile): Claim {
+  const { recordId: claimId, facts, recordedAt } = first;
+  const wholeUnitIds = checkOf(checked, claimId)?.facts.wholeUnitIds ?? [];
+  const unitOf = ({ recordId }: { readonly recordId: string }): number =>
+    wholeUnitIds.includes(recordId) ? minorUnitsIn(facts.currency) : 1;
   const own = <R extends { readonly facts: { readonly claimId: string } }>(records: readonly R[]): R[] =>
     records.filter((record) => record.facts.claimId === claimId);
   const changes = own(recordsOf(file, 'claim-state'));
@@ -50,18 +61,24 @@ function claimOf(file: ReferralFile, { recordId: claimId, facts, recordedAt }: R
   const limitationDate = details.findLast((each) => each.limitationDate !== undefined)?.limitationDate ?? 'unknown';
   const lodging = changes.filter((change) => change.facts.state === 'lodged');
   const claimed = [
+    { record: first, amount: facts.amountClaimed },
     ...own(recordsOf(file, 'claim-details')).map((record) => ({ record, amount: record.facts.amountClaimed })),
     ...lodging.map((record) => ({ record, amount: record.facts.amount })),
   ]
     .sort((a, b) => a.record.position - b.record.position)
     .findLast(({ amount }) => amount !== undefined);
-  const ruling = changes.findLast((change) => ['awarded', 'dismissed', 'dismissed-final'].includes(change.facts.state))?.facts;
-  const award = ruling?.state === 'awarded' ? ruling : undefined;
-  const payments = own(recordsOf(file, 'claim-payment')).map(({ recordId, facts: { amount, paidOn } }) => ({ recordId, amount, paidOn }));
+  const ruling = changes.findLast((change) => ['awarded', 'dismissed', 'dismissed-final'].includes(change.facts.state));
+  const award =
+    ruling?.facts.state === 'awarded' ? { on: ruling.facts.on, amount: (ruling.facts.amount ?? 0) * unitOf(ruling) } : undefined;
+  const payments = own(recordsOf(file, 'claim-payment')).map(({ recordId, facts: { amount, paidOn } }) => ({
+    recordId,
+    amount: amount * unitOf({ recordId }),
+    paidOn,
+  }));
   const amountPaid = payments.reduce((sum, { amount }) => sum + amount, 0);
   const outstanding = Math.max(0, (award?.amount ?? 0) - amountPaid);
   const recorded = changes.at(-1)?.facts.state ?? 'considered';
-  // An appeal may still raise an award that was paid in full.
+  // An appealed claim does not count as paid, because the appeal may still increase an award that was paid in full.
   const state = award !== undefined && outstanding === 0 && recorded !== 'appealed' ? 'paid' : recorded;
   const { representative, powerOfAttorney, safeContact, paymentRoute } = own(recordsOf(file, 'claim-abroad')).at(-1)?.facts ?? NOT_ARRANGED;
   return {
@@ -72,10 +89,11 @@ function claimOf(file: ReferralFile, { recordId: claimId, facts, recordedAt }: R
     limitationDate: limitationDate === 'unknown' ? null : limitationDate,
     state,
     isFinal: NEXT_STATES[state].length === 0,
-    amountClaimed: claimed?.amount ?? facts.amountClaimed ?? null,
+    amountClaimed: claimed?.amount == null ? null : claimed.amount * unitOf(claimed.record),
     amountAwarded: award?.amount ?? null,
     amountPaid,
     outstanding,
+    uncheckedAmounts: uncheckedAmountsOf(file, first),
     abroad: { representative, powerOfAttorney, safeContact, paymentRoute },
     continuesAbroad: representative && powerOfAttorney && safeContact && paymentRoute,
     recordedAt,
@@ -86,10 +104,14 @@ function claimOf(file: ReferralFile, { recordId: claimId, facts, recordedAt }: R
   };
 }
 
-/** The claims of a file as they stand, oldest first. */
-export const claimsOf = (file: ReferralFile): Claim[] => recordsOf(file, 'claim').map((record) => claimOf(file, record));
+/**
+ * Returns a referral's claims in their current state, oldest first. `checked` is a later state of the referral, from which the amount
+ * checks are taken.
+ */
+export const claimsOf = (file: ReferralFile, checked = file): Claim[] =>
+  recordsOf(file, 'claim').map((record) => claimOf(file, record, checked));
 
-/** F-LP-10: from the claims, or without any from the lawyer's latest finding. */
+/** Derives `remedyStatus` (F-LP-10) from the claims or, if there are none, from the lawyer's latest finding. */
 export function remedyStatusOf(file: ReferralFile): string | undefined {
   const claims = claimsOf(file);
   if (claims.length === 0) return recordsOf(file, 'legal-advice').findLast(({ facts }) => facts.remedyFinding)?.facts.remedyFinding;

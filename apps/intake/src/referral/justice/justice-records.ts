@@ -15,7 +15,7 @@ import type { KindsOf, Reasons } from '../record/record-kind.js';
 
 export type OffenceStatus = (typeof OFFENCE_STATUSES)[number];
 
-/** A claim continues abroad only with all four. */
+/** A claim continues abroad only if all four arrangements are in place. */
 export interface ArrangementsAbroad {
   readonly representative: boolean;
   readonly powerOfAttorney: boolean;
@@ -23,12 +23,17 @@ export interface ArrangementsAbroad {
   readonly paymentRoute: boolean;
 }
 
+/** See `unitsOf`. */
+interface Units {
+  readonly decimals?: number;
+}
+
 interface Coded<Facts> {
   readonly facts: Facts;
   readonly content: object;
 }
 
-/** The id of an offence or claim is that of its first record. Days are `YYYY-MM-DD`, and amounts are minor units. */
+/** An offence or claim has the id of its first record. Days are `YYYY-MM-DD`, and amounts are in minor currency units. */
 export interface JusticeRecords {
   'legal-aid': Coded<{ status: (typeof LEGAL_AID_STATUSES)[number] }>;
   'legal-advice': Coded<{
@@ -54,16 +59,17 @@ export interface JusticeRecords {
     facts: { offenceId: string; by: (typeof OFFENCE_REVIEWERS)[number]; reviewedOn: string };
     content: { reasons: string };
   };
-  claim: Coded<{ route: ClaimRoute; country: string; currency: string; limitationDate: string; amountClaimed?: number }>;
-  'claim-details': Coded<{ claimId: string; limitationDate?: string; amountClaimed?: number }>;
-  'claim-state': { facts: { claimId: string; state: ClaimState; on: string; amount?: number | undefined }; content: Reasons };
+  claim: Coded<Units & { route: ClaimRoute; country: string; currency: string; limitationDate: string; amountClaimed?: number }>;
+  'claim-details': Coded<Units & { claimId: string; limitationDate?: string; amountClaimed?: number }>;
+  'claim-state': { facts: Units & { claimId: string; state: ClaimState; on: string; amount?: number | undefined }; content: Reasons };
   'claim-abroad': Coded<ArrangementsAbroad & { claimId: string }>;
-  'claim-payment': Coded<{ claimId: string; amount: number; paidOn: string }>;
+  'claim-payment': Coded<Units & { claimId: string; amount: number; paidOn: string }>;
+  'claim-check': Coded<{ claimId: string; wholeUnitIds: string[] }>;
 }
 
 const COUNSEL = ['representative', 'guardian'] as const;
 const SHARED = { addedBy: COUNSEL, readers: [...COUNSEL, 'identifier'] } as const;
-/** Whoever decides on identification learns nothing of offences or money. */
+/** Identifiers, who decide on victim status, must not learn of offences or money. */
 const PRIVILEGED = { addedBy: COUNSEL, readers: COUNSEL } as const;
 
 export const JUSTICE_KINDS: KindsOf<JusticeRecords> = {
@@ -79,4 +85,5 @@ export const JUSTICE_KINDS: KindsOf<JusticeRecords> = {
   'claim-state': PRIVILEGED,
   'claim-abroad': PRIVILEGED,
   'claim-payment': PRIVILEGED,
+  'claim-check': PRIVILEGED,
 };

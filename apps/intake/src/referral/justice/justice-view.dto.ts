@@ -56,13 +56,19 @@ class ClaimChangeView {
   @ApiProperty(TEXT) reasons!: string | null;
 }
 
-/** Amounts are minor units of `currency`, and are never converted. */
+class UncheckedAmountView {
+  @ApiProperty(ID) recordId!: string;
+  @ApiProperty({ enum: ['claimed', 'awarded', 'paid'] }) what!: 'claimed' | 'awarded' | 'paid';
+  @ApiProperty({ type: 'integer' }) amount!: number;
+}
+
+/** Amounts are minor units (ISO 4217) of `currency`, and are never converted. */
 export class ClaimView {
   @ApiProperty(ID) claimId!: string;
   @ApiProperty({ enum: CLAIM_ROUTES }) route!: ClaimRoute;
   @ApiProperty() country!: string;
   @ApiProperty() currency!: string;
-  /** Null if unknown. A date that has passed closes nothing. */
+  /** Null if unknown. The claim is not closed automatically when this date passes. */
   @ApiProperty({ ...TEXT, ...DAY }) limitationDate!: string | null;
   @ApiProperty({ enum: CLAIM_STATES }) state!: ClaimState;
   @ApiProperty() isFinal!: boolean;
@@ -71,6 +77,8 @@ export class ClaimView {
   @ApiProperty({ type: 'integer', nullable: true }) amountAwarded!: number | null;
   @ApiProperty({ type: 'integer' }) amountPaid!: number;
   @ApiProperty({ type: 'integer' }) outstanding!: number;
+  /** Amounts that an earlier release may have stored in whole units. They count as minor units until they are checked. */
+  @ApiProperty({ type: [UncheckedAmountView] }) uncheckedAmounts!: readonly UncheckedAmountView[];
   @ApiProperty() abroad!: ClaimAbroadDto;
   @ApiProperty() continuesAbroad!: boolean;
   @ApiProperty({ type: [ClaimPaymentView] }) payments!: readonly ClaimPaymentView[];
@@ -95,7 +103,7 @@ export class JusticeView {
   @ApiProperty({ type: [OffenceView], nullable: true }) offences!: readonly OffenceView[] | null;
   /** Null for an identifier. */
   @ApiProperty({ type: [ClaimView], nullable: true }) claims!: readonly ClaimView[] | null;
-  /** The file cannot be closed until this is 0. */
+  /** The referral cannot be closed until this is 0. */
   @ApiProperty({ type: 'integer' }) openClaims!: number;
   /** The mechanism's usual time limits. They are hints: the lawyer enters each limitation date. */
   @ApiProperty({ type: [LimitHintView] }) limitHints!: readonly LimitHintView[];

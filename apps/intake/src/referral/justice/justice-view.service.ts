@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { latestOf, recordsOf } from '../file/referral-file.js';
 import { ReferralFiles } from '../file/referral-files.service.js';
-import type { Open } from '../file/sealed-records.js';
+import type { DecryptRecord } from '../file/encrypted-records.js';
 import { currentRound } from '../identification/steps.js';
 import { dayIn } from '../mechanism/duration.js';
 import { isUnverified } from '../mechanism/mechanism.js';
@@ -18,7 +18,7 @@ const withId = <Facts>({ recordId, facts }: { readonly recordId: string; readonl
   recordId,
 });
 
-const offenceView = ({ record, compelled, status, review }: Offence, open: Open): OffenceView => ({
+const offenceView = ({ record, compelled, status, review }: Offence, open: DecryptRecord): OffenceView => ({
   ...{ offenceId: record.recordId, category: record.facts.category, compelled, status },
   description: open(record).description ?? null,
   review:
@@ -29,7 +29,7 @@ const offenceView = ({ record, compelled, status, review }: Offence, open: Open)
 
 function claimView(
   { changes, recordedAt: _recordedAt, lodgedOn: _lodgedOn, awardedOn: _awardedOn, ...claim }: Claim,
-  open: Open,
+  open: DecryptRecord,
 ): ClaimView {
   const history = changes.map((change) => ({
     ...{ recordId: change.recordId, state: change.facts.state, on: change.facts.on },

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Param } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
@@ -10,6 +10,7 @@ import { JusticeView } from './justice-view.dto.js';
 import { JusticeViewService } from './justice-view.service.js';
 import {
   ClaimAbroadDto,
+  ClaimCheckDto,
   ClaimDetailsDto,
   ClaimDto,
   ClaimPaymentDto,
@@ -32,7 +33,6 @@ const ClaimId = (): ParameterDecorator => Param('claimId', UuidPipe);
 
 type Answer = Promise<ReferralAnswer>;
 
-@ApiTags('referral justice')
 @Controller('api/referrals/:referralId')
 export class JusticeController {
   constructor(
@@ -145,6 +145,19 @@ export class JusticeController {
     @Body() dto: ClaimAbroadDto,
   ): Answer {
     return this.claims.arrangeAbroad(caller, referralId, claimId, dto);
+  }
+
+  @ReferralAction('claims/:claimId/check', JUSTICE, {
+    summary: 'Confirms or corrects the unit of a claim’s unchecked amounts',
+    problems: CLAIM_PROBLEMS,
+  })
+  claimCheck(
+    @CurrentCaller() caller: Caller,
+    @ReferralId() referralId: string,
+    @ClaimId() claimId: string,
+    @Body() dto: ClaimCheckDto,
+  ): Answer {
+    return this.claims.checkAmounts(caller, referralId, claimId, dto);
   }
 
   @ReferralAction('claims/:claimId/payments', JUSTICE, {

@@ -21,6 +21,7 @@ import {
   IsArray,
   IsInt,
   IsISO4217CurrencyCode,
+  IsUUID,
   Matches,
   Max,
   Min,
@@ -63,12 +64,15 @@ export class LegalAdviceDto {
   )
   language!: string;
 
-  /** Only advice on `return` counts as legal advice on a linked return, and only advice on `remedies` as its remedies record. */
+  /**
+   * Only advice on `return` counts as legal advice on a linked return, and only advice on `remedies` counts as that return's remedies
+   * record.
+   */
   @SomeOf(ADVICE_TOPICS)
   @ArrayMinSize(1)
   topics!: (typeof ADVICE_TOPICS)[number][];
 
-  /** Counts while no claim is recorded. It needs the topic `remedies`. */
+  /** The lawyer's finding on remedies, which counts only while no claim is recorded. Requires the topic `remedies`. */
   @OneOf(REMEDY_FINDINGS, OPTIONAL) remedyFinding?: (typeof REMEDY_FINDINGS)[number];
 }
 
@@ -99,7 +103,7 @@ export class OffenceStatusDto {
 
 export class OffenceDto extends OffenceStatusDto {
   @OneOf(OFFENCE_CATEGORIES) category!: (typeof OFFENCE_CATEGORIES)[number];
-  /** The person was compelled to commit it as a consequence of the trafficking. */
+  /** The person was compelled to commit the offence as a consequence of the trafficking. */
   @Flag() compelled!: boolean;
   @Text(2000, OPTIONAL) description?: string;
 }
@@ -155,4 +159,10 @@ export class ClaimAbroadDto implements ArrangementsAbroad {
 export class ClaimPaymentDto {
   @Amount() amount!: number;
   @Day() paidOn!: string;
+}
+
+export class ClaimCheckDto {
+  /** The records in `uncheckedAmounts` whose amount is in whole units. The others are confirmed as minor units. */
+  @Field(OPTIONAL, { type: [String], format: 'uuid', maxItems: 1000 }, IsArray(), ArrayMaxSize(1000), IsUUID('all', { each: true }))
+  wholeUnitIds?: string[];
 }

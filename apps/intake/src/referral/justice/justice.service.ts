@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
-import { NotYours } from '@safeguard/platform';
+import { NotFoundOrDenied } from '@safeguard/platform';
 import { recordsOf } from '../file/referral-file.js';
 import type { ReferralFile } from '../file/referral-file.js';
 import { ReferralFiles } from '../file/referral-files.service.js';
@@ -20,7 +20,8 @@ import type {
 const RIGHT = 'referral.justice';
 
 function requireOffence(file: ReferralFile, offenceId: string): void {
-  if (!recordsOf(file, 'offence').some(({ recordId }) => recordId === offenceId)) throw new NotYours('This referral has no such offence.');
+  if (!recordsOf(file, 'offence').some(({ recordId }) => recordId === offenceId))
+    throw new NotFoundOrDenied('This referral has no such offence.');
 }
 
 /** Records legal aid and advice, the criminal case against the traffickers, and offences of which the person is accused. */

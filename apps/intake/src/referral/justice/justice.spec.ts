@@ -19,7 +19,19 @@ async function represented() {
   return id;
 }
 
-test('the lawyer reads everything, an identifier no offence or claim, and others nothing', async () => {
+test('an award cannot precede its claim, nor a payment its award', async () => {
+  const id = await represented();
+  const { recordId } = await byLawyer(id, 'claims', CLAIM);
+  const errorsOf = async (path, body) => (await attempt(intake, 'rita.representative', id, `claims/${recordId}/${path}`, body)).body.errors;
+  await byLawyer(id, `claims/${recordId}/state`, { state: 'lodged', on: '2026-03-01' });
+  const award = { state: 'awarded', amount: 900 };
+  expect(await errorsOf('state', { ...award, on: '2026-02-28' })).toMatchObject([{ pointer: '#/on', rule: 'too-early' }]);
+  await byLawyer(id, `claims/${recordId}/state`, { ...award, on: '2026-05-01' });
+  expect(await errorsOf('payments', { amount: 900, paidOn: '2026-04-30' })).toMatchObject([{ pointer: '#/paidOn', rule: 'too-early' }]);
+  expect(await errorsOf('payments', { amount: 900, paidOn: '2026-05-01' })).toBeUndefined();
+});
+
+test('the lawyer reads everything, an identifier reads no offence or claim, and other roles read nothing', async () => {
   const id = await represented();
   await invite(intake, id, 'konrad.counsellor');
   await byLawyer(id, 'legal-aid', { status: 'granted' });
@@ -53,7 +65,7 @@ test('the lawyer reads everything, an identifier no offence or claim, and others
   expect((await intake.outside.query(`SELECT FROM referral_record r WHERE r::text LIKE '%Cannabis%'`)).rowCount).toBe(0);
 });
 
-test('bad input is refused by field', async () => {
+test('invalid input is rejected with an error for each field', async () => {
   const id = await represented();
   const advice = { advisedOn: today(), language: 'vi', topics: ['return'] };
   for (const [path, body, ...fields] of [
@@ -71,7 +83,7 @@ test('bad input is refused by field', async () => {
   }
 });
 
-test('a claim follows its states, is paid by its payments, and opens again when one is retracted', async () => {
+test('a claim enforces its state transitions, becomes paid through payments, and reopens if a payment is retracted', async () => {
   const id = await represented();
   await invite(intake, id, 'gabor.guardian');
   const claim = `claims/${(await byLawyer(id, 'claims', CLAIM)).recordId}`;
@@ -92,7 +104,36 @@ test('a claim follows its states, is paid by its payments, and opens again when 
   expect(await justiceOf(id)).toMatchObject({ openClaims: 1, claims: [{ state: 'awarded', outstanding: 500 }] });
 });
 
-test('a passed limitation date closes nothing, and a new date moves the alert', async () => {
+test('amounts that a browser may have stored in whole units are flagged until they are checked', async () => {
+  const id = await represented();
+  const awarded = async (currency) => {
+    const { recordId: claimId } = await byLawyer(id, 'claims', { ...CLAIM, currency, amountClaimed: 9000 });
+    await byLawyer(id, `claims/${claimId}/state`, { state: 'lodged' });
+    await byLawyer(id, `claims/${claimId}/state`, { state: 'awarded', amount: 5000 });
+    await byLawyer(id, `claims/${claimId}/payments`, { amount: 5000, paidOn: today() });
+    return claimId;
+  };
+  const [forint, lek] = [await awarded('HUF'), await awarded('ALL'), await awarded('EUR')];
+  // Release 0.3.0 stored the same facts without the decimals.
+  await intake.outside.query(`UPDATE referral_record SET facts = facts - 'decimals' WHERE referral_id = $1`, [id]);
+  await awarded('HUF');
+  const { claims } = await justiceOf(id);
+  const flagged = ['claimed', 'awarded', 'paid'];
+  expect(claims.map(({ uncheckedAmounts }) => uncheckedAmounts.map(({ what }) => what))).toEqual([flagged, flagged, [], []]);
+
+  const wholeUnitIds = claims[0].uncheckedAmounts.slice(0, 2).map(({ recordId }) => recordId);
+  const check = async (claimId, body) => refusalOf(await attempt(intake, 'rita.representative', id, `claims/${claimId}/check`, body));
+  expect(await check(lek, { wholeUnitIds })).toBe('422 invalid-fields');
+  await byLawyer(id, `claims/${forint}/check`, { wholeUnitIds });
+  await byLawyer(id, `claims/${lek}/check`, {});
+  expect((await justiceOf(id)).claims.slice(0, 2)).toMatchObject([
+    { uncheckedAmounts: [], amountClaimed: 900_000, amountAwarded: 500_000, outstanding: 495_000, state: 'awarded' },
+    { uncheckedAmounts: [], amountClaimed: 9000, amountAwarded: 5000, state: 'paid' },
+  ]);
+  expect(await check(lek, {})).toBe('409 claim-state');
+});
+
+test('an expired limitation date does not close the claim, and a new date reschedules the alert', async () => {
   const id = await represented();
   const limitationAlerts = async () => (await activeAlerts(intake, id)).filter((key) => key.startsWith('AL-55'));
   const { recordId } = await byLawyer(id, 'claims', { ...CLAIM, limitationDate: '2026-01-31' });
@@ -104,7 +145,7 @@ test('a passed limitation date closes nothing, and a new date moves the alert', 
   expect(await limitationAlerts()).toEqual([]);
 });
 
-test('R-7: a claim is announced, lodged, continues abroad and outlives the return', async () => {
+test('a claim raises deadline alerts, is lodged, continues abroad and outlives the return', async () => {
   await passTo(intake, '2027-06-01T09:00:00Z');
   const { id, caseRef } = await linked();
   await decide(intake, id, 'initial', 'positive');

@@ -12,7 +12,7 @@ export interface Offence {
   readonly review: ReferralRecord<'non-punishment-review'> | undefined;
 }
 
-/** The offences of which the person is accused, as they stand. */
+/** Returns the offences of which the person is accused, with their current status. */
 export function offencesOf(file: ReferralFile): Offence[] {
   return recordsOf(file, 'offence').map((record) => {
     const isOwn = ({ facts }: { readonly facts: { readonly offenceId: string } }): boolean => facts.offenceId === record.recordId;

@@ -1,7 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
 
-/** Locks referrals whose time has come, passing over those that somebody is working on. */
+/** Locks the referrals that are due, and skips any that another transaction has locked. */
 export const takeDueReferrals = (
   tx: Tx,
   column: 'next_change_at' | 'erase_at',

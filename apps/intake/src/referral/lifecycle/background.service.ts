@@ -16,7 +16,7 @@ import { takeDueReferrals } from './background.queries.js';
 
 const BATCH = 50;
 
-/** What happens to referrals because time passes. Each method returns how many files it handled. */
+/** Applies time-based changes to referrals. Each method returns how many referrals it handled. */
 @Injectable()
 export class ReferralBackground {
   constructor(
@@ -37,7 +37,10 @@ export class ReferralBackground {
     });
   }
 
-  /** Deletes whole files with their joined referrals, then destroys their keys, which makes the copies in backups unreadable too. */
+  /**
+   * Deletes the referrals that are due for erasure, and the referrals joined to them. It then destroys their keys, which makes the copies
+   * in backups unreadable too.
+   */
   async eraseDue(portions: Portions): Promise<number> {
     const isDue = { eraseAt: LessThanOrEqual(this.clock.now()) };
     if (!(await this.transactions.run(SYSTEM, (tx) => tx.getRepository(Referral).existsBy(isDue)))) return 0;
@@ -49,12 +52,12 @@ export class ReferralBackground {
       for (const referralId of referralIds) {
         await tx.getRepository(Referral).delete({ referralId });
         await recordAudit(tx, { action: 'referral.erase', caller: SYSTEM, subject: referralId, detail: {} }, now);
-        // Other services know the referral as the `caseRef` of its alerts.
+        // Other services identify the referral by the `caseRef` in its alerts, which is the referral's id.
         await this.outbox.add(tx, [messageOf(ReturnErased, { caseRef: referralId, left: 'nothing', at: now.toISOString() })]);
       }
       return referralIds;
     });
-    await this.vault.forget(erased);
+    await this.vault.destroyKeys(erased);
     return erased.length;
   }
 

@@ -1,5 +1,4 @@
 import { Body, Controller } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { ReferralAnswer } from '../file/referral-files.service.js';
@@ -10,7 +9,6 @@ import { ReferralJoins } from '../join/join.service.js';
 import { ReferralRetractionDto } from './lifecycle.dto.js';
 import { ReferralLifecycle } from './lifecycle.service.js';
 
-@ApiTags('referrals')
 @Controller('api/referrals/:referralId')
 export class ReferralLifecycleController {
   constructor(
@@ -20,7 +18,7 @@ export class ReferralLifecycleController {
 
   @ReferralAction('retractions', 'referral.retract', {
     summary: 'Retracts a record that was made by mistake',
-    problems: ['not-retractable'],
+    problems: ['not-retractable', 'owners-needed', 'too-many-let-in'],
   })
   retract(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() dto: ReferralRetractionDto): Promise<ReferralAnswer> {
     return this.lifecycle.retract(caller, referralId, dto);

@@ -1,5 +1,15 @@
-import { ReferralReasonsDto, Uuid } from '../fields.dto.js';
+import { OneOf, Parts, ReferralReasonsDto, Uuid } from '../fields.dto.js';
+import { OWNERS } from '../join/separation.js';
+import type { Owner } from '../join/separation.js';
+
+class RecordOwnerDto {
+  @Uuid() recordId!: string;
+  @OneOf(OWNERS, { description: '`kept` is the file that holds the join. `both` is only for a refusal of consent' }) owner!: Owner;
+}
 
 export class ReferralRetractionDto extends ReferralReasonsDto {
   @Uuid() recordId!: string;
+
+  @Parts(RecordOwnerDto, 1000, { optional: true, description: 'To retract a join: whose each of its `recordsToAssign` is' })
+  owners?: RecordOwnerDto[];
 }

@@ -9,7 +9,7 @@ import { ReferralJoins } from '../join/join.service.js';
 import type { ReferralRetractionDto } from './lifecycle.dto.js';
 import { refuseUnlessKeeper, retractIn } from './record-checks.service.js';
 
-/** Retracts records and closes files. */
+/** Retracts records and closes referrals. */
 @Injectable()
 export class ReferralLifecycle {
   constructor(
@@ -18,12 +18,13 @@ export class ReferralLifecycle {
     private readonly joins: ReferralJoins,
   ) {}
 
-  retract(caller: Caller, referralId: string, { recordId, reasons }: ReferralRetractionDto): Promise<ReferralAnswer> {
+  retract(caller: Caller, referralId: string, dto: ReferralRetractionDto): Promise<ReferralAnswer> {
+    const { recordId, reasons } = dto;
     return this.transactions.answer(caller, async (tx) => {
-      const join = await this.joins.joinBehind(tx, referralId, recordId);
+      const join = await this.joins.findJoin(tx, referralId, recordId);
       if (join === undefined)
         return this.files.actIn(tx, caller, referralId, 'referral.retract', (act) => retractIn(act, caller, recordId, reasons));
-      const { kept, separated } = await this.joins.separate(tx, caller, join, reasons);
+      const { kept, separated } = await this.joins.separate(tx, caller, join, dto);
       return join.record.recordId === recordId ? kept : separated;
     });
   }

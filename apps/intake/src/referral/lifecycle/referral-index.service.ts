@@ -10,7 +10,7 @@ import { Referral } from '../referral.entity.js';
 
 const BATCH = 200;
 
-/** Backups leave out the blind index (ADR 0025). This rebuilds it before the service answers, so that no return misses a referral. */
+/** Rebuilds the blind index before the service accepts requests, so that no return misses a referral. Backups omit the index (ADR 0025). */
 @Injectable()
 export class ReferralIndex implements OnModuleInit {
   private readonly logger = new Logger('ReferralIndex');

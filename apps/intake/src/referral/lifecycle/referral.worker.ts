@@ -1,19 +1,20 @@
 import { Injectable } from '@nestjs/common';
-import { HOUR_MS } from '@safeguard/contracts';
-import { atMostEvery, DueTasks } from '@safeguard/platform';
+import { DueTasks } from '@safeguard/platform';
 import { ReferralDrafts } from '../form/referral-drafts.service.js';
 import { ReferralBackground } from './background.service.js';
 
-const EVERY_MS = 2_000;
-
-/** It also runs without a mechanism, because files may remain from one that was configured earlier. */
+/** Runs the background tasks of referrals even if no mechanism is configured, because referrals from an earlier mechanism may remain. */
 @Injectable()
 export class ReferralWorker extends DueTasks {
   constructor(background: ReferralBackground, drafts: ReferralDrafts) {
-    super(EVERY_MS, [
-      { name: 'referral deadlines', run: (portions) => background.deriveDue(portions) },
-      { name: 'referral erasure', run: (portions) => background.eraseDue(portions) },
-      { name: 'idle referral drafts', run: atMostEvery(HOUR_MS, () => drafts.eraseIdle()) },
+    super('2s', [
+      { id: 'referral deadlines', description: 'Applies the deadlines of referrals.', run: (portions) => background.deriveDue(portions) },
+      {
+        id: 'referral erasure',
+        description: 'Erases referrals that are due for erasure.',
+        run: (portions) => background.eraseDue(portions),
+      },
+      { id: 'idle referral drafts', every: '1h', description: 'Erases abandoned drafts of referrals.', run: () => drafts.eraseIdle() },
     ]);
   }
 }

@@ -1,5 +1,6 @@
 import { closingOf, isOfKind, parentOf, recordsOf } from '../file/referral-file.js';
 import type { Reader, ReferralFile, ReferralRecord } from '../file/referral-file.js';
+import { unconfirmedCorrections } from '../identification/date-corrections.js';
 import { RECORD_KINDS } from '../record/record-kinds.js';
 
 function isOwn({ role, organisation }: ReferralRecord, file: ReferralFile, by: Reader): boolean {
@@ -9,15 +10,17 @@ function isOwn({ role, organisation }: ReferralRecord, file: ReferralFile, by: R
 
 function hasDependants(record: ReferralRecord, file: ReferralFile): boolean {
   if (file.records.some((each) => parentOf(each) !== record.recordId && Object.values(each.facts).includes(record.recordId))) return true;
-  // Such decisions continue the other referral's identification.
-  if (isOfKind(record, 'join')) return record.facts.leads && recordsOf(file, 'decision').some(({ position }) => position > record.position);
+  if (record.kind === 'date-correction') return !unconfirmedCorrections(file).includes(record.recordId);
   if (!isOfKind(record, 'decision')) return false;
   const nextSteps = file.mechanism.description.steps.filter(({ after }) => after === record.facts.step).map(({ id }) => id);
   return recordsOf(file, 'decision').some(({ facts, position }) => position > record.position && nextSteps.includes(facts.step));
 }
 
-/** Why a record cannot be retracted by this caller, or null. A retraction corrects a mistake; the record stays in the history. */
-export function retractionObstacle(record: ReferralRecord, file: ReferralFile, by: Reader): string | null {
+/**
+ * Returns why this caller cannot retract a record, or null if they can. A retraction corrects a mistake, and the record stays in the
+ * history.
+ */
+export function retractionBlocker(record: ReferralRecord, file: ReferralFile, by: Reader): string | null {
   if (RECORD_KINDS[record.kind].isFinal === true || record.position === 1)
     return 'This kind of record cannot be retracted. Add a newer one.';
   if (!file.records.includes(record)) return 'This record has already been retracted, or no longer counts.';

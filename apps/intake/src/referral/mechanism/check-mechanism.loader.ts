@@ -12,7 +12,7 @@ import type { BoundMechanism } from './mechanism.js';
 
 const SAMPLE_MINUTE = 10 * 60;
 
-/** Everything that intake reads from the folder when it starts. */
+/** Loads everything that intake reads from the folder when it starts. */
 async function mechanismsInFolder(folder: string): Promise<readonly BoundMechanism[]> {
   const { mechanisms } = await loadInstallation(folder);
   await loadRecipients(folder);
@@ -30,7 +30,10 @@ async function mechanismsAt(path: string): Promise<readonly BoundMechanism[]> {
   return basename(path) === 'installation.yaml' ? mechanismsInFolder(dirname(path)) : [await loadMechanism(path)];
 }
 
-/** The report on a mechanism file or a referral folder, with a sample referral on `day`. Throws what would stop intake's start. */
+/**
+ * Returns a report on a mechanism file or a referral folder, with a sample referral on `day`. Throws any error that would prevent intake
+ * from starting.
+ */
 export async function checkMechanism(path: string, day: string, person: Circumstances): Promise<string> {
   const reports = (await mechanismsAt(path)).map((mechanism) => {
     const { timeZone, holidays } = mechanism.calendar;

@@ -19,7 +19,7 @@ export const shippedFile = (name: string): URL => new URL(`../../../mechanisms/$
 
 const validators = new Map<string, ValidateFunction>();
 
-/** Compiled on first use, so that an installation without a mechanism starts as quickly as before. */
+/** Schemas are compiled on first use, so that they do not slow the start of an installation without a mechanism. */
 function validatorOf(schema: string): ValidateFunction {
   const validator =
     validators.get(schema) ??
@@ -47,7 +47,7 @@ function faultOf({ instancePath, keyword, params, message = 'is invalid', parent
   return { path, cause: description === undefined ? message : `must be ${description}` };
 }
 
-/** Where the deepest part of the path that exists is written. */
+/** Returns the text offset of the deepest existing part of the path. */
 function offsetOf(node: unknown, [segment, ...rest]: Path, found = 0): number {
   if (segment === undefined) return found;
   if (isSeq(node)) {
@@ -69,13 +69,15 @@ export function checkedYaml<T>(file: string, text: string, schema: string): Chec
   const lines = new LineCounter();
   const document = parseDocument(text.replaceAll(/\r\n?/g, '\n'), { lineCounter: lines, prettyErrors: false });
   const fail = (found: readonly (readonly [offset: number, cause: string])[]): void => {
-    const said = found.toSorted(([a], [b]) => a - b).map(([offset, cause]) => `${file}:${String(lines.linePos(offset).line)}: ${cause}`);
-    if (said.length > 0) throw new FaultyFile([...new Set(said)].join('\n'));
+    const messages = found
+      .toSorted(([a], [b]) => a - b)
+      .map(([offset, cause]) => `${file}:${String(lines.linePos(offset).line)}: ${cause}`);
+    if (messages.length > 0) throw new FaultyFile([...new Set(messages)].join('\n'));
   };
   const refuse = (faults: readonly Fault[]): void => {
     fail(faults.map(({ path, cause }) => [offsetOf(document.contents, path), `${path.join('.') || 'the file'} ${cause}`]));
   };
-  // Later syntax errors mostly follow from the first.
+  // Reports only the first syntax error, because later errors mostly result from it.
   fail(document.errors.slice(0, 1).map(({ pos, message }) => [pos[0], message]));
   let content: unknown;
   try {

@@ -4,10 +4,13 @@ import { deadlineOf, durationFor, lastDayOf, shortestDays, startOfDay, workingDa
 
 const [HOUR, DAY] = [3_600_000, 86_400_000];
 const RUNS = { numRuns: FULL_RUN ? 20_000 : 400 };
-/** Offsets of 30 and 45 minutes, both sides of the date line, and summer time that changes at midnight or by half an hour. */
+/**
+ * These cover offsets of 30 and 45 minutes, both sides of the date line, and summer time that changes at midnight or by half an hour. Use
+ * only zones whose rules have not changed lately, because Node's rules may be older than the product's.
+ */
 const ZONES = [
   ...['UTC', 'Europe/London', 'Europe/Brussels', 'Asia/Tbilisi', 'Asia/Kathmandu', 'America/St_Johns', 'Pacific/Kiritimati'],
-  ...['Pacific/Pago_Pago', 'America/Santiago', 'America/Havana', 'Asia/Beirut', 'Africa/Cairo', 'Australia/Lord_Howe'],
+  ...['Pacific/Pago_Pago', 'America/Santiago', 'Atlantic/Azores', 'Asia/Beirut', 'Africa/Cairo', 'Australia/Lord_Howe'],
 ];
 
 /* The expected values come from Intl and plain counting, and from none of the code under test. */
@@ -36,7 +39,7 @@ function expectEndOf(day: string, deadline: Date, timeZone: string): void {
   expect([dayAt(deadline, timeZone), dayAt(deadline.getTime() + 1, timeZone)]).toEqual([day, plus(day, 1)]);
 }
 
-test('hours are elapsed time, whatever the clocks do', () => {
+test('hours are elapsed time, regardless of clock changes', () => {
   fc.assert(
     fc.property(instant, zone, fc.integer({ min: 1, max: 999 }), (start, timeZone, hours) => {
       expect(deadlineOf(start, `${hours}h`, plain(timeZone)).getTime() - start.getTime()).toBe(hours * HOUR);
@@ -45,7 +48,7 @@ test('hours are elapsed time, whatever the clocks do', () => {
   );
 });
 
-test('days leave out the first day and include the whole last one, on weekends and holidays too', () => {
+test('a period in days excludes the first day and includes the whole last day, even on weekends and holidays', () => {
   fc.assert(
     fc.property(instant, zone, fc.integer({ min: 1, max: 400 }), (start, timeZone, days) => {
       const last = plus(dayAt(start, timeZone), days);
@@ -78,7 +81,7 @@ test('working days skip the keeper’s weekend and holidays and keep the local t
       const due = deadlineOf(start, `${count}wd`, { timeZone, weekend: off, holidays }).getTime();
       const wanted = `${last} ${shown(start, timeZone).slice(11)}`;
       if (shown(due, timeZone) === wanted) return;
-      // Only a time that summer time skips may differ, and then by no more than the skip.
+      // The local time may differ only if summer time skips it, and then by no more than the skipped interval.
       const around = [-2, -1, -0.5, 0.5, 1, 2].map((hours) => shown(due + hours * HOUR, timeZone));
       expect(around).not.toContain(wanted);
       expect(Math.abs(Date.parse(`${shown(due, timeZone)}Z`) - Date.parse(`${wanted}Z`))).toBeLessThanOrEqual(HOUR);

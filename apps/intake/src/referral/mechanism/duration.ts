@@ -35,7 +35,7 @@ export const dayIn = (instant: Date, timeZone: string): string => localTime(inst
 export function startOfDay(day: string, timeZone: string): Date {
   const midnight = instantOf({ day, minute: 0 }, timeZone);
   if (dayIn(midnight, timeZone) < day) return addHours(midnight, 1);
-  // Where it ends at one o'clock, midnight comes twice.
+  // Where summer time ends at one o'clock, midnight occurs twice.
   const hourBefore = addHours(midnight, -1);
   return dayIn(hourBefore, timeZone) === day ? hourBefore : midnight;
 }

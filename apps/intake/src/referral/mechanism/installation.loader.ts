@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import { createReadStream, existsSync, statSync } from 'node:fs';
+import { createReadStream, existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isDay, USUAL_CALENDAR } from '@safeguard/contracts';
+import { isDay, DEFAULT_CALENDAR } from '@safeguard/contracts';
 import type { ReferrerKind } from '@safeguard/contracts';
 import { decodeText } from '@safeguard/uploads';
 import { checkedYaml, FaultyFile, shippedFile } from './checked-yaml.js';
@@ -15,6 +15,7 @@ interface Entry {
   readonly title?: string;
   readonly use: string;
   readonly bodies: Readonly<Record<string, string>>;
+  readonly dutyNumber?: string;
   readonly weekend?: readonly number[];
   readonly holidays?: readonly string[];
 }
@@ -26,12 +27,18 @@ interface InstallationFile {
 
 export interface Installation {
   readonly mechanisms: readonly BoundMechanism[];
-  /** By organisation. */
+  /** The referrer kind of each organisation. */
   readonly referrers: ReadonlyMap<string, ReferrerKind>;
 }
 
 /** Parsing YAML takes about a hundred times the file's size in memory. The shipped files are 2 KB. */
 const MOST_KILOBYTES = 256;
+
+/** Returns the States for which a mechanism ships. */
+export const shippedStates = (): string[] =>
+  readdirSync(shippedFile(''))
+    .flatMap((name) => /^([A-Z]{2})\.yaml$/.exec(name)?.[1] ?? [])
+    .sort();
 
 /** Throws `FaultyFile`. */
 export function refuseLargeFile(file: string): void {
@@ -48,8 +55,7 @@ export async function textOf(file: string): Promise<string> {
   try {
     for await (const piece of decodeText(createReadStream(file))) text += piece;
   } catch (error) {
-    const cause =
-      (error as NodeJS.ErrnoException).syscall === undefined ? 'its encoding is unclear; save it as UTF-8' : (error as Error).message;
+    const cause = (error as NodeJS.ErrnoException).syscall === undefined ? 'it is not UTF-8; save it as UTF-8' : (error as Error).message;
     throw new FaultyFile(`${file}: cannot be read: ${cause}`);
   }
   return text;
@@ -68,17 +74,18 @@ function entryFaults({ bodies, holidays = [] }: Entry, description: Mechanism): 
   ];
 }
 
-const bound = ({ id, title, bodies, weekend, holidays }: Entry, description: Mechanism): BoundMechanism => ({
+const bound = ({ id, title, bodies, dutyNumber, weekend, holidays }: Entry, description: Mechanism): BoundMechanism => ({
   id,
   title: title ?? description.title ?? description.state,
   digest: createHash('sha256').update(JSON.stringify(description)).digest('hex'),
   description,
   keeper: bodies[description.keeper] as string,
+  dutyNumber,
   organisations: new Map(Object.entries(bodies)),
-  calendar: { timeZone: description.timeZone, weekend: weekend ?? USUAL_CALENDAR.weekend, holidays: holidays ?? [] },
+  calendar: { timeZone: description.timeZone, weekend: weekend ?? DEFAULT_CALENDAR.weekend, holidays: holidays ?? [] },
 });
 
-/** One mechanism file outside an installation, with the usual weekend and no holidays. Throws `FaultyFile`. */
+/** Loads one mechanism file outside an installation, with the usual weekend and no holidays. Throws `FaultyFile`. */
 export async function loadMechanism(file: string): Promise<BoundMechanism> {
   const description = readMechanism(file, await textOf(file));
   return bound({ id: basename(file), use: file, bodies: { [description.keeper]: description.keeper } }, description);

@@ -89,7 +89,7 @@ test.each([
 
 test.each([
   ['own.yaml', 'mine.yaml', 'installation.yaml:3: mechanisms.0.use names mine.yaml, which does not exist'],
-  ['own.yaml', 'FR', 'installation.yaml:3: mechanisms.0.use must be GB, BE, GE, template or'],
+  ['own.yaml', 'FR', 'installation.yaml:3: mechanisms.0.use must be BE, DE, GB, GE, template or'],
   ['unit: cnltp', 'units: cnltp', 'installation.yaml:4: mechanisms.0.bodies must name the organisation of the keeper, unit'],
   ['2027-08-07', '07/08/2027', 'installation.yaml:5: mechanisms.0.holidays.0 must be a day written as YYYY-MM-DD'],
   ['helpline: ngo', 'helpline: health', 'installation.yaml:6: referrers.helpline is health, which no mechanism lists'],
@@ -123,9 +123,10 @@ describe('mechanism check', () => {
     expect(await checkMechanism('template', '2027-03-01', { ...ADULT, isChild: true })).toContain('2027-03-03 10:00  Initial decision');
   });
 
-  test('of a folder covers every mechanism, with its holidays', async () => {
+  test('checks every mechanism in a folder, using each mechanism’s holidays', async () => {
     const report = await checkMechanism('apps/intake/test/mechanisms', '2027-03-24', ADULT);
-    expect(report.match(/no faults/g)).toHaveLength(4);
+    expect(report.match(/no faults/g)).toHaveLength(5);
+    expect(report).toMatch(/reflection period: 2027-06-24\n.*\n.*\nNote: .* ends with the departure period/);
     expect(report).toContain('2027-04-02 10:00  Reasonable grounds decision');
   });
 
@@ -133,12 +134,12 @@ describe('mechanism check', () => {
     [', gives: confirmed', '', /Final status: reasonable-grounds\nNote: no step gives "confirmed"/],
     [/, gives: [\w-]+/g, '', /Final status: referred/],
     ['within: 5wd', 'within: 5wd, notBefore: 30d', /Warning: it is overdue before it may be decided/],
-  ])('accepts %s changed to %j, and says what follows', async (good, changed, said) => {
+  ])('accepts %s changed to %j, and reports the consequence', async (good, changed, consequence) => {
     await load(OWN.replace(good, changed));
-    expect(await checkMechanism(join(folder, 'own.yaml'), '2027-03-01', ADULT)).toMatch(said);
+    expect(await checkMechanism(join(folder, 'own.yaml'), '2027-03-01', ADULT)).toMatch(consequence);
   });
 
-  test('names the faults that would stop the start', async () => {
+  test('reports the faults that would prevent start-up', async () => {
     await refusal(load(OWN.replace('5wd', '5 days')));
     for (const name of ['own.yaml', 'installation.yaml', ''])
       expect(await refusal(checkMechanism(join(folder, name), '2027-03-01', ADULT))).toContain('own.yaml:9: steps.0.within must be');
@@ -152,16 +153,16 @@ test('names a folder without an installation file', async () => {
 
 test('the shipped mechanisms load, and their unverified values reach the API', async () => {
   const views = (await loadInstallation('apps/intake/test/mechanisms')).mechanisms.map(mechanismView);
-  expect(views.map(({ state }) => state)).toEqual(['GB', 'BE', 'GE', 'XK']);
+  expect(views.map(({ state }) => state)).toEqual(['GB', 'BE', 'GE', 'XK', 'DE']);
   expect(views[2]).toMatchObject({
     unverified: ['referrers', 'reflection', 'bodies.state-fund.title', 'remedies.state-fund'],
     review: { by: 'state-fund', within: { default: '30d' } },
   });
 });
 
-test('no referral code names a shipped country', () => {
+test('the referral source code contains no country code of a shipped mechanism', () => {
   const root = 'apps/intake/src/referral';
   const sources = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((name) => /(?<!\.spec|\.dto)\.ts$/.test(name));
   expect(sources.length).toBeGreaterThan(30);
-  expect(sources.filter((name) => /['"](GB|BE|GE)['"]/i.test(readFileSync(join(root, name), 'utf8')))).toEqual([]);
+  expect(sources.filter((name) => /['"](GB|BE|GE|DE)['"]/i.test(readFileSync(join(root, name), 'utf8')))).toEqual([]);
 });

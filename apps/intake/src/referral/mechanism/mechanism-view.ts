@@ -8,7 +8,7 @@ type DurationView = Exclude<VaryingDuration, string>;
 const durationView = (duration: VaryingDuration): DurationView => (typeof duration === 'string' ? { default: duration } : duration);
 const optional = (duration: VaryingDuration | undefined): DurationView | null => (duration === undefined ? null : durationView(duration));
 
-export function mechanismView({ id, title, digest, description, organisations }: BoundMechanism): MechanismView {
+export function mechanismView({ id, title, digest, description, organisations, dutyNumber }: BoundMechanism): MechanismView {
   const {
     state,
     timeZone,
@@ -23,6 +23,7 @@ export function mechanismView({ id, title, digest, description, organisations }:
   const review = reviewOf(description);
   return {
     ...{ id, title, state, timeZone, digest, keeper, referrers, disqualification, unverified, sources },
+    dutyNumber: dutyNumber ?? null,
     bodies: Object.entries(description.bodies).map(([bodyId, body]) => ({
       id: bodyId,
       title: body.title ?? bodyId,
@@ -44,7 +45,12 @@ export function mechanismView({ id, title, digest, description, organisations }:
       permit: optional(step.permit),
       isGrantedOnSilence: step.onSilence === 'grant',
     })),
-    reflection: { from: reflection.from, minimum: durationView(reflection.minimum), until: reflection.until ?? null },
+    reflection: {
+      from: reflection.from,
+      minimum: durationView(reflection.minimum),
+      until: reflection.until ?? null,
+      isDeparturePeriod: reflection.isDeparturePeriod === true,
+    },
     review: { by: review.by, within: durationView(review.within) },
     remedies: remedies.map(({ route, limit = null, formerLimit = null }) => ({ route, limit, formerLimit })),
   };

@@ -1,11 +1,10 @@
 import { Controller, Get } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows } from '@safeguard/identity';
 import { mechanismView } from './mechanism-view.js';
 import { MechanismListView } from './mechanism.dto.js';
 import { Mechanisms } from './mechanisms.service.js';
 
-@ApiTags('referrals')
 @Controller('api/referral-mechanisms')
 export class MechanismController {
   constructor(private readonly mechanisms: Mechanisms) {}
@@ -15,6 +14,6 @@ export class MechanismController {
   @Allows('referral.read-mechanism')
   @ApiOkResponse({ type: MechanismListView })
   list(): MechanismListView {
-    return { items: this.mechanisms.all.map(mechanismView) };
+    return { items: this.mechanisms.all.map(mechanismView), shippedStates: this.mechanisms.shippedStates };
   }
 }

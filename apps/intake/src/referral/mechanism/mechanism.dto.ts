@@ -38,6 +38,7 @@ class MechanismReflectionView {
   @ApiProperty({ description: 'A step, or `referral`' }) from!: string;
   @ApiProperty() minimum!: MechanismDurationView;
   @ApiProperty(TEXT_OR_NULL) until!: string | null;
+  @ApiProperty({ description: 'Whether it is also a statutory period for departure, which can be shortened' }) isDeparturePeriod!: boolean;
 }
 
 class MechanismReviewView {
@@ -58,6 +59,7 @@ export class MechanismView {
   @ApiProperty({ example: 'Europe/London' }) timeZone!: string;
   @ApiProperty() digest!: string;
   @ApiProperty({ description: 'The body that owns the files' }) keeper!: string;
+  @ApiProperty({ type: String, nullable: true, description: 'The keeper’s telephone number for referrers' }) dutyNumber!: string | null;
   @ApiProperty({ type: [MechanismBodyView] }) bodies!: readonly MechanismBodyView[];
   @ApiProperty({ enum: REFERRER_KINDS, isArray: true }) referrers!: readonly string[];
   @ApiProperty({ type: [MechanismStepView] }) steps!: readonly MechanismStepView[];
@@ -73,4 +75,5 @@ export class MechanismView {
 
 export class MechanismListView {
   @ApiProperty({ type: [MechanismView], description: 'Empty where referrals are switched off' }) items!: readonly MechanismView[];
+  @ApiProperty({ type: [String], description: 'The States for which a mechanism ships, in use or not' }) shippedStates!: readonly string[];
 }

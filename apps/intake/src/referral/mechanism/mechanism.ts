@@ -1,7 +1,7 @@
 import type { ClaimRoute, DisqualificationGround, FACTS, OrganisationCalendar, ReferrerKind } from '@safeguard/contracts';
 import type { Duration, VaryingDuration } from './duration.js';
 
-/** What `after` and `reflection.from` name instead of a step. */
+/** The value that `after` and `reflection.from` use for the referral itself, in place of a step. */
 export const REFERRAL = 'referral';
 
 export interface Body {
@@ -33,7 +33,9 @@ export interface Remedy {
   readonly formerLimit?: Duration;
 }
 
-/** The content of a mechanism file (docs/operations/mechanisms.md). Referrals store it, so add fields and never rename one. */
+/**
+ * The content of a mechanism file (docs/operations/mechanisms.md). Referrals store this content, so fields may be added but never renamed.
+ */
 export interface Mechanism {
   readonly title?: string;
   readonly state: string;
@@ -42,7 +44,13 @@ export interface Mechanism {
   readonly bodies: Readonly<Record<string, Body>>;
   readonly referrers: readonly ReferrerKind[];
   readonly steps: readonly Step[];
-  readonly reflection: { readonly from: string; readonly minimum: VaryingDuration; readonly until?: string };
+  readonly reflection: {
+    readonly from: string;
+    readonly minimum: VaryingDuration;
+    readonly until?: string;
+    /** The period is also a statutory period for departure. A linked return gets its dates, and two identifiers can shorten it. */
+    readonly isDeparturePeriod?: boolean;
+  };
   readonly review?: { readonly by?: string; readonly within?: VaryingDuration };
   readonly disqualification?: readonly DisqualificationGround[];
   readonly remedies?: readonly Remedy[];
@@ -58,16 +66,21 @@ export interface BoundMechanism {
   readonly title: string;
   readonly digest: string;
   readonly description: Mechanism;
-  /** The organisation that owns the files. */
+  /** The organisation that owns the referrals. */
   readonly keeper: string;
-  /** By body. A body that is missing has no accounts. */
+  /** The telephone number on which referrers reach the keeper, also at night. */
+  readonly dutyNumber?: string | undefined;
+  /** The organisation of each body. A body that is not in the map has no accounts. */
   readonly organisations: ReadonlyMap<string, string>;
   readonly calendar: OrganisationCalendar;
 }
 
 const isAboutRemedies = (path: string): boolean => path.split('.')[0] === 'remedies';
 
-/** A referral keeps its procedure. Remedies and grounds of disqualification set no deadline in it, and follow today's law. */
+/**
+ * Returns the stored description with the current remedies and grounds of disqualification. A referral keeps its original procedure, but
+ * these two lists set no deadline in it.
+ */
 export function withCurrentLaw(stored: Mechanism, current: Mechanism | undefined): Mechanism {
   if (current === stored || current?.state !== stored.state) return stored;
   const { remedies = [], disqualification = [], unverified = [] } = current;
@@ -75,7 +88,7 @@ export function withCurrentLaw(stored: Mechanism, current: Mechanism | undefined
   return { ...stored, remedies, disqualification, unverified: [...kept, ...unverified.filter(isAboutRemedies)] };
 }
 
-/** Whether the mechanism lists this path as unverified, or something that contains it. */
+/** Whether the mechanism lists this path, or a path that contains it, as unverified. */
 export const isUnverified = ({ unverified = [] }: Mechanism, path: string): boolean =>
   unverified.some((listed) => `${path}.`.startsWith(`${listed}.`));
 
@@ -84,6 +97,6 @@ export const reviewOf = ({ review, keeper }: Mechanism): { readonly by: string; 
   within: review?.within ?? '30d',
 });
 
-/** A majority of the members, unless the file says otherwise. */
+/** Returns a panel's quorum: a majority of the members, unless the mechanism sets a different number. */
 export const quorumOf = ({ members, quorum }: Body): number | null =>
   members === undefined ? null : (quorum ?? Math.floor(members / 2) + 1);

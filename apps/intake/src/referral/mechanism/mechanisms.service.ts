@@ -1,11 +1,12 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { USUAL_CALENDAR } from '@safeguard/contracts';
+import { DEFAULT_CALENDAR } from '@safeguard/contracts';
 import type { ReferrerKind } from '@safeguard/contracts';
 import { isAllowed } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, Problem } from '@safeguard/platform';
 import type { Referral } from '../referral.entity.js';
+import { shippedStates } from './installation.loader.js';
 import type { Installation } from './installation.loader.js';
 import { withCurrentLaw } from './mechanism.js';
 import type { BoundMechanism, Mechanism } from './mechanism.js';
@@ -13,10 +14,11 @@ import { StoredMechanism } from './stored-mechanism.entity.js';
 
 export const INSTALLATION = Symbol('Installation');
 
-/** The mechanisms of this installation, and the earlier descriptions that open files still follow. */
+/** Provides this installation's mechanisms, and the earlier descriptions that open referrals still follow. */
 @Injectable()
 export class Mechanisms {
   readonly all: readonly BoundMechanism[];
+  readonly shippedStates: readonly string[] = shippedStates();
   private readonly descriptions: Map<string, Mechanism>;
 
   constructor(@Inject(INSTALLATION) private readonly installation: Installation) {
@@ -24,7 +26,7 @@ export class Mechanisms {
     this.descriptions = new Map(this.all.map(({ digest, description }) => [digest, description]));
   }
 
-  /** The id may be left out where there is one mechanism. `no-mechanism` 409, `invalid-fields` 422. */
+  /** The id may be omitted if there is only one mechanism. Throws `no-mechanism` (409) or `invalid-fields` (422). */
   chosen(id: string | undefined): BoundMechanism {
     if (this.all.length === 0)
       throw new Problem('no-mechanism', 409, 'This installation has no referral mechanism. Ask its operator to configure one.');
@@ -43,7 +45,7 @@ export class Mechanisms {
     await tx.createQueryBuilder().insert().into(StoredMechanism).values({ digest, description }).orIgnore().execute();
   }
 
-  /** A file keeps its description and its keeper. Other organisations and the holidays are those configured now. */
+  /** A referral keeps its original description and keeper. Other organisations and the holidays come from the current configuration. */
   async of(tx: Tx, { mechanism: id, mechanismDigest: digest, organisation: keeper }: Referral): Promise<BoundMechanism> {
     const description =
       this.descriptions.get(digest) ?? ((await tx.getRepository(StoredMechanism).findOneByOrFail({ digest })).description as Mechanism);
@@ -55,8 +57,9 @@ export class Mechanisms {
       digest,
       description: withCurrentLaw(description, current?.description),
       keeper,
+      dutyNumber: current?.keeper === keeper ? current.dutyNumber : undefined,
       organisations: new Map([...(current?.organisations ?? []), [description.keeper, keeper]]),
-      calendar: { ...(current?.calendar ?? USUAL_CALENDAR), timeZone: description.timeZone },
+      calendar: { ...(current?.calendar ?? DEFAULT_CALENDAR), timeZone: description.timeZone },
     };
   }
 }

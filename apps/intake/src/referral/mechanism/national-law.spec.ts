@@ -22,7 +22,7 @@ const justiceOf = async (id) => bodyOf(await intake.get('rita.representative', `
 const LABOUR = { route: 'labour', limit: '6m', formerLimit: '3m', unverified: true };
 
 describe('a disqualification', () => {
-  test('is on the file and alerts the monitor and the lawyer, while the return keeps the facts that bar removal', async () => {
+  test('is recorded and alerts the monitor and the lawyer, while the return keeps the facts that bar removal', async () => {
     const { id, caseRef } = await linked();
     const initial = await decide(intake, id, 'initial', 'positive');
     const before = await returnOf(caseRef);
@@ -45,7 +45,7 @@ describe('a disqualification', () => {
     expect((await activeAlerts(intake, id)).filter((key) => key.startsWith('AL-69'))).toEqual([]);
   });
 
-  test('needs a positive decision, and a mechanism that has the ground', async () => {
+  test('needs a positive decision, and a mechanism that allows the stated ground', async () => {
     expect(refusalOf(await disqualify(await refer(intake)))).toBe('409 step-not-open');
     const id = await refer(intake, { mechanism: 'template' });
     await decide(intake, id, 'initial', 'positive');
@@ -53,14 +53,14 @@ describe('a disqualification', () => {
   });
 });
 
-test('the British hint for unpaid wages gives six months, the former limit and that it is unverified', async () => {
+test('the British hint for unpaid wages shows six months and the former limit, and is marked unverified', async () => {
   const id = await refer(intake);
   await invite(intake, id, 'rita.representative');
   expect((await justiceOf(id)).limitHints).toContainEqual(LABOUR);
   expect((await justiceOf(id)).limitHints).toContainEqual({ route: 'civil', limit: '3y', formerLimit: null, unverified: false });
 });
 
-test('a file opened under an earlier description gets today’s hints and can record a disqualification', async () => {
+test('a referral opened under an earlier description gets the current hints and can record a disqualification', async () => {
   const id = await refer(intake);
   await intake.outside.query(
     `WITH earlier AS (

@@ -8,7 +8,7 @@ import type { Mechanism, Remedy, Step } from './mechanism.js';
 
 /** Council of Europe Convention on Action against Trafficking in Human Beings (CETS 197), article 13. */
 const LEAST_REFLECTION_DAYS = 30;
-/** The queue names other work by these. */
+/** The queue uses these ids for tasks that are not steps. */
 const RESERVED_IDS = [REFERRAL, 'guardian', 'notification', 'review', 'date-confirmation'];
 
 const faultIf = (isFaulty: boolean, path: Path, cause: string): Fault[] => (isFaulty ? [{ path, cause }] : []);

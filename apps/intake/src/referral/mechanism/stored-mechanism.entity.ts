@@ -1,6 +1,6 @@
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 
-/** A description that referrals were opened under. They keep it when the installation's file changes. */
+/** A mechanism description that referrals were opened under. They keep this description when the installation's file changes. */
 @Entity('referral_mechanism')
 export class StoredMechanism {
   @PrimaryColumn('text')

@@ -7,8 +7,11 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => intake.stop());
 
-test('without a mechanism nobody can be referred, and a return is approved as before', async () => {
-  expect((await intake.get('olga.officer', '/api/referral-mechanisms')).body).toEqual({ items: [] });
+test('without a mechanism, referrals are rejected and returns can still be approved', async () => {
+  expect((await intake.get('olga.officer', '/api/referral-mechanisms')).body).toEqual({
+    items: [],
+    shippedStates: ['BE', 'DE', 'GB', 'GE'],
+  });
   expect((await intake.get('ida.identifier', '/api/referrals')).body).toEqual({ items: [], nextCursor: null });
   expect(refusalOf(await intake.post('fiona.responder', '/api/referrals', referralForm()))).toBe('409 no-mechanism');
 

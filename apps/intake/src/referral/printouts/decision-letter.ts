@@ -1,4 +1,4 @@
-import { referralNumberOf } from '@safeguard/contracts';
+import { dateLocaleOf, referralNumberOf } from '@safeguard/contracts';
 import { countsAsChild, personOf } from '../file/person.js';
 import type { ReferralFile, ReferralRecord } from '../file/referral-file.js';
 import { refusalOn } from '../identification/challenge.js';
@@ -11,6 +11,8 @@ import type { TextKey, Translation } from './translation.js';
 interface Letter {
   readonly file: ReferralFile;
   readonly decision: ReferralRecord<'decision'>;
+  /** Set if the letter reports the outcome of a review of the decision. */
+  readonly reviewed?: ReferralRecord<'challenge-outcome'> | undefined;
   readonly name: string | undefined;
   readonly reasons: string | undefined;
   readonly setAsideAt: Date | undefined;
@@ -20,12 +22,12 @@ interface Letter {
 /** Deadlines are in the Gregorian calendar, also for a language that defaults to another. An unknown language gets ISO dates. */
 function dayInWords(day: string, language: string): string {
   if (Intl.DateTimeFormat.supportedLocalesOf(language).length === 0) return day;
-  return new Intl.DateTimeFormat(language, { dateStyle: 'long', calendar: 'gregory', timeZone: 'UTC' }).format(new Date(day));
+  return new Intl.DateTimeFormat(dateLocaleOf(language), { dateStyle: 'long', calendar: 'gregory', timeZone: 'UTC' }).format(new Date(day));
 }
 
 const UNITS: Readonly<Record<string, string>> = { h: 'hour', d: 'day', m: 'month', y: 'year' };
 
-/** The letter is printed before the notification, so it cannot name the last day yet. */
+/** Describes the review period by its length. The letter is printed before the notification, so the last day is not known yet. */
 function reviewPeriod(file: ReferralFile, language: string): [TextKey, Record<string, string>] {
   const { ageGroup, detained } = personOf(file);
   const duration = durationFor(reviewOf(file.mechanism.description).within, { isChild: countsAsChild(ageGroup), isDetained: detained });
@@ -35,19 +37,20 @@ function reviewPeriod(file: ReferralFile, language: string): [TextKey, Record<st
   return ['letter.review-period', { period }];
 }
 
-function outcomeOf({ file, decision: { facts } }: Letter): TextKey {
+function outcomeOf({ file, decision: { facts }, reviewed }: Letter): TextKey {
+  if (reviewed !== undefined) return reviewed.facts.outcome === 'allowed' ? 'letter.review-allowed' : 'letter.review-dismissed';
   const gives = file.mechanism.description.steps.find(({ id }) => id === facts.step)?.gives;
   if (gives === undefined) return `letter.step-${facts.outcome}`;
   return facts.outcome === 'positive' ? `letter.${gives}` : 'letter.refused';
 }
 
 export function decisionLetter(letter: Letter, { language, direction, texts }: Translation): PrintoutView {
-  const { file, decision, name, reasons, setAsideAt, now } = letter;
+  const { file, decision, reviewed, name, reasons, setAsideAt, now } = letter;
   const { bodies, timeZone } = file.mechanism.description;
   const { reflection, refusals } = identificationOf(file, now);
-  const isRefusalInForce = decision.facts.outcome === 'negative' && setAsideAt === undefined;
+  const isRefusalInForce = decision.facts.outcome === 'negative' && setAsideAt === undefined && reviewed?.facts.outcome !== 'allowed';
   const reviewWindow = isRefusalInForce ? refusalOn(file, refusals, decision.facts.step)?.reviewWindow : undefined;
-  // Isolating marks keep a Latin name or number in its place in right-to-left text.
+  // Unicode directional isolates keep a Latin name or number in place in right-to-left text.
   const isolated = (value: string): string => (direction === 'rtl' ? `\u2068${value}\u2069` : value);
   const filled = (key: TextKey, values: Readonly<Record<string, string>>): string =>
     texts[key].replaceAll(/\{(\w+)\}/g, (_, placeholder: string) => isolated(values[placeholder] ?? ''));
@@ -65,7 +68,8 @@ export function decisionLetter(letter: Letter, { language, direction, texts }: T
           filled('letter.review-body', { body: bodies[reviewer]?.title ?? reviewer }),
         ]
       : [];
-  const body = bodies[decision.facts.body]?.title ?? decision.facts.body;
+  const decidedBy = reviewed?.facts.body ?? decision.facts.body;
+  const body = bodies[decidedBy]?.title ?? decidedBy;
   return {
     language,
     direction,
@@ -75,7 +79,7 @@ export function decisionLetter(letter: Letter, { language, direction, texts }: T
         paragraphs: [
           ...(name === undefined ? [] : [isolated(name)]),
           filled('letter.reference', { reference: referralNumberOf(file.referralId) }),
-          dated('letter.decided', dayIn(decision.happenedAt, timeZone), { body }),
+          dated('letter.decided', dayIn((reviewed ?? decision).happenedAt, timeZone), { body }),
           outcome,
         ],
       },

@@ -1,5 +1,5 @@
 import { Controller, Get, Header, Param, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
@@ -7,7 +7,6 @@ import { ReferralId } from '../referral-route.decorator.js';
 import { PrintoutLanguageListView, PrintoutQuery, PrintoutView } from './printout.dto.js';
 import { Printouts } from './printouts.service.js';
 
-@ApiTags('referrals')
 @Controller('api')
 export class PrintoutsController {
   constructor(private readonly printouts: Printouts) {}
@@ -39,7 +38,7 @@ export class PrintoutsController {
     return this.printouts.rightsSheet(language);
   }
 
-  /** Returns the letter that tells the person of one decision, with the deadlines that apply today. */
+  /** Returns the letter that notifies the person of one decision, with the deadlines that apply today. */
   @Get('referrals/:referralId/decisions/:recordId/letter')
   @Allows('referral.read')
   @ApiOkResponse({ type: PrintoutView })

@@ -13,7 +13,7 @@ import { TEMPLATE_FILE } from './translations.loader.js';
 
 export const TRANSLATIONS = Symbol('Translations');
 
-/** The pages that a referred person receives in their own language. */
+/** Builds the printouts that a referred person receives in their own language. */
 @Injectable()
 export class Printouts {
   constructor(
@@ -33,19 +33,23 @@ export class Printouts {
     return rightsSheet(this.translation(language));
   }
 
-  /** Only for those who may read the decision's reasons. `not-found` 404. */
+  /** Builds the letter on a decision or a review's outcome, for users who may read its reasons. Throws `not-found` (404). */
   decisionLetter(caller: Caller, referralId: string, recordId: string, language: string): Promise<PrintoutView> {
     const translation = this.translation(language);
     return this.files.read(caller, referralId, 'referral.read', async ({ tx, file, roles, open, now }) => {
-      const decision = recordsOf(file, 'decision').find((each) => each.recordId === recordId);
-      if (decision === undefined || !mayReadContent(decision, roles))
+      const reviewed = recordsOf(file, 'challenge-outcome').find((each) => each.recordId === recordId && each.facts.body !== undefined);
+      const review = recordsOf(file, 'challenge').find((each) => each.recordId === reviewed?.facts.challengeId);
+      const decision = recordsOf(file, 'decision').find((each) => each.recordId === (review?.facts.decisionId ?? recordId));
+      if (decision === undefined || !mayReadContent(reviewed ?? decision, roles))
         throw new Problem('not-found', 404, 'This referral has no such decision, or your role may not read its reasons.');
       const [first] = (await this.files.identitiesOf(file))[0]?.names ?? [];
       const name = first && (first.full ?? [first.given, first.family].join(' ').trim());
-      // An attached referral's refusal is challenged in the file in which it continues.
+      // An attached referral's refusal is challenged in the referral in which it continues.
       const current = (await this.files.loadCurrent(tx, file.referralId)) ?? file;
-      const setAside = setAsideAt(file, recordId) ?? setAsideAt(current, recordId);
-      return decisionLetter({ file, decision, name, reasons: open(decision).reasons, setAsideAt: setAside, now }, translation);
+      const setAside = setAsideAt(file, decision.recordId) ?? setAsideAt(current, decision.recordId);
+      const { reasons } = reviewed === undefined ? open(decision) : open(reviewed);
+      const outdatedAt = reviewed?.facts.outcome === 'allowed' ? undefined : setAside;
+      return decisionLetter({ file, decision, reviewed, name, reasons, setAsideAt: outdatedAt, now }, translation);
     });
   }
 

@@ -1,6 +1,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { PERSON_LANGUAGES } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import type { ActingIntake } from '../../../test/acting-intake.js';
 import {
@@ -41,16 +42,16 @@ describe('an added translation', () => {
   ])('is read from %s', async (_, content) => {
     const loaded = await loadTranslations(folderWith({ 'fa_af.yml': content, '.DS_Store': 'x', 'README.md': 'x' }));
     expect(loaded.get('fa-AF')).toMatchObject({ name: 'فارسی', direction: 'rtl', texts: { 'rights.title': 'حقوق شما' } });
-    expect(loaded.size).toBe(10);
+    expect(loaded.size).toBe((await loadTranslations(undefined)).size + 1);
   });
 
-  test('may lack the texts of a later version', async () => {
+  test('may lack texts that were added in a later version', async () => {
     const older = TEMPLATE.replaceAll(/^letter\.review-(period|working-days|body):.*\n.*\n/gm, '');
     const loaded = await loadTranslations(folderWith({ 'am.yaml': older }));
     expect([older.includes('{period}'), loaded.get('am')?.texts['letter.review-period']]).toEqual([false, 'Time limit: {period}.']);
   });
 
-  test('replaces the shipped one of its language', async () => {
+  test('replaces the shipped translation of the same language', async () => {
     const loaded = await loadTranslations(folderWith({ 'en.yaml': TEMPLATE.replace('Your rights', 'Know your rights') }));
     expect(loaded.get('en')?.texts['rights.title']).toBe('Know your rights');
   });
@@ -85,7 +86,7 @@ describe('the printouts', () => {
 
   test('a first responder gets the rights sheet in each shipped and added language', async () => {
     const { items } = bodyOf<{ items: { language: string }[] }>(await intake.get('fiona.responder', '/api/referral-languages'));
-    expect(items.map(({ language }) => language).sort()).toEqual(['ar', 'en', 'es', 'fa', 'fr', 'ro', 'ru', 'sq', 'tr', 'uk']);
+    expect(items.map(({ language }) => language)).toEqual(expect.arrayContaining([...PERSON_LANGUAGES, 'fa']));
     const sheet = (language: string) => intake.get('fiona.responder', `/api/referral-languages/rights-sheet?language=${language}`);
     expect(bodyOf<PrintoutView>(await sheet('fa'))).toMatchObject({ language: 'fa', direction: 'rtl', title: 'حقوق شما' });
     expect((await sheet('am')).body.errors).toMatchObject([{ detail: expect.stringContaining('one translation file') }]);
@@ -108,7 +109,7 @@ describe('the printouts', () => {
     await passTo(intake, '2028-01-31T10:00:00Z');
     await record(intake, 'ida.identifier', id, 'notifications', { recordId, notifiedOn: '2028-01-31' });
     expect(await textOf(id, recordId, 'fr')).toContain('jusqu’au 1 mars 2028');
-    // The Gregorian year, although Persian defaults to another calendar.
+    // The year is Gregorian, although Persian defaults to another calendar.
     expect(await textOf(id, recordId, 'fa')).toContain('۲۰۲۸');
   });
 
@@ -116,11 +117,23 @@ describe('the printouts', () => {
     await passTo(intake, '2028-04-03T10:00:00Z');
     const id = await refer(intake);
     const { recordId } = await decide(intake, id, 'initial', 'positive');
-    expect(await textOf(id, recordId, 'en')).toMatch(/reasonable grounds.*at least until May 3, 2028/);
+    expect(await textOf(id, recordId, 'en')).toMatch(/reasonable grounds.*at least until 3 May 2028/);
     await invite(intake, id, 'konrad.counsellor');
     for (const user of ['konrad.counsellor', 'mona.monitor', 'rita.representative'] as const)
       expect(refusalOf(await letter(id, recordId, 'en', user))).toBe('404 not-found');
     expect((await letter(id, recordId, 'en', 'olga.officer')).status).toBe(403);
+  });
+
+  test('the letter of a refusal no longer applies once another body has confirmed the person', async () => {
+    await passTo(intake, '2028-04-20T10:00:00Z');
+    const id = await refer(intake, { mechanism: 'ge' });
+    const positions = ['A', 'B', 'C', 'D', 'E'].map((member) => ({ member, vote: 'against' }));
+    const { recordId } = await decide(intake, id, 'status', 'negative', { body: 'permanent-group', positions });
+    expect(await textOf(id, recordId, 'en')).toContain('does not recognise you');
+    await decide(intake, id, 'status', 'positive', { body: 'law-enforcement', document: 'Order 12' });
+    const text = await textOf(id, recordId, 'en');
+    expect(text).toContain('"title":"Set aside');
+    expect(text).not.toMatch(/does not recognise you|go to court/);
   });
 
   test('the letter of a refusal that was set aside says so, also after a second refusal', async () => {
@@ -133,7 +146,7 @@ describe('the printouts', () => {
     await record(intake, 'ivan.identifier', id, 'review-decisions', { outcome: 'allowed', reasons: WHY });
     const second = await decide(intake, id, 'initial', 'negative');
     const text = await textOf(id, recordId, 'en');
-    expect(text).toMatch(/"title":"Set aside.*set aside on May 4, 2028/);
+    expect(text).toMatch(/"title":"Set aside.*set aside on 4 May 2028/);
     expect(text).not.toMatch(/does not recognise you|ask for a review|go to court/);
     expect(await textOf(id, second.recordId, 'en')).toContain('does not recognise you');
     const marked = (await fileOf(intake, id)).records.filter(({ setAsideAt }) => setAsideAt !== undefined);

@@ -1,7 +1,9 @@
 import type { PrintoutView } from './printout.dto.js';
 import type { Translation } from './translation.js';
 
-/** A referral records which version was explained. Raise it when the meaning of the English text changes. */
+/**
+ * A referral records which version of the rights sheet was explained. Increment the version when the meaning of the English text changes.
+ */
 export const RIGHTS_SHEET_VERSION = '1';
 
 const TOPICS = ['choice', 'help', 'time', 'justice', 'stay', 'data'] as const;

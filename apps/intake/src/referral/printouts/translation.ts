@@ -8,11 +8,13 @@ const TEXT_KEYS = [
   ...(['letter.reasonable-grounds', 'letter.confirmed', 'letter.refused', 'letter.step-positive', 'letter.step-negative'] as const),
   ...(['letter.next.heading', 'letter.reflection', 'letter.review-until', 'letter.review', 'letter.court', 'letter.help'] as const),
 ] as const;
-/** A translation made for an earlier version lacks these, and prints them in English. */
+/** Texts that a translation made for an earlier version lacks. They are then printed in English. */
 const LATER_TEXTS = {
   'letter.review-period': 'Time limit: {period}.',
   'letter.review-working-days': 'Time limit in working days: {count}.',
   'letter.review-body': 'Send your request to: {body}.',
+  'letter.review-allowed': 'Your request for a review was successful. The refusal no longer applies, and a new decision will follow.',
+  'letter.review-dismissed': 'Your request for a review was dismissed. The refusal still applies.',
   'letter.set-aside.title': 'Set aside: this decision no longer applies',
   'letter.set-aside': 'This refusal was set aside on {date}. It no longer applies.',
 };
@@ -30,7 +32,7 @@ const PLACEHOLDERS: Readonly<Partial<Record<string, readonly string[]>>> = {
   'letter.set-aside': ['{date}'],
 };
 
-/** What every language file of one kind must hold. */
+/** The texts that every language file of one kind must contain. */
 export interface Template<Key extends string> {
   readonly keys: readonly Key[];
   /** Texts that a file may leave out. */
@@ -52,7 +54,7 @@ export interface Translation<Key extends string = TextKey> {
   readonly texts: Readonly<Record<Key, string>>;
 }
 
-/** By language. */
+/** The translations, by language tag. */
 export type Translations = ReadonlyMap<string, Translation>;
 
 export class FaultyTranslation extends Error {

@@ -27,8 +27,7 @@ async function readTranslation<Key extends string>(template: Template<Key>, fold
   const file = join(folder, name);
   const language = languageOf(file, name);
   refuseLargeFile(file);
-  // Nobody at the installation may be able to read the language and notice a wrong guess, so only Unicode is accepted.
-  const yaml = await text(decodeText(createReadStream(file), { encoding: 'utf-8' })).catch((error: unknown) => {
+  const yaml = await text(decodeText(createReadStream(file))).catch((error: unknown) => {
     const { code } = error as NodeJS.ErrnoException;
     throw new FaultyTranslation(file, [code?.startsWith('E') === true ? `it cannot be read (${code})` : 'save it as UTF-8']);
   });
@@ -47,7 +46,10 @@ async function translationsIn<Key extends string>(template: Template<Key>, folde
   return found;
 }
 
-/** The shipped files and an installation's own, by language. An installation's file replaces the shipped one of its language. */
+/**
+ * Loads the shipped and the installation's translation files, by language. An installation's file replaces the shipped file for the same
+ * language.
+ */
 export async function loadLanguageFiles<Key extends string>(
   template: Template<Key>,
   shipped: string,
@@ -58,6 +60,6 @@ export async function loadLanguageFiles<Key extends string>(
   return new Map(all.map((translation) => [translation.language, translation]));
 }
 
-/** An installation's own are in `<referralFolder>/languages`. */
+/** An installation's own translations are in `<referralFolder>/languages`. */
 export const loadTranslations = (referralFolder: string | undefined): Promise<Translations> =>
   loadLanguageFiles(PRINTOUTS, SHIPPED, referralFolder === undefined ? undefined : join(referralFolder, 'languages'));

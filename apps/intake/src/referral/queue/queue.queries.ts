@@ -22,8 +22,8 @@ const COLUMNS = `referral_id AS "referralId", mechanism, state, referred_at AS "
 const FIRST: Position = { at: '-infinity', id: '00000000-0000-0000-0000-000000000000' };
 
 /**
- * One page in the caller's context, so row-level security decides what is listed. The branches only lead the planner to an index that
- * is already in order, so that a page costs the same however long the queue is.
+ * Returns one page in the caller's context, so row-level security decides what is listed. The branches only steer the planner to an ordered
+ * index, so that a page's cost does not depend on the queue's length.
  */
 export function queuePage(
   tx: Tx,
@@ -52,14 +52,14 @@ export function queuePage(
   return tx.query(`SELECT * FROM (${branches.join(' UNION ')}) page ORDER BY "queueAt", "referralId" LIMIT $3`, values);
 }
 
-/** In the caller's context. */
+/** Returns those of the given referrals that the caller may see. Must run in the caller's context. */
 export const visibleAmong = (tx: Tx, referralIds: readonly string[], limit: number): Promise<QueueRow[]> =>
   tx.query(`SELECT ${COLUMNS} FROM referral WHERE referral_id = ANY ($1::uuid[]) ORDER BY queue_at, referral_id LIMIT $2`, [
     referralIds,
     limit,
   ]);
 
-/** In the system context: those whose person left on a linked return without clearance. */
+/** Returns the referrals whose person left on a linked return without clearance. Must run in the system context. */
 export async function removedAmong(tx: Tx, referralIds: readonly string[]): Promise<string[]> {
   const rows = await tx.query<{ id: string }[]>(
     `SELECT referral_id AS id FROM referral_match WHERE referral_id = ANY ($1::uuid[]) AND 'removed' = ANY (announced)`,
@@ -68,7 +68,7 @@ export async function removedAmong(tx: Tx, referralIds: readonly string[]): Prom
   return rows.map(({ id }) => id);
 }
 
-/** In the system context. `digits`: of a referral number. */
+/** Finds referrals by search token or by the `digits` of a referral number. Must run in the system context. */
 export async function findReferrals(tx: Tx, tokens: readonly number[], digits: string | null): Promise<string[]> {
   const rows = await tx.query<{ id: string }[]>(
     `SELECT referral_id AS id FROM referral_token WHERE token = ANY ($1::bigint[])
@@ -78,7 +78,10 @@ export async function findReferrals(tx: Tx, tokens: readonly number[], digits: s
   return rows.map(({ id }) => id);
 }
 
-/** In the system context: other files of the same keeper that share a telling token, those with most first. */
+/**
+ * Returns the keeper's other referrals that share a distinctive search token, ordered by the most shared tokens. Must run in the system
+ * context.
+ */
 export async function similarReferrals(tx: Tx, referralId: string, keeper: string, limit: number): Promise<string[]> {
   const rows = await tx.query<{ id: string }[]>(
     `SELECT other.referral_id AS id FROM referral_token own

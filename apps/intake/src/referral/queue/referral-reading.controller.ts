@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Post, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems } from '@safeguard/platform';
@@ -7,7 +7,6 @@ import { ReferralId } from '../referral-route.decorator.js';
 import { ReferralReader } from './referral-reading.service.js';
 import { ReferralListView, ReferralQueueQuery, ReferralSearchDto, ReferralView } from './referral-view.dto.js';
 
-@ApiTags('referrals')
 @Controller('api/referrals')
 export class ReferralReadingController {
   constructor(private readonly reader: ReferralReader) {}
@@ -31,7 +30,7 @@ export class ReferralReadingController {
     return this.reader.search(caller, text);
   }
 
-  /** Shows the parts of a file that your role may read, and logs the access. */
+  /** Shows the parts of a referral that your role may read, and logs the access. */
   @Get(':referralId')
   @Allows('referral.read')
   @ApiOkResponse({ type: ReferralView })

@@ -5,9 +5,10 @@ import type { Act, Caller } from '@safeguard/identity';
 import { asSystem, decodePosition, encodeCursor, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
+import { plainText } from '@safeguard/values';
 import { compareIdentities } from '../../person/identity/match.js';
 import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { AnswerLinks } from '../answer-link/answer-links.service.js';
 import { openLinks } from '../answer-link/open-links.js';
 import { joinedIds, referrersOf } from '../file/joined-files.js';
@@ -17,7 +18,8 @@ import type { ReferralFile } from '../file/referral-file.js';
 import { ReferralFiles } from '../file/referral-files.service.js';
 import type { ReferralReading } from '../file/referral-files.service.js';
 import { ReferralStore } from '../file/referral-store.service.js';
-import { identitiesIn, openerOf } from '../file/sealed-records.js';
+import { decryptorOf } from '../file/encrypted-records.js';
+import { identitiesIn } from '../file/referred-identity.js';
 import { nameOf } from '../form/identity-name.js';
 import { identificationOf } from '../identification/identification.js';
 import { RECORD_KINDS } from '../record/record-kinds.js';
@@ -29,7 +31,7 @@ import { isoOrNull, referralView } from './referral-view.js';
 const MOST_FOUND = 50;
 const MOST_SIMILAR = 20;
 
-/** The queue, the search and the view of one file. */
+/** Provides the referral queue, the search, and the view of one referral. */
 @Injectable()
 export class ReferralReader {
   constructor(
@@ -54,9 +56,9 @@ export class ReferralReader {
     });
   }
 
-  /** Finds only the files that the caller may open. */
+  /** Finds only the referrals that the caller may open. */
   search(caller: Caller, text: string): Promise<ReferralListView> {
-    const digits = caseNumberDigits(text.trim().replace(/^n/i, ''));
+    const digits = caseNumberDigits(plainText(text));
     return this.transactions.run(caller, async (tx) => {
       const found = await asSystem(tx, () => findReferrals(tx, this.vault.queryTokens(text), digits));
       return { items: await this.listed(tx, caller, await visibleAmong(tx, found, MOST_FOUND), 'referral.search'), nextCursor: null };
@@ -79,7 +81,7 @@ export class ReferralReader {
     });
   }
 
-  /** `loggedAs`: names are shown, and this action is logged for each file. */
+  /** If `loggedAs` is set, names are included, and that action is logged for each referral. */
   private async listed(tx: Tx, caller: Caller, rows: readonly QueueRow[], loggedAs: Act | undefined): Promise<ListedReferralView[]> {
     const now = this.clock.now();
     const referralIds = rows.map(({ referralId }) => referralId);
@@ -104,13 +106,13 @@ export class ReferralReader {
     }));
   }
 
-  /** Without the files whose key is lost. */
+  /** A referral whose key is lost has no identities. */
   private async identities(files: readonly ReferralFile[]): Promise<Map<string, Identity[]>> {
     const vaults = await this.vault.openCases(files.flatMap((file) => [file.referralId, ...joinedIds(file)]));
     return new Map(
       files.map((file) => {
         const vault = vaults.get(file.referralId);
-        return [file.referralId, (vault && unlessLost(() => identitiesIn(file, openerOf(vault, vaults)))) ?? []];
+        return [file.referralId, (vault && unlessLost(() => identitiesIn(file, decryptorOf(vault, vaults)))) ?? []];
       }),
     );
   }

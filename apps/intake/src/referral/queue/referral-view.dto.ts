@@ -17,7 +17,13 @@ import { PageQuery, TrueOrFalse } from '@safeguard/platform';
 import { AccountInRoleDto } from '../access/referral-access.dto.js';
 import { EmergencyBedView } from '../assistance/emergency-bed.dto.js';
 import { Flag, OneOf, Text } from '../fields.dto.js';
-import { ReferralIdentityBody, ReferralPlaceDto, ReferralRightsDto, ReferralScreeningBody } from '../form/referral-form.dto.js';
+import {
+  ReferralContactBody,
+  ReferralIdentityBody,
+  ReferralPlaceDto,
+  ReferralRightsDto,
+  ReferralScreeningBody,
+} from '../form/referral-form.dto.js';
 import { CHALLENGE_STATUSES } from '../identification/challenge.js';
 import { CHALLENGE_TYPES } from '../identification/identification-kinds.js';
 import { PERMIT_STATUSES } from '../identification/permit.js';
@@ -71,8 +77,20 @@ export class ReferralListView {
   @ApiProperty(TEXT_OR_NULL) nextCursor!: string | null;
 }
 
+class StatedContactView {
+  @ApiProperty({ format: 'uuid' }) referralId!: string;
+  @ApiProperty({ type: ReferralContactBody }) contact!: object;
+}
+
 export class ReferredPersonView {
   @ApiProperty({ type: ReferralIdentityBody, nullable: true }) identity!: object | null;
+
+  @ApiProperty({
+    type: [StatedContactView],
+    description: 'Set while joined referrals give different contacts. `identity` has none until a correction states one',
+  })
+  differingContacts!: readonly StatedContactView[];
+
   @ApiProperty({ format: 'date-time' }) encounteredAt!: string;
   @ApiProperty({ enum: AGE_GROUPS }) ageGroup!: string;
   @ApiProperty({ enum: REFERRAL_CONSENT_ANSWERS, description: 'As answered on the form' }) consent!: string;
@@ -166,11 +184,17 @@ export class ReferralRecordView {
   @ApiProperty({ description: 'It no longer counts' }) isRetracted!: boolean;
   @ApiProperty({ description: 'It no longer counts because a joined referral protects the person more' }) isOutweighed!: boolean;
 
-  @ApiPropertyOptional({ format: 'date-time', description: 'Of a refusal: when a successful challenge or a reopening set it aside' })
+  @ApiPropertyOptional({
+    format: 'date-time',
+    description: 'Of a refusal: when a challenge, a reopening or another body’s positive decision set it aside',
+  })
   setAsideAt?: string;
 
   @ApiProperty({ ...ID_OR_NULL, description: 'The joined referral on which it was recorded' }) joinedFrom!: string | null;
   @ApiProperty() mayRetract!: boolean;
+
+  @ApiPropertyOptional({ type: [String], description: 'Of a join: the records made since, which its retraction must list in `owners`' })
+  recordsToAssign?: readonly string[];
 }
 
 class ReferralAccessView {
@@ -218,7 +242,7 @@ export class ReferralView extends ReferralSummaryView {
 
   @ApiProperty({
     type: [String],
-    description: 'Records entered later. The periods that they would end stay open until a second identifier confirms them',
+    description: 'Late entries and date corrections. They end no period until a second identifier confirms them',
   })
   unconfirmedDates!: readonly string[];
 

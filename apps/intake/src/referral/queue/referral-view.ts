@@ -3,30 +3,32 @@ import { emergencyBedView } from '../assistance/emergency-bed.js';
 import { urgentMarkOf } from '../assistance/urgent-needs.js';
 import { joinedInto } from '../file/joined-files.js';
 import { hasConsent, personOf } from '../file/person.js';
-import { closingOf, latestOf, mayRead, mayReadContent, recordsOf, retractedIn } from '../file/referral-file.js';
+import { closingOf, isOfKind, latestOf, mayRead, mayReadContent, recordsOf, retractedIn } from '../file/referral-file.js';
 import type { Reader, ReferralFile } from '../file/referral-file.js';
 import { derive } from '../file/referral-rules.js';
 import { revisionFor } from '../file/revision.js';
-import { identitiesIn } from '../file/sealed-records.js';
-import type { Open } from '../file/sealed-records.js';
+import { differingContacts, identitiesIn, removedBy } from '../file/referred-identity.js';
+import type { DecryptRecord } from '../file/encrypted-records.js';
 import { notifiedOn } from '../identification/challenge.js';
 import { identificationOf } from '../identification/identification.js';
 import { isEnteredLater } from '../identification/late-entry.js';
 import { setAsideAt } from '../identification/steps.js';
 import type { StepState } from '../identification/steps.js';
-import { retractionObstacle } from '../lifecycle/retraction.js';
+import { recordsToAssign } from '../join/separation.js';
+import { retractionBlocker } from '../lifecycle/retraction.js';
 import { mechanismView } from '../mechanism/mechanism-view.js';
 import { guardianDueAt } from '../welfare/welfare-rule.js';
 import type { ReferralRecordView, ReferralStepView, ReferralView, ReferredPersonView } from './referral-view.dto.js';
 
 export const isoOrNull = (at: Date | null | undefined): string | null => at?.toISOString() ?? null;
 
-function personView(file: ReferralFile, open: Open): ReferredPersonView {
+function personView(file: ReferralFile, open: DecryptRecord): ReferredPersonView {
   const { detained: _, ...person } = personOf(file);
   const [form] = recordsOf(file, 'form');
   return {
     ...person,
     identity: identitiesIn(file, open)[0] ?? null,
+    differingContacts: differingContacts(file, open),
     screeningResult: screeningResult(person.screening, person.ageGroup),
     summary: (form && open(form).summary) ?? null,
     asylum: latestOf(file, 'asylum')?.facts.status ?? null,
@@ -57,7 +59,8 @@ const periodView = <Period extends { readonly unconfirmedDates: readonly string[
 });
 
 function consentsView(file: ReferralFile): ReferralView['consents'] {
-  // Later consents and withdrawals are recorded in the kept file, so these could be outdated.
+  // A joined referral shows no consents, because they could be outdated: later consents and withdrawals are recorded in the continuing
+  // referral.
   if (joinedInto(file) !== undefined) return [];
   const latest = new Map(recordsOf(file, 'consent').map((record) => [[record.facts.code, record.facts.recipient].join(), record]));
   return [...latest.values()].map(({ facts: { code, recipient }, recordedAt }) => ({
@@ -68,17 +71,20 @@ function consentsView(file: ReferralFile): ReferralView['consents'] {
   }));
 }
 
-function recordsView(file: ReferralFile, reader: Reader, open: Open): ReferralRecordView[] {
+function recordsView(file: ReferralFile, reader: Reader, open: DecryptRecord): ReferralRecordView[] {
   const retracted = retractedIn(file.history);
   return file.history
     .filter((record) => mayRead(record, reader))
     .map((record) => {
       const { recordId, kind, facts, recordedBy, organisation, role } = record;
       const isRetracted = kind !== 'retraction' && !file.records.includes(record);
-      const setAside = kind === 'decision' ? setAsideAt(file, recordId) : undefined;
+      const setAside = kind === 'decision' && !isRetracted ? setAsideAt(file, recordId) : undefined;
+      const [isReadable, mayRetract] = [mayReadContent(record, reader.roles), retractionBlocker(record, file, reader) === null];
+      const removed = isReadable && isOfKind(record, 'details') ? removedBy(record, file, open) : undefined;
+      const toAssign = mayRetract && isOfKind(record, 'join') ? recordsToAssign(file, record, reader) : undefined;
       return {
         ...{ recordId, kind, facts, recordedBy, organisation, role },
-        content: mayReadContent(record, reader.roles) ? open(record) : null,
+        content: isReadable ? { ...open(record), ...(removed && { removedIdentity: removed }) } : null,
         happenedAt: record.happenedAt.toISOString(),
         recordedAt: record.recordedAt.toISOString(),
         isEnteredLater: isEnteredLater(record),
@@ -86,19 +92,27 @@ function recordsView(file: ReferralFile, reader: Reader, open: Open): ReferralRe
         isOutweighed: isRetracted && !retracted.has(recordId),
         ...(setAside && { setAsideAt: setAside.toISOString() }),
         joinedFrom: record.joined?.referralId ?? null,
-        mayRetract: retractionObstacle(record, file, reader) === null,
+        mayRetract,
+        ...(toAssign && { recordsToAssign: toAssign.map((each) => each.recordId) }),
       };
     });
 }
 
-/** A file as one reader may see it. For a monitor nothing is decrypted. */
-export function referralView(file: ReferralFile, reader: Reader, open: Open, now: Date): Omit<ReferralView, 'access'> {
+/** Returns a referral as one reader may see it. Nothing is decrypted for a monitor. */
+export function referralView(file: ReferralFile, reader: Reader, open: DecryptRecord, now: Date): Omit<ReferralView, 'access'> {
   const { referralId, referrerKind } = file;
   const { state, dueFor, dueAt, closingBlocks, closedAt, eraseAt } = derive(file, now);
-  const { status, steps, reflection, permit, challenge, reviewWindow, pendingChallenges, refusals, unconfirmedDates } = identificationOf(
-    file,
-    now,
-  );
+  const {
+    status,
+    steps,
+    reflection: { departure: _departure, ...reflection },
+    permit,
+    challenge,
+    reviewWindow,
+    pendingChallenges,
+    refusals,
+    unconfirmedDates,
+  } = identificationOf(file, now);
   const { urgentNeeds, urgentSince } = urgentMarkOf(file);
   const isPseudonymous = reader.roles.includes('monitor');
   return {

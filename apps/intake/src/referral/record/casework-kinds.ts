@@ -1,8 +1,8 @@
-import type { FileSecret } from '../../vault/identity-vault/sealed-values.js';
+import type { FileSecret } from '../../vault/identity-vault/encrypted-values.js';
 import { CASEWORKERS } from './record-kind.js';
 import type { KindsOf } from './record-kind.js';
 
-/** Working material. It changes no status, raises no alert and never reaches a return. */
+/** Notes and documents are working material. They change no status, raise no alert and never reach a return. */
 export interface CaseworkRecords {
   note: { facts: { readonly noteKind: string; readonly happenedOn: string }; content: { readonly text: string } };
   /** An uploaded file. Its bytes are in the file store, encrypted with the key in `secret`. */
@@ -14,6 +14,6 @@ export interface CaseworkRecords {
 
 export const CASEWORK_KINDS: KindsOf<CaseworkRecords> = {
   note: { addedBy: CASEWORKERS, readers: [], authorReads: true, isInternal: true },
-  // As on a return, a counsellor does not open other people's files.
+  // A counsellor may not open files that other users added. The same rule applies on a return.
   document: { addedBy: CASEWORKERS, readers: ['identifier', 'representative', 'guardian'], authorReads: true },
 };

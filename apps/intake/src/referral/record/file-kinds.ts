@@ -8,13 +8,14 @@ import type {
   ScreeningResult,
   Urgency,
 } from '@safeguard/contracts';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
+import type { IdentityEdit } from '../file/identity-entries.js';
 import { CASEWORKERS, CASEWORKERS_AND_MONITOR } from './record-kind.js';
 import type { KindsOf, PartOf, Reasons } from './record-kind.js';
 
 export const TRAFFICKING_STAGES = ['recruitment', 'transit', 'exploitation'] as const;
 
-/** What the form says about the person. null and an empty list mean unknown. */
+/** What the form says about the person. Null and an empty list mean unknown. */
 export interface PersonDetails {
   readonly gender: (typeof FACTS.gender.values)[number] | null;
   readonly nationalities: readonly string[];
@@ -28,18 +29,27 @@ export interface PersonDetails {
   readonly screening: ScreeningAnswers;
 }
 
+/** The changed values. A list or the screening holds only its new entries. */
+export interface DetailsCorrection extends Partial<PersonDetails> {
+  /** Missing from the corrections of release 0.3.0 and earlier, whose values replace the earlier ones whole. */
+  readonly removed?: Partial<PersonDetails>;
+}
+
 export interface FormFacts extends PersonDetails {
   readonly encounteredAt: string;
   readonly ageGroup: AgeGroup;
   readonly consent: ReferralConsentAnswer;
   readonly rights: { readonly sheetVersion: string; readonly language: string; readonly understood: boolean } | null;
   readonly screeningResult: ScreeningResult;
-  /** The wish of a person who cannot consent alone. An adult's answer is a consent record instead. */
+  /**
+   * Whether a person who cannot consent independently wishes to share data with the return. An adult's choice is stored as a consent record
+   * instead.
+   */
   readonly shareWithReturn?: boolean | undefined;
 }
 
 export interface FileRecords {
-  /** The first opened the file. Later ones come from joined or attached referrals. */
+  /** The first form opened the referral. Later ones come from joined or attached referrals. */
   form: {
     facts: FormFacts;
     content: {
@@ -48,8 +58,8 @@ export interface FileRecords {
       readonly unableReasons?: string | undefined;
     };
   };
-  /** Corrects or completes the form. An identity replaces the earlier one. */
-  details: { facts: Partial<PersonDetails>; content: { readonly identity?: Identity | undefined } };
+  /** Corrects or completes the form. The identity holds only the new values. */
+  details: { facts: DetailsCorrection; content: { readonly identity?: Identity | undefined; readonly secret?: IdentityEdit } };
   consent: {
     facts: { readonly code: ReferralConsentCode; readonly given: boolean; readonly recipient?: string | undefined };
     content: Reasons;
@@ -58,13 +68,13 @@ export interface FileRecords {
   access: { facts: { readonly userId: string; readonly role: string; readonly granted: boolean } & PartOf; content: Reasons };
   retraction: { facts: { readonly recordId: string }; content: Reasons };
   closing: { facts: { readonly attachedTo?: string; readonly isJoined?: true }; content: Reasons };
-  /** The records of another referral of the same person count in this file. */
+  /** Makes the records of another referral of the same person count in this one. */
   join: {
     facts: {
       readonly referralId: string;
-      /** The other referral's identification protects the person more, so it is the one that continues. */
+      /** Whether the other referral's identification protects the person more, and therefore continues after the join. */
       readonly leads: boolean;
-      /** Less protective records. One that names `byId` counts again if that record is retracted. */
+      /** The less protective records, which no longer count. An entry with `byId` counts again if the record `byId` is retracted. */
       readonly outweighed: readonly { readonly recordId: string; readonly byId?: string }[];
     };
     content: Reasons;
@@ -75,10 +85,10 @@ export interface FileRecords {
 export const FILE_KINDS: KindsOf<FileRecords> = {
   form: { addedBy: ['identifier'], readers: CASEWORKERS },
   details: { addedBy: CASEWORKERS, readers: CASEWORKERS },
-  // Retracting a withdrawal would restore consent that the person has not given again.
+  // Consent records cannot be retracted, because retracting a withdrawal would restore consent that the person has not given again.
   consent: { addedBy: CASEWORKERS, readers: CASEWORKERS_AND_MONITOR, isFinal: true, afterClosing: true },
   access: { addedBy: ['identifier'], readers: CASEWORKERS, isFinal: true, afterClosing: true },
-  // A retraction takes the readers of the record that it retracts.
+  // A retraction has the same readers as the record that it retracts.
   retraction: { addedBy: CASEWORKERS, readers: [], isFinal: true, afterClosing: true },
   closing: { addedBy: ['identifier'], readers: CASEWORKERS_AND_MONITOR },
   join: { addedBy: ['identifier'], readers: CASEWORKERS_AND_MONITOR },

@@ -2,7 +2,7 @@ import type { ReturnEvent } from '@safeguard/contracts';
 import type { KindsOf, Reasons } from './record-kind.js';
 
 export interface MatchRecords {
-  /** An identifier's step on a match with a return. It does not name the return, which may be erased before the referral. */
+  /** An identifier's finding on a match with a return. It does not name the return, which may be erased before the referral. */
   'match-answer': {
     facts: { readonly matchId: string; readonly answer: 'named' | 'same' | 'different' | 'retracted' };
     content: Reasons;

@@ -16,7 +16,7 @@ import { MATCH_KINDS } from './match-kinds.js';
 import type { MatchRecords } from './match-kinds.js';
 import type { KindsOf } from './record-kind.js';
 
-/** Every kind of record in a referral file. Row-level security, retraction, the file view and the export follow from this table. */
+/** Every kind of record in a referral. Row-level security, retraction, the view and the export are all derived from this table. */
 export interface RecordTypes
   extends
     AssistanceRecords,

@@ -2,11 +2,13 @@ import type { ReferralRecord } from '../file/referral-file.js';
 import type { FactsOf, RecordKind } from './record-kinds.js';
 
 interface Replacing<Kind extends RecordKind> {
-  /** Whether a record states the same thing as an earlier one of its kind. By default it does. */
+  /** Whether a later record is about the same matter as an earlier record of its kind. Defaults to true. */
   readonly covers?: (later: ReferralRecord<Kind>, earlier: ReferralRecord<Kind>) => boolean;
-  /** Of two joined files, the statement with the higher number counts. Otherwise the later one does. */
+  /**
+   * Ranks how protective a record is. When two referrals are joined, the record with the higher rank counts, or the later record in a tie.
+   */
   readonly protection?: (facts: FactsOf<Kind>) => number;
-  /** It is accepted even if its author has not seen what it replaces. */
+  /** An urgent record is accepted even if its author has not seen what it replaces. */
   readonly isUrgent?: (facts: FactsOf<Kind>) => boolean;
 }
 
@@ -15,13 +17,13 @@ const rising = <Value extends string>(value: Value, ...order: readonly Value[]):
 const sameClaim = (later: { readonly facts: { readonly claimId: string } }, earlier: typeof later): boolean =>
   later.facts.claimId === earlier.facts.claimId;
 
-/** The content of a correction is its identity. */
+/** Returns the fields that a correction changes. Its only encrypted content is the identity. */
 const correctedBy = ({ facts, sealed }: ReferralRecord<'details'>): string[] => [
-  ...Object.keys(facts),
+  ...Object.keys(facts).filter((name) => name !== 'removed'),
   ...(sealed === null ? [] : ['identity']),
 ];
 
-/** The kinds of which only the latest record counts. Records of every other kind add up, so they never conflict. */
+/** The kinds of which only the latest record counts. Records of every other kind accumulate, so they never conflict. */
 const REPLACING_KINDS: { readonly [Kind in RecordKind]?: Replacing<Kind> } = {
   details: { covers: (later, earlier) => correctedBy(later).some((field) => correctedBy(earlier).includes(field)) },
   consent: {

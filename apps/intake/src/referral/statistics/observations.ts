@@ -15,12 +15,12 @@ import { packagesOf } from '../transnational/packages.js';
 import type { Period } from './periods.js';
 import type { Observation } from './tables.js';
 
-/** A file at the end of a period. Events count in the period in which they were recorded, so a late entry is never lost. */
+/** A referral at the end of a period. Events count in the period in which they were recorded, so a late entry is never lost. */
 interface Counted {
   readonly file: ReferralFile;
   readonly end: Date;
   readonly atEnd: Identification;
-  /** The same file at the start; undefined if it was opened in the period. */
+  /** The same referral at the period's start, or undefined if it was opened during the period. */
   readonly earlier: ReferralFile | undefined;
   readonly atStart: Identification | undefined;
   readonly isNew: (record: Pick<ReferralRecord, 'recordedAt'>) => boolean;
@@ -36,7 +36,7 @@ const SEXUAL: readonly string[] = [
 
 function formOf(type: ReferralExploitationType): string {
   if (SEXUAL.includes(type)) return 'sexual';
-  // The codes with a letter are industries.
+  // The codes that start with a single letter are industries.
   if (/^[A-U]_|Labour$|^Servitude$/.test(type)) return 'labour';
   return ({ ForcedCriminality: 'criminality', ForcedBegging: 'begging' } as Partial<Record<string, string>>)[type] ?? 'other';
 }
@@ -60,18 +60,21 @@ function ofQuarter(counted: Counted): Observation[] {
   return [
     ...when(earlier === undefined, 'referrals', file.referrerKind),
     ...newOf(counted, 'decision').map(({ facts }): Observation => ['decisions', `${facts.step}.${facts.outcome}`]),
-    // Of a step that was decided twice, the later decision counts.
+    // If a step was decided twice, the later decision counts.
     ...[...new Map(decided)].map(([step, days]): Observation => ['decision-days', step, days]),
     ...when(waiting.length > 0, 'backlog', waiting.some(({ dueAt }) => dueAt !== null && dueAt < end) ? 'overdue' : 'in-time'),
     ...newOf(counted, 'challenge-outcome').map(({ facts }): Observation => ['challenges', facts.outcome]),
   ];
 }
 
-/** Identified: confirmed in the year. Presumed: referred in the year, and neither confirmed nor refused at its end. */
+/**
+ * A victim is "identified" if confirmed in the year. A victim is "presumed" if referred in the year, and neither confirmed nor refused at
+ * its end.
+ */
 function ofVictims({ file, atEnd, atStart }: Counted): Observation[] {
   const isIdentified = atEnd.status === 'confirmed' && atStart?.status !== 'confirmed';
   const isPresumed = atStart === undefined && (atEnd.status === 'referred' || atEnd.status === 'reasonable-grounds');
-  // A referral that was attached to another is the same person.
+  // Skips a referral that was attached to another referral, because both concern the same person.
   if ((!isIdentified && !isPresumed) || closingOf(file)?.facts.attachedTo !== undefined) return [];
   const group = isIdentified ? 'identified' : 'presumed';
   const { gender, ageGroup, nationalities, exploitationTypes } = personOf(file);
@@ -109,7 +112,7 @@ function ofProtection(counted: Counted): Observation[] {
 }
 
 function ofJustice({ file, earlier }: Counted): Observation[] {
-  const [claimsBefore, offencesBefore] = earlier === undefined ? [[], []] : [claimsOf(earlier), offencesOf(earlier)];
+  const [claimsBefore, offencesBefore] = earlier === undefined ? [[], []] : [claimsOf(earlier, file), offencesOf(earlier)];
   const claims = claimsOf(file).flatMap(({ claimId, route, currency, lodgedOn, amountClaimed, amountAwarded, amountPaid }) => {
     const before = claimsBefore.find((claim) => claim.claimId === claimId);
     const isLodged = lodgedOn !== null && (before?.lodgedOn ?? null) === null;
@@ -130,7 +133,7 @@ function ofJustice({ file, earlier }: Counted): Observation[] {
   return [...claims, ...offences];
 }
 
-/** What one file contributes to the tables of a period. A referral that was entered later counts from its entry. */
+/** Returns what one referral contributes to a period's tables. A referral that was entered late counts from its entry. */
 export function observe(whole: ReferralFile, { kind, from, before }: Period): Observation[] {
   const asOf = (at: Date): ReferralFile => withHistory(whole, whole.history.filter(({ recordedAt }) => recordedAt < at)); // prettier-ignore
   const enteredAt = whole.history[0]?.recordedAt ?? whole.referredAt;
@@ -141,7 +144,7 @@ export function observe(whole: ReferralFile, { kind, from, before }: Period): Ob
     atStart: earlier === undefined ? undefined : identificationOf(earlier, from),
     isNew: ({ recordedAt }) => recordedAt >= from,
   };
-  // The file in which a joined referral continues counts its work.
+  // A joined referral's work is counted in the referral in which it continues.
   if (joinedInto(file) !== undefined) return when(kind === 'quarter' && earlier === undefined, 'referrals', file.referrerKind);
   if (kind === 'quarter') return ofQuarter(counted);
   const sent = packagesOf(file, end).findLast(({ record }) => counted.isNew(record));

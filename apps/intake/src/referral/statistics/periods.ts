@@ -9,8 +9,10 @@ export interface Period {
   readonly timeZone: string;
 }
 
-/** The last four quarters and the last year that are over. A service that was stopped for months still counts what it missed. */
-export function periodsOver(now: Date, timeZone: string): Period[] {
+/**
+ * Returns the last four completed quarters and the last completed year. A service that was stopped for months still counts what it missed.
+ */
+export function completedPeriods(now: Date, timeZone: string): Period[] {
   const [year = 0, month = 0] = dayIn(now, timeZone).split('-').map(Number);
   const startOf = (quarter: number): Date =>
     startOfDay(`${String(Math.floor(quarter / 4))}-${String((quarter % 4) * 3 + 1).padStart(2, '0')}-01`, timeZone);

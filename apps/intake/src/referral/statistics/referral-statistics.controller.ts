@@ -1,5 +1,5 @@
 import { Controller, Get } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Mechanisms } from '../mechanism/mechanisms.service.js';
@@ -7,7 +7,6 @@ import { ReferralStatisticsView, SelfAssessmentListView } from './referral-stati
 import { ReferralStatistics } from './referral-statistics.service.js';
 import { assess } from './self-assessment.js';
 
-@ApiTags('statistics')
 @Controller('api/referral-statistics')
 export class ReferralStatisticsController {
   constructor(
@@ -15,7 +14,7 @@ export class ReferralStatisticsController {
     private readonly mechanisms: Mechanisms,
   ) {}
 
-  /** Tables M-19 to M-24 for each mechanism and completed period. Small numbers are suppressed. */
+  /** Returns the statistical tables (M-19 to M-24) for each mechanism and completed period. Small numbers are suppressed. */
   @Get()
   @Allows('referral.statistics')
   @ApiOkResponse({ type: ReferralStatisticsView })

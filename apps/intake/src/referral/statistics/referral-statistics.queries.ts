@@ -2,7 +2,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { Period } from './periods.js';
 import type { Observation } from './tables.js';
 
-/** One page of the files that were open, or could still change, in a period. */
+/** Returns one page of the referrals that were open, or could still change, in a period. */
 export async function referralsIn(tx: Tx, mechanism: string, { from, before }: Period, after: string, limit: number): Promise<string[]> {
   const rows = await tx.query<{ referralId: string }[]>(
     `SELECT referral_id AS "referralId" FROM referral
@@ -12,7 +12,7 @@ export async function referralsIn(tx: Tx, mechanism: string, { from, before }: P
   return rows.map(({ referralId }) => referralId);
 }
 
-/** What is counted without a file: anonymous notifications, matches with returns and packages from abroad. */
+/** Returns the events that are counted without a referral: anonymous notifications, matches with returns and packages from abroad. */
 export async function eventsIn(tx: Tx, mechanism: string, { name, from, before }: Period): Promise<Observation[]> {
   const rows = await tx.query<{ id: Observation[0]; code: string }[]>(
     `WITH matches AS (

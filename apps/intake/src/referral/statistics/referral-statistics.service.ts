@@ -7,7 +7,7 @@ import { Clock } from '@safeguard/platform';
 import { ReferralFiles } from '../file/referral-files.service.js';
 import { Mechanisms } from '../mechanism/mechanisms.service.js';
 import { observe } from './observations.js';
-import { periodsOver } from './periods.js';
+import { completedPeriods } from './periods.js';
 import type { Period } from './periods.js';
 import { ReferralFigures } from './referral-figures.entity.js';
 import { eventsIn, referralsIn } from './referral-statistics.queries.js';
@@ -31,7 +31,7 @@ export class ReferralStatistics {
   async countPeriods(): Promise<number> {
     let counted = 0;
     for (const { id: mechanism, calendar } of this.mechanisms.all) {
-      for (const period of periodsOver(this.clock.now(), calendar.timeZone)) {
+      for (const period of completedPeriods(this.clock.now(), calendar.timeZone)) {
         await this.worker.run(SYSTEM, async (tx) => {
           const key = { mechanism, period: period.name };
           if (await tx.getRepository(ReferralFigures).existsBy(key)) return;
@@ -44,7 +44,7 @@ export class ReferralStatistics {
     return counted;
   }
 
-  /** Newest first, without the periods in which nothing happened. */
+  /** Lists the periods, newest first. Those in which nothing happened are left out. */
   async list(caller: Caller): Promise<ReferralFigures[]> {
     const all = await this.transactions.run(caller, (tx) =>
       tx.getRepository(ReferralFigures).find({ order: { period: 'DESC', mechanism: 'ASC' } }),

@@ -23,11 +23,11 @@ test('the description takes precedence over the checklist', () => {
   expect(deadline).toMatchObject({ answer: 'no', computedFrom: 'steps.final.within' });
 });
 
-test('co-operation that an earlier step needs counts against the confirmation', () => {
+test('the co-operation question is answered no if a step before the confirmation requires co-operation', () => {
   expect(cooperation.answer).toBe('no');
 });
 
-test('the checklist answers where the description is silent', () => {
+test('the checklist supplies the answers that the description does not give', () => {
   expect(rest.filter(({ answer }) => answer !== 'unknown')).toEqual([
     { question: 13, pillar: 'justice', answer: 'partly', computedFrom: null, unverified: true, source: 'Legal Aid Act, section 4' },
     { question: 16, pillar: 'justice', answer: 'no', computedFrom: null, unverified: false, source: 'Evaluation report' },

@@ -20,9 +20,9 @@ export interface AssessedQuestion {
   readonly question: number;
   readonly pillar: (typeof PILLARS)[number];
   readonly answer: Answer;
-  /** The field of the mechanism's file from which the answer follows. */
+  /** The field of the mechanism's file from which the answer is computed. */
   readonly computedFrom: string | null;
-  /** That field is marked as not checked against a legal text. */
+  /** Whether the `computedFrom` field is marked as not checked against a legal text. */
   readonly unverified: boolean;
   readonly source: string | null;
 }
@@ -32,7 +32,10 @@ const yesIf = (holds: boolean): Answer => (holds ? 'yes' : 'no');
 const needsCooperation = (step: Step | undefined, steps: readonly Step[]): boolean =>
   step !== undefined && (step.needsCooperation === true || needsCooperation(steps.find(({ id }) => id === step.after), steps)); // prettier-ignore
 
-/** `undefined` where the description is silent: a file that names no review or State fund does not show that there is none. */
+/**
+ * Computes answers from the description, leaving `undefined` where it says nothing. A description that names no review or State fund does
+ * not prove that none exists.
+ */
 function computed({
   referrers,
   steps,
@@ -49,7 +52,7 @@ function computed({
   };
 }
 
-/** What the description shows takes precedence over its checklist. There is no score. */
+/** Answers the self-assessment questions. Answers computed from the description take precedence over its checklist. There is no score. */
 export function assess(mechanism: Mechanism): AssessedQuestion[] {
   const [found, { checklist = {} }] = [computed(mechanism), mechanism];
   return PILLARS.flatMap((pillar) =>

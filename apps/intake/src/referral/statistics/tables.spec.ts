@@ -1,4 +1,4 @@
-import { periodsOver } from './periods.js';
+import { completedPeriods } from './periods.js';
 import { Tally } from './tally.service.js';
 import type { Observation } from './tables.js';
 
@@ -23,7 +23,7 @@ test('a rare citizenship is not named', () => {
   expect(tableOf('year', of(9, 'VN'), of(3, 'AL'), of(2, 'ER'))).toEqual({ total: 14, VN: 9, other: 5 });
 });
 
-test('amounts need five persons, however many claims they have', () => {
+test('an amount is published only if it covers five persons, however many claims they have', () => {
   const paid = (currency: string): Observation => ['amounts', `${currency}.paid`, 100];
   expect(tableOf('year', [4, paid('EUR'), paid('EUR')], [5, paid('GBP'), paid('GBP')])).toEqual({ 'GBP.paid': 1_000 });
 });
@@ -33,7 +33,7 @@ test('the median of an even number of decisions lies between the middle two', ()
 });
 
 test('periods end at local midnight', () => {
-  const [last, , , first, year] = periodsOver(new Date('2027-12-31T20:00:00Z'), 'Asia/Tbilisi');
+  const [last, , , first, year] = completedPeriods(new Date('2027-12-31T20:00:00Z'), 'Asia/Tbilisi');
   expect([last.name, first.name, year.name]).toEqual(['2027-Q4', '2027-Q1', '2027']);
   expect([year.from.toISOString(), last.before.toISOString()]).toEqual(['2026-12-31T20:00:00.000Z', '2027-12-31T20:00:00.000Z']);
 });

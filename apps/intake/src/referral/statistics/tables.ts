@@ -1,12 +1,16 @@
 /**
  * How a table is published.
- * `parts`: each person is in one row, and there is a total. `named-parts`: the same, but rare rows are merged into `other`,
- * because naming a country or an authority says something by itself. `counts`: a person may be in several rows, so there is no total.
- * `median` and `sum`: of values, shown from five persons upward.
+ * `parts`: each person is in one row, and there is a total.
+ * `named-parts`: like `parts`, but rare rows are merged into `other`, because naming a country or authority is itself revealing.
+ * `counts`: a person may be in several rows, so there is no total.
+ * `median` and `sum`: aggregates of values, shown only for five or more persons.
  */
 export type Kind = 'parts' | 'named-parts' | 'counts' | 'median' | 'sum';
 
-/** docs/guides/rapporteur.md. M-19 and M-20 are quarterly and the others yearly: a yearly total could reveal a suppressed quarter. */
+/**
+ * The published tables (docs/guides/rapporteur.md). M-19 and M-20 are quarterly and the others yearly, because a yearly total could reveal
+ * a suppressed quarter.
+ */
 export const TABLES = {
   referrals: ['M-19', 'parts'],
   notifications: ['M-19', 'parts'],
@@ -39,13 +43,13 @@ export type TableId = keyof typeof TABLES;
 export const TABLE_IDS = Object.keys(TABLES) as TableId[];
 export const TABLE_CODES = [...new Set(Object.values(TABLES).map(([code]) => code))];
 
-/** One person, or one event, in one row. */
+/** One person or event, counted in one row of a table. */
 export type Observation = readonly [table: TableId, row: string, value?: number];
 
 export interface Table {
   readonly id: TableId;
   readonly code: (typeof TABLE_CODES)[number];
-  /** Absent where rows do not add up. null: suppressed. */
+  /** Absent if the rows do not add up, and null if it is suppressed. */
   readonly total?: number | null;
   readonly rows: readonly { readonly code: string; readonly value: number | null }[];
 }

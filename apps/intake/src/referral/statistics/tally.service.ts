@@ -11,7 +11,7 @@ function medianOf(values: readonly number[]): number {
   return ((sorted[Math.floor((sorted.length - 1) / 2)] ?? 0) + (sorted[Math.floor(sorted.length / 2)] ?? 0)) / 2;
 }
 
-/** Where even the total is small, the rows that exist would describe those few people. */
+/** If even the total is small, no rows are listed, because their codes would describe those few people. */
 function asParts(rows: Rows): Pick<Table, 'total' | 'rows'> {
   const { total, counts } = partsOf(rows.map(([, values]) => values.length));
   return { total, rows: total === null ? [] : rows.map(([code], index) => ({ code, value: counts[index] ?? null })) };
@@ -28,11 +28,11 @@ function published(kind: Kind, rows: Rows): Pick<Table, 'total' | 'rows'> {
   return { rows: common.map(([code, values]) => ({ code, value: kind === 'sum' ? sumOf(values) : medianOf(values) })) };
 }
 
-/** Collects observations, and gives only what may be published. */
+/** Collects observations, and returns only what may be published. */
 export class Tally {
   private readonly tables = new Map<TableId, Map<string, number[]>>();
 
-  /** Of one person, who counts once in a row. Their values in it are added up. */
+  /** Adds one person's observations. The person counts once in each row, and their values in that row are summed. */
   add(observations: readonly Observation[]): void {
     const seen = new Set<string>();
     for (const [table, row] of observations) {
@@ -45,7 +45,7 @@ export class Tally {
     }
   }
 
-  /** Empty where nothing happened. */
+  /** Returns no tables if nothing happened. */
   published(period: 'quarter' | 'year'): Table[] {
     const ids = TABLE_IDS.filter((id) => ['M-19', 'M-20'].includes(TABLES[id][0]) === (period === 'quarter'));
     if (!ids.some((id) => this.tables.has(id))) return [];

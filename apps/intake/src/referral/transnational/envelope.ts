@@ -25,8 +25,11 @@ export class RefusedEnvelope extends Error {
   }
 }
 
-/** The recipient is named inside the signature, so that it cannot pass the package on as if it had been sent to a third party. */
-export async function seal({ packageId, issuedAt, expiresAt, body }: Message, from: OwnKeys, to: PublicKeys): Promise<Envelope> {
+/**
+ * Signs and encrypts a message. The signed content names the recipient, so that the recipient cannot forward the package as if it had been
+ * sent to a third party.
+ */
+export async function createEnvelope({ packageId, issuedAt, expiresAt, body }: Message, from: OwnKeys, to: PublicKeys): Promise<Envelope> {
   const signed = await new SignJWT({ ...body })
     .setProtectedHeader({ alg: SIGNATURE, typ: TYPE, kid: from.signingKey })
     .setIssuer(from.signingKey)
@@ -75,7 +78,7 @@ async function verify(signed: string, from: PublicKeys, to: PublicKeys, now: Dat
 }
 
 /** Decrypts with one of our own keys and verifies against the registered peers. Throws `RefusedEnvelope`. */
-export async function open<Own extends OwnKeys, Peer extends PublicKeys>(
+export async function openEnvelope<Own extends OwnKeys, Peer extends PublicKeys>(
   envelope: unknown,
   own: readonly Own[],
   peers: readonly Peer[],

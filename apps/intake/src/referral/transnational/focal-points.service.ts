@@ -6,7 +6,7 @@ import { IntakeConfig } from '../../intake.config.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { BoundMechanism } from '../mechanism/mechanism.js';
 import { Mechanisms } from '../mechanism/mechanisms.service.js';
-import { open, RefusedEnvelope, seal } from './envelope.js';
+import { openEnvelope, RefusedEnvelope, createEnvelope } from './envelope.js';
 import type { Envelope, Fault, Message, Opened } from './envelope.js';
 import { keysFrom } from './package-keys.js';
 import type { OwnKeys } from './package-keys.js';
@@ -40,45 +40,45 @@ export class FocalPoints implements OnModuleInit {
     private readonly clock: Clock,
   ) {}
 
-  /** A faulty registry stops the start. */
+  /** A faulty registry prevents start-up. */
   async onModuleInit(): Promise<void> {
     await this.recipients();
   }
 
-  /** Read at each use, so that adding or removing a recipient needs no restart. */
+  /** The registry is read on each use, so adding or removing a recipient needs no restart. */
   recipients(): Promise<readonly Recipient[]> {
     return loadRecipients(this.config.INTAKE_REFERRAL_FOLDER);
   }
 
-  /** `recipient-unknown` 409. */
+  /** Throws `recipient-unknown` (409). */
   async recipient(id: string): Promise<Recipient> {
     const found = (await this.recipients()).find((each) => each.id === id);
     if (found !== undefined) return found;
     throw new Problem('recipient-unknown', 409, 'This recipient is not registered. Ask your operator to add it to recipients.yaml.');
   }
 
-  /** Of one keeper, or of all. */
+  /** Returns this installation's focal points, for one keeper or for all keepers. */
   own(keeper?: string): FocalPoint[] {
     const kept = this.mechanisms.all.filter((mechanism) => keeper === undefined || mechanism.keeper === keeper);
     return kept.map((mechanism) => ({ ...this.keysOf(mechanism.id), mechanism }));
   }
 
-  /** An answer or revocation is valid for as long as a package, from now. */
-  seal(mechanism: string, to: Recipient, message: Pick<Message, 'packageId' | 'body'> & Partial<Message>): Promise<Envelope> {
+  /** Signs and encrypts a message. By default, a reply or revocation is valid for as long as a package, counted from now. */
+  signAndEncrypt(mechanism: string, to: Recipient, message: Pick<Message, 'packageId' | 'body'> & Partial<Message>): Promise<Envelope> {
     const now = this.clock.now();
-    return seal({ issuedAt: now, expiresAt: addDaysTo(now, PACKAGE_DAYS), ...message }, this.keysOf(mechanism), to);
+    return createEnvelope({ issuedAt: now, expiresAt: addDaysTo(now, PACKAGE_DAYS), ...message }, this.keysOf(mechanism), to);
   }
 
-  /** Refuses with 422. */
-  async open(envelope: unknown, keeper?: string): Promise<Opened<FocalPoint, Recipient>> {
+  /** Throws a 422 problem if the envelope is refused. */
+  async decryptAndVerify(envelope: unknown, keeper?: string): Promise<Opened<FocalPoint, Recipient>> {
     try {
-      return await open(envelope, this.own(keeper), await this.recipients(), this.clock.now());
+      return await openEnvelope(envelope, this.own(keeper), await this.recipients(), this.clock.now());
     } catch (error) {
       throw error instanceof RefusedEnvelope ? refusalFor(error.fault) : error;
     }
   }
 
-  /** Derived from the key store's root secret, so that its backup restores them and no further secret has to be kept. */
+  /** The keys are derived from the key store's root secret. Its backup therefore restores them, and no further secret has to be stored. */
   private keysOf(mechanism: string): OwnKeys {
     const digestOf = this.vault.keyedDigests('package keys');
     return keysFrom((use) => Buffer.from(digestOf(`${use}:${mechanism}`), 'hex'));

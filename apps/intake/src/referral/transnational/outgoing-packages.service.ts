@@ -2,12 +2,12 @@ import { Injectable } from '@nestjs/common';
 import { addDaysTo } from '@safeguard/contracts';
 import type { PackagePart } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
-import { NotYours, Problem } from '@safeguard/platform';
+import { NotFoundOrDenied, Problem } from '@safeguard/platform';
 import { latestOf, mayReadContent } from '../file/referral-file.js';
 import type { ReferralFile } from '../file/referral-file.js';
 import { ReferralFiles } from '../file/referral-files.service.js';
 import type { ReferralAnswer, ReferralReading } from '../file/referral-files.service.js';
-import { identitiesIn } from '../file/sealed-records.js';
+import { differingContacts, identitiesIn } from '../file/referred-identity.js';
 import { deliver } from './delivery.client.js';
 import type { Envelope } from './envelope.js';
 import { FocalPoints } from './focal-points.service.js';
@@ -33,7 +33,7 @@ function refuseUnlessAllowed(file: ReferralFile, recipient: Recipient, parts: re
 
 function packageIn({ file, now }: ReferralReading, packageId: string): SentPackage {
   const found = packagesOf(file, now).find(({ record }) => record.recordId === packageId);
-  if (found === undefined) throw new NotYours('This referral has no such package.');
+  if (found === undefined) throw new NotFoundOrDenied('This referral has no such package.');
   return found;
 }
 
@@ -46,7 +46,7 @@ function receivedIn({ file, roles, open }: ReferralReading): PackageListView['re
   return { ...referral.facts, ...open(referral), ...(claims !== undefined && mayReadContent(claims, roles) ? open(claims) : {}) };
 }
 
-/** Sends the parts of a file that the person chose to a registered focal point abroad. */
+/** Sends a referral to a registered focal point abroad, limited to the parts that the person chose. */
 @Injectable()
 export class OutgoingPackages {
   constructor(
@@ -58,10 +58,19 @@ export class OutgoingPackages {
     const recipients = await this.focalPoints.recipients();
     return this.files.read(caller, referralId, 'referral.read', (reading) => {
       const { file, now, roles } = reading;
-      const items = packagesOf(file, now).map(({ record, state, deliveries }) => ({
-        ...{ ...record.facts, packageId: record.recordId, createdAt: record.recordedAt, state },
-        deliveries: deliveries.map(({ facts: { channel, message }, recordedAt }) => ({ channel, message, at: recordedAt })),
-      }));
+      const items = packagesOf(file, now).map(
+        ({
+          record: {
+            facts: { isAuthority: _stored, ...facts },
+            ...record
+          },
+          state,
+          deliveries,
+        }) => ({
+          ...{ ...facts, packageId: record.recordId, createdAt: record.recordedAt, state },
+          deliveries: deliveries.map(({ facts: { channel, message }, recordedAt }) => ({ channel, message, at: recordedAt })),
+        }),
+      );
       return {
         items: items.toReversed(),
         recipients: (roles.every((role) => role === 'monitor') ? [] : recipients).map((recipient) => ({
@@ -75,7 +84,10 @@ export class OutgoingPackages {
     });
   }
 
-  /** Only the person's own side records their choice, so an identifier cannot consent and send alone. */
+  /**
+   * Records the person's consent and choice of parts. Only roles that act for the person may record it, so an identifier cannot both
+   * consent and send.
+   */
   consent(caller: Caller, referralId: string, { recipient, parts, toOrigin }: PackageConsentDto): Promise<ReferralAnswer> {
     return this.files.act(caller, referralId, 'referral.consent-to-send', async ({ add }) => {
       await this.focalPoints.recipient(recipient);
@@ -85,20 +97,26 @@ export class OutgoingPackages {
     });
   }
 
-  /** Fixes the content and logs the disclosure. Nothing leaves until it is delivered. */
+  /** Freezes the content and logs the disclosure. Nothing is sent until the package is delivered. */
   create(caller: Caller, referralId: string, { recipient: id, parts }: PackageDto): Promise<ReferralAnswer> {
     return this.files.act(caller, referralId, 'referral.send', async ({ file, now, add, open }) => {
       const recipient = await this.focalPoints.recipient(id);
       refuseUnlessAllowed(file, recipient, parts);
       if (packagesOf(file, now).some(({ record, state }) => state === 'sent' && record.facts.peer === id))
         throw new Problem('package-state', 409, 'A package to this recipient awaits its answer. Deliver that one again, or revoke it.');
+      if (parts.includes('identity') && differingContacts(file, open).length > 0)
+        throw new Problem('contacts-differ', 409, 'The joined referrals give different safe contacts. Record the right one first.');
       const expiresAt = addDaysTo(now, PACKAGE_DAYS).toISOString();
       const content = contentOf(file, identitiesIn(file, open)[0] ?? {}, parts, now);
-      add('package', { peer: id, peerName: recipient.name, country: recipient.country, parts, expiresAt }, content);
+      add(
+        'package',
+        { peer: id, peerName: recipient.name, country: recipient.country, isAuthority: recipient.authority, parts, expiresAt },
+        content,
+      );
     });
   }
 
-  /** Delivers the package or, once it is revoked, the revocation. The file is not locked while the recipient answers. */
+  /** Delivers the package or, if it was revoked, the revocation. The referral is not locked while waiting for the recipient's response. */
   async deliver(
     caller: Caller,
     referralId: string,
@@ -106,7 +124,7 @@ export class OutgoingPackages {
     channel: PackageChannel,
   ): Promise<ReferralAnswer & { envelope?: Envelope }> {
     const { recipient, message, envelope } = await this.files.read(caller, referralId, 'referral.send', (reading) =>
-      this.sealed(reading, packageIn(reading, packageId)),
+      this.prepareEnvelope(reading, packageIn(reading, packageId)),
     );
     if (channel === 'api') await deliver(envelope, recipient);
     return this.files.act(caller, referralId, 'referral.send', ({ add }) => {
@@ -115,7 +133,9 @@ export class OutgoingPackages {
     });
   }
 
-  /** An answer may be recorded late, because the recipient may have accepted before the expiry. */
+  /**
+   * Records the recipient's reply. It may be recorded after the package expired, because the recipient may have accepted before the expiry.
+   */
   recordOutcome(caller: Caller, referralId: string, packageId: string, { outcome, reasons }: PackageOutcomeDto): Promise<ReferralAnswer> {
     return this.files.act(caller, referralId, 'referral.send', (act) => {
       const sent = packageIn(act, packageId);
@@ -125,19 +145,19 @@ export class OutgoingPackages {
   }
 
   /** Consent and asylum are checked at each delivery, since either may have changed. */
-  private async sealed(
+  private async prepareEnvelope(
     { file, open }: ReferralReading,
     sent: SentPackage,
   ): Promise<{ recipient: Recipient; message: 'referral' | 'revocation'; envelope: Envelope }> {
     const { record, state } = sent;
     const [recipient, packageId] = [await this.focalPoints.recipient(record.facts.peer), record.recordId];
     if (state === 'revoked') {
-      const envelope = await this.focalPoints.seal(file.mechanism.id, recipient, { packageId, body: { revoked: true } });
+      const envelope = await this.focalPoints.signAndEncrypt(file.mechanism.id, recipient, { packageId, body: { revoked: true } });
       return { recipient, message: 'revocation', envelope };
     }
     if (state !== 'sent') throw wrongState(sent);
     refuseUnlessAllowed(file, recipient, record.facts.parts);
     const message = { packageId, issuedAt: record.recordedAt, expiresAt: sent.endsAt, body: { referral: open(record) } };
-    return { recipient, message: 'referral', envelope: await this.focalPoints.seal(file.mechanism.id, recipient, message) };
+    return { recipient, message: 'referral', envelope: await this.focalPoints.signAndEncrypt(file.mechanism.id, recipient, message) };
   }
 }

@@ -2,7 +2,10 @@ import { ALERTS, AttentionCleared, AttentionRaised, messageOf } from '@safeguard
 
 const keyOf = (inboxId: string): string => `AL-57:package-received:${inboxId}`;
 
-/** It has no file yet, so the alert names neither a case nor the sender's country. */
+/**
+ * Builds the alert for a received package (AL-57). The package has no referral yet, so the alert names neither a case nor the sender's
+ * country.
+ */
 export const packageReceived = (inboxId: string, keeper: string, expiresAt: Date, at: Date): AttentionRaised =>
   messageOf(AttentionRaised, {
     code: 'AL-57',

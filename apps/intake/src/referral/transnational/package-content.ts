@@ -1,6 +1,6 @@
 import { standardExploitationTypes } from '@safeguard/contracts';
 import type { PackagePart } from '@safeguard/contracts';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { assistanceOf } from '../assistance/assistance.js';
 import { personOf } from '../file/person.js';
 import type { ReferralFile } from '../file/referral-file.js';
@@ -10,10 +10,10 @@ import { claimsOf } from '../justice/claims.js';
 import { STANDARD_GENDERS, STANDARD_STATUSES } from './package-format.js';
 import type { Gender, PackageContent } from './package-format.js';
 
-/** Without what is unknown, as JSON would carry it. */
+/** Drops null and undefined values, as JSON would. */
 const compact = <T>(value: T): T => JSON.parse(JSON.stringify(value, (_, each: unknown) => each ?? undefined)) as T;
 
-/** The address stays here: it is where the person is sheltered now. */
+/** Builds a package's content. The address is never sent, because it is where the person is currently sheltered. */
 export function contentOf(
   file: ReferralFile,
   { names, birthDate, contact }: Identity,
@@ -34,14 +34,16 @@ export function contentOf(
     },
     needs: {
       ...{ prs_PrimaryLanguage: language, interpreterNeeded, dependants },
-      // Detention and removal concern the sending country only.
+      // Sends only danger and medical needs, because detention and removal concern only the sending country.
       urgency: urgency?.filter((each) => each === 'danger' || each === 'medical'),
       services: [...new Set(assistanceOf(file, now).flatMap(({ services }) => services))],
     },
-    claims: claimsOf(file).map(({ route, country, state, currency, limitationDate, amountClaimed, amountAwarded, amountPaid }) => ({
-      ...{ route, country, state, currency },
-      ...{ limitationDate, amountClaimed, amountAwarded, amountPaid },
-    })),
+    claims: claimsOf(file).map(
+      ({ route, country, state, currency, limitationDate, amountClaimed, uncheckedAmounts, amountAwarded, amountPaid }) => ({
+        ...{ route, country, state, currency, limitationDate },
+        ...(uncheckedAmounts.length === 0 && { amountClaimed, amountAwarded, amountPaid }),
+      }),
+    ),
   };
   return compact({ con_Consent: true, ageGroup, ...Object.fromEntries(parts.map((part) => [part, all[part]])) });
 }
@@ -49,7 +51,7 @@ export function contentOf(
 const listOf = <T>(value: T | undefined): T[] | undefined => (value === undefined ? undefined : [value]);
 const unlessEmpty = <T extends object>(fields: T): T | undefined => (Object.keys(compact(fields)).length === 0 ? undefined : fields);
 
-/** The referral that an accepted package opens. The foreign status is not part of it. */
+/** Builds the referral form for an accepted package. The foreign status is not part of it. */
 export function formOf({ ageGroup, identity = {}, status, needs }: PackageContent, mechanism: string, now: Date): ReferralFormDto {
   const names = listOf(unlessEmpty({ given: identity.prs_FirstName, family: identity.prs_SecondName, full: identity.fullName }));
   const contact = unlessEmpty({

@@ -18,7 +18,7 @@ export const STANDARD_STATUSES = {
 export type Gender = keyof typeof STANDARD_GENDERS;
 type Optional<Fields> = { readonly [Name in keyof Fields]?: Fields[Name] | undefined };
 
-/** What a recipient reads. Other installations parse it, so add fields and never rename one. */
+/** The content that a recipient reads. Other installations parse it, so fields may be added but never renamed. */
 export interface PackageContent {
   readonly con_Consent: true;
   readonly ageGroup: AgeGroup;

@@ -1,5 +1,5 @@
 import { applyDecorators, Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiBody, ApiConsumes, ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiBody, ApiConsumes, ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller, Public } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent, SYSTEM } from '@safeguard/persistence';
@@ -29,7 +29,6 @@ const TakesEnvelope = (): MethodDecorator =>
     ),
   );
 
-@ApiTags('referrals')
 @Controller('api')
 export class PackageInboxController {
   constructor(
@@ -37,7 +36,10 @@ export class PackageInboxController {
     private readonly inbox: PackageInbox,
   ) {}
 
-  /** Takes a package, answer or revocation from a registered focal point. Its signature authenticates it, and repeating it changes nothing. */
+  /**
+   * Accepts a package, reply or revocation from a registered focal point. The message is authenticated by its signature, and repeating it
+   * changes nothing.
+   */
   @Post('referral-deliveries')
   @Public()
   @TakesEnvelope()
@@ -45,7 +47,7 @@ export class PackageInboxController {
     return this.receipt.receive(SYSTEM, await readEnvelope(body));
   }
 
-  /** Imports a package, answer or revocation that came as a file. Repeating it changes nothing. */
+  /** Imports a package, reply or revocation that came as a file. Importing it again changes nothing. */
   @Post('referral-packages')
   @Allows('referral.receive')
   @TakesEnvelope()
@@ -62,7 +64,7 @@ export class PackageInboxController {
     return this.inbox.list(caller, page);
   }
 
-  /** Decrypts a package that awaits its answer. */
+  /** Decrypts a package that has not been accepted or declined yet. */
   @Get('referral-packages/:inboxId')
   @Allows('referral.read-package')
   @ApiOkResponse({ type: OpenedPackageView })
@@ -85,7 +87,7 @@ export class PackageInboxController {
     return this.inbox.answer(caller, inboxId, answer);
   }
 
-  /** Signs the answer and delivers it to the sender. */
+  /** Signs the acceptance or refusal of a package and delivers it to the sender. */
   @Post('referral-packages/:inboxId/deliveries')
   @Allows('referral.answer-package')
   @Idempotent()

@@ -3,7 +3,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, decodeId, encodeCursor, InjectTransactions, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, NotYours, Problem } from '@safeguard/platform';
+import { Clock, NotFoundOrDenied, Problem } from '@safeguard/platform';
 import type { PageQuery } from '@safeguard/platform';
 import { LessThan, LessThanOrEqual } from 'typeorm';
 import { ReferralFiles } from '../file/referral-files.service.js';
@@ -36,14 +36,14 @@ function viewOf(row: ReceivedPackage, recipients: readonly Recipient[], now: Dat
   };
 }
 
-/** In the caller's context, where row-level security shows identifiers the packages for their own organisation. */
+/** Runs in the caller's context, in which row-level security shows identifiers only their own organisation's packages. */
 async function ownPackage(tx: Tx, inboxId: string): Promise<ReceivedPackage> {
   const row = await tx.getRepository(ReceivedPackage).findOneBy({ inboxId });
-  if (row === null) throw new NotYours('There is no such package, or you have no access to it.');
+  if (row === null) throw new NotFoundOrDenied('There is no such package, or you have no access to it.');
   return row;
 }
 
-/** The keeper's identifiers read the packages from abroad, and accept or decline them. */
+/** Lets the keeper's identifiers read packages from abroad, and accept or decline them. */
 @Injectable()
 export class PackageInbox {
   constructor(
@@ -82,7 +82,7 @@ export class PackageInbox {
     });
   }
 
-  /** Accepting opens one file. The same answer again changes nothing. */
+  /** Accepts or declines a package. Accepting opens one referral. Repeating the same decision changes nothing. */
   answer(caller: Caller, inboxId: string, answer: PackageAnswer): Promise<ReceivedPackageView> {
     return this.transactions.answer(caller, async (tx) => {
       await ownPackage(tx, inboxId);
@@ -103,12 +103,12 @@ export class PackageInbox {
     });
   }
 
-  /** The signed answer holds only the package number and the outcome. */
+  /** Delivers the signed reply, which contains only the package number and the outcome. */
   async deliverAnswer(caller: Caller, inboxId: string, channel: PackageChannel): Promise<AnswerDeliveryView> {
     const { state, sender, packageId, mechanism } = await this.transactions.run(caller, (tx) => ownPackage(tx, inboxId));
     if (state !== 'accepted' && state !== 'declined') throw wrongState(state);
     const to = await this.focalPoints.recipient(sender);
-    const envelope = await this.focalPoints.seal(mechanism, to, { packageId, body: { answer: state } });
+    const envelope = await this.focalPoints.signAndEncrypt(mechanism, to, { packageId, body: { answer: state } });
     if (channel === 'api') await deliver(envelope, to);
     return this.transactions.answer(caller, async (tx) => {
       const now = this.clock.now();
@@ -118,7 +118,7 @@ export class PackageInbox {
     });
   }
 
-  /** Deletes the content of packages that nobody answered in time. Returns how many. */
+  /** Deletes the content of packages that were not accepted or declined in time. Returns the number of packages. */
   expire(): Promise<number> {
     return this.worker.run(SYSTEM, async (tx) => {
       const [packages, now] = [tx.getRepository(ReceivedPackage), this.clock.now()];
@@ -134,11 +134,11 @@ export class PackageInbox {
     });
   }
 
-  /** Verifies the envelope again, so a sender that was removed from the registry opens nothing. */
+  /** Verifies the envelope again, so a package cannot be opened once its sender is removed from the registry. */
   private async contentOf(row: ReceivedPackage): Promise<PackageContent> {
     const now = this.clock.now();
     if (stateOf(row, now) !== 'received') throw wrongState(stateOf(row, now));
-    return contentIn(await this.focalPoints.open(row.envelope, row.organisation), now);
+    return contentIn(await this.focalPoints.decryptAndVerify(row.envelope, row.organisation), now);
   }
 
   private async openFile(tx: Tx, caller: Caller, row: ReceivedPackage, now: Date): Promise<string> {

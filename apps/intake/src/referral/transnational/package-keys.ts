@@ -23,7 +23,7 @@ const publicValueOf = (key: KeyObject): string => createPublicKey(key).export({ 
 
 export const publicKeyOf = (crv: Curve, x: string): KeyObject => createPublicKey({ key: { kty: 'OKP', crv, x }, format: 'jwk' });
 
-/** @param seedFor 32 secret bytes for each use, always the same */
+/** @param seedFor returns 32 secret bytes for each use, the same on every call */
 export function keysFrom(seedFor: (use: 'signing' | 'encryption') => Buffer): OwnKeys {
   const [signing, decryption] = [privateKeyOf('Ed25519', seedFor('signing')), privateKeyOf('X25519', seedFor('encryption'))];
   return { signing, decryption, signingKey: publicValueOf(signing), encryptionKey: publicValueOf(decryption) };

@@ -15,18 +15,22 @@ interface Peer {
   readonly country: string;
 }
 
-/** `package`, `package-delivery` and `package-outcome` are the disclosure log of a file. */
+/** `package`, `package-delivery` and `package-outcome` form a referral's disclosure log. */
 export interface PackageRecords {
-  /** The parts that the person agreed to send, recorded together with CN-10. */
+  /** The parts that the person agreed to send, recorded together with the consent (CN-10). */
   'package-choice': { facts: { readonly recipient: string; readonly parts: readonly PackagePart[] }; content: object };
-  /** Its record id is the package number. The content is exactly what the recipient can read. */
-  package: { facts: Peer & { readonly parts: readonly PackagePart[]; readonly expiresAt: string }; content: PackageContent };
+  /** A package sent abroad. The record id is the package number. The content is exactly what the recipient can read. */
+  package: {
+    /** `isAuthority` is missing from packages of release 0.3.0. */
+    facts: Peer & { readonly parts: readonly PackagePart[]; readonly expiresAt: string; readonly isAuthority?: boolean };
+    content: PackageContent;
+  };
   'package-delivery': {
     facts: { readonly packageId: string; readonly channel: PackageChannel; readonly message: 'referral' | 'revocation' };
     content: object;
   };
   'package-outcome': { facts: { readonly packageId: string; readonly outcome: PackageAnswer | 'revoked' }; content: Reasons };
-  /** On a file opened from a package. A foreign decision is information only. */
+  /** Recorded on a referral that was opened from a package. A foreign decision is for information only. */
   'foreign-referral': { facts: Peer & { readonly packageId: string }; content: Pick<PackageContent, 'status' | 'needs'> };
   'foreign-claims': { facts: object; content: Pick<PackageContent, 'claims'> };
 }

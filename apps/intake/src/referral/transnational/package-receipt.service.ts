@@ -26,7 +26,10 @@ import type { Recipient } from './recipient.js';
 
 type Verified = Opened<FocalPoint, Recipient>;
 
-/** Checks the content as a referral form would be. Fields that this version does not know are dropped. `invalid-fields` 422. */
+/**
+ * Validates the content with the rules for a referral form. Fields that this version does not know are dropped. Throws `invalid-fields`
+ * (422).
+ */
 export function contentIn({ body, to }: Verified, now: Date): PackageContent {
   if (!isRecord(body['referral'])) throw refusalFor('unreadable');
   const content = plainToInstance(
@@ -38,7 +41,7 @@ export function contentIn({ body, to }: Verified, now: Date): PackageContent {
   return content as PackageContent;
 }
 
-/** Takes in what a foreign focal point signed: a referral, its revocation, or the answer to one of ours. */
+/** Receives a foreign focal point's signed message: a referral, its revocation, or the reply to a package sent from here. */
 @Injectable()
 export class PackageReceipt {
   constructor(
@@ -54,10 +57,10 @@ export class PackageReceipt {
    * @param caller the identifier who imports a file; `SYSTEM` for a delivery by API, which only its signature authenticates
    */
   async receive(caller: AccessContext, envelope: unknown): Promise<PackageReceiptView> {
-    const verified = await this.focalPoints.open(envelope, caller === SYSTEM ? undefined : caller.organisation);
+    const verified = await this.focalPoints.decryptAndVerify(envelope, caller === SYSTEM ? undefined : caller.organisation);
     const { body, from, expiresAt } = verified;
     const now = this.clock.now();
-    // One more day allows for a sender's clock that runs ahead.
+    // Allows one extra day of validity, in case the sender's clock runs ahead.
     if (!isUUID(verified.packageId) || !(expiresAt <= addDaysTo(now, PACKAGE_DAYS + 1))) throw refusalFor('unreadable');
     const packageId = verified.packageId.toLowerCase();
     const answer = PACKAGE_ANSWERS.find((each) => each === body['answer']);
@@ -75,7 +78,10 @@ export class PackageReceipt {
     });
   }
 
-  /** Without an envelope it is a revocation. One that overtakes its package leaves a row that keeps the package out. */
+  /**
+   * Stores a received package, or a revocation if `envelope` is null. A revocation that arrives before its package leaves a row that blocks
+   * the package.
+   */
   private async store(tx: Tx, { from, to, packageId, expiresAt }: Verified, envelope: object | null, now: Date): Promise<boolean> {
     const [inboxId, { id: mechanism, keeper }] = [newId(), to.mechanism];
     const packages = tx.getRepository(ReceivedPackage);
@@ -99,7 +105,7 @@ export class PackageReceipt {
     return true;
   }
 
-  /** Only the recipient of a package can answer it. */
+  /** Records the reply to a sent package. Only the package's recipient may reply. */
   private async recordAnswer(tx: Tx, { from, to, packageId }: Verified, outcome: PackageAnswer): Promise<boolean> {
     const unknown = new Problem('package-unknown', 422, 'This answers a package that was not sent from here, or whose file was erased.');
     const stored = await tx.getRepository(StoredRecord).findOneBy({ recordId: packageId, kind: 'package' });

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Param } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
@@ -15,12 +15,11 @@ import {
   PackageOutcomeDto,
 } from './package.dto.js';
 
-@ApiTags('referrals')
 @Controller('api/referrals/:referralId')
 export class PackageController {
   constructor(private readonly packages: OutgoingPackages) {}
 
-  /** Lists the packages sent abroad, the registered recipients and the package that opened the file. */
+  /** Lists the packages sent abroad, the registered recipients and the package that opened the referral. */
   @Get('packages')
   @Allows('referral.read')
   @ApiOkResponse({ type: PackageListView })
@@ -39,7 +38,7 @@ export class PackageController {
 
   @ReferralAction('packages', 'referral.send', {
     summary: 'Creates a package. The `recordId` of the answer is its number',
-    problems: ['recipient-unknown', 'sending-barred', 'package-state'],
+    problems: ['contacts-differ', 'recipient-unknown', 'sending-barred', 'package-state'],
   })
   create(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() dto: PackageDto): Promise<ReferralAnswer> {
     return this.packages.create(caller, referralId, dto);

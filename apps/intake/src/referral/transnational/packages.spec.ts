@@ -17,9 +17,10 @@ import {
   refusalOf,
   WHY,
 } from '../../../test/referral-setup.js';
-import { seal } from './envelope.js';
+import { createEnvelope } from './envelope.js';
 import type { Envelope } from './envelope.js';
 import { PackageInbox } from './package-inbox.service.js';
+import { PackageWorker } from './package.worker.js';
 import { keysFrom } from './package-keys.js';
 import type { OpenedPackageView, PackageListView, ReceivedPackageListView, ReceivedPackageView } from './package.dto.js';
 import { loadRecipients } from './recipients.loader.js';
@@ -107,7 +108,7 @@ const stored = async () =>
     )
   ).rows[0];
 
-test('a package opens exactly one file, however often it is sent and accepted', async () => {
+test('a package opens exactly one referral, however often it is sent and accepted', async () => {
   const identity = {
     names: [{ given: 'Thị Canary', family: 'Nguyễn' }],
     birthDate: '1994-05',
@@ -168,7 +169,7 @@ test('a tampered, expired, misaddressed or invalid package is refused and change
   await record(britain, LAWYER, id, 'package-consents', { recipient: 'ngo', parts: ['needs'] });
   const [{ envelope }, forAnother] = [await exported(id), await exported(id, ['needs'], 'ngo')];
   const signedBy = (keys: typeof third, body: object) =>
-    seal({ packageId: randomUUID(), issuedAt: START, expiresAt: new Date('2027-06-01'), body }, keys, georgiaKeys);
+    createEnvelope({ packageId: randomUUID(), issuedAt: START, expiresAt: new Date('2027-06-01'), body }, keys, georgiaKeys);
   const flipped = `${envelope.ciphertext.startsWith('A') ? 'B' : 'A'}${envelope.ciphertext.slice(1)}`;
   const referral = { con_Consent: true, ageGroup: 'adult' };
   const before = await stored();
@@ -193,7 +194,7 @@ test('a tampered, expired, misaddressed or invalid package is refused and change
   expect(await stored()).toEqual(before);
 });
 
-test('sending needs consent to the recipient and the parts; an origin authority also CN-03 and no asylum', async () => {
+test('sending needs consent to the recipient and the parts; an origin authority also needs CN-03 and no asylum claim', async () => {
   const id = await refer(britain, { nationalities: ['GE'] });
   await invite(britain, id, LAWYER);
   const obstacles = async (parts = ['needs']) => (await create(id, parts)).body.obstacles;
@@ -211,12 +212,12 @@ test('sending needs consent to the recipient and the parts; an origin authority 
   const { content } = bodyOf<OpenedPackageView>(await georgia.get(IDA, `${INBOX}/${(await inboxEntry(packageId)).inboxId}`));
   expect(Object.keys(content).toSorted()).toEqual(['ageGroup', 'con_Consent', 'needs']);
 
-  await record(britain, LAWYER, id, 'consents', { code: 'CN-10', given: false });
-  expect((await deliver(id, packageId, 'api')).body.obstacles).toEqual(['no-consent']);
+  await record(britain, LAWYER, id, 'asylum', { status: 'wish' });
+  expect((await deliver(id, packageId, 'api')).body.obstacles).toEqual(['asylum']);
   expect((await create(await consenting({ nationalities: [] }))).body.obstacles).toEqual(['no-origin-consent', 'asylum']);
 });
 
-test.each(['after', 'before'])('a revocation that arrives %s its package keeps it from opening a file', async (order) => {
+test.each(['after', 'before'])('a revocation that arrives %s its package prevents it from opening a referral', async (order) => {
   const id = await consenting();
   const { packageId, envelope } = await exported(id);
   if (order === 'after') await importFile(georgia, envelope);
@@ -225,6 +226,30 @@ test.each(['after', 'before'])('a revocation that arrives %s its package keeps i
   await importFile(georgia, envelope);
   const { inboxId, state } = await inboxEntry(packageId);
   expect([state, refusalOf(await answer(inboxId, 'accepted'))]).toEqual(['revoked', '409 package-state']);
+});
+
+test.each([
+  [{ code: 'CN-10', recipient: 'fund' }, 'sent'],
+  [{ code: 'CN-03' }, 'sent'],
+  [{ code: 'CN-10' }, 'revoked'],
+  [{ code: 'CN-08' }, 'revoked'],
+])('withdrawing %o revokes the package to an origin authority for good, and leaves one to an NGO %s', async (consent, ofNgo) => {
+  const id = await consenting({ nationalities: ['GE'] }, { toOrigin: true });
+  await record(britain, LAWYER, id, 'asylum', { status: 'none' });
+  await record(britain, LAWYER, id, 'package-consents', { recipient: 'ngo', parts: ALL });
+  const [{ packageId, envelope }, toNgo] = [await exported(id), await exported(id, ALL, 'ngo')];
+  await importFile(georgia, envelope);
+  await record(britain, LAWYER, id, 'consents', { ...consent, given: false });
+  await record(britain, LAWYER, id, 'package-consents', { recipient: 'fund', parts: ALL, toOrigin: true });
+  await britain.app.get(PackageWorker).runDue();
+  expect((await logOf(id)).items.map(({ state }) => state)).toEqual([ofNgo, 'revoked']);
+  const { inboxId, state } = await inboxEntry(packageId);
+  expect([state, refusalOf(await answer(inboxId, 'accepted'))]).toEqual(['revoked', '409 package-state']);
+  // The NGO has no address, so the identifier is asked to send it a file.
+  const toDeliver = async () => (await activeAlerts(britain, id)).filter((key) => key.includes('package-revoked'));
+  expect(await toDeliver()).toEqual(ofNgo === 'sent' ? [] : [`AL-57:package-revoked.${toNgo.packageId}`]);
+  bodyOf(await deliver(id, toNgo.packageId, 'file'));
+  expect(await toDeliver()).toEqual([]);
 });
 
 test('the sender is alerted when a package is declined or expires, and its content is deleted abroad', async () => {

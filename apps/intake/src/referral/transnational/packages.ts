@@ -13,33 +13,54 @@ export const SENDING_OBSTACLES = ['no-consent', 'no-origin-consent', 'asylum'] a
 export interface SentPackage {
   readonly record: ReferralRecord<'package'>;
   readonly state: (typeof PACKAGE_STATES)[number];
-  /** When it left the state `sent`, or will at the latest. */
+  /** When the package left the state `sent`, or else when it will expire. */
   readonly endsAt: Date;
   readonly deliveries: readonly ReferralRecord<'package-delivery'>[];
+  /** A consent withdrawal revoked the package after a delivery, and the recipient has not been told. */
+  readonly owesRevocation: boolean;
 }
 
-/** Oldest first. The latest outcome counts: an acceptance may arrive after a revocation or the expiry. */
+/**
+ * Returns the first withdrawal of a required consent since the package was created. A later consent does not make the package valid again.
+ */
+function withdrawalOf(file: ReferralFile, { position, facts }: ReferralRecord<'package'>): ReferralRecord<'consent'> | undefined {
+  const toOrigin = isOriginAuthority(file, { authority: facts.isAuthority ?? true, country: facts.country });
+  const needed = ['CN-08', 'CN-10', ...(toOrigin ? ['CN-03'] : [])];
+  return recordsOf(file, 'consent').find(
+    ({ position: later, recordedAt, facts: { code, given, recipient = facts.peer } }) =>
+      later > position && recordedAt < new Date(facts.expiresAt) && !given && needed.includes(code) && recipient === facts.peer,
+  );
+}
+
+/** Returns the packages, oldest first. The latest outcome counts, because an acceptance may arrive after a revocation or the expiry. */
 export function packagesOf(file: ReferralFile, now: Date): SentPackage[] {
   return recordsOf(file, 'package').map((record) => {
     const isOwn = ({ facts }: { readonly facts: { readonly packageId: string } }): boolean => facts.packageId === record.recordId;
     const outcome = recordsOf(file, 'package-outcome').findLast(isOwn);
     const expiresAt = new Date(record.facts.expiresAt);
+    const withdrawal = outcome === undefined ? withdrawalOf(file, record) : undefined;
+    const deliveries = recordsOf(file, 'package-delivery').filter(isOwn);
+    const unanswered = expiresAt <= now ? 'expired' : 'sent';
     return {
       record,
-      state: outcome?.facts.outcome ?? (expiresAt <= now ? 'expired' : 'sent'),
-      endsAt: outcome?.recordedAt ?? expiresAt,
-      deliveries: recordsOf(file, 'package-delivery').filter(isOwn),
+      state: outcome?.facts.outcome ?? (withdrawal === undefined ? unanswered : 'revoked'),
+      endsAt: (outcome ?? withdrawal)?.recordedAt ?? expiresAt,
+      deliveries,
+      owesRevocation: withdrawal !== undefined && deliveries.length > 0 && deliveries.every(({ facts }) => facts.message === 'referral'),
     };
   });
 }
 
-/** While the person's nationality is unknown, every foreign authority may be that of their country of origin. */
-export function isOriginAuthority(file: ReferralFile, { authority, country }: Recipient): boolean {
+/**
+ * Returns whether the recipient is an authority of the person's country of origin. While the nationality is unknown, every foreign
+ * authority counts as one.
+ */
+export function isOriginAuthority(file: ReferralFile, { authority, country }: Pick<Recipient, 'authority' | 'country'>): boolean {
   const { nationalities } = personOf(file);
   return authority && (nationalities.length === 0 || nationalities.includes(country));
 }
 
-/** Why nothing about the person may go to this recipient now. */
+/** Returns the reasons why nothing about the person may be sent to this recipient now. */
 export function sendingObstacles(file: ReferralFile, recipient: Recipient): (typeof SENDING_OBSTACLES)[number][] {
   const toOrigin = isOriginAuthority(file, recipient);
   const asylum = latestOf(file, 'asylum')?.facts.status;
@@ -51,11 +72,14 @@ export function sendingObstacles(file: ReferralFile, recipient: Recipient): (typ
   return SENDING_OBSTACLES.filter((obstacle) => applies[obstacle]);
 }
 
-/** Where CN-10 was recorded without a choice, the identifier states the parts. */
+/** If consent (CN-10) was recorded without a choice of parts, the identifier may choose any. */
 export const chosenParts = (file: ReferralFile, recipient: string): readonly PackagePart[] =>
   recordsOf(file, 'package-choice').findLast(({ facts }) => facts.recipient === recipient)?.facts.parts ?? PACKAGE_PARTS;
 
-/** The sender stays responsible until a package is accepted. AL-57 reports that the latest one will not be. */
+/**
+ * The sender remains responsible until a package is accepted. An alert (AL-57) reports that the latest package was declined or has expired,
+ * or that a revocation must still be delivered.
+ */
 export const packageRule: ReferralRule = (file, now) => {
   const packages = packagesOf(file, now);
   const alerts = packages.slice(-1).flatMap(({ record, state, endsAt }): AlertCondition[] => {
@@ -63,6 +87,16 @@ export const packageRule: ReferralRule = (file, now) => {
     const cause = state === 'declined' ? 'package-declined' : 'package-expired';
     return [{ code: 'AL-57', subject: `${cause}.${record.recordId}`, reasons: [cause], from: endsAt }];
   });
+  const revocations = packages
+    .filter(({ owesRevocation }) => owesRevocation)
+    .map(({ record, endsAt }): AlertCondition => {
+      const until = new Date(record.facts.expiresAt);
+      return { code: 'AL-57', subject: `package-revoked.${record.recordId}`, reasons: ['package-revoked'], from: endsAt, until };
+    });
   const waiting = packages.filter(({ state }) => state === 'sent');
-  return { alerts, closingBlocks: waiting.length > 0 ? ['package-pending'] : [], changesAt: waiting.map(({ endsAt }) => endsAt) };
+  return {
+    alerts: [...alerts, ...revocations],
+    closingBlocks: waiting.length > 0 ? ['package-pending'] : [],
+    changesAt: waiting.map(({ endsAt }) => endsAt),
+  };
 };

@@ -5,8 +5,8 @@ export interface Recipient extends PublicKeys {
   readonly id: string;
   readonly name: string;
   readonly country: string;
-  /** A State body. */
+  /** Whether it is a State body. */
   readonly authority: boolean;
-  /** Where packages are delivered. Without it, they go by file. */
+  /** The URL to which packages are delivered. Without it, they are sent as files. */
   readonly url?: string;
 }

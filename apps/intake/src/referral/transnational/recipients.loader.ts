@@ -17,7 +17,7 @@ function faultsOf(recipient: Recipient, index: number, all: readonly Recipient[]
   ];
 }
 
-/** Reads `recipients.yaml`. Without the file there are none. Throws `FaultyFile`. */
+/** Reads `recipients.yaml`. Returns no recipients if the file is missing. Throws `FaultyFile`. */
 export async function loadRecipients(folder: string | undefined): Promise<readonly Recipient[]> {
   const file = join(folder ?? '', 'recipients.yaml');
   if (folder === undefined || !existsSync(file)) return [];

@@ -4,7 +4,9 @@ import type { AlertCondition } from '../file/referral-rule.js';
 import { identificationOf } from '../identification/identification.js';
 import { afterDay } from '../mechanism/duration.js';
 
-/** AL-73 from the notification of a refusal or a dismissed review, until it is challenged or the time for a review is over. */
+/**
+ * Raises an alert (AL-73) once a refusal or dismissed review is notified. It lasts until a challenge is lodged or the review window closes.
+ */
 export function notifiedRefusals(file: ReferralFile, now: Date): AlertCondition[] {
   return recordsOf(file, 'notification').flatMap(({ facts, position, recordedAt }): AlertCondition[] => {
     const { refusals } = identificationOf(file, now);

@@ -47,7 +47,7 @@ export const WELFARE_KINDS: KindsOf<WelfareRecords> = {
   guardian: { addedBy: NOT_COUNSELLOR, readers: CASEWORKERS_AND_MONITOR },
   asylum: { addedBy: CASEWORKERS, readers: CASEWORKERS },
   permit: { addedBy: NOT_COUNSELLOR, readers: CASEWORKERS_AND_MONITOR },
-  // The record is evidence (EV-31) that only the mechanism's lead issues.
+  // This record counts as case-conference minutes (EV-31), which only the mechanism's lead issues.
   conference: { addedBy: ['identifier'], readers: CASEWORKERS_AND_MONITOR, factsOnly: ['counsellor'] },
   whereabouts: { addedBy: CASEWORKERS, readers: CASEWORKERS_AND_MONITOR },
 };

@@ -8,13 +8,13 @@ import { notifiedRefusals } from './notified-refusals.js';
 
 const GUARDIAN_WORKING_DAYS = 2;
 
-/** null for an adult, and once a guardian is appointed. */
+/** Returns the deadline for appointing a guardian. Returns null for an adult, or once a guardian is appointed. */
 export function guardianDueAt(file: ReferralFile): Date | null {
   const since = latestOf(file, 'guardian') === undefined ? childSince(file) : null;
   return since === null ? null : addWorkingDays(since, GUARDIAN_WORKING_DAYS, file.mechanism.calendar);
 }
 
-/** A missing person keeps every protection: only the alert follows. */
+/** A missing person keeps every protection. The report only raises an alert. */
 export const welfareRule: ReferralRule = (file, now) => {
   const dueAt = guardianDueAt(file);
   const whereabouts = latestOf(file, 'whereabouts');

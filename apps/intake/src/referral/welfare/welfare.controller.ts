@@ -1,5 +1,4 @@
 import { Body, Controller } from '@nestjs/common';
-import { ApiTags } from '@nestjs/swagger';
 import { CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import type { ReferralAnswer } from '../file/referral-files.service.js';
@@ -16,10 +15,10 @@ import {
   ReferralPermitDto,
   ReferralWhereaboutsDto,
   UrgentHelpDto,
+  UrgentNeedDto,
 } from './welfare.dto.js';
 import { ReferralWelfare } from './welfare.service.js';
 
-@ApiTags('referrals')
 @Controller('api/referrals/:referralId')
 export class ReferralWelfareController {
   constructor(private readonly welfare: ReferralWelfare) {}
@@ -75,6 +74,13 @@ export class ReferralWelfareController {
     @Body() dto: ReferralConferenceDto,
   ): Promise<ReferralAnswer> {
     return this.welfare.conference(caller, referralId, dto);
+  }
+
+  @ReferralAction('urgent-needs', 'referral.record', {
+    summary: 'Reports urgent needs and raises their alert, even if they were met before',
+  })
+  urgentNeed(@CurrentCaller() caller: Caller, @ReferralId() referralId: string, @Body() dto: UrgentNeedDto): Promise<ReferralAnswer> {
+    return this.welfare.urgentNeed(caller, referralId, dto);
   }
 
   @ReferralAction('urgent-help', 'referral.record', { summary: 'Records the help given for urgent needs, which ends their mark and alert' })

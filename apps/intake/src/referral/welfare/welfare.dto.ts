@@ -50,6 +50,10 @@ export class ReferralWhereaboutsDto extends ReferralNoteDto {
   @Flag({ description: 'false records that the person was found' }) isMissing!: boolean;
 }
 
+export class UrgentNeedDto extends ReferralReasonsDto {
+  @SomeOf(URGENCIES, { description: 'The urgent needs that the person has now' }) @ArrayNotEmpty() needs!: Urgency[];
+}
+
 export class UrgentHelpDto extends ReferralReasonsDto {
   @SomeOf(URGENCIES, { description: 'The urgent needs that were met, or no longer exist' }) @ArrayNotEmpty() needs!: Urgency[];
 }

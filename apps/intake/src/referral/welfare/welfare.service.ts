@@ -2,7 +2,9 @@ import { Injectable } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
 import { Problem } from '@safeguard/platform';
 import { consentsAlone, runningBeds } from '../assistance/emergency-bed.js';
+import { detailsCorrection } from '../file/details-correction.js';
 import { countsAsChild, personOf } from '../file/person.js';
+import { identityCorrection } from '../file/referred-identity.js';
 import { ReferralFiles } from '../file/referral-files.service.js';
 import type { ReferralAct, ReferralAnswer } from '../file/referral-files.service.js';
 import { readDetails } from '../form/read-form.js';
@@ -20,9 +22,10 @@ import type {
   ReferralPermitDto,
   ReferralWhereaboutsDto,
   UrgentHelpDto,
+  UrgentNeedDto,
 } from './welfare.dto.js';
 
-/** The person's consents and circumstances. None of these records decides the identification. */
+/** Records the person's consents and circumstances. None of these records decides the identification. */
 @Injectable()
 export class ReferralWelfare {
   constructor(private readonly files: ReferralFiles) {}
@@ -33,7 +36,7 @@ export class ReferralWelfare {
       problemIf(code !== 'CN-10' && recipient !== undefined, 'recipient', 'not-applicable', 'belongs to CN-10 only'),
     );
     return this.files.act(caller, referralId, 'referral.consent', ({ file, now, roles, add }) => {
-      // An emergency bed cannot wait for a counsellor to be invited.
+      // An identifier may record this consent for an emergency bed, which cannot wait for a counsellor to be invited.
       const isForBed = code === 'CN-02' && consentsAlone(file) && runningBeds(file, now).length > 0;
       if (given && roles.includes('identifier') && !isForBed)
         throw new Problem('forbidden', 403, 'Only the person’s counsellor, representative or guardian may record that consent was given.');
@@ -42,12 +45,13 @@ export class ReferralWelfare {
   }
 
   details(caller: Caller, referralId: string, dto: ReferralDetailsDto): Promise<ReferralAnswer> {
-    return this.record(caller, referralId, ({ now, add }) => {
+    return this.record(caller, referralId, ({ file, now, open, add }) => {
       const { details, identity, problems } = readDetails(dto, now);
       refuseFields(problems);
       if (identity === undefined && Object.keys(details).length === 0)
         refuseFields([{ pointer: '#', rule: 'is-empty', detail: 'must change something' }]);
-      add('details', details, { identity });
+      const [facts, content] = [detailsCorrection(personOf(file), details), identity && identityCorrection(file, open, identity)];
+      if (facts !== undefined || content !== undefined) add('details', facts ?? {}, content);
     });
   }
 
@@ -110,6 +114,10 @@ export class ReferralWelfare {
 
   whereabouts(caller: Caller, referralId: string, { isMissing, reasons }: ReferralWhereaboutsDto): Promise<ReferralAnswer> {
     return this.record(caller, referralId, ({ add }) => add('whereabouts', { isMissing }, { reasons }));
+  }
+
+  urgentNeed(caller: Caller, referralId: string, { needs, reasons }: UrgentNeedDto): Promise<ReferralAnswer> {
+    return this.record(caller, referralId, ({ add }) => add('urgent-need', { needs }, { reasons }));
   }
 
   urgentHelp(caller: Caller, referralId: string, { needs, reasons }: UrgentHelpDto): Promise<ReferralAnswer> {

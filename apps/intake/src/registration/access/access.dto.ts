@@ -2,7 +2,7 @@ import { ApiProperty } from '@nestjs/swagger';
 import { IsIn, IsString, Length, Matches } from 'class-validator';
 import { ActDto } from '../../case/act/act.dto.js';
 
-export const INVITED_ROLES = ['representative', 'guardian', 'counsellor', 'identifier'] as const;
+export const INVITED_ROLES = ['representative', 'guardian', 'counsellor', 'identifier', 'assessor'] as const;
 
 export class InvitationDto extends ActDto {
   /** `issuer|subject` of the account. */
@@ -18,7 +18,7 @@ export class AccountQuery {
   @ApiProperty({ minLength: 1, maxLength: 300 }) @IsString() @Length(1, 300) userId!: string;
 }
 export class ElsewhereView {
-  /** Whether the account looks after somebody in another open case. */
+  /** Whether the account has access to another open case. */
   @ApiProperty() isElsewhere!: boolean;
 }
 
@@ -26,7 +26,10 @@ class AccessView {
   @ApiProperty() userId!: string;
   @ApiProperty({ enum: INVITED_ROLES }) role!: string;
   @ApiProperty({ format: 'date-time' }) grantedAt!: Date;
-  /** Whether this account has read the case since it was first let in. Until then it may be nobody's, and its alerts reach nobody. */
+  /**
+   * Whether this account has read the case since it was first granted access. Until then, the account may not exist, and its alerts may
+   * reach nobody.
+   */
   @ApiProperty() hasComeIn!: boolean;
 }
 export class AccessListView {

@@ -1,7 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 import type { Access } from './access.js';
 
-/** Invited again, an ended invitation begins anew. */
+/** Inviting the same account again reactivates an ended invitation. */
 export async function grantAccess(tx: Tx, returnId: string, userId: string, role: string, by: string, at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO case_access (return_id, user_id, role, granted_at, granted_by) VALUES ($1, $2, $3, $4, $5)
@@ -10,7 +10,7 @@ export async function grantAccess(tx: Tx, returnId: string, userId: string, role
   );
 }
 
-/** Whether there was an invitation to end. */
+/** Returns whether there was an invitation to end. */
 export async function endAccess(tx: Tx, returnId: string, userId: string, role: string, at: Date): Promise<boolean> {
   const ended = await tx.query<[unknown, number]>(
     'UPDATE case_access SET ended_at = $4 WHERE return_id = $1 AND user_id = $2 AND role = $3 AND ended_at IS NULL',
@@ -19,7 +19,10 @@ export async function endAccess(tx: Tx, returnId: string, userId: string, role: 
   return ended[1] > 0;
 }
 
-/** A request goes to an address, not to an account: any that was made of these roles may be with whoever is shown out. Answers those it ended. */
+/**
+ * Ends all open evidence requests to these roles, and returns their ids. A request goes to an address, not an account, so the removed user
+ * may have received any of them.
+ */
 export async function endRequestsTo(tx: Tx, returnId: string, issuerRoles: readonly string[], at: Date): Promise<string[]> {
   const [ended] = await tx.query<[{ requestId: string }[], number]>(
     `UPDATE evidence_request SET ended_at = $3, shown_out = true
@@ -37,8 +40,8 @@ export async function listAccess(tx: Tx, returnId: string): Promise<Access[]> {
   );
 }
 
-/** Whether this account looks after somebody in another open case, of whichever authority. */
-export async function isLetInElsewhere(tx: Tx, returnId: string, userId: string): Promise<boolean> {
+/** Returns whether this account has access to another open case of any authority. */
+export async function hasAccessElsewhere(tx: Tx, returnId: string, userId: string): Promise<boolean> {
   const rows = await tx.query<{ elsewhere: boolean }[]>('SELECT has_access_elsewhere($2, $1) AS elsewhere', [returnId, userId]);
   return rows[0]?.elsewhere ?? true;
 }

@@ -1,4 +1,4 @@
-/** Somebody invited to look after a person: a representative, guardian or counsellor, on this case only. */
+/** A user who is invited to support a person on one case, such as a representative, guardian or counsellor. */
 export interface Access {
   readonly userId: string;
   readonly role: string;

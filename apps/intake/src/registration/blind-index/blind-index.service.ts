@@ -4,18 +4,18 @@ import { Outbox } from '@safeguard/messaging';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { refusedElsewhere } from '../../case/disclosure/deletion-notices.service.js';
+import { endedConsentAlerts } from '../../case/disclosure/deletion-notices.service.js';
 import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { SearchToken } from '../../vault/identity-vault/search-words.js';
 import { RootSecret } from '../../vault/key-store/root-secret.service.js';
 import { catchUpTokens, identitiesToCatchUp, identitiesToIndex, restoreTokens } from './blind-index.queries.js';
-import type { SealedIdentity } from './blind-index.queries.js';
+import type { EncryptedIdentity } from './blind-index.queries.js';
 
 const RETURNS_AT_ONCE = 500;
 const PERSONS_AT_ONCE = 200;
 
-/** Makes the blind index anew where the database was restored from a dump without it (ADR 0025), and adds to it after an upgrade. */
+/** Rebuilds the blind index after a restore from a dump without it (ADR 0025), and extends it after an upgrade. */
 @Injectable()
 export class BlindIndexService implements OnModuleInit {
   private readonly logger = new Logger('BlindIndex');
@@ -28,7 +28,10 @@ export class BlindIndexService implements OnModuleInit {
     private readonly clock: Clock,
   ) {}
 
-  /** Before anything is registered, and all of it or nothing: without the index nobody would be known as refused before. */
+  /**
+   * Restores a missing index in one transaction, before any registration. Without the index, no earlier refusal of a person would be
+   * detected.
+   */
   async onModuleInit(): Promise<void> {
     const count = await this.transactions.run(SYSTEM, (tx) => this.restore(tx));
     if (count.persons > 0) this.logger.warn(count, 'the blind index was missing, and is made anew from the sealed identities');
@@ -36,21 +39,21 @@ export class BlindIndexService implements OnModuleInit {
       this.logger.error(count, 'persons without a key are not in the blind index: erased, or the key store is too old');
   }
 
-  /** One portion of those who were on file before names were compared as they are now; says how many. */
+  /** Re-indexes one batch of persons who were entered before the current name matching. Returns how many. */
   catchUp(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const rows = await identitiesToCatchUp(tx, PERSONS_AT_ONCE);
       if (rows.length === 0) return 0;
-      const opened = await this.tokensOf(rows);
-      const unreadable = opened.filter((tokens) => tokens === null).length;
+      const decryptedTokens = await this.tokensOf(rows);
+      const unreadable = decryptedTokens.filter((tokens) => tokens === null).length;
       if (unreadable > 0) this.logger.warn({ unreadable }, 'persons without a key are found as before, and not by newer tokens');
       await catchUpTokens(
         tx,
         rows.map(({ personRef }) => personRef),
-        rows.flatMap(({ personRef }, index) => (opened[index] ?? []).map((token) => ({ ...token, personRef }))),
+        rows.flatMap(({ personRef }, index) => (decryptedTokens[index] ?? []).map((token) => ({ ...token, personRef }))),
       );
       const returnIds = rows.map(({ returnId }) => returnId);
-      await this.outbox.add(tx, await refusedElsewhere(tx, returnIds, this.clock.now()));
+      await this.outbox.add(tx, await endedConsentAlerts(tx, returnIds, this.clock.now()));
       return rows.length;
     });
   }
@@ -60,12 +63,14 @@ export class BlindIndexService implements OnModuleInit {
     let unreadable = 0;
     let rows = await identitiesToIndex(tx, undefined, RETURNS_AT_ONCE);
     while (rows.length > 0) {
-      const opened = await this.tokensOf(rows);
-      persons += opened.filter((tokens) => tokens !== null).length;
-      unreadable += opened.filter((tokens) => tokens === null).length;
+      const decryptedTokens = await this.tokensOf(rows);
+      persons += decryptedTokens.filter((tokens) => tokens !== null).length;
+      unreadable += decryptedTokens.filter((tokens) => tokens === null).length;
       await restoreTokens(
         tx,
-        rows.flatMap(({ returnId, personRef }, index) => (opened[index] ?? []).map((token) => ({ ...token, returnId, personRef }))),
+        rows.flatMap(({ returnId, personRef }, index) =>
+          (decryptedTokens[index] ?? []).map((token) => ({ ...token, returnId, personRef })),
+        ),
       );
       rows = await identitiesToIndex(tx, rows.at(-1)?.returnId, RETURNS_AT_ONCE);
     }
@@ -76,18 +81,18 @@ export class BlindIndexService implements OnModuleInit {
     return { persons, unreadable };
   }
 
-  /** Of each person; null of whoever has no key, being erased since the dump. */
-  private async tokensOf(rows: readonly SealedIdentity[]): Promise<(SearchToken[] | null)[]> {
+  /** Returns each person's tokens, or null for a person whose key was erased since the dump. */
+  private async tokensOf(rows: readonly EncryptedIdentity[]): Promise<(SearchToken[] | null)[]> {
     const keys = await this.vault.openReadablePersons(rows.map(({ personRef }) => personRef));
-    return rows.map((row) => unlessLost(() => this.opened(keys, row)) ?? null);
+    return rows.map((row) => unlessLost(() => this.decryptedTokens(keys, row)) ?? null);
   }
 
-  /** Each token once, as it was first written. What was encrypted before a key was lost is left out. */
-  private opened(keys: CaseVault, { personRef, sealed, formerTokens, mayBeChild }: SealedIdentity): SearchToken[] {
+  /** Returns each token once, as it was first written. Tokens that were encrypted with a lost key are left out. */
+  private decryptedTokens(keys: CaseVault, { personRef, sealed, formerTokens, mayBeChild }: EncryptedIdentity): SearchToken[] {
     const former = formerTokens
-      .flatMap((each) => unlessLost(() => keys.open(`tokens:${personRef}`, each)) ?? [])
+      .flatMap((each) => unlessLost(() => keys.decrypt(`tokens:${personRef}`, each)) ?? [])
       .map(({ token, identifying, tentative, undated }) => ({ token, identifying, tentative: tentative ?? undated ?? false }));
-    const all = [...former, ...this.vault.searchTokens(keys.open(`person:${personRef}`, sealed), { mayBeChild })];
+    const all = [...former, ...this.vault.searchTokens(keys.decrypt(`person:${personRef}`, sealed), { mayBeChild })];
     return [...new Map(all.reverse().map((each) => [each.token, each])).values()];
   }
 }

@@ -38,7 +38,7 @@ const found = async (q: string): Promise<string[]> => {
   return (body.items as CaseFile[]).map(({ caseRef }) => caseRef);
 };
 
-test('from a dump made as the manual says no birth date, number or name is guessed, even with the secret of the index', async () => {
+test('a dump made as the manual describes allows no birth date, number or name to be guessed, even with the index secret', async () => {
   await register({ ...named('Guessed', '1991-02-03'), documents: [{ kind: 'passport', number: 'XQ77123' }] });
   const without = [...readFileSync('docs/operations/backup-restore.md', 'utf8').matchAll(/--exclude-table-data=(\w+)/g)].map(
     ([, table = '']) => table,
@@ -56,7 +56,7 @@ test('finds a person by family name with birth date, and by a date as people typ
   expect([await found('Masri'), await found('Masri 25.10.1989')]).toEqual([[], []]);
 });
 
-test('after the restore of such a dump everybody is known again, by what was corrected too, but who was erased since; nobody is halted twice', async () => {
+test('restoring a dump without the index re-indexes all unerased persons, with corrected values, and repeats no hold', async () => {
   const person = named('Refused', '1992-03-04');
   expect((await intake.act('omar.officer', await register(person), 'decision', REFUSE)).status).toBe(200);
   const second = await register(person);
@@ -70,7 +70,7 @@ test('after the restore of such a dump everybody is known again, by what was cor
     const sent = await intake.send('patch', 'sara.senior', `/api/returns/${corrected.caseRef}`, { persons }, { revision: index + 1 });
     expect([sent.status, sent.body.errors]).toEqual([200, undefined]);
   }
-  // The no on a file that is erased counts on her other one by what the two share.
+  // A refusal on an erased case counts on the person's other case, through the tokens that the two share.
   const [ended, open] = [await register(named('Twice', '1989-01-01')), await register(named('Twice', '1989-01-01'))];
   await intake.act('sara.senior', ended, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
   await intake.post('dina.dpo', `/api/returns/${ended.caseRef}/erasure`, {
@@ -93,13 +93,13 @@ test('after the restore of such a dump everybody is known again, by what was cor
   expect(await found('Olena Refused')).toEqual([]);
 
   const index = intake.app.get(BlindIndexService);
-  await Promise.all([index.onModuleInit(), index.onModuleInit()]); // two replicas start
+  await Promise.all([index.onModuleInit(), index.onModuleInit()]); // Two replicas start at once.
   expect([await tokens(), await rows('SELECT stop_id FROM stop')]).toEqual([before, stops]);
   expect(await found('Olena Refused')).toHaveLength(2);
   expect((await register(person)).warnings).toEqual(['same-person']);
 });
 
-test('a name that is joined on one file and split on another halts the later one, also where both were there before the upgrade', async () => {
+test('a name joined on one case and split on another puts the later case on hold, even if both predate the upgrade', async () => {
   const called = (full: string) => ({ names: [{ full }], birthDate: '1988-07-08' });
   const split = await register(called('Abdul Rahman Khan'));
   expect((await intake.act('omar.officer', split, 'decision', REFUSE)).status).toBe(200);
@@ -121,13 +121,13 @@ test('a name that is joined on one file and split on another halts the later one
   expect(await rows(`SELECT cause FROM stop JOIN planned_return USING (return_id) WHERE case_ref = '${joined.caseRef}'`)).toEqual([
     { cause: 'same-person' },
   ]);
-  // Of whoever has no key any more too.
+  // This includes the tokens of persons who no longer have a key.
   expect(await tokens()).toEqual(expect.arrayContaining(before));
   await register(called('Mary-Jane Smith'));
   expect((await register(called('Maryjane Smith'))).warnings).toEqual(['same-person']);
 });
 
-test('who was on file in Cyrillic before the upgrade is known by the spelling of her passport after it', async () => {
+test('a person entered in Cyrillic before the upgrade is matched by their passport spelling after it', async () => {
   const called = (full: string) => ({ names: [{ full }], birthDate: '1987-07-08' });
   const { persons } = await register(called('Ольга Кузнецова'));
   const asBefore = intake.app
@@ -139,7 +139,7 @@ test('who was on file in Cyrillic before the upgrade is known by the spelling of
   expect((await register(called('Olha Kuznetsova'))).warnings).toEqual(['same-person']);
 });
 
-test('who was on file before the upgrade is known after it by a name in Tifinagh, and by another Latin spelling', async () => {
+test('a person entered before the upgrade is matched after it by a name in Tifinagh, and by another Latin spelling', async () => {
   const called = (full: string) => ({ names: [{ full }], birthDate: '1986-07-08' });
   for (const full of ['ⴰⵎⵉⵏⴰ ⵜⴰⵣⵉ', 'Olga Ivanova'])
     await intake.outside.query('DELETE FROM person_token WHERE person_ref = $1', [(await register(called(full))).persons[0]?.personRef]);
@@ -149,30 +149,30 @@ test('who was on file before the upgrade is known after it by a name in Tifinagh
 
 test('a refusal on a case that was erased since the dump counts on the person’s other case', async () => {
   const [alone, sister] = [named('Unwilling', '1985-01-02'), named('Sister', '1984-01-02')];
-  const along = { role: 'accompanying', relation: 'sibling', identity: named('Along', '1983-01-02') };
+  const companion = { role: 'accompanying', relation: 'sibling', identity: named('Along', '1983-01-02') };
   const mother = { role: 'principal', identity: named('Mother', '1964-01-02') };
-  const family = (name: string) => [mother, { ...along, identity: named(name, '1965-01-02') }];
+  const family = (name: string) => [mother, { ...companion, identity: named(name, '1965-01-02') }];
   const [open, withCompanion] = [await register(alone), await register(sister)];
   const ofSeveral = (await intake.post('olga.officer', '/api/returns', { persons: family('Aunt') })).body;
-  for (const persons of [[{ identity: alone }], [{ role: 'principal', identity: sister }, along], family('Cousin')]) {
+  for (const persons of [[{ identity: alone }], [{ role: 'principal', identity: sister }, companion], family('Cousin')]) {
     const { body } = await intake.post('olga.officer', '/api/returns', { persons, facts: { shareWithPartner: 'no' } });
     await intake.app.get(KeyStore).destroy([body.persons[0].personRef as string]);
   }
   await rows('TRUNCATE person_token');
   await intake.app.get(BlindIndexService).onModuleInit();
-  const refused = `SELECT person_ref AS "personRef" FROM person WHERE is_refused_elsewhere(return_id, person_ref, 'CN-02')`;
+  const refused = `SELECT person_ref AS "personRef" FROM person WHERE EXISTS (SELECT FROM active_refusals(person_ref, 'CN-02') WHERE source = 'linked-case')`;
   expect(new Set(await rows(refused))).toEqual(
     new Set([open, withCompanion, ofSeveral].map(({ persons }) => ({ personRef: persons[0].personRef }))),
   );
 });
 
-test('two files of hers that are erased at once do not wait for each other, and leave no link', async () => {
+test('erasing two cases of one person at once causes no deadlock and leaves no link', async () => {
   const files = [await register(named('Both', '1982-01-02')), await register(named('Both', '1982-01-02'))];
   for (const file of files)
     await intake.act('sara.senior', file, 'closing', { reason: 'registered-in-error', explanation: 'The plan was given up.' });
   const connections = new Connections(intake.database);
   const erase = async ({ caseRef }: CaseFile): Promise<void> => {
-    // Asked for in the same transaction, so that the worker does not come first.
+    // The erasure is requested in the same transaction, so that the worker cannot run first.
     const id = randomUUID();
     const client = await connections.open('super');
     await client.query(`
@@ -182,12 +182,12 @@ test('two files of hers that are erased at once do not wait for each other, and 
   };
   await Promise.all(files.map(erase));
   await connections.close();
-  const hers = files.map(({ persons }) => persons[0]?.personRef);
-  expect((await intake.outside.query('SELECT FROM person_token WHERE person_ref = ANY ($1)', [hers])).rows).toEqual([]);
-  expect((await intake.outside.query('SELECT FROM identity_match WHERE person_ref = ANY ($1)', [hers])).rows).toEqual([]);
+  const personRefs = files.map(({ persons }) => persons[0]?.personRef);
+  expect((await intake.outside.query('SELECT FROM person_token WHERE person_ref = ANY ($1)', [personRefs])).rows).toEqual([]);
+  expect((await intake.outside.query('SELECT FROM identity_match WHERE person_ref = ANY ($1)', [personRefs])).rows).toEqual([]);
 });
 
-test('while the index is there the worker reads no identity and adds no token', async () => {
+test('while the index exists, the worker can neither read identities nor add tokens', async () => {
   await register(named('Kept', '1994-05-06'));
   await rows('BEGIN');
   await rows('SET LOCAL ROLE intake_worker');
@@ -198,7 +198,7 @@ test('while the index is there the worker reads no identity and adds no token', 
   await rows('ROLLBACK');
 });
 
-test('with a key store that opens nobody intake does not start: the first registration would make an empty index final', async () => {
+test('intake does not start if the key store decrypts no identity, because the first registration would make an empty index final', async () => {
   const everybody = (await rows('SELECT person_ref AS id FROM person_identity')) as { id: string }[];
   await intake.app.get(KeyStore).destroy(everybody.map(({ id }) => id));
   await rows('TRUNCATE person_token');
@@ -221,7 +221,7 @@ describe('the key store', () => {
   test.each([
     ['by its mark', 'mark'],
     ['at the upgrade, by its keys', 'NULL'],
-  ])('is known %s: an empty or a foreign one stops the start, and is left as it is', async (_, mark) => {
+  ])('is recognised %s: an empty or foreign one prevents start-up and is left unchanged', async (_, mark) => {
     await rows(`UPDATE key_store SET mark = ${mark}`);
     await expect(start()).rejects.toThrow(NOT_OURS);
     expect((await store.query('TABLE store_secret')).rows).toEqual([]);
@@ -231,19 +231,19 @@ describe('the key store', () => {
     await start();
   });
 
-  test('is given up by the owner alone, once, for an empty one: everything is suspended, and work goes on', async () => {
+  test('only the database owner can replace it with an empty store, once; all returns are suspended and work continues', async () => {
     const order = { country: 'AM', source: 'monitor', reasons: 'Written before the key store was lost.' };
     expect((await intake.post('mona.monitor', '/api/suspensions', order)).status).toBe(201);
     await expect(intake.acts.query('SELECT give_up_key_store()')).rejects.toThrow('permission denied');
     const [config, keys] = [intake.app.get(IntakeConfig), intake.app.get(KeyStore)];
     await rows('SELECT give_up_key_store()');
     const foreign = { id: randomUUID(), bytes: Buffer.alloc(32) };
-    await keys.keep([foreign]);
+    await keys.save([foreign]);
     await expect(start()).rejects.toThrow(NOT_OURS);
     await keys.destroy([foreign.id]);
 
     await intake.app.close();
-    await rows('TRUNCATE person_token'); // a dump that is older than every backup of the key store has no index either
+    await rows('TRUNCATE person_token'); // A dump that is older than every backup of the key store has no index either.
     Object.assign(intake, { app: await serviceWithoutTimers(intakeOptions(config), [[Clock, intake.clock]]) });
     expect((await intake.get('mona.monitor', '/api/suspensions')).body.items).toEqual(
       expect.arrayContaining([
@@ -254,7 +254,7 @@ describe('the key store', () => {
     expect((await intake.get('sara.senior', '/api/returns/assignees')).status).toBe(200);
     await register(named('Anew', '1980-01-02'));
     expect(await found('Olena Anew')).toHaveLength(1);
-    // By the clock of the service, which named her.
+    // Uses the service's clock, which timestamped the identity.
     await rows(`UPDATE key_store SET given_up_at = (SELECT max(changed_at) FROM person_identity) - interval '1 ms'; TRUNCATE person_token`);
     await store.query('DELETE FROM case_key');
     await start();

@@ -1,16 +1,16 @@
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import { usualEnd } from '../../person/facts/evidence-in-force.js';
-import { isAboutHer } from '../evidence/principal-evidence.js';
+import { isAboutPrincipal } from '../evidence/principal-evidence.js';
 import type { CaseFile } from '../revision/next-revision.js';
 import type { ReturnPatch } from '../revision/read-patch.js';
 
 /**
- * The word of somebody who no longer agrees, as the finding that it is (EV-12): whatever was signed up to that day no longer counts, and
- * only a consent of a later day answers it.
- * @param day `YYYY-MM-DD`, when it was said
- * @param persons whose word it is; empty: everybody's
+ * Records a withdrawal of consent as an adverse finding (EV-12). Anything signed up to that day no longer counts, and only a later consent
+ * answers it.
+ * @param day the day of the withdrawal, as `YYYY-MM-DD`
+ * @param persons those who withdrew; empty means everybody
  */
-const consentTakenBack = (day: string, persons: readonly string[]): EvidenceInput => ({
+const withdrawalFinding = (day: string, persons: readonly string[]): EvidenceInput => ({
   kind: 'EV-12',
   outcome: 'adverse',
   basis: 'stated',
@@ -20,18 +20,19 @@ const consentTakenBack = (day: string, persons: readonly string[]): EvidenceInpu
   ...(persons.length === 0 ? {} : { persons }),
 });
 
-/** A consent that is over is on file as a finding, in whatever words it was said, so that no earlier paper brings it back. */
-export function withConsentTakenBack(patch: ReturnPatch, { facts, persons }: CaseFile, today: string): ReturnPatch {
+/** Adds an adverse finding for withdrawn or refused consent, however it was stated, so that no earlier record can restore the consent. */
+export function withWithdrawalFinding(patch: ReturnPatch, { facts, persons }: CaseFile, today: string): ReturnPatch {
   const { consentStatus } = patch.facts;
   const isStated = (consentStatus === 'withdrawn' || consentStatus === 'refused') && facts.consentStatus !== consentStatus;
   const principal = persons.flatMap(({ role, personRef }) => (role === 'principal' ? [personRef] : []));
-  const hasItsPaper = patch.evidence.some(
-    (paper) => paper.kind === 'EV-12' && paper.outcome === 'adverse' && paper.validFrom === today && isAboutHer(paper, { persons }),
+  const hasFinding = patch.evidence.some(
+    (record) =>
+      record.kind === 'EV-12' && record.outcome === 'adverse' && record.validFrom === today && isAboutPrincipal(record, { persons }),
   );
-  const said = patch.consentTakenBack ?? (isStated && !hasItsPaper ? { saidOn: today, persons: principal } : undefined);
-  if (said === undefined) return patch;
-  const travelling = said.persons.filter((each) => persons.some(({ personRef }) => personRef === each));
-  // The word of somebody who was taken off the return says nothing about it any more.
-  if (travelling.length < said.persons.length && persons.length > 0) return patch;
-  return { ...patch, evidence: [...patch.evidence, consentTakenBack(said.saidOn, travelling)] };
+  const withdrawal = patch.consentTakenBack ?? (isStated && !hasFinding ? { saidOn: today, persons: principal } : undefined);
+  if (withdrawal === undefined) return patch;
+  const travelling = withdrawal.persons.filter((each) => persons.some(({ personRef }) => personRef === each));
+  // A statement by a person who was removed from the return no longer affects it.
+  if (travelling.length < withdrawal.persons.length && persons.length > 0) return patch;
+  return { ...patch, evidence: [...patch.evidence, withdrawalFinding(withdrawal.saidOn, travelling)] };
 }

@@ -11,30 +11,30 @@ export class ConsentDto extends ActDto {
 
   @ApiProperty({ enum: CONSENT_CODES }) @IsIn(CONSENT_CODES) code!: ConsentCode;
 
-  /** false: withdrawn, or not given. As easy to say as yes (GDPR 7). */
+  /** False means withdrawn or not given. Withdrawing must be as easy as consenting (GDPR Article 7). */
   @ApiProperty() @IsBoolean() given!: boolean;
 
   @ApiPropertyOptional({ maxLength: 40 }) @IsOptional() @IsString() @Length(1, 40) textVersion?: string;
 
-  /** The destination as the caller has read it. A yes to CN-03 is refused where the return leads elsewhere by now. */
+  /** The destination that the caller last read. Consent to CN-03 is rejected if the destination has changed since. */
   @ApiPropertyOptional({ example: 'AL' }) @IsOptional() @IsCountryCode() readCountry?: string;
 
-  /** Language in which it was explained. */
+  /** The language in which the consent was explained. */
   @ApiPropertyOptional({ example: 'sq' })
   @IsOptional()
   @Matches(/^[a-z]{2,3}(-[A-Za-z0-9]{2,8}){0,2}$/)
   language?: string;
 
-  /** Body or register number of the interpreter. */
+  /** The interpreter's organisation or register number. */
   @ApiPropertyOptional({ maxLength: 120 }) @IsOptional() @IsString() @Length(1, 120) interpreter?: string;
 }
 
 export class ConsentAnswerDto extends CaseAnswerDto {
   @ApiProperty({ format: 'uuid' }) consentId!: string;
 
-  /** Whether this consent made a new revision. */
+  /** Whether this consent created a new revision. */
   @ApiProperty() changed!: boolean;
 
-  /** The no is recorded, but without its document and interpreter: they could not be sealed now. */
+  /** The refusal is recorded, but without its document and interpreter, which could not be encrypted at the time. */
   @ApiProperty() wordsLost!: boolean;
 }

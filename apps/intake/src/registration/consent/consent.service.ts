@@ -9,11 +9,11 @@ import { ActService } from '../../case/act/act.service.js';
 import type { RecordedAct } from '../../case/act/act.service.js';
 import { CaseActService, changedSince } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
-import { raised, subjectOf } from '../../case/act/alert-messages.js';
-import { refusedElsewhere } from '../../case/disclosure/deletion-notices.service.js';
+import { raisedAlert, subjectOf } from '../../case/act/alert-messages.js';
+import { endedConsentAlerts } from '../../case/disclosure/deletion-notices.service.js';
 import { suspendApproval } from '../../case/state/approval-suspension.service.js';
 import { RefusalRevisionService } from '../revision/refusal-revision.service.js';
-import { haltedOnTheWay, noLongerAgrees, withWithdrawal } from '../revision/case-alerts.js';
+import { inTransitAlerts, returnConsentWithdrawnAlerts, withWithdrawal } from '../revision/case-alerts.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { NO_PATCH } from '../revision/read-patch.js';
 import type { ReturnPatch } from '../revision/read-patch.js';
@@ -22,20 +22,17 @@ import { AUTHORITY } from '../revision/retraction-rules.service.js';
 import { consentFacts } from '../../person/consent-facts.js';
 import type { ConsentDto } from './consent.dto.js';
 import {
-  endsNoToSharing,
-  formerNoAt,
+  activeRefusals,
+  findRefusal,
   insertConsent,
-  isAfterNo,
+  isChild,
   isConsentMissing,
   isErased,
   isEverybodyErased,
   isForPresentCountry,
-  isGivenAgain,
   isGuardianRemovedSince,
-  isNewestWord,
-  isOfChild,
-  isRefusedElsewhere,
-  wasConsentTakenBack,
+  isLatestStatement,
+  wasConsentWithdrawn,
 } from './person.queries.js';
 import type { ConsentRow } from './person.queries.js';
 import { withdrawalAlerts } from '../../case/disclosure/withdrawal-alerts.js';
@@ -65,16 +62,16 @@ const RIGHT = 'return.consent';
 const changesNoFact = ({ facts, consentTakenBack }: ReturnPatch): boolean =>
   Object.keys(facts).length === 0 && consentTakenBack === undefined;
 
-/** Who agrees, or speaks for whoever does. */
-const SPEAKS: readonly string[] = ['person', ...SIDES.person];
+/** The roles that may give consent: the person and those who represent them. */
+const CONSENTING_ROLES: readonly string[] = ['person', ...SIDES.person];
 
-/** A yes that the authority records is somebody else's word: it says whose, and where that is signed. A no needs neither. */
-function refuseOwnYes({ roles }: Caller, { given, whose, document = '' }: ConsentDto): void {
+/** Requires a consent recorded by the authority to state who gave it and in which document it is signed. A refusal needs neither detail. */
+function requireConsentSource({ roles }: Caller, { given, whose, document = '' }: ConsentDto): void {
   if (!given || !roles.some((role) => AUTHORITY.includes(role))) return;
   const problems = [
-    ...(SPEAKS.includes(whose ?? '')
+    ...(CONSENTING_ROLES.includes(whose ?? '')
       ? []
-      : [{ pointer: '#/whose', rule: 'is-in', detail: `must state whose decision it is: ${SPEAKS.join(', ')}` }]),
+      : [{ pointer: '#/whose', rule: 'is-in', detail: `must state whose decision it is: ${CONSENTING_ROLES.join(', ')}` }]),
     ...(document.trim() === ''
       ? [{ pointer: '#/document', rule: 'document-required', detail: 'must give the reference of the consent form' }]
       : []),
@@ -82,21 +79,21 @@ function refuseOwnYes({ roles }: Caller, { given, whose, document = '' }: Consen
   if (problems.length > 0) throw new FieldProblems(problems);
 }
 
-const isGuardians = ({ roles }: Caller, whose: ConsentDto['whose']): boolean =>
+const isFromGuardian = ({ roles }: Caller, whose: ConsentDto['whose']): boolean =>
   whose === undefined ? roles.includes('guardian') : whose === 'guardian';
 
 /**
- * For a child the guardian agrees (docs/concepts/consent.md). Once she has left she may have none within reach: her own yes then opens
- * help, and still nothing to the State.
+ * A child's consent must come from the guardian (docs/concepts/consent.md). After departure, a child may have no guardian nearby. The
+ * child's own consent is then enough for support, but not for informing the State (CN-03).
  */
-async function refuseYesOfChild(
+async function requireGuardianConsent(
   tx: Tx,
   caller: Caller,
   { returnId, departure }: CaseSnapshot,
-  { given, whose, code }: ConsentDto,
+  { given, whose, code, personRef }: ConsentDto,
 ): Promise<void> {
-  if (!given || isGuardians(caller, whose) || (departure !== null && code !== 'CN-03')) return;
-  if (await isOfChild(tx, returnId))
+  if (!given || isFromGuardian(caller, whose) || (departure !== null && code !== 'CN-03')) return;
+  if (await isChild(tx, returnId, personRef))
     throw new FieldProblems([
       {
         pointer: '#/whose',
@@ -106,18 +103,24 @@ async function refuseYesOfChild(
     ]);
 }
 
-/** Typed up after his removal, it would bring back the fact that fell with him, and end a no. */
-async function refuseYesOfRemovedGuardian(tx: Tx, caller: Caller, row: ConsentRow, { whose }: ConsentDto): Promise<void> {
-  if (row.given && isGuardians(caller, whose) && (await isGuardianRemovedSince(tx, row)))
+/**
+ * Rejects a guardian's consent that is entered after the guardian's removal. The consent would restore the fact that the removal cleared,
+ * and would end a refusal.
+ */
+async function rejectConsentFromRemovedGuardian(tx: Tx, caller: Caller, row: ConsentRow, { whose }: ConsentDto): Promise<void> {
+  if (row.given && isFromGuardian(caller, whose) && (await isGuardianRemovedSince(tx, row)))
     throw new FieldProblems([
       { pointer: '#/happenedAt', rule: 'consent-anew', detail: 'the guardian has since been removed (EV-19): obtain new consent' },
     ]);
 }
 
-/** A yes to CN-03 is for the State of its hour, which the caller had before them. Taken for another, it would still end her no. */
-async function refuseYesForAnotherState(tx: Tx, standing: CaseSnapshot, row: ConsentRow, { readCountry }: ConsentDto): Promise<void> {
+/**
+ * Rejects consent to inform the destination authorities (CN-03) if the destination is not the one that the caller saw. Consent accepted for
+ * another country would still end the person's refusal.
+ */
+async function rejectConsentForAnotherCountry(tx: Tx, snapshot: CaseSnapshot, row: ConsentRow, { readCountry }: ConsentDto): Promise<void> {
   if (row.code !== 'CN-03' || !row.given) return;
-  if (typeof readCountry === 'string' && readCountry !== standing.current?.destinationCountry) throw changedSince(standing);
+  if (typeof readCountry === 'string' && readCountry !== snapshot.current?.destinationCountry) throw changedSince(snapshot);
   if (!(await isForPresentCountry(tx, row)))
     throw new FieldProblems([
       {
@@ -128,24 +131,31 @@ async function refuseYesForAnotherState(tx: Tx, standing: CaseSnapshot, row: Con
     ]);
 }
 
-/** Under her new reference a yes from before her no would be her only word, and count. Undated, it would pass for one of today. */
-function refuseOlderYes({ happenedAt }: ConsentDto, { at }: ConsentRow, saidNoAt: Date): void {
+/**
+ * Rejects consent that predates a refusal under the person's former reference. It would be the only statement under the new reference, and
+ * would count. A date is required, because undated consent would count as today's.
+ */
+function rejectConsentBeforeRefusal({ happenedAt }: ConsentDto, { at }: ConsentRow, refusedAt: Date): void {
   if (typeof happenedAt !== 'string')
     throw new FieldProblems([
       { pointer: '#/happenedAt', rule: 'dated-after-no', detail: 'is required because consent was previously refused' },
     ]);
-  if (at <= saidNoAt)
+  if (at <= refusedAt)
     throw new Problem('word-of-the-person', 409, 'The person has refused since this consent was given. Obtain new consent.');
 }
 
-/** Nothing comes back that the erasure took. A no counts on her other files, so it is taken without the words that no key could seal. */
-function onErasedFile({ onBehalfOf: _for, language: _in, ...word }: ConsentDto): ConsentDto {
-  const { document: _document, interpreter: _interpreter, ...bare } = word;
-  return word.given ? word : bare;
+/**
+ * Drops the fields that would restore erased data. A refusal still counts on the person's linked cases. It is therefore accepted without
+ * its free text, for which no encryption key is left.
+ */
+function forErasedCase({ onBehalfOf: _for, language: _in, ...statement }: ConsentDto): ConsentDto {
+  const { document: _document, interpreter: _interpreter, ...bare } = statement;
+  return statement.given ? statement : bare;
 }
 
 /**
- * Consents CN-01 to CN-07: any time, in any way, separately; a withdrawal is a word of its own, never an edit (docs/concepts/consent.md).
+ * Records each consent separately, at any time and through any channel. A withdrawal is a new statement, never an edit
+ * (docs/concepts/consent.md).
  */
 @Injectable()
 export class ConsentService {
@@ -158,11 +168,11 @@ export class ConsentService {
   ) {}
 
   /**
-   * `not-found` 404 for a person of another case; `word-of-the-person` 409 where the authority says yes after a no; what the consent says
-   * becomes a revision in the same transaction.
+   * Records a consent or refusal, and revises the facts in the same transaction. Throws `not-found` (404) for a person of another case.
+   * Throws `word-of-the-person` (409) if the authority records consent after a refusal.
    */
   record(caller: Caller, caseRef: string, dto: ConsentDto): Promise<ConsentAnswer> {
-    refuseOwnYes(caller, dto);
+    requireConsentSource(caller, dto);
     const record = () => this.transactions.answer(caller, (tx) => this.recordWithin(tx, caller, caseRef, dto));
     return this.cases.withKeys(caller, { caseRef, right: RIGHT }, record);
   }
@@ -179,25 +189,30 @@ export class ConsentService {
     { isFollowed = false }: { readonly isFollowed?: boolean } = {},
   ): Promise<ConsentAnswer> {
     let before = 0;
-    const answer = await this.cases.performWithin(tx, caller, { caseRef, right: RIGHT }, async (_, standing, now) => {
-      before = standing.revision;
-      const entry = await this.recordAction(tx, { caller, standing, dto, isFollowed, now });
+    const answer = await this.cases.performWithin(tx, caller, { caseRef, right: RIGHT }, async (_, snapshot, now) => {
+      before = snapshot.revision;
+      const { given, personRef, code, happenedAt } = dto;
+      // Looks for an identical dated refusal, because resending it must not suspend an approval that rests on a later consent.
+      const known =
+        given || typeof happenedAt !== 'string' ? undefined : await findRefusal(tx, snapshot.returnId, personRef, code, happenedAt);
+      if (known !== undefined) return { result: { consentId: known, wordsLost: false } };
+      const entry = await this.recordAction(tx, { caller, standing: snapshot, dto, isFollowed, now });
       const alerts = await (dto.given ? this.recordConsent(tx, entry) : this.recordRefusal(tx, entry));
       return { result: { consentId: entry.row.consentId, wordsLost: entry.recorded.wordsLost }, alerts };
     });
     return { ...answer, changed: answer.revision > before };
   }
 
-  /** What consent and refusal share: finds the person, records the case action and prepares the consent row. */
+  /** Runs the steps common to consent and refusal: finds the person, records the case action and prepares the consent row. */
   private async recordAction(tx: Tx, request: ConsentRequest): Promise<ConsentEntry> {
-    const { caller, standing, dto, isFollowed } = request;
-    const isCaseErased = standing.closedAt !== null && (await isEverybodyErased(tx, standing.returnId));
-    const kept = isCaseErased ? onErasedFile(dto) : dto;
-    const { personRef, code, given, textVersion, language, interpreter, readCountry: _read, ...details } = kept;
-    const role = await this.cases.roleOf(tx, standing, personRef);
+    const { caller, standing: snapshot, dto, isFollowed } = request;
+    const isCaseErased = snapshot.closedAt !== null && (await isEverybodyErased(tx, snapshot.returnId));
+    const accepted = isCaseErased ? forErasedCase(dto) : dto;
+    const { personRef, code, given, textVersion, language, interpreter, readCountry: _read, ...details } = accepted;
+    const role = await this.cases.roleOf(tx, snapshot, personRef);
     if (role === undefined) throw new Problem('not-found', 404, 'There is no such person on this case.');
-    if (role === 'principal' && !isFollowed) await refuseYesOfChild(tx, caller, standing, dto);
-    const recorded = await this.acts.record(tx, standing, {
+    if (!isFollowed) await requireGuardianConsent(tx, caller, snapshot, dto);
+    const recorded = await this.acts.record(tx, snapshot, {
       kind: 'record-consent',
       caller,
       right: RIGHT,
@@ -208,10 +223,11 @@ export class ConsentService {
     });
     const row: ConsentRow = {
       ...{ consentId: newId(), personRef, code, given },
-      returnId: standing.returnId,
+      returnId: snapshot.returnId,
       textVersion: textVersion ?? null,
       language: language ?? null,
-      // Consent dated by a clock that is ahead would outrank a refusal made a minute later.
+      // Caps a consent's time at the time of recording. Otherwise consent dated by a fast clock would outrank a refusal made a minute
+      // later.
       at: given && recorded.happenedAt > recorded.recordedAt ? recorded.recordedAt : recorded.happenedAt,
       actId: recorded.actId,
     };
@@ -220,75 +236,77 @@ export class ConsentService {
 
   /** Consent is stored only if every check passes and its revision can be made. Returns the messages to send. */
   private async recordConsent(tx: Tx, entry: ConsentEntry): Promise<readonly object[]> {
-    const { caller, standing, dto, isFollowed, now, recorded, row } = entry;
-    await refuseYesForAnotherState(tx, standing, row, dto);
-    if (!isFollowed) await refuseYesOfRemovedGuardian(tx, caller, row, dto);
-    const formerRefusalAt = await formerNoAt(tx, row);
-    if (formerRefusalAt !== null) refuseOlderYes(dto, row, formerRefusalAt);
-    const endsRefusalHere = formerRefusalAt !== null || (await isAfterNo(tx, row));
-    const followsRefusal = endsRefusalHere || (await isGivenAgain(tx, row)) || (await isRefusedElsewhere(tx, row));
+    const { caller, standing: snapshot, dto, isFollowed, now, recorded, row } = entry;
+    await rejectConsentForAnotherCountry(tx, snapshot, row, dto);
+    if (!isFollowed) await rejectConsentFromRemovedGuardian(tx, caller, row, dto);
+    const refusals = (await activeRefusals(tx, row)).filter(({ source, at }) => source !== 'own' || at <= row.at);
+    const former = refusals.find(({ source }) => source === 'former-entry');
+    if (former !== undefined) rejectConsentBeforeRefusal(dto, row, former.at);
+    const endsRefusalHere = refusals.some(({ source }) => source !== 'linked-case');
     await insertConsent(tx, row);
-    // Whoever recorded it, somebody outside the authority checks consent that follows a refusal.
-    const toCheck =
-      followsRefusal || (await endsNoToSharing(tx, row.consentId))
-        ? [raised('AL-35', standing, { at: now, subject: subjectOf(recorded.actId), reasons: [row.code] })]
-        : [];
+    // Raises an alert (AL-35) for consent that follows a refusal, so that someone outside the authority checks it, regardless of who
+    // recorded it.
+    const reviewAlerts =
+      refusals.length > 0 ? [raisedAlert('AL-35', snapshot, { at: now, subject: subjectOf(recorded.actId), reasons: [row.code] })] : [];
     const patch = await this.patchOf(tx, entry);
-    if (changesNoFact(patch)) return toCheck;
-    const revising = { right: RIGHT, kind: 'revise', saysNo: false, isAfterNo: isFollowed || endsRefusalHere } as const;
-    const { alerts = [] } = await this.revisions.change(tx, caller, standing, revising, patch, now);
-    return [...alerts, ...toCheck];
+    if (changesNoFact(patch)) return reviewAlerts;
+    const revising = { right: RIGHT, kind: 'revise', isRefusal: false, isAfterRefusal: isFollowed || endsRefusalHere } as const;
+    const { alerts = [] } = await this.revisions.change(tx, caller, snapshot, revising, patch, now);
+    return [...alerts, ...reviewAlerts];
   }
 
   /** A refusal is always stored, even if keys are unavailable or its revision fails. Returns the messages to send. */
   private async recordRefusal(tx: Tx, entry: ConsentEntry): Promise<readonly object[]> {
-    const { caller, standing, isFollowed, now, recorded, row, role, details, isCaseErased } = entry;
+    const { caller, standing: snapshot, isFollowed, now, recorded, row, role, details, isCaseErased } = entry;
     await insertConsent(tx, row);
-    if (row.code === 'CN-01') await this.takeBack(tx, standing, recorded, row, role);
+    if (row.code === 'CN-01') await this.applyWithdrawal(tx, snapshot, recorded, row, role);
     const patch = await this.patchOf(tx, entry);
-    // An erased case keeps no facts up to date, and gets no new key for them.
-    const needsNoRevision = changesNoFact(patch) || isCaseErased || (standing.closedAt !== null && (await isErased(tx, standing.returnId)));
-    const revising = { right: RIGHT, kind: 'revise', saysNo: true, isAfterNo: isFollowed } as const;
-    const alerts = needsNoRevision ? [] : await this.revisions.changeByRefusal(tx, caller, standing, revising, patch, now);
+    // The facts of an erased case are no longer updated, and no new key is created for them.
+    const needsNoRevision = changesNoFact(patch) || isCaseErased || (snapshot.closedAt !== null && (await isErased(tx, snapshot.returnId)));
+    const revising = { right: RIGHT, kind: 'revise', isRefusal: true, isAfterRefusal: isFollowed } as const;
+    const alerts = needsNoRevision ? [] : await this.revisions.changeByRefusal(tx, caller, snapshot, revising, patch, now);
     if (row.code === 'CN-01') {
-      if (alerts === null) await this.halt(tx, standing, now);
-      return withWithdrawal(alerts ?? haltedOnTheWay(standing, ['SG-23'], now), noLongerAgrees(standing, now));
+      if (alerts === null) await this.suspendForWithdrawal(tx, snapshot, now);
+      return withWithdrawal(alerts ?? inTransitAlerts(snapshot, ['SG-23'], now), returnConsentWithdrawnAlerts(snapshot, now));
     }
-    // The guard reads a refusal of the return itself. The review and the partners learn of other refusals only through the facts.
-    if (alerts === null) await this.bare.record(tx, standing, { caller, right: RIGHT, details }, { facts: patch.facts }, now);
-    const here = withWithdrawal(alerts ?? [], withdrawalAlerts(standing, row.code, now));
-    return [...here, ...(await refusedElsewhere(tx, [standing.returnId], now))];
+    // Records a minimal revision if the full revision failed. The guard reads a refusal of the return (CN-01) directly, but the review and
+    // the partners learn of other refusals only through the facts.
+    if (alerts === null) await this.bare.record(tx, snapshot, { caller, right: RIGHT, details }, { facts: patch.facts }, now);
+    const here = withWithdrawal(alerts ?? [], withdrawalAlerts(snapshot, row.code, now));
+    return [...here, ...(await endedConsentAlerts(tx, [snapshot.returnId], now))];
   }
 
-  private async patchOf(tx: Tx, { standing, isFollowed, row, role, details }: ConsentEntry): Promise<ReturnPatch> {
-    const counts = isFollowed || (await isNewestWord(tx, row));
-    return { ...NO_PATCH, ...(await this.said(tx, row, role, standing, counts)), act: details };
+  private async patchOf(tx: Tx, { standing: snapshot, isFollowed, row, role, details }: ConsentEntry): Promise<ReturnPatch> {
+    const counts = isFollowed || (await isLatestStatement(tx, row));
+    return { ...NO_PATCH, ...(await this.changesFromStatement(tx, row, role, snapshot, counts)), act: details };
   }
 
-  /** Whoever no longer agrees travels on no earlier yes (G-11), and on no approval that rests on it. */
-  private async takeBack(
+  /**
+   * Applies a consent withdrawal, so that neither an earlier consent check (G-11) nor an approval that rests on the consent allows travel.
+   */
+  private async applyWithdrawal(
     tx: Tx,
-    standing: CaseSnapshot,
+    snapshot: CaseSnapshot,
     recorded: RecordedAct,
     { personRef, at }: ConsentRow,
     role: 'principal' | 'accompanying',
   ): Promise<void> {
     const recheck = { recheck_id: newId(), kind: 'consent', outcome: 'fails', person_ref: personRef, checked_at: at };
-    await this.acts.effect(tx, standing, recorded, 'recheck', recheck);
-    const isRelied = standing.current?.ownWish === true || role === 'accompanying';
-    if (isRelied) await this.halt(tx, standing, recorded.recordedAt);
+    await this.acts.effect(tx, snapshot, recorded, 'recheck', recheck);
+    const reliesOnConsent = snapshot.current?.ownWish === true || role === 'accompanying';
+    if (reliesOnConsent) await this.suspendForWithdrawal(tx, snapshot, recorded.recordedAt);
   }
 
-  /** A withdrawn consent suspends the approval at once, whatever becomes of the facts. */
-  private async halt(tx: Tx, standing: CaseSnapshot, at: Date): Promise<void> {
-    if (standing.departure === null) await suspendApproval(tx, standing, ['G-11', 'SG-23'], at);
+  /** A withdrawal of consent suspends the approval at once, even if the facts cannot be revised. */
+  private async suspendForWithdrawal(tx: Tx, snapshot: CaseSnapshot, at: Date): Promise<void> {
+    if (snapshot.departure === null) await suspendApproval(tx, snapshot, ['G-11', 'SG-23'], at);
   }
 
   /**
-   * What the word says of the return. An older one says nothing over a newer; one given again counts with its paper only (EV-12); and
-   * one that is taken back, by whoever travels, is a finding of its own.
+   * Returns the changes that the statement makes to the return. An older statement never overrides a newer one. Renewed consent counts only
+   * with its informed consent record (EV-12). A withdrawal by any traveller is a separate finding.
    */
-  private async said(
+  private async changesFromStatement(
     tx: Tx,
     row: ConsentRow,
     role: 'principal' | 'accompanying',
@@ -296,11 +314,11 @@ export class ConsentService {
     counts: boolean,
   ): Promise<Pick<ReturnPatch, 'facts' | 'consentTakenBack'>> {
     const { code, given, personRef, at } = row;
-    const isBack = code === 'CN-01' && !given;
-    const back = isBack && current?.ownWish === true ? { consentTakenBack: { saidOn: dayOf(at), persons: [personRef] } } : {};
-    if (role !== 'principal' || !counts) return { ...back, facts: {} };
-    const isWithoutPaper = code === 'CN-01' && given && (await isConsentMissing(tx, returnId));
-    if (isBack && !(await wasConsentTakenBack(tx, returnId))) return { ...back, facts: { consentStatus: 'refused' } };
-    return { ...back, facts: isWithoutPaper ? {} : consentFacts(code, given) };
+    const refusesReturn = code === 'CN-01' && !given;
+    const withdrawal = refusesReturn && current?.ownWish === true ? { consentTakenBack: { saidOn: dayOf(at), persons: [personRef] } } : {};
+    if (role !== 'principal' || !counts) return { ...withdrawal, facts: {} };
+    const lacksConsentRecord = code === 'CN-01' && given && (await isConsentMissing(tx, returnId));
+    if (refusesReturn && !(await wasConsentWithdrawn(tx, returnId))) return { ...withdrawal, facts: { consentStatus: 'refused' } };
+    return { ...withdrawal, facts: lacksConsentRecord ? {} : consentFacts(code, given) };
   }
 }

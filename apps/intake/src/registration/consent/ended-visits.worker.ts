@@ -2,11 +2,15 @@ import { Injectable } from '@nestjs/common';
 import { DueTasks } from '@safeguard/platform';
 import { EndedVisitsService } from './ended-visits.service.js';
 
-const EVERY_MS = 60_000;
-
 @Injectable()
 export class EndedVisitsWorker extends DueTasks {
   constructor(visits: EndedVisitsService) {
-    super(EVERY_MS, [{ name: 'ended visits', run: (portions) => visits.record(portions) }]);
+    super('1m', [
+      {
+        id: 'ended visits',
+        description: 'Records a withdrawal of consent when the person ends follow-up visits.',
+        run: (portions) => visits.record(portions),
+      },
+    ]);
   }
 }

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiBody, ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiBody, ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -10,8 +10,7 @@ import { AccessService } from '../access/access.service.js';
 import { ConsentAnswerDto, ConsentDto } from './consent.dto.js';
 import { ConsentService } from './consent.service.js';
 
-/** The person's own word, and who is invited to look after her. */
-@ApiTags('persons')
+/** Records the person's consents, and manages who is invited to support the person. */
 @Controller('api/returns/:caseRef')
 export class PersonController {
   constructor(
@@ -19,7 +18,10 @@ export class PersonController {
     private readonly access: AccessService,
   ) {}
 
-  /** Records a consent given or taken back. An officer says of a yes whose word it is and where it is signed, and says none after a no. */
+  /**
+   * Records a consent or its withdrawal. An officer must state who gave the consent and where it is signed, and cannot record consent after
+   * a refusal.
+   */
   @Post('consents')
   @Allows('return.consent')
   @Idempotent()
@@ -54,7 +56,7 @@ export class PersonController {
     return this.consents.record(caller, caseRef, dto);
   }
 
-  /** Invites a representative, guardian, counsellor or identifier to this case. */
+  /** Invites a representative, guardian, counsellor, identifier or assessor to this case. */
   @Post('access')
   @Allows('return.invite')
   @Idempotent()
@@ -64,7 +66,7 @@ export class PersonController {
     return this.access.invite(caller, caseRef, dto);
   }
 
-  /** Ends an invitation; that of a representative or guardian by a senior officer only, and the monitor is told. */
+  /** Ends an invitation. Only a senior officer may end a representative's or guardian's invitation, and the monitor is then notified. */
   @Post('access/end')
   @HttpCode(200)
   @Allows('return.end-access')
@@ -86,7 +88,10 @@ export class PersonController {
   invited(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string): Promise<AccessListView> {
     return this.access.list(caller, caseRef);
   }
-  /** Asked before an account ends: of which other cases, and whose they are, is not told. */
+  /**
+   * Reports whether an account has access to other cases, as a check before the account is closed. It does not reveal those cases or their
+   * authorities.
+   */
   @Get('access/elsewhere')
   @Allows('return.read-access')
   @ApiOkResponse({ type: ElsewhereView })

@@ -1,12 +1,16 @@
+import { UNDER_18 } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
 import type { ConsentCode } from '../../person/consent-facts.js';
 import { sameCountry } from './same-country-sql.js';
 
-/** Of `planned_return p`. */
-const IS_KEPT = `NOT EXISTS (SELECT FROM erasure x WHERE x.return_id = p.return_id AND x.part = 'file')`;
+/** SQL condition that the case `planned_return p` is not erased. */
+const IS_NOT_ERASED = `NOT EXISTS (SELECT FROM erasure x WHERE x.return_id = p.return_id AND x.part = 'file')`;
 
-/** The erasure of the file can lapse no more. Unlike the erasure itself, whoever was let into the case sees this too. */
+/**
+ * Returns whether everyone on the case is erased, so that the erasure is final. Unlike the erasure record, this is also visible to invited
+ * users.
+ */
 export async function isEverybodyErased(tx: Tx, returnId: string): Promise<boolean> {
   return (
     (await tx.query<object[]>('SELECT FROM person WHERE return_id = $1 HAVING bool_and(erased_at IS NOT NULL)', [returnId])).length > 0
@@ -14,14 +18,17 @@ export async function isEverybodyErased(tx: Tx, returnId: string): Promise<boole
 }
 
 export async function isErased(tx: Tx, returnId: string): Promise<boolean> {
-  return (await tx.query<object[]>(`SELECT FROM planned_return p WHERE p.return_id = $1 AND ${IS_KEPT}`, [returnId])).length === 0;
+  return (await tx.query<object[]>(`SELECT FROM planned_return p WHERE p.return_id = $1 AND ${IS_NOT_ERASED}`, [returnId])).length === 0;
 }
 
-/** Whoever returns is a child, or counts as one. */
-export async function isOfChild(tx: Tx, returnId: string): Promise<boolean> {
+/** Returns whether this traveller is a child, or counts as one. */
+export async function isChild(tx: Tx, returnId: string, personRef: string): Promise<boolean> {
   const rows = await tx.query<object[]>(
-    `SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision) WHERE p.return_id = $1 AND v.facts ->> 'isChild' = 'yes'`,
-    [returnId],
+    `SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision) JOIN person n USING (return_id)
+      WHERE p.return_id = $1 AND n.person_ref = $2 AND CASE WHEN n.role = 'principal' THEN v.facts ->> 'isChild' = 'yes' ELSE EXISTS (
+              SELECT FROM jsonb_array_elements(v.persons) e
+               WHERE e ->> 'personRef' = n.person_ref::text AND (e ->> 'ageBand' = ANY ($3) OR e ->> 'countsAsChild' = 'yes')) END`,
+    [returnId, personRef, UNDER_18],
   );
   return rows.length > 0;
 }
@@ -46,23 +53,23 @@ export async function insertConsent(tx: Tx, row: ConsentRow): Promise<void> {
   );
 }
 
-/** Whether somebody who travels took the consent to this return back, or refused it, and no consent of a later day speaks for that person. */
+/** Returns whether a traveller has withdrawn or refused consent to this return, with no consent from a later day. */
 export async function isConsentMissing(tx: Tx, returnId: string): Promise<boolean> {
   const rows = await tx.query<{ missing: boolean }[]>('SELECT is_consent_missing($1) AS missing', [returnId]);
   return rows[0]?.missing ?? true;
 }
 
-/** Whether any consent to this return was ever taken back; whoever says no without having agreed refuses. */
-export async function wasConsentTakenBack(tx: Tx, returnId: string): Promise<boolean> {
+/** Returns whether consent to this return was ever withdrawn. A refusal without earlier consent is not a withdrawal. */
+export async function wasConsentWithdrawn(tx: Tx, returnId: string): Promise<boolean> {
   const rows = await tx.query<{ was: boolean }[]>('SELECT consent_withdrawn_within($1) IS NOT NULL AS was', [returnId]);
   return rows[0]?.was ?? true;
 }
 
-/** Whether nothing that this person said later is on record of that consent; of two words at one instant the no counts. */
-export async function isNewestWord(tx: Tx, { consentId, personRef, code, at, given }: ConsentRow): Promise<boolean> {
+/** Returns whether this is the person's latest statement on this consent. If two statements have the same time, the refusal counts. */
+export async function isLatestStatement(tx: Tx, { consentId, personRef, code, at, given }: ConsentRow): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
     `SELECT FROM consent k WHERE k.person_ref = $1 AND k.code = $2 AND k.consent_id <> $3 AND (k.at > $4 OR (k.at = $4 AND NOT k.given AND $5))
-      UNION ALL SELECT WHERE $5 AND sharing_withdrawn_by_fact_at($1, $2) >= $4 LIMIT 1`,
+      UNION ALL SELECT FROM active_refusals($1, $2) r WHERE $5 AND r.source = 'own' AND r.said_at >= $4 LIMIT 1`,
     [personRef, code, consentId, at, given],
   );
   return rows.length === 0;
@@ -77,36 +84,22 @@ export async function isGuardianRemovedSince(tx: Tx, { personRef, at }: ConsentR
   return (await tx.query<object[]>('SELECT WHERE is_guardian_removed_since($1, $2)', [personRef, at])).length > 0;
 }
 
-/** Whether the last word of this person on it, up to then, was a no. */
-export async function isAfterNo(tx: Tx, { personRef, code, at }: Pick<ConsentRow, 'personRef' | 'code' | 'at'>): Promise<boolean> {
-  const rows = await tx.query<{ given: boolean }[]>(
-    'SELECT given FROM consent WHERE person_ref = $1 AND code = $2 AND at <= $3 ORDER BY at DESC, given LIMIT 1',
-    [personRef, code, at],
+interface ActiveRefusal {
+  readonly at: Date;
+  readonly source: 'own' | 'former-entry' | 'linked-case';
+}
+
+/** Returns the person's refusals of this consent that no later consent has superseded, newest first. */
+export const activeRefusals = (tx: Tx, { personRef, code }: ConsentRow): Promise<ActiveRefusal[]> =>
+  tx.query('SELECT said_at AS at, source FROM active_refusals($1, $2) ORDER BY 1 DESC', [personRef, code]);
+
+/** Returns the id of the refusal that the person made at exactly this time, if it is on record. */
+export async function findRefusal(tx: Tx, returnId: string, personRef: string, code: ConsentCode, at: string): Promise<string | undefined> {
+  const rows = await tx.query<{ id: string }[]>(
+    'SELECT consent_id AS id FROM consent WHERE return_id = $1 AND person_ref = $2 AND code = $3 AND at = $4 AND NOT given',
+    [returnId, personRef, code, new Date(at)],
   );
-  return rows[0]?.given === false;
-}
-
-/** Of a yes that is not on record yet: whether it follows one that she took back as a fact. */
-export async function isGivenAgain(tx: Tx, { personRef, code, at }: ConsentRow): Promise<boolean> {
-  return (await tx.query<object[]>('SELECT WHERE sharing_withdrawn_by_fact_at($1, $2) < $3', [personRef, code, at])).length > 0;
-}
-
-/** When she said a no that still stands from before a correction gave her this reference. */
-export async function formerNoAt(tx: Tx, { personRef, code }: ConsentRow): Promise<Date | null> {
-  const [{ at }] = await tx.query<[{ at: Date | null }]>('SELECT former_refusal_at($1, $2) AS at', [personRef, code]);
-  return at;
-}
-
-/** Whether a no on another file of hers counts on this one. */
-export async function isRefusedElsewhere(tx: Tx, { returnId, personRef, code }: ConsentRow): Promise<boolean> {
-  const rows = await tx.query<{ refused: boolean }[]>('SELECT is_refused_elsewhere($1, $2, $3) AS refused', [returnId, personRef, code]);
-  return rows[0]?.refused ?? true;
-}
-
-/** Of a yes that is on record: whether it ends for her other files a no on this one, also one that was only a fact. */
-export async function endsNoToSharing(tx: Tx, consentId: string): Promise<boolean> {
-  const rows = await tx.query<{ ends: boolean }[]>('SELECT ends_sharing_refusal($1) AS ends', [consentId]);
-  return rows[0]?.ends ?? true;
+  return rows[0]?.id;
 }
 
 export interface EndedVisits {
@@ -114,12 +107,12 @@ export interface EndedVisits {
   readonly organisation: string;
   readonly personRef: string;
   readonly at: Date;
-  /** When the person agreed to visits again, before the end of them was on record here. */
-  /** As it was said then. */
+  /** Set if the person agreed to visits again before the end of the visits was recorded here. */
+  /** The details of that consent, as originally given. */
   readonly givenAgain: { readonly happenedAt: string; readonly textVersion?: string; readonly language?: string } | null;
 }
 
-/** Who told a partner to end the visits, which is not on record here yet. */
+/** Returns the persons who asked a partner to end the visits, and whose withdrawal is not recorded here yet. */
 export function endedVisits(tx: Tx, { limit, except }: Portion): Promise<EndedVisits[]> {
   return tx.query<EndedVisits[]>(
     `SELECT p.case_ref AS "caseRef", p.organisation, n.person_ref AS "personRef", e.at,
@@ -127,8 +120,9 @@ export function endedVisits(tx: Tx, { limit, except }: Portion): Promise<EndedVi
               WHERE c.return_id = e.return_id AND c.person_ref = n.person_ref AND c.code = 'CN-05' AND c.at >= e.at ORDER BY c.at DESC LIMIT 1) AS "givenAgain"
        FROM arrival_event e JOIN planned_return p USING (return_id) JOIN person n ON n.return_id = e.return_id AND n.role = 'principal' AND n.left_at IS NULL
       WHERE e.kind = 'follow-up' AND e.detail @> '{"stopped": true}' AND p.state IN ('arrived', 'in-follow-up', 'closed')
-        -- Visits outlast the closing; a yes is not said again on a closed case, and an erased one has no facts.
-        AND (p.state <> 'closed' OR ${IS_KEPT} AND NOT EXISTS (
+        -- Visits continue after closure. Skips a closed case that is erased and so has no facts, or has a later consent record, which
+        -- cannot be repeated there.
+        AND (p.state <> 'closed' OR ${IS_NOT_ERASED} AND NOT EXISTS (
               SELECT FROM consent c WHERE c.return_id = e.return_id AND c.person_ref = n.person_ref AND c.code = 'CN-05' AND c.at >= e.at))
         AND NOT EXISTS (SELECT FROM consent c WHERE c.return_id = e.return_id AND c.person_ref = n.person_ref AND c.code = 'CN-05' AND c.at >= e.at AND NOT c.given)
         AND p.case_ref <> ALL ($2)

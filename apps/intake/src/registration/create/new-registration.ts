@@ -8,21 +8,21 @@ import { prepareRevision } from '../revision/prepare-revision.js';
 import type { PreparedRevision } from '../revision/prepare-revision.js';
 import type { ReturnInput } from './read-return.js';
 
-/** A person of a request under the reference she has or was given. */
-export interface ReferredPerson {
+/** A person from a request, with their existing or newly assigned reference. */
+export interface PersonWithRef {
   readonly personRef: string;
   readonly input: PersonInput;
 }
 
-export function statedPerson({ personRef, input }: ReferredPerson): PersonStated {
+export function statedPerson({ personRef, input }: PersonWithRef): PersonStated {
   const bornOn = input.identity?.birthDate;
   return { ...input, personRef, ...(bornOn === undefined ? {} : { bornOn }) };
 }
 
-/** Evidence with references instead of the request's own keys; every name that is none of the persons is told. */
-export function referredEvidence(
+/** Replaces the request's person keys in the evidence with references. Reports each key that matches no person. */
+export function resolveEvidencePersons(
   evidence: readonly EvidenceInput[],
-  persons: readonly ReferredPerson[],
+  persons: readonly PersonWithRef[],
 ): { readonly evidence: EvidenceInput[]; readonly problems: FieldProblem[] } {
   const byName = new Map(
     persons.flatMap(({ personRef, input }) => [
@@ -31,7 +31,7 @@ export function referredEvidence(
     ]),
   );
   const problems: FieldProblem[] = [];
-  const referred = evidence.map((record, index) => {
+  const resolved = evidence.map((record, index) => {
     if (record.persons === undefined) return record;
     const refs = record.persons.map((name, at) => {
       const ref = byName.get(name);
@@ -46,10 +46,10 @@ export function referredEvidence(
     });
     return { ...record, persons: [...new Set(refs)] };
   });
-  return { evidence: referred, problems };
+  return { evidence: resolved, problems };
 }
 
-/** What of a record travels and is judged: never who issued it by name, never the document. */
+/** Returns the part of a record that is published and reviewed. It never includes the issuer's name or the document. */
 export function codedRecord(record: EvidenceRecord): EvidenceRecord {
   const { kind, outcome, basis, issuerRole, validFrom, validUntil, safeguards, persons, writtenAt } = record;
   return {
@@ -65,18 +65,20 @@ export function codedRecord(record: EvidenceRecord): EvidenceRecord {
   };
 }
 
-/** The first revision of a return, with all that stops it and takes no database to see: the preview of a file asks the same. */
-export function preparedRegistration(
+/**
+ * Builds the first revision of a return, with all problems that can be found without the database. The import preview runs the same checks.
+ */
+export function prepareRegistration(
   input: ReturnInput,
-  persons: readonly ReferredPerson[],
+  persons: readonly PersonWithRef[],
   today: string,
 ): { readonly prepared: PreparedRevision; readonly evidence: readonly EvidenceInput[]; readonly problems: readonly FieldProblem[] } {
-  const referred = referredEvidence(input.evidence, persons);
+  const resolved = resolveEvidencePersons(input.evidence, persons);
   const stated = {
     facts: input.facts,
     persons: persons.map(statedPerson),
     companionsKnown: input.companionsKnown,
-    evidence: referred.evidence.map(codedRecord),
+    evidence: resolved.evidence.map(codedRecord),
     travelWindow: input.travelWindow,
     placesOfRisk: input.placesOfRisk.map(({ place }) => place),
     today,
@@ -91,8 +93,8 @@ export function preparedRegistration(
   const added = addedServicesProblems([], input.addedServices, revision.facts);
   return {
     prepared: revision,
-    evidence: referred.evidence,
-    problems: [...referred.problems, ...given, ...added, ...unlistedCodes(input.facts), ...problems],
+    evidence: resolved.evidence,
+    problems: [...resolved.problems, ...given, ...added, ...unlistedCodes(input.facts), ...problems],
   };
 }
 
@@ -102,6 +104,6 @@ export interface PersonAnswer {
   readonly key?: string;
 }
 
-export function personAnswers(persons: readonly ReferredPerson[]): PersonAnswer[] {
+export function personAnswers(persons: readonly PersonWithRef[]): PersonAnswer[] {
   return persons.map(({ personRef, input }) => ({ personRef, role: input.role, ...(input.key === undefined ? {} : { key: input.key }) }));
 }

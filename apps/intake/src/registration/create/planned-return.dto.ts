@@ -1,15 +1,20 @@
 import { ApiProperty, ApiPropertyOptional, IntersectionType } from '@nestjs/swagger';
 import { EVIDENCE_BASES, EVIDENCE_KIND_CODES, EVIDENCE_OUTCOMES, FACTS, ISSUER_ROLES, PURPOSES, RETURN_STATES } from '@safeguard/contracts';
-import type { Purpose, ReturnState } from '@safeguard/contracts';
-import { IsCountryCode, IsDay } from '@safeguard/contracts';
+import type { Language, Purpose, ReturnState } from '@safeguard/contracts';
+import { IsCountryCode, IsDay, LANGUAGES } from '@safeguard/contracts';
 import { TrueOrFalse } from '@safeguard/platform';
 import { Transform, Type } from 'class-transformer';
 import { ArrayMaxSize, IsBoolean, IsIn, IsInt, IsOptional, IsString, Length, Matches, Max, Min, ValidateIf } from 'class-validator';
+import { QUEUES, REPORT_OUTCOMES, REPORT_TABLES } from './list-selections.js';
+import type { Queue, ReportOutcome, ReportTable } from './list-selections.js';
 
 const COLUMNS = ['state', 'destination', 'travel', 'level', 'since', 'deadline'] as const;
 const RETURN_BASES = FACTS.returnBasis.values;
-const LIST_LANGUAGES = ['en', 'fr', 'es', 'ru', 'uk', 'ro', 'sq', 'tr', 'ar'] as const;
 const LIST_ORDERS = ['newest', 'due', ...COLUMNS, ...COLUMNS.map((column) => `-${column}` as const)] as const;
+
+const usesReport = ({ reportFrom, reportTo, reportOutcome, reportTable }: ListQuery): boolean =>
+  (reportFrom ?? reportTo ?? reportOutcome ?? reportTable) !== undefined;
+const usesReportRow = ({ reportTable, reportRow }: ListQuery): boolean => (reportTable ?? reportRow) !== undefined;
 
 export class ListQuery {
   /** One state or several. */
@@ -31,14 +36,24 @@ export class ListQuery {
   @IsIn(RETURN_BASES)
   returnBasis?: (typeof RETURN_BASES)[number];
 
-  /** Whether the person or somebody accompanying is stated to be a child. */
+  /** Whether the person or a companion is stated to be a child. */
   @ApiPropertyOptional()
   @IsOptional()
   @TrueOrFalse()
   @IsBoolean()
   hasChild?: boolean;
 
-  /** User id of the responsible officer or deputy; `me` for the caller; `nobody` where it is a program or an officer who is away. */
+  /** Whether the case is open. A refused case is open until the person is notified and any referral for protection has an outcome. */
+  @ApiPropertyOptional()
+  @IsOptional()
+  @TrueOrFalse()
+  @IsBoolean()
+  isOpen?: boolean;
+
+  /**
+   * User id of the responsible officer or deputy. Use `me` for the caller, or `nobody` for returns assigned to a program or an absent
+   * officer.
+   */
   @ApiPropertyOptional()
   @IsOptional()
   @IsString()
@@ -51,26 +66,64 @@ export class ListQuery {
   @Length(1, 64)
   team?: string;
 
-  /** Those alone whose first signature waits for the second (T-06), and is not the caller's own. */
+  /** Selects only returns that another user has signed first and that await the second signature (T-06). */
   @ApiPropertyOptional()
   @IsOptional()
   @TrueOrFalse()
   @IsBoolean()
   awaitsSecondSignature?: boolean;
 
-  /** Windows that end on this day or later. */
+  /** Selects only returns whose travel window ends on or after this day. */
   @ApiPropertyOptional({ format: 'date' })
   @IsOptional()
   @IsDay()
   travelFrom?: string;
 
-  /** Windows that begin on this day or earlier. */
+  /** Selects only returns whose travel window begins on or before this day. */
   @ApiPropertyOptional({ format: 'date' })
   @IsOptional()
   @IsDay()
   travelUntil?: string;
 
-  /** A case reference, the beginning of a file number, two words of a name, or a number of a document. */
+  /**
+   * Selects returns that await the caller's `signature` or other `answer` as a senior officer, may be `leaving` within 14 days, or are
+   * `overdue`. `refused` selects people who await notification or an outcome of protection. `unheard` selects
+   * people whose arrival or latest follow-up is overdue, or who were not reached.
+   */
+  @ApiPropertyOptional({ enum: QUEUES })
+  @IsOptional()
+  @IsIn(QUEUES)
+  queue?: Queue;
+
+  /** Together with `reportTo`, selects the cases that the authority's report counts for this period. Both days are included. */
+  @ApiPropertyOptional({ format: 'date' })
+  @ValidateIf(usesReport)
+  @IsDay()
+  reportFrom?: string;
+
+  @ApiPropertyOptional({ format: 'date' })
+  @ValidateIf(usesReport)
+  @IsDay()
+  reportTo?: string;
+
+  /** Narrows the report's cases to one outcome. */
+  @ApiPropertyOptional({ enum: REPORT_OUTCOMES })
+  @IsOptional()
+  @IsIn(REPORT_OUTCOMES)
+  reportOutcome?: ReportOutcome;
+
+  /** Together with `reportRow`, narrows the report's cases to one row of one table. */
+  @ApiPropertyOptional({ enum: REPORT_TABLES })
+  @ValidateIf(usesReportRow)
+  @IsIn(REPORT_TABLES)
+  reportTable?: ReportTable;
+
+  @ApiPropertyOptional({ maxLength: 40, example: 'SG-01' })
+  @ValidateIf(usesReportRow)
+  @Matches(/^[\w-]{1,40}$/)
+  reportRow?: string;
+
+  /** A case reference, the beginning of a file number, two words of a name, or a document number. */
   @ApiPropertyOptional({ minLength: 2, maxLength: 120 })
   @IsOptional()
   @IsString()
@@ -78,7 +131,7 @@ export class ListQuery {
   @Matches(/^[^\p{Cc}]+$/u)
   q?: string;
 
-  /** With `number`: the one return of that file number. */
+  /** Together with `number`, selects the return with that file number. */
   @ApiPropertyOptional({ maxLength: 64 })
   @ValidateIf((query: ListQuery) => query.system !== undefined || query.number !== undefined)
   @IsString()
@@ -105,12 +158,12 @@ export class ListQuery {
   order?: (typeof LIST_ORDERS)[number];
 
   /** Sorts destinations by their names in this language. */
-  @ApiPropertyOptional({ enum: LIST_LANGUAGES })
+  @ApiPropertyOptional({ enum: LANGUAGES })
   @IsOptional()
-  @IsIn(LIST_LANGUAGES)
-  language?: (typeof LIST_LANGUAGES)[number];
+  @IsIn(LANGUAGES)
+  language?: Language;
 
-  /** Adds names for the authority's own officers, and logs an access to each person. Monitors get none. */
+  /** Adds names for the authority's own officers, and logs an access to each person. Monitors get no names. */
   @ApiPropertyOptional()
   @IsOptional()
   @TrueOrFalse()
@@ -133,7 +186,7 @@ export class ListQuery {
 }
 
 export class IdentityQuery {
-  /** What the identity is needed for (docs/concepts/data-protection.md); recorded. */
+  /** Why the identity is needed (docs/concepts/data-protection.md). The purpose is logged. */
   @ApiProperty({ enum: PURPOSES })
   @IsIn(PURPOSES)
   purpose!: Purpose;
@@ -141,7 +194,7 @@ export class IdentityQuery {
 
 export class SearchBody extends IntersectionType(ListQuery, IdentityQuery) {}
 
-/** Bodies are read field by field (`read-return.ts`), with pointers into the vocabulary; these classes document them. */
+/** These classes only document the request bodies. `read-return.ts` validates them field by field, and reports problems with pointers. */
 export class TravelWindowBody {
   @ApiProperty({ format: 'date' }) earliest!: string;
   @ApiProperty({ format: 'date' }) latest!: string;
@@ -151,26 +204,29 @@ export class IssuerBody {
   @ApiPropertyOptional({ maxLength: 200 }) name?: string;
   @ApiPropertyOptional({ maxLength: 200 }) organisation?: string;
   @ApiPropertyOptional({ maxLength: 200 }) registerNumber?: string;
-  /** Of a `partner` in the directory. Without it the paper is in doubt whenever any partner at the destination has to keep away. */
+  /**
+   * The directory id of an issuer that is a `partner`. Without it, the record is in doubt whenever any partner at the destination is
+   * barred.
+   */
   @ApiPropertyOptional({ format: 'uuid' }) partnerId?: string;
 }
 
 export class EvidenceBody {
   @ApiPropertyOptional({ enum: EVIDENCE_KIND_CODES }) kind?: string;
-  /** Where one document serves several kinds. */
+  /** Used if one document serves as several kinds of evidence. */
   @ApiPropertyOptional({ enum: EVIDENCE_KIND_CODES, isArray: true }) kinds?: string[];
   @ApiProperty({ enum: EVIDENCE_OUTCOMES }) outcome!: string;
-  /** `issued` is for the issuer's own account; a document on file is `shown`. */
+  /** Use `issued` if the issuer records it from their own account, and `shown` for a document on file. */
   @ApiProperty({ enum: EVIDENCE_BASES }) basis!: string;
   @ApiProperty({ enum: ISSUER_ROLES }) issuerRole!: string;
   @ApiPropertyOptional() issuer?: IssuerBody;
   /** Date on the document. */
   @ApiProperty({ format: 'date' }) validFrom!: string;
-  /** Left out: as long as the kind is valid (docs/concepts/evidence.md). */
+  /** Defaults to the validity period of the evidence kind (docs/concepts/evidence.md). */
   @ApiPropertyOptional({ format: 'date', nullable: true, type: String }) validUntil?: string | null;
-  /** EV-34 only: the safeguards the note answers. */
+  /** The safeguards that a senior note (EV-34) addresses. Not allowed for other kinds. */
   @ApiPropertyOptional({ type: [String] }) safeguards?: string[];
-  /** References or, in the request that names the persons, their keys. */
+  /** Person references, or person keys if the same request lists the persons. */
   @ApiPropertyOptional({ type: [String] }) persons?: string[];
   @ApiPropertyOptional({ maxLength: 200 }) document?: string;
 }
@@ -180,28 +236,28 @@ export class PersonBody {
   @ApiPropertyOptional({ format: 'uuid' }) personRef?: string;
   @ApiPropertyOptional({ enum: ['principal', 'accompanying'], default: 'principal' }) role?: string;
   @ApiPropertyOptional() relation?: string;
-  /** Where nobody knows the birth date. */
+  /** Used if the birth date is unknown. */
   @ApiPropertyOptional() ageBand?: string;
   @ApiPropertyOptional() gender?: string;
   @ApiPropertyOptional() destinationAdmission?: string;
   @ApiPropertyOptional() travelFitness?: string;
   @ApiPropertyOptional() bestInterestsOutcome?: string;
   @ApiPropertyOptional() childHeard?: string;
-  /** Class A: names, birthDate (YYYY, YYYY-MM or YYYY-MM-DD), birthPlace, numbers, documents, contact, inDoubt. */
+  /** Identifying data (class A): names, birthDate (YYYY, YYYY-MM or YYYY-MM-DD), birthPlace, numbers, documents, contact, inDoubt. */
   @ApiPropertyOptional({ type: 'object', additionalProperties: true }) identity?: object;
 }
 
 export class ReturnBody {
-  /** Facts by the names of docs/reference/generated/codes.md#facts; what is left out is unknown. */
+  /** Facts, named as in docs/reference/generated/codes.md#facts. An omitted fact is unknown. */
   @ApiPropertyOptional({
     type: 'object',
     additionalProperties: true,
     example: { returnBasis: 'assisted-voluntary', destinationCountry: 'AL' },
   })
   facts?: object;
-  /** Left out: nobody has said who travels along. */
+  /** If omitted, it is unknown who accompanies the person. */
   @ApiPropertyOptional({ type: [PersonBody] }) persons?: PersonBody[];
-  /** `false`, where only the person is named: nobody has said yet who travels along, so children may. */
+  /** Send `false` if only the person is listed and their companions are not known yet. Children may then be among them. */
   @ApiPropertyOptional({ default: true }) companionsKnown?: boolean;
   @ApiPropertyOptional({ type: [EvidenceBody] }) evidence?: EvidenceBody[];
   @ApiPropertyOptional({ type: TravelWindowBody, nullable: true }) travelWindow?: TravelWindowBody | null;
@@ -213,36 +269,45 @@ export class ReturnBody {
 }
 
 export class RegisterBody extends ReturnBody {
-  /** A draft asks for nothing, sends nothing, and is erased after 30 idle days. */
+  /** A draft requires no fields, sends no messages, and is erased after 30 idle days. */
   @ApiPropertyOptional({ default: false }) draft?: boolean;
 }
 
 export class PatchBody {
-  /** Merged: `null` or `unknown` makes a fact unknown again. */
+  /** Merged into the current facts. `null` or `unknown` makes a fact unknown again. */
   @ApiPropertyOptional({ type: 'object', additionalProperties: true }) facts?: object;
-  /** Facts that somebody was asked for and nobody knows: they stay unknown, and no revision is made for it. */
+  /** Facts that were asked about but that nobody knows. They stay unknown, and no revision is created. */
   @ApiPropertyOptional({ type: [String], example: ['threatsReceived'] }) asked?: string[];
-  /** For machines: those of `facts` that somebody has answered again as before. Never sent by routine. */
+  /** For machine clients: the entries of `facts` that someone has answered again with the same value. Never send this routinely. */
   @ApiPropertyOptional({ type: [String], example: ['appealStatus'] }) answeredAnew?: string[];
-  /** Dangers that have happened again or got worse: each becomes `yes`, and outdates papers as a new one does. Never sent by routine. */
+  /**
+   * Dangers that have recurred or worsened. Each fact becomes `yes` and makes earlier evidence outdated, as a new danger would. Never send
+   * this routinely.
+   */
   @ApiPropertyOptional({ type: [String], example: ['threatsReceived'] }) happenedAgain?: string[];
   /**
-   * Facts whose latest entry was a mistake. Each returns to its previous value, with the facts and evidence that it outdated. After 15
-   * minutes, or for another user's entry, this needs a senior officer and `act.reasons`.
+   * Facts whose latest entry was a mistake. Each reverts to its previous value, and the facts and evidence that the entry outdated are
+   * restored. After 15 minutes, or for another user's entry, this needs a senior officer and `act.reasons`.
    */
   @ApiPropertyOptional({ type: [String], example: ['threatsReceived'] }) enteredInError?: string[];
-  /** An `identity` with a name, birth date or number replaces the one on file, but for `contact.safeWay` and `inDoubt`, which stay. */
+  /** An `identity` with a name, birth date or number replaces the stored one. Only `contact.safeWay` and `inDoubt` are kept. */
   @ApiPropertyOptional({ type: [PersonBody] }) persons?: PersonBody[];
-  /** Where only the person is named: `true`, nobody travels along; `false`, children may. Left out, it stays as it is. */
+  /**
+   * Applies if only one person is listed. `true` means that the person travels alone, and `false` that children may accompany them. If
+   * omitted, the stored value is unchanged.
+   */
   @ApiPropertyOptional() companionsKnown?: boolean;
-  /** `true`: 409 `another-person` where somebody on file would be replaced or taken off, which cannot be undone. */
+  /** If `true`, fails with `another-person` (409) when a person on the case would be replaced or removed, which cannot be undone. */
   @ApiPropertyOptional() correctionOnly?: boolean;
   @ApiPropertyOptional({ type: [EvidenceBody] }) evidence?: EvidenceBody[];
   @ApiPropertyOptional({ type: TravelWindowBody, nullable: true }) travelWindow?: TravelWindowBody | null;
   @ApiPropertyOptional({ type: [String] }) addedServices?: string[];
-  /** All of them: `place` (ISO 3166-2) and `reason`. One named again without a reason keeps the one on record. */
+  /**
+   * The complete list of places of risk, each with `place` (ISO 3166-2) and `reason`. A place listed again without a reason keeps its
+   * stored reason.
+   */
   @ApiPropertyOptional({ type: 'array', items: { type: 'object', additionalProperties: true } }) placesOfRisk?: object[];
-  /** whose, channel, happenedAt, onBehalfOf, document, reasons. */
+  /** Details of the action: whose, channel, happenedAt, onBehalfOf, document, reasons. */
   @ApiPropertyOptional({ type: 'object', additionalProperties: true }) act?: object;
 }
 
@@ -252,6 +317,9 @@ export class AddEvidenceBody {
 }
 
 export class DraftQuery {
-  /** As it was read: 412 where somebody has saved the draft since. A draft has no revisions for `If-Match` to name. */
+  /**
+   * The version that you last read. Required to replace or discard a draft that another account saved last. The request fails with 412 if
+   * the draft was saved since.
+   */
   @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, 64) draftVersion?: string;
 }

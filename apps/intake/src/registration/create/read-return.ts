@@ -3,7 +3,7 @@ import type { Facts, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import { readEvidence } from '../evidence/read-evidence.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
 import { withoutUnknown } from '../../person/facts/derived-facts.js';
-import { factsNotTheirs } from '../../person/facts/who-may-set.js';
+import { factAuthorProblems } from '../../person/facts/who-may-set.js';
 import { readPersons } from '../../person/identity/read-persons.js';
 import type { PersonInput } from '../../person/identity/read-persons.js';
 import { FieldReading } from '../../person/field-reading.js';
@@ -12,13 +12,13 @@ import { FieldReading } from '../../person/field-reading.js';
 export interface ExternalReference {
   readonly system: string;
   readonly number: string;
-  /** Set by an import: what its row said, to notice when it says something else. */
+  /** Digest of the imported row, used to detect changes in a later import. */
   readonly rowDigest?: string;
-  /** The same for each cell, so that an update knows which ones changed. */
+  /** Digest of each cell, so that an update knows which cells changed. */
   readonly cellDigests?: Readonly<Record<string, string>>;
 }
 
-/** A place the person must not be sent to, by its code; why stays sealed (docs/concepts/support.md). */
+/** The code of a place that the person must not be sent to. The reason stays encrypted (docs/concepts/support.md). */
 export interface PlaceOfRisk {
   readonly place: string;
   readonly reason?: string;
@@ -32,11 +32,11 @@ export interface Responsible {
   readonly team?: string;
 }
 
-/** A planned return as a request or a row of a file states it. */
+/** A planned return as stated in a request or an imported row. */
 export interface ReturnInput {
   readonly facts: Facts;
   readonly persons: readonly PersonInput[];
-  /** False where `persons` was left out: nobody said who travels along. */
+  /** False if `persons` was omitted, so that the companions are unknown. */
   readonly companionsKnown: boolean;
   readonly evidence: readonly EvidenceInput[];
   readonly travelWindow: TravelWindow | null;
@@ -68,12 +68,12 @@ export const RETURN_FIELDS = [
 const USER = /^[\x21-\x7e]{1,200}$/;
 const CODE = /^[A-Za-z0-9][A-Za-z0-9 ._:/-]{0,63}$/;
 
-/** Facts without what says nothing: an absent name is unknown. */
+/** Reads the facts and drops those with an unknown value, because an absent fact means unknown. */
 export function readFacts(reading: FieldReading, value: unknown, at: string, context: ReadingContext): Facts {
   const problems = factProblems(value);
   reading.refuseAll(at, problems);
   if (problems.length > 0) return {};
-  reading.refuseAll(at, factsNotTheirs(Object.keys(value as object), context.roles));
+  reading.refuseAll(at, factAuthorProblems(Object.keys(value as object), context.roles));
   return withoutUnknown(value as Facts);
 }
 
@@ -87,7 +87,9 @@ function readWindow(reading: FieldReading, value: unknown, at: string): TravelWi
   return earliest <= latest ? { earliest, latest } : reading.refuse(`${at}/latest`, 'window-order', 'must not be before earliest');
 }
 
-/** One that only repeats what is on record passes at any length: bad news may come with it. */
+/**
+ * Reads the travel window. A window equal to the stored window is accepted at any length, because the same request may report a new risk.
+ */
 export function readTravelWindow(
   reading: FieldReading,
   value: unknown,
@@ -162,7 +164,7 @@ function readResponsible(reading: FieldReading, value: unknown, at: string): Res
   };
 }
 
-/** Whether the persons that are named are everybody who travels. `false` is for those who only know who the person is. */
+/** Returns whether the listed persons are all the travellers. Callers who know only the principal person send `false`. */
 export function readCompanionsKnown(
   reading: FieldReading,
   fields: Readonly<Record<string, unknown>>,
@@ -175,7 +177,7 @@ export function readCompanionsKnown(
   return known && persons !== undefined;
 }
 
-/** Reads a whole return; everything may be left out, nothing may be malformed (docs/concepts/risk-review.md). */
+/** Reads a whole return. Any field may be omitted, but none may be malformed (docs/concepts/risk-review.md). */
 export function readReturn(reading: FieldReading, body: unknown, context: ReadingContext, at = ''): ReturnInput {
   const fields = reading.object(body, at, RETURN_FIELDS) ?? {};
   const travelWindow = reading.field(fields, 'travelWindow', at, (window, where) => readTravelWindow(reading, window, where)) ?? null;

@@ -1,13 +1,13 @@
 import type { Channel, FactName } from '@safeguard/contracts';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
-import { base64 } from '../../vault/identity-vault/case-seal.js';
-import type { CaseSeal } from '../../vault/identity-vault/case-seal.js';
+import { base64 } from '../../vault/identity-vault/case-encryptor.js';
+import type { CaseEncryptor } from '../../vault/identity-vault/case-encryptor.js';
 import type { SearchToken } from '../../vault/identity-vault/search-words.js';
-import type { ReferredPerson } from './new-registration.js';
+import type { PersonWithRef } from './new-registration.js';
 import type { PreparedRevision } from '../revision/prepare-revision.js';
 import type { ReturnInput } from './read-return.js';
 import { disclosureRow, evidenceRow, revisionRow } from '../revision/revision-rows.js';
-import type { OfRevision, Row } from '../revision/revision-rows.js';
+import type { RevisionRef, Row } from '../revision/revision-rows.js';
 import type { StateChange } from '../../case/state/state-change.js';
 
 export interface RegistrationRows {
@@ -27,7 +27,7 @@ export interface RegistrationRows {
   readonly assignments: readonly Row[];
 }
 
-/** Who registers, and how the act says so. */
+/** The registering user, with the role and channel to record on the action. */
 export interface Registrar {
   readonly userId: string;
   readonly organisation: string;
@@ -35,26 +35,26 @@ export interface Registrar {
   readonly channel: Channel;
 }
 
-export interface ToRegister {
-  readonly of: OfRevision;
+export interface RegistrationData {
+  readonly of: RevisionRef;
   readonly caseRef: string;
   readonly registrar: Registrar;
   readonly input: ReturnInput;
-  readonly persons: readonly ReferredPerson[];
+  readonly persons: readonly PersonWithRef[];
   readonly evidence: readonly EvidenceInput[];
   readonly prepared: PreparedRevision;
   readonly excludedPlaces: readonly string[];
   readonly hints: readonly Hint[];
   readonly change: StateChange;
-  readonly seal: CaseSeal | undefined;
-  /** A key was made for this case. */
+  readonly seal: CaseEncryptor | undefined;
+  /** Whether a new key was created for this case. */
   readonly newKey: boolean;
   readonly newId: () => string;
-  readonly searchTokens: (person: ReferredPerson) => readonly SearchToken[];
+  readonly searchTokens: (person: PersonWithRef) => readonly SearchToken[];
   readonly markIssuer: (issuer: string) => string;
 }
 
-/** Whether anything of a registration has to be sealed. */
+/** Returns whether any part of a registration has to be encrypted. */
 export function needsKey(input: ReturnInput, prepared: PreparedRevision): boolean {
   return (
     input.persons.some(({ identity }) => identity !== undefined) ||
@@ -64,7 +64,7 @@ export function needsKey(input: ReturnInput, prepared: PreparedRevision): boolea
   );
 }
 
-function returnRow({ of, caseRef, registrar, input, change }: ToRegister, partyId: string | null): Row {
+function returnRow({ of, caseRef, registrar, input, change }: RegistrationData, partyId: string | null): Row {
   const { officer, deputy, team } = input.responsible;
   return {
     return_id: of.returnId,
@@ -93,7 +93,7 @@ function returnRow({ of, caseRef, registrar, input, change }: ToRegister, partyI
   };
 }
 
-function actRow({ of, registrar }: ToRegister): Row {
+function actRow({ of, registrar }: RegistrationData): Row {
   return {
     act_id: of.actId,
     return_id: of.returnId,
@@ -109,8 +109,8 @@ function actRow({ of, registrar }: ToRegister): Row {
   };
 }
 
-/** Who was named at registration; the registering officer needs no row: the act says it. */
-function assignmentRows({ of, input, newId }: ToRegister): Row[] {
+/** Builds the assignments named at registration. The registering officer needs no row, because the action records them. */
+function assignmentRows({ of, input, newId }: RegistrationData): Row[] {
   const { officer, deputy, team } = input.responsible;
   const row = (kind: string, assignee: string, days: { from?: string; until?: string } = {}): Row => ({
     assignment_id: newId(),
@@ -129,11 +129,11 @@ function assignmentRows({ of, input, newId }: ToRegister): Row[] {
   ];
 }
 
-export function identityRow(of: OfRevision, person: ReferredPerson, seal: CaseSeal): Row {
+export function identityRow(of: RevisionRef, person: PersonWithRef, encryptor: CaseEncryptor): Row {
   return {
     person_ref: person.personRef,
     return_id: of.returnId,
-    sealed: base64(seal.seal(`person:${person.personRef}`, person.input.identity)),
+    sealed: base64(encryptor.encrypt(`person:${person.personRef}`, person.input.identity)),
     changed_at: of.at,
   };
 }
@@ -141,10 +141,15 @@ export function identityRow(of: OfRevision, person: ReferredPerson, seal: CaseSe
 export const tokenRows = (returnId: string, personRef: string, tokens: readonly SearchToken[]): Row[] =>
   tokens.map((token) => ({ ...token, return_id: returnId, person_ref: personRef }));
 
-export function placeRows(of: OfRevision, places: ReturnInput['placesOfRisk'], seal: CaseSeal | undefined, newId: () => string): Row[] {
+export function placeRows(
+  of: RevisionRef,
+  places: ReturnInput['placesOfRisk'],
+  encryptor: CaseEncryptor | undefined,
+  newId: () => string,
+): Row[] {
   return places.map(({ place, reason }) => {
     const id = newId();
-    const sealed = reason === undefined || seal === undefined ? null : base64(seal.seal(`place-of-risk:${id}`, reason));
+    const sealed = reason === undefined || encryptor === undefined ? null : base64(encryptor.encrypt(`place-of-risk:${id}`, reason));
     return {
       place_of_risk_id: id,
       return_id: of.returnId,
@@ -156,9 +161,9 @@ export function placeRows(of: OfRevision, places: ReturnInput['placesOfRisk'], s
   });
 }
 
-/** Every row of a registration. */
-export function registrationRows(register: ToRegister): RegistrationRows {
-  const { of, registrar, input, persons, evidence, prepared, seal, newId } = register;
+/** Builds all database rows of a registration. */
+export function registrationRows(register: RegistrationData): RegistrationRows {
+  const { of, registrar, input, persons, evidence, prepared, seal: encryptor, newId } = register;
   const partyId = input.party === undefined ? null : 'partyId' in input.party ? input.party.partyId : newId();
   const isNewParty = input.party !== undefined && 'kind' in input.party;
   const identified = persons.filter((person) => person.input.identity !== undefined);
@@ -173,7 +178,7 @@ export function registrationRows(register: ToRegister): RegistrationRows {
       role: person.input.role,
       added_at: of.at,
     })),
-    identities: seal === undefined ? [] : identified.map((person) => identityRow(of, person, seal)),
+    identities: encryptor === undefined ? [] : identified.map((person) => identityRow(of, person, encryptor)),
     tokens: identified.flatMap((person) => tokenRows(of.returnId, person.personRef, register.searchTokens(person))),
     revisions: [
       revisionRow(of, {
@@ -185,8 +190,10 @@ export function registrationRows(register: ToRegister): RegistrationRows {
       }),
     ],
     disclosures:
-      seal === undefined || Object.keys(prepared.disclosures).length === 0 ? [] : [disclosureRow(of, prepared.disclosures, seal)],
-    evidence: evidence.map((record) => evidenceRow(of, newId(), record, { seal, userId: registrar.userId, markOf: register.markIssuer })),
+      encryptor === undefined || Object.keys(prepared.disclosures).length === 0 ? [] : [disclosureRow(of, prepared.disclosures, encryptor)],
+    evidence: evidence.map((record) =>
+      evidenceRow(of, newId(), record, { seal: encryptor, userId: registrar.userId, markOf: register.markIssuer }),
+    ),
     references: input.externalReferences.map(({ system, number, rowDigest = null, cellDigests = null }) => ({
       organisation: registrar.organisation,
       system,
@@ -196,7 +203,7 @@ export function registrationRows(register: ToRegister): RegistrationRows {
       row_digest: rowDigest,
       cell_digests: cellDigests,
     })),
-    places: placeRows(of, input.placesOfRisk, seal, newId),
+    places: placeRows(of, input.placesOfRisk, encryptor, newId),
     hints: distinct(register.hints).map(({ fact, says, column }) => ({
       return_id: of.returnId,
       fact,
@@ -229,19 +236,19 @@ const EMPTY: RegistrationRows = {
   assignments: [],
 };
 
-/** The rows of many registrations as those of one statement. */
+/** Merges the rows of many registrations, so that one statement can insert them. */
 export function mergedRows(all: readonly RegistrationRows[]): RegistrationRows {
   const names = Object.keys(EMPTY) as (keyof RegistrationRows)[];
   return Object.fromEntries(names.map((name) => [name, all.flatMap((rows) => rows[name])])) as unknown as RegistrationRows;
 }
 
 /**
- * What a cell says that is no finding: somebody has to ask (docs/reference/generated/codes.md#facts: yes or "maybe", never a reassuring
- * `no`).
+ * Imported cell content that is not a finding and needs a follow-up question. It means yes or "maybe", never a reassuring `no`
+ * (docs/reference/generated/codes.md#facts).
  */
 export interface Hint {
   readonly fact: FactName | 'referral' | 'services' | 'notes';
-  /** A code or a date of the file, never free text about the person. */
+  /** A code or date from the imported file, never free text about the person. */
   readonly says: string;
   readonly column: string;
 }

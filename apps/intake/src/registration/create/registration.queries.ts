@@ -36,7 +36,7 @@ async function insert(tx: Tx, table: string, columns: Readonly<Record<string, st
   await tx.query(`INSERT INTO ${table} (${names}) ${select}`, [JSON.stringify(rows)]);
 }
 
-/** New returns with everything that belongs to them, whatever their number, in two statements. */
+/** Inserts any number of new returns, with all their related rows, in two statements. */
 export async function insertRegistrations(tx: Tx, rows: RegistrationRows): Promise<void> {
   await insert(tx, 'party', PARTY_COLUMNS, rows.parties);
   await insert(tx, 'planned_return', RETURN_COLUMNS, rows.returns);
@@ -64,18 +64,18 @@ const SUBMITTED = [
   'team',
 ];
 
-/** A draft becomes a return: its row is there already, its sealed contents go. */
+/** Turns a draft into a return. Updates its existing row and deletes its encrypted contents. */
 export async function submitDraftRows(tx: Tx, rows: RegistrationRows): Promise<void> {
   await insert(tx, 'party', PARTY_COLUMNS, rows.parties);
   const { select } = source(RETURN_COLUMNS, 1);
   await tx.query(
     `UPDATE planned_return p SET ${SUBMITTED.map((name) => `${name} = d.${name}`).join(', ')},
-            event_version = p.event_version + d.event_version -- after a restore, a draft's is not 0
+            event_version = p.event_version + d.event_version -- After a restore, the event version of a draft is not 0.
        FROM (${select}) d
       WHERE p.return_id = d.return_id AND p.submitted_at IS NULL`,
     [JSON.stringify(rows.returns)],
   );
-  // A number may have been put on the draft as well as written into it.
+  // A file number may be both attached to the draft and listed in its contents.
   await tx.query(
     `DELETE FROM external_reference e USING json_to_recordset($1::json) AS r (return_id uuid, system text, number text)
       WHERE (e.return_id, e.system, e.number) = (r.return_id, r.system, r.number)`,
@@ -85,7 +85,7 @@ export async function submitDraftRows(tx: Tx, rows: RegistrationRows): Promise<v
   await tx.query('DELETE FROM draft WHERE return_id = ANY ($1::uuid[])', [rows.returns.map((row) => row['return_id'])]);
 }
 
-/** Those of these returns that the database halted for an earlier file of the same person. */
+/** Returns the ids of those returns that the database put on hold because the same person has an earlier case. */
 export async function heldReturns(tx: Tx, returnIds: readonly string[]): Promise<string[]> {
   const held = await tx.query<{ return_id: string }[]>(
     `SELECT return_id FROM stop WHERE return_id = ANY ($1::uuid[]) AND cause = 'same-person'`,
@@ -94,7 +94,10 @@ export async function heldReturns(tx: Tx, returnIds: readonly string[]): Promise
   return held.map((row) => row.return_id);
 }
 
-/** Those of these parties of which the organisation has a return now: who made one may have handed all of it over. */
+/**
+ * Returns the given family groups in which the organisation currently has a return. A group's creator may have handed over all of its
+ * returns.
+ */
 export async function ownParties(tx: Tx, organisation: string, partyIds: readonly string[]): Promise<ReadonlySet<string>> {
   const found = await tx.query<{ party_id: string }[]>(
     'SELECT party_id FROM planned_return WHERE organisation = $1 AND party_id = ANY ($2::uuid[])',

@@ -6,7 +6,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox, runWithCauses } from '@safeguard/messaging';
 import { answerKey, Batches, recordAudit, rememberAnswers, Transactions } from '@safeguard/persistence';
 import type { AnswerKey, AuditEntry, Outcome, Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, NotYours, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, NotFoundOrDenied, Problem } from '@safeguard/platform';
 import { actingRole } from '../../case/act/acting-role.js';
 import {
   refuseUnknownOfficers,
@@ -15,18 +15,18 @@ import {
   UNKNOWN_OFFICER,
   unknownOfficers,
 } from '../../case/officers/known-officer.service.js';
-import { refusedElsewhere } from '../../case/disclosure/deletion-notices.service.js';
+import { endedConsentAlerts } from '../../case/disclosure/deletion-notices.service.js';
 import { mayBeChild } from '../../person/identity/possible-child.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault, NewCase } from '../../vault/identity-vault/identity-vault.service.js';
 import { MatchScoringService } from '../matching/match-scoring.service.js';
-import { RelatedCasesService } from '../same-person/related-cases.service.js';
+import { RelatedCasesService } from '../linked-cases/related-cases.service.js';
 import { registrationAlerts } from '../revision/case-alerts.js';
-import { newCaseStanding } from '../../case/state/case-snapshot.js';
+import { newCaseSnapshot } from '../../case/state/case-snapshot.js';
 import { statementsIn } from '../../case/state/statements.js';
-import { factsOnRecord } from '../revision/facts-on-record.js';
-import { codedRecord, personAnswers, preparedRegistration } from './new-registration.js';
-import type { PersonAnswer, ReferredPerson } from './new-registration.js';
+import { revisionMessageOf } from '../revision/revision-message.js';
+import { codedRecord, personAnswers, prepareRegistration } from './new-registration.js';
+import type { PersonAnswer, PersonWithRef } from './new-registration.js';
 import type { PreparedRevision } from '../revision/prepare-revision.js';
 import type { ReturnInput } from './read-return.js';
 import { loggedRecord } from '../revision/recorded-digest.js';
@@ -36,36 +36,36 @@ import { heldReturns, insertRegistrations, ownParties, submitDraftRows } from '.
 import { deriveState } from '../../case/state/return-state.js';
 import { stateChange } from '../../case/state/state-change.js';
 
-/** What a caller learns about a return that was registered. */
+/** The response to a registration. */
 export interface RegistrationAnswer {
   readonly caseRef: string;
   readonly revision: number;
   readonly state: ReturnState;
   readonly reasons: readonly string[];
   readonly persons: readonly PersonAnswer[];
-  /** `same-person`: the person has an earlier file, and a senior officer looks at it before this one goes on. */
+  /** `same-person` means that the person has an earlier case, which a senior officer must review before this one proceeds. */
   readonly warnings?: readonly 'same-person'[];
 }
 
-/** A return that is complete but for the transaction. */
+/** A prepared registration that only remains to be written. */
 export interface Registration {
   readonly caller: Caller;
   readonly returnId: string;
   readonly rows: RegistrationRows;
-  /** Made for this return and its persons; a draft has that of the return already. */
+  /** New keys for this return and its persons. A draft already has the return's key. */
   readonly keys: NewCase['keys'];
   readonly facts: FactsOnRecord;
-  /** Those that follow the facts. */
+  /** The messages to publish after the facts. */
   readonly messages: readonly object[];
   readonly audit: AuditEntry;
-  /** A party that is there already. */
+  /** The id of an existing family group that the return joins. */
   readonly joins: string | undefined;
   /** The responsible officer, where one is named. */
   readonly officer: string | undefined;
   readonly answer: RegistrationAnswer;
 }
 
-/** A draft that becomes a return keeps the key of its case. */
+/** A draft that is being submitted as a return. The return keeps the draft's case key. */
 export interface Draft {
   readonly returnId: string;
   readonly caseRef: string;
@@ -80,14 +80,14 @@ interface Entry {
 
 const UNKNOWN_PARTY = { pointer: '/party/partyId', rule: 'not-found', detail: 'is not a party of your organisation' };
 
-/** A no to the partner that comes with a registration. Nothing is asked about whoever has no related case. */
+/** Raises alerts for registrations that refuse sharing with the partner. Registrations without a related case need no query. */
 function refusalAlerts(tx: Tx, registrations: readonly Registration[], at: Date): Promise<object[]> {
   const refusing = registrations.filter(({ facts: sent }) => sent.related !== undefined && sent.facts.shareWithPartner === 'no');
   const returnIds = refusing.map(({ returnId }) => returnId);
-  return refusedElsewhere(tx, returnIds, at);
+  return endedConsentAlerts(tx, returnIds, at);
 }
 
-/** Registers planned returns: the one way in, for requests, drafts and rows of files. */
+/** Registers planned returns. It is the single entry point for requests, drafts and imported rows. */
 @Injectable()
 export class RegistrationService {
   private readonly batches = new Batches<Entry, RegistrationAnswer>((entries) =>
@@ -106,22 +106,25 @@ export class RegistrationService {
     private readonly clock: Clock,
   ) {}
 
-  /** Registers one return. `invalid-fields` 422 names every contradiction; `reference-taken` 409; `not-found` 404 for a party. */
+  /**
+   * Registers one return. Throws `invalid-fields` (422) with every contradiction, `reference-taken` (409), or `not-found` (404) for an
+   * unknown family group.
+   */
   register(caller: Caller, input: ReturnInput): Promise<RegistrationAnswer> {
     return this.batches.add({ caller, registration: this.prepare(caller, input), key: answerKey() });
   }
 
-  /** Everything about a registration that needs no database. */
+  /** Performs the registration steps that need no database. */
   prepare(caller: Caller, input: ReturnInput, hints: readonly Hint[] = [], draft?: Draft): Registration {
     const at = this.clock.now();
     const role = actingRole(caller.roles, rolesFor('return.register'));
     if (role === undefined) throw new Problem('forbidden', 403, 'Your roles do not allow this.');
     const of = { returnId: draft?.returnId ?? newId(), revision: 1, actId: newId(), at };
     const caseRef = draft?.caseRef ?? newId();
-    const persons = input.persons.map((person): ReferredPerson => ({ personRef: newId(), input: person }));
-    const { prepared, evidence, problems } = preparedRegistration(input, persons, dayOf(at));
+    const persons = input.persons.map((person): PersonWithRef => ({ personRef: newId(), input: person }));
+    const { prepared, evidence, problems } = prepareRegistration(input, persons, dayOf(at));
     if (problems.length > 0) throw new FieldProblems(problems.map((problem) => ({ ...problem, pointer: `#${problem.pointer}` })));
-    const standing = newCaseStanding({
+    const snapshot = newCaseSnapshot({
       returnId: of.returnId,
       caseRef,
       organisation: caller.organisation,
@@ -137,18 +140,18 @@ export class RegistrationService {
         evidenceEnds: prepared.evidenceEnds,
       },
     });
-    const derived = deriveState(standing, at);
-    const change = stateChange(standing, derived, at);
+    const derived = deriveState(snapshot, at);
+    const change = stateChange(snapshot, derived, at);
     const excludedPlaces = [...new Set(input.placesOfRisk.map(({ place }) => place))];
     const { addedServices, travelWindow } = input;
-    const sealed = this.sealing(of.returnId, input, prepared, persons, draft);
+    const encryption = this.createKeys(of.returnId, input, prepared, persons, draft);
     const rows = registrationRows({
       of,
       caseRef,
       registrar: { userId: caller.userId, organisation: caller.organisation, role, channel: caller.machine ? 'api' : 'account' },
       ...{ input, persons, evidence, prepared, excludedPlaces, hints, change, newId },
-      seal: sealed?.vault,
-      newKey: draft === undefined && sealed !== undefined,
+      seal: encryption?.vault,
+      newKey: draft === undefined && encryption !== undefined,
       searchTokens: ({ personRef, input: { identity } }) =>
         identity === undefined ? [] : this.vault.searchTokens(identity, { mayBeChild: mayBeChild(prepared, personRef) }),
       markIssuer: (issuer) => this.vault.keyedDigests('issuers')(issuer),
@@ -158,9 +161,9 @@ export class RegistrationService {
       caller,
       returnId: of.returnId,
       rows,
-      keys: sealed?.keys ?? [],
-      facts: factsOnRecord({ ...record, travelWindow, addedServices, evidence: evidence.map(codedRecord) }),
-      messages: [...change.messages, ...registrationAlerts(standing, prepared, at)],
+      keys: encryption?.keys ?? [],
+      facts: revisionMessageOf({ ...record, travelWindow, addedServices, evidence: evidence.map(codedRecord) }),
+      messages: [...change.messages, ...registrationAlerts(snapshot, prepared, at)],
       audit: {
         action: 'return.register',
         caller,
@@ -177,14 +180,14 @@ export class RegistrationService {
     };
   }
 
-  /** New keys where something has to be sealed: one for each person who is named, and that of the case, unless a draft has it. */
-  private sealing(returnId: string, input: ReturnInput, prepared: PreparedRevision, persons: readonly ReferredPerson[], draft?: Draft) {
+  /** Creates keys if anything has to be encrypted: one for each identified person, and one for the case unless its draft has one. */
+  private createKeys(returnId: string, input: ReturnInput, prepared: PreparedRevision, persons: readonly PersonWithRef[], draft?: Draft) {
     const named = persons.flatMap(({ personRef, input: { identity } }) => (identity === undefined ? [] : [personRef]));
-    if (draft !== undefined) return this.vault.createOwn(draft.vault, named);
+    if (draft !== undefined) return this.vault.createOwnKeys(draft.vault, named);
     return needsKey(input, prepared) ? this.vault.createCase(returnId, named) : undefined;
   }
 
-  /** Writes registrations of one caller inside a transaction: effects, audit entries and messages commit together or not at all. */
+  /** Writes one caller's registrations inside a transaction, so that rows, audit entries and messages commit atomically. */
   async write(tx: Tx, registrations: readonly Registration[], from: 'new' | 'draft' = 'new'): Promise<void> {
     const [first] = registrations;
     if (first === undefined) return;
@@ -193,12 +196,12 @@ export class RegistrationService {
     await refuseUnknownOfficers(tx, first.caller.organisation, officers, '#/responsible/officer');
     const rows = mergedRows(registrations.map((registration) => registration.rows));
     await Promise.all([
-      this.vault.keep(registrations.flatMap(({ keys }) => keys)), // beside the statement, and there before the commit
+      this.vault.storeKeys(registrations.flatMap(({ keys }) => keys)), // runs alongside the insert and finishes before the commit
       from === 'draft' ? submitDraftRows(tx, rows) : insertRegistrations(tx, rows),
     ]);
     await this.matching.scoreEntered(tx, identifiedOf(registrations), { isLocked: from === 'draft' });
-    // Who has no name and joins nobody is related to nobody: most rows of an import.
-    await this.related.nameIn(
+    // A return without a name or family group has no related cases. This is true of most imported rows.
+    await this.related.addToMessages(
       tx,
       registrations.filter((each) => each.joins !== undefined || each.rows.tokens.length > 0),
     );
@@ -213,29 +216,29 @@ export class RegistrationService {
     ]);
   }
 
-  /** For each of these returns what `write` would refuse now of the party and the colleagues it names. Nothing is written. */
-  async foresee(tx: Tx, { organisation, userId }: Caller, inputs: readonly ReturnInput[]): Promise<FieldProblem[][]> {
+  /** Returns, for each input, the problems that `write` would now find with its family group and assignees. Writes nothing. */
+  async previewProblems(tx: Tx, { organisation, userId }: Caller, inputs: readonly ReturnInput[]): Promise<FieldProblem[][]> {
     const joins = inputs.flatMap((input) => joinedBy(input) ?? []);
     const own = joins.length === 0 ? new Set() : await ownParties(tx, organisation, joins);
     const officers = inputs.flatMap(({ responsible }) => responsible.officer ?? []);
     const unknown = await unknownOfficers(tx, organisation, officers);
-    const standIns = inputs.map(({ responsible: { officer = userId, deputy } }) => deputy && { officer, deputy: deputy.user });
+    const deputyPairs = inputs.map(({ responsible: { officer = userId, deputy } }) => deputy && { officer, deputy: deputy.user });
     const unequal = await unequalDeputies(
       tx,
       organisation,
-      standIns.flatMap((each) => each ?? []),
+      deputyPairs.flatMap((each) => each ?? []),
     );
     return inputs.map((input, index) => {
-      const [partyId, { officer }, standIn] = [joinedBy(input), input.responsible, standIns[index]];
+      const [partyId, { officer }, deputyPair] = [joinedBy(input), input.responsible, deputyPairs[index]];
       return [
         ...(partyId === undefined || own.has(partyId) ? [] : [UNKNOWN_PARTY]),
         ...(officer !== undefined && unknown.includes(officer) ? [{ pointer: '/responsible/officer', ...UNKNOWN_OFFICER }] : []),
-        ...(standIn !== undefined && unequal.includes(standIn) ? [{ pointer: '/responsible/deputy', ...UNEQUAL_DEPUTY }] : []),
+        ...(deputyPair !== undefined && unequal.includes(deputyPair) ? [{ pointer: '/responsible/deputy', ...UNEQUAL_DEPUTY }] : []),
       ];
     });
   }
 
-  /** What callers learn: also that a person has an earlier file, which only the database knows. */
+  /** Builds the responses. They include a warning if a person has an earlier case, which only the database knows. */
   async answers(tx: Tx, registrations: readonly Registration[]): Promise<RegistrationAnswer[]> {
     const identified = identifiedOf(registrations);
     const held = new Set(identified.length === 0 ? [] : await heldReturns(tx, identified));
@@ -245,7 +248,8 @@ export class RegistrationService {
   private async checkParties(tx: Tx, caller: Caller, joins: readonly string[]): Promise<void> {
     if (joins.length === 0) return;
     const own = await ownParties(tx, caller.organisation, joins);
-    if (joins.some((partyId) => !own.has(partyId))) throw new NotYours('This party does not exist, or it belongs to another organisation.');
+    if (joins.some((partyId) => !own.has(partyId)))
+      throw new NotFoundOrDenied('This party does not exist, or it belongs to another organisation.');
   }
 
   private commit(entries: readonly Entry[]): Promise<readonly Outcome<RegistrationAnswer>[]> {

@@ -32,9 +32,9 @@ describe('registration', () => {
       reasons: expect.arrayContaining(['G-02']),
       persons: [{ personRef: expect.any(String), role: 'principal' }],
     });
-    const said = await intake.said();
-    expect(said.map(({ type }) => type)).toEqual(['return.submitted', 'return.status-changed', 'attention.raised']);
-    const [submitted, changed, alert] = said.map(({ body }) => body);
+    const messages = await intake.sentMessages();
+    expect(messages.map(({ type }) => type)).toEqual(['return.submitted', 'return.status-changed', 'attention.raised']);
+    const [submitted, changed, alert] = messages.map(({ body }) => body);
     expect(submitted).toMatchObject({
       caseRef,
       revision: 1,
@@ -53,7 +53,7 @@ describe('registration', () => {
     expect((submitted!['evidence'] as unknown[]).length).toBe(20);
     expect(changed).toMatchObject({ from: null, to: 'under-review', version: 1 });
     expect(alert).toMatchObject({ code: 'AL-01', caseRef });
-    const outbox = JSON.stringify(said);
+    const outbox = JSON.stringify(messages);
     for (const secret of ['Zoë', 'Example', birthDate, 'N-1']) expect(outbox).not.toContain(secret);
   });
 
@@ -112,15 +112,15 @@ describe('registration', () => {
       issuers: [{ kind: 'EV-28', name: secret }],
       placesOfRisk: [{ place: 'AL-02', reason: secret }],
     });
-    expect((await intake.said('return.submitted'))[0]!.body['excludedPlaces']).toEqual(['AL-02']);
+    expect((await intake.sentMessages('return.submitted'))[0]!.body['excludedPlaces']).toEqual(['AL-02']);
     expect(await rows("SELECT detail FROM audit_entry WHERE action = 'return.read-identity' AND subject = $1", [caseRef])).toEqual([
       { detail: { purpose: 'safeguard-review', client: '127.0.0.0/24' } },
     ]);
   });
 
-  test('publishes only exposedGroup of the disclosures', async () => {
+  test('publishes only exposedGroup, not the disclosures behind it', async () => {
     const { caseRef } = await registered(baseline({ facts: baselineFacts({ lgbti: 'yes' }) }));
-    const [submitted] = await intake.said('return.submitted');
+    const [submitted] = await intake.sentMessages('return.submitted');
     expect(submitted!.body['facts']).toMatchObject({ exposedGroup: 'yes' });
     expect(JSON.stringify(submitted!.body)).not.toMatch(/lgbti|minorityAtRisk/);
     const [row] = await rows('SELECT facts FROM return_revision JOIN planned_return USING (return_id) WHERE case_ref = $1', [caseRef]);
@@ -132,17 +132,17 @@ describe('registration', () => {
     const lock = `hashtext('return-safeguard-audit-log')`;
     await intake.outside.query(`SELECT pg_advisory_lock(${lock})`);
     await registered();
-    await intake.forget();
-    await log.look();
+    await intake.clearMessages();
+    await log.check();
     await intake.outside.query(`CREATE FUNCTION no_commit() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RAISE EXCEPTION ''lost''; END';
       CREATE CONSTRAINT TRIGGER no_commit AFTER INSERT ON outbox INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION no_commit()`);
-    await log.look();
+    await log.check();
     await intake.outside.query('DROP FUNCTION no_commit CASCADE');
-    expect(await intake.said('attention.raised')).toEqual([]);
-    await log.look();
-    await log.look();
+    expect(await intake.sentMessages('attention.raised')).toEqual([]);
+    await log.check();
+    await log.check();
     await intake.outside.query(`SELECT pg_advisory_unlock(${lock})`);
-    expect((await intake.said('attention.raised')).map(({ body }) => [body['code'], body['reasons']])).toEqual([
+    expect((await intake.sentMessages('attention.raised')).map(({ body }) => [body['code'], body['reasons']])).toEqual([
       ['AL-23', ['intake', 'audit-log']],
     ]);
   });
@@ -154,8 +154,8 @@ describe('registration', () => {
         persons: [{ ageBand: '12-15' }],
       }),
     );
-    expect((await intake.said('attention.raised')).map(({ body }) => body['code']).sort()).toEqual(['AL-01', 'AL-04']);
-    await intake.forget();
+    expect((await intake.sentMessages('attention.raised')).map(({ body }) => body['code']).sort()).toEqual(['AL-01', 'AL-04']);
+    await intake.clearMessages();
     const family = await registered(
       baseline({
         persons: [
@@ -185,7 +185,7 @@ describe('registration', () => {
         ],
       }),
     );
-    const [submitted] = await intake.said('return.submitted');
+    const [submitted] = await intake.sentMessages('return.submitted');
     expect(submitted!.body['facts']).toMatchObject({ dependentChildren: 'yes', bestInterestsOutcome: 'against-return' });
     expect(family.persons).toHaveLength(3);
   });
@@ -209,7 +209,7 @@ describe('registration', () => {
       [['#/travelWindow/latest', 'window-order']],
     ],
     [
-      'a window that no partner can promise',
+      'a travel window that no partner can confirm',
       { travelWindow: { earliest: '2027-04-01', latest: '2027-05-31' } },
       [['#/travelWindow/latest', 'window-length']],
     ],
@@ -254,7 +254,7 @@ describe('registration', () => {
     expect([response.status, response.headers['content-type']]).toEqual([422, 'application/problem+json; charset=utf-8']);
     expect(response.body.errors.map(({ pointer, rule }: { pointer: string; rule: string }) => [pointer, rule])).toEqual(expected);
     expect(await rows('SELECT count(*)::int AS n FROM planned_return')).toEqual([before]);
-    expect(await intake.said()).toEqual([]);
+    expect(await intake.sentMessages()).toEqual([]);
   });
 
   test.each<[string, Record<string, unknown>, string]>([
@@ -271,7 +271,7 @@ describe('registration', () => {
     ['about nobody', { kind: 'EV-17', persons: ['somebody'] }, 'evidence-persons'],
     ['of a physician, made by an officer', { kind: 'EV-17', issuerRole: 'officer' }, 'evidence-issuerRole'],
     ['of the person, made by an officer', { kind: 'EV-12', issuerRole: 'officer' }, 'evidence-issuerRole'],
-    ['a senior note on paper', { kind: 'EV-34', issuerRole: 'senior-officer', safeguards: ['SG-10'] }, 'evidence-basis'],
+    ['that is a senior note filed as a document', { kind: 'EV-34', issuerRole: 'senior-officer', safeguards: ['SG-10'] }, 'evidence-basis'],
     ['a senior note that answers nothing', { kind: 'EV-34', issuerRole: 'senior-officer' }, 'evidence-safeguards'],
     ['a senior note by an officer', { kind: 'EV-34', issuerRole: 'officer', safeguards: ['SG-10'] }, 'evidence-issuerRole'],
     ['naming safeguards where none belong', { kind: 'EV-17', safeguards: ['SG-10'] }, 'evidence-safeguards'],
@@ -302,7 +302,7 @@ describe('registration', () => {
   test('derives a fact from an adverse finding and rejects a contradiction', async () => {
     const adverse = { kind: 'EV-17', outcome: 'adverse', basis: 'shown', issuerRole: 'physician', validFrom: today() };
     await registered({ evidence: [adverse] });
-    expect((await intake.said('return.submitted'))[0]!.body['facts']).toMatchObject({ travelFitness: 'unfit' });
+    expect((await intake.sentMessages('return.submitted'))[0]!.body['facts']).toMatchObject({ travelFitness: 'unfit' });
     const response = await register({ facts: { travelFitness: 'fit' }, evidence: [adverse] });
     expect([response.status, response.body.errors[0]]).toEqual([
       422,
@@ -318,7 +318,7 @@ describe('registration', () => {
     expect(elsewhere.status).toBe(201);
   });
 
-  test('replays an idempotency key and rejects it with another body', async () => {
+  test('replays the response for a repeated idempotency key, and rejects the key with a different body', async () => {
     const headers = await as('olga.officer');
     const first = await http
       .post('/api/returns')
@@ -334,18 +334,18 @@ describe('registration', () => {
       .set(headers)
       .send({ facts: { detained: 'yes' } });
     expect([other.status, other.body.type]).toEqual([409, '/problems/idempotency-key-reused']);
-    expect(await intake.said('return.submitted')).toHaveLength(1);
+    expect(await intake.sentMessages('return.submitted')).toHaveLength(1);
   });
 
-  test('fails only the invalid one of concurrent registrations', async () => {
+  test('rejects only the invalid request among concurrent registrations', async () => {
     await registered({ externalReferences: [{ system: 'crowd', number: '7' }] });
-    await intake.forget();
+    await intake.clearMessages();
     const answers = await Promise.all(
       Array.from({ length: 40 }, async (_, index) => register({ externalReferences: [{ system: 'crowd', number: String(index) }] })),
     );
     expect(answers.filter(({ status }) => status === 201)).toHaveLength(39);
     expect(answers[7]!.body.type).toBe('/problems/reference-taken');
-    const refs = (await intake.said('return.submitted')).map(({ body }) => body['caseRef']);
+    const refs = (await intake.sentMessages('return.submitted')).map(({ body }) => body['caseRef']);
     expect(new Set(refs).size).toBe(39);
   });
 
@@ -401,7 +401,7 @@ describe('malformed requests', () => {
     expect(response.status).toBe(status);
   });
 
-  test('answers 415 for another media type and 400 without a key', async () => {
+  test('returns 415 for an unsupported media type and 400 without an idempotency key', async () => {
     const headers = await as('olga.officer');
     expect(
       (
@@ -439,7 +439,7 @@ describe('external references', () => {
     const keys = () => rows('SELECT FROM case_key JOIN planned_return USING (return_id) WHERE case_ref = $1', [one.caseRef]);
     expect(await keys()).toHaveLength(0);
     for (const expected of [200, 200]) expect((await put(one.caseRef, reference)).status).toBe(expected);
-    // Nothing else was sealed: the key that the log's commitment needs is claimed all the same.
+    // Nothing else was encrypted, but a key is still created for the audit log's commitment.
     expect(await keys()).toHaveLength(1);
     expect((await put(other.caseRef, reference)).body.type).toBe('/problems/reference-taken');
     expect((await put(one.caseRef, reference, 'oskar.officer')).status).toBe(404);
@@ -458,7 +458,8 @@ describe('external references', () => {
       [one.caseRef],
     );
     expect(logged.map((entry) => entry['act'])).toEqual(['put-reference', 'put-reference', 'drop-reference']);
-    // One number, one commitment, which does not tell it; in another case it is another.
+    // Within a case, the same number always gives the same commitment, which does not reveal the number. The commitment differs between
+    // cases.
     expect([...new Set(logged.map((entry) => entry['number']))]).toEqual([expect.stringMatching(/^[0-9a-f]{32}$/)]);
   });
 });
@@ -472,12 +473,12 @@ describe('drafts', () => {
     });
     expect([created.status, created.body.state]).toEqual([201, 'draft']);
     const { caseRef } = created.body;
-    expect(await intake.said()).toEqual([]);
+    expect(await intake.sentMessages()).toEqual([]);
     const shown = await http.get(`/api/returns/${caseRef}`).set(await as('omar.officer'));
     expect(shown.body).toMatchObject({ state: 'draft', draft: { facts: { stateless: 'yes' } } });
     expect((await http.get(`/api/returns/${caseRef}/access`).set(await as('olga.officer'))).body.isDraft).toBe(true);
     expect((await http.get(`/api/returns/${caseRef}`).set(await as('mona.monitor'))).status).toBe(404);
-    // Whoever identifies victims sees the case and not who it is about; whoever opens it is on record.
+    // A victim identifier sees the case but not the identity. Opening the draft is logged.
     expect(JSON.stringify((await http.get(`/api/returns/${caseRef}`).set(await as('ida.identifier'))).body)).not.toContain('Draftia');
     expect(
       await rows(`SELECT actor, detail ->> 'purpose' AS purpose FROM audit_entry WHERE subject = $1 AND action = 'return.read-identity'`, [
@@ -493,8 +494,22 @@ describe('drafts', () => {
       .set(await as('omar.officer'))
       .send({ ...baseline(), externalReferences: [reference] });
     expect(replaced.status).toBe(200);
-    // Who read it before neither writes over that nor submits it.
+    // A user who read an earlier version can neither overwrite nor submit the draft.
     const stale = { draftVersion: shown.body.draftVersion };
+    await http
+      .put(`/api/returns/${caseRef}/draft`)
+      .set(await as('olga.officer'))
+      .send(baseline())
+      .expect(428);
+    await http
+      .delete(`/api/returns/${caseRef}`)
+      .set(await as('olga.officer'))
+      .expect(428);
+    await http
+      .delete(`/api/returns/${caseRef}`)
+      .query(stale)
+      .set(await as('olga.officer'))
+      .expect(412);
     await http
       .put(`/api/returns/${caseRef}/draft`)
       .query(stale)
@@ -506,7 +521,7 @@ describe('drafts', () => {
       .query(stale)
       .set(await as('olga.officer'))
       .expect(412);
-    // The number that it holds already is not another case's.
+    // A number already attached to the draft does not count as taken by another case.
     await http
       .put(`/api/returns/${caseRef}/external-references`)
       .set(await as('olga.officer'))
@@ -519,7 +534,7 @@ describe('drafts', () => {
     expect(misplaced.body.errors).toMatchObject([{ pointer: '#/draftVersion', rule: 'unknown-field' }]);
     const submitted = await http.post(`/api/returns/${caseRef}/submission`).set(await as('olga.officer'));
     expect([submitted.status, submitted.body]).toEqual([201, expect.objectContaining({ caseRef, revision: 1, state: 'under-review' })]);
-    expect((await intake.said()).map(({ type }) => type)).toContain('return.submitted');
+    expect((await intake.sentMessages()).map(({ type }) => type)).toContain('return.submitted');
     expect(await rows('SELECT 1 FROM draft JOIN planned_return USING (return_id) WHERE case_ref = $1', [caseRef])).toEqual([]);
     expect((await http.post(`/api/returns/${caseRef}/submission`).set(await as('olga.officer'))).status).toBe(409);
     expect((await http.delete(`/api/returns/${caseRef}`).set(await as('olga.officer'))).status).toBe(409);
@@ -529,6 +544,17 @@ describe('drafts', () => {
     const note = { kind: 'EV-34', outcome: 'favourable', basis: 'issued', issuerRole: 'senior-officer', validFrom: today() };
     const { body } = await register({ draft: true, ...baseline({ evidence: [{ ...note, safeguards: ['SG-10'] }] }) }, 'sara.senior');
     expect(body.errors).toMatchObject([{ pointer: '#/evidence', rule: 'evidence-kind' }]);
+  });
+
+  test('a draft cannot hold its filer’s own risk assessment, so submitting it changes no assessment’s author', async () => {
+    const assessment = { kind: 'EV-01', outcome: 'favourable', basis: 'issued', validFrom: today() };
+    for (const [issuerRole, rule] of [
+      ['assessor', 'evidence-basis'],
+      ['officer', 'evidence-issuerRole'],
+    ]) {
+      const { body } = await register({ draft: true, ...baseline({ evidence: [{ ...assessment, issuerRole }] }) }, 'sara.senior');
+      expect(body.errors).toMatchObject([{ rule }]);
+    }
   });
 
   test('deletes a discarded draft and rejects a malformed one', async () => {
@@ -584,13 +610,13 @@ describe('reading', () => {
     expect([seen.length, new Set(seen).size]).toEqual([5, 5]);
   });
 
-  test('orders by whose turn it is, then by due date', async () => {
+  test('sorts cases by who must act next, then by due date', async () => {
     const turns = ['physician', 'officer', 'nobody', 'senior-officer', 'officer', 'system', 'officer', 'nobody', 'senior-officer'];
     const given = { facts: { destinationCountry: 'EE' }, persons: [{ identity: { names: [{ given: 'Ordra', family: 'Turnell' }] } }] };
     const made: { caseRef: string; turnOf: string; due: number }[] = [];
     for (const [index, turnOf] of turns.entries()) {
       const { caseRef } = await registered(given);
-      const due = (index * 5) % 4; // some of one day
+      const due = (index * 5) % 4; // some share a due date
       await rows(
         "UPDATE planned_return SET turn_of = $2, due_at = nullif($3, 0) * interval '1 day' + timestamptz '2030-01-01' WHERE case_ref = $1",
         [caseRef, turnOf, due],
@@ -616,15 +642,15 @@ describe('reading', () => {
       ['sara.senior', 'senior-officer'],
       ['mona.monitor', 'monitor'],
     ] as const) {
-      // Senior officers answer for cases too: what officers have to do there comes after what seniors alone may do.
+      // Senior officers can be responsible for cases too. Their officer tasks come after the tasks that only seniors may do.
       const order = [role, role === 'senior-officer' ? 'officer' : role, 'others', 'nobody'];
       const rank = (turnOf: string): number => order.indexOf(order.includes(turnOf) ? turnOf : 'others');
-      // Of one day in the order of their ids, in which they were made.
+      // Returns due on the same day are ordered by id, which is their order of creation.
       const wanted = [...made].sort((a, b) => rank(a.turnOf) - rank(b.turnOf) || (a.due === b.due ? 0 : a.due - b.due));
       for (const isSearched of role === 'monitor' ? [false] : [false, true])
         expect((await pages(user, isSearched)).map(({ caseRef }) => caseRef)).toEqual(wanted.map(({ caseRef }) => caseRef));
     }
-    // Olga answers for these cases: it is not the turn of another officer, unless as her deputy.
+    // Olga is responsible for these cases, so it is another officer's turn only if they are her deputy.
     const yours = async (user: DemoUserName): Promise<number> => (await pages(user, false)).filter(({ yourTurn }) => yourTurn).length;
     expect([await yours('olga.officer'), await yours('omar.officer'), await yours('sara.senior')]).toEqual([3, 0, 2]);
     await rows(
@@ -633,7 +659,7 @@ describe('reading', () => {
       [made.map(({ caseRef }) => caseRef), today()],
     );
     expect([await yours('olga.officer'), await yours('omar.officer')]).toEqual([0, 3]);
-    // One's own come before those of colleagues that fall due earlier: as a deputy too.
+    // An officer's own cases, including those held as a deputy, come before colleagues' cases that are due earlier.
     const ofOfficers = made.filter(({ turnOf }) => turnOf === 'officer').sort((a, b) => (a.due === b.due ? 0 : a.due - b.due));
     const [soon, later, last] = ofOfficers.map(({ caseRef }) => caseRef);
     await rows('UPDATE planned_return SET deputy_from = deputy_from - 9, deputy_until = deputy_until - 9 WHERE case_ref = $1', [later]);
@@ -642,7 +668,7 @@ describe('reading', () => {
       expect(await first('olga.officer')).toEqual([later, soon, last]);
       expect(await first('omar.officer')).toEqual([soon, last, later]);
     }
-    // Where a senior officer answers for them, the officer's steps are hers too.
+    // A senior officer who is responsible for the cases also gets the officer's steps.
     await rows(
       `UPDATE planned_return SET responsible_officer = replace(responsible_officer, 'olga.officer', 'sara.senior'), deputy = NULL, deputy_from = NULL,
               deputy_until = NULL WHERE case_ref = ANY ($1::uuid[])`,
@@ -669,7 +695,7 @@ describe('reading', () => {
       expect(lines.join('\n')).toMatch(new RegExp(`planned_return_${index} on planned_return p.*\\n *Index Cond: .*ROW\\(`));
   });
 
-  test('counts and lists a filter alike', async () => {
+  test('returns the same total when counting and listing with a filter', async () => {
     for (const team of ['north-7', 'north-7', 'south-1']) await registered({ facts: { destinationCountry: 'IS' }, responsible: { team } });
     const counted = async (query: object): Promise<number> => {
       const { body } = await http
@@ -701,9 +727,9 @@ describe('reading', () => {
       const { body } = await http.get('/api/returns').set(await as(user));
       return (body.items as { caseRef: string; news: unknown }[]).find((row) => row.caseRef === caseRef)?.news;
     };
-    const look = async (user: DemoUserName) => {
+    const readCase = async (user: DemoUserName) => {
       await http.get(`/api/returns/${caseRef}`).set(await as(user));
-      // Both clocks: the service's stands still otherwise, and the database's dates the stop.
+      // Moves both clocks, because the service's clock is frozen and the database's clock dates the stop.
       await intake.moveTo(new Date(intake.clock.now().getTime() + 1_000));
     };
     expect([await newsFor('omar.officer'), await newsFor('olga.officer')]).toEqual([null, null]);
@@ -712,21 +738,21 @@ describe('reading', () => {
       .set({ ...(await as('olga.officer')), 'if-match': '"1"' })
       .send({ officer: `${intake.issuer.issuers[0]!.issuer}|omar.officer` });
     expect([given.status, await newsFor('omar.officer')]).toEqual([200, ['never-opened']]);
-    await look('omar.officer');
+    await readCase('omar.officer');
     expect(await newsFor('omar.officer')).toEqual([]);
     await http
       .patch(`/api/returns/${caseRef}`)
       .set({ ...(await as('olga.officer')), 'if-match': '"1"' })
       .send({ facts: { detained: 'yes' } });
     expect(await newsFor('omar.officer')).toContain('revise');
-    await look('omar.officer');
+    await readCase('omar.officer');
     expect(await newsFor('omar.officer')).toEqual([]);
-    // So is what partners say, also where it leaves the state as it was.
-    const promise = confirmationMessage(caseRef, [dayFromNow(21), dayFromNow(23)]);
-    await intake.app.get(SupportService).confirmed([received(promise)]);
+    // A partner's message also counts as news, even if it leaves the state unchanged.
+    const confirmation = confirmationMessage(caseRef, [dayFromNow(21), dayFromNow(23)]);
+    await intake.app.get(SupportService).confirmed([received(confirmation)]);
     expect(await newsFor('omar.officer')).toEqual(['support-confirmed']);
-    await look('omar.officer');
-    await intake.app.get(SupportService).ended([received(withdrawalMessage(promise))]);
+    await readCase('omar.officer');
+    await intake.app.get(SupportService).ended([received(withdrawalMessage(confirmation))]);
     const followUp = { caseRef, version: 1, partnerId: randomUUID(), followUpId: randomUUID(), at: intake.clock.now().toISOString() };
     const found = messageOf(FollowUpRecorded, { ...followUp, month: 1, adverse: true, last: false, stopped: false });
     await intake.app.get(ArrivalService).other('follow-up', [received(found)]);
@@ -786,10 +812,10 @@ describe('reading', () => {
     expect(await found({ system: 'files', number: 'FIND/42%' })).toEqual([caseRef]);
     const inAddress = (q: string) => http.get('/api/returns').query({ q });
     expect((await inAddress('FIND/42').set(await as('olga.officer'))).body.items).toHaveLength(1);
-    expect((await inAddress('exampleska anna').set(await as('olga.officer'))).body.items).toEqual([]); // no name belongs in an address
+    expect((await inAddress('exampleska anna').set(await as('olga.officer'))).body.items).toEqual([]); // names must not appear in a URL
     expect(await found({ q: 'exampleska anna' }, 'oskar.officer')).toEqual([]);
     expect(await found({ q: 'exampleska anna' }, 'mona.monitor')).toEqual([]);
-    // Of a name that very many have not all are looked at, and whoever looks for somebody is told.
+    // A search with very many matches checks only some of them, and reports that the result is partial.
     const isPartial = async (q: string): Promise<boolean> =>
       (
         await http
@@ -861,7 +887,7 @@ describe('reading', () => {
     ).toBe(status);
   });
 
-  test('answers an invalid id with 4xx', async () => {
+  test('returns 4xx for an invalid id', async () => {
     expect((await http.get('/api/returns/nonsense').set(await as('olga.officer'))).status).toBe(400);
     expect((await http.get(`/api/returns/${randomUUID()}`).set(await as('olga.officer'))).status).toBe(404);
   });

@@ -3,10 +3,11 @@ import { Draft } from './draft.entity.js';
 
 export interface DraftRow {
   readonly returnId: string;
-  /** What opens it, in the key store. */
+  /** The id of the draft's key in the key store. */
   readonly keyId: string;
   readonly caseRef: string;
   readonly sealed: Buffer;
+  readonly touchedBy: string;
 }
 
 export interface NewDraft {
@@ -30,10 +31,10 @@ export async function insertDraft(tx: Tx, draft: NewDraft): Promise<void> {
   await tx.getRepository(Draft).insert({ returnId, keyId, sealed, touchedAt, touchedBy });
 }
 
-/** A draft of the caller's organisation, locked: submitted, replaced or discarded by one at a time. */
+/** Locks and returns a draft of the caller's organisation, so that only one request at a time submits, replaces or discards it. */
 export async function lockDraft(tx: Tx, caseRef: string): Promise<DraftRow | undefined> {
   const rows = await tx.query<DraftRow[]>(
-    `SELECT p.return_id AS "returnId", d.key_id AS "keyId", p.case_ref AS "caseRef", d.sealed
+    `SELECT p.return_id AS "returnId", d.key_id AS "keyId", p.case_ref AS "caseRef", d.sealed, d.touched_by AS "touchedBy"
        FROM planned_return p JOIN draft d USING (return_id)
       WHERE p.case_ref = $1 AND p.submitted_at IS NULL FOR UPDATE OF p, d`,
     [caseRef],
@@ -41,7 +42,7 @@ export async function lockDraft(tx: Tx, caseRef: string): Promise<DraftRow | und
   return rows[0];
 }
 
-/** Erased with its key and everything else: nothing of it was sent anywhere. */
+/** Deletes the draft with its key and all related rows. Nothing from it was ever sent. */
 export async function deleteDraft(tx: Tx, returnId: string): Promise<void> {
   await tx.query('DELETE FROM planned_return WHERE return_id = $1 AND submitted_at IS NULL', [returnId]);
 }

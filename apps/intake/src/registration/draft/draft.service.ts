@@ -5,8 +5,8 @@ import { isAllowedIn } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, newId, Problem } from '@safeguard/platform';
-import { seenCase } from '../../case/act/roles-on-case.service.js';
+import { Clock, newId, Problem, versionRequired } from '@safeguard/platform';
+import { requireVisibleCase } from '../../case/act/roles-on-case.service.js';
 import { refuseSeniorNotes } from '../evidence/read-evidence.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
@@ -26,8 +26,11 @@ export interface DraftAnswer {
   readonly state: 'draft';
 }
 
-/** Drafts: ask for nothing, send nothing, are erased after 30 idle days (docs/concepts/lifecycle.md). Their contents are sealed
- * with a key of their own, which goes when the draft does: who is erased later is not found in a dump made while it was one. */
+/**
+ * Manages drafts, which require no fields, send no messages and are erased after 30 idle days (docs/concepts/lifecycle.md). Each draft is
+ * encrypted with its own key, which is destroyed with it. A person erased later therefore cannot be found in a database dump that contains
+ * the draft.
+ */
 @Injectable()
 export class DraftService {
   private readonly logger = new Logger('Draft');
@@ -39,16 +42,16 @@ export class DraftService {
     private readonly clock: Clock,
   ) {}
 
-  /** Keeps what is well formed, however incomplete or contradictory. `invalid-fields` 422 for the rest. */
+  /** Stores well-formed contents, even if incomplete or contradictory. Throws `invalid-fields` (422) otherwise. */
   async create(caller: Caller, contents: object): Promise<DraftAnswer> {
     this.read(caller, contents);
     const [returnId, caseRef, at] = [newId(), newId(), this.clock.now()];
     const keyId = newId();
     const { vault, keys } = this.vault.createCase(returnId, [keyId]);
     const draft = { returnId, keyId, caseRef, at, organisation: caller.organisation, userId: caller.userId };
-    await this.vault.keep(keys);
+    await this.vault.storeKeys(keys);
     return this.transactions.answer(caller, async (tx) => {
-      await insertDraft(tx, { ...draft, sealed: vault.seal(`draft:${keyId}`, contents) });
+      await insertDraft(tx, { ...draft, sealed: vault.encrypt(`draft:${keyId}`, contents) });
       await this.audit(tx, caller, caseRef, 'draft');
       return answerOf(caseRef);
     });
@@ -56,31 +59,32 @@ export class DraftService {
 
   async replace(caller: Caller, caseRef: string, contents: object, read?: string): Promise<DraftAnswer & { draftVersion: string }> {
     this.read(caller, contents);
-    const { vault } = await this.open(caller, caseRef);
+    const { vault } = await this.loadWithKeys(caller, caseRef);
     return this.transactions.answer(caller, async (tx) => {
       const draft = await this.lock(tx, caller, caseRef);
-      refuseChanged(draft, read);
-      const sealed = vault.seal(`draft:${draft.keyId}`, contents);
+      refuseUnseen(draft, caller, read);
+      const sealed = vault.encrypt(`draft:${draft.keyId}`, contents);
       await tx.getRepository(Draft).update(draft.returnId, { sealed, touchedAt: this.clock.now(), touchedBy: caller.userId });
       await this.audit(tx, caller, caseRef, 'replace-draft');
       return { ...answerOf(caseRef), draftVersion: versionOf(sealed) };
     });
   }
 
-  async discard(caller: Caller, caseRef: string): Promise<void> {
+  async discard(caller: Caller, caseRef: string, read?: string): Promise<void> {
     let keys: readonly string[] = [];
     await this.transactions.answer(caller, async (tx) => {
       const draft = await this.lock(tx, caller, caseRef);
+      refuseUnseen(draft, caller, read);
       keys = [draft.returnId, draft.keyId];
       await deleteDraft(tx, draft.returnId);
       await this.audit(tx, caller, caseRef, 'discard-draft');
     });
-    await this.vault.forget(keys);
+    await this.vault.destroyKeys(keys);
   }
 
   /**
-   * The contents of a draft; undefined where the case is no draft, or the caller nobody who registers: it holds all that is known of who the
-   * person is, so opening it is on record like reading an identity.
+   * Returns a draft's contents, or undefined if the case is not a draft or the caller may not register returns. A draft holds the person's
+   * full identity, so opening it is logged as an identity read.
    */
   async contents(caller: Caller, caseRef: string): Promise<{ draft: object; draftVersion: string } | undefined> {
     if (!isAllowedIn('own', caller.roles, 'return.register')) return undefined;
@@ -93,25 +97,25 @@ export class DraftService {
     });
     if (draft === undefined) return undefined;
     const vault = await this.vault.openPersons([draft.keyId]);
-    return { draft: vault.open(`draft:${draft.keyId}`, draft.sealed), draftVersion: versionOf(draft.sealed) };
+    return { draft: vault.decrypt(`draft:${draft.keyId}`, draft.sealed), draftVersion: versionOf(draft.sealed) };
   }
 
-  /** The draft becomes a return under the same reference. */
+  /** Turns the draft into a return with the same reference. */
   async submit(caller: Caller, caseRef: string, read?: string): Promise<RegistrationAnswer> {
-    const { draft, vault } = await this.open(caller, caseRef);
+    const { draft, vault } = await this.loadWithKeys(caller, caseRef);
     refuseChanged(draft, read);
-    const input = this.read(caller, vault.open(`draft:${draft.keyId}`, draft.sealed));
+    const input = this.read(caller, vault.decrypt(`draft:${draft.keyId}`, draft.sealed));
     const { keys, ...registration } = this.registrations.prepare(caller, input, [], { returnId: draft.returnId, caseRef, vault });
-    await this.vault.keep(keys);
+    await this.vault.storeKeys(keys);
     const submitted = await this.transactions.answer(caller, async (tx) => {
-      // A colleague saved it a moment ago: nothing is submitted that nobody wrote last.
+      // A colleague may have saved the draft a moment ago. Only the latest version may be submitted.
       refuseChanged(await this.lock(tx, caller, caseRef), versionOf(draft.sealed));
       await this.registrations.write(tx, [{ ...registration, keys: [] }], 'draft');
       const [answer] = await this.registrations.answers(tx, [{ ...registration, keys: [] }]);
       return answer ?? registration.answer;
     });
-    // Left behind by a key store that is away just now, it is purged: no draft claims it any more.
-    await this.vault.forget([draft.keyId]).catch((error: unknown) => {
+    // If the key store is unavailable now, the key is purged later, because no draft refers to it.
+    await this.vault.destroyKeys([draft.keyId]).catch((error: unknown) => {
       this.logger.warn({ err: error, caseRef }, 'the key of a submitted draft could not be destroyed now');
     });
     return submitted;
@@ -125,14 +129,14 @@ export class DraftService {
     return input;
   }
 
-  /** As it is now, with its keys: before it is locked, for a key service may think for long. */
-  private async open(caller: Caller, caseRef: string): Promise<{ readonly draft: DraftRow; readonly vault: CaseVault }> {
+  /** Loads the current draft and its keys. This happens before the lock for writing, because the key service may be slow. */
+  private async loadWithKeys(caller: Caller, caseRef: string): Promise<{ readonly draft: DraftRow; readonly vault: CaseVault }> {
     const draft = await this.transactions.run(caller, (tx) => this.lock(tx, caller, caseRef));
     return { draft, vault: await this.vault.openCase(draft.returnId, [draft.keyId]) };
   }
 
   private async lock(tx: Tx, caller: Caller, caseRef: string): Promise<DraftRow> {
-    await seenCase(tx, caller, caseRef, 'return.register');
+    await requireVisibleCase(tx, caller, caseRef, 'return.register');
     const draft = await lockDraft(tx, caseRef);
     if (draft !== undefined) return draft;
     throw new Problem('already-submitted', 409, 'This return is already submitted. Send a revision instead of a draft.');
@@ -145,10 +149,16 @@ export class DraftService {
 
 const answerOf = (caseRef: string): DraftAnswer => ({ caseRef, revision: 0, state: 'draft' });
 
-/** Of what is sealed, which is another with every save and tells nothing of the contents. */
+/** Hashes the ciphertext, which changes with every save and reveals nothing about the contents. */
 const versionOf = (sealed: Buffer): string => createHash('sha256').update(sealed).digest('hex').slice(0, 32);
 
 function refuseChanged({ sealed }: DraftRow, read: string | undefined): void {
   if (read !== undefined && read !== versionOf(sealed))
     throw new Problem('revision-changed', 412, 'The draft has changed since you read it. Reload it and try again.', { revision: 0 });
+}
+
+/** Only the account that saved a draft last may replace or discard it without naming its version. */
+function refuseUnseen(draft: DraftRow, { userId }: Caller, read: string | undefined): void {
+  if (read === undefined && draft.touchedBy !== userId) throw versionRequired('its draftVersion in the query');
+  refuseChanged(draft, read);
 }

@@ -1,8 +1,11 @@
 import type { Facts } from '@safeguard/contracts';
-import { hers, isAboutHer } from './principal-evidence.js';
-import type { Dated, Filing, OfPersons, Paper } from './principal-evidence.js';
+import { principalEvidence, isAboutPrincipal } from './principal-evidence.js';
+import type { DatedRecord, Filing, WithPersons, IssuedRecord } from './principal-evidence.js';
 
-/** The value that puts her will in doubt, the one that ends the doubt (`unknown` does not), and the papers that can find so. */
+/**
+ * For each fact: the value that puts consent in doubt, the value that ends the doubt, and the evidence kinds that can establish them.
+ * `unknown` does not end a doubt.
+ */
 export const DOUBTS = {
   coercionSigns: { begins: 'yes', ends: 'no', foundBy: ['EV-13'] },
   canDecide: { begins: 'no', ends: 'yes', foundBy: ['EV-13', 'EV-32'] },
@@ -10,42 +13,56 @@ export const DOUBTS = {
 
 export interface Doubt extends Filing {
   readonly name: keyof typeof DOUBTS;
-  /** Day (UTC) on which the file said otherwise. null: it stands, and the fact itself bars the return. */
+  /** The day (UTC) on which the doubt was cleared. If null, the doubt is still open, and the fact itself bars the return. */
   readonly unsaidOn: string | null;
-  /** For the papers that are being added, which have no day of filing yet. */
-  readonly isUnsaidToday?: boolean;
-  /** On file at any time since it began: taking one back does not make a slip of the doubt. */
-  readonly findings: readonly Dated[];
+  /** Used for records that are being added, which have no filing date yet. */
+  readonly hasEndedToday?: boolean;
+  /** The findings on file at any time since the doubt began. Retracting one does not turn the doubt into an entry error. */
+  readonly findings: readonly DatedRecord[];
 }
 
-export interface Doubted extends OfPersons {
+export interface WithDoubts extends WithPersons {
   readonly doubts: readonly Doubt[];
 }
 
-export const doubtsAfter = ({ doubts }: Doubted, facts: Facts, today: string): Doubt[] =>
+export const doubtsAfter = ({ doubts }: WithDoubts, facts: Facts, today: string): Doubt[] =>
   doubts.map((doubt) => {
     const unsaidOn = doubt.unsaidOn ?? (facts[doubt.name] === DOUBTS[doubt.name].ends ? today : null);
-    return { ...doubt, unsaidOn, isUnsaidToday: unsaidOn === today };
+    return { ...doubt, unsaidOn, hasEndedToday: unsaidOn === today };
   });
 
-/** A paper may bear tomorrow's date, but was made no later than it was filed. */
-const isMadeByItsEnd = ({ unsaidOn, isUnsaidToday = false }: Doubt, { validFrom, filed }: Dated): boolean =>
-  unsaidOn !== null && (validFrom <= unsaidOn || (filed === undefined ? isUnsaidToday : filed.on <= unsaidOn));
+/**
+ * Returns whether the record was made before the doubt ended. Also checks the filing date, because a record may be dated later than it was
+ * written.
+ */
+const wasMadeBeforeDoubtEnded = ({ unsaidOn, hasEndedToday = false }: Doubt, { validFrom, filed }: DatedRecord): boolean =>
+  unsaidOn !== null && (validFrom <= unsaidOn || (filed === undefined ? hasEndedToday : filed.on <= unsaidOn));
 
 /**
- * A doubt lasts through the day on which it was unsaid. No paper shortens it, whatever its date: it could be an old one filed again.
- * Only a slip, mended on its day and with no finding behind it, says nothing of earlier days.
+ * Returns whether the doubt affects this consent. A doubt lasts through the day on which it was cleared. No record shortens that period,
+ * whatever its date, because it could be an old record filed again. A doubt also affects earlier consent, unless the doubt was an entry
+ * error that was corrected on the same day and had no finding behind it.
  */
-function reaches(doubt: Doubt, consent: Paper, papers: readonly Paper[], file: Doubted): boolean {
+function affectsConsent(doubt: Doubt, consent: IssuedRecord, records: readonly IssuedRecord[], file: WithDoubts): boolean {
   const { name, revision, on, unsaidOn } = doubt;
-  if (!isMadeByItsEnd(doubt, consent)) return false;
+  if (!wasMadeBeforeDoubtEnded(doubt, consent)) return false;
   if (consent.validFrom >= on || unsaidOn !== on) return true;
-  return [...doubt.findings, ...papers]
-    .filter((paper) => DOUBTS[name].foundBy.some((kind) => kind === paper.kind) && isAboutHer(paper, file) && isMadeByItsEnd(doubt, paper))
+  return [...doubt.findings, ...records]
+    .filter(
+      (evidenceRecord) =>
+        DOUBTS[name].foundBy.some((kind) => kind === evidenceRecord.kind) &&
+        isAboutPrincipal(evidenceRecord, file) &&
+        wasMadeBeforeDoubtEnded(doubt, evidenceRecord),
+    )
     .some(({ outcome, filed }) => outcome === 'adverse' || filed === undefined || filed.revision > revision);
 }
 
-/** SG-23: that she is found free and able now does not make her so when she signed. */
-export function signedInDoubt<P extends Paper>(papers: readonly P[], file: Doubted): P[] {
-  return hers('EV-12', papers, file).filter((consent) => file.doubts.some((doubt) => reaches(doubt, consent, papers, file)));
+/**
+ * Returns the consent records signed while in doubt (SG-23). Finding the person free and able to decide now does not show that they were
+ * when signing.
+ */
+export function consentsSignedInDoubt<P extends IssuedRecord>(records: readonly P[], file: WithDoubts): P[] {
+  return principalEvidence('EV-12', records, file).filter((consent) =>
+    file.doubts.some((doubt) => affectsConsent(doubt, consent, records, file)),
+  );
 }

@@ -1,92 +1,101 @@
 import { concerns } from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, TravelWindow } from '@safeguard/contracts';
-import { mayBeAgain } from '../../person/facts/same-person.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
-import { signedInDoubt } from './consent-doubts.js';
-import type { Doubted } from './consent-doubts.js';
-import type { Filing, Paper } from './principal-evidence.js';
+import { mayBeReentered } from '../../person/facts/same-person.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
+import { consentsSignedInDoubt } from './consent-doubts.js';
+import type { WithDoubts } from './consent-doubts.js';
+import type { Filing, IssuedRecord } from './principal-evidence.js';
 import { isForPlan } from './evidence-scope.js';
 import type { MadeForPlan } from './evidence-scope.js';
-import { madeBeforeDanger } from './new-risks.js';
-import type { Endangered } from './new-risks.js';
+import { evidenceBeforeDanger } from './new-risks.js';
+import type { WithDangers } from './new-risks.js';
 import { codedRecord } from '../create/new-registration.js';
-import { ofRemovedGuardian } from './removed-guardian.js';
-import { shortenedSince } from './shortened-fitness.js';
+import { evidenceFromRemovedGuardian } from './removed-guardian.js';
+import { supersededFitnessCertificates } from './shortened-fitness.js';
 
 export type PersonOfReturn = Pick<CodedPerson, 'personRef' | 'role'>;
 
-export interface KeptEvidence extends EvidenceRecord, MadeForPlan {
+export interface StoredEvidence extends EvidenceRecord, MadeForPlan {
   readonly evidenceId: string;
-  /** Whom it is about: who is named in it, or who was on the return when it was recorded. null: nobody was. */
+  /** The persons that the record covers: those named in it, or else those on the return when it was recorded. Null if there were none. */
   readonly about: readonly string[] | null;
-  /** Of an adverse record: everybody who was on the return when it was recorded. */
+  /** For an adverse record, everyone who was on the return when it was recorded. */
   readonly foundAmong?: readonly PersonOfReturn[] | null;
   readonly filed?: Filing;
 }
 
-interface Plan extends Endangered, Doubted {
-  readonly evidence: readonly KeptEvidence[];
+interface Plan extends WithDangers, WithDoubts {
+  readonly evidence: readonly StoredEvidence[];
   readonly travelWindow: TravelWindow | null;
   readonly facts: Facts;
   readonly identities: ReadonlyMap<string, Identity>;
 }
 
 /**
- * Who came later in the role of somebody whom a finding is against and who is gone: it may be the same child with another birth date. In
- * another role, who may be that one by name or number.
+ * Returns the persons who replaced a removed subject of a finding. A newcomer in the same role may be the same child with another birth
+ * date. A newcomer in another role counts if their name or number may match.
  */
-function inTheirPlace({ kind, about, foundAmong }: KeptEvidence, { persons, identities }: Plan): string[] {
-  const then = foundAmong ?? [];
+function replacementsOf({ kind, about, foundAmong }: StoredEvidence, { persons, identities }: Plan): string[] {
+  const personsThen = foundAmong ?? [];
   const isIn = (list: readonly PersonOfReturn[], person: PersonOfReturn): boolean =>
     list.some((each) => each.personRef === person.personRef);
-  const gone = then.filter((person) => about?.includes(person.personRef) === true && !isIn(persons, person));
-  const follows = (person: PersonOfReturn): boolean =>
-    gone.some(({ role, personRef }) => {
-      const isAgain = mayBeAgain(identities.get(personRef), identities.get(person.personRef));
-      // A companion's no to the return is his alone: it is not that of whoever travels along next.
-      return kind === 'EV-12' && role !== 'principal' ? isAgain && identities.has(personRef) : isAgain || role === person.role;
+  const removed = personsThen.filter((person) => about?.includes(person.personRef) === true && !isIn(persons, person));
+  const isReplacement = (person: PersonOfReturn): boolean =>
+    removed.some(({ role, personRef }) => {
+      const mayBeSamePerson = mayBeReentered(identities.get(personRef), identities.get(person.personRef));
+      // A companion's refusal of the return is personal, and does not pass to the next companion.
+      return kind === 'EV-12' && role !== 'principal'
+        ? mayBeSamePerson && identities.has(personRef)
+        : mayBeSamePerson || role === person.role;
     });
-  return persons.filter((person) => !isIn(then, person) && follows(person)).map(({ personRef }) => personRef);
+  return persons.filter((person) => !isIn(personsThen, person) && isReplacement(person)).map(({ personRef }) => personRef);
 }
 
-/** A record that names nobody is about everybody who was there: not about who joins them later (docs/concepts/families.md). */
-function ofItsPersons(record: KeptEvidence, plan: Plan): KeptEvidence {
+/** A record that names no one covers everyone who was on the return then, but not those who join later (docs/concepts/families.md). */
+function withCoveredPersons(record: StoredEvidence, plan: Plan): StoredEvidence {
   const { about } = record;
   if (about === null || plan.persons.every(({ personRef }) => about.includes(personRef))) return record;
-  return { ...record, persons: [...about, ...inTheirPlace(record, plan)] };
+  return { ...record, persons: [...about, ...replacementsOf(record, plan)] };
 }
 
-type Filed = EvidenceRecord & Pick<KeptEvidence, 'filed'>;
+type FiledRecord = EvidenceRecord & Pick<StoredEvidence, 'filed'>;
 
-/** A paper may bear tomorrow's date. By its date it would answer a finding of today that was made when it lay on the file already. */
-function isOvertaken({ kind, outcome, validFrom, filed, persons = [] }: Filed, all: readonly Filed[]): boolean {
+/**
+ * Returns whether a later-filed adverse finding supersedes a post-dated record. If only dates were compared, a record dated tomorrow would
+ * wrongly resolve a finding of today that was filed after it.
+ */
+function isSupersededByFinding({ kind, outcome, validFrom, filed, persons = [] }: FiledRecord, all: readonly FiledRecord[]): boolean {
   if (outcome === 'adverse' || filed === undefined || validFrom <= filed.on) return false;
   const later = all.filter((other) => other.kind === kind && (other.filed?.revision ?? Infinity) > filed.revision);
-  const ofSame = later.filter((other) => persons.length === 0 || persons.some((personRef) => concerns(other, personRef)));
-  return ofSame.some((other) => other.outcome === 'adverse' && other.validFrom >= filed.on && other.validFrom < validFrom);
+  const aboutSamePersons = later.filter((other) => persons.length === 0 || persons.some((personRef) => concerns(other, personRef)));
+  return aboutSamePersons.some((other) => other.outcome === 'adverse' && other.validFrom >= filed.on && other.validFrom < validFrom);
 }
 
-/** Papers that are for the people, the window and the place of a file, and those that are being `added`. */
-export function papersForPlan(plan: Plan, added: readonly EvidenceRecord[]): Filed[] {
+/** Returns the records that apply to the case's persons, travel window and destination, plus those being `added`. */
+export function evidenceForPlan(plan: Plan, added: readonly EvidenceRecord[]): FiledRecord[] {
   const { evidence, travelWindow, facts } = plan;
   const all = [...evidence, ...added];
-  const kept = evidence.filter((record) => isForPlan(record, travelWindow, facts) && !isOvertaken(record, all));
-  return [...kept.map((record) => ofItsPersons(record, plan)), ...added];
+  const applicable = evidence.filter((record) => isForPlan(record, travelWindow, facts) && !isSupersededByFinding(record, all));
+  return [...applicable.map((record) => withCoveredPersons(record, plan)), ...added];
 }
 
-/** Papers that count no more for what became known after them. */
-export function outdatedPapers<P extends Paper>(papers: readonly P[], file: Endangered & Doubted, window: TravelWindow | null): P[] {
+/** Returns the records that no longer count because of later information. */
+export function outdatedEvidence<P extends IssuedRecord>(
+  records: readonly P[],
+  file: WithDangers & WithDoubts,
+  window: TravelWindow | null,
+): P[] {
   return [
-    ...madeBeforeDanger(papers, file),
-    ...ofRemovedGuardian(papers, file),
-    ...signedInDoubt(papers, file),
-    ...shortenedSince(papers, window),
+    ...evidenceBeforeDanger(records, file),
+    ...evidenceFromRemovedGuardian(records, file),
+    ...consentsSignedInDoubt(records, file),
+    ...supersededFitnessCertificates(records, window),
   ];
 }
 
-/** The evidence that a revision is judged by. */
+/** Returns the evidence on which a revision is reviewed. */
 export function evidenceOnFile(plan: Plan, added: readonly EvidenceRecord[] = []): EvidenceRecord[] {
-  const papers = papersForPlan(plan, added);
-  const outdated = outdatedPapers(papers, plan, plan.travelWindow);
-  return papers.filter((paper) => !outdated.includes(paper)).map(codedRecord);
+  const records = evidenceForPlan(plan, added);
+  const outdated = outdatedEvidence(records, plan, plan.travelWindow);
+  return records.filter((evidenceRecord) => !outdated.includes(evidenceRecord)).map(codedRecord);
 }

@@ -1,68 +1,75 @@
 import { regionContains } from '@safeguard/contracts';
 import type { Facts, TravelWindow } from '@safeguard/contracts';
-import { ownCountriesPassed } from '../../person/facts/contradictions.js';
-import type { MadeFor } from '../../vault/identity-vault/sealed-values.js';
+import { ownTransitCountries } from '../../person/facts/contradictions.js';
+import type { MadeFor } from '../../vault/identity-vault/encrypted-values.js';
 
 export interface MadeForPlan {
-  /** Of a paper on the journey: the travel window that it was made for; null where there was none. */
+  /** For a record about the journey, the travel window that it was made for. Null if there was none. */
   readonly plannedFor: TravelWindow | null;
   readonly madeFor?: MadeFor;
 }
-type Made = MadeForPlan & { readonly kind: string; readonly outcome: string };
+type ScopedRecord = MadeForPlan & { readonly kind: string; readonly outcome: string };
 
 /**
- * What was assessed, agreed or consented to for one country says nothing about another (docs/concepts/evidence.md; SG-02, "for this
- * place").
+ * Evidence kinds that apply to one country only. An assessment, agreement or consent for one country says nothing about another
+ * (docs/concepts/evidence.md; SG-02, "for this place").
  */
-const OF_A_COUNTRY: readonly string[] = [
+const COUNTRY_SPECIFIC_KINDS: readonly string[] = [
   ...['EV-01', 'EV-02', 'EV-03', 'EV-04', 'EV-05', 'EV-06', 'EV-12', 'EV-13', 'EV-18'],
   ...['EV-20', 'EV-21', 'EV-22', 'EV-23', 'EV-24', 'EV-26', 'EV-28', 'EV-31', 'EV-34', 'EV-35'],
 ];
-/** Risk assessment, safety plan, assessment of the home, region note, a child's care arrangement, travel plan and treatment in reach. */
-const OF_A_REGION: readonly string[] = ['EV-01', 'EV-02', 'EV-04', 'EV-06', 'EV-20', 'EV-22', 'EV-23'];
-/** Travel plan and a specialist's opinion "on this journey": for its days and its way. */
-export const OF_A_JOURNEY: readonly string[] = ['EV-22', 'EV-35'];
-/** Escorts that care for her, the weaker first. */
+/**
+ * Evidence kinds that apply to one region only: risk assessment, safety plan, home assessment, region note, child care arrangement, travel
+ * plan and available treatment.
+ */
+const REGION_SPECIFIC_KINDS: readonly string[] = ['EV-01', 'EV-02', 'EV-04', 'EV-06', 'EV-20', 'EV-22', 'EV-23'];
+/** Evidence kinds that apply only to one journey's dates and route: the travel plan and a specialist's opinion. */
+export const JOURNEY_SPECIFIC_KINDS: readonly string[] = ['EV-22', 'EV-35'];
+/** Escort types that provide care, from the lowest level to the highest. */
 export const CARING_ESCORTS: readonly string[] = ['social', 'medical'];
 
 const stated = (value: unknown): string | null => (typeof value === 'string' && value !== 'unknown' ? value : null);
 
-/** What a paper would be made for today. */
-export const madeForNow = (facts: Facts): MadeFor & { readonly transit: readonly string[] } => ({
+/** Returns the destination, route and escort that a record filed today would apply to. */
+export const currentEvidenceScope = (facts: Facts): MadeFor & { readonly transit: readonly string[] } => ({
   country: stated(facts.destinationCountry),
   region: stated(facts.destinationRegion),
   transit: Array.isArray(facts.transitCountries) ? (facts.transitCountries as readonly string[]) : [],
   escort: stated(facts.escortType),
 });
 
-/** Whether a record counts where the return leads now, by its way and escort. A danger that was found counts everywhere. */
-export function isForPlace({ kind, outcome, madeFor }: Omit<Made, 'plannedFor'>, facts: Facts): boolean {
-  // An asylum record is about a country where it shows that this one takes the claim over (F-LP-16).
-  const isOfCountry = OF_A_COUNTRY.includes(kind) || (kind === 'EV-09' && facts.responsibleStateTransfer === 'yes');
-  if (outcome === 'adverse' || madeFor === undefined || !isOfCountry) return true;
-  const { country, region, transit, escort } = madeForNow(facts);
+/** Returns whether a record applies to the return's current destination, route and escort. An adverse finding applies everywhere. */
+export function isForPlace({ kind, outcome, madeFor }: Omit<ScopedRecord, 'plannedFor'>, facts: Facts): boolean {
+  // An asylum record is country-specific if it shows that the destination takes over the claim (F-LP-16).
+  const isCountrySpecific = COUNTRY_SPECIFIC_KINDS.includes(kind) || (kind === 'EV-09' && facts.responsibleStateTransfer === 'yes');
+  if (outcome === 'adverse' || madeFor === undefined || !isCountrySpecific) return true;
+  const { country, region, transit, escort } = currentEvidenceScope(facts);
   if (country !== null && madeFor.country !== null && country !== madeFor.country) return false;
   const isElsewhere = region !== null && madeFor.region !== null && regionContains(madeFor.region, region) !== 'yes';
-  if (isElsewhere && OF_A_REGION.includes(kind)) return false;
-  const wasKnown = (through: string): boolean => madeFor.transit?.includes(through) ?? false;
-  // She may have fled from there: that is for an assessor to say, not for the officer who books.
-  if (kind === 'EV-01') return ownCountriesPassed(facts).every(wasKnown);
-  return !OF_A_JOURNEY.includes(kind) || (transit.every(wasKnown) && isAsCaring(escort, stated(madeFor.escort)));
+  if (isElsewhere && REGION_SPECIFIC_KINDS.includes(kind)) return false;
+  const wasKnown = (transitCountry: string): boolean => madeFor.transit?.includes(transitCountry) ?? false;
+  // An assessment does not apply after a country of nationality is added to the route, because the person may have fled that country. An
+  // assessor must judge this, not the officer who books the journey.
+  if (kind === 'EV-01') return ownTransitCountries(facts).every(wasKnown);
+  return !JOURNEY_SPECIFIC_KINDS.includes(kind) || (transit.every(wasKnown) && providesSameCare(escort, stated(madeFor.escort)));
 }
 
-/** Who may travel with a nurse may not be able to without. */
-const isAsCaring = (now: string | null | undefined, then: string | null): boolean =>
+/**
+ * Returns whether the current escort provides at least the same care as before. A person who is fit to travel with a nurse may not be fit
+ * without a nurse.
+ */
+const providesSameCare = (now: string | null | undefined, then: string | null): boolean =>
   now == null || then === null || CARING_ESCORTS.indexOf(now) >= CARING_ESCORTS.indexOf(then);
 
 /**
- * Evidence about the journey counts for a window that lies within the one it was made for. A travel plan recorded before any dates binds to
- * the first ones; a specialist's opinion (EV-35) must know the dates.
+ * Returns whether evidence applies to the travel window. Journey evidence counts for any window within the window it was made for. A travel
+ * plan recorded without dates applies to the first dates set. A specialist's opinion (EV-35) must be made for known dates.
  */
-function isForWindow({ kind, outcome, plannedFor }: Made, window: TravelWindow | null): boolean {
-  if (!OF_A_JOURNEY.includes(kind) || outcome === 'adverse' || window === null) return true;
+function isForWindow({ kind, outcome, plannedFor }: ScopedRecord, window: TravelWindow | null): boolean {
+  if (!JOURNEY_SPECIFIC_KINDS.includes(kind) || outcome === 'adverse' || window === null) return true;
   return plannedFor === null ? kind === 'EV-22' : plannedFor.earliest <= window.earliest && window.latest <= plannedFor.latest;
 }
 
-/** Whether a record on file counts for the days, the place and the escort of the return as it is planned now. */
-export const isForPlan = (record: Made, window: TravelWindow | null, facts: Facts): boolean =>
+/** Returns whether a stored record applies to the return's current dates, destination and escort. */
+export const isForPlan = (record: ScopedRecord, window: TravelWindow | null, facts: Facts): boolean =>
   isForWindow(record, window) && isForPlace(record, facts);

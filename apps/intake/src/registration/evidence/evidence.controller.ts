@@ -1,9 +1,9 @@
-import { Body, Controller, Headers, Param, Post } from '@nestjs/common';
-import { ApiBody, ApiCreatedResponse, ApiHeader, ApiTags } from '@nestjs/swagger';
+import { Body, Controller, Param, Post } from '@nestjs/common';
+import { ApiBody, ApiCreatedResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
-import { ApiProblems, IfMatch, revisionOf, UuidPipe } from '@safeguard/platform';
+import { ApiProblems, IfMatch, OptionalIfMatch, UuidPipe } from '@safeguard/platform';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
 import { AddEvidenceBody } from '../create/planned-return.dto.js';
 import { RevisionService } from '../revision/revision.service.js';
@@ -11,13 +11,12 @@ import type { Revised } from '../revision/revision-record.service.js';
 import { evidenceBody } from './evidence-body.js';
 import { RecordedEvidenceDto, RetractEvidenceDto } from './evidence.dto.js';
 
-/** Evidence of a case: recorded as it comes in, never edited, taken back by an act (docs/concepts/evidence.md). */
-@ApiTags('evidence')
+/** Records the evidence of a case. A record is never edited, but it can be retracted (docs/concepts/evidence.md). */
 @Controller('api/returns/:caseRef/evidence')
 export class EvidenceController {
   constructor(private readonly revisions: RevisionService) {}
 
-  /** Records evidence. Every record raises the revision; an adverse finding sets its fact. */
+  /** Records evidence. Each record creates a revision, and an adverse finding also sets the related fact. */
   @Post()
   @Allows('return.evidence')
   @Idempotent()
@@ -42,20 +41,19 @@ export class EvidenceController {
       },
     },
   })
-  @ApiHeader({ name: 'If-Match', required: false, description: 'Optional: the revision that you last read.' })
   @ApiCreatedResponse({ type: RecordedEvidenceDto })
-  @ApiProblems('invalid-fields', 'not-found', 'revision-changed', 'case-ended', 'too-much-evidence')
+  @ApiProblems('invalid-fields', 'not-found', 'revision-changed', 'revision-required', 'case-ended', 'too-much-evidence')
   add(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,
-    @Headers() headers: Record<string, string | undefined>,
+    @OptionalIfMatch() revision: number | undefined,
     @Body() body: unknown,
   ): Promise<Revised & CaseAnswer> {
-    const of = { caseRef, ...(headers['if-match'] === undefined ? {} : { revision: revisionOf(headers) }) };
+    const of = { caseRef, ...(revision === undefined ? {} : { revision }) };
     return this.revisions.revise(caller, of, { right: 'return.evidence', kind: 'add-evidence' }, evidenceBody(body));
   }
 
-  /** Takes a record back: it stays on file and counts no more. */
+  /** Retracts a record. It stays on file but no longer counts. */
   @Post(':evidenceId/retraction')
   @Allows('return.evidence')
   @Idempotent()

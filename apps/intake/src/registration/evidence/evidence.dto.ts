@@ -4,7 +4,7 @@ import { ActDto } from '../../case/act/act.dto.js';
 import { CaseAnswerDto } from '../../case/act/case-answer.dto.js';
 
 export class RetractEvidenceDto extends ActDto {
-  /** Why the record no longer counts: wrong case, wrong file, recorded twice. Never about the person by name. */
+  /** Why the record no longer counts, such as a wrong case, a wrong file or a duplicate. Never name the person. */
   @ApiProperty({ minLength: 10, maxLength: 2000 })
   @IsString()
   @Length(10, 2000)

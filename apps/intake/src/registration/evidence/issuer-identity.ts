@@ -1,9 +1,9 @@
 import { inLatin } from '../../vault/identity-vault/name-sounds.js';
-import type { Issuer } from '../../vault/identity-vault/sealed-values.js';
+import type { Issuer } from '../../vault/identity-vault/encrypted-values.js';
 
 /**
- * What tells one issuer from another, however it was written: the register number, else the name with its body. Only a keyed
- * commitment to it is stored in the clear.
+ * Identifies an issuer regardless of spelling: by register number, or else by name and organisation. Only a keyed commitment to this value
+ * is stored unencrypted.
  */
 export function issuerIdentity({ registerNumber, name, organisation, partnerId }: Issuer): string {
   if (registerNumber !== undefined) return `register:${inLatin(registerNumber).replaceAll(' ', '')}`;

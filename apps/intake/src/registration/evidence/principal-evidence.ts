@@ -1,13 +1,13 @@
 import type { CodedPerson, EvidenceRecord } from '@safeguard/contracts';
 
-/** With which revision, and on which day (UTC), something came onto the file. */
+/** The revision and the day (UTC) on which something was added to the case. */
 export interface Filing {
   readonly revision: number;
   readonly on: string;
 }
 
-/** Without `filed`: it is being added. */
-export interface Dated {
+/** A dated evidence record. `filed` is absent while the record is being added. */
+export interface DatedRecord {
   readonly kind: string;
   readonly outcome: string;
   readonly validFrom: string;
@@ -15,16 +15,24 @@ export interface Dated {
   readonly filed?: Filing;
 }
 
-export type Paper = Dated & Pick<EvidenceRecord, 'validUntil'> & { readonly basis: string; readonly issuerRole: string };
+export type IssuedRecord = DatedRecord & Pick<EvidenceRecord, 'validUntil'> & { readonly basis: string; readonly issuerRole: string };
 
-export interface OfPersons {
+export interface WithPersons {
   readonly persons: readonly Pick<CodedPerson, 'personRef' | 'role'>[];
 }
 
-export const isAboutHer = ({ persons: named }: Dated, { persons }: OfPersons): boolean =>
+export const isAboutPrincipal = ({ persons: named }: DatedRecord, { persons }: WithPersons): boolean =>
   !named?.length || persons.some(({ role, personRef }) => role === 'principal' && named.includes(personRef));
 
-/** Favourable papers of a kind about whoever returns. A child who travels along goes into the same danger: its determination is among them. */
-export function hers<P extends Dated>(kind: string, papers: readonly P[], file: OfPersons): P[] {
-  return papers.filter((paper) => paper.kind === kind && paper.outcome === 'favourable' && (kind === 'EV-18' || isAboutHer(paper, file)));
+/**
+ * Returns the favourable records of a kind about the returning person. An accompanying child faces the same danger, so its best interests
+ * determination (EV-18) is included.
+ */
+export function principalEvidence<P extends DatedRecord>(kind: string, records: readonly P[], file: WithPersons): P[] {
+  return records.filter(
+    (evidenceRecord) =>
+      evidenceRecord.kind === kind &&
+      evidenceRecord.outcome === 'favourable' &&
+      (kind === 'EV-18' || isAboutPrincipal(evidenceRecord, file)),
+  );
 }

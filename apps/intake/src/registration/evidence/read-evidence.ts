@@ -10,13 +10,13 @@ import {
   isStandardUuid,
   ISSUER_ROLES,
   isUuid,
-  OWN_ACCOUNT,
+  ISSUER_ROLES_BY_ACCOUNT,
   SAFEGUARD_CODES,
-  SAYS_UNTIL_WHEN,
+  KINDS_REQUIRING_END_DATE,
 } from '@safeguard/contracts';
-import type { EvidenceBasis, EvidenceKind, EvidenceOutcome, IssuerRole, Role } from '@safeguard/contracts';
+import type { EvidenceBasis, EvidenceKind, EvidenceOutcome, IssuerRole, Role, SafetyMeasures } from '@safeguard/contracts';
 import { usualEnd } from '../../person/facts/evidence-in-force.js';
-import type { Issuer } from '../../vault/identity-vault/sealed-values.js';
+import type { EvidenceText, Issuer } from '../../vault/identity-vault/encrypted-values.js';
 import { PERSON_KEY } from '../../person/identity/read-persons.js';
 import type { FieldReading } from '../../person/field-reading.js';
 
@@ -29,18 +29,24 @@ export interface EvidenceInput {
   readonly validFrom: string;
   readonly validUntil: string | null;
   readonly safeguards?: readonly string[];
-  /** Keys of persons of the same request, or their references. */
+  /** The persons concerned, each named by a key from the same request or by a person reference. */
   readonly persons?: readonly string[];
   /** Reference of the document in the authority's own file. */
   readonly document?: string;
+  /** The document was written in the product. Only the service that stores its text sets this. */
+  readonly isWritten?: true;
+  /** The text of a written safety plan or senior review. */
+  readonly text?: EvidenceText;
+  /** What a written safety plan expects of partners. */
+  readonly measures?: SafetyMeasures;
 }
 
-/** What the reading depends on besides the request. */
+/** The context needed to validate evidence, apart from the request itself. */
 export interface EvidenceContext {
   readonly today: string;
   readonly roles: readonly string[];
   readonly latestTravel: string | null;
-  /** Capacity in which somebody was asked by a signed link: the record is their own. */
+  /** The issuer role in which a signed link invited the caller. The caller may issue records in that role. */
   readonly asked?: IssuerRole;
 }
 
@@ -91,8 +97,11 @@ function readIssuer(reading: FieldReading, value: unknown, at: string, role: Iss
   return entries.length === 0 ? undefined : Object.fromEntries(entries);
 }
 
-/** Last day of validity: as given, but never beyond what the kind allows from the date on the document (docs/concepts/evidence.md). */
-function endOf(
+/**
+ * Returns the last day of validity. A given day must not exceed the kind's validity period, counted from the document's date
+ * (docs/concepts/evidence.md).
+ */
+function readValidUntil(
   reading: FieldReading,
   kind: EvidenceKind,
   validFrom: string,
@@ -100,29 +109,29 @@ function endOf(
   at: string,
   context: EvidenceContext,
 ): string | null | undefined {
-  // Evidence expires at midnight UTC. West of Greenwich, the evening of the last travel date comes after that.
+  // Evidence expires at midnight UTC. West of Greenwich, the evening of the last travel date is later than that, so one day is added.
   const afterTravel = context.latestTravel === null ? null : addDays(context.latestTravel, 1);
-  const usual = kind === 'EV-22' ? afterTravel : usualEnd(kind, validFrom);
+  const defaultEnd = kind === 'EV-22' ? afterTravel : usualEnd(kind, validFrom);
   const { validDays } = EVIDENCE_KINDS[kind];
   if (given === undefined) {
-    // The last day of travel may have passed before a plan was made.
-    return (usual === null || usual < validFrom) && SAYS_UNTIL_WHEN.includes(kind)
+    // The default can lie before `validFrom` if the plan was made after the last travel date.
+    return (defaultEnd === null || defaultEnd < validFrom) && KINDS_REQUIRING_END_DATE.includes(kind)
       ? reading.refuse(`${at}/validUntil`, 'evidence-validUntil', `must be given for ${kind}: ${EVIDENCE_KINDS[kind].validity}`)
-      : usual;
+      : defaultEnd;
   }
   if (given === null) {
-    return validDays !== null || SAYS_UNTIL_WHEN.includes(kind)
+    return validDays !== null || KINDS_REQUIRING_END_DATE.includes(kind)
       ? reading.refuse(`${at}/validUntil`, 'evidence-validUntil', `must be a day: ${kind} is valid for ${EVIDENCE_KINDS[kind].validity}`)
       : null;
   }
   if (!isDay(given) || given < validFrom) {
     return reading.refuse(`${at}/validUntil`, 'evidence-validUntil', 'must be an existing day not before validFrom, or null');
   }
-  return validDays !== null && usual !== null && given > usual
+  return validDays !== null && defaultEnd !== null && given > defaultEnd
     ? reading.refuse(
         `${at}/validUntil`,
         'evidence-validUntil',
-        `must not be later than ${usual}: ${kind} is valid for ${EVIDENCE_KINDS[kind].validity}`,
+        `must not be later than ${defaultEnd}: ${kind} is valid for ${EVIDENCE_KINDS[kind].validity}`,
       )
     : given;
 }
@@ -139,15 +148,19 @@ function readSafeguards(reading: FieldReading, kinds: readonly EvidenceKind[], v
       where,
       isSafeguardCode,
       'evidence-safeguards',
-      'the code of a safeguard, SG-01 to SG-51, or of a State, as SG-IT-01',
+      'the code of a safeguard, SG-01 to SG-52, or of a State, as SG-IT-01',
     ),
   );
   return codes !== undefined && codes.length === 0 ? reading.refuse(at, 'evidence-safeguards', 'must name a safeguard') : codes;
 }
 
-/** Only `issued` claims an account; whose it is follows from the roles. */
+/** Allows the basis `issued` only if the caller's roles, or a signed link, make the caller the issuer. */
 function checkBasis(reading: FieldReading, basis: EvidenceBasis, issuerRole: IssuerRole, at: string, context: EvidenceContext): void {
-  if (basis !== 'issued' || context.asked === issuerRole || context.roles.some((role) => OWN_ACCOUNT[role as Role]?.includes(issuerRole)))
+  if (
+    basis !== 'issued' ||
+    context.asked === issuerRole ||
+    context.roles.some((role) => ISSUER_ROLES_BY_ACCOUNT[role as Role]?.includes(issuerRole))
+  )
     return;
   reading.refuse(`${at}/basis`, 'evidence-basis', `issued requires the ${issuerRole}’s own account; use shown for a document on file`);
 }
@@ -170,14 +183,15 @@ function readRecord(reading: FieldReading, value: unknown, at: string, context: 
     reading.refuse(`${at}/validFrom`, 'evidence-validFrom', 'must be the date on the document, and not in the future');
   }
   if (basis !== undefined && issuerRole !== undefined) checkBasis(reading, basis, issuerRole, at, context);
-  // Any physician's warning against the journey is heard; that it is safe takes a specialist.
-  const isHeard = (kind: EvidenceKind): boolean => kind === 'EV-35' && issuerRole === 'physician' && outcome === 'adverse';
-  const foreign = issuerRole === undefined ? [] : kinds.filter((kind) => !EVIDENCE_ISSUERS[kind].includes(issuerRole) && !isHeard(kind));
-  for (const kind of foreign) {
+  // Any physician may advise against the journey, but only a specialist may declare it safe.
+  const isPhysicianWarning = (kind: EvidenceKind): boolean => kind === 'EV-35' && issuerRole === 'physician' && outcome === 'adverse';
+  const wrongIssuerKinds =
+    issuerRole === undefined ? [] : kinds.filter((kind) => !EVIDENCE_ISSUERS[kind].includes(issuerRole) && !isPhysicianWarning(kind));
+  for (const kind of wrongIssuerKinds) {
     reading.refuse(`${at}/issuerRole`, 'evidence-issuerRole', `must be ${EVIDENCE_ISSUERS[kind].join(' or ')} for ${kind}`);
   }
-  // A note on paper has an author nobody can tell from the proposer: it is written in the senior officer's own account.
-  if (kinds.includes('EV-34') && foreign.length === 0 && basis !== undefined && basis !== 'issued') {
+  // The author of an offline note cannot be distinguished from the proposer, so senior officers must write notes from their own account.
+  if (kinds.includes('EV-34') && wrongIssuerKinds.length === 0 && basis !== undefined && basis !== 'issued') {
     reading.refuse(`${at}/basis`, 'evidence-basis', 'must be issued for EV-34: a senior officer writes the note from their own account');
   }
   const safeguards = readSafeguards(reading, kinds, fields['safeguards'], `${at}/safeguards`);
@@ -190,7 +204,7 @@ function readRecord(reading: FieldReading, value: unknown, at: string, context: 
   const document = reading.field(fields, 'document', at, (text, where) => reading.text(text, where, 200));
   if (outcome === undefined || basis === undefined || issuerRole === undefined || validFrom === undefined) return [];
   return kinds.flatMap((kind) => {
-    const validUntil = endOf(reading, kind, validFrom, fields['validUntil'], at, context);
+    const validUntil = readValidUntil(reading, kind, validFrom, fields['validUntil'], at, context);
     if (validUntil === undefined) return [];
     return {
       kind,
@@ -207,13 +221,16 @@ function readRecord(reading: FieldReading, value: unknown, at: string, context: 
   });
 }
 
-/** What one prepares and another submits is recorded as the word of the second: under that name its author could decide on her own note. */
+/**
+ * Rejects senior notes (EV-34) at registration. A draft is attributed to the user who submits it, so a note's real author could then decide
+ * on their own note.
+ */
 export function refuseSeniorNotes(reading: FieldReading, evidence: readonly EvidenceInput[]): void {
   if (evidence.some(({ kind }) => kind === 'EV-34'))
     reading.refuse('/evidence', 'evidence-kind', 'must not include a senior note (EV-34): add it after registration');
 }
 
-/** Evidence records of a request, each kind of a document a record of its own. */
+/** Parses a request's evidence records. A document of several kinds yields one record per kind. */
 export function readEvidence(reading: FieldReading, value: unknown, at: string, context: EvidenceContext): EvidenceInput[] {
   const evidence = (reading.list(value, at, MAX_EVIDENCE, (record, where) => readRecord(reading, record, where, context)) ?? []).flat();
   if (evidence.length > MAX_EVIDENCE) reading.refuse(at, 'array-max-size', `must hold at most ${String(MAX_EVIDENCE)} records`);

@@ -1,13 +1,16 @@
-import { isAboutHer } from './principal-evidence.js';
-import type { OfPersons, Paper } from './principal-evidence.js';
+import { isAboutPrincipal } from './principal-evidence.js';
+import type { WithPersons, IssuedRecord } from './principal-evidence.js';
 
-export const removalsAmong = (papers: readonly Paper[], file: OfPersons): Paper[] =>
-  papers.filter((paper) => paper.kind === 'EV-19' && paper.outcome === 'adverse' && isAboutHer(paper, file));
+export const guardianRemovalsIn = (records: readonly IssuedRecord[], file: WithPersons): IssuedRecord[] =>
+  records.filter((record) => record.kind === 'EV-19' && record.outcome === 'adverse' && isAboutPrincipal(record, file));
 
-/** What a guardian gave up to a finding against the appointment (EV-19): he may have been the danger, and nobody else can retract it. */
-export function ofRemovedGuardian<P extends Paper>(papers: readonly P[], file: OfPersons): P[] {
-  const aboutHer = papers.filter((paper) => isAboutHer(paper, file));
-  const removals = removalsAmong(papers, file);
-  const given = aboutHer.filter(({ issuerRole, outcome }) => issuerRole === 'guardian' && outcome === 'favourable');
-  return given.filter((paper) => removals.some((removal) => paper.validFrom <= removal.validFrom));
+/**
+ * Returns the favourable records that a guardian issued up to an adverse finding on the appointment (EV-19). The guardian may have been the
+ * danger, and no other user can retract these records.
+ */
+export function evidenceFromRemovedGuardian<P extends IssuedRecord>(records: readonly P[], file: WithPersons): P[] {
+  const aboutPrincipal = records.filter((record) => isAboutPrincipal(record, file));
+  const removals = guardianRemovalsIn(records, file);
+  const guardianRecords = aboutPrincipal.filter(({ issuerRole, outcome }) => issuerRole === 'guardian' && outcome === 'favourable');
+  return guardianRecords.filter((record) => removals.some((removal) => record.validFrom <= removal.validFrom));
 }

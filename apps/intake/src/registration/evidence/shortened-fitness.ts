@@ -1,22 +1,25 @@
 import type { TravelWindow } from '@safeguard/contracts';
-import type { Paper } from './principal-evidence.js';
+import type { IssuedRecord } from './principal-evidence.js';
 
-const ON_FITNESS: readonly string[] = ['EV-17', 'EV-35'];
+const FITNESS_KINDS: readonly string[] = ['EV-17', 'EV-35'];
 
-const revisionOf = ({ filed }: Paper): number => filed?.revision ?? Infinity;
-const isNewer = (one: Paper, other: Paper): boolean =>
+const revisionOf = ({ filed }: IssuedRecord): number => filed?.revision ?? Infinity;
+const isNewer = (one: IssuedRecord, other: IssuedRecord): boolean =>
   one.validFrom === other.validFrom ? revisionOf(one) > revisionOf(other) : one.validFrom > other.validFrom;
-const shareSomebody = ({ persons: some }: Paper, { persons: others }: Paper): boolean =>
+const concernSamePerson = ({ persons: some }: IssuedRecord, { persons: others }: IssuedRecord): boolean =>
   !some?.length || !others?.length || some.some((personRef) => others.includes(personRef));
 
-/** SG-29: certificates that last through the journey where a newer one does not. The review would take whichever lasts. */
-export function shortenedSince<P extends Paper>(papers: readonly P[], window: TravelWindow | null): P[] {
+/**
+ * Returns the fitness certificates that cover the journey although a newer certificate does not. Otherwise the review would accept the
+ * older, longer certificate for SG-29.
+ */
+export function supersededFitnessCertificates<P extends IssuedRecord>(records: readonly P[], window: TravelWindow | null): P[] {
   if (window === null) return [];
-  const certificates = papers.filter(
-    ({ kind, outcome, basis }) => ON_FITNESS.includes(kind) && outcome === 'favourable' && basis !== 'stated',
+  const certificates = records.filter(
+    ({ kind, outcome, basis }) => FITNESS_KINDS.includes(kind) && outcome === 'favourable' && basis !== 'stated',
   );
   const short = certificates.filter(({ validUntil }) => validUntil !== null && validUntil < window.latest);
   return certificates.filter(
-    (old) => !short.includes(old) && short.some((one) => one.kind === old.kind && isNewer(one, old) && shareSomebody(one, old)),
+    (old) => !short.includes(old) && short.some((one) => one.kind === old.kind && isNewer(one, old) && concernSamePerson(one, old)),
   );
 }

@@ -6,7 +6,7 @@ export interface OwnedNumber {
   readonly number: string;
 }
 
-/** Without the digests under which rows without a number are known. */
+/** Returns a case's file numbers, excluding the digests that identify imported rows without a number. */
 export function fileNumbersOf(tx: Tx, returnId: string): Promise<OwnedNumber[]> {
   return tx.query(`SELECT organisation, system, number FROM external_reference WHERE return_id = $1 AND system NOT LIKE 'import:%'`, [
     returnId,

@@ -8,13 +8,13 @@ type FileNumber = Omit<OwnedNumber, 'organisation'>;
 const digestOf = (vault: IdentityVault, organisation: string, { system, number }: FileNumber): string =>
   vault.keyedDigests(organisation)(`erased\n${system}\n${number}`).slice(0, 32);
 
-/** Before a case is erased: keeps a keyed digest of each file number, so that the next import does not register the person again. */
+/** Stores a keyed digest of each file number before a case is erased, so that the next import does not register the person again. */
 export async function rememberErasedNumbers(tx: Tx, vault: IdentityVault, returnId: string): Promise<void> {
   for (const { organisation, ...number } of await fileNumbersOf(tx, returnId))
     await insertErased(tx, organisation, digestOf(vault, organisation, number));
 }
 
-/** Those of these numbers that belonged to an erased case. A number that was typed without a system counts for every source. */
+/** Returns the numbers that belonged to an erased case. A number entered without a system matches every source. */
 export async function erasedAmong<N extends FileNumber>(
   tx: Tx,
   vault: IdentityVault,

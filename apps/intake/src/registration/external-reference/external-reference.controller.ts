@@ -1,6 +1,6 @@
 import { Body, Controller, Delete, HttpCode, Param, Put, UseInterceptors } from '@nestjs/common';
 import type { NestInterceptor } from '@nestjs/common';
-import { ApiNoContentResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiNoContentResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -9,22 +9,24 @@ import { map } from 'rxjs';
 import { ExternalReferenceDto } from './external-reference.dto.js';
 import { ExternalReferenceService } from './external-reference.service.js';
 
-/** Answers with what was sent, also a repetition: remembered with its key, the number would outlast an erasure by days. */
-const AS_SENT: NestInterceptor = {
+/**
+ * Echoes the request body, also on a retry. If the response were stored with the idempotency key, the number would outlast an erasure by
+ * days.
+ */
+const ECHO_REQUEST_BODY: NestInterceptor = {
   intercept: (context, next) => next.handle().pipe(map(() => context.switchToHttp().getRequest<{ readonly body: unknown }>().body)),
 };
 
-@ApiTags('returns')
 @Controller('api/returns/:caseRef/external-references')
 export class ExternalReferenceController {
   constructor(private readonly references: ExternalReferenceService) {}
 
-  /** Puts a file number of the authority on the case; drafts too. */
+  /** Adds one of the authority's file numbers to a case or draft. */
   @Put()
   @Allows('return.register')
   @Idempotent()
-  // Below it, and so around it.
-  @UseInterceptors(AS_SENT)
+  // This decorator comes after `@Idempotent()`, so its interceptor wraps the idempotency interceptor.
+  @UseInterceptors(ECHO_REQUEST_BODY)
   @ApiOkResponse({ type: ExternalReferenceDto })
   @ApiProblems('not-found', 'reference-taken', 'already-erased', 'invalid-fields')
   put(@CurrentCaller() caller: Caller, @Param('caseRef', UuidPipe) caseRef: string, @Body() dto: ExternalReferenceDto): Promise<void> {

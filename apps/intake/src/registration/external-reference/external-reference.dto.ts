@@ -2,7 +2,7 @@ import { ApiProperty } from '@nestjs/swagger';
 import { IsString, Length, Matches } from 'class-validator';
 
 export class ExternalReferenceDto {
-  /** The file system of the authority that gave the number. */
+  /** The authority's filing system that issued the number. */
   @ApiProperty({ maxLength: 64 })
   @Matches(/^[A-Za-z0-9][A-Za-z0-9 ._:/-]{0,63}$/)
   system!: string;

@@ -7,9 +7,9 @@ import { ArrivalService } from '../../case/projections/arrival/arrival.service.j
 
 setUpLinkedCases();
 
-const called = (given: string, family: string, birthDate: string) => ({ names: [{ given, family }], birthDate });
+const identityOf = (given: string, family: string, birthDate: string) => ({ names: [{ given, family }], birthDate });
 const registered = (identity: object, more = {}) => register({ persons: [{ identity }], ...more });
-const halts = async (file: CaseFile) => (await view(file)).halts;
+const holdsOf = async (file: CaseFile) => (await view(file)).halts;
 async function decide(user, file: CaseFile) {
   const [{ matchId }] = (await intake.get(user, `/api/returns/${file.caseRef}/identity-matches`)).body.items;
   return intake.act(user, file, `identity-matches/${matchId}/decision`, { answer: 'different', reasons: REASONS }, {});
@@ -17,11 +17,11 @@ async function decide(user, file: CaseFile) {
 const retract = (file: CaseFile, actId: string) =>
   intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-details', explanation: REASONS }, {});
 
-test('"different people" ends the family’s danger holds from the stranger’s case, but not their own, and a retraction restores them', async () => {
-  const identity = called('Wei', 'Wang', '1959-03-04');
+test('"different people" ends only the danger holds copied from the stranger’s case, and a retraction restores them', async () => {
+  const identity = identityOf('Wei', 'Wang', '1959-03-04');
   const stranger = await registered(identity);
   const file = await registered(identity, { party: { kind: 'family' } });
-  const brother = await registered(called('Jun', 'Wang', '1958-07-08'), { party: { partyId: (await view(file)).party.partyId } });
+  const brother = await registered(identityOf('Jun', 'Wang', '1958-07-08'), { party: { partyId: (await view(file)).party.partyId } });
   const reportThreat = ({ caseRef }: CaseFile) => {
     const report = { caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
     const concern = messageOf(ConcernRaised, { ...report, organisation: 'ngo-harbour', safety: 'threatened' });
@@ -40,7 +40,7 @@ test('"different people" ends the family’s danger holds from the stranger’s 
   await reportThreat(stranger);
   expect(await dangers()).toEqual([1, 1, 1]);
   const actId = await separate();
-  expect([await halts(stranger), await halts(file), await halts(brother)]).toEqual([['not-safe'], [], []]);
+  expect([await holdsOf(stranger), await holdsOf(file), await holdsOf(brother)]).toEqual([['not-safe'], [], []]);
 
   expect((await retract(file, actId)).status).toBe(200);
   expect(await dangers()).toEqual([1, 1, 1]);

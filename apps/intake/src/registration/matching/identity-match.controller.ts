@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,11 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { IdentityDecisionAnswerDto, IdentityDecisionDto, IdentityMatchListView } from './identity-match.dto.js';
 import { IdentityMatchService } from './identity-match.service.js';
 
-@ApiTags('persons')
 @Controller('api/returns/:caseRef/identity-matches')
 export class IdentityMatchController {
   constructor(private readonly matches: IdentityMatchService) {}
 
-  /** Lists the people on this case who may be on another one, and explains each match without showing any value. */
+  /** Lists the people on this case who may also be on another case, and explains each match without showing any identity data. */
   @Get()
   @Allows('return.read-matches')
   @ApiOkResponse({ type: IdentityMatchListView })
@@ -23,7 +22,7 @@ export class IdentityMatchController {
 
   /**
    * Records whether a match is the same person or different people. `different` ends every effect between the two cases once a senior
-   * officer gives it. If it frees a case from a refusal or adverse finding, another person must have given it first.
+   * officer records it. If that would free a case from a refusal or adverse finding, another user must have recorded `different` first.
    */
   @Post(':matchId/decision')
   @HttpCode(200)

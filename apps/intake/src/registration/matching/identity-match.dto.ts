@@ -11,39 +11,41 @@ export type IdentityAnswer = (typeof ANSWERS)[number];
 export class FieldComparisonView implements FieldComparison {
   @ApiProperty({ enum: MATCH_FIELDS }) field!: FieldComparison['field'];
   @ApiProperty({ enum: AGREEMENTS }) agreement!: FieldComparison['agreement'];
-  /** How much this field speaks for one person. A common name counts for little. */
+  /** How strongly this field suggests that both entries are one person. A common name counts for little. */
   @ApiProperty({ enum: INFLUENCES }) counts!: FieldComparison['counts'];
 }
 
 export class IdentityAnswerView {
   @ApiProperty({ enum: ANSWERS }) answer!: IdentityAnswer;
-  /** For `POST …/retraction`. Null if the answer was recorded on the other case. */
+  /** The action id, for `POST …/retraction`. Null if the decision was recorded on the other case. */
   @ApiProperty({ type: String, format: 'uuid', nullable: true }) actId!: string | null;
-  /** Given by the caller, or by somebody who counts as one signatory with them. */
+  /** Whether the decision was made by the caller, or by a user who counts as the same signatory. */
   @ApiProperty() isYours!: boolean;
 }
 
-/** Somebody on this case who is, or may be, on another case too. It holds no name, date or number. */
+/** A person on this case who is, or may be, on another case too. The match contains no name, date or number. */
 export class IdentityMatchView {
   @ApiProperty({ format: 'uuid' }) matchId!: string;
   /** The person on this case. */
   @ApiProperty({ format: 'uuid' }) personRef!: string;
-  /** Whose the other case is. */
+  /** The authority that owns the other case. */
   @ApiProperty() authority!: string;
   /** Null if the other case belongs to another authority. */
   @ApiProperty({ type: String, format: 'uuid', nullable: true }) otherCaseRef!: string | null;
   @ApiProperty({ type: String, format: 'uuid', nullable: true }) otherPersonRef!: string | null;
-  /** A strong match holds the later case. A weak one holds only while the other case has a refusal or an open question. */
+  /** A strong match puts the later case on hold. A weak match causes a hold only while the other case has a refusal or an open question. */
   @ApiProperty({ enum: ['strong', 'weak'] }) strength!: 'strong' | 'weak';
   /** Empty if an identity was erased or cannot be read. */
   @ApiProperty({ type: [FieldComparisonView] }) comparison!: FieldComparisonView[];
   /** The answer in force. */
   @ApiProperty({ type: String, enum: ANSWERS, nullable: true }) decided!: IdentityAnswer | null;
-  /** The answers that count, oldest first. While `decided` is null, they wait for confirmation. */
+  /** The valid decisions on this match, oldest first. While `decided` is null, they await confirmation. */
   @ApiProperty({ type: [IdentityAnswerView] }) answers!: IdentityAnswerView[];
-  /** `different` would free a case from a refusal or adverse finding, so it needs two people. */
+  /** True if `different` would free a case from a refusal or adverse finding, so that two users must decide it. */
   @ApiProperty() needsSecondPerson!: boolean;
-  /** The caller is a senior officer who neither registered nor approved either case. Only such a person concludes `different`. */
+  /**
+   * Whether the caller is a senior officer who neither registered nor approved either case. Only such a user can make `different` final.
+   */
   @ApiProperty() mayConclude!: boolean;
 }
 
@@ -59,6 +61,6 @@ export class IdentityDecisionDto {
 }
 
 export class IdentityDecisionAnswerDto extends ActAnswerDto {
-  /** False: the answer is recorded and waits for a senior officer to give the same one. */
+  /** False if the decision is recorded but awaits confirmation by a senior officer. */
   @ApiProperty() inForce!: boolean;
 }

@@ -11,7 +11,7 @@ export function identityMatches(tx: Tx, returnId: string): Promise<IdentityMatch
   );
 }
 
-interface Answered {
+interface IdentityDecision {
   readonly actId: string;
   readonly returnId: string;
   readonly matchId: string;
@@ -19,14 +19,17 @@ interface Answered {
   readonly userId: string;
 }
 
-interface Effect {
+interface DecisionEffect {
   readonly inForce: boolean;
   readonly needsSecondPerson: boolean;
 }
 
-/** The table's triggers work out whether the answer takes effect, and apply it to both cases. */
-export async function insertIdentityDecision(tx: Tx, { actId, returnId, matchId, answer, userId }: Answered): Promise<Effect> {
-  const [effect] = await tx.query<[Effect]>(
+/** Stores a decision on a match. The table's triggers determine whether it takes effect, and apply it to both cases. */
+export async function insertIdentityDecision(
+  tx: Tx,
+  { actId, returnId, matchId, answer, userId }: IdentityDecision,
+): Promise<DecisionEffect> {
+  const [effect] = await tx.query<[DecisionEffect]>(
     `INSERT INTO identity_decision (act_id, return_id, match_id, answer, decided_by) VALUES ($1, $2, $3, $4, $5)
      RETURNING is_final AS "inForce", needs_second AS "needsSecondPerson"`,
     [actId, returnId, matchId, answer, userId],

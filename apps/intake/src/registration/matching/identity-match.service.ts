@@ -4,11 +4,11 @@ import type { Caller } from '@safeguard/identity';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
-import { raised, subjectOf } from '../../case/act/alert-messages.js';
+import { raisedAlert, subjectOf } from '../../case/act/alert-messages.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import { seenCase } from '../../case/act/roles-on-case.service.js';
-import { refusedElsewhere } from '../../case/disclosure/deletion-notices.service.js';
-import { RelatedCasesService } from '../same-person/related-cases.service.js';
+import { requireVisibleCase } from '../../case/act/roles-on-case.service.js';
+import { endedConsentAlerts } from '../../case/disclosure/deletion-notices.service.js';
+import { RelatedCasesService } from '../linked-cases/related-cases.service.js';
 import type { IdentityDecisionAnswerDto, IdentityDecisionDto, IdentityMatchListView } from './identity-match.dto.js';
 import { identityMatches, insertIdentityDecision } from './identity-match.queries.js';
 
@@ -25,7 +25,7 @@ export class IdentityMatchService {
 
   list(caller: Caller, caseRef: string): Promise<IdentityMatchListView> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId, roles } = await seenCase(tx, caller, caseRef, 'return.read-matches');
+      const { returnId, roles } = await requireVisibleCase(tx, caller, caseRef, 'return.read-matches');
       const items = await identityMatches(tx, returnId);
       const detail = { purpose: purposeOf(roles), what: 'identity-matches' };
       await recordAudit(tx, { action: 'return.read', caller, subject: caseRef, detail }, this.clock.now());
@@ -33,19 +33,25 @@ export class IdentityMatchService {
     });
   }
 
-  /** The database refuses an unknown or decided match, and a confirmation by the wrong person. */
+  /**
+   * Records a decision on a match. The database rejects an unknown or already decided match, and a confirmation by a user who may not give
+   * it.
+   */
   decide(caller: Caller, caseRef: string, matchId: string, { answer, reasons }: IdentityDecisionDto): Promise<IdentityDecisionAnswerDto> {
     const right = 'return.decide-identity';
-    return this.cases.perform(caller, { caseRef, right }, async (tx, standing, now) => {
-      const { returnId } = standing;
+    return this.cases.perform(caller, { caseRef, right }, async (tx, snapshot, now) => {
+      const { returnId } = snapshot;
       const kind = answer === 'same' ? 'same-person' : 'different-people';
-      const { actId } = await this.acts.record(tx, standing, { kind, caller, right, reasons, logged: { matchId } });
+      const { actId } = await this.acts.record(tx, snapshot, { kind, caller, right, reasons, logged: { matchId } });
       const { inForce, needsSecondPerson } = await insertIdentityDecision(tx, { actId, returnId, matchId, answer, userId: caller.userId });
       const result = { actId, inForce };
       if (answer === 'different')
-        return { result, alerts: inForce && needsSecondPerson ? [raised('AL-50', standing, { at: now, subject: subjectOf(actId) })] : [] };
+        return {
+          result,
+          alerts: inForce && needsSecondPerson ? [raisedAlert('AL-50', snapshot, { at: now, subject: subjectOf(actId) })] : [],
+        };
       await this.related.announce(tx, { caseRef });
-      return { result, alerts: await refusedElsewhere(tx, [returnId], now) };
+      return { result, alerts: await endedConsentAlerts(tx, [returnId], now) };
     });
   }
 }

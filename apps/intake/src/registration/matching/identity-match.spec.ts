@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { APPROVE, REFUSE } from '../../../test/acting-intake.js';
-import { act, addPerson, approve, becomes, SARA } from '../../../test/case-file.js';
+import { act, addPerson, approve, actAs, SARA } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 import { intake, REASONS, register, review, setUpLinkedCases, south, view } from '../../../test/linked-cases-setup.js';
 import type { User } from '../../../test/linked-cases-setup.js';
@@ -9,13 +9,13 @@ import { IdentityVault } from '../../vault/identity-vault/identity-vault.service
 setUpLinkedCases();
 
 // Every name is invented. Each test uses its own birth year.
-const called = (given: string, family: string, birthDate: string, passport?: string) => ({
+const identityOf = (given: string, family: string, birthDate: string, passport?: string) => ({
   names: [{ given, family }],
   birthDate,
   ...(passport === undefined ? {} : { documents: [{ kind: 'passport', number: passport }] }),
 });
 const registered = (identity: object, more = {}) => register({ persons: [{ identity }], ...more });
-const halts = async (file: CaseFile) => (await view(file)).halts;
+const holdsOf = async (file: CaseFile) => (await view(file)).halts;
 const matches = async (file: CaseFile, user: User = 'olga.officer') =>
   (await intake.get(user, `/api/returns/${file.caseRef}/identity-matches`)).body.items;
 async function decide(user: User, file: CaseFile, answer: string) {
@@ -30,7 +30,7 @@ async function withdrawConsent(file: CaseFile) {
   expect((await intake.act('olga.officer', file, 'consents', { personRef, code: 'CN-01', given: false }, {})).status).toBe(201);
 }
 
-/** A return that is ready for a decision, with a stored identity. `entering` runs while its transaction is open. */
+/** Creates a return that is ready for a decision and has a stored identity. `entering` runs while its transaction is open. */
 async function readyAs(identity: object, entering = () => Promise.resolve()): Promise<CaseFile> {
   const [file, vault, personRef] = [await intake.given(), intake.app.get(IdentityVault), randomUUID()];
   const keys = await vault.including(await vault.vaultOf(file.returnId), [personRef]);
@@ -42,7 +42,7 @@ async function readyAs(identity: object, entering = () => Promise.resolve()): Pr
   await intake.acts.query('INSERT INTO person_identity (person_ref, return_id, sealed, changed_at) VALUES ($1, $2, $3, guard_now())', [
     personRef,
     file.returnId,
-    keys.seal(`person:${personRef}`, identity),
+    keys.encrypt(`person:${personRef}`, identity),
   ]);
   await intake.acts.query(
     `INSERT INTO person_token (token, return_id, person_ref, identifying, tentative)
@@ -61,9 +61,9 @@ async function approvedAs(identity: object): Promise<CaseFile> {
 
 describe('strangers', () => {
   test('Lan and Huong are not held, and Huong’s withdrawal leaves Lan’s approval valid', async () => {
-    const lan = await approvedAs(called('Thi Lan', 'Nguyen', '1990-03-04', 'B1234567'));
-    const huong = await registered(called('Thi Huong', 'Nguyen', '1990-10-24', 'C7654321'));
-    expect([await halts(lan), await halts(huong), await matches(huong)]).toEqual([[], [], []]);
+    const lan = await approvedAs(identityOf('Thi Lan', 'Nguyen', '1990-03-04', 'B1234567'));
+    const huong = await registered(identityOf('Thi Huong', 'Nguyen', '1990-10-24', 'C7654321'));
+    expect([await holdsOf(lan), await holdsOf(huong), await matches(huong)]).toEqual([[], [], []]);
     await withdrawConsent(huong);
     expect([await intake.stateOf(lan), (await view(lan)).relatedFiles]).toEqual(['approved', []]);
   });
@@ -73,21 +73,25 @@ describe('strangers', () => {
     ['Hassan Tariq', 'Hussein Tariq', 'Dulaimi', '1991-05-06'],
     ['Florentin', 'Florentina', 'Ciobotaru', '1991-07-08'],
   ])('twins %s and %s, registered as one family, are not held', async (one, other, family, born) => {
-    const first = await registered(called(one, family, born), { party: { kind: 'family' } });
-    const second = await registered(called(other, family, born), { party: { partyId: (await view(first)).party.partyId } });
-    expect([await halts(first), await halts(second)]).toEqual([[], []]);
+    const first = await registered(identityOf(one, family, born), { party: { kind: 'family' } });
+    const second = await registered(identityOf(other, family, born), { party: { partyId: (await view(first)).party.partyId } });
+    expect([await holdsOf(first), await holdsOf(second)]).toEqual([[], []]);
   });
 });
 
 test.each([
-  ['a variant spelling', called('Osman', 'Hoxha', '1980-03-04'), called('Uthman', 'Hodja', '1980-03-04')],
-  ['another passport', called('Thi Lan', 'Nguyen', '1981-03-04', 'B2345678'), called('Thi Lan', 'Nguyen', '1981-03-04', 'C8765432')],
-  ['another birthday in that year', called('Thi Lan', 'Nguyen', '1982-03-04'), called('Thi Lan', 'Nguyen', '1982-10-24')],
-  ['all three', called('Osman', 'Hoxha', '1983-03-04', 'B3456789'), called('Uthman', 'Hodja', '1983-10-24', 'C9876543')],
+  ['a variant spelling', identityOf('Osman', 'Hoxha', '1980-03-04'), identityOf('Uthman', 'Hodja', '1980-03-04')],
+  [
+    'another passport',
+    identityOf('Thi Lan', 'Nguyen', '1981-03-04', 'B2345678'),
+    identityOf('Thi Lan', 'Nguyen', '1981-03-04', 'C8765432'),
+  ],
+  ['another birthday in that year', identityOf('Thi Lan', 'Nguyen', '1982-03-04'), identityOf('Thi Lan', 'Nguyen', '1982-10-24')],
+  ['all three', identityOf('Osman', 'Hoxha', '1983-03-04', 'B3456789'), identityOf('Uthman', 'Hodja', '1983-10-24', 'C9876543')],
   [
     'another name on the same passport',
-    called('Joy', 'Okafor', '1984-03-04', 'A4567890'),
-    called('Efosa', 'Igbinade', '1979-10-24', 'A4567890'),
+    identityOf('Joy', 'Okafor', '1984-03-04', 'A4567890'),
+    identityOf('Efosa', 'Igbinade', '1979-10-24', 'A4567890'),
   ],
 ])('a refused person who is registered again with %s is held', async (_, first, again) => {
   await refuse(await registered(first));
@@ -96,11 +100,14 @@ test.each([
 
 describe('a weak match', () => {
   const pair = async (year: number) =>
-    [await approvedAs(called('Thi Mai', 'Tran', `${year}-03-04`)), await registered(called('Thi Mai', 'Tran', `${year}-10-24`))] as const;
+    [
+      await approvedAs(identityOf('Thi Mai', 'Tran', `${year}-03-04`)),
+      await registered(identityOf('Thi Mai', 'Tran', `${year}-10-24`)),
+    ] as const;
 
-  test('is a notice that explains itself', async () => {
+  test('causes no hold and shows the comparison of each field', async () => {
     const [earlier, later] = await pair(1970);
-    expect([await intake.stateOf(earlier), await halts(later)]).toEqual(['approved', []]);
+    expect([await intake.stateOf(earlier), await holdsOf(later)]).toEqual(['approved', []]);
     expect(await matches(later)).toMatchObject([
       {
         strength: 'weak',
@@ -135,27 +142,27 @@ describe('a weak match', () => {
   ])('holds the other case after %s', async (_, year, happen) => {
     const [earlier, later] = await pair(year);
     await happen(later);
-    expect([await intake.stateOf(earlier), await halts(earlier)]).toEqual(['suspended', ['same-person']]);
+    expect([await intake.stateOf(earlier), await holdsOf(earlier)]).toEqual(['suspended', ['same-person']]);
   });
 
-  test('has no effect once a senior officer finds different people', async () => {
+  test('has no effect once a senior officer decides that the people are different', async () => {
     const [earlier, later] = await pair(1976);
     expect((await decide('sara.senior', later, 'different')).body).toMatchObject({ inForce: true });
     await withdrawConsent(later);
     expect([await intake.stateOf(earlier), (await view(earlier)).relatedFiles]).toEqual(['approved', []]);
   });
 
-  test('holds like a strong one once somebody finds the same person', async () => {
+  test('causes a hold like a strong match once a user confirms the same person', async () => {
     const [, later] = await pair(1977);
     expect((await decide('olga.officer', later, 'same')).body).toMatchObject({ inForce: true });
-    expect(await halts(later)).toEqual(['same-person']);
+    expect(await holdsOf(later)).toEqual(['same-person']);
     expect((await decide('sara.senior', later, 'different')).body.type).toBe('/problems/match-decided');
   });
 
-  test('with another authority shows no reference, and is reported', async () => {
-    const theirs = await registered(called('Thi Mai', 'Tran', '1978-03-04'));
+  test('a match with another authority’s case shows no case reference and raises an alert', async () => {
+    const theirs = await registered(identityOf('Thi Mai', 'Tran', '1978-03-04'));
     await intake.outside.query(`UPDATE planned_return SET organisation = 'authority-south' WHERE return_id = $1`, [theirs.returnId]);
-    const file = await registered(called('Thi Mai', 'Tran', '1978-10-24'));
+    const file = await registered(identityOf('Thi Mai', 'Tran', '1978-10-24'));
     expect(await matches(file)).toMatchObject([{ authority: 'authority-south', otherCaseRef: null, otherPersonRef: null }]);
     expect((await intake.alert('AL-51', file))['audience']).toEqual([{ role: 'senior-officer', organisation: 'authority-north' }]);
     expect((await south.query('SELECT FROM identity_match_summaries($1)', [file.returnId])).rows).toEqual([]);
@@ -164,30 +171,30 @@ describe('a weak match', () => {
 
 describe('"different people"', () => {
   test('ends the hold, also when it is recorded on the other case, and can be retracted', async () => {
-    const identity = called('Wei', 'Wang', '1960-03-04');
+    const identity = identityOf('Wei', 'Wang', '1960-03-04');
     const [earlier, later] = [await registered(identity), await registered(identity)];
     const { body } = await decide('sara.senior', earlier, 'different');
-    expect([body.inForce, await halts(later), (await view(later)).relatedFiles]).toEqual([true, [], []]);
+    expect([body.inForce, await holdsOf(later), (await view(later)).relatedFiles]).toEqual([true, [], []]);
     expect((await retract(earlier, body.actId)).status).toBe(200);
-    expect([await halts(later), await matches(later)]).toMatchObject([['same-person'], [{ decided: null, answers: [] }]]);
+    expect([await holdsOf(later), await matches(later)]).toMatchObject([['same-person'], [{ decided: null, answers: [] }]]);
   });
 
-  test('needs a second person to free a case from a refusal, and informs monitors', async () => {
-    const identity = called('Wei', 'Wang', '1961-03-04');
+  test('needs a second senior officer to lift a hold caused by a refusal, and notifies monitors', async () => {
+    const identity = identityOf('Wei', 'Wang', '1961-03-04');
     await refuse(await registered(identity));
     const file = await registered(identity);
     const first = await decide('sara.senior', file, 'different');
-    expect([first.body.inForce, await halts(file)]).toEqual([false, ['same-person']]);
+    expect([first.body.inForce, await holdsOf(file)]).toEqual([false, ['same-person']]);
     for (const user of ['sara.senior', 'omar.officer'] as const)
       expect((await decide(user, file, 'different')).body.type).toBe('/problems/separation-of-duties');
-    expect([(await decide('selim.senior', file, 'different')).body.inForce, await halts(file)]).toEqual([true, []]);
+    expect([(await decide('selim.senior', file, 'different')).body.inForce, await holdsOf(file)]).toEqual([true, []]);
     expect((await intake.alert('AL-50', file))['audience']).toEqual([{ role: 'monitor' }]);
     await retract(file, first.body.actId);
-    expect(await halts(file)).toEqual(['same-person']);
+    expect(await holdsOf(file)).toEqual(['same-person']);
   });
 
-  test('frees a case from a namesake’s consent withdrawal, but restores no approval', async () => {
-    const identity = called('Wei', 'Wang', '1962-03-04');
+  test('frees a case from the other person’s consent withdrawal, but restores no approval', async () => {
+    const identity = identityOf('Wei', 'Wang', '1962-03-04');
     const approved = await approvedAs(identity);
     const namesake = await registered(identity);
     await review('sara.senior', namesake, (await view(namesake)).relatedFiles);
@@ -197,47 +204,47 @@ describe('"different people"', () => {
     expect(await consentObstacles()).not.toEqual([]);
     await decide('olga.officer', approved, 'different');
     expect((await decide('sara.senior', approved, 'different')).body.inForce).toBe(true);
-    expect([await halts(approved), await consentObstacles(), await intake.stateOf(approved)]).toEqual([[], [], 'suspended']);
+    expect([await holdsOf(approved), await consentObstacles(), await intake.stateOf(approved)]).toEqual([[], [], 'suspended']);
   });
 
-  test('is not concluded by whoever registered the case, even in SQL', async () => {
-    const persons = [{ identity: called('Wei', 'Wang', '1963-03-04') }];
+  test('cannot be concluded by the user who registered the case, even in SQL', async () => {
+    const persons = [{ identity: identityOf('Wei', 'Wang', '1963-03-04') }];
     await register({ persons });
     const { caseRef } = (await intake.post('sara.senior', '/api/returns', { persons })).body;
     const [{ matchId }] = await matches({ caseRef } as CaseFile);
     const [{ id }] = (await intake.outside.query('SELECT return_id AS id FROM planned_return WHERE case_ref = $1', [caseRef])).rows;
-    await becomes(intake.acts, SARA);
+    await actAs(intake.acts, SARA);
     await intake.acts.query(`SELECT set_config('app.user_id', recorded_by, false) FROM act WHERE return_id = $1 AND kind = 'submit'`, [id]);
     await intake.acts.query(
       `INSERT INTO identity_decision (act_id, return_id, match_id, answer, decided_by, is_final)
        VALUES ($1, $2, $3, 'different', current_setting('app.user_id'), true)`,
       [await act(intake.acts, id, 'different-people'), id, matchId],
     );
-    expect(await halts({ caseRef } as CaseFile)).toEqual(['same-person']);
+    expect(await holdsOf({ caseRef } as CaseFile)).toEqual(['same-person']);
   });
 
   test('lapses when a correction gives both the same passport', async () => {
-    await registered(called('Wei', 'Wang', '1964-03-04', 'E5678901'));
-    const file = await registered(called('Wei', 'Wang', '1964-03-04'));
+    await registered(identityOf('Wei', 'Wang', '1964-03-04', 'E5678901'));
+    const file = await registered(identityOf('Wei', 'Wang', '1964-03-04'));
     await decide('sara.senior', file, 'different');
-    const persons = [{ personRef: (await view(file)).persons[0].personRef, identity: called('Wei', 'Wang', '1964-03-04', 'E5678901') }];
+    const persons = [{ personRef: (await view(file)).persons[0].personRef, identity: identityOf('Wei', 'Wang', '1964-03-04', 'E5678901') }];
     expect((await intake.send('patch', 'olga.officer', `/api/returns/${file.caseRef}`, { persons }, { revision: 1 })).status).toBe(200);
-    expect(await halts(file)).toEqual(['same-person']);
+    expect(await holdsOf(file)).toEqual(['same-person']);
   });
 });
 
 test('the database refuses approval until simultaneous registrations are scored', async () => {
-  const identity = called('Efosa', 'Igbinade', '1950-03-04');
+  const identity = identityOf('Efosa', 'Igbinade', '1950-03-04');
   let other: CaseFile;
   const file = await readyAs(identity, async () => void (other = await registered(identity)));
   await expect(approve(intake.acts, file)).rejects.toThrow('not scored yet');
   await intake.outside.query('SELECT link_and_hold_cases($1)', [[file.returnId]]);
   await intake.drain();
-  expect([...(await halts(file)), ...(await halts(other))].includes('same-person')).toBe(true);
+  expect([...(await holdsOf(file)), ...(await holdsOf(other))].includes('same-person')).toBe(true);
 });
 
 test('a case lists and decides only its own matches', async () => {
-  const identity = called('Wei', 'Wang', '1951-03-04');
+  const identity = identityOf('Wei', 'Wang', '1951-03-04');
   await registered(identity);
   const [{ matchId }] = await matches(await registered(identity));
   const unrelated = await intake.given();

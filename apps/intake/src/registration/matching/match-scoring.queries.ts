@@ -4,7 +4,7 @@ import type { Match } from '../../person/identity/match.js';
 /** One of the two people of a candidate match. */
 export interface CandidateSide {
   readonly matchId: string;
-  /** Their cases were registered as one party. */
+  /** Whether their cases were registered as one family group. */
   readonly relatives: boolean;
   readonly personRef: string;
   readonly returnId: string;
@@ -21,12 +21,12 @@ export interface Score {
   readonly match: Match | null;
 }
 
-export interface NoticedCase {
+export interface CaseWithForeignMatch {
   readonly caseRef: string;
   readonly organisation: string;
 }
 
-/** As `identity_match.strength` stores them. */
+/** The strengths, indexed by the number stored in `identity_match.strength`. */
 const STRENGTHS = ['none', 'weak', 'strong'] as const;
 
 /** Locks the unscored candidates of these returns, or the next `most` of any return. */
@@ -39,14 +39,16 @@ export function unscoredMatches(tx: Tx, of: { returnIds: readonly string[] } | {
   );
 }
 
-/** Returns the cases whose newly entered identity weakly matches a case of another authority. */
-export function recordScores(tx: Tx, scores: readonly Score[]): Promise<NoticedCase[]> {
+/** Stores the scores. Returns the cases whose newly entered identity weakly matches a case of another authority. */
+export function recordScores(tx: Tx, scores: readonly Score[]): Promise<CaseWithForeignMatch[]> {
   const rows = scores.map(({ matchId, match }) => ({
     matchId,
     strength: match && STRENGTHS.indexOf(match.strength),
     comparison: match?.fields,
   }));
-  return tx.query<NoticedCase[]>('SELECT case_ref AS "caseRef", organisation FROM record_match_scores($1)', [JSON.stringify(rows)]);
+  return tx.query<CaseWithForeignMatch[]>('SELECT case_ref AS "caseRef", organisation FROM record_match_scores($1)', [
+    JSON.stringify(rows),
+  ]);
 }
 
 export async function compareAsChild(tx: Tx, returnId: string, personRef: string, tokens: readonly number[]): Promise<void> {

@@ -4,33 +4,36 @@ import { Outbox } from '@safeguard/messaging';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { thisTime } from '../../case/act/alert-messages.js';
-import { refusedElsewhere } from '../../case/disclosure/deletion-notices.service.js';
+import { occurrenceSubject } from '../../case/act/alert-messages.js';
+import { endedConsentAlerts } from '../../case/disclosure/deletion-notices.service.js';
 import { audienceOf } from '../../case/state/state-change.js';
 import { compareIdentities } from '../../person/identity/match.js';
 import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { compareAsChild, recordScores, unscoredMatches } from './match-scoring.queries.js';
-import type { CandidateSide, NoticedCase, Score } from './match-scoring.queries.js';
+import type { CandidateSide, CaseWithForeignMatch, Score } from './match-scoring.queries.js';
 
-const MATCHES_AT_ONCE = 200;
+const MATCH_BATCH_SIZE = 200;
 
-/** With the names and numbers that corrections removed, so that a correction hides nobody. Undefined if it cannot be decrypted. */
+/**
+ * Decrypts an identity and adds the names and numbers that corrections removed, so that a correction cannot hide a match. Returns undefined
+ * if decryption fails.
+ */
 function identityOf(keys: CaseVault, { personRef, sealed, firstNames, formerNumbers }: CandidateSide): Identity | undefined {
-  const identity = sealed === null ? undefined : unlessLost(() => keys.open(`person:${personRef}`, sealed));
+  const identity = sealed === null ? undefined : unlessLost(() => keys.decrypt(`person:${personRef}`, sealed));
   if (identity === undefined) return undefined;
-  const names = firstNames === null ? [] : (unlessLost(() => keys.open(`names:${personRef}`, firstNames)) ?? []);
-  const numbers = formerNumbers === null ? [] : (unlessLost(() => keys.open(`numbers:${personRef}`, formerNumbers)) ?? []);
+  const names = firstNames === null ? [] : (unlessLost(() => keys.decrypt(`names:${personRef}`, firstNames)) ?? []);
+  const numbers = formerNumbers === null ? [] : (unlessLost(() => keys.decrypt(`numbers:${personRef}`, formerNumbers)) ?? []);
   return { ...identity, names: [...(identity.names ?? []), ...names], numbers: [...(identity.numbers ?? []), ...numbers] };
 }
 
-/** Entering a name must not be a silent way to learn whether another authority has a case. */
-function noticeAlert({ caseRef, organisation }: NoticedCase, at: Date): AttentionRaised {
+/** Builds the alert (AL-51) that stops users from silently probing, by entering a name, whether another authority has a case. */
+function foreignMatchAlert({ caseRef, organisation }: CaseWithForeignMatch, at: Date): AttentionRaised {
   return messageOf(AttentionRaised, {
     code: 'AL-51',
     severity: ALERTS['AL-51'].severity,
-    dedupeKey: `AL-51:${thisTime(at)}:${caseRef}`,
+    dedupeKey: `AL-51:${occurrenceSubject(at)}:${caseRef}`,
     caseRef,
     country: null,
     dueAt: null,
@@ -41,7 +44,7 @@ function noticeAlert({ caseRef, organisation }: NoticedCase, at: Date): Attentio
   });
 }
 
-/** Scores the candidates that the database finds in the blind index. It refuses approval and departure until they are scored. */
+/** Scores the candidates that the database finds in the blind index. The database refuses approval and departure until they are scored. */
 @Injectable()
 export class MatchScoringService {
   private readonly logger = new Logger('MatchScoring');
@@ -54,8 +57,8 @@ export class MatchScoringService {
   ) {}
 
   /**
-   * Call it in the transaction that wrote identities on these returns. The worker scores them instead if the keys are unavailable,
-   * or if a locked case would have to wait for a remote key service.
+   * Scores the candidate matches of these returns. Call it in the transaction that wrote their identities. The worker scores them instead
+   * if the keys are unavailable, or if a locked case would have to wait for a remote key service.
    */
   async scoreEntered(tx: Tx, returnIds: readonly string[], { isLocked }: { readonly isLocked: boolean }): Promise<void> {
     if (returnIds.length === 0 || (isLocked && this.vault.hasRemoteKeys)) return;
@@ -74,21 +77,21 @@ export class MatchScoringService {
     await compareAsChild(tx, returnId, personRef, tokens);
   }
 
-  /** Scores a portion of the candidates from simultaneous registrations, outages and upgrades. Returns how many. */
+  /** Scores one batch of the candidates left by simultaneous registrations, outages and upgrades. Returns the number scored. */
   scoreWaiting(): Promise<number> {
     return this.worker.run(SYSTEM, async (tx) => {
-      const sides = await unscoredMatches(tx, { most: MATCHES_AT_ONCE });
+      const sides = await unscoredMatches(tx, { most: MATCH_BATCH_SIZE });
       if (sides.length === 0) return 0;
       const scores = await this.compare(sides);
       await this.record(tx, scores);
       const returnIds = [...new Set(sides.map(({ returnId }) => returnId))];
-      await this.outbox.add(tx, await refusedElsewhere(tx, returnIds, this.clock.now()));
+      await this.outbox.add(tx, await endedConsentAlerts(tx, returnIds, this.clock.now()));
       return scores.length;
     });
   }
 
   private async record(tx: Tx, scores: readonly Score[]): Promise<void> {
-    const alerts = (await recordScores(tx, scores)).map((each) => noticeAlert(each, this.clock.now()));
+    const alerts = (await recordScores(tx, scores)).map((each) => foreignMatchAlert(each, this.clock.now()));
     await this.outbox.add(tx, alerts);
   }
 

@@ -7,7 +7,7 @@ const evidence = (kind, validFrom, more = {}) => ({
   ...more,
 });
 
-/** What becomes of one fact. */
+/** Returns the planned outcome for one fact. */
 function outcome(name, { stated, earlier, offered, withheld = false }) {
   const file = {
     ...EMPTY,
@@ -24,8 +24,8 @@ test.each([
   ['an earlier fill is replaced', { stated: 'trial', earlier: 'trial', offered: 'concluded' }, ['concluded', 'concluded']],
   ['a warning overrules a reassuring answer', { stated: 'none', offered: 'trial' }, ['trial', 'trial', 'referral-wins']],
   ['a warning overrules another warning', { stated: 'owed', offered: 'trial' }, ['trial', 'trial', 'referral-wins']],
-  ['the return’s warning stands', { stated: 'trial', offered: 'concluded' }, ['trial', undefined, 'return-stands']],
-  ['a warning added after a fill stands', { stated: 'owed', earlier: 'none', offered: 'none' }, ['owed', undefined, 'return-stands']],
+  ['the warning recorded on the return is kept', { stated: 'trial', offered: 'concluded' }, ['trial', undefined, 'return-stands']],
+  ['a warning added after a fill is kept', { stated: 'owed', earlier: 'none', offered: 'none' }, ['owed', undefined, 'return-stands']],
   ['of two reassuring answers the referral’s wins', { stated: 'none', offered: 'concluded' }, ['concluded', 'concluded']],
   ['a fact that is no longer offered becomes unknown', { stated: 'trial', earlier: 'trial' }, []],
   ['somebody else’s answer is not cleared', { stated: 'owed', earlier: 'none' }, ['owed']],
@@ -38,7 +38,7 @@ test.each([
   expect(outcome('proceedings', given)).toEqual([value, filled, conflict]);
 });
 
-test('lists are united, and only the referral’s own items are removed again', () => {
+test('lists are merged, and only the referral’s own items are removed later', () => {
   const list = (given) => outcome('exploitationTypes', given).slice(0, 2);
   expect(list({ stated: ['a', 'b'], offered: ['b', 'c'] })).toEqual([['a', 'b', 'c'], ['c']]);
   expect(list({ stated: ['a', 'b', 'c'], earlier: ['c'] })).toEqual([['a', 'b'], undefined]);
@@ -46,12 +46,12 @@ test('lists are united, and only the referral’s own items are removed again', 
   expect(list({ stated: ['c'], earlier: ['c'] })).toEqual([undefined, undefined]);
 });
 
-test('of two linked referrals the one that warns wins', () => {
+test('if two linked referrals disagree, the value that reports a risk is used', () => {
   const facts = ['confirmed', 'reasonable-grounds'].map((value) => ({ name: 'identificationStatus', value, withheld: false }));
   expect(planFill(EMPTY, { facts, evidence: [] }).facts).toMatchObject([{ value: 'reasonable-grounds' }]);
 });
 
-test('evidence answers a warning only if it is dated on or after the day of the warning', () => {
+test('evidence clears a risk indicator only if it is dated on or after the day of the report', () => {
   const file = { ...EMPTY, facts: { legalAidGiven: 'no' }, warnedOn: { legalAidGiven: '2027-05-10' } };
   const advisedOn = (day) =>
     planFill(file, {
@@ -61,7 +61,7 @@ test('evidence answers a warning only if it is dated on or after the day of the 
   expect([advisedOn('2027-05-09'), advisedOn('2027-05-10')]).toEqual(['no', 'yes']);
 });
 
-test('evidence is filed once and falls with its record, and an open identification supersedes the return’s own decision', () => {
+test('evidence is filed once and retracted with its source record, and an open identification supersedes the return’s own decision', () => {
   const onFile = [
     evidence('EV-11', '2027-05-01', { evidenceId: 'kept' }),
     evidence('EV-27', '2027-05-01', { evidenceId: 'fallen' }),
@@ -82,7 +82,7 @@ test('evidence is filed once and falls with its record, and an open identificati
   expect(plan).toMatchObject({ add: [{ kind: 'EV-08' }], retract: ['fallen', 'old decision'], keep: ['kept'] });
 });
 
-test('a contradiction costs a reassuring answer and never a warning', () => {
+test('resolving a contradiction drops a reassuring value, never a risk indicator', () => {
   const resolve = (before, name, value) => {
     const plan = planFill({ ...EMPTY, facts: before }, { facts: [{ name, value, withheld: false }], evidence: [] });
     const resolved = withoutContradiction(plan, ['presenceNeeded', 'proceedings'], before);

@@ -1,11 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { EvidenceRecord, FactName, Facts, FactValue } from '@safeguard/contracts';
-import { paperFor } from '../../person/facts/risk-indicators.js';
-import type { KeptEvidence } from '../evidence/evidence-on-file.js';
+import { evidenceKindFor } from '../../person/facts/risk-indicators.js';
+import type { StoredEvidence } from '../evidence/evidence-on-file.js';
 import { includesItem, itemsOf, warns } from './filled.js';
-import type { Filled } from './filled.js';
+import type { FilledContent } from './filled.js';
 
-/** `withheld`: the person has not agreed, or no longer agrees, that it reaches a return. What was filled earlier stays. */
+/**
+ * A fact that a referral offers. `withheld` means that the person does not, or no longer, consent to sharing it with a return. A value that
+ * was filled earlier is kept.
+ */
 export interface OfferedFact {
   readonly name: FactName;
   readonly value: FactValue;
@@ -17,7 +20,7 @@ export interface OfferedEvidence {
   readonly withheld: boolean;
 }
 
-/** What the linked referrals say today. A fact appears more than once if several referrals are linked. */
+/** The facts and evidence that the linked referrals currently offer. A fact appears more than once if several referrals are linked. */
 export interface Offer {
   readonly facts: readonly OfferedFact[];
   readonly evidence: readonly OfferedEvidence[];
@@ -25,13 +28,13 @@ export interface Offer {
 
 export interface ReturnToFill {
   readonly facts: Facts;
-  readonly evidence: readonly KeptEvidence[];
-  readonly filled: Filled;
-  /** The day on which somebody last stated each warning that the offer contradicts. */
+  readonly evidence: readonly StoredEvidence[];
+  readonly filled: FilledContent;
+  /** For each risk indicator that the offer contradicts, the day on which a user last stated it. */
   readonly warnedOn: Readonly<Partial<Record<FactName, string>>>;
 }
 
-/** What becomes of one fact. A missing `value` is unknown. */
+/** The planned outcome for one fact. A missing `value` means unknown. */
 export interface FactOutcome {
   readonly name: FactName;
   readonly value?: FactValue | undefined;
@@ -44,7 +47,7 @@ export interface FillPlan {
   readonly facts: readonly FactOutcome[];
   readonly add: readonly EvidenceRecord[];
   readonly retract: readonly string[];
-  /** Filled evidence that stays. */
+  /** The ids of previously filled evidence that stays on file. */
   readonly keep: readonly string[];
 }
 
@@ -77,28 +80,32 @@ function planList(name: FactName, { facts, filled }: ReturnToFill, offers: reado
 function planValue(name: FactName, file: ReturnToFill, offers: readonly OfferedFact[], added: readonly EvidenceRecord[]): FactOutcome {
   const current = file.facts[name];
   const isOwn = current !== undefined && current === file.filled.facts[name];
-  const warnings = offers.filter(({ value }) => warns(name, value));
-  const shared = warnings.find(({ withheld }) => !withheld);
+  const riskOffers = offers.filter(({ value }) => warns(name, value));
+  const shared = riskOffers.find(({ withheld }) => !withheld);
   if (shared !== undefined) {
     const overrules = current !== undefined && !isOwn && current !== shared.value;
     return { name, value: shared.value, filled: shared.value, ...(overrules && { conflict: 'referral-wins' }) };
   }
-  if (warnings.length > 0) {
+  if (riskOffers.length > 0) {
     if (isOwn) return warns(name, current) ? { name, value: current, filled: current } : { name };
     return { name, value: current, ...(current !== undefined && !warns(name, current) && { conflict: 'withheld' }) };
   }
   const value = offers.find((offer) => !offer.withheld || (isOwn && offer.value === current))?.value;
   if (value === undefined) return isOwn ? { name } : { name, value: current };
-  // The rule for every other author applies: evidence dated on or after the day of a warning answers it.
+  // Evidence resolves a risk indicator if it is dated on or after the day of the report. This rule is the same for every author.
   const isAnswered = added.some(
-    ({ kind, outcome, validFrom }) => kind === paperFor(name) && outcome === 'favourable' && validFrom >= (file.warnedOn[name] ?? '9999'),
+    ({ kind, outcome, validFrom }) =>
+      kind === evidenceKindFor(name) && outcome === 'favourable' && validFrom >= (file.warnedOn[name] ?? '9999'),
   );
   return warns(name, current) && !isOwn && !isAnswered
     ? { name, value: current, conflict: 'return-stands' }
     : { name, value, filled: value };
 }
 
-/** An earlier decision on the return must not pass for the record of an identification that is now open (SG-17). */
+/**
+ * Returns the return's own identification decisions that a newly opened identification supersedes. They must not count as the record of
+ * that identification (SG-17).
+ */
 function supersededDecisions({ evidence, filled }: ReturnToFill, facts: readonly FactOutcome[]): string[] {
   const name = 'identificationStatus';
   const opens = warns(name, facts.find((fact) => fact.name === name)?.filled) && !warns(name, filled.facts[name]);
@@ -119,12 +126,12 @@ export function planFill(file: ReturnToFill, offer: Offer): FillPlan {
   return { ...evidence, facts, retract: [...evidence.retract, ...supersededDecisions(file, facts)] };
 }
 
-export const changedBy = ({ facts }: FillPlan, before: Facts): FactOutcome[] =>
+export const changedFacts = ({ facts }: FillPlan, before: Facts): FactOutcome[] =>
   facts.filter(({ name, value }) => !isDeepStrictEqual(value, before[name]));
 
 /**
- * Resolves a contradiction between these facts. The return's reassuring answers become unknown first; failing that, the referral's
- * reassuring answers are left out. Undefined if only warnings are involved.
+ * Resolves a contradiction between these facts by making the return's reassuring values unknown. If the return has none, the referral's
+ * reassuring values are left out. Returns undefined if only risk indicators are involved.
  */
 export function withoutContradiction(plan: FillPlan, names: readonly FactName[], before: Facts): FillPlan | undefined {
   const outcomeOf = (name: FactName): FactOutcome => plan.facts.find((fact) => fact.name === name) ?? { name, value: before[name] };

@@ -1,7 +1,7 @@
 import type { Facts } from '@safeguard/contracts';
 import { Column, Entity, PrimaryColumn } from 'typeorm';
 
-/** Which facts and evidence of a return came from a referral. It does not say from which. */
+/** Records which facts and evidence of a return came from a referral, without naming the referral. */
 @Entity('referral_fill')
 export class ReferralFill {
   @PrimaryColumn('uuid', { name: 'return_id' })

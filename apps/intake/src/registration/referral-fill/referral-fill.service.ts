@@ -14,12 +14,12 @@ import type { ReturnPatch } from '../revision/read-patch.js';
 import { RevisionRecordService } from '../revision/revision-record.service.js';
 import { fieldProblems } from '../revision/revision.service.js';
 import { lastStatedOn } from '../revision/risk-indicator.service.js';
-import { filledFacts, keptFacts, NOTHING_FILLED, warns } from './filled.js';
-import { changedBy, planFill, withoutContradiction } from './plan-fill.js';
+import { filledFacts, referralOwnedFacts, NOTHING_FILLED, warns } from './filled.js';
+import { changedFacts, planFill, withoutContradiction } from './plan-fill.js';
 import type { FactOutcome, FillPlan, Offer } from './plan-fill.js';
 import { ReferralFill } from './referral-fill.entity.js';
 
-/** The account under which referrals hold and fill a return. It hides from officers who works on the referral. */
+/** The system account under which referrals hold and fill a return. It hides the referral's caseworkers from officers. */
 export const referralActor = (organisation: string): Caller => ({
   issuer: 'system',
   userId: 'system|referral',
@@ -30,13 +30,13 @@ export const referralActor = (organisation: string): Caller => ({
 });
 
 export interface FillResult {
-  /** Warnings of the return that stand although the referral reassures. */
+  /** The return's risk indicators that remain although the referral has a reassuring value. */
   readonly conflicts: readonly FactName[];
-  /** A warning of the referral has replaced what somebody stated on the return. */
+  /** Whether a risk indicator from the referral replaced a value that a user stated on the return. */
   readonly overruled: boolean;
-  /** The return reassures where the referral holds a warning that it may not share. */
+  /** Whether the return has a reassuring value where the referral has a risk indicator that it may not share. */
   readonly contradictsWithheld: boolean;
-  /** Filled warnings that are gone. */
+  /** Previously filled risk indicators that were removed. */
   readonly released: readonly FactName[];
   readonly messages: readonly object[];
 }
@@ -48,8 +48,8 @@ const factsOf = (outcomes: readonly FactOutcome[], part: 'value' | 'filled'): Fa
   Object.fromEntries(outcomes.flatMap((outcome) => (outcome[part] === undefined ? [] : [[outcome.name, outcome[part]]])));
 
 function patchOf(plan: FillPlan, file: CaseFile): ReturnPatch {
-  const changed = changedBy(plan, file.facts);
-  // A referral says nothing about the companions.
+  const changed = changedFacts(plan, file.facts);
+  // Covers only the principal, because a referral contains nothing about the companions.
   const persons = file.persons.flatMap(({ role, personRef }) => (role === 'principal' ? [personRef] : []));
   return {
     ...NO_PATCH,
@@ -60,8 +60,11 @@ function patchOf(plan: FillPlan, file: CaseFile): ReturnPatch {
   };
 }
 
-/** The plan and its revision, once nothing in it contradicts the return. Each round removes at least one value. */
-function consistent(plan: FillPlan, file: CaseFile, today: string): { plan: FillPlan; patch: ReturnPatch; next: NextRevision } {
+/**
+ * Resolves contradictions with the return, and returns the resulting plan and revision. Each recursion removes at least one value, so it
+ * ends.
+ */
+function resolveContradictions(plan: FillPlan, file: CaseFile, today: string): { plan: FillPlan; patch: ReturnPatch; next: NextRevision } {
   const patch = patchOf(plan, file);
   const { problems, next } = nextRevision(file, patch, plan.retract, today, newId);
   if (problems.length === 0) return { plan, patch, next };
@@ -69,7 +72,7 @@ function consistent(plan: FillPlan, file: CaseFile, today: string): { plan: Fill
   const stated = [...new Set(names)].filter((name) => !SYSTEM_FACTS.includes(name));
   const resolved = withoutContradiction(plan, stated, file.facts);
   if (resolved === undefined) throw fieldProblems(problems);
-  return consistent(resolved, file, today);
+  return resolveContradictions(resolved, file, today);
 }
 
 /** Writes what linked referrals offer onto a return, as one system revision. */
@@ -77,21 +80,21 @@ function consistent(plan: FillPlan, file: CaseFile, today: string): { plan: Fill
 export class ReferralFillService {
   constructor(private readonly records: RevisionRecordService) {}
 
-  /** Call it as `referralActor`, with the return locked. It makes no revision if the return already agrees. */
-  async fill(tx: Tx, standing: CaseSnapshot, opened: OpenedCase, offer: Offer, now: Date): Promise<FillResult> {
-    const { returnId } = standing;
+  /** Fills the return, and creates no revision if nothing changes. Call it as `referralActor`, with the return locked. */
+  async fill(tx: Tx, snapshot: CaseSnapshot, opened: OpenedCase, offer: Offer, now: Date): Promise<FillResult> {
+    const { returnId } = snapshot;
     const { file } = opened;
     const before = file.filled ?? NOTHING_FILLED;
     const disputed = offer.facts.filter(({ name, value }) => warns(name, file.facts[name]) && !warns(name, value)).map(({ name }) => name);
     const warnedOn = await lastStatedOn(tx, returnId, disputed);
-    const { plan, patch, next } = consistent(planFill({ ...file, filled: before, warnedOn }, offer), file, dayOf(now));
+    const { plan, patch, next } = resolveContradictions(planFill({ ...file, filled: before, warnedOn }, offer), file, dayOf(now));
 
     const isUnchanged = plan.add.length + plan.retract.length === 0 && isSameRecord(next.before, next.after);
     const revising = { right: 'return.revise', kind: 'revise', ...(plan.retract.length > 0 && { retracts: plan.retract }) } as const;
-    const caller = referralActor(standing.organisation);
+    const caller = referralActor(snapshot.organisation);
     const recorded = isUnchanged
       ? undefined
-      : await this.records.record(tx, { ...NOTHING_OVERRULED, caller, standing, revising, patch, opened, next }, now);
+      : await this.records.record(tx, { ...NOTHING_OVERRULED, caller, standing: snapshot, revising, patch, opened, next }, now);
 
     const planned = { facts: factsOf(plan.facts, 'filled'), evidenceIds: [...plan.keep, ...(recorded?.result.evidenceIds ?? [])] };
     const held = filledFacts(planned, next.after.facts);
@@ -103,7 +106,9 @@ export class ReferralFillService {
       conflicts: plan.facts.flatMap(({ name, conflict }) => (conflict === 'return-stands' ? [name] : [])),
       overruled: plan.facts.some(({ conflict }) => conflict === 'referral-wins'),
       contradictsWithheld: plan.facts.some(({ conflict }) => conflict === 'withheld'),
-      released: keptFacts(before, file.facts).filter((name) => warns(name, file.facts[name]) && !warns(name, next.after.facts[name])),
+      released: referralOwnedFacts(before, file.facts).filter(
+        (name) => warns(name, file.facts[name]) && !warns(name, next.after.facts[name]),
+      ),
       messages: recorded?.alerts ?? [],
     };
   }

@@ -22,18 +22,18 @@ interface Source extends Identification {
   readonly linked: LinkedReturn;
 }
 
-interface Paper {
+interface EvidenceSource {
   readonly issuerRole: IssuerRole;
   readonly validFrom: string;
-  /** The issuer recorded it personally. */
+  /** Whether the issuer recorded it personally. */
   readonly isOwn: boolean;
   readonly outcome?: EvidenceOutcome;
 }
 
-/** A row gives undefined where the referral has nothing to say. `needs` names the consent without which it is withheld. */
+/** A row returns undefined if the referral has no such data. `needs` names the consent without which the row is withheld. */
 type Row = { readonly needs?: 'CN-09' } & (
   | { readonly fact: FactName; readonly value: (source: Source) => FactValue | undefined }
-  | { readonly evidence: EvidenceKind; readonly paper: (source: Source) => Paper | undefined }
+  | { readonly evidence: EvidenceKind; readonly paper: (source: Source) => EvidenceSource | undefined }
 );
 
 const ASYLUM: Readonly<Record<string, string>> = {
@@ -48,14 +48,22 @@ const yesIf = (holds: boolean): string | undefined => (holds ? 'yes' : undefined
 const yesOrNo = (answer: boolean | undefined): string | undefined => (answer === undefined ? undefined : answer ? 'yes' : 'no');
 const unlessEmpty = <List extends readonly unknown[]>(list: List): List | undefined => (list.length === 0 ? undefined : list);
 
-const issuedBy = (issuerRole: IssuerRole, record: ReferralRecord | undefined): Paper | undefined =>
+const issuedBy = (issuerRole: IssuerRole, record: ReferralRecord | undefined): EvidenceSource | undefined =>
   record && { issuerRole, validFrom: dayOf(record.happenedAt), isOwn: true };
 
-const finalDecision = ({ status, decision }: Source): Identification['decision'] =>
-  status === 'confirmed' || status === 'refused' ? decision : undefined;
+/** Where no step confirms victim status, identification ends with the departure period. */
+function statusOnReturn({ file, status, reflection }: Source): string {
+  if (status !== 'reasonable-grounds') return status === 'referred' ? 'indicators-noted' : status;
+  const canConfirm = file.mechanism.description.steps.some(({ gives }) => gives === 'confirmed');
+  const isOver = reflection.status === 'ended' || reflection.status === 'waived';
+  return !canConfirm && reflection.departure !== undefined && isOver ? 'presumed-final' : status;
+}
 
-/** It is favourable for a refusal too: without favourable evidence the fact would count as unknown. */
-function identificationRecord(source: Source): Paper | undefined {
+const finalDecision = (source: Source): Identification['decision'] =>
+  ['confirmed', 'presumed-final', 'refused'].includes(statusOnReturn(source)) ? source.decision : undefined;
+
+/** Returns the identification evidence (EV-07). It is favourable even for a refusal, because the fact would otherwise count as unknown. */
+function identificationRecord(source: Source): EvidenceSource | undefined {
   const decision = finalDecision(source);
   if (decision !== undefined)
     return { issuerRole: 'competent-authority', validFrom: dayOf(decision.happenedAt), isOwn: decision.facts.source !== 'paper' };
@@ -63,7 +71,7 @@ function identificationRecord(source: Source): Paper | undefined {
   return issuedBy('competent-authority', undertaking);
 }
 
-function reflectionRecord({ file, reflection: { status, through } }: Source): Paper | undefined {
+function reflectionRecord({ file, reflection: { status, through } }: Source): EvidenceSource | undefined {
   if (status === 'waived') return issuedBy('counsellor', latestOf(file, 'reflection-waiver'));
   return status === 'ended' && through !== null ? { issuerRole: 'competent-authority', validFrom: through, isOwn: true } : undefined;
 }
@@ -73,14 +81,14 @@ function isAgeInDoubt({ person: { ageGroup }, linked: { facts } }: Source): bool
   return ageGroup === 'in-doubt' || (ageGroup === 'child' && isAdultOnReturn);
 }
 
-function appointment({ file, person }: Source): Paper | undefined {
+function guardianAppointment({ file, person }: Source): EvidenceSource | undefined {
   const guardian = countsAsChild(person.ageGroup) ? latestOf(file, 'guardian')?.facts : undefined;
   return guardian && { issuerRole: guardian.appointedBy, validFrom: guardian.appointedOn, isOwn: false };
 }
 
 const adviceOn =
   (topic: 'return' | 'remedies') =>
-  ({ file }: Source): Paper | undefined => {
+  ({ file }: Source): EvidenceSource | undefined => {
     const advice = recordsOf(file, 'legal-advice')
       .filter(({ facts }) => facts.topics.includes(topic))
       .toSorted((a, b) => a.facts.advisedOn.localeCompare(b.facts.advisedOn))
@@ -88,14 +96,17 @@ const adviceOn =
     return advice && { issuerRole: 'lawyer', validFrom: advice.facts.advisedOn, isOwn: advice.role === 'representative' };
   };
 
-function conferenceMinutes({ file, linked }: Source): Paper | undefined {
+function conferenceMinutes({ file, linked }: Source): EvidenceSource | undefined {
   const counts = ({ facts }: ReferralRecord<'conference'>): boolean =>
     facts.caseRef === linked.caseRef && (facts.personHeard || facts.representativeHeard);
   return issuedBy('nrm-lead', recordsOf(file, 'conference').findLast(counts));
 }
 
-/** Adverse while a reviewed charge or penalty is in force. Favourable only once every compelled offence is reviewed. */
-function nonPunishmentReview({ file }: Source): Paper | undefined {
+/**
+ * Returns the non-punishment review (EV-33). It is adverse while a reviewed charge or penalty is in force. It is favourable only once every
+ * compelled offence is reviewed.
+ */
+function nonPunishmentReview({ file }: Source): EvidenceSource | undefined {
   const compelled = offencesOf(file).filter((offence) => offence.compelled);
   const reviews = compelled.flatMap(({ review }) => review ?? []).toSorted((a, b) => a.facts.reviewedOn.localeCompare(b.facts.reviewedOn));
   const isAdverse = compelled.some(({ review, isPunished }) => review !== undefined && isPunished);
@@ -105,31 +116,34 @@ function nonPunishmentReview({ file }: Source): Paper | undefined {
   return { issuerRole: last.facts.by, validFrom: last.facts.reviewedOn, isOwn, outcome: isAdverse ? 'adverse' : 'favourable' };
 }
 
-function presenceStatement({ file }: Source): Paper | undefined {
+function presenceStatement({ file }: Source): EvidenceSource | undefined {
   const { confirmedBy, confirmedOn, presenceNeeded } = latestOf(file, 'proceedings')?.facts ?? {};
   if (confirmedBy === undefined || confirmedOn === undefined) return undefined;
   return { issuerRole: confirmedBy, validFrom: confirmedOn, isOwn: false, outcome: presenceNeeded === false ? 'favourable' : 'adverse' };
 }
 
-function witnessAssessment({ file, linked }: Source): Paper | undefined {
+function witnessAssessment({ file, linked }: Source): EvidenceSource | undefined {
   const { status, countries = [], assessedOn } = latestOf(file, 'witness-protection')?.facts ?? {};
   const covers = status !== 'needed' && countries.some((country) => country === linked.facts.destinationCountry);
   return covers && assessedOn !== undefined ? { issuerRole: 'witness-protection-unit', validFrom: assessedOn, isOwn: false } : undefined;
 }
 
-/** Everything that a referral can put on a return (docs/concepts/referral-link.md). Nothing else crosses. */
+/** Everything that a referral can add to a return (docs/concepts/referral-link.md). No other data is shared. */
 const FILL_TABLE: readonly Row[] = [
-  { fact: 'identificationStatus', value: ({ status }) => (status === 'referred' ? 'indicators-noted' : status) },
+  { fact: 'identificationStatus', value: statusOnReturn },
   { fact: 'identifyingBody', value: (source) => source.file.mechanism.description.bodies[finalDecision(source)?.facts.body ?? '']?.kind },
   { fact: 'identificationChallenge', value: ({ challenge }) => challenge },
   { evidence: 'EV-07', paper: identificationRecord },
   { fact: 'reflectionStatus', value: ({ reflection }) => reflection.status },
+  { fact: 'departurePeriod', value: ({ reflection: { departure } }) => departure && (departure.isShortened ? 'shortened' : 'full-period') },
+  { fact: 'departurePeriodFrom', value: ({ reflection }) => reflection.departure?.from },
+  { fact: 'departurePeriodUntil', value: ({ reflection }) => reflection.departure && (reflection.through ?? undefined) },
   { evidence: 'EV-08', paper: reflectionRecord },
   { fact: 'residenceOption', value: ({ permit }) => RESIDENCE[permit.status] },
   { fact: 'asylumStatus', value: ({ file }) => ASYLUM[latestOf(file, 'asylum')?.facts.status ?? 'none'] },
   { fact: 'ageInDoubt', value: (source) => yesIf(isAgeInDoubt(source)) },
-  { fact: 'guardianAppointed', value: (source) => yesIf(appointment(source) !== undefined) },
-  { evidence: 'EV-19', paper: appointment },
+  { fact: 'guardianAppointed', value: (source) => yesIf(guardianAppointment(source) !== undefined) },
+  { evidence: 'EV-19', paper: guardianAppointment },
   { fact: 'legalAidGiven', value: (source) => yesIf(adviceOn('return')(source) !== undefined) },
   { evidence: 'EV-11', paper: adviceOn('return') },
   { evidence: 'EV-31', paper: conferenceMinutes },
@@ -149,13 +163,13 @@ const FILL_TABLE: readonly Row[] = [
   { needs: 'CN-09', evidence: 'EV-26', paper: witnessAssessment },
 ];
 
-const recordOf = (kind: EvidenceKind, { issuerRole, validFrom, isOwn, outcome = 'favourable' }: Paper): EvidenceRecord => ({
+const recordOf = (kind: EvidenceKind, { issuerRole, validFrom, isOwn, outcome = 'favourable' }: EvidenceSource): EvidenceRecord => ({
   ...{ kind, outcome, issuerRole, validFrom },
   basis: isOwn ? 'issued' : 'shown',
   validUntil: usualEnd(kind, validFrom),
 });
 
-/** What these referrals say about a return at an instant. Withdrawing consent to the referral (CN-08) withholds every row. */
+/** Returns what these referrals offer to a return at the given time. Withdrawing consent to the referral (CN-08) withholds every row. */
 export function offerOf(files: readonly ReferralFile[], linked: LinkedReturn, now: Date): Offer {
   const rows = files.flatMap((file) => {
     const source = { ...identificationOf(file, now), file, linked, person: personOf(file) };
@@ -168,8 +182,8 @@ export function offerOf(files: readonly ReferralFile[], linked: LinkedReturn, no
       return 'fact' in row && value !== undefined ? [{ name: row.fact, value, withheld }] : [];
     }),
     evidence: rows.flatMap(({ row, source, withheld }) => {
-      const paper = 'evidence' in row ? row.paper(source) : undefined;
-      return 'evidence' in row && paper !== undefined ? [{ record: recordOf(row.evidence, paper), withheld }] : [];
+      const evidenceSource = 'evidence' in row ? row.paper(source) : undefined;
+      return 'evidence' in row && evidenceSource !== undefined ? [{ record: recordOf(row.evidence, evidenceSource), withheld }] : [];
     }),
   };
 }

@@ -1,15 +1,18 @@
 import { compareIdentities } from '../../person/identity/match.js';
 import type { FieldComparison, Match } from '../../person/identity/match.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 
 /**
- * `index`: found by the blind index. `case-reference`: an identifier named the case. `return`: an officer referred from it.
- * `replacement`: this person took the place of the linked one.
+ * How a match was found.
+ * - `index`: by the blind index.
+ * - `case-reference`: an identifier named the case.
+ * - `return`: an officer referred the person from the return.
+ * - `replacement`: this person replaced the linked one.
  */
 export const MATCH_SOURCES = ['index', 'case-reference', 'return', 'replacement'] as const;
 export type MatchSource = (typeof MATCH_SOURCES)[number];
 
-/** The statuses that people see. A `candidate` is not scored yet, and an `unrelated` pair only shares a token. */
+/** The statuses that users see. The hidden ones are `candidate` (not scored yet) and `unrelated` (the pair only shares a token). */
 export const SHOWN_STATUSES = ['open', 'linked', 'different'] as const;
 export type MatchStatus = (typeof SHOWN_STATUSES)[number] | 'candidate' | 'unrelated';
 
@@ -28,7 +31,7 @@ const sharesNumber = (fields: readonly FieldComparison[]): boolean =>
 /** Where an identity cannot be read, a shared token counts as a weak match. */
 const UNREADABLE: Match = { strength: 'weak', weight: 0, fields: [] };
 
-/** The closest of the referred person's identities. */
+/** Returns the best match between the traveller and any of the referred person's identities. */
 export function bestMatch(
   referred: readonly Identity[] | undefined,
   traveller: Identity | undefined,
@@ -39,7 +42,10 @@ export function bestMatch(
   return matches.toSorted((a, b) => rankOf(b) - rankOf(a) || b.weight - a.weight)[0] ?? compareIdentities({}, traveller);
 }
 
-/** Any match opens. A correction never weakens one, and stronger evidence reopens one that identifiers had rejected. */
+/**
+ * Applies a new score. A match of any strength becomes open, and a correction never weakens it. Stronger evidence reopens a match that
+ * identifiers had rejected.
+ */
 export function rescored(before: Scored, match: Match): Scored {
   const { status, strength, comparison, rejectedBy } = before;
   if (rankOf(match) < rankOf(before)) return { status, strength, comparison, rejectedBy };
@@ -49,6 +55,6 @@ export function rescored(before: Scored, match: Match): Scored {
   return { ...score, status: status === 'candidate' ? 'unrelated' : status, rejectedBy };
 }
 
-/** A case named by mistake, or a replacement, that matches in nothing needs no second opinion. */
+/** Whether rejecting the match takes two identifiers. One suffices for a named case or a replacement that matches in no field. */
 export const needsTwoIdentifiers = ({ source, strength }: { readonly source: MatchSource; readonly strength: string }): boolean =>
   !['case-reference', 'replacement'].includes(source) || strength !== 'none';

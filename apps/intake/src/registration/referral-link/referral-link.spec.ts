@@ -3,7 +3,7 @@ import { AttentionRaised, caseNumberOf, dayOf } from '@safeguard/contracts';
 import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { REFUSE } from '../../../test/acting-intake.js';
-import { act, addPerson, approve, becomes, SARA } from '../../../test/case-file.js';
+import { act, addPerson, approve, actAs, SARA } from '../../../test/case-file.js';
 import {
   answerMatch,
   catchUp,
@@ -22,7 +22,7 @@ import { ReferralBackground } from '../../referral/lifecycle/background.service.
 setUpLinks();
 
 const today = () => dayOf(intake.clock.now());
-const haltsOf = async (caseRef) => (await returnOf(caseRef)).halts;
+const holdsOf = async (caseRef) => (await returnOf(caseRef)).halts;
 const byLawyer = (id, path, body) => record(intake, 'rita.representative', id, path, body);
 const consent = (id, code, given) => byLawyer(id, 'consents', { code, given });
 const kindsOf = ({ evidence }) => evidence.map(({ kind, outcome }) => (outcome === 'adverse' ? `${kind} adverse` : kind)).sort();
@@ -36,7 +36,7 @@ describe('the database', () => {
     return file;
   }
 
-  test('refuses an approval before a match is scored and while it holds, and accepts it afterwards', async () => {
+  test('rejects an approval while a match is unscored or holds the return, and accepts it afterwards', async () => {
     const id = await refer(intake);
     const file = await matchingCase(id);
     await expect(approve(intake.acts, file)).rejects.toMatchObject({ constraint: 'identity_matches_scored' });
@@ -55,7 +55,7 @@ describe('the database', () => {
     expect(refusalOf(ended)).toBe('409 kept-by-referral');
 
     const senior = await intake.connections.open('intake_acts');
-    await becomes(senior, SARA);
+    await actAs(senior, SARA);
     await senior.query(`SELECT set_config('app.roles', 'senior-officer', false)`);
     for (const role of ['senior-officer', 'system']) {
       const ending = senior.query(
@@ -73,21 +73,21 @@ describe('the database', () => {
 });
 
 describe('matching', () => {
-  test('holds a return whichever came first, also for a weak match, and never for a draft or a stranger', async () => {
+  test('puts a return on hold whichever is entered first, even for a weak match, but never a draft or unrelated return', async () => {
     const [first, second] = [somebody(), somebody()];
     await refer(intake, { identity: first });
     const draft = { facts: { destinationCountry: 'AL' }, persons: [{ role: 'principal', identity: first }], draft: true };
     const drafted = bodyOf(await intake.post('oskar.officer', '/api/returns', draft));
-    expect(await haltsOf(drafted.caseRef)).toEqual([]);
+    expect(await holdsOf(drafted.caseRef)).toEqual([]);
     const [later, earlier, stranger] = [await registerReturn(first), await registerReturn(second), await registerReturn(somebody())];
     const undated = await refer(intake, { identity: { names: second.names } });
     expect(await matchesOf(undated)).toMatchObject([{ caseRef: earlier, strength: 'weak', status: 'open', holdsReturn: true }]);
-    expect([await haltsOf(later), await haltsOf(earlier), await haltsOf(stranger)]).toEqual([['referral'], ['referral'], []]);
+    expect([await holdsOf(later), await holdsOf(earlier), await holdsOf(stranger)]).toEqual([['referral'], ['referral'], []]);
     const { audience } = await until(() => intake.notification.neighbour.of(AttentionRaised, undated).find(({ code }) => code === 'AL-53'));
     expect(audience).toEqual([{ role: 'identifier', organisation: 'authority-north' }, { role: 'monitor' }]);
   });
 
-  test('needs two identifiers for "different", and reopens when a correction adds the same passport', async () => {
+  test('needs two victim identifiers to decide "different", and reopens when a correction adds the same passport', async () => {
     const identity = somebody();
     const documents = [{ kind: 'passport', number: 'N5512873' }];
     const id = await refer(intake, { identity: { ...identity, documents } });
@@ -141,13 +141,13 @@ describe('matching', () => {
     expect((await name('R-0000-0000-0000')).body.errors).toMatchObject([{ pointer: '#/case' }]);
     expect((await name(wrong)).body.match).toMatchObject({ source: 'case-reference', strength: 'none', holdsReturn: true });
     bodyOf(await answerMatch(id, 'different'));
-    bodyOf(await name(caseNumberOf(right)));
+    bodyOf(await name(`No. ${caseNumberOf(right).replace(/\d/g, (digit) => '٠١٢٣٤٥٦٧٨٩'[Number(digit)]!)}.`));
     bodyOf(await answerMatch(id, 'same'));
-    expect(await haltsOf(wrong)).toEqual([]);
+    expect(await holdsOf(wrong)).toEqual([]);
     expect(await returnOf(right)).toMatchObject({ halts: [], facts: { identificationStatus: 'indicators-noted' } });
   });
 
-  test('keeps holding for a referred companion until they are taken off the return', async () => {
+  test('keeps the hold for a referred companion until they are removed from the return', async () => {
     const identity = somebody();
     const id = await refer(intake, { identity });
     const persons = [
@@ -159,18 +159,18 @@ describe('matching', () => {
     const held = await returnOf(caseRef);
     expect([held.halts, held.fromReferral]).toEqual([['referral'], undefined]);
     bodyOf(await edit(caseRef, { persons: [{ role: 'principal' }] }, 'salma.senior'));
-    expect(await haltsOf(caseRef)).toEqual([]);
+    expect(await holdsOf(caseRef)).toEqual([]);
   });
 
-  test('hands the hold of a duplicate referral to the file that it is attached to', async () => {
+  test('transfers the hold of a duplicate referral to the referral that it is attached to', async () => {
     const alias = somebody();
     const [id, duplicate] = [await refer(intake), await refer(intake, { identity: alias })];
     const caseRef = await registerReturn(alias);
     await catchUp();
     await record(intake, 'ida.identifier', id, 'attachments', { referralId: duplicate, reasons: WHY });
-    expect([await matchesOf(duplicate), await haltsOf(caseRef)]).toEqual([[], ['referral']]);
+    expect([await matchesOf(duplicate), await holdsOf(caseRef)]).toEqual([[], ['referral']]);
     bodyOf(await answerMatch(id, 'same'));
-    expect(await haltsOf(caseRef)).toEqual([]);
+    expect(await holdsOf(caseRef)).toEqual([]);
   });
 
   test('raises AL-36 when the person is already travelling', async () => {
@@ -207,7 +207,7 @@ describe('an officer’s referral', () => {
 describe('filling', () => {
   const TRAFFICKED = { places: [{ country: 'VN', stage: 'recruitment' }], screening: { 'debt-bondage': 'yes', threats: 'yes' } };
 
-  test('brings the person’s legal and welfare records to the return, and protects them there', async () => {
+  test('copies the person’s legal and welfare records to the return, and protects them from changes there', async () => {
     const form = { ...TRAFFICKED, ageGroup: 'child', consent: 'child', exploitationTypes: ['ForcedCriminality'] };
     const { id, caseRef } = await linked(form, { exploitationTypes: ['ForcedLabour'], proceedings: 'none' });
     await consent(id, 'CN-09', true);
@@ -255,7 +255,7 @@ describe('filling', () => {
     expect([later.facts.asylumStatus, kindsOf(later).at(-1)]).toEqual([undefined, 'EV-33']);
   });
 
-  test('leaves a warning of the return standing until the referral has newer evidence', async () => {
+  test('keeps the return’s risk indicator until the referral has newer evidence', async () => {
     const { id, caseRef } = await linked({}, { remedyStatus: 'claim-pending' });
     await byLawyer(id, 'legal-advice', { advisedOn: '2026-02-01', language: 'vi', topics: ['remedies'], remedyFinding: 'waived' });
     expect((await returnOf(caseRef)).facts.remedyStatus).toBe('claim-pending');
@@ -265,7 +265,7 @@ describe('filling', () => {
     expect(await matchesOf(id)).toMatchObject([{ conflicts: [] }]);
   });
 
-  test('without CN-09, holds a return for as long as it denies a withheld warning', async () => {
+  test('without CN-09, holds a return for as long as its facts contradict a withheld risk indicator', async () => {
     const { id, caseRef } = await linked(TRAFFICKED, { debtOutstanding: 'no' });
     const held = await returnOf(caseRef);
     expect(held).toMatchObject({ halts: ['referral'], facts: { identificationStatus: 'indicators-noted', debtOutstanding: 'no' } });
@@ -276,9 +276,9 @@ describe('filling', () => {
     ]);
     expect(await matchesOf(id)).toMatchObject([{ status: 'linked', contradictsWithheld: true }]);
     bodyOf(await edit(caseRef, { facts: { debtOutstanding: 'yes' } }));
-    expect(await haltsOf(caseRef)).toEqual([]);
+    expect(await holdsOf(caseRef)).toEqual([]);
     bodyOf(await edit(caseRef, { facts: { threatsReceived: 'no' } }));
-    expect(await haltsOf(caseRef)).toEqual(['referral']);
+    expect(await holdsOf(caseRef)).toEqual(['referral']);
 
     await consent(id, 'CN-09', true);
     expect(await returnOf(caseRef)).toMatchObject({ halts: [], facts: { threatsReceived: 'yes' } });
@@ -288,7 +288,7 @@ describe('filling', () => {
     expect([facts.threatsReceived, facts.traffickingPlaces, facts.proceedings]).toEqual(['yes', TRAFFICKED.places, undefined]);
   });
 
-  test('takes back what a retracted record or link had filled, with AL-37', async () => {
+  test('reverts what a retracted record or link had filled, and raises AL-37', async () => {
     const { id, caseRef } = await linked();
     const { recordId } = await byLawyer(id, 'asylum', { status: 'wish' });
     await byLawyer(id, 'legal-advice', { advisedOn: today(), language: 'vi', topics: ['return'] });
@@ -303,7 +303,7 @@ describe('filling', () => {
     expect([facts.identificationStatus, facts.legalAidGiven]).toEqual([undefined, undefined]);
   });
 
-  test('tells officers nothing but the hold and the filled facts', async () => {
+  test('reveals only the hold and the filled facts to officers', async () => {
     const { id, caseRef } = await linked({ ...TRAFFICKED, summary: 'Met at the night shelter.' });
     await byLawyer(id, 'offences', { category: 'drugs', compelled: true, status: 'charged' });
     await byLawyer(id, 'claims', { route: 'labour', country: 'GB', currency: 'GBP', limitationDate: 'unknown', amountClaimed: 7654321 });
@@ -341,7 +341,7 @@ describe('filling', () => {
     expect(secrets.filter((secret) => seen.includes(secret))).toEqual([]);
   });
 
-  test('does not reopen a refused return, and fills it when it resumes', async () => {
+  test('does not reopen a refused return, but fills in its facts when the return resumes', async () => {
     const { id, caseRef } = await linked();
     const { revision } = await returnOf(caseRef);
     bodyOf(await intake.post('oskar.officer', `/api/returns/${caseRef}/decision`, REFUSE, { revision }));
@@ -351,7 +351,7 @@ describe('filling', () => {
     expect((await returnOf(caseRef)).facts.asylumStatus).toBe('pending');
   });
 
-  test('follows the passing of time, completes the identification task, and outlasts the referral', async () => {
+  test('updates facts as time passes, completes the identification task, and keeps the facts after the referral is erased', async () => {
     const { id, caseRef } = await linked({ ...TRAFFICKED, shareWithReturn: true });
     const statusOfTask = async () => {
       await catchUp();

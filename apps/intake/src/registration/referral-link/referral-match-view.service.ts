@@ -4,11 +4,11 @@ import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { asSystem, decodePosition, encodeCursor, inContext, recordAudit, recordList, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, NotYours } from '@safeguard/platform';
+import { Clock, NotFoundOrDenied } from '@safeguard/platform';
 import { In, LessThan } from 'typeorm';
 import { personOf } from '../../referral/file/person.js';
 import { ReferralFiles } from '../../referral/file/referral-files.service.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { referralActor } from '../referral-fill/referral-fill.service.js';
 import { CaseFileService } from '../revision/case-file.service.js';
 import { SHOWN_STATUSES } from './match-status.js';
@@ -26,7 +26,7 @@ import { travellerIdentity } from './referral-sync.service.js';
 import { bookedDayOf } from './return-news.js';
 import type { MatchedTravel } from './return-news.js';
 
-const noSuchMatch = (): NotYours => new NotYours('This referral has no such match.');
+const noSuchMatch = (): NotFoundOrDenied => new NotFoundOrDenied('This referral has no such match.');
 
 function travelView(travel: MatchedTravel): ReferralMatchView['travel'] {
   const { state, earliest, latest, departedOn } = travel;
@@ -56,13 +56,13 @@ const viewOf = (match: ReferralMatch, travel: MatchedTravel | undefined, { userI
   decidedAt: match.decidedAt?.toISOString() ?? null,
 });
 
-/** It needs the system context. */
+/** Loads the view of one match. Call it in the system context. */
 export async function matchView(tx: Tx, matchId: string, caller: Caller): Promise<ReferralMatchView> {
   const [travel] = await travelOf(tx, [matchId]);
   return viewOf(await tx.getRepository(ReferralMatch).findOneByOrFail({ matchId }), travel, caller);
 }
 
-/** A match of this referral with its return. It needs the system context. `not-found` 404. */
+/** Loads a match of this referral with its return, or throws `not-found` (404). Call it in the system context. */
 export async function matchWithReturn(tx: Tx, referralId: string, matchId: string): Promise<[ReferralMatch, ReturnToMatch]> {
   const match = await tx.getRepository(ReferralMatch).findOneBy({ referralId, matchId, status: In(SHOWN_STATUSES) });
   const found = match === null ? undefined : await returnToMatch(tx, match.caseRef);
@@ -70,8 +70,8 @@ export async function matchWithReturn(tx: Tx, referralId: string, matchId: strin
   return [match, found];
 }
 
-/** Leaves out contact details: they never cross in either direction. */
-const identifying = (identities: readonly Identity[]): Pick<ComparedPersonView, 'names' | 'birthDate' | 'numbers'> => ({
+/** Returns the details used to compare identities. Omits contact details, which are never shared between a referral and a return. */
+const identifyingDetailsOf = (identities: readonly Identity[]): Pick<ComparedPersonView, 'names' | 'birthDate' | 'numbers'> => ({
   names: identities.flatMap(({ names = [] }) => names),
   birthDate: identities.find(({ birthDate }) => birthDate !== undefined)?.birthDate ?? null,
   numbers: identities.flatMap(({ numbers = [], documents = [] }) => [...numbers, ...documents]),
@@ -120,7 +120,7 @@ export class ReferralMatchViewService {
     private readonly clock: Clock,
   ) {}
 
-  /** Row-level security decides which matches the caller sees. */
+  /** Lists referral matches. Row-level security decides which matches the caller sees. */
   list(caller: Caller, query: ReferralMatchQuery): Promise<ReferralMatchListView> {
     return this.transactions.run(caller, async (tx) => {
       const page = await pageOf(tx, caller, query);
@@ -134,7 +134,7 @@ export class ReferralMatchViewService {
     return this.referrals.read(caller, referralId, 'referral.read-matches', ({ tx }) => pageOf(tx, caller, query, referralId));
   }
 
-  /** The access is logged on both files, because the traveller may be somebody else. */
+  /** Returns both identities of a match. The access is logged on both files, because the traveller may be a different person. */
   compare(caller: Caller, referralId: string, matchId: string): Promise<MatchComparisonView> {
     return this.referrals.read(caller, referralId, 'referral.link', async ({ tx, file }) => {
       const [match, { returnId, caseRef, organisation }] = await matchWithReturn(tx, referralId, matchId);
@@ -147,9 +147,9 @@ export class ReferralMatchViewService {
       const { gender, nationalities } = personOf(file);
       return {
         match: await matchView(tx, matchId, caller),
-        referral: { ...identifying(await this.referrals.identitiesOf(file)), gender, nationalities },
+        referral: { ...identifyingDetailsOf(await this.referrals.identitiesOf(file)), gender, nationalities },
         return: {
-          ...identifying([travellerIdentity(opened.file, match.personRef) ?? {}]),
+          ...identifyingDetailsOf([travellerIdentity(opened.file, match.personRef) ?? {}]),
           gender: traveller === undefined || traveller.gender === 'unknown' ? null : traveller.gender,
           nationalities: traveller?.role === 'principal' ? ((facts.nationalities as readonly string[] | undefined) ?? []) : [],
         },

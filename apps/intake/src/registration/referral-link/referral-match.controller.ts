@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -23,7 +23,6 @@ import { ReturnReferralService } from './return-referral.service.js';
 const MatchId = (): ParameterDecorator => Param('matchId', UuidPipe);
 const MATCHES = 'referrals/:referralId/matches';
 
-@ApiTags('referral matches')
 @Controller('api')
 export class ReferralMatchController {
   constructor(
@@ -32,7 +31,7 @@ export class ReferralMatchController {
     private readonly fromReturn: ReturnReferralService,
   ) {}
 
-  /** Lists matches between returns and the referrals that you work on. A monitor sees all of them. */
+  /** Lists matches between returns and the referrals that you work on. A monitor sees all matches. */
   @Get('referral-matches')
   @Allows('referral.read-matches')
   @ApiOkResponse({ type: ReferralMatchListView })
@@ -99,7 +98,10 @@ export class ReferralMatchController {
     return this.matches.retract(caller, referralId, matchId, reasons);
   }
 
-  /** Refers somebody on your own return, which is then held. If the form has no identity, the one on the return is used. */
+  /**
+   * Refers a person on your own return, which is then put on hold. If the form has no identity, the person's identity on the return is
+   * used.
+   */
   @Post('returns/:caseRef/referral')
   @Allows('referral.submit-from-return')
   @Idempotent()

@@ -15,7 +15,7 @@ export class ReferralMatchQuery extends PageQuery {
 }
 
 export class ReferredTravellerQuery {
-  /** Whom on the return the form is about. The principal if left out. */
+  /** The person on the return whom the form concerns. Defaults to the principal. */
   @Uuid(OPTIONAL) personRef?: string;
 }
 
@@ -40,16 +40,16 @@ class LinkedTravelView {
   @ApiProperty(DAY_OR_NULL) departedOn!: string | null;
 }
 
-/** It holds no name, birth date or document number. */
+/** A match between a referral and a return. It contains no name, birth date or document number. */
 export class ReferralMatchView {
   @ApiProperty(ID) matchId!: string;
   @ApiProperty(ID) referralId!: string;
   @ApiProperty() referralNumber!: string;
   @ApiProperty(ID) caseRef!: string;
   @ApiProperty() caseNumber!: string;
-  /** Whose return it was when the match was found. */
+  /** The authority that owned the return when the match was found. */
   @ApiProperty() authority!: string;
-  /** A linked companion holds the return until they are taken off it and get a return of their own. */
+  /** A linked companion keeps the return on hold until they are removed from it and get a return of their own. */
   @ApiProperty({ enum: ['principal', 'accompanying'] }) personRole!: string;
   @ApiProperty({ enum: MATCH_SOURCES }) source!: string;
   @ApiProperty({ enum: ['strong', 'weak', 'none'] }) strength!: string;
@@ -58,15 +58,15 @@ export class ReferralMatchView {
   @ApiProperty() holdsReturn!: boolean;
   /** One identifier has answered `different`. */
   @ApiProperty() awaitsSecondIdentifier!: boolean;
-  /** The reader has answered `different`. */
+  /** The caller has answered `different`. */
   @ApiProperty() answeredByYou!: boolean;
-  /** Facts of which the return warns while the referral reassures. Empty for a monitor. */
+  /** Facts for which the return reports a risk while the referral has a reassuring value. Empty for a monitor. */
   @ApiProperty({ type: [String] }) conflicts!: readonly string[];
-  /** The return denies a warning that the person has not agreed to share (CN-09). */
+  /** Whether the return contradicts a risk indicator that the person has not agreed to share (CN-09). */
   @ApiProperty() contradictsWithheld!: boolean;
   /** The matched person was replaced, or taken off the return. */
   @ApiProperty() hasPersonLeft!: boolean;
-  /** Only while the files are linked and the person is on the return. */
+  /** Null unless the files are linked and the person is still on the return. */
   @ApiProperty({ type: LinkedTravelView, nullable: true }) travel!: LinkedTravelView | null;
   @ApiProperty({ format: 'date-time' }) foundAt!: string;
   @ApiProperty({ type: String, format: 'date-time', nullable: true }) decidedAt!: string | null;
@@ -83,7 +83,7 @@ export class AnsweredMatchView extends ReferralAnswerView {
 }
 
 export class ComparedPersonView {
-  /** With aliases, and names that were corrected. */
+  /** Includes aliases and names that were corrected. */
   @ApiProperty({ type: [ReferralNameBody] }) names!: readonly ReferralNameBody[];
   @ApiProperty({ type: String, nullable: true }) birthDate!: string | null;
   @ApiProperty({ type: [ReferralNumberBody] }) numbers!: readonly ReferralNumberBody[];

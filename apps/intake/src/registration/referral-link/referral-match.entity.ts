@@ -2,7 +2,7 @@ import { Column, Entity, PrimaryColumn } from 'typeorm';
 import type { FieldComparison, Match } from '../../person/identity/match.js';
 import type { MatchSource, MatchStatus } from './match-status.js';
 
-/** A referred person who may be somebody on a return. The database holds the return for as long as `holds` is true. */
+/** A possible match between a referred person and a person on a return. The database keeps the return on hold while `holds` is true. */
 @Entity('referral_match')
 export class ReferralMatch {
   @PrimaryColumn('uuid', { name: 'match_id' })

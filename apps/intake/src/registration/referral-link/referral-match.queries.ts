@@ -2,7 +2,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
 import type { MatchedTravel } from './return-news.js';
 
-/* All of these need the system context. */
+/* A return that may match a referral. All queries in this file need the system context. */
 
 export interface ReturnToMatch {
   readonly returnId: string;
@@ -19,7 +19,10 @@ export async function findReturnsOf(tx: Tx, referralId: string): Promise<void> {
   await tx.query('SELECT find_returns_of_referral($1)', [referralId]);
 }
 
-/** Links are always due after a change of the referral, and other matches only if the identity has changed. */
+/**
+ * Marks a referral's matches for synchronisation after the referral changes. Links are always marked, and other matches only if the
+ * identity changed.
+ */
 export async function markDue(
   tx: Tx,
   referralId: string,
@@ -32,7 +35,7 @@ export async function markDue(
   );
 }
 
-/** Hands the open matches and the links of a duplicate file to the file that it was attached to. */
+/** Moves the open matches and links of a duplicate file to the file that it was attached to. */
 export async function moveMatches(tx: Tx, from: string, to: string): Promise<void> {
   await tx.query(
     `INSERT INTO referral_match AS m (referral_id, return_id, person_ref, case_ref, authority, person_role, source, status, strength,
@@ -49,20 +52,27 @@ export async function moveMatches(tx: Tx, from: string, to: string): Promise<voi
   await tx.query('DELETE FROM referral_match WHERE referral_id = $1', [from]);
 }
 
-/** Undoes `moveMatches`, and returns the ids that the matches had. Each is inserted before it is deleted, so no hold ends in between. */
-export async function moveMatchesBack(tx: Tx, from: string, to: string): Promise<string[]> {
-  const moved = 'referral_match WHERE referral_id = $1 AND moved_from[1] = $2';
+/**
+ * Undoes `moveMatches`, and also moves the links among `linkIds`. Returns the ids that the matches had. Each is inserted before it is
+ * deleted, so no hold ends in between.
+ */
+export async function moveMatchesBack(tx: Tx, from: string, to: string, linkIds: readonly string[]): Promise<string[]> {
+  const moved = `referral_match WHERE referral_id = $1 AND (moved_from[1] = $2 OR (status = 'linked' AND match_id = ANY ($3::uuid[])))`;
   await tx.query(
-    `INSERT INTO referral_match (referral_id, return_id, person_ref, case_ref, authority, person_role, source, status, strength,
-                                 comparison, is_settled, found_at, decided_at, moved_from)
+    `INSERT INTO referral_match AS m (referral_id, return_id, person_ref, case_ref, authority, person_role, source, status, strength,
+                                      comparison, is_settled, found_at, decided_at, moved_from)
      SELECT $2, return_id, person_ref, case_ref, authority, person_role, source, CASE status WHEN 'linked' THEN status ELSE 'open' END,
             strength, comparison, is_settled, found_at, CASE status WHEN 'linked' THEN decided_at END, moved_from[2:]
-       FROM ${moved} ON CONFLICT DO NOTHING`,
-    [from, to],
+       FROM ${moved}
+         ON CONFLICT (referral_id, person_ref) DO UPDATE
+        SET status = excluded.status, is_settled = excluded.is_settled, decided_at = excluded.decided_at, rejected_by = '{}', is_due = true
+      WHERE excluded.status = 'linked'`,
+    [from, to, linkIds],
   );
   const rows = await tx.query<{ id: string }[]>(`WITH gone AS (DELETE FROM ${moved} RETURNING match_id AS id) SELECT id FROM gone`, [
     from,
     to,
+    linkIds,
   ]);
   return rows.map(({ id }) => id);
 }
@@ -72,7 +82,9 @@ export function dueReturns(tx: Tx, { limit, except }: Portion): Promise<{ caseRe
   return tx.query(sql, [limit, except]);
 }
 
-/** `caseRef` is the id of the match: portions name their items so. */
+/**
+ * Returns the matches with unannounced events. The match id is returned as `caseRef`, because `Portions` identifies items by that field.
+ */
 export function matchesWithNews(tx: Tx, { limit, except }: Portion): Promise<{ caseRef: string }[]> {
   return tx.query('SELECT match_id AS "caseRef" FROM referral_match WHERE has_news AND match_id <> ALL ($2::uuid[]) LIMIT $1', [
     limit,

@@ -3,6 +3,7 @@ import { caseNumberDigits, isUuid } from '@safeguard/contracts';
 import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, newId, Problem } from '@safeguard/platform';
+import { plainText } from '@safeguard/values';
 import { subjectOf } from '../../case/act/alert-messages.js';
 import { closingOf } from '../../referral/file/referral-file.js';
 import type { ReferralFile } from '../../referral/file/referral-file.js';
@@ -21,18 +22,18 @@ const RIGHT = 'referral.link';
 
 type Change = Partial<Pick<ReferralMatch, 'status' | 'rejectedBy' | 'isSettled' | 'conflicts' | 'hasRetraction' | 'decidedAt'>>;
 
-const decided = (detail: string): Problem => new Problem('match-decided', 409, detail);
-const notACase = (detail: string): Problem => new FieldProblems([{ pointer: '#/case', rule: 'not-found', detail }]);
+const matchDecidedProblem = (detail: string): Problem => new Problem('match-decided', 409, detail);
+const invalidCaseProblem = (detail: string): Problem => new FieldProblems([{ pointer: '#/case', rule: 'not-found', detail }]);
 
 function rejection(match: ReferralMatch, { userId }: Caller, now: Date): Change {
-  if (match.status !== 'open') throw decided('This match is already decided. To end a link, retract it.');
+  if (match.status !== 'open') throw matchDecidedProblem('This match is already decided. To end a link, retract it.');
   if (match.rejectedBy.includes(userId))
     throw new Problem('second-identifier-required', 409, 'You have already answered. Another identifier must give the same answer.');
   const rejectedBy = [...match.rejectedBy, userId];
   return rejectedBy.length < 2 && needsTwoIdentifiers(match) ? { rejectedBy } : { rejectedBy, status: 'different', decidedAt: now };
 }
 
-/** An identifier's decisions on a match. Each changes the match, the hold and the return's facts in one transaction. */
+/** Records an identifier's decisions on a match. Each changes the match, the hold and the return's facts in one transaction. */
 @Injectable()
 export class ReferralMatchService {
   constructor(
@@ -40,36 +41,40 @@ export class ReferralMatchService {
     private readonly returns: ReferralSyncService,
   ) {}
 
-  /** One identifier may link, even against earlier answers. `match-decided` and `second-identifier-required` 409. */
+  /**
+   * Records a decision on a match. One identifier may link the files, even against earlier decisions. Throws `match-decided` or
+   * `second-identifier-required` (409).
+   */
   answer(caller: Caller, referralId: string, matchId: string, { answer, reasons }: MatchAnswerDto): Promise<AnsweredMatchView> {
     return this.change(caller, referralId, matchId, (match, { now, add }) => {
       add('match-answer', { matchId, answer }, { reasons });
       if (answer === 'different') return rejection(match, caller, now);
-      if (match.status === 'linked') throw decided('These files are already linked.');
+      if (match.status === 'linked') throw matchDecidedProblem('These files are already linked.');
       return { status: 'linked', rejectedBy: [], isSettled: false, decidedAt: now };
     });
   }
 
-  /** The filled facts become unknown, and the match is open again. `match-decided` 409. */
+  /** Retracts a link: the filled facts become unknown, and the match reopens. Throws `match-decided` (409) if the files are not linked. */
   retract(caller: Caller, referralId: string, matchId: string, reasons: string): Promise<AnsweredMatchView> {
     return this.change(caller, referralId, matchId, (match, { add }) => {
-      if (match.status !== 'linked') throw decided('These files are not linked, so there is nothing to retract.');
+      if (match.status !== 'linked') throw matchDecidedProblem('These files are not linked, so there is nothing to retract.');
       add('match-answer', { matchId, answer: 'retracted' }, { reasons });
       return { status: 'open', conflicts: [], hasRetraction: true, decidedAt: null };
     });
   }
 
-  /** Opens a match with the principal of a return. It is compared like any other, so a mistyped number links no stranger. */
+  /** Opens a match with the principal of a return. It is compared like any other match, so a mistyped number cannot link a stranger. */
   nameCase(caller: Caller, referralId: string, named: string): Promise<AnsweredMatchView> {
     return this.referrals.act(caller, referralId, RIGHT, async ({ tx, file, now, add }) => {
       if (closingOf(file)?.facts.attachedTo !== undefined)
         throw new Problem('referral-closed', 409, 'This referral was attached to another file. Link that file instead.');
       const text = named.trim();
-      const found = await returnToMatch(tx, isUuid(text) ? text : null, caseNumberDigits(text));
-      if (found === undefined) throw notACase('is not the number or reference of a submitted return');
+      const found = await returnToMatch(tx, isUuid(text) ? text : null, caseNumberDigits(plainText(text)));
+      if (found === undefined) throw invalidCaseProblem('is not the number or reference of a submitted return');
       const locked = await this.returns.lock(tx, found);
       const principal = locked.opened.file.persons.find(({ role }) => role === 'principal');
-      if (principal === undefined || locked.standing.closedAt !== null) throw notACase('is a return that is closed or names nobody');
+      if (principal === undefined || locked.standing.closedAt !== null)
+        throw invalidCaseProblem('is a return that is closed or names nobody');
       const matchId = await this.open(
         tx,
         file,
@@ -82,7 +87,7 @@ export class ReferralMatchService {
     });
   }
 
-  /** Opens a match whatever the identities say, unless it is open or linked already. It needs the system context. */
+  /** Opens a match regardless of the identities, unless it is already open or linked. Call it in the system context. */
   async open(
     tx: Tx,
     file: ReferralFile,
@@ -116,7 +121,7 @@ export class ReferralMatchService {
       const repository = tx.getRepository(ReferralMatch);
       const [, found] = await matchWithReturn(tx, referralId, matchId);
       const locked = await this.returns.lock(tx, found);
-      // Read again under the return's lock.
+      // Reads the match again now that the return is locked.
       const [match] = await matchWithReturn(tx, referralId, matchId);
       const change = decide(match, act);
       await repository.update(matchId, change);

@@ -5,24 +5,24 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
 import { In, Not } from 'typeorm';
-import { raised, subjectOf, thisTime } from '../../case/act/alert-messages.js';
+import { raisedAlert, subjectOf, occurrenceSubject } from '../../case/act/alert-messages.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import { notFound } from '../../case/act/roles-on-case.service.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { deriveState } from '../../case/state/return-state.js';
-import { paperFor } from '../../person/facts/risk-indicators.js';
+import { evidenceKindFor } from '../../person/facts/risk-indicators.js';
 import { mayBeChild } from '../../person/identity/possible-child.js';
 import { isReferredAsChild } from '../../referral/file/person.js';
 import { closingOf, recordsOf } from '../../referral/file/referral-file.js';
 import type { ReferralFile } from '../../referral/file/referral-file.js';
 import { ReferralFiles } from '../../referral/file/referral-files.service.js';
 import type { ReferralChange } from '../../referral/file/referral-store.service.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { isUnreadable } from '../../vault/key-store/key-store.service.js';
 import { referralActor, ReferralFillService } from '../referral-fill/referral-fill.service.js';
 import type { FillResult } from '../referral-fill/referral-fill.service.js';
-import { haltedOnTheWay } from '../revision/case-alerts.js';
+import { inTransitAlerts } from '../revision/case-alerts.js';
 import { CaseFileService } from '../revision/case-file.service.js';
 import type { OpenedCase } from '../revision/case-file.service.js';
 import type { CaseFile } from '../revision/next-revision.js';
@@ -32,10 +32,13 @@ import { ReferralMatch } from './referral-match.entity.js';
 import { dueReturns, findReturnsOf, markDue, moveMatches, moveMatchesBack, returnToMatch } from './referral-match.queries.js';
 import type { ReturnToMatch } from './referral-match.queries.js';
 
-const RETURNS_AT_ONCE = 20;
+const RETURN_BATCH_SIZE = 20;
 
-/** A revision would reopen a refusal, and an ended case takes none. The database has them filled when they resume. */
-const NOT_FILLED: readonly string[] = ['refused', 'withdrawn', 'closed'];
+/**
+ * The states in which a return is not filled. A revision would reopen a refused return, and an ended case accepts none. The database
+ * schedules the fill when the case resumes.
+ */
+const UNFILLED_STATES: readonly string[] = ['refused', 'withdrawn', 'closed'];
 const UNCHANGED: FillResult = { conflicts: [], overruled: false, contradictsWithheld: false, released: [], messages: [] };
 
 export interface LockedReturn {
@@ -48,7 +51,10 @@ interface MatchOfFile {
   readonly file: ReferralFile;
 }
 
-/** With the names and numbers that corrections removed, so that a correction hides nobody. Undefined if there is none to read. */
+/**
+ * Returns the identity with the names and numbers that corrections removed, so that a correction cannot hide a match. Returns undefined if
+ * no identity is readable.
+ */
 export function travellerIdentity({ identities, beforeCorrection }: CaseFile, personRef: string): Identity | undefined {
   const [identity, former = {}] = [identities.get(personRef), beforeCorrection.get(personRef)];
   if (identity === undefined) return undefined;
@@ -57,8 +63,8 @@ export function travellerIdentity({ identities, beforeCorrection }: CaseFile, pe
 }
 
 /**
- * Brings a return up to date with the referrals that match it: scores its matches and fills it from its links. The database finds the
- * candidates, marks what is due, places the hold, and refuses approval and departure while anything is due.
+ * Synchronises a return with the referrals that match it, by scoring its matches and filling it from its links. The database finds the
+ * candidates, marks them as due and places the hold. It refuses approval and departure while a match is due.
  */
 @Injectable()
 export class ReferralSyncService implements OnModuleInit {
@@ -76,9 +82,9 @@ export class ReferralSyncService implements OnModuleInit {
     this.referrals.listen({ changed: (tx, change) => this.referralChanged(tx, change) });
   }
 
-  /** Works off a portion of the returns that are due, and returns how many. */
+  /** Synchronises one batch of due returns, and returns their number. */
   async syncDue(portions: Portions): Promise<number> {
-    const due = await this.transactions.run(SYSTEM, (tx) => portions.take(RETURNS_AT_ONCE, (portion) => dueReturns(tx, portion)));
+    const due = await this.transactions.run(SYSTEM, (tx) => portions.take(RETURN_BATCH_SIZE, (portion) => dueReturns(tx, portion)));
     for (const { caseRef } of due) {
       await this.syncOne(caseRef).catch((error: unknown) => {
         portions.setAside(caseRef, error);
@@ -90,21 +96,24 @@ export class ReferralSyncService implements OnModuleInit {
   /** Locks and decrypts a return of any authority. Call it in the system context, before touching the return's matches. */
   lock(tx: Tx, { returnId, organisation }: ReturnToMatch): Promise<LockedReturn> {
     return inContext(tx, referralActor(organisation), async () => {
-      const [standing] = await this.states.load(tx, [returnId]);
+      const [snapshot] = await this.states.load(tx, [returnId]);
       const opened = await this.files.open(tx, returnId);
-      if (standing === undefined || opened === undefined) throw notFound();
-      return { standing, opened };
+      if (snapshot === undefined || opened === undefined) throw notFound();
+      return { standing: snapshot, opened };
     });
   }
 
-  /** Call it in the system context. `locked` shows the return before any of its matches changed in this transaction. */
+  /**
+   * Synchronises one return. Call it in the system context. `locked` must show the return before any of its matches changed in this
+   * transaction.
+   */
   async sync(tx: Tx, locked: LockedReturn, now: Date): Promise<void> {
-    const { standing, opened } = locked;
+    const { standing: snapshot, opened } = locked;
     const repository = tx.getRepository(ReferralMatch);
     await this.openReplacements(tx, locked, now);
     // A referral that changes now waits for this lock, and then marks its matches due again.
     const matches = await repository.find({
-      where: { returnId: standing.returnId },
+      where: { returnId: snapshot.returnId },
       order: { foundAt: 'ASC', matchId: 'ASC' },
       lock: { mode: 'pessimistic_write' },
     });
@@ -114,37 +123,38 @@ export class ReferralSyncService implements OnModuleInit {
     );
     for (const each of all.filter(({ match }) => match.isDue && match.status !== 'linked')) await this.score(tx, each, opened.file, now);
 
-    const isFilled = !NOT_FILLED.includes(deriveState(standing, now).state);
+    const isFilled = !UNFILLED_STATES.includes(deriveState(snapshot, now).state);
     const links = all.filter(({ match }) => match.status === 'linked');
     const filled = isFilled ? await this.fill(tx, locked, links, now) : UNCHANGED;
-    for (const link of links) await this.settle(tx, link, opened.file, filled, now);
+    for (const link of links) await this.updateLinkAfterFill(tx, link, opened.file, filled, now);
     await repository.update(
       { matchId: In(matches.map(({ matchId }) => matchId)) },
       { isDue: false, hasNews: true, ...(isFilled && { hasRetraction: false }) },
     );
 
-    const isHeld = await repository.existsBy({ returnId: standing.returnId, holds: true });
-    const wasHeld = standing.halts.includes('referral');
+    const isHeld = await repository.existsBy({ returnId: snapshot.returnId, holds: true });
+    const wasHeld = snapshot.halts.includes('referral');
     if (isHeld === wasHeld && filled.messages.length === 0) return;
     const isRetracted = filled.released.length > 0 && matches.some(({ hasRetraction }) => hasRetraction);
-    const reasons = ['warning-unsaid', ...new Set(filled.released.map(paperFor))];
-    await inContext(tx, referralActor(standing.organisation), async () => {
+    const reasons = ['warning-unsaid', ...new Set(filled.released.map(evidenceKindFor))];
+    await inContext(tx, referralActor(snapshot.organisation), async () => {
       await this.states.announce(tx, [
         ...filled.messages,
-        ...(isHeld && !wasHeld ? haltedOnTheWay(standing, ['G-08'], now) : []),
-        ...(isRetracted ? [raised('AL-37', standing, { at: now, subject: thisTime(now), reasons })] : []),
+        ...(isHeld && !wasHeld ? inTransitAlerts(snapshot, ['G-08'], now) : []),
+        ...(isRetracted ? [raisedAlert('AL-37', snapshot, { at: now, subject: occurrenceSubject(now), reasons })] : []),
       ]);
-      await this.states.rederive(tx, [standing.returnId], now);
+      await this.states.rederive(tx, [snapshot.returnId], now);
     });
   }
 
-  /** AL-53 for a match that waits for an identifier. */
+  /** Raises AL-53 for a match that awaits an identifier's decision. */
   alertOpen(tx: Tx, file: ReferralFile, matchId: string, now: Date): Promise<void> {
     return this.referrals.alert(tx, file, { code: 'AL-53', subject: subjectOf(matchId), reasons: ['match'] }, now);
   }
 
   private async referralChanged(tx: Tx, { file, added, retracted, now }: ReferralChange): Promise<void> {
-    // Whoever answers a match brings its return up to date, and news of a return changes nothing in it.
+    // Skips the synchronisation for match decisions, which already synchronise their return, and for return events, which change nothing on
+    // the return.
     if (added.length > 0 && added.every(({ kind }) => kind === 'match-answer' || kind === 'return-event')) return;
     const attachedTo = closingOf(file)?.facts.attachedTo;
     if (attachedTo !== undefined) return added.some(({ kind }) => kind === 'closing') ? this.attach(tx, file, attachedTo, now) : undefined;
@@ -164,11 +174,14 @@ export class ReferralSyncService implements OnModuleInit {
       for (const { matchId } of await openOf(referralId)) await this.alertOpen(tx, file, matchId, now);
   }
 
-  /** Whoever takes the place of a linked principal may be the same person under another name, so an identifier must compare them. */
-  private async openReplacements(tx: Tx, { standing, opened }: LockedReturn, now: Date): Promise<void> {
-    const { returnId, caseRef, organisation: authority } = standing;
+  /**
+   * Opens a match with the person who replaced a linked principal. It may be the same person under another name, so an identifier must
+   * compare them.
+   */
+  private async openReplacements(tx: Tx, { standing: snapshot, opened }: LockedReturn, now: Date): Promise<void> {
+    const { returnId, caseRef, organisation: authority } = snapshot;
     const personRef = opened.file.persons.find(({ role }) => role === 'principal')?.personRef;
-    if (personRef === undefined || ['withdrawn', 'closed'].includes(standing.stored.state)) return;
+    if (personRef === undefined || ['withdrawn', 'closed'].includes(snapshot.stored.state)) return;
     const repository = tx.getRepository(ReferralMatch);
     const former = await repository.findBy({ returnId, status: 'linked', personRole: 'principal', personRef: Not(personRef) });
     for (const file of former.length === 0
@@ -191,7 +204,8 @@ export class ReferralSyncService implements OnModuleInit {
 
   private async separate(tx: Tx, file: ReferralFile, fromId: string, now: Date): Promise<void> {
     const [from = file] = await this.referrals.load(tx, [fromId]);
-    for (const matchId of await moveMatchesBack(tx, fromId, file.referralId))
+    const linkIds = recordsOf(file, 'match-answer').map(({ facts }) => facts.matchId);
+    for (const matchId of await moveMatchesBack(tx, fromId, file.referralId, linkIds))
       await this.referrals.clear(tx, from, 'AL-53', subjectOf(matchId), now);
     for (const { matchId } of await tx.getRepository(ReferralMatch).findBy({ referralId: file.referralId, status: 'open' }))
       await this.alertOpen(tx, file, matchId, now);
@@ -207,7 +221,8 @@ export class ReferralSyncService implements OnModuleInit {
   }
 
   private async score(tx: Tx, { match, file }: MatchOfFile, caseFile: CaseFile, now: Date): Promise<void> {
-    // The file that a duplicate was attached to has its identity, and matches in its place.
+    // A file attached as a duplicate has no matches of its own. The file that it was attached to includes its identity and is matched
+    // instead.
     const identities = closingOf(file)?.facts.attachedTo === undefined ? await this.readableIdentities(file) : [];
     const age = { mayBeChild: isReferredAsChild(file) || mayBeChild(caseFile, match.personRef) };
     const score = rescored(match, bestMatch(identities, travellerIdentity(caseFile, match.personRef), age));
@@ -223,24 +238,33 @@ export class ReferralSyncService implements OnModuleInit {
     });
   }
 
-  private fill(tx: Tx, { standing, opened }: LockedReturn, links: readonly MatchOfFile[], now: Date): Promise<FillResult> {
+  private fill(tx: Tx, { standing: snapshot, opened }: LockedReturn, links: readonly MatchOfFile[], now: Date): Promise<FillResult> {
     const { facts, persons, filled } = opened.file;
     const principal = persons.find(({ role }) => role === 'principal')?.personRef;
     const files = links.filter(({ match }) => match.personRef === principal).map(({ file }) => file);
     if (files.length === 0 && filled === undefined) return Promise.resolve(UNCHANGED);
-    const offer = offerOf(files, { caseRef: standing.caseRef, facts }, now);
-    return inContext(tx, referralActor(standing.organisation), () => this.fills.fill(tx, standing, opened, offer, now));
+    const offer = offerOf(files, { caseRef: snapshot.caseRef, facts }, now);
+    return inContext(tx, referralActor(snapshot.organisation), () => this.fills.fill(tx, snapshot, opened, offer, now));
   }
 
-  /** A link keeps holding the return while its person is only a companion, or the return denies a withheld warning. */
-  private async settle(tx: Tx, { match, file }: MatchOfFile, { persons }: CaseFile, filled: FillResult, now: Date): Promise<void> {
+  /**
+   * Updates a link after a fill. The link keeps the return on hold while its person is only a companion, or while the return contradicts a
+   * withheld risk indicator.
+   */
+  private async updateLinkAfterFill(
+    tx: Tx,
+    { match, file }: MatchOfFile,
+    { persons }: CaseFile,
+    filled: FillResult,
+    now: Date,
+  ): Promise<void> {
     const role = persons.find(({ personRef }) => personRef === match.personRef)?.role;
     const { conflicts, overruled, contradictsWithheld } = role === 'principal' ? filled : UNCHANGED;
     const isSettled = role !== 'accompanying' && !contradictsWithheld;
     await tx.getRepository(ReferralMatch).update(match.matchId, { isSettled, conflicts: [...conflicts] });
     const isNewlyHeld = !isSettled && (match.isSettled || match.decidedAt?.getTime() === now.getTime());
     if (overruled || isNewlyHeld || conflicts.some((name) => !match.conflicts.includes(name))) {
-      const subject = `${subjectOf(match.matchId)}-${thisTime(now)}`;
+      const subject = `${subjectOf(match.matchId)}-${occurrenceSubject(now)}`;
       await this.referrals.alert(tx, file, { code: 'AL-53', subject, reasons: ['conflict'] }, now);
     }
   }

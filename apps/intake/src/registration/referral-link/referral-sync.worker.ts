@@ -4,16 +4,23 @@ import { Mechanisms } from '../../referral/mechanism/mechanisms.service.js';
 import { ReferralSyncService } from './referral-sync.service.js';
 import { ReturnNewsService } from './return-news.service.js';
 
-const EVERY_MS = 1_000;
-/** Files outlive a mechanism that was taken out of the configuration. */
-const WITHOUT_MECHANISM_MS = 60_000;
-
 @Injectable()
 export class ReferralSyncWorker extends DueTasks {
   constructor(sync: ReferralSyncService, news: ReturnNewsService, mechanisms: Mechanisms) {
-    super(mechanisms.all.length > 0 ? EVERY_MS : WITHOUT_MECHANISM_MS, [
-      { name: 'returns that match a referral', run: (portions) => sync.syncDue(portions), byAnyClock: true },
-      { name: 'news for referrals', run: (portions) => news.announceDue(portions), byAnyClock: true },
+    // The worker also runs without a configured mechanism, because the files of a removed mechanism remain.
+    super(mechanisms.all.length > 0 ? '1s' : '1m', [
+      {
+        id: 'returns that match a referral',
+        description: 'Updates returns from the referral of the same person.',
+        run: (portions) => sync.syncDue(portions),
+        runsWhileClockInDoubt: true,
+      },
+      {
+        id: 'news for referrals',
+        description: 'Records the progress of returns in their referrals.',
+        run: (portions) => news.announceDue(portions),
+        runsWhileClockInDoubt: true,
+      },
     ]);
   }
 }

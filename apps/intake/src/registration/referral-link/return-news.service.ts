@@ -8,11 +8,14 @@ import { ReferralMatch } from './referral-match.entity.js';
 import { lockReferralOf, matchesWithNews, travelOf } from './referral-match.queries.js';
 import { newsOf } from './return-news.js';
 
-const MATCHES_AT_ONCE = 50;
+const MATCH_BATCH_SIZE = 50;
 
 const codeOf = (key: string): 'AL-71' | 'AL-72' => (key.endsWith('removed') ? 'AL-72' : 'AL-71');
 
-/** Tells a referral what happens to its return. It runs after the officer's action, which must neither wait for it nor reveal it. */
+/**
+ * Notifies a referral of events on its linked return. It runs after the officer's action, which must neither wait for the referral nor
+ * reveal it.
+ */
 @Injectable()
 export class ReturnNewsService {
   constructor(
@@ -20,9 +23,9 @@ export class ReturnNewsService {
     private readonly referrals: ReferralFiles,
   ) {}
 
-  /** Works off a portion of the matches with news, and returns how many. */
+  /** Announces the events of one batch of matches, and returns the number of matches. */
   async announceDue(portions: Portions): Promise<number> {
-    const due = await this.transactions.run(SYSTEM, (tx) => portions.take(MATCHES_AT_ONCE, (portion) => matchesWithNews(tx, portion)));
+    const due = await this.transactions.run(SYSTEM, (tx) => portions.take(MATCH_BATCH_SIZE, (portion) => matchesWithNews(tx, portion)));
     for (const { caseRef: matchId } of due) {
       await this.transactions
         .run(SYSTEM, (tx) => this.announce(tx, matchId))
@@ -35,21 +38,21 @@ export class ReturnNewsService {
 
   private async announce(tx: Tx, matchId: string): Promise<void> {
     const repository = tx.getRepository(ReferralMatch);
-    // The referral before its match, as every action on a referral locks them.
+    // Locks the referral before its match, in the same order as every action on a referral.
     await lockReferralOf(tx, matchId);
     const match = await repository.findOne({ where: { matchId }, lock: { mode: 'pessimistic_write' } });
     if (match === null) return;
     const news = (await travelOf(tx, [matchId])).flatMap((travel) => newsOf(match, travel));
     const announced = news.map(({ key }) => key);
     await repository.update(matchId, { hasNews: false, announced });
-    const fresh = news.filter(({ key }) => !match.announced.includes(key));
-    const over = match.announced.filter((key) => !announced.includes(key));
-    if (fresh.length === 0 && over.length === 0) return;
+    const newEvents = news.filter(({ key }) => !match.announced.includes(key));
+    const endedKeys = match.announced.filter((key) => !announced.includes(key));
+    if (newEvents.length === 0 && endedKeys.length === 0) return;
     await this.referrals.actIn(tx, SYSTEM, match.referralId, 'referral.link', async ({ file, now, add }) => {
       const subject = (key: string): string => `${key}.${subjectOf(matchId)}`;
-      for (const key of over) await this.referrals.clear(tx, file, codeOf(key), subject(key), now);
-      for (const { event, key, travelDate } of fresh) {
-        // The traveller may be somebody else, so the file keeps no record yet.
+      for (const key of endedKeys) await this.referrals.clear(tx, file, codeOf(key), subject(key), now);
+      for (const { event, key, travelDate } of newEvents) {
+        // The traveller may be a different person, so nothing is recorded in the file yet.
         if (event !== 'possibly-removed') add('return-event', { matchId, returnEvent: event, travelDate });
         await this.referrals.alert(tx, file, { code: codeOf(key), subject: subject(key), reasons: [`return-${event}`] }, now);
       }

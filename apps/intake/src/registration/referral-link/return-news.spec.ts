@@ -32,12 +32,12 @@ const eventsOf = async (id) =>
 const remove = async (caseRef) => bodyOf(await intake.post('oskar.officer', `/api/returns/${caseRef}/departure-outside`, OUTSIDE));
 
 describe('a linked return', () => {
-  test('tells the keeper, lawyer and guardian of its approval and booking, once each', async () => {
+  test('notifies the keeper, lawyer and guardian of its approval and booking, once each', async () => {
     const [id, file] = [await refer(intake), await intake.given()];
     await invite(intake, id, LAWYER);
     await invite(intake, id, 'gabor.guardian');
     await invite(intake, id, 'konrad.counsellor');
-    // Linked without filling, so that the case stays ready for its decision.
+    // Inserts the link without copying the referral's facts to the return, so that the case stays ready for its decision.
     await intake.outside.query(
       `INSERT INTO referral_match (referral_id, return_id, person_ref, case_ref, authority, person_role, status, is_settled, is_due, found_at)
        VALUES ($1, $2, $3, $4, 'authority-north', 'principal', 'linked', true, false, guard_now())`,
@@ -62,7 +62,7 @@ describe('a linked return', () => {
     expect([await isCleared(booking), (await raisedOf(id, 'AL-71')).length]).toEqual([true, 2]);
   });
 
-  test('reports a cleared departure as such, and nothing about travel once the person is off the return', () => {
+  test('reports a cleared departure, and no travel events once the person is removed from the return', () => {
     const travel = {
       matchId: '',
       hasLeft: false,
@@ -77,7 +77,7 @@ describe('a linked return', () => {
     expect(newsOf({ status: 'linked', personRole: 'accompanying' }, { ...travel, hasLeft: true })).toEqual([]);
   });
 
-  test('brings a removal to the referral, and tells its officers nothing', async () => {
+  test('reports a removal to the referral without revealing the referral to the return’s officers', async () => {
     const { id, caseRef } = await linked();
     const isFlagged = async (user) =>
       (await intake.get(user, '/api/referrals')).body.items.find(({ referralId }) => referralId === id).wasRemoved;
@@ -122,7 +122,7 @@ describe('a linked return', () => {
   });
 });
 
-test('a refusal alerts the lawyer when it is notified, until it is challenged', async () => {
+test('a negative decision alerts the lawyer from its notification until it is challenged', async () => {
   const id = await refer(intake);
   await invite(intake, id, LAWYER);
   const { recordId } = await decide(intake, id, 'initial', 'negative');
@@ -145,7 +145,7 @@ describe('after a return', () => {
     let version = 0;
     const report = async (type, fields) => {
       version += 1;
-      await intake.partner.say(
+      await intake.partner.publish(
         messageOf(type, { caseRef: file.caseRef, version, partnerId: newId(), at: intake.clock.now().toISOString(), ...fields }),
       );
       return raisedOf(file.caseRef, 'AL-74');
@@ -154,7 +154,7 @@ describe('after a return', () => {
   }
   const VISIT = { followUpId: newId(), month: 1, last: false, stopped: false };
 
-  test('the lawyer learns of a missed arrival and of harm, until the person refuses follow-up', async () => {
+  test('the lawyer is alerted to a missed arrival and to harm, until the person refuses follow-up', async () => {
     const { file, personRef, report } = await departed();
     const [missed] = await report(ArrivalMissed, { cause: 'not-met' });
     expect(missed).toMatchObject({ reasons: ['arrival-missed'], audience: [{ role: 'representative', account: expect.any(String) }] });
@@ -166,10 +166,10 @@ describe('after a return', () => {
     expect(await report(FollowUpRecorded, { ...VISIT, adverse: true })).toHaveLength(2);
   });
 
-  test('the lawyer learns of an arrival that nobody reports on, and a case without one raises nothing more', async () => {
-    const [represented, alone] = [await departed(), await departed(false)];
+  test('the lawyer is alerted to an unconfirmed arrival, and a case without a lawyer raises no AL-74', async () => {
+    const [represented, unrepresented] = [await departed(), await departed(false)];
     await intake.clock.advance({ days: 3 });
     expect(await raisedOf(represented.file.caseRef, 'AL-74')).toMatchObject([{ reasons: ['arrival-missed'] }]);
-    expect(await alone.report(ArrivalMissed, { cause: 'not-met' })).toEqual([]);
+    expect(await unrepresented.report(ArrivalMissed, { cause: 'not-met' })).toEqual([]);
   });
 });

@@ -3,21 +3,21 @@ import type { MatchStatus } from './match-status.js';
 
 export interface MatchedTravel {
   readonly matchId: string;
-  /** The matched person was replaced, or taken off the return. */
+  /** Whether the matched person was replaced or removed from the return. */
   readonly hasLeft: boolean;
   readonly state: ReturnState;
   readonly earliest: string | null;
   readonly latest: string | null;
   readonly bookedOn: string | null;
   readonly departedOn: string | null;
-  /** The departure had no clearance. */
+  /** Whether the departure happened without clearance. */
   readonly outside: boolean;
 }
 
 export interface ReturnNews {
   /** `possibly-removed`: no identifier has compared the identities yet. */
   readonly event: ReturnEvent | 'possibly-removed';
-  /** News is announced once for as long as its key applies. */
+  /** An event is announced only once while its key stays the same. */
   readonly key: string;
   readonly travelDate?: string;
 }
@@ -26,7 +26,7 @@ const ENDED: readonly ReturnState[] = ['withdrawn', 'closed'];
 
 export const bookedDayOf = ({ state, bookedOn }: MatchedTravel): string | null => (ENDED.includes(state) ? null : bookedOn);
 
-/** What those who act for the referred person must know about this return now. */
+/** Returns the current events on this return that the people acting for the referred person must know. */
 export function newsOf(
   { status, personRole }: { readonly status: MatchStatus; readonly personRole: string },
   travel: MatchedTravel,

@@ -6,7 +6,10 @@ export interface AgeingCase {
   readonly organisation: string;
 }
 
-/** Open returns of which anything is sealed (a birth date may be), by key: with the role of workers, which may not open it. */
+/**
+ * Pages by id through the open returns that have encrypted data, which may include a birth date. Runs under the worker role, which cannot
+ * decrypt it.
+ */
 export async function ageingCases(tx: Tx, submittedBy: Date, after: string | undefined, limit: number): Promise<AgeingCase[]> {
   return tx.query<AgeingCase[]>(
     `SELECT p.return_id AS "returnId", p.case_ref AS "caseRef", p.organisation FROM planned_return p

@@ -6,7 +6,7 @@ import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId, Problem } from '@safeguard/platform';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import { isPassing } from '../../vault/key-store/key-store.service.js';
+import { isTransient } from '../../vault/key-store/key-store.service.js';
 import { ageingCases } from './ageing.queries.js';
 import type { AgeingCase } from './ageing.queries.js';
 import { isBeforeDeparture } from '../../case/state/alert-conditions.js';
@@ -18,10 +18,16 @@ import { isAgreedByRemovedGuardian } from './resent-request.service.js';
 import { RevisionService } from './revision.service.js';
 
 const PAGE = 100;
-const BY_TIME = { ...NO_PATCH, act: { whose: 'system', channel: 'api', reasons: 'Derived facts changed as time passed.' } } as const;
+const AGEING_PATCH = {
+  ...NO_PATCH,
+  act: { whose: 'system', channel: 'api', reasons: 'Derived facts changed as time passed, or evidence stopped counting.' },
+} as const;
 
-/** Done for the case's own organisation: row-level security shows no other case, and the act says that nobody did it. */
-export const forOrganisation = (organisation: string, task: 'ageing' | 'visits'): Caller => ({
+/**
+ * Returns a system caller for the case's own organisation. Row-level security then hides other organisations' cases, and the action is
+ * attributed to no user.
+ */
+export const systemCallerFor = (organisation: string, task: 'ageing' | 'visits' | 'tracing' | 'accounts'): Caller => ({
   issuer: 'system',
   userId: `system|${task}`,
   organisation,
@@ -30,17 +36,21 @@ export const forOrganisation = (organisation: string, task: 'ageing' | 'visits')
   machine: true,
 });
 
-/** An earlier version left the yes to CN-03 among the facts when its guardian was removed. Any revision takes it out. */
-const holdsFallenYes = async (tx: Tx, returnId: string, file: CaseFile): Promise<boolean> =>
+/**
+ * Whether the facts still hold a consent to CN-03 from a guardian who has been removed. An earlier release kept such a consent, and any new
+ * revision removes it.
+ */
+const hasRemovedGuardianConsent = async (tx: Tx, returnId: string, file: CaseFile): Promise<boolean> =>
   file.facts.shareWithOriginAuthorities === 'yes' && (await isAgreedByRemovedGuardian(tx, { returnId, file, patch: NO_PATCH }));
 
 /**
- * Derived facts change with time: a birthday, half a year after it. Each change is a revision of its own (docs/concepts/risk-review.md).
+ * Updates derived facts that change with time, such as on a birthday and half a year later. Each change is its own revision
+ * (docs/concepts/risk-review.md).
  */
 @Injectable()
 export class AgeingService implements OnModuleInit {
   private readonly logger = new Logger('Ageing');
-  /** How far today's look has come; a start begins it anew. */
+  /** The progress of today's scan. It starts over when the service restarts. */
   private round: { readonly day: string; after?: string; isOver: boolean } | undefined;
   private startedAt!: Date;
 
@@ -58,15 +68,17 @@ export class AgeingService implements OnModuleInit {
   }
 
   /**
-   * Looks at the next open cases that were not looked at today; returns how many. Every case has to be opened for it: to keep the day on
-   * which it changes would be to keep a birthday in the clear. While keys or database are away it throws, and goes on later where it was.
+   * Scans the next open cases that were not scanned today, and returns how many it scanned. Every case must be decrypted, because storing
+   * the day of its next change would reveal a birthday. Throws while the key service or database is unavailable, and later resumes from the
+   * same position.
    */
   async ageNext(): Promise<number> {
     const today = dayOf(this.clock.now());
     if (this.round?.day !== today) this.round = { day: today, isOver: false };
     const { round } = this;
     if (round.isOver) return 0;
-    // What came since was derived today, by this version: the look would follow an import and open each of its cases again.
+    // Skips cases submitted after this time, because this release already derived their facts today. This avoids decrypting every case of a
+    // running import again.
     const submittedBy = this.startedAt > startOf(today) ? this.startedAt : startOf(today);
     const page = await this.worker.run(SYSTEM, (tx) => ageingCases(tx, submittedBy, round.after, PAGE));
     const unchanged = await this.unchangedAmong(page);
@@ -79,8 +91,9 @@ export class AgeingService implements OnModuleInit {
   }
 
   /**
-   * Whether the revision on file says what is derived today; where it does not, the next one is made. Asked before anybody signs or
-   * leaves: today's look may not have come this far, and at registration nobody knew that an earlier file keeps her a child.
+   * Returns whether the current revision matches today's derived facts, and records a new revision if it does not. It runs before a
+   * signature or departure, because today's scan may not have reached the case. Also, registration cannot know that a linked case makes the
+   * person count as a child.
    */
   async isUpToDate(aged: AgeingCase): Promise<boolean> {
     if (!(await this.isOutdated(aged, (file) => file.identities.size > 0 && this.differs(file)))) return true;
@@ -88,18 +101,21 @@ export class AgeingService implements OnModuleInit {
     return false;
   }
 
-  /** Nearly every case is as it was yesterday. Where one does not open, those beside it are looked at singly too, which names it. */
+  /**
+   * Finds the unchanged cases in bulk, since nearly all are unchanged. If a case cannot be decrypted, its batch is checked case by case to
+   * identify it.
+   */
   private async unchangedAmong(page: readonly AgeingCase[]): Promise<Set<string>> {
     const unchanged = new Set<string>();
     for (const organisation of new Set(page.map((each) => each.organisation))) {
       const returnIds = page.filter((each) => each.organisation === organisation).map(({ returnId }) => returnId);
       try {
-        await this.transactions.run(forOrganisation(organisation, 'ageing'), async (tx) => {
-          for (const [returnId, file] of await this.files.openSealed(tx, returnIds))
-            if (!this.differs(file) && !(await holdsFallenYes(tx, returnId, file))) unchanged.add(returnId);
+        await this.transactions.run(systemCallerFor(organisation, 'ageing'), async (tx) => {
+          for (const [returnId, file] of await this.files.openEncrypted(tx, returnIds))
+            if (!this.differs(file) && !(await hasRemovedGuardianConsent(tx, returnId, file))) unchanged.add(returnId);
         });
       } catch (error) {
-        if (isPassing(error)) throw error;
+        if (isTransient(error)) throw error;
       }
     }
     return unchanged;
@@ -109,34 +125,35 @@ export class AgeingService implements OnModuleInit {
     try {
       if (await this.isOutdated(aged, (file) => this.differs(file))) await this.revise(aged);
     } catch (error) {
-      if (isPassing(error)) throw error;
-      const said = 'derived facts of a case could not be brought up to date';
-      if (error instanceof Problem) this.logger.warn({ caseRef: aged.caseRef, problem: error.slug }, said);
-      else this.logger.error({ caseRef: aged.caseRef, err: error }, said);
+      if (isTransient(error)) throw error;
+      const message = 'derived facts of a case could not be brought up to date';
+      if (error instanceof Problem) this.logger.warn({ caseRef: aged.caseRef, problem: error.slug }, message);
+      else this.logger.error({ caseRef: aged.caseRef, err: error }, message);
     }
   }
 
-  /** A look without a lock. */
+  /** Checks the case without locking it. */
   private isOutdated({ returnId, organisation }: AgeingCase, differs: (file: CaseFile) => boolean): Promise<boolean> {
-    return this.transactions.byKey.run(forOrganisation(organisation, 'ageing'), async (tx) => {
+    return this.transactions.byKey.run(systemCallerFor(organisation, 'ageing'), async (tx) => {
       const file = (await this.files.open(tx, returnId))?.file;
-      return file !== undefined && (differs(file) || (await holdsFallenYes(tx, returnId, file)));
+      return file !== undefined && (differs(file) || (await hasRemovedGuardianConsent(tx, returnId, file)));
     });
   }
 
   private differs(file: CaseFile): boolean {
     const { next } = nextRevision(file, NO_PATCH, [], dayOf(this.clock.now()), newId);
-    return next.derivedDiffer || next.overcounted;
+    return next.derivedFactsDiffer || next.overcounted;
   }
 
   private async revise({ caseRef, organisation }: AgeingCase): Promise<void> {
-    const caller = forOrganisation(organisation, 'ageing');
+    const caller = systemCallerFor(organisation, 'ageing');
     const of = { caseRef, right: 'return.revise' } as const;
     const revise = (tx: Tx) =>
-      this.cases.performWithin<object>(tx, caller, of, async (within, standing, now) =>
-        // She may have left since the list was made: the record then stays what she was cleared on.
-        isBeforeDeparture(standing.stored.state)
-          ? this.revisions.change(within, caller, standing, { right: 'return.revise', kind: 'revise' }, BY_TIME, now)
+      this.cases.performWithin<object>(tx, caller, of, async (within, snapshot, now) =>
+        // Revises the case only before departure, because the person may have left since the list was made. The record must then remain as
+        // it was at clearance.
+        isBeforeDeparture(snapshot.stored.state)
+          ? this.revisions.change(within, caller, snapshot, { right: 'return.revise', kind: 'revise' }, AGEING_PATCH, now)
           : { result: {} },
       );
     await this.cases.withKeys(caller, of, () => this.transactions.run(caller, revise));

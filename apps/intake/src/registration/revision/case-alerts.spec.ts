@@ -1,10 +1,10 @@
 import type { ReturnState } from '@safeguard/contracts';
-import { NOW, readyCase } from '../../../test/standing.js';
-import { factAlerts, joinedAfterDeparture } from './case-alerts.js';
+import { NOW, readyCase } from '../../../test/snapshots.js';
+import { factAlerts, joinedAfterDepartureAlerts } from './case-alerts.js';
 
 const inState = (state: ReturnState) => readyCase({ stored: { ...readyCase().stored, state } });
 
-test('what bars a return calls people at once while the person is on the way, and only then, and only when it is new', () => {
+test('a legal bar raises AL-36 only if it is new and the person is in transit', () => {
   const ordered = { interimMeasure: 'yes', asylumStatus: 'wishes-to-claim' };
   for (const state of ['departed', 'departed-outside'] as const)
     expect(factAlerts(inState(state), {}, ordered, NOW)).toMatchObject([
@@ -16,7 +16,7 @@ test('what bars a return calls people at once while the person is on the way, an
   for (const state of ['approved', 'arrived'] as const) expect(factAlerts(inState(state), {}, ordered, NOW)).toEqual([]);
 });
 
-test('so does whatever else speaks against a cleared return anew; of a removal, filling in the file calls nobody', () => {
+test('any other new risk raises AL-36 after a cleared departure, but not after a departure without clearance', () => {
   for (const worse of [
     { careArrangement: 'none' },
     { receivingGuardian: 'no' },
@@ -28,12 +28,12 @@ test('so does whatever else speaks against a cleared return anew; of a removal, 
   }
 });
 
-test('so does her no to the return at the gate, and not her no to visits', () => {
+test('withdrawing consent to the return at the gate raises AL-36, but declining visits does not', () => {
   expect(factAlerts(inState('departed'), {}, { consentStatus: 'withdrawn' }, NOW)).toMatchObject([{ code: 'AL-36' }, { code: 'AL-15' }]);
   expect(factAlerts(inState('departed'), {}, { monitoringChoice: 'declined' }, NOW)).toEqual([]);
 });
 
-test('so does another destination on the way, and not the first that becomes known', () => {
+test('a change of destination in transit raises AL-36, but the first known destination does not', () => {
   const lagos = { destinationCountry: 'NG', destinationRegion: 'NG-LA' };
   for (const moved of [{ ...lagos, destinationRegion: 'NG-ED' }, { destinationCountry: 'NG' }, { destinationCountry: 'GH' }])
     expect(factAlerts(inState('departed'), lagos, moved, NOW)).toMatchObject([{ code: 'AL-36', reasons: ['another-destination'] }]);
@@ -41,11 +41,11 @@ test('so does another destination on the way, and not the first that becomes kno
     expect(factAlerts(inState('departed-outside'), before, lagos, NOW)).toEqual([]);
 });
 
-test('who is put on a return after its cleared departure is an alarm, and a child that was born since is none', () => {
+test('adding a person after a cleared departure raises AL-16, unless they were born since', () => {
   const departure = { departureId: 'd', outside: false, departedAt: NOW, scheduledArrivalAt: null, recordedAt: NOW };
   for (const born of [undefined, '1990', NOW.toISOString().slice(0, 10)])
-    expect(joinedAfterDeparture(readyCase({ departure }), [born], NOW)).toMatchObject([{ code: 'AL-16' }]);
-  expect(joinedAfterDeparture(readyCase({ departure }), ['2099-01-01'], NOW)).toEqual([]);
-  expect(joinedAfterDeparture(readyCase({ departure }), [], NOW)).toEqual([]);
-  expect(joinedAfterDeparture(readyCase(), ['1990'], NOW)).toEqual([]);
+    expect(joinedAfterDepartureAlerts(readyCase({ departure }), [born], NOW)).toMatchObject([{ code: 'AL-16' }]);
+  expect(joinedAfterDepartureAlerts(readyCase({ departure }), ['2099-01-01'], NOW)).toEqual([]);
+  expect(joinedAfterDepartureAlerts(readyCase({ departure }), [], NOW)).toEqual([]);
+  expect(joinedAfterDepartureAlerts(readyCase(), ['1990'], NOW)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { dayOf } from '@safeguard/contracts';
 import type { EvidenceRecord, Facts } from '@safeguard/contracts';
-import { thisTime, raised } from '../../case/act/alert-messages.js';
+import { occurrenceSubject, raisedAlert } from '../../case/act/alert-messages.js';
 import { isGrave } from '../../person/facts/risk-indicators.js';
 import { consentFacts } from '../../person/consent-facts.js';
 import type { ConsentCode } from '../../person/consent-facts.js';
@@ -8,8 +8,8 @@ import { withdrawalAlerts } from '../../case/disclosure/withdrawal-alerts.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import type { PreparedRevision } from './prepare-revision.js';
 
-/** Values of facts that bar a return, with their safeguard. */
-const BARRING = [
+/** The fact values that bar a return, each with its safeguard. */
+const BARRING_FACTS = [
   ['realRiskOfHarm', ['yes'], 'SG-01'],
   ['identificationChallenge', ['review-pending', 'court-pending'], 'SG-16'],
   ['asylumStatus', ['wishes-to-claim', 'pending', 'appeal-pending', 'protected'], 'SG-20'],
@@ -21,80 +21,102 @@ const BARRING = [
   ['bestInterestsOutcome', ['against-return'], 'SG-30'],
 ] as const;
 
-/** Review and support were for that place, and the partner waits there. */
+/**
+ * The destination facts. A change to them in transit raises an alert, because review and support were arranged for that place and the
+ * partner waits there.
+ */
 const DESTINATION = ['destinationCountry', 'destinationRegion'] as const;
 
-/** AL-36. After a departure no state changes by it, and the person may still be at the gate or in transit: only people can act. */
-export function haltedOnTheWay(standing: CaseSnapshot, reasons: readonly string[], at: Date): object[] {
-  const isOnTheWay = standing.stored.state === 'departed' || standing.stored.state === 'departed-outside';
-  return isOnTheWay && reasons.length > 0 ? [raised('AL-36', standing, { at, subject: thisTime(at), reasons })] : [];
+/**
+ * Raises AL-36 if the person is in transit. After departure a blocking condition does not change the state, so a person must be alerted to
+ * intervene.
+ */
+export function inTransitAlerts(snapshot: CaseSnapshot, reasons: readonly string[], at: Date): object[] {
+  const isInTransit = snapshot.stored.state === 'departed' || snapshot.stored.state === 'departed-outside';
+  return isInTransit && reasons.length > 0 ? [raisedAlert('AL-36', snapshot, { at, subject: occurrenceSubject(at), reasons })] : [];
 }
 
-/** Hers to say at any time, and told as AL-15. */
-const HER_CHOICES = ['shareWithPartner', 'shareWithOriginAuthorities', 'monitoringChoice'];
+/**
+ * The facts that record choices which the person may change at any time. They do not count as new risks, and a withdrawal raises AL-15
+ * instead.
+ */
+const PERSONAL_CHOICE_FACTS = ['shareWithPartner', 'shareWithOriginAuthorities', 'monitoringChoice'];
 
-/** She was cleared on what the file said before. That of a removal is only being filled in. An alert names no fact. */
-function isWarnedOfAnew({ stored }: CaseSnapshot, before: Facts, after: Facts): boolean {
-  const changed = Object.entries(after).filter(([name, value]) => value !== before[name as keyof Facts] && !HER_CHOICES.includes(name));
+/**
+ * Whether a grave fact appeared after a cleared departure, which relied on the earlier facts. After a departure without clearance, new
+ * facts only complete the file. The alert names no fact.
+ */
+function hasNewRiskAfterDeparture({ stored }: CaseSnapshot, before: Facts, after: Facts): boolean {
+  const changed = Object.entries(after).filter(
+    ([name, value]) => value !== before[name as keyof Facts] && !PERSONAL_CHOICE_FACTS.includes(name),
+  );
   return (
     stored.state === 'departed' && changed.some(([name, value]) => typeof value === 'string' && isGrave({ name, value, companion: null }))
   );
 }
 
-const says = (facts: Facts, code: ConsentCode, given: boolean): boolean =>
+const statesConsent = (facts: Facts, code: ConsentCode, given: boolean): boolean =>
   Object.entries(consentFacts(code, given)).every(([name, value]) => facts[name as keyof Facts] === value);
 
-/** AL-15 where the return itself is no longer agreed to. */
-export const noLongerAgrees = (standing: CaseSnapshot, at: Date): object[] => [
-  raised('AL-15', standing, { at, subject: thisTime(at), reasons: ['SG-23'] }),
+/** Raises AL-15 when the person withdraws consent to the return itself. */
+export const returnConsentWithdrawnAlerts = (snapshot: CaseSnapshot, at: Date): object[] => [
+  raisedAlert('AL-15', snapshot, { at, subject: occurrenceSubject(at), reasons: ['SG-23'] }),
 ];
 
 /**
- * Alerts that follow from what a fact became, not from a judgement: consent taken back (AL-15), disclosure without consent (AL-14).
- * `filed`: the papers that came with it. A court's order halts a return as a paper too, and changes no fact.
- * `areFewer`: somebody was taken off the return, and the others were cleared with that parent or child beside them.
+ * Returns the alerts that follow from changed facts rather than from a review, such as withdrawn consent (AL-15) or disclosure without
+ * consent (AL-14).
+ * @param filed the evidence that came with the change. A court order can halt a return without changing a fact.
+ * @param hasFewerTravellers whether a person was removed. The others were cleared to travel with that parent or child.
  */
 export function factAlerts(
-  standing: CaseSnapshot,
+  snapshot: CaseSnapshot,
   before: Facts,
   after: Facts,
   at: Date,
   filed: readonly Pick<EvidenceRecord, 'kind' | 'outcome'>[] = [],
-  areFewer = false,
+  hasFewerTravellers = false,
 ): object[] {
   const became = (name: keyof Facts, value: string): boolean => after[name] === value && before[name] !== value;
-  const isTakenBack = (code: ConsentCode): boolean => says(before, code, true) && says(after, code, false);
-  const bars = BARRING.flatMap(([name, values, safeguard]) => (values.some((value) => became(name, value)) ? [safeguard] : []));
+  // After an approval or a departure, a partner may hold data under a consent whose fact has since become unknown.
+  const mayBeShared = snapshot.approval !== null || snapshot.departure !== null;
+  const isWithdrawn = (code: ConsentCode): boolean =>
+    statesConsent(after, code, false) && (statesConsent(before, code, true) || (mayBeShared && !statesConsent(before, code, false)));
+  const bars = BARRING_FACTS.flatMap(([name, values, safeguard]) => (values.some((value) => became(name, value)) ? [safeguard] : []));
   const findings = filed.flatMap(({ kind, outcome }) => (outcome === 'adverse' ? [kind] : []));
-  // Without a finding it is an old no that stands again, and nothing that she has said now.
+  // Counts as a new refusal only with an adverse finding. Otherwise it is an old refusal that applies again.
   const refusesNow = before.consentStatus === 'given' && after.consentStatus === 'refused' && findings.includes('EV-12');
   const isMoved = DESTINATION.some((name) => (before[name] ?? 'unknown') !== 'unknown' && after[name] !== before[name]);
-  const named = [...new Set([...bars, ...findings, ...(isMoved ? ['another-destination'] : []), ...(areFewer ? ['fewer-travel'] : [])])];
+  const named = [
+    ...new Set([...bars, ...findings, ...(isMoved ? ['another-destination'] : []), ...(hasFewerTravellers ? ['fewer-travel'] : [])]),
+  ];
   return [
-    ...haltedOnTheWay(standing, named.length === 0 && isWarnedOfAnew(standing, before, after) ? ['new-warning'] : named, at),
-    ...(became('consentStatus', 'withdrawn') || refusesNow ? noLongerAgrees(standing, at) : []),
-    ...(['CN-02', 'CN-03', 'CN-05'] as const).filter(isTakenBack).flatMap((code) => withdrawalAlerts(standing, code, at)),
+    ...inTransitAlerts(snapshot, named.length === 0 && hasNewRiskAfterDeparture(snapshot, before, after) ? ['new-warning'] : named, at),
+    ...(became('consentStatus', 'withdrawn') || refusesNow ? returnConsentWithdrawnAlerts(snapshot, at) : []),
+    ...(['CN-02', 'CN-03', 'CN-05'] as const).filter(isWithdrawn).flatMap((code) => withdrawalAlerts(snapshot, code, at)),
     ...(became('disclosureToOrigin', 'without-consent')
-      ? [raised('AL-14', standing, { at, subject: thisTime(at), reasons: ['SG-42'] })]
+      ? [raisedAlert('AL-14', snapshot, { at, subject: occurrenceSubject(at), reasons: ['SG-42'] })]
       : []),
   ];
 }
 
-/** AL-16: who is put on a return after its cleared departure has left with nothing reviewed or decided, unless born since. */
-export function joinedAfterDeparture(standing: CaseSnapshot, birthDates: readonly (string | undefined)[], at: Date): object[] {
-  const { departure } = standing;
+/**
+ * Raises AL-16 for a person added after a cleared departure, unless they were born since. That person left without any review or decision.
+ */
+export function joinedAfterDepartureAlerts(snapshot: CaseSnapshot, birthDates: readonly (string | undefined)[], at: Date): object[] {
+  const { departure } = snapshot;
   if (departure === null || departure.outside) return [];
   const hasLeft = birthDates.some((born) => born === undefined || born <= dayOf(departure.departedAt));
-  return hasLeft ? [raised('AL-16', standing, { at, subject: thisTime(at), reasons: ['joined-after-departure'] })] : [];
+  return hasLeft ? [raisedAlert('AL-16', snapshot, { at, subject: occurrenceSubject(at), reasons: ['joined-after-departure'] })] : [];
 }
 
-/** AL-15 of somebody who no longer agrees, once: what it changed on record may have raised it. */
+/** Adds the withdrawal alert (AL-15), unless the changed facts have already raised it. */
 export function withWithdrawal(alerts: readonly object[], withdrawal: readonly object[]): readonly object[] {
   const isRaised = alerts.some((alert) => 'code' in alert && alert.code === 'AL-15');
   return isRaised ? alerts : [...alerts, ...withdrawal];
 }
 
 /** AL-01 for every return, and the alerts that its facts raise. */
-export function registrationAlerts(standing: CaseSnapshot, { facts }: PreparedRevision, at: Date): object[] {
-  return [raised('AL-01', standing, { at }), ...factAlerts(standing, {}, facts, at)];
+export function registrationAlerts(snapshot: CaseSnapshot, { facts }: PreparedRevision, at: Date): object[] {
+  return [raisedAlert('AL-01', snapshot, { at }), ...factAlerts(snapshot, {}, facts, at)];
 }

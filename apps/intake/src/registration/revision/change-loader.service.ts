@@ -5,24 +5,24 @@ import { Problem } from '@safeguard/platform';
 import { notFound } from '../../case/act/roles-on-case.service.js';
 import { endOf } from '../../case/state/return-state.js';
 import { onePerFact } from '../../person/facts/risk-indicators.js';
-import { refuseRetractingKept } from '../referral-fill/kept-by-referral.service.js';
+import { refuseRetractingReferralEvidence } from '../referral-fill/kept-by-referral.service.js';
 import { TracingEndService } from '../service-choice/tracing-end.service.js';
 import { withTracing } from './added-services.js';
 import { CaseFileService } from './case-file.service.js';
 import type { OpenedCase } from './case-file.service.js';
 import { correctionIn } from './fact-correction.service.js';
 import { refusalsOverridden } from './fact-override.service.js';
-import { graveAgain, graveFactsRemoved } from './grave-fact.service.js';
+import { graveFactsToRestore, graveFactsRemoved } from './grave-fact.service.js';
 import { isSameRecord } from './next-revision.js';
-import { newsIn } from './resent-request.service.js';
-import { AUTHORITY, refuseTakingBack } from './retraction-rules.service.js';
+import { deduplicateRequest } from './resent-request.service.js';
+import { AUTHORITY, refuseForbiddenRetraction } from './retraction-rules.service.js';
 import type { ChangeContext, ChangeRequest, RevisionEffects, RevisionPlan } from './revision-plan.service.js';
-import { meantForChildren, repeatedWarnings, warnedOfAgain, warningsUnsaid } from './risk-indicator.service.js';
+import { outcomesForChildren, repeatedRiskIndicators, riskIndicatorsToRestore, removedRiskIndicators } from './risk-indicator.service.js';
 import { originsOf } from './statement-authors.queries.js';
 
 const isConsent = ({ revising }: ChangeRequest): boolean => revising.right === 'return.consent';
 
-/** All reads of a change to a case. Writes nothing. */
+/** Performs all the reads for a change to a case, and writes nothing. */
 @Injectable()
 export class ChangeLoader {
   constructor(
@@ -30,50 +30,51 @@ export class ChangeLoader {
     private readonly tracing: TracingEndService,
   ) {}
 
-  /** First stage: what the plan is made from. Refuses an ended case, and retractions or corrections that the caller may not make. */
+  /** First stage: loads the inputs of the plan. Refuses an ended case, and retractions or corrections that the caller may not make. */
   async loadChange(tx: Tx, request: ChangeRequest): Promise<ChangeContext> {
-    const { caller, standing, revising, stated, now } = request;
-    const { returnId } = standing;
+    const { caller, standing: snapshot, revising, stated, now } = request;
+    const { returnId } = snapshot;
     const opened = await this.openForChange(tx, request);
     const endsTracing = opened.file.addedServices.includes(FAMILY_TRACING) && (await this.tracing.isUnwanted(tx, returnId));
     const patch = endsTracing ? { ...stated, wantsTracing: false } : stated;
     const sent = { returnId, file: opened.file, patch, retracts: revising.retracts ?? [], today: dayOf(now) };
-    const news = isConsent(request) ? { patch, originals: [], problems: [] } : await newsIn(tx, sent, caller, opened.vault);
+    const news = isConsent(request) ? { patch, originals: [], problems: [] } : await deduplicateRequest(tx, sent, caller, opened.vault);
     const correction = await correctionIn(tx, { ...sent, patch: news.patch }, caller, now);
     const change = { ...sent, patch: correction.patch };
-    const outsider = caller.roles.some((role) => AUTHORITY.includes(role)) ? null : caller.userId;
-    const ofChildren = await meantForChildren(tx, change, outsider);
-    const revived = onePerFact([...(await graveAgain(tx, change)), ...(await warnedOfAgain(tx, change))]);
-    return { ...request, opened, change, news, correction, outsider, endsTracing, revived, ofChildren };
+    const externalUserId = caller.roles.some((role) => AUTHORITY.includes(role)) ? null : caller.userId;
+    const ofChildren = await outcomesForChildren(tx, change, externalUserId);
+    const revived = onePerFact([...(await graveFactsToRestore(tx, change)), ...(await riskIndicatorsToRestore(tx, change))]);
+    return { ...request, opened, change, news, correction, outsider: externalUserId, endsTracing, revived, ofChildren };
   }
 
-  /** Second stage: whose earlier statements the plan removes or repeats, and whether it changes anything. */
+  /** Second stage: finds the earlier statements that the plan removes or repeats, and whether it changes anything. */
   async loadEffects(tx: Tx, context: ChangeContext, plan: RevisionPlan): Promise<RevisionEffects> {
-    const { caller, revising, change, outsider, ofChildren } = context;
-    const isExempt = revising.isAfterNo === true;
-    const removedIndicators = isExempt ? [] : await warningsUnsaid(tx, change, plan.next);
-    const repeated = outsider === null || isConsent(context) ? [] : await repeatedWarnings(tx, change, caller.userId, ofChildren);
+    const { caller, revising, change, outsider: externalUserId, ofChildren } = context;
+    const isExempt = revising.isAfterRefusal === true;
+    const removedIndicators = isExempt ? [] : await removedRiskIndicators(tx, change, plan.next);
+    const repeated =
+      externalUserId === null || isConsent(context) ? [] : await repeatedRiskIndicators(tx, change, caller.userId, ofChildren);
     return {
       removedIndicators,
-      unsaid: removedIndicators.filter(({ by }) => by !== outsider),
+      unsaid: removedIndicators.filter(({ by }) => by !== externalUserId),
       overriddenRefusals: isExempt ? [] : await refusalsOverridden(tx, change),
-      ...(await graveFactsRemoved(tx, outsider, change, plan.next)),
+      ...(await graveFactsRemoved(tx, externalUserId, change, plan.next)),
       repeated,
       isSame: repeated.length === 0 && !(await this.changesRecord(tx, context, plan)),
     };
   }
 
-  private async openForChange(tx: Tx, { caller, standing, revising }: ChangeRequest): Promise<OpenedCase> {
-    // A consent refusal is still recorded: an ended case may be reopened, and follow-up visits outlast it.
-    if (endOf(standing) !== null && revising.saysNo !== true)
+  private async openForChange(tx: Tx, { caller, standing: snapshot, revising }: ChangeRequest): Promise<OpenedCase> {
+    // Rejects changes to an ended case, except a consent refusal: the case may be reopened, and follow-up visits continue after it ends.
+    if (endOf(snapshot) !== null && revising.isRefusal !== true)
       throw new Problem('case-ended', 409, 'The case has ended and can no longer be changed.');
-    const opened = await this.files.open(tx, standing.returnId);
+    const opened = await this.files.open(tx, snapshot.returnId);
     if (opened === undefined) throw notFound();
     const retracts = revising.retracts ?? [];
     if (retracts.some((id) => !opened.file.evidence.some(({ evidenceId }) => evidenceId === id)))
       throw new Problem('not-found', 404, 'This case has no such evidence, or it was already retracted.');
-    refuseRetractingKept(opened.file, retracts);
-    if (retracts.length > 0) refuseTakingBack(caller, standing, await originsOf(tx, standing.returnId, retracts));
+    refuseRetractingReferralEvidence(opened.file, retracts);
+    if (retracts.length > 0) refuseForbiddenRetraction(caller, snapshot, await originsOf(tx, snapshot.returnId, retracts));
     return opened;
   }
 
@@ -81,7 +82,7 @@ export class ChangeLoader {
     if (next.identified.length > 0 || (await this.files.hasNewReason(tx, change.returnId, opened, patch.placesOfRisk))) return true;
     // Evidence that does not count now is recorded too, because it may count later.
     if ([patch.happenedAgain, next.added, change.retracts].some(({ length }) => length > 0)) return true;
-    // Removing declined tracing is no reason for a revision by itself.
+    // Removing declined family tracing does not by itself justify a revision.
     const before = endsTracing ? { ...next.before, addedServices: withTracing(opened.file.addedServices, false) } : next.before;
     return next.overcounted || !isSameRecord(before, next.after);
   }

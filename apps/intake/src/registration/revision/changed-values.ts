@@ -13,8 +13,8 @@ const valuesOf = (content: RevisionContent): Values => {
 };
 
 /**
- * What a revision changes, for the audit log: names, and commitments in place of values. Special facts and what the person disclosed count
- * as one, by a commitment to their commitments, so that not even a name tells; an identity is named by its person.
+ * Describes a revision's changes for the audit log, as names with commitments instead of values. Special facts and the person's disclosures
+ * share one combined commitment, so even their names stay hidden. An identity is named by its person reference.
  */
 export function changedValues(file: CaseFile, next: NextRevision, commit: (name: string, value: unknown) => string): Changes {
   const { before, after } = next;

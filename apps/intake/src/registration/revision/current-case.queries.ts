@@ -1,35 +1,35 @@
 import type { CodedPerson, EvidenceRecord, Facts, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { Doubt } from '../evidence/consent-doubts.js';
-import type { KeptEvidence } from '../evidence/evidence-on-file.js';
-import type { NewDanger, Situated } from '../evidence/new-risks.js';
+import type { StoredEvidence } from '../evidence/evidence-on-file.js';
+import type { NewDanger, WithFactHistory } from '../evidence/new-risks.js';
 import {
   DOUBTS_SO_FAR,
-  JOIN_MISTAKES,
-  MADE_FOR,
-  MISTAKES,
+  JOIN_VALUES_ENTERED_IN_ERROR,
+  EVIDENCE_SCOPE,
+  VALUES_ENTERED_IN_ERROR,
   NEW_DANGERS,
-  ONCE_KNOWN,
-  ONCE_OTHERWISE,
+  FORMERLY_KNOWN_FACTS,
+  CHANGED_SITUATIONS,
 } from '../evidence/revision-history-sql.js';
-import { FILLED } from '../referral-fill/filled-sql.js';
-import type { Filled } from '../referral-fill/filled.js';
+import { FILLED_CONTENT } from '../referral-fill/filled-sql.js';
+import type { FilledContent } from '../referral-fill/filled.js';
 
-/** The current revision as it is stored: sealed parts as they are. */
-export interface StoredCase extends Situated {
+/** The current revision as it is stored, with the encrypted parts still encrypted. */
+export interface StoredCase extends WithFactHistory {
   readonly persons: readonly CodedPerson[];
   readonly travelWindow: TravelWindow | null;
   readonly addedServices: readonly ServiceCode[];
   readonly excludedPlaces: readonly string[];
-  /** Of the first file of the person. */
+  /** The day on which the person's first case was submitted. */
   readonly submittedOn: string;
-  readonly evidence: readonly KeptEvidence[];
+  readonly evidence: readonly StoredEvidence[];
   readonly evidenceEnds: Readonly<Record<string, string | null>>;
   readonly newDangers: readonly NewDanger[];
   readonly doubts: readonly Doubt[];
   readonly disclosedBefore: boolean;
-  readonly filled?: Filled;
-  /** Whether anything was ever sealed, and is not erased. */
+  readonly filled?: FilledContent;
+  /** Whether the case has encrypted data that is not erased. */
   readonly isSealed: boolean;
   readonly identities: readonly {
     readonly personRef: string;
@@ -50,14 +50,14 @@ interface Row {
   added_services: ServiceCode[];
   excluded_places: string[];
   submitted_on: string;
-  evidence: (EvidenceRow & Pick<KeptEvidence, 'evidenceId' | 'plannedFor' | 'madeFor' | 'about' | 'foundAmong' | 'filed'>)[] | null;
+  evidence: (EvidenceRow & Pick<StoredEvidence, 'evidenceId' | 'plannedFor' | 'madeFor' | 'about' | 'foundAmong' | 'filed'>)[] | null;
   evidence_ends: StoredCase['evidenceEnds'];
   new_dangers: NewDanger[];
-  once_otherwise: Situated['onceOtherwise'];
-  once_known: Situated['onceKnown'];
+  once_otherwise: WithFactHistory['onceOtherwise'];
+  once_known: WithFactHistory['onceKnown'];
   doubts: Doubt[];
   disclosed_before: boolean;
-  filled: Filled | null;
+  filled: FilledContent | null;
   is_sealed: boolean;
   identities: ({ personRef: string; sealed: string } & Record<'firstNames' | 'firstBirthDate' | 'formerNumbers', string | null>)[] | null;
   disclosure_revision: number | null;
@@ -76,18 +76,21 @@ interface EvidenceRow {
   writtenAt: string | null;
 }
 
-/** The guard's `persons_concerned(e)`, from the revision at hand: a call for each paper cost more than the rest of the statement. */
+/**
+ * Inlines the SQL guard's `persons_concerned(e)`, using the joined revision. Calling it for each record would cost more than the rest of
+ * the statement.
+ */
 const ABOUT = `coalesce(to_jsonb(nullif(e.persons, '{}')), nullif(jsonb_path_query_array(filed.persons, '$[*].personRef'), '[]'))`;
 
-const HISTORY = `${NEW_DANGERS} AS new_dangers, ARRAY(${ONCE_OTHERWISE}) AS once_otherwise, ${DOUBTS_SO_FAR} AS doubts`;
+const HISTORY = `${NEW_DANGERS} AS new_dangers, ARRAY(${CHANGED_SITUATIONS}) AS once_otherwise, ${DOUBTS_SO_FAR} AS doubts`;
 
-/** One round trip for everything a revision starts from. Evidence that was taken back is not there. */
+/** Loads all the case data that a new revision is based on, in one round trip. Retracted evidence is excluded. */
 const CURRENT = `
   SELECT p.return_id, v.facts, v.persons, v.window_earliest::text, v.window_latest::text, v.added_services, v.excluded_places, v.evidence_ends,
          to_char(process_started_at(p.return_id) AT TIME ZONE 'UTC', 'YYYY-MM-DD') AS submitted_on,
          (SELECT json_agg(json_build_object('evidenceId', e.evidence_id, 'kind', e.kind, 'outcome', e.outcome, 'basis', e.basis,
                    'issuerRole', e.issuer_role, 'validFrom', e.valid_from, 'validUntil', e.valid_until,
-                   'safeguards', e.safeguards, 'persons', e.persons, 'about', ${ABOUT}, ${MADE_FOR},
+                   'safeguards', e.safeguards, 'persons', e.persons, 'about', ${ABOUT}, ${EVIDENCE_SCOPE},
                    'writtenAt', CASE WHEN e.kind = 'EV-34' OR e.kind = 'EV-01' AND e.valid_from > (filed.recorded_at AT TIME ZONE 'UTC')::date
                      THEN to_char(filed.recorded_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"') END,
                    'filed', json_build_object('revision', e.revision, 'on', (filed.recorded_at AT TIME ZONE 'UTC')::date),
@@ -96,8 +99,8 @@ const CURRENT = `
             FROM evidence e LEFT JOIN return_revision filed ON filed.return_id = e.return_id AND filed.revision = e.revision
            WHERE e.return_id = p.return_id
              AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = e.return_id AND x.evidence_id = e.evidence_id)) AS evidence,
-         ${HISTORY}, ARRAY(${ONCE_KNOWN}) AS once_known,
-         disclosed_before(p.return_id), ${FILLED} AS filled, k.return_id IS NOT NULL AS is_sealed,
+         ${HISTORY}, ARRAY(${FORMERLY_KNOWN_FACTS}) AS once_known,
+         disclosed_before(p.return_id), ${FILLED_CONTENT} AS filled, k.return_id IS NOT NULL AS is_sealed,
          (SELECT json_agg(json_build_object('personRef', i.person_ref, 'sealed', encode(i.sealed, 'base64'),
                    'firstNames', encode(i.first_names, 'base64'), 'firstBirthDate', encode(i.first_birth_date, 'base64'),
                    'formerNumbers', encode(i.former_numbers, 'base64')))
@@ -105,12 +108,12 @@ const CURRENT = `
          d.revision AS disclosure_revision, d.sealed AS disclosure
     FROM planned_return p
     JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
-    ${JOIN_MISTAKES}
+    ${JOIN_VALUES_ENTERED_IN_ERROR}
     LEFT JOIN case_key k ON k.return_id = p.return_id
     LEFT JOIN LATERAL (SELECT x.revision, x.sealed FROM return_disclosure x WHERE x.return_id = p.return_id
                         ORDER BY x.revision DESC LIMIT 1) d ON true`;
 
-function evidenceOf({ evidenceId, safeguards, persons, writtenAt, ...record }: NonNullable<Row['evidence']>[number]): KeptEvidence {
+function evidenceOf({ evidenceId, safeguards, persons, writtenAt, ...record }: NonNullable<Row['evidence']>[number]): StoredEvidence {
   return {
     ...record,
     evidenceId,
@@ -130,7 +133,7 @@ export async function loadCurrentCases(tx: Tx, returnIds: readonly string[]): Pr
   return new Map(rows.map((row) => [row.return_id, storedCaseOf(row)]));
 }
 
-/** What the case's history says once these entries count as errors too, and the current revision holds `facts`. */
+/** Recomputes the case's history as if these entries were also marked as errors and the current revision held `facts`. */
 export async function historyWithout(
   tx: Tx,
   returnId: string,
@@ -141,7 +144,7 @@ export async function historyWithout(
     `SELECT ${HISTORY} FROM (
        SELECT r.return_id, r.revision, r.persons, r.excluded_places, $2::jsonb AS facts
          FROM planned_return p JOIN return_revision r USING (return_id, revision) WHERE p.return_id = $1) v
-      CROSS JOIN LATERAL (SELECT ARRAY(${MISTAKES} UNION ALL
+      CROSS JOIN LATERAL (SELECT ARRAY(${VALUES_ENTERED_IN_ERROR} UNION ALL
         SELECT e.name || ':' || generate_series(e.revision, v.revision) FROM json_to_recordset($3::json) e (name text, revision int)) AS entries OFFSET 0) mistaken`,
     [returnId, JSON.stringify(facts), JSON.stringify(entries)],
   );
@@ -179,8 +182,8 @@ function storedCaseOf(row: Row): StoredCase {
   };
 }
 
-/** Why the present places of risk are such, where somebody said it. */
-export function sealedReasons(tx: Tx, returnId: string): Promise<{ id: string; place: string; sealed: Buffer }[]> {
+/** Returns the encrypted reasons for the current places of risk, where one was given. */
+export function encryptedPlaceReasons(tx: Tx, returnId: string): Promise<{ id: string; place: string; sealed: Buffer }[]> {
   return tx.query(
     'SELECT place_of_risk_id AS id, place_id AS place, sealed FROM place_of_risk WHERE return_id = $1 AND removed_by IS NULL AND sealed IS NOT NULL',
     [returnId],

@@ -13,19 +13,22 @@ import type { ReturnPatch } from './read-patch.js';
 import { revisionHistory } from './revision-history.queries.js';
 import type { Change } from './risk-indicator.service.js';
 
-/** What a request marks as entered in error. */
+/** The entries that a request marks as entered in error, and the result of undoing them. */
 export interface Correction {
   readonly entries: readonly FactEntry[];
   /** The request, with the previous value of each corrected fact. */
   readonly patch: ReturnPatch;
-  /** The case as it would be had the entries never been made. */
+  /** The case as it would be without those entries. */
   readonly file: CaseFile;
 }
 
 const NOT_CORRECTABLE =
   'has no entry that can be marked as an error: it was set at registration, by a consent, by evidence or by the system, or was confirmed since. Change the fact instead';
 
-/** `senior-required` 403, `invalid-fields` 422. */
+/**
+ * Returns the entries named in `enteredInError`. Throws `senior-required` (403) or `invalid-fields` (422) if the caller may not correct
+ * them.
+ */
 function markedEntries(history: readonly RecordedRevision[], patch: ReturnPatch, caller: Caller, now: Date): FactEntry[] {
   const entries = (patch.enteredInError ?? []).map((name, index) => {
     const entry = correctableEntry(history, name);
@@ -41,8 +44,8 @@ function markedEntries(history: readonly RecordedRevision[], patch: ReturnPatch,
 }
 
 /**
- * Finds the entries that a request corrects: those named in `enteredInError`, and the caller's own recent entries whose previous value it
- * states again. A correction only restores what the entry outdated. Every rule on who may change the fact still applies.
+ * Finds the entries that a request corrects. These are named in `enteredInError`, or are the caller's own recent entries whose previous
+ * value the request restores. A correction only restores what the entry outdated. Every rule on who may change the fact still applies.
  */
 export async function correctionIn(tx: Tx, { returnId, file, patch }: Change, caller: Caller, now: Date): Promise<Correction> {
   const none = { entries: [], patch, file };

@@ -12,19 +12,19 @@ import { nextRevision } from './next-revision.js';
 import type { CaseFile, NextRevision } from './next-revision.js';
 import { NO_PATCH } from './read-patch.js';
 import type { Change } from './risk-indicator.service.js';
-import { consentsRefused, consentsStanding } from './statement-authors.queries.js';
+import { consentsRefused, activeConsents } from './statement-authors.queries.js';
 
 /** The refused consents that a change states as given. */
 export async function refusalsOverridden(tx: Tx, { returnId, file, patch }: Change): Promise<ConsentCode[]> {
   const agreed = CONSENT_CODES.filter((code) =>
     Object.entries(consentFacts(code, true)).some(
-      ([name, yes]) => patch.facts[name as FactName] === yes && file.facts[name as FactName] !== yes,
+      ([name, givenValue]) => patch.facts[name as FactName] === givenValue && file.facts[name as FactName] !== givenValue,
     ),
   );
-  return agreed.length === 0 ? [] : (await consentsRefused(tx, returnId)).filter((code) => agreed.includes(code));
+  return agreed.length === 0 ? [] : consentsRefused(tx, returnId, agreed);
 }
 
-/** By age, by a doubt about it, or for half a year after the eighteenth birthday. */
+/** Returns the persons who count as children: by age, by a doubt about their age, or for half a year after turning 18. */
 const childrenOf = ({ persons, facts }: Pick<CaseFile, 'persons' | 'facts'>): string[] =>
   persons
     .filter(
@@ -35,32 +35,39 @@ const childrenOf = ({ persons, facts }: Pick<CaseFile, 'persons' | 'facts'>): st
 const under18 = ({ persons }: Pick<CaseFile, 'persons'>): string[] =>
   persons.filter(({ ageBand }) => UNDER_18.includes(ageBand)).map(({ personRef }) => personRef);
 
-/** Of no known age, but somebody has determined their best interests against the return. */
-const heldAsChild = ({ persons }: Pick<CaseFile, 'persons'>): string[] =>
+/** Returns the persons of unknown age who have a best-interests determination against the return. */
+const presumedChildrenOf = ({ persons }: Pick<CaseFile, 'persons'>): string[] =>
   persons
     .filter(({ ageBand, bestInterestsOutcome }) => ageBand === 'unknown' && bestInterestsOutcome === 'against-return')
     .map(({ personRef }) => personRef);
 
-/** `senior-required` 403: who is no child any more by anything but time loses a child's safeguards, as if taken off the return. */
+/**
+ * Throws `senior-required` (403) if an edit, rather than time, turns a child into an adult. That removes a child's safeguards, as removal
+ * from the return would.
+ */
 export function refuseMakingAdult({ roles }: Caller, file: CaseFile, next: NextRevision, today: string): void {
   const adults = next.after.persons.filter(
     ({ personRef, ageBand }) => ageBand !== 'unknown' && !childrenOf(next.after).includes(personRef),
   );
-  // Her age by itself too: a doubt that is raised and dropped again would cover its change.
-  const grown = (before: Pick<CaseFile, 'persons' | 'facts'>): string[] => [
-    ...new Set([childrenOf, under18].flatMap((those) => those(before).filter((personRef) => !those(next.after).includes(personRef)))),
-    ...heldAsChild(before).filter((held) => adults.some(({ personRef }) => personRef === held)),
+  // Compares the age under 18 as well as the status as a child. Otherwise, raising and then dropping an age doubt would hide a change of
+  // age.
+  const noLongerChildren = (before: Pick<CaseFile, 'persons' | 'facts'>): string[] => [
+    ...new Set([childrenOf, under18].flatMap((select) => select(before).filter((personRef) => !select(next.after).includes(personRef)))),
+    ...presumedChildrenOf(before).filter((held) => adults.some(({ personRef }) => personRef === held)),
   ];
-  if (grown(file).length === 0 || mayDoPart('leave-somebody-out', roles)) return;
-  const persons = grown(nextRevision(file, NO_PATCH, [], today, newId).next.after);
+  if (noLongerChildren(file).length === 0 || mayDoPart('leave-somebody-out', roles)) return;
+  const persons = noLongerChildren(nextRevision(file, NO_PATCH, [], today, newId).next.after);
   if (persons.length > 0)
     throw new Problem('senior-required', 403, 'Only a senior officer may record that a person on file as a child is an adult.', {
       persons,
     });
 }
 
-/** `senior-required` 403: with another name and another number, somebody else might travel on her papers. */
-export function refuseMakingAnother({ roles }: Caller, { identities, beforeCorrection }: CaseFile, next: NextRevision): void {
+/**
+ * Throws `senior-required` (403) if successive corrections change both name and document number. A different person could then travel on
+ * this person's evidence.
+ */
+export function refuseIdentitySwap({ roles }: Caller, { identities, beforeCorrection }: CaseFile, next: NextRevision): void {
   const persons = next.identified
     .filter(({ personRef, input }) => changesBothInSteps(identities.get(personRef), input.identity, beforeCorrection.get(personRef)))
     .map(({ personRef }) => personRef);
@@ -73,21 +80,29 @@ export function refuseMakingAnother({ roles }: Caller, { identities, beforeCorre
     );
 }
 
-/** `invalid-fields` 422: whoever was let in adds to what the person has disclosed, and takes nothing off that she told another. */
-export function refuseUndisclosing({ before, after }: NextRevision): void {
-  const gone = Object.entries(before.keptFacts).filter(([name, value]) => value === 'yes' && after.keptFacts[name as FactName] !== 'yes');
-  if (gone.length > 0)
+/**
+ * Throws `invalid-fields` (422) if an invited user removes a disclosure. They may add disclosures, but not remove one that the person made
+ * to somebody else.
+ */
+export function refuseRemovingDisclosures({ before, after }: NextRevision): void {
+  const removed = Object.entries(before.keptFacts).filter(
+    ([name, value]) => value === 'yes' && after.keptFacts[name as FactName] !== 'yes',
+  );
+  if (removed.length > 0)
     throw new FieldProblems(
-      gone.map(([name]) => ({ pointer: `#/facts/${name}`, rule: 'not-yours', detail: 'can be removed only by the authority' })),
+      removed.map(([name]) => ({ pointer: `#/facts/${name}`, rule: 'not-yours', detail: 'can be removed only by the authority' })),
     );
 }
 
-/** From child to sibling is free, since that takes a parent away; the other way round is not. */
+/**
+ * The relations that only a senior officer may change a person to. Changing child to sibling needs no senior officer, because it removes a
+ * parent, but the reverse does.
+ */
 const CLOSER_KIN = [PARENT, [...PARENT, 'carer'], CHILD, [...CHILD, ...SIBLING]];
 
 /**
- * `senior-required` 403: another word for somebody on file can give a child a parent, who spares it a guardian (`child-along`,
- * `without-parent`). Among adults too: that one of them is a child can be said afterwards, and is never refused.
+ * Throws `senior-required` (403) if a changed relation could give a child a parent, so that no guardian is required (`child-along`,
+ * `without-parent`). This applies among adults too, because one of them can later be recorded as a child, which is never refused.
  */
 export function refuseMakingParent({ roles }: Caller, file: CaseFile, { after }: NextRevision): void {
   if (mayDoPart('name-a-parent', roles)) return;
@@ -95,7 +110,7 @@ export function refuseMakingParent({ roles }: Caller, file: CaseFile, { after }:
     .filter(({ personRef, role, relation = '' }) => {
       const before = file.persons.find((person) => person.personRef === personRef)?.relation;
       if (role !== 'accompanying' || before === undefined) return false;
-      return CLOSER_KIN.some((words) => !words.includes(before) && words.includes(relation));
+      return CLOSER_KIN.some((relations) => !relations.includes(before) && relations.includes(relation));
     })
     .map(({ personRef }) => personRef);
   if (persons.length > 0)
@@ -104,6 +119,6 @@ export function refuseMakingParent({ roles }: Caller, file: CaseFile, { after }:
     });
 }
 
-/** Those of these consents that the principal has given on this case. */
+/** Returns the given consents that the principal has granted on this case. */
 export const consentsGiven = (tx: Tx, returnId: string, codes: readonly ConsentCode[]): Promise<ConsentCode[]> =>
-  consentsStanding(tx, returnId, codes);
+  activeConsents(tx, returnId, codes);

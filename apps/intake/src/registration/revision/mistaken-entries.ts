@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CodedPerson, EvidenceRecord, FactName, Facts } from '@safeguard/contracts';
 import { CONSENT_CODES, consentFacts } from '../../person/consent-facts.js';
 import { FACTS_PER_PERSON, statedFacts } from '../../person/facts/derived-facts.js';
-import { isWarning, paperFor } from '../../person/facts/risk-indicators.js';
+import { isRiskIndicator, evidenceKindFor } from '../../person/facts/risk-indicators.js';
 import { PROCESS_RULES } from '../../person/rules/process-rules.js';
 
 interface Coded {
@@ -16,7 +16,7 @@ export interface RecordedRevision extends Coded {
   readonly recordedAt: Date;
   readonly recordedBy: string;
   readonly kind: string;
-  /** The evidence records that came with it. */
+  /** The evidence records filed with this revision. */
   readonly evidence: readonly Pick<EvidenceRecord, 'kind' | 'outcome'>[];
   readonly lastTravelDay: string | null;
   readonly payload: Readonly<Partial<Record<'outdated' | 'revived' | 'repeated' | 'happenedAgain' | 'corrected', readonly string[]>>> & {
@@ -35,7 +35,7 @@ export interface FactEntry {
   readonly before: RecordedRevision;
 }
 
-/** Consents are the person's own decisions and have their own rules. */
+/** The consent facts. Consents are the person's own decisions, so separate rules govern their correction. */
 const CONSENT_FACTS = CONSENT_CODES.flatMap((code) => Object.keys(consentFacts(code, true)));
 const CONCLUSIONS = PROCESS_RULES.newRisks.conclusions.map(({ fact }) => fact);
 
@@ -48,10 +48,11 @@ export function changedFacts(before: Coded, after: Coded): FactName[] {
 
 export const statedValue = ({ facts, persons }: Coded, name: FactName): unknown => statedFacts(facts, persons)[name];
 
-const isDanger = (name: FactName, value: unknown): boolean => typeof value === 'string' && isWarning({ name, value, companion: null });
+const isDanger = (name: FactName, value: unknown): boolean =>
+  typeof value === 'string' && isRiskIndicator({ name, value, companion: null });
 export const statesDanger = ({ name, value }: FactEntry): boolean => isDanger(name, value);
 
-/** The position of the revision that last changed or confirmed a fact; -1 if none since the oldest given. */
+/** Returns the index of the revision that last changed or confirmed a fact, or -1 if none in `history` did. */
 function lastTouched(history: readonly RecordedRevision[], name: FactName): number {
   return history.findIndex((made, index) => {
     const before = history[index + 1];
@@ -62,8 +63,8 @@ function lastTouched(history: readonly RecordedRevision[], name: FactName): numb
 }
 
 /**
- * The latest entry of a fact, unless it cannot be corrected: a consent, an adverse finding, a correction, a value that the system set, or a
- * risk that was reported again. Nor can a risk be restored silently once evidence was recorded without it.
+ * Returns the latest entry of a fact, unless it cannot be corrected. That excludes consents, adverse findings, corrections, values set by
+ * the system and risks reported again. A previous risk value cannot be restored silently once evidence was recorded without it.
  * @param history newest first
  */
 export function correctableEntry(history: readonly RecordedRevision[], name: FactName): FactEntry | undefined {
@@ -96,14 +97,16 @@ export function correctedEntries(history: readonly RecordedRevision[]): (FactEnt
   );
 }
 
-/** Whether new evidence speaks on the fact: a value that returns with it is a new finding, not an undone mistake. */
+/**
+ * Whether evidence on the fact was filed since the entry. A value restored with such evidence is a new finding, not a corrected mistake.
+ */
 export function isAssessedSince(
   { name, made }: FactEntry,
   history: readonly RecordedRevision[],
   added: RecordedRevision['evidence'],
 ): boolean {
   const since = history.filter(({ revision }) => revision > made.revision).flatMap(({ evidence }) => evidence);
-  return [...since, ...added].some(({ kind }) => kind === paperFor(name));
+  return [...since, ...added].some(({ kind }) => kind === evidenceKindFor(name));
 }
 
 /** Whether this account may still undo the entry without a reason or a senior officer. */
@@ -111,8 +114,8 @@ export const isOwnRecentEntry = ({ made }: FactEntry, userId: string, now: Date)
   made.recordedBy === userId && now.getTime() - made.recordedAt.getTime() <= PROCESS_RULES.corrections.minutes * 60_000;
 
 /**
- * Facts that an entry outdated and nobody has answered since. Where the same revision made other changes that stay, only conclusions
- * return: the next revision outdates those again if another risk requires it.
+ * Returns the facts that an entry outdated and that have not been entered again. If other changes of the same revision remain, only
+ * conclusions are restored. The next revision outdates those again if another risk requires it.
  */
 function outdatedBy({ made, before }: FactEntry, corrected: readonly FactName[], history: readonly RecordedRevision[]): FactName[] {
   const outdated = (made.payload.outdated ?? []) as readonly FactName[];

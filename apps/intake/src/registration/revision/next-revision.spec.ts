@@ -1,6 +1,6 @@
 import type { EvidenceKind, EvidenceRecord } from '@safeguard/contracts';
 import { baselineEvidence, baselineFacts } from '@safeguard/testing';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { mayBeRepeated } from './outdated-answers.js';
 import { FieldReading } from '../../person/field-reading.js';
 import { identityChange, nextRevision } from './next-revision.js';
@@ -13,13 +13,13 @@ const named = { identified: [{ personRef: 'p1', input: { identity } }] } as unkn
 const file = (lost: readonly string[]): CaseFile =>
   ({ identities: new Map([['p1', identity]]), beforeCorrection: new Map(), lost: new Set(lost) }) as unknown as CaseFile;
 
-test('a name for somebody whose identity no key opens any more may be another person: no approval is carried on', () => {
+test('naming a person whose identity can no longer be decrypted counts as a change of identity', () => {
   expect(identityChange(file([]), named, '2027-01-01')).toBeUndefined();
   expect(identityChange(file(['p1']), named, '2027-01-01')).toBe('changed');
   expect(identityChange({ ...file([]), identities: new Map() }, named, '2027-01-01')).toBe('changed');
 });
 
-test('that nobody knows who travels along is said together with who does', () => {
+test('companionsKnown must be sent together with persons', () => {
   const problemsOf = (body: object) => {
     const reading = new FieldReading();
     readPatch(reading, body, { today: '2026-03-02', roles: ['officer'], window: null, outsider: false });
@@ -33,18 +33,18 @@ test.each([
   ['2027-05-27', []],
   ['2027-05-28', ['window-length']],
   ['2027-05-31', []],
-])('a window is no longer than a partner can promise, unless it is the one on record: until %s', (latest, rules) => {
+])('a travel window cannot exceed what a partner can confirm, unless it is already on record: until %s', (latest, rules) => {
   const [reading, window] = [new FieldReading(), { earliest: '2027-04-01', latest: '2027-05-31' }];
   readPatch(reading, { travelWindow: { ...window, latest } }, { today: '2027-03-02', roles: ['officer'], window, outsider: false });
   expect(reading.problems.map(({ rule }) => rule)).toEqual(rules);
 });
 
-describe('what is on file', () => {
+describe('revising a case file', () => {
   const TODAY = '2026-03-02';
   const identity = { names: [{ given: 'Olena', family: 'Invented' }], birthDate: '2014-01-01' };
   const child = { childSituation: 'separated', guardianAppointed: 'yes', childHeard: 'yes', bestInterestsOutcome: 'for-return' } as const;
   const REST = { destinationAdmission: 'national', bestInterestsOutcome: 'for-return', childHeard: 'yes' } as const;
-  const papers = [...baselineEvidence(TODAY), { ...baselineEvidence(TODAY)[0]!, kind: 'EV-18', issuerRole: 'panel' } as const];
+  const baselineRecords = [...baselineEvidence(TODAY), { ...baselineEvidence(TODAY)[0]!, kind: 'EV-18', issuerRole: 'panel' } as const];
   const onFile: CaseFile = {
     facts: baselineFacts({ destinationCountry: 'NG', ...child, isChild: 'yes', exposedGroup: 'yes' }),
     disclosures: {},
@@ -56,7 +56,7 @@ describe('what is on file', () => {
     travelWindow: null,
     addedServices: [],
     excludedPlaces: [],
-    evidence: papers.map((record) => ({ ...record, evidenceId: record.kind, plannedFor: null, about: ['boy'] })),
+    evidence: baselineRecords.map((record) => ({ ...record, evidenceId: record.kind, plannedFor: null, about: ['boy'] })),
     newDangers: [],
     onceOtherwise: ['returnBasis', 'travelDocument'],
     onceKnown: [],
@@ -70,23 +70,23 @@ describe('what is on file', () => {
     return revised.next;
   };
 
-  test('words in the place of a code are refused, but for those that the file holds already', () => {
+  test('free text in place of a code is refused, unless the file already holds it', () => {
     const old = { ...onFile, facts: { ...onFile.facts, controlMethods: ['own words'], education: 'some school' } };
     const refused = (facts: ReturnPatch['facts']) => nextRevision(old, { ...NO_PATCH, facts }, [], TODAY, String).problems;
     expect(refused({ controlMethods: ['own words', 'DebtBondage'], education: 'some school' })).toEqual([]);
     expect(refused({ exploitationTypes: ['own words'] })).toMatchObject([{ pointer: '/facts/exploitationTypes', rule: 'fact-value' }]);
   });
 
-  test('half a year after his eighteenth birthday the situation of a child is asked anew, and keeps no bad news out', () => {
+  test('half a year after the 18th birthday, the child situation is cleared and does not block a risk report', () => {
     const grown = { identities: new Map([['boy', { ...identity, birthDate: '2007-08-01' }]]), submittedOn: '2025-07-01' };
     expect(next({}, grown).after.facts).toMatchObject({ isChild: 'no' });
     const { facts } = next({ facts: { interimMeasure: 'yes' } }, grown).after;
     expect([facts.interimMeasure, facts.childSituation]).toEqual(['yes', undefined]);
-    const saidAgain = nextRevision({ ...onFile, ...grown }, { ...NO_PATCH, facts: { childSituation: 'separated' } }, [], TODAY, String);
-    expect(saidAgain.problems.map(({ rule }) => rule)).toEqual(['contradiction', 'contradiction']);
+    const restated = nextRevision({ ...onFile, ...grown }, { ...NO_PATCH, facts: { childSituation: 'separated' } }, [], TODAY, String);
+    expect(restated.problems.map(({ rule }) => rule)).toEqual(['contradiction', 'contradiction']);
   });
 
-  describe('that he is not a child', () => {
+  describe('the answer "not a child"', () => {
     const aged = (ageBand: string): Partial<CaseFile> => ({
       facts: baselineFacts(),
       identities: new Map(),
@@ -97,32 +97,32 @@ describe('what is on file', () => {
       ['18-20', { facts: { ageInDoubt: 'yes' } }],
       ['18-20', { persons: [{ role: 'principal', ageBand: '16-17' }] }],
       ['unknown', { facts: { guardianAppointed: 'yes' } }],
-    ])('at the age of %s gives way to %j, and cannot be said with it', (band, patch) => {
+    ])('at age %s is cleared by %j, and cannot be sent with it', (band, patch) => {
       expect(next({}, aged(band)).after.facts.childSituation).toBe('not-a-child');
       expect(next(patch, aged(band)).after.facts).not.toHaveProperty('childSituation');
-      const saidAgain = { ...NO_PATCH, ...patch, facts: { ...patch.facts, childSituation: 'not-a-child' } };
-      const { problems } = nextRevision({ ...onFile, ...aged(band) }, saidAgain, [], TODAY, String);
+      const restated = { ...NO_PATCH, ...patch, facts: { ...patch.facts, childSituation: 'not-a-child' } };
+      const { problems } = nextRevision({ ...onFile, ...aged(band) }, restated, [], TODAY, String);
       expect(problems[0]).toMatchObject({ pointer: '/facts/childSituation', rule: 'contradiction' });
     });
 
-    test('stays beside a guardian once he is shown to be of age', () => {
+    test('is kept when a guardian is appointed, if the person is shown to be an adult', () => {
       expect(next({ facts: { guardianAppointed: 'yes' } }, aged('18-20')).after.facts.childSituation).toBe('not-a-child');
     });
   });
 
-  test('what a guardian gave falls with the appointment; a no, an interviewer’s paper and those of the next guardian stay', () => {
-    const paper = (kind: EvidenceKind, validFrom: string, more: Partial<EvidenceRecord> = {}) =>
+  test('a guardian’s evidence lapses with the appointment, but refusals and evidence from others remain valid', () => {
+    const evidenceRecord = (kind: EvidenceKind, validFrom: string, more: Partial<EvidenceRecord> = {}) =>
       ({ ...onFile.evidence[0]!, kind, validFrom, issuerRole: 'guardian', ...more }) as const;
-    const given = [paper('EV-12', '2026-02-10'), paper('EV-21', '2026-02-10'), paper('EV-30', '2026-02-20')];
+    const given = [evidenceRecord('EV-12', '2026-02-10'), evidenceRecord('EV-21', '2026-02-10'), evidenceRecord('EV-30', '2026-02-20')];
     const others = [
-      paper('EV-30', '2026-02-01', { outcome: 'adverse' }),
-      paper('EV-21', '2026-02-11', { issuerRole: 'assessor' }),
-      paper('EV-19', '2026-02-21', { issuerRole: 'court' }),
-      paper('EV-12', '2026-02-21'),
+      evidenceRecord('EV-30', '2026-02-01', { outcome: 'adverse' }),
+      evidenceRecord('EV-21', '2026-02-11', { issuerRole: 'assessor' }),
+      evidenceRecord('EV-19', '2026-02-21', { issuerRole: 'court' }),
+      evidenceRecord('EV-12', '2026-02-21'),
     ];
     const days = (records: readonly EvidenceRecord[]) => records.map(({ validFrom }) => validFrom);
     const removedFor = (persons: string[]) => {
-      const removal = paper('EV-19', '2026-02-20', { issuerRole: 'court', outcome: 'adverse', persons });
+      const removal = evidenceRecord('EV-19', '2026-02-20', { issuerRole: 'court', outcome: 'adverse', persons });
       const { after, overcounted } = next({}, { evidence: [removal, ...given, ...others], evidenceEnds: { 'EV-30': TODAY } });
       return [days(after.evidence.slice(1)), overcounted];
     };
@@ -131,7 +131,7 @@ describe('what is on file', () => {
   });
 
   test.each(['RS-KM', 'RS-28'])(
-    'Kosovo is not reviewed as a part of Serbia (%s), and a file that has it so keeps no bad news out',
+    'Kosovo is refused as a region of Serbia (%s), but a file that already has it still accepts risk reports',
     (region) => {
       const place = { destinationCountry: 'RS', destinationRegion: region, nationalities: ['RS'] };
       const { problems } = nextRevision(onFile, { ...NO_PATCH, facts: place }, [], TODAY, String);
@@ -140,7 +140,7 @@ describe('what is on file', () => {
     },
   );
 
-  describe('SG-20: that Italy takes over an asylum claim', () => {
+  describe('SG-20: the transfer of an asylum claim to Italy', () => {
     const claim = { asylumStatus: 'pending', responsibleStateTransfer: 'yes', nationalities: ['NG'], destinationRegion: 'unknown' };
     const toItaly: Partial<CaseFile> = {
       facts: { ...onFile.facts, ...claim, destinationCountry: 'IT' },
@@ -152,7 +152,7 @@ describe('what is on file', () => {
       return [revision.facts.responsibleStateTransfer, revision.evidence.some(({ kind }) => kind === 'EV-09')];
     };
 
-    test('says nothing of another country, and neither does its paper', () => {
+    test('does not apply to another destination country, and its evidence no longer counts there', () => {
       expect(after({ otherDebts: 'yes' })).toEqual(['yes', true]);
       expect(after({ destinationCountry: 'FR' })).toEqual([undefined, true]);
       expect(after({ destinationCountry: 'FR', responsibleStateTransfer: 'yes' })).toEqual(['yes', false]);
@@ -163,16 +163,16 @@ describe('what is on file', () => {
       { transitCountries: ['NG'] },
       { nationalities: ['NG', 'IT'] },
       { destinationAdmission: 'national', nationalities: [] },
-    ])('falls, and cannot be said again, where the return leads to or through the own country: %j', (facts) => {
+    ])('is cleared, and cannot be restated, if the return leads to or through the person’s own country: %j', (facts) => {
       expect(after(facts)[0]).toBeUndefined();
-      const saidAgain = { ...NO_PATCH, facts: { ...facts, responsibleStateTransfer: 'yes' } };
-      expect(nextRevision({ ...onFile, ...toItaly }, saidAgain, [], TODAY, String).problems).toContainEqual(
+      const restated = { ...NO_PATCH, facts: { ...facts, responsibleStateTransfer: 'yes' } };
+      expect(nextRevision({ ...onFile, ...toItaly }, restated, [], TODAY, String).problems).toContainEqual(
         expect.objectContaining({ pointer: '/facts/responsibleStateTransfer', rule: 'contradiction' }),
       );
     });
   });
 
-  describe('a danger that the papers knew nothing of', () => {
+  describe('a risk that is newer than the evidence', () => {
     const EARLIER = '2026-02-20';
     const filedOn = (on: string) => onFile.evidence.map((record) => ({ ...record, validFrom: EARLIER, filed: { revision: 1, on } }));
     const concluded = (patch: Partial<ReturnPatch>, file: Partial<CaseFile> = {}) => {
@@ -188,12 +188,16 @@ describe('what is on file', () => {
       [{ pregnancy: 'late' }, 'done', 'not-assessed'],
       [{ selfHarmRisk: 'yes', travelFitness: 'unfit' }, 'done', 'unfit'],
       [{ otherDebts: 'yes' }, 'done', 'fit'],
+      [{ familySupport: 'hostile' }, 'outdated', 'fit'],
+      [{ debtOutstanding: 'yes' }, 'outdated', 'fit'],
+      [{ stateProtection: 'no' }, 'outdated', 'fit'],
+      [{ familySupport: 'none' }, 'done', 'fit'],
     ])('%j leaves the assessment %s and the person %s', (facts, ...left) => {
       expect(concluded({ facts })).toEqual(left);
     });
 
     test.each([
-      [{ returnDecision: 'enforceable' }, ['EV-08', 'EV-10', 'EV-18', 'EV-27'], 'done'],
+      [{ returnDecision: 'enforceable' }, ['EV-08', 'EV-18', 'EV-27'], 'done'],
       [{ returnBasis: 'forced' }, [], 'outdated'],
     ])('%j leaves %j, and the assessment %s', (facts, ...left) => {
       const evidence = (['EV-01', 'EV-08', 'EV-10', 'EV-18', 'EV-27'] as const).map((kind) => ({ ...filedOn(EARLIER)[0]!, kind }));
@@ -201,7 +205,7 @@ describe('what is on file', () => {
       expect([after.evidence.slice(1).map(({ kind }) => kind), after.facts.assessmentStatus]).toEqual(left);
     });
 
-    test('so does a child who joins', () => {
+    test('a child who joins also outdates the assessment', () => {
       const persons = [{ role: 'principal' }, { role: 'accompanying', relation: 'sister', ageBand: '0-11' }] as const;
       expect(concluded({ persons })[0]).toBe('outdated');
     });
@@ -222,13 +226,29 @@ describe('what is on file', () => {
       [{ residenceOption: 'available' }, ['EV-12', 'EV-14']],
       [{ asylumStatus: 'protected' }, ['EV-12', 'EV-14']],
       [{ detained: 'yes' }, []],
-    ])('%j ends %j', (facts, ended) => {
+    ])('%j outdates %j', (facts, ended) => {
       const kinds = ['EV-02', 'EV-12', 'EV-13', 'EV-14', 'EV-15', 'EV-23', 'EV-24', 'EV-25', 'EV-26', 'EV-33'] as const;
       const { evidence } = next({ facts }, { evidence: kinds.map((kind) => ({ ...filedOn(EARLIER)[0]!, kind })) }).after;
       expect(kinds.filter((kind) => !evidence.some((record) => record.kind === kind))).toEqual(ended);
     });
 
-    // Days of February. The doubt came on the 2nd; a counselling is [held, filed].
+    test.each([
+      [{}, { facts: { stateProtection: 'no' } }, ['EV-03']],
+      [{}, { facts: { traffickersCanLocate: 'yes' } }, ['EV-03', 'EV-06']],
+      [{}, { facts: { compelledOffences: 'yes' } }, ['EV-05']],
+      [{}, { placesOfRisk: [{ place: 'NG-BO' }] }, ['EV-06']],
+      [{ returnDecision: 'annulled' }, { facts: { returnDecision: 'issued' } }, ['EV-10']],
+      [{ returnDecision: 'issued' }, { facts: { returnDecision: 'enforceable' } }, []],
+      [{ returnDecision: undefined }, { facts: { returnDecision: 'enforceable' } }, []],
+      [{}, { facts: { debtOutstanding: 'yes', transitCountries: ['TR'] } }, []],
+    ])('after %j, %j outdates the opinions %j', (before, patch, ended) => {
+      const kinds = ['EV-03', 'EV-05', 'EV-06', 'EV-10'] as const;
+      const file = { facts: { ...onFile.facts, ...before }, evidence: kinds.map((kind) => ({ ...filedOn(EARLIER)[0]!, kind })) };
+      const { evidence } = next(patch, file as Partial<CaseFile>).after;
+      expect(kinds.filter((kind) => !evidence.some((record) => record.kind === kind))).toEqual(ended);
+    });
+
+    // Numbers are days of February. The doubt arose on the 2nd, and each counselling session is [held, filed].
     test.each([
       { when: 'under a doubt that no paper ended', signed: 10, unsaid: 20, visits: [[1, 1]], counts: false },
       { when: 'before such a doubt', signed: 1, unsaid: 20, visits: [], counts: false },
@@ -243,12 +263,15 @@ describe('what is on file', () => {
       { when: 'before a finding that is passed off as one', signed: 1, unsaid: 2, visits: [[1, 2]], isAdverse: true, counts: false },
     ])('SG-23: a consent signed $when counts: $counts', ({ signed, filedAt = signed, unsaid, visits, isAdverse = false, counts }) => {
       const day = (nth = 0) => `2026-02-${String(nth).padStart(2, '0')}`;
-      const paper = (kind: string, [dated, filed = 0]: number[]) => ({
+      const evidenceRecord = (kind: string, [dated, filed = 0]: number[]) => ({
         ...onFile.evidence.find((each) => each.kind === kind)!,
         ...{ validFrom: day(dated), filed: { revision: filed, on: day(filed) } },
       });
       const outcome = isAdverse ? 'adverse' : 'favourable';
-      const evidence = [paper('EV-12', [signed, filedAt]), ...visits.map((visit) => ({ ...paper('EV-13', visit), outcome }) as const)];
+      const evidence = [
+        evidenceRecord('EV-12', [signed, filedAt]),
+        ...visits.map((visit) => ({ ...evidenceRecord('EV-13', visit), outcome }) as const),
+      ];
       const { after } = next(
         {},
         { evidence, doubts: [{ name: 'coercionSigns', revision: 2, on: day(2), unsaidOn: day(unsaid), findings: [] }] },
@@ -256,19 +279,22 @@ describe('what is on file', () => {
       expect(after.evidence.some(({ kind }) => kind === 'EV-12')).toBe(counts);
     });
 
-    test('SG-23: a consent with the date of tomorrow does not count for coming with the end of the doubt', () => {
+    test('SG-23: a consent dated tomorrow does not count if it is filed as the doubt ends', () => {
       const evidence = [
-        { ...papers.find(({ kind }) => kind === 'EV-12')!, validFrom: new Date(Date.parse(TODAY) + 86_400_000).toISOString().slice(0, 10) },
+        {
+          ...baselineRecords.find(({ kind }) => kind === 'EV-12')!,
+          validFrom: new Date(Date.parse(TODAY) + 86_400_000).toISOString().slice(0, 10),
+        },
       ];
-      const counts = (unsaidOn: string | null) => {
-        const doubts = [{ name: 'coercionSigns', revision: 2, on: EARLIER, unsaidOn, findings: [] }] as const;
+      const counts = (retractedOn: string | null) => {
+        const doubts = [{ name: 'coercionSigns', revision: 2, on: EARLIER, unsaidOn: retractedOn, findings: [] }] as const;
         return next({ facts: { coercionSigns: 'no' }, evidence }, { evidence: [], doubts }).after.evidence.length > 0;
       };
       expect([counts(null), counts(TODAY), counts(EARLIER)]).toEqual([false, false, true]);
     });
 
-    test('SG-24: whether she is coerced is open again when she is detained, until a counsellor has seen her there', () => {
-      const visit = { ...papers.find(({ kind }) => kind === 'EV-13')!, validFrom: TODAY };
+    test('SG-24: detention resets the coercion fact until a counsellor has visited the person there', () => {
+      const visit = { ...baselineRecords.find(({ kind }) => kind === 'EV-13')!, validFrom: TODAY };
       const signs = (...evidence: EvidenceRecord[]) =>
         next({ facts: { detained: 'yes' }, evidence }, { evidence: filedOn(EARLIER) }).after.facts.coercionSigns;
       expect([signs(), signs(visit)]).toEqual([undefined, 'no']);
@@ -279,70 +305,80 @@ describe('what is on file', () => {
       ['honourViolenceRisk', []],
       ['threatsReceived', ['EV-04', 'EV-20']],
       ['otherDebts', ['EV-04', 'EV-18', 'EV-20']],
-    ])('SG-30, SG-32: of the papers on family, best interests and care %s leaves %j', (name, left) => {
+    ])('SG-30, SG-32: of the evidence on family, best interests and care, %s leaves %j', (name, left) => {
       const evidence = (['EV-04', 'EV-18', 'EV-20'] as const).map((kind) => ({ ...filedOn(EARLIER)[0]!, kind }));
       expect(next({ facts: { [name]: 'yes' } }, { evidence }).after.evidence.map(({ kind }) => kind)).toEqual(left);
     });
 
-    test('SG-30: the best interests of a child who travels along are determined anew too', () => {
+    test('SG-30: an accompanying child also needs a new best-interests determination', () => {
       const persons = [...onFile.persons, { ...onFile.persons[0]!, personRef: 'sister', role: 'accompanying' } as const];
       const ofSister = { ...filedOn(EARLIER).at(-1)!, persons: ['sister'], about: ['sister'] };
       const outcome = (named: string[]) =>
-        next({ ...threats, evidence: [{ ...papers.at(-1)!, validFrom: TODAY, persons: named }] }, { persons, evidence: [ofSister] }).after
-          .facts.bestInterestsOutcome;
+        next(
+          { ...threats, evidence: [{ ...baselineRecords.at(-1)!, validFrom: TODAY, persons: named }] },
+          { persons, evidence: [ofSister] },
+        ).after.facts.bestInterestsOutcome;
       expect([outcome(['boy']), outcome(['boy', 'sister'])]).toEqual([undefined, 'for-return']);
     });
 
-    test('a newer assessment that comes with it stands; the old one once more, or hearsay, does not', () => {
-      const assessment = papers.find(({ kind }) => kind === 'EV-01')!;
+    test('a newer assessment sent with the risk counts, but a refiled or merely stated assessment does not', () => {
+      const assessment = baselineRecords.find(({ kind }) => kind === 'EV-01')!;
       const brought = [{ validFrom: '2026-02-21' }, { validFrom: EARLIER }, { validFrom: TODAY, basis: 'stated' }] as const;
       const statuses = brought.map((more) => concluded({ ...threats, evidence: [{ ...assessment, ...more }] })[0]);
       expect(statuses).toEqual(['done', 'outdated', 'outdated']);
     });
 
-    describe('and that is on file since', () => {
-      const paper = (kind: EvidenceKind, more: Partial<EvidenceRecord> = {}) => ({ ...papers[0]!, kind, validFrom: EARLIER, ...more });
+    describe('and is already on file', () => {
+      const evidenceRecord = (kind: EvidenceKind, more: Partial<EvidenceRecord> = {}) => ({
+        ...baselineRecords[0]!,
+        kind,
+        validFrom: EARLIER,
+        ...more,
+      });
       const old = (record: EvidenceRecord) => ({ ...filedOn(EARLIER)[0]!, ...record });
       const FURTHER = ['EV-02', 'EV-31', 'EV-34', 'EV-35'] as const;
       const threatened = (assessmentStatus: string): CaseFile => ({
         ...onFile,
         facts: { ...onFile.facts, threatsReceived: 'yes', assessmentStatus },
-        evidence: [...filedOn(EARLIER), ...FURTHER.map((kind) => old(paper(kind)))],
+        evidence: [...filedOn(EARLIER), ...FURTHER.map((kind) => old(evidenceRecord(kind)))],
         newDangers: [{ name: 'threatsReceived', revision: 2, on: '2026-02-25', wasUnknown: false }],
       });
       const counting = (patch: Partial<ReturnPatch>) =>
         FURTHER.filter((kind) => next(patch, threatened('outdated')).after.evidence.some((record) => record.kind === kind));
 
-      test.each(['none', 'outdated'])('keeps an assessment that is %s from being called done on the old paper', (status) => {
+      test.each(['none', 'outdated'])('prevents an assessment that is %s from being marked done on the old evidence', (status) => {
         const refusals = (...evidence: EvidenceRecord[]) =>
           nextRevision(threatened(status), { ...NO_PATCH, facts: { assessmentStatus: 'done' }, evidence }, [], TODAY, String).problems;
-        for (const problems of [refusals(), refusals(paper('EV-01'))]) expect(problems).toMatchObject([{ rule: 'new-danger' }]);
-        expect(refusals(paper('EV-01', { validFrom: '2026-02-25' }))).toEqual([]);
+        for (const problems of [refusals(), refusals(evidenceRecord('EV-01'))]) expect(problems).toMatchObject([{ rule: 'new-danger' }]);
+        expect(refusals(evidenceRecord('EV-01', { validFrom: '2026-02-25' }))).toEqual([]);
       });
 
-      test('is not answered by a paper that ends before the journey, while the old one would last', () => {
+      test('is not resolved by evidence that expires before the journey, even if the old evidence would still be valid', () => {
         const file = { ...threatened('done'), travelWindow: { earliest: '2026-03-10', latest: '2026-03-12' } };
-        const until = (validUntil: string) => concluded({ evidence: [paper('EV-01', { validFrom: TODAY, validUntil })] }, file)[0];
+        const until = (validUntil: string) => concluded({ evidence: [evidenceRecord('EV-01', { validFrom: TODAY, validUntil })] }, file)[0];
         expect([until('2026-03-11'), until('2026-03-12')]).toEqual(['outdated', 'done']);
       });
 
-      test('outdates one that was called done before, and keeps no bad news out', () => {
+      test('a stored risk outdates an assessment marked done earlier, and does not block further risk reports', () => {
         expect(concluded({}, threatened('done'))[0]).toBe('outdated');
         for (const news of [{ retrafficked: 'yes' }, { interimMeasure: 'yes' }, { pregnancy: 'late' }])
           expect(concluded({ facts: { assessmentStatus: 'done', ...news } }, threatened('outdated'))[0]).toBe('outdated');
-        const herNo = paper('EV-12', { outcome: 'adverse', validFrom: TODAY });
-        expect(concluded({ facts: { assessmentStatus: 'done' }, evidence: [herNo] }, threatened('outdated'))[0]).toBe('outdated');
+        const consentRefusal = evidenceRecord('EV-12', { outcome: 'adverse', validFrom: TODAY });
+        expect(concluded({ facts: { assessmentStatus: 'done' }, evidence: [consentRefusal] }, threatened('outdated'))[0]).toBe('outdated');
       });
 
-      test('ends the papers that had to weigh it, until they are made anew or it turns out to be a slip', () => {
+      test('a stored risk outdates related evidence until the evidence is renewed or the risk proves to be a mistake', () => {
         expect(counting({})).toEqual(['EV-35']);
         expect(counting({ facts: { selfHarmRisk: 'yes' } })).toEqual([]);
-        expect(counting({ evidence: [paper('EV-02'), paper('EV-31', { validFrom: TODAY })] })).toEqual(['EV-31', 'EV-35']);
+        expect(counting({ evidence: [evidenceRecord('EV-02'), evidenceRecord('EV-31', { validFrom: TODAY })] })).toEqual([
+          'EV-31',
+          'EV-35',
+        ]);
         expect(counting({ facts: { threatsReceived: 'no', assessmentStatus: 'done' } })).toEqual(FURTHER);
       });
     });
 
-    test('a blank is filled in from a paper on the day of its filing, and is news afterwards; a no that turns is news at once', () => {
+    test('filling in an unknown fact outdates evidence only after its day of filing, but changing no to yes outdates it at once', () => {
       const { threatsReceived: _no, ...facts } = onFile.facts;
       expect(concluded(threats, { facts, evidence: filedOn(TODAY) })[0]).toBe('done');
       expect(concluded(threats, { facts })[0]).toBe('outdated');
@@ -356,9 +392,9 @@ describe('what is on file', () => {
     [{ returnBasis: 'forced' }, 'reflectionStatus', 'waived', 'running'],
     [{ returnBasis: 'forced' }, 'remedyStatus', 'waived', 'claim-pending'],
     [{ travelDocument: 'none' }, 'documentMarking', 'no', 'yes'],
-  ] as const)('with %j, %s is asked anew where it was %s, also if that is sent along; %s stands', (turn, name, old, warning) => {
-    const after = (before: object, said: object = {}) =>
-      next({ facts: { ...turn, ...said } }, { facts: { ...onFile.facts, ...before } }).after.facts[name];
+  ] as const)('with %j, %s is cleared if it was %s, even when resent, but %s stays', (turn, name, old, warning) => {
+    const after = (before: object, statedFacts: object = {}) =>
+      next({ facts: { ...turn, ...statedFacts } }, { facts: { ...onFile.facts, ...before } }).after.facts[name];
     const [was, warns] = [{ [name]: old }, { [name]: warning }];
     expect([after(was), after(was, was)]).toEqual([undefined, undefined]);
     expect([after(was, warns), after(warns), after({ ...was, ...turn })]).toEqual([warning, warning, old]);
@@ -382,18 +418,18 @@ describe('what is on file', () => {
     [{ validFrom: '2026-02-27' }, true],
     [{ validUntil: '2026-03-12' }, true],
     [{ persons: ['sister'] }, true],
-  ])('SG-29: beside a certificate until the 10th (%j), one of February counts for the 12th: %s', (more, counts) => {
+  ])('SG-29: with a certificate valid until the 10th (%j), one from February counts for the 12th: %s', (more, counts) => {
     const old = { ...onFile.evidence.find(({ kind }) => kind === 'EV-17')!, persons: ['boy'], filed: { revision: 1, on: TODAY } };
     const short = { ...old, validFrom: TODAY, validUntil: '2026-03-10', filed: { revision: 2, on: TODAY }, ...more };
     const { evidence } = next({ travelWindow: { earliest: '2026-03-11', latest: '2026-03-12' } }, { evidence: [old, short] }).after;
     expect(evidence.some(({ validUntil }) => validUntil === old.validUntil)).toBe(counts);
   });
 
-  test('RF-03: the family is involved where the trafficker is a relative, also if nobody says so', () => {
+  test('RF-03: the family counts as involved if the trafficker is a relative, even if that is not stated', () => {
     expect(next({ facts: { traffickerRelation: 'family' }, unknown: ['familyInvolved'] }).after.facts.familyInvolved).toBe('yes');
   });
 
-  test('counselling, a child’s views and an opinion on the journey are for one country, and treatment for one region', () => {
+  test('counselling, a child’s views and an opinion on the journey apply to one country, and treatment to one region', () => {
     const kinds = ['EV-13', 'EV-21', 'EV-23', 'EV-35'] as const;
     const evidence = kinds.map((kind) => ({ ...onFile.evidence[0]!, kind, madeFor: { country: 'NG', region: 'NG-LA', transit: [] } }));
     const countingIn = (destinationRegion: string) => {
@@ -404,37 +440,37 @@ describe('what is on file', () => {
     expect(['NG-LA', 'NG-BO', 'GH-AA'].map(countingIn)).toEqual([kinds, ['EV-13', 'EV-21', 'EV-35'], []]);
   });
 
-  describe('SG-03: that no trafficker is at the destination', () => {
+  describe('SG-03: the answer that no trafficker is at the destination', () => {
     const toTirana = { facts: { ...onFile.facts, destinationCountry: 'AL', destinationRegion: 'AL-11' } };
     const warned = { ...toTirana, excludedPlaces: ['AL-11'] };
-    const said = (patch: Partial<ReturnPatch>, file: Partial<CaseFile>) => next(patch, file).after.facts.traffickersAtDestination;
+    const statedFacts = (patch: Partial<ReturnPatch>, file: Partial<CaseFile>) => next(patch, file).after.facts.traffickersAtDestination;
 
-    test('is asked again when a place of risk is named there, or the return moves to one', () => {
-      expect(said({ placesOfRisk: [{ place: 'AL-02' }] }, toTirana)).toBe('no');
-      expect(said({ placesOfRisk: [{ place: 'AL-11' }] }, toTirana)).toBeUndefined();
-      expect(said({ facts: { destinationRegion: 'AL-02' } }, { ...toTirana, excludedPlaces: ['AL-02'] })).toBeUndefined();
+    test('must be given again when a place of risk is added there, or the destination changes to a place of risk', () => {
+      expect(statedFacts({ placesOfRisk: [{ place: 'AL-02' }] }, toTirana)).toBe('no');
+      expect(statedFacts({ placesOfRisk: [{ place: 'AL-11' }] }, toTirana)).toBeUndefined();
+      expect(statedFacts({ facts: { destinationRegion: 'AL-02' } }, { ...toTirana, excludedPlaces: ['AL-02'] })).toBeUndefined();
     });
 
-    test('is asked again where nobody says to which region of that country she goes', () => {
+    test('must be given again if the region within the destination country is unknown', () => {
       const toKosovo = { facts: { ...onFile.facts, destinationCountry: 'XK', destinationRegion: 'unknown' } };
-      expect(said({ placesOfRisk: [{ place: 'RS-00' }] }, toKosovo)).toBe('no');
-      expect(said({ placesOfRisk: [{ place: 'RS-27' }] }, toKosovo)).toBeUndefined();
+      expect(statedFacts({ placesOfRisk: [{ place: 'RS-00' }] }, toKosovo)).toBe('no');
+      expect(statedFacts({ placesOfRisk: [{ place: 'RS-27' }] }, toKosovo)).toBeUndefined();
     });
 
-    test('falls by itself on a file from before, and cannot be said again', () => {
-      expect(next({}, warned).derivedDiffer).toBe(true);
-      const saidAgain = { ...NO_PATCH, facts: { traffickersAtDestination: 'no' } };
-      expect(nextRevision({ ...onFile, ...warned }, saidAgain, [], TODAY, String).problems).toMatchObject([
+    test('is cleared automatically on an older file, and cannot be restated', () => {
+      expect(next({}, warned).derivedFactsDiffer).toBe(true);
+      const restated = { ...NO_PATCH, facts: { traffickersAtDestination: 'no' } };
+      expect(nextRevision({ ...onFile, ...warned }, restated, [], TODAY, String).problems).toMatchObject([
         { pointer: '/facts/traffickersAtDestination', rule: 'place-of-risk' },
       ]);
     });
 
-    test('stays while the file says who else is a danger there', () => {
-      expect(said({ facts: { partnerViolenceRisk: 'yes' } }, warned)).toBe('no');
+    test('is kept if the case names another source of danger at the destination', () => {
+      expect(statedFacts({ facts: { partnerViolenceRisk: 'yes' } }, warned)).toBe('no');
     });
   });
 
-  test('a paper dated tomorrow gives way to a later finding about the same person only', () => {
+  test('evidence dated tomorrow is overridden by a later-filed finding only if the finding concerns the same person', () => {
     const ahead = {
       ...onFile.evidence[0]!,
       kind: 'EV-17',
@@ -449,7 +485,7 @@ describe('what is on file', () => {
     expect([isKeptBeside('boy'), isKeptBeside('sister')]).toEqual([false, true]);
   });
 
-  test('an early pregnancy is asked again when the journey moves to later days', () => {
+  test('an early pregnancy must be confirmed again when the journey is postponed', () => {
     const until = (latest: string) => ({ travelWindow: { earliest: '2026-03-20', latest } });
     const pregnant = { ...until('2026-03-25'), facts: { ...onFile.facts, pregnancy: 'early' } } as const;
     expect(next(until('2026-03-22'), pregnant).after.facts.pregnancy).toBe('early');
@@ -457,17 +493,17 @@ describe('what is on file', () => {
     expect(next({ ...until('2026-04-20'), facts: { pregnancy: 'early' } }, pregnant).after.facts.pregnancy).toBe('early');
   });
 
-  test('a prosecutor who needs the person is heard, although the file says that there are no proceedings', () => {
+  test('a prosecutor’s finding that the person is needed is accepted, although the file says there are no proceedings', () => {
     const before = { facts: { ...onFile.facts, proceedings: 'none', presenceNeeded: 'no' } };
-    const finding = { ...papers[0]!, kind: 'EV-25', outcome: 'adverse' } as const;
+    const finding = { ...baselineRecords[0]!, kind: 'EV-25', outcome: 'adverse' } as const;
     const { facts } = next({ evidence: [finding] }, before).after;
     expect([facts.presenceNeeded, facts.proceedings]).toEqual(['yes', undefined]);
-    // Two words of people that contradict each other are still refused.
+    // Two stated facts that contradict each other are still refused.
     const stated = nextRevision({ ...onFile, ...before }, { ...NO_PATCH, facts: { presenceNeeded: 'yes' } }, [], TODAY, String);
     expect(stated.problems.map(({ rule }) => rule)).toEqual(['contradiction', 'contradiction']);
   });
 
-  test('a sister who turns 18 on the way is said to count as a child, for six months', () => {
+  test('a sister who turns 18 during the process counts as a child for six months', () => {
     const sister = { ...onFile.persons[0]!, personRef: 'sister', role: 'accompanying' } as const;
     const born = (birthDate: string) =>
       next(
@@ -482,14 +518,14 @@ describe('what is on file', () => {
     expect(born('2007-08-01')).not.toHaveProperty('countsAsChild');
   });
 
-  test('what he agreed to, nobody in his place has; a danger on file stays', () => {
+  test('a replacement principal inherits the risks on file, but not the consents', () => {
     const before = { facts: { ...onFile.facts, shareWithOriginAuthorities: 'yes', threatsReceived: 'yes' } };
     const other = { role: 'principal', identity: { names: [{ given: 'Other', family: 'Boy' }], birthDate: '2013-05-05' } } as const;
     const { facts } = next({ persons: [other] }, before).after;
     expect([facts.consentStatus, facts.shareWithOriginAuthorities, facts.threatsReceived]).toEqual([undefined, undefined, 'yes']);
   });
 
-  test('the papers of a boy who was alone say nothing about a sister who joins him', () => {
+  test('the evidence of a boy registered alone does not apply to a sister who joins him', () => {
     const sister = { travelFitness: 'fit', destinationAdmission: 'national', bestInterestsOutcome: 'for-return', childHeard: 'yes' };
     const persons = [{ role: 'principal' }, { role: 'accompanying', relation: 'sibling', ageBand: '0-11', ...sister }] as const;
     const { facts, evidence } = next({ persons }).after;
@@ -498,29 +534,29 @@ describe('what is on file', () => {
     expect(next({}).after.evidence[0]).not.toHaveProperty('persons');
   });
 
-  test('who is named in the place of another person is a new one: no paper of the other counts, and a typing error changes nobody', () => {
+  test('a different name makes a new person without the old evidence, but correcting a typing error does not', () => {
     const named = (names: object[]) => next({ persons: [{ role: 'principal', personRef: 'boy', identity: { ...identity, names } }] });
     const other = named([{ full: 'Quite Another' }]);
     expect(other.after.persons).toMatchObject([{ personRef: 'new-0', travelFitness: 'unknown', bestInterestsOutcome: 'unknown' }]);
-    expect([other.after.evidence, other.setAside.length]).toEqual([[], papers.length]);
+    expect([other.after.evidence, other.setAside.length]).toEqual([[], baselineRecords.length]);
     const corrected = named([{ full: 'Olenna Invented' }]);
-    expect([corrected.after.persons[0]?.personRef, corrected.after.evidence.length]).toEqual(['boy', papers.length]);
+    expect([corrected.after.persons[0]?.personRef, corrected.after.evidence.length]).toEqual(['boy', baselineRecords.length]);
   });
 
-  test('a determination against his return follows him to another birth date, and not to a sister who joins', () => {
+  test('a determination against return still applies to a boy whose birth date changes, but not to a sister added later', () => {
     const against = { ...onFile.evidence.at(-1)!, outcome: 'adverse', foundAmong: onFile.persons } as const;
-    const older = { role: 'principal', identity: { ...identity, birthDate: '2013-01-01' } } as const;
+    const older = { role: 'principal', identity: { ...identity, birthDate: '2013-06-17' } } as const;
     const sister = { role: 'accompanying', relation: 'sibling', ageBand: '0-11' } as const;
     const { facts, evidence } = next({ persons: [older, sister] }, { evidence: [against] }).after;
     expect([facts.bestInterestsOutcome, evidence[0]?.persons]).toEqual(['against-return', ['boy', 'new-0']]);
   });
 
-  test('nor is it left behind by a change of roles, at once or later, or when nothing says any more who he was', () => {
+  test('a determination against return still applies if the boy’s role changes, now or later, or his identity is lost', () => {
     const against = { evidence: [{ ...onFile.evidence.at(-1)!, outcome: 'adverse', foundAmong: onFile.persons } as const] };
     const aunt = { role: 'principal', identity: { names: [{ full: 'Quite Another' }], birthDate: '1990-01-01' } } as const;
-    const along = (who: Identity) => ({ persons: [aunt, { role: 'accompanying', relation: 'sibling', identity: who } as const] });
+    const companion = (who: Identity) => ({ persons: [aunt, { role: 'accompanying', relation: 'sibling', identity: who } as const] });
     const follows = (who: Identity, before: Partial<CaseFile> = {}) =>
-      next(along(who), { ...against, ...before }).after.evidence[0]?.persons?.includes('new-1');
+      next(companion(who), { ...against, ...before }).after.evidence[0]?.persons?.includes('new-1');
     const sister = { ...identity, names: [{ given: 'Marta', family: 'Invented' }] };
     const numbers = [{ kind: 'passport', number: 'AB 123' }];
     const gone = { persons: [{ ...onFile.persons[0]!, personRef: 'aunt' }] };
@@ -530,42 +566,56 @@ describe('what is on file', () => {
     expect(follows(sister, { ...gone, identities: new Map() })).toBe(true);
   });
 
-  test('the no of a brother who was taken off the return is not that of a sister who joins', () => {
+  test('the refusal of a brother removed from the return does not apply to a sister who joins', () => {
     const foundAmong = [...onFile.persons, { personRef: 'brother', role: 'accompanying' }] as const;
-    const no = { ...onFile.evidence[0]!, kind: 'EV-12', outcome: 'adverse', persons: ['brother'], about: ['brother'], foundAmong } as const;
+    const refusal = {
+      ...onFile.evidence[0]!,
+      kind: 'EV-12',
+      outcome: 'adverse',
+      persons: ['brother'],
+      about: ['brother'],
+      foundAmong,
+    } as const;
     const persons = [{ role: 'principal' }, { role: 'accompanying', relation: 'sibling', ageBand: '0-11' }] as const;
-    expect(next({ persons }, { evidence: [no] }).after.facts.consentStatus).toBe('given');
+    expect(next({ persons }, { evidence: [refusal] }).after.facts.consentStatus).toBe('given');
   });
 
   test.each([
     ['with-consent', undefined],
     ['without-consent', 'without-consent'],
-  ] as const)('that one State was told %s is %s of the next', (disclosureToOrigin, after) => {
+  ] as const)('the disclosure %s to one State becomes %s for the next destination', (disclosureToOrigin, after) => {
     const facts = { ...onFile.facts, disclosureToOrigin };
     expect(next({ facts: { destinationCountry: 'GH', destinationRegion: 'GH-AA' } }, { facts }).after.facts.disclosureToOrigin).toBe(after);
   });
 
-  test('the no of a brother follows him to another year of birth', () => {
+  test('a brother’s refusal still applies after his year of birth changes', () => {
     const brother = { ...onFile.persons[0]!, personRef: 'brother', role: 'accompanying' } as const;
-    const his = { names: [{ full: 'Taras Invented' }], birthDate: '2000' };
+    const brotherIdentity = { names: [{ full: 'Taras Invented' }], birthDate: '2000' };
     const foundAmong = [...onFile.persons, brother];
-    const no = { ...onFile.evidence[0]!, kind: 'EV-12', outcome: 'adverse', persons: ['brother'], about: ['brother'], foundAmong } as const;
-    const before = { persons: foundAmong, evidence: [no], identities: new Map([...onFile.identities, ['brother', his]]) };
+    const refusal = {
+      ...onFile.evidence[0]!,
+      kind: 'EV-12',
+      outcome: 'adverse',
+      persons: ['brother'],
+      about: ['brother'],
+      foundAmong,
+    } as const;
+    const before = { persons: foundAmong, evidence: [refusal], identities: new Map([...onFile.identities, ['brother', brotherIdentity]]) };
     const persons = [
       { role: 'principal' },
-      { role: 'accompanying', personRef: 'brother', identity: { ...his, birthDate: '2001' } },
+      { role: 'accompanying', personRef: 'brother', identity: { ...brotherIdentity, birthDate: '1998' } },
     ] as const;
     expect(next({ persons }, before).after.evidence[0]?.persons).toEqual(['brother', 'new-1']);
   });
 
-  test('whoever is taken off a return may stay behind: who does is asked again', () => {
+  test('removing a person resets the fact on family in the host country, because that person may stay behind', () => {
     const sister = { personRef: 'girl', role: 'accompanying', ageBand: '0-11', gender: 'unknown', travelFitness: 'fit' } as const;
     const both = { persons: [...onFile.persons, { ...sister, ...REST }] };
     const stays = (persons: ReturnPatch['persons']) => next(persons === undefined ? {} : { persons }, both).after.facts.familyInHostCountry;
     expect([stays(undefined), stays([{ role: 'principal' }])]).toEqual(['no', undefined]);
   });
 
-  test('a disclosure that was erased counts until the person has answered both questions anew', () => {
+  test('an erased disclosure counts until the person has answered both questions again', () => {
     const exposed = (facts: ReturnPatch['facts']) => next({ facts }, { disclosedBefore: true }).after.facts.exposedGroup;
     expect([exposed({}), exposed({ lgbti: 'not-disclosed' })]).toEqual(['yes', 'yes']);
     expect(exposed({ lgbti: 'not-disclosed', minorityAtRisk: 'not-disclosed' })).toBe('not-disclosed');
@@ -582,7 +632,7 @@ test.each([
   ['remedyStatus', 'waived', 'concluded', false],
   ['appealStatus', 'none', 'exhausted', false],
   ['appealStatus', 'none', 'none', true],
-])('%s %s over %s may be a mere repetition: %s', (name, stated, held, mayBe) => {
+])('%s stated as %s over %s may be a mere repetition: %s', (name, stated, held, mayBe) => {
   const file = { facts: { [name]: held }, persons: [], travelWindow: null };
   expect(mayBeRepeated(file, { ...NO_PATCH, facts: { [name]: stated } })).toEqual(mayBe ? [name] : []);
 });

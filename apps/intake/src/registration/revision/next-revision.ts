@@ -5,83 +5,88 @@ import type { EvidenceInput } from '../evidence/read-evidence.js';
 import type { RevisionContent } from '../../person/facts/additive-revision.js';
 import { FACTS_PER_PERSON, statedFacts } from '../../person/facts/derived-facts.js';
 import { neededUntil } from '../../person/facts/evidence-in-force.js';
-import { gainsDocument, isPersonOnFile, isSamePerson } from '../../person/facts/same-person.js';
-import { isSmallCorrection } from '../../person/facts/small-correction.js';
+import { gainsDocument, hasSameDocuments, isSamePerson } from '../../person/facts/same-person.js';
+import { isSmallCorrection, keepsPerson } from '../../person/facts/small-correction.js';
 import type { BeforeCorrection } from '../../person/facts/same-person.js';
-import { isWarning, statementsIn } from '../../person/facts/risk-indicators.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import { isRiskIndicator, statementsIn } from '../../person/facts/risk-indicators.js';
+import type { Replacement } from '../../person/rules/process-rules.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { correctedIdentity } from '../../person/identity/corrected-identity.js';
 import type { PersonInput } from '../../person/identity/read-persons.js';
 import { addedServicesProblems, withTracing } from './added-services.js';
 import {
-  agreedAsAdult,
-  agreedForAnotherState,
-  agreedIn,
+  consentsGivenAsAdult,
+  consentsForAnotherState,
+  givenConsentFacts,
   answeredForAnotherCountry,
   nextFacts,
-  notTakenOver,
-  ofEarlierSituation,
-  outgrown,
-  SAID_OF_ALL,
+  outdatedAsylumTransfer,
+  answersFromEarlierSituation,
+  outdatedByLaterTravel,
+  replacementsBetween,
+  FACT_CLEARED_BY_REMOVAL,
 } from './outdated-answers.js';
 import { doubtsAfter } from '../evidence/consent-doubts.js';
 import type { Doubt } from '../evidence/consent-doubts.js';
-import { evidenceOnFile, papersForPlan } from '../evidence/evidence-on-file.js';
-import type { KeptEvidence, PersonOfReturn } from '../evidence/evidence-on-file.js';
-import { bringsChildOrPlace, concludedAnew, dangersAfter, outdatedByDanger } from '../evidence/new-risks.js';
-import type { NewDanger, Situated } from '../evidence/new-risks.js';
-import { codedRecord, referredEvidence, statedPerson } from '../create/new-registration.js';
-import type { ReferredPerson } from '../create/new-registration.js';
-import type { Filled } from '../referral-fill/filled.js';
-import { evidenceEnds, overtakenFacts, prepareRevision } from './prepare-revision.js';
+import { evidenceOnFile, evidenceForPlan } from '../evidence/evidence-on-file.js';
+import type { StoredEvidence, PersonOfReturn } from '../evidence/evidence-on-file.js';
+import { addsChildOrPlace, outdatedConclusionProblems, dangersAfter, outdatedByDanger } from '../evidence/new-risks.js';
+import type { NewDanger, WithFactHistory } from '../evidence/new-risks.js';
+import { codedRecord, resolveEvidencePersons, statedPerson } from '../create/new-registration.js';
+import type { PersonWithRef } from '../create/new-registration.js';
+import type { FilledContent } from '../referral-fill/filled.js';
+import { evidenceEnds, supersededFacts, prepareRevision } from './prepare-revision.js';
 import type { PreparedRevision } from './prepare-revision.js';
 import type { ReturnPatch } from './read-patch.js';
 
-/** The current revision, opened: coded parts as stored, sealed ones in the clear. */
-export interface CaseFile extends Situated {
+/** The current revision, with its coded parts as stored and its encrypted parts decrypted. */
+export interface CaseFile extends WithFactHistory {
   readonly disclosures: Facts;
-  /** A yes among them was erased when the case closed, and the case goes on after all. */
+  /** Whether a positive disclosure was erased when the case closed, and the case has since reopened. */
   readonly disclosedBefore: boolean;
   readonly persons: readonly CodedPerson[];
   readonly identities: ReadonlyMap<string, Identity>;
   readonly beforeCorrection: ReadonlyMap<string, BeforeCorrection>;
-  /** Persons on record whose identity no key opens any more. */
+  /** The persons whose identity can no longer be decrypted. */
   readonly lost: ReadonlySet<string>;
   readonly travelWindow: TravelWindow | null;
   readonly addedServices: readonly ServiceCode[];
   readonly excludedPlaces: readonly string[];
-  readonly evidence: readonly KeptEvidence[];
+  readonly evidence: readonly StoredEvidence[];
   readonly newDangers: readonly NewDanger[];
   readonly doubts: readonly Doubt[];
-  /** What counted when the revision was made, and was judged. */
+  /** The end dates of the evidence that counted when the revision was made and reviewed. */
   readonly evidenceEnds: PreparedRevision['evidenceEnds'];
   readonly submittedOn: string;
   /** Absent unless a referral is linked. */
-  readonly filled?: Filled;
+  readonly filled?: FilledContent;
 }
 
-/** What a revision would be. `before` and `after` are what two revisions are compared by. */
+/** A planned revision. `before` and `after` are the contents by which it is compared with the current one. */
 export interface NextRevision {
   readonly before: RevisionContent;
   readonly after: RevisionContent;
   readonly prepared: PreparedRevision;
-  readonly persons: readonly ReferredPerson[];
+  readonly persons: readonly PersonWithRef[];
   readonly added: readonly EvidenceInput[];
   readonly addedServices: readonly ServiceCode[];
-  /** What is derived differs from what is on file. */
-  readonly derivedDiffer: boolean;
-  /** The revision on file was judged with a paper that does not count for it: it is older than the rule that says so. */
+  /** Whether the derived facts differ from those on file. */
+  readonly derivedFactsDiffer: boolean;
+  /**
+   * Whether the current revision was reviewed with evidence that no longer counts, because the revision predates the rule that excludes it.
+   */
   readonly overcounted: boolean;
-  /** Persons whose identity differs from the one on file. */
-  readonly identified: readonly ReferredPerson[];
-  /** Papers of somebody in whose place another person returns now. */
+  /** Persons whose identity differs from the stored identity. */
+  readonly identified: readonly PersonWithRef[];
+  /** The ids of the evidence about a principal who has now been replaced by another person. */
   readonly setAside: readonly string[];
+  readonly replacements: readonly Replacement[];
 }
 
 const known = (value: string): string | undefined => (value === 'unknown' ? undefined : value);
 
-/** A person as she is on file, in the form of a request. */
-function onFile(person: CodedPerson, identity: Identity | undefined): PersonInput {
+/** Converts a person on file to the form used in a request. */
+function toPersonInput(person: CodedPerson, identity: Identity | undefined): PersonInput {
   const { personRef, role, relation, ageBand, countsAsChild: _derived, ...coded } = person;
   const stated = role === 'principal' ? {} : Object.fromEntries(Object.entries(coded).filter(([, value]) => value !== 'unknown'));
   const band = identity?.birthDate === undefined ? known(ageBand) : undefined;
@@ -95,14 +100,14 @@ function onFile(person: CodedPerson, identity: Identity | undefined): PersonInpu
   };
 }
 
-/** What a request says over what is on file; a new birth date takes the place of a band that somebody estimated. */
-function over(kept: PersonInput, stated: PersonInput): PersonInput {
+/** Merges a request's values over those on file. A new birth date replaces an estimated age band. */
+function mergePersonInput(kept: PersonInput, stated: PersonInput): PersonInput {
   const merged: { -readonly [K in keyof PersonInput]: PersonInput[K] } = { ...kept, ...stated };
   if (stated.identity?.birthDate !== undefined && stated.ageBand === undefined) delete merged.ageBand;
   return merged;
 }
 
-/** Whom on file a request speaks of; nobody where she or he is new. */
+/** Returns the person on file whom a request refers to, or undefined for a new person. */
 export const personOnFile = (persons: readonly CodedPerson[], { role, personRef }: PersonInput): CodedPerson | undefined =>
   persons.find((person) => (role === 'principal' ? person.role === 'principal' : person.personRef === personRef));
 
@@ -112,10 +117,10 @@ function nextPersons(
   today: string,
   refAt: (index: number) => string,
   problems: FieldProblem[],
-): ReferredPerson[] {
+): PersonWithRef[] {
   const kept = file.persons.map((person) => ({
     personRef: person.personRef,
-    input: onFile(person, file.identities.get(person.personRef)),
+    input: toPersonInput(person, file.identities.get(person.personRef)),
   }));
   if (stated === undefined) return kept;
   return stated.map((person, index) => {
@@ -132,15 +137,15 @@ function nextPersons(
     if (of === undefined) return { personRef: refAt(index), input: person };
     const identity = person.identity && correctedIdentity(of.input.identity ?? {}, person.identity);
     const first = file.beforeCorrection.get(of.personRef);
-    if (isPersonOnFile(of.input.identity, identity, first?.names) || isSmallCorrection(of.input.identity, identity, today, first))
-      return { personRef: of.personRef, input: { ...over(of.input, person), ...(identity && { identity }) } };
-    // Somebody else: whoever was on file leaves the return, with every paper, consent and finding that is hers or his.
+    if (keepsPerson(of.input.identity, identity, today, first))
+      return { personRef: of.personRef, input: { ...mergePersonInput(of.input, person), ...(identity && { identity }) } };
+    // This is a different person. The one on file leaves the return, together with their evidence, consents and findings.
     const { personRef: _former, ...input } = person;
     return { personRef: refAt(index), input };
   });
 }
 
-function isOvercounted(file: CaseFile, counting: readonly EvidenceRecord[], today: string): boolean {
+function reliesOnInvalidEvidence(file: CaseFile, counting: readonly EvidenceRecord[], today: string): boolean {
   const ends = evidenceEnds(counting, today);
   return Object.entries(file.evidenceEnds).some(([kind, judged]) => {
     const end = ends[kind];
@@ -148,17 +153,20 @@ function isOvercounted(file: CaseFile, counting: readonly EvidenceRecord[], toda
   });
 }
 
-function isBadNews(file: CaseFile, { happenedAgain }: ReturnPatch, next: PreparedRevision, added: readonly EvidenceRecord[]): boolean {
+function reportsNewRisk(file: CaseFile, { happenedAgain }: ReturnPatch, next: PreparedRevision, added: readonly EvidenceRecord[]): boolean {
   const known = statementsIn(file);
-  const warns = statementsIn(next).some((one) => isWarning(one) && !known.some((was) => isDeepStrictEqual(was, one)));
-  return warns || happenedAgain.length > 0 || added.some(({ outcome }) => outcome === 'adverse');
+  const hasNewIndicator = statementsIn(next).some((one) => isRiskIndicator(one) && !known.some((was) => isDeepStrictEqual(was, one)));
+  return hasNewIndicator || happenedAgain.length > 0 || added.some(({ outcome }) => outcome === 'adverse');
 }
 
 const principalOf = (persons: readonly PersonOfReturn[]): string | undefined => persons.find(({ role }) => role === 'principal')?.personRef;
 
 export const contentOf = (file: CaseFile): RevisionContent => ({ ...file, keptFacts: file.disclosures, evidence: evidenceOnFile(file) });
 
-/** Applies a change to a file: the revision that would follow, and everything that forbids it. `refAt` names whoever is new at that place. */
+/**
+ * Applies a change to a file, and returns the resulting revision and all validation problems. `refAt` gives the reference for a new person
+ * at that index.
+ */
 export function nextRevision(
   file: CaseFile,
   patch: ReturnPatch,
@@ -168,19 +176,20 @@ export function nextRevision(
 ): { readonly problems: readonly FieldProblem[]; readonly next: NextRevision } {
   const problems = unlistedCodes(patch.facts, file.facts);
   const persons = nextPersons(file, patch.persons, today, refAt, problems);
-  const referred = referredEvidence(patch.evidence, persons);
+  const referred = resolveEvidencePersons(patch.evidence, persons);
   const former = principalOf(file.persons);
-  const isAnother = former !== undefined && former !== principalOf(persons.map(({ personRef, input: { role } }) => ({ personRef, role })));
+  const isPrincipalReplaced =
+    former !== undefined && former !== principalOf(persons.map(({ personRef, input: { role } }) => ({ personRef, role })));
   const isLeftOut = file.persons.some(({ personRef }) => !persons.some((person) => person.personRef === personRef));
-  const setAside = isAnother
+  const setAside = isPrincipalReplaced
     ? file.evidence.filter(({ outcome, about }) => outcome === 'favourable' && (about === null || about.includes(former)))
     : [];
   const kept = file.evidence.filter((record) => !retracted.includes(record.evidenceId) && !setAside.includes(record));
   const travelWindow = patch.travelWindow === undefined ? file.travelWindow : patch.travelWindow;
-  const askedAnew = [
+  const clearedFacts = [
     ...patch.unknown,
-    ...notTakenOver(file, patch),
-    ...agreedForAnotherState(file, patch),
+    ...outdatedAsylumTransfer(file, patch),
+    ...consentsForAnotherState(file, patch),
     ...answeredForAnotherCountry(file, patch),
   ];
   const counting = {
@@ -188,7 +197,7 @@ export function nextRevision(
     newDangers: file.newDangers,
     doubts: doubtsAfter(file, patch.facts, today),
     travelWindow,
-    facts: nextFacts(file.facts, patch.facts, askedAnew),
+    facts: nextFacts(file.facts, patch.facts, clearedFacts),
     persons: persons.map(statedPerson),
     identities: new Map([...file.identities, ...persons.map(({ personRef, input }) => [personRef, input.identity ?? {}] as const)]),
   };
@@ -206,40 +215,47 @@ export function nextRevision(
     today,
     processStartedOn: file.submittedOn,
   };
-  // What this very request says is refused where it contradicts, not overtaken.
+  // Only stored facts can be superseded. A contradicting fact in this request is rejected instead.
   const asBefore = {
     facts: statedFacts({ ...file.facts, ...file.disclosures }, file.persons),
     persons: nextPersons(file, undefined, today, refAt, []).map(statedPerson),
   };
-  const unknown = [...askedAnew, ...overtakenFacts({ ...stated, ...asBefore })];
-  const said = nextFacts(asBefore.facts, patch.facts, [
+  const unknown = [...clearedFacts, ...supersededFacts({ ...stated, ...asBefore })];
+  const mergedFacts = nextFacts(asBefore.facts, patch.facts, [
     ...unknown,
-    ...(isAnother ? [...FACTS_PER_PERSON, ...agreedIn(file.facts)] : []),
-    ...(isLeftOut ? [SAID_OF_ALL] : []),
-    ...outgrown(file, travelWindow),
+    ...(isPrincipalReplaced ? [...FACTS_PER_PERSON, ...givenConsentFacts(file.facts)] : []),
+    ...(isLeftOut ? [FACT_CLEARED_BY_REMOVAL] : []),
+    ...outdatedByLaterTravel(file, travelWindow),
   ]);
-  const hasNewDocument = persons.some(({ personRef, input }) =>
+  const withNewDocument = persons.filter(({ personRef, input }) =>
     gainsDocument(file.identities.get(personRef), input.identity, file.beforeCorrection.get(personRef)),
   );
-  const told = nextFacts(said, {}, ofEarlierSituation(file, said, hasNewDocument));
+  const currentFacts = nextFacts(mergedFacts, {}, answersFromEarlierSituation(file, mergedFacts, withNewDocument.length > 0));
+  const hasOtherDocument = withNewDocument.some(
+    ({ personRef, input }) => !hasSameDocuments(file.identities.get(personRef), input.identity),
+  );
+  const replacements = replacementsBetween(file.facts, mergedFacts, hasOtherDocument);
   const statedNow = { facts: patch.facts, persons: patch.persons === undefined ? [] : stated.persons };
-  const asTold = prepareRevision({ ...stated, facts: told }, statedNow);
-  // Findings and companions bring dangers too: which papers they outdate shows only now.
-  const endangered = { ...counting, newDangers: dangersAfter(file, { ...asTold.revision, excludedPlaces }, patch.happenedAgain, today) };
-  const evidence = evidenceOnFile(endangered, added);
-  const outdated = outdatedByDanger(papersForPlan(endangered, added), endangered, told, neededUntil(today, travelWindow));
-  const forGuardian = agreedAsAdult(file.facts, asTold.revision.facts);
-  const isAsTold = file.newDangers.length === 0 && endangered.newDangers.length === 0 && forGuardian.length === 0;
-  const { problems: contradictions, revision: prepared } = isAsTold
-    ? asTold
-    : prepareRevision({ ...stated, evidence, facts: nextFacts(told, outdated, forGuardian) }, statedNow);
-  // Bad news is heard also where the request repeats a conclusion that does not stand.
-  const isHeard = bringsChildOrPlace(endangered) || isBadNews(file, patch, asTold.revision, added);
-  const refusals = isHeard ? asTold.problems : [...contradictions, ...concludedAnew(outdated, asBefore.facts)];
+  const asStated = prepareRevision({ ...stated, facts: currentFacts }, statedNow);
+  // Findings and companions also add risks, so the evidence that they outdate is known only at this point.
+  const withNewRisks = {
+    ...counting,
+    newDangers: dangersAfter(file, { ...asStated.revision, excludedPlaces }, [...patch.happenedAgain, ...replacements], today),
+  };
+  const evidence = evidenceOnFile(withNewRisks, added);
+  const outdated = outdatedByDanger(evidenceForPlan(withNewRisks, added), withNewRisks, currentFacts, neededUntil(today, travelWindow));
+  const forGuardian = consentsGivenAsAdult(file.facts, asStated.revision.facts);
+  const isAsStated = file.newDangers.length === 0 && withNewRisks.newDangers.length === 0 && forGuardian.length === 0;
+  const { problems: contradictions, revision: prepared } = isAsStated
+    ? asStated
+    : prepareRevision({ ...stated, evidence, facts: nextFacts(currentFacts, outdated, forGuardian) }, statedNow);
+  // A risk report or a new passport is accepted even if the request also repeats an outdated conclusion.
+  const mustAccept = addsChildOrPlace(withNewRisks) || hasOtherDocument || reportsNewRisk(file, patch, asStated.revision, added);
+  const refusals = mustAccept ? asStated.problems : [...contradictions, ...outdatedConclusionProblems(outdated, asBefore.facts)];
   const { facts, persons: codedPersons, disclosures } = prepared;
   const listed = patch.addedServices ?? file.addedServices;
   problems.push(...addedServicesProblems(file.addedServices, listed, facts));
-  const addedServices = withTracing(listed, isAnother ? false : patch.wantsTracing);
+  const addedServices = withTracing(listed, isPrincipalReplaced ? false : patch.wantsTracing);
   for (const [index, name] of patch.asked.entries()) {
     if (name in facts)
       problems.push({ pointer: `/asked/${String(index)}`, rule: 'contradiction', detail: 'contradicts the answer on record' });
@@ -254,15 +270,16 @@ export function nextRevision(
       persons,
       added: referred.evidence,
       addedServices,
-      derivedDiffer: !isDeepStrictEqual(file.facts, facts) || !isDeepStrictEqual(file.persons, codedPersons),
-      overcounted: isOvercounted(file, before.evidence, today),
+      derivedFactsDiffer: !isDeepStrictEqual(file.facts, facts) || !isDeepStrictEqual(file.persons, codedPersons),
+      overcounted: reliesOnInvalidEvidence(file, before.evidence, today),
+      replacements,
       setAside: setAside.map(({ evidenceId }) => evidenceId),
       identified: persons.filter(({ personRef, input }) => !isDeepStrictEqual(input.identity, file.identities.get(personRef))),
     },
   };
 }
 
-/** Names of what differs: for the act, which keeps no value. */
+/** Returns the names of the facts and parts that differ. The action stores these names, but no values. */
 export function changedNames(before: RevisionContent, after: RevisionContent): string[] {
   const names = new Set([...Object.keys(before.facts), ...Object.keys(after.facts)]);
   const differs = (a: unknown, b: unknown): boolean => !isDeepStrictEqual(a, b);
@@ -273,14 +290,17 @@ export function changedNames(before: RevisionContent, after: RevisionContent): s
   return [...facts, ...parts].sort();
 }
 
-/** Compared as what is stored: class instances and the order of names do not matter. */
+/** Compares the contents as they would be stored, ignoring class instances and property order. */
 export function isSameRecord(before: RevisionContent, after: RevisionContent): boolean {
   const plain = ({ facts, keptFacts, persons, travelWindow, addedServices, excludedPlaces, evidence }: RevisionContent): unknown =>
     JSON.parse(JSON.stringify({ facts, keptFacts, persons, travelWindow, addedServices, excludedPlaces, evidence }));
   return isDeepStrictEqual(plain(before), plain(after));
 }
 
-/** What a revision does to the identities on file; undefined if it changes contact details at most. An unreadable one counts as changed. */
+/**
+ * Classifies how a revision changes the identities on file. Returns undefined if at most contact details change. An unreadable identity
+ * counts as changed.
+ */
 export function identityChange(file: CaseFile, next: NextRevision, today: string): 'corrected' | 'changed' | undefined {
   const differing = next.identified.filter(
     ({ personRef, input }) => file.lost.has(personRef) || !isSamePerson(file.identities.get(personRef), input.identity),
@@ -292,7 +312,7 @@ export function identityChange(file: CaseFile, next: NextRevision, today: string
   return areSmall ? 'corrected' : 'changed';
 }
 
-export const newcomers = (file: CaseFile, { persons }: NextRevision): ReferredPerson[] =>
+export const newcomers = (file: CaseFile, { persons }: NextRevision): PersonWithRef[] =>
   persons.filter(({ personRef }) => !file.persons.some((person) => person.personRef === personRef));
 
 export const personsLeftOut = (file: CaseFile, next: NextRevision): string[] =>

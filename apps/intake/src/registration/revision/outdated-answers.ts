@@ -1,7 +1,8 @@
 import type { CodedPerson, FactName, Facts, TravelWindow } from '@safeguard/contracts';
 import { transferToOwnCountry } from '../../person/facts/contradictions.js';
 import { statedFacts } from '../../person/facts/derived-facts.js';
-import type { Situated } from '../evidence/new-risks.js';
+import type { Replacement } from '../../person/rules/process-rules.js';
+import type { WithFactHistory } from '../evidence/new-risks.js';
 import type { ReturnPatch } from './read-patch.js';
 
 interface OnFile {
@@ -12,8 +13,8 @@ interface OnFile {
 
 type Answers = Readonly<Partial<Record<FactName, readonly unknown[]>>>;
 
-/** What the changes below ask anew, with the answers that would let the return go on. */
-const CLEARING: Answers = {
+/** The facts that the rules below can clear, each with the values that would let the return proceed. */
+const REASSURING_ANSWERS: Answers = {
   familyInHostCountry: ['no'],
   pregnancy: ['early'],
   responsibleStateTransfer: ['yes'],
@@ -29,9 +30,9 @@ const CLEARING: Answers = {
   documentMarking: ['no'],
 };
 
-const clears = (facts: Facts, name: FactName): boolean => CLEARING[name]?.includes(facts[name]) === true;
+const isReassuring = (facts: Facts, name: FactName): boolean => REASSURING_ANSWERS[name]?.includes(facts[name]) === true;
 
-/** What is on file clears as much already: another answer in its place is a correction, or bad news. */
+/** Stored values that already let the return proceed. Replacing such a value is a correction or a risk report, not a repetition. */
 const SETTLED_ON_FILE: Answers = {
   pregnancy: ['no'],
   monitoringChoice: ['accepted'],
@@ -41,26 +42,31 @@ const SETTLED_ON_FILE: Answers = {
   remedyStatus: ['concluded'],
 };
 
-/** Such answers of a request that it does not call new. */
+/** Returns the request's reassuring values that may merely repeat old values, except those listed in `answeredAnew`. */
 export function mayBeRepeated(file: OnFile, { facts, travelWindow = null, answeredAnew = [] }: ReturnPatch): FactName[] {
-  // A pregnancy is a warning too, which becomes that of whoever confirms it.
-  const isNews = (name: FactName): boolean =>
+  // A pregnancy is also a risk indicator, so confirming it counts as a new report and makes the user one of its reporters.
+  const isNewAnswer = (name: FactName): boolean =>
     facts[name] === file.facts[name]
-      ? name === 'pregnancy' && outgrown(file, travelWindow).length === 0
+      ? name === 'pregnancy' && outdatedByLaterTravel(file, travelWindow).length === 0
       : SETTLED_ON_FILE[name]?.includes(file.facts[name]) === true;
-  return (Object.keys(facts) as FactName[]).filter((name) => clears(facts, name) && !isNews(name) && !answeredAnew.includes(name));
+  return (Object.keys(facts) as FactName[]).filter(
+    (name) => isReassuring(facts, name) && !isNewAnswer(name) && !answeredAnew.includes(name),
+  );
 }
 
-/** Whoever is taken off a return may stay behind: that nobody does was said while they travelled along, and is asked again (SG-27). */
-export const SAID_OF_ALL = 'familyInHostCountry';
+/**
+ * The fact that is cleared when a person is removed from the return (SG-27). That person may stay behind, and the earlier value assumed
+ * that they would travel.
+ */
+export const FACT_CLEARED_BY_REMOVAL = 'familyInHostCountry';
 
-/** A pregnancy that is early for the days planned may not be for later ones: it is asked again (SG-29). */
-export function outgrown({ facts, travelWindow: before }: OnFile, window: TravelWindow | null): string[] {
+/** Clears an early pregnancy if travel moves to later dates, when it may no longer be early (SG-29). */
+export function outdatedByLaterTravel({ facts, travelWindow: before }: OnFile, window: TravelWindow | null): string[] {
   return facts.pregnancy === 'early' && before !== null && (window?.latest ?? '') > before.latest ? ['pregnancy'] : [];
 }
 
-/** That one State takes over an asylum claim says nothing of another, or of her own: it is asked again (SG-20). */
-export function notTakenOver(file: OnFile, { facts, unknown }: ReturnPatch): string[] {
+/** Clears the transfer of an asylum claim if the return now leads to another State or to the person's own country (SG-20). */
+export function outdatedAsylumTransfer(file: OnFile, { facts, unknown }: ReturnPatch): string[] {
   const before = statedFacts(file.facts, file.persons);
   const after = nextFacts(before, facts, unknown);
   const isElsewhere = leadsElsewhere(before, after) || transferToOwnCountry(after).length > 0;
@@ -70,8 +76,11 @@ export function notTakenOver(file: OnFile, { facts, unknown }: ReturnPatch): str
 const leadsElsewhere = ({ destinationCountry: country }: Facts, after: Facts): boolean =>
   country !== undefined && country !== after.destinationCountry;
 
-/** Who agreed that the authorities of one State are told has not agreed for another, nor was that one told: both are asked again (SG-42). */
-export function agreedForAnotherState({ facts: before }: OnFile, { facts, unknown }: ReturnPatch): string[] {
+/**
+ * Clears the consent to inform the authorities, and the recorded disclosure, if the destination changes. Both applied to the earlier State
+ * only (SG-42).
+ */
+export function consentsForAnotherState({ facts: before }: OnFile, { facts, unknown }: ReturnPatch): string[] {
   if (!leadsElsewhere(before, nextFacts(before, facts, unknown))) return [];
   return [
     ...(before.shareWithOriginAuthorities === 'yes' ? ['shareWithOriginAuthorities'] : []),
@@ -81,24 +90,33 @@ export function agreedForAnotherState({ facts: before }: OnFile, { facts, unknow
 
 const ABOUT_THE_DESTINATION = ['ownCountry', 'onwardRiskAssessed', 'receptionVerifiedFirst'] as const;
 
-/** Answers that cleared one country say nothing about another, so they are asked again (SG-32, SG-47, SG-48). */
+/**
+ * Returns the facts to clear when the destination country changes. Reassuring values for one country do not apply to another (SG-32, SG-47,
+ * SG-48).
+ */
 export function answeredForAnotherCountry({ facts: before }: OnFile, { facts, unknown }: ReturnPatch): string[] {
   return leadsElsewhere(before, nextFacts(before, facts, unknown)) ? ABOUT_THE_DESTINATION.filter((name) => before[name] === 'yes') : [];
 }
 
-/** Who proves to be a child could not agree by herself that the authorities are told: her guardian is asked (SG-42). */
-export function agreedAsAdult(before: Facts, after: Facts): FactName[] {
+/** Clears the consent to inform the authorities if the person proves to be a child, because the guardian must give it (SG-42). */
+export function consentsGivenAsAdult(before: Facts, after: Facts): FactName[] {
   const isKept = before.shareWithOriginAuthorities === 'yes' && after.shareWithOriginAuthorities === 'yes';
   return isKept && before.isChild !== 'yes' && after.isChild === 'yes' ? ['shareWithOriginAuthorities'] : [];
 }
 
-/** Whether a yes to telling the authorities, given `then`, has lapsed for one of these two reasons. */
-export const hasLapsed = (then: Facts, now: Facts): boolean => leadsElsewhere(then, now) || agreedAsAdult(then, now).length > 0;
+/**
+ * Whether consent to inform the authorities, given with the facts `then`, has lapsed. It lapses if the destination changed or the person
+ * proved to be a child.
+ */
+export const hasLapsed = (then: Facts, now: Facts): boolean => leadsElsewhere(then, now) || consentsGivenAsAdult(then, now).length > 0;
 
-/** What the person on file agreed to, nobody in her place has. Dangers stay: it may be the same woman, under her real name at last. */
-export function agreedIn(facts: Facts): string[] {
-  const yes = (['consentUnderstood', 'shareWithPartner', 'shareWithOriginAuthorities'] as const).filter((name) => facts[name] === 'yes');
-  return [...yes, 'monitoringChoice', ...(facts.consentStatus === 'given' ? ['consentStatus'] : [])];
+/**
+ * Returns the consent facts to clear when the principal is replaced. Risks are kept, because it may be the same person under their real
+ * name.
+ */
+export function givenConsentFacts(facts: Facts): string[] {
+  const given = (['consentUnderstood', 'shareWithPartner', 'shareWithOriginAuthorities'] as const).filter((name) => facts[name] === 'yes');
+  return [...given, 'monitoringChoice', ...(facts.consentStatus === 'given' ? ['consentStatus'] : [])];
 }
 
 export function nextFacts(before: Facts, stated: Facts, unknown: readonly string[]): Facts {
@@ -107,25 +125,39 @@ export function nextFacts(before: Facts, stated: Facts, unknown: readonly string
 }
 
 const hasNoDecision = ({ returnDecision }: Facts): boolean => returnDecision === 'none' || returnDecision === 'annulled';
+const hasNewDecision = (before: Facts, after: Facts): boolean => hasNoDecision(before) && !hasNoDecision(after);
 
 /**
- * Answers that were given before there was a decision to contest (SG-16, SG-21), in order to go home (SG-18, SG-40), or about another
- * document (SG-41). They go also where the request repeats them: a case system sends all that it has.
+ * Returns whether a change replaces the return decision or the travel document. Evidence about the earlier decision or document does not
+ * apply to its replacement (SG-21, SG-41).
  */
-export function ofEarlierSituation(
-  { facts: before, onceOtherwise, onceKnown }: Situated,
+export function replacementsBetween(before: Facts, after: Facts, hasOtherDocument: boolean): Replacement[] {
+  const getsDocument = after.travelDocument === 'valid' && (before.travelDocument === 'none' || before.travelDocument === 'emergency');
+  return [
+    ...(hasNewDecision(before, after) ? (['newDecision'] as const) : []),
+    ...(hasOtherDocument || getsDocument ? (['newDocument'] as const) : []),
+  ];
+}
+
+/**
+ * Returns the facts whose values belong to an earlier situation. They were entered before there was a decision to contest (SG-16, SG-21),
+ * for a voluntary return (SG-18, SG-40), or about another document (SG-41). They are cleared even if the request repeats them, because case
+ * systems resend all their data.
+ */
+export function answersFromEarlierSituation(
+  { facts: before, onceOtherwise, onceKnown }: WithFactHistory,
   after: Facts,
   hasNewDocument: boolean,
 ): FactName[] {
   const becomes = (name: FactName, value: string): boolean => after[name] === value && before[name] !== value;
   const hadValue = (name: FactName): boolean => before[name] !== undefined || onceKnown.includes(name);
-  const still = (name: FactName): FactName[] => (after[name] === before[name] && clears(after, name) ? [name] : []);
+  const ifUnchanged = (name: FactName): FactName[] => (after[name] === before[name] && isReassuring(after, name) ? [name] : []);
   const turnsForced = becomes('returnBasis', 'forced') && onceOtherwise.includes('returnBasis');
   const isAnotherDocument = before.travelDocument !== undefined && before.travelDocument !== after.travelDocument;
   return [
-    ...(becomes('identificationStatus', 'refused') && hadValue('identificationStatus') ? still('identificationChallenge') : []),
-    ...(hasNoDecision(before) && !hasNoDecision(after) ? still('appealStatus') : []),
-    ...(turnsForced ? [...still('reflectionStatus'), ...still('remedyStatus')] : []),
-    ...(isAnotherDocument || hasNewDocument ? still('documentMarking') : []),
+    ...(becomes('identificationStatus', 'refused') && hadValue('identificationStatus') ? ifUnchanged('identificationChallenge') : []),
+    ...(hasNewDecision(before, after) ? ifUnchanged('appealStatus') : []),
+    ...(turnsForced ? [...ifUnchanged('reflectionStatus'), ...ifUnchanged('remedyStatus')] : []),
+    ...(isAnotherDocument || hasNewDocument ? ifUnchanged('documentMarking') : []),
   ];
 }

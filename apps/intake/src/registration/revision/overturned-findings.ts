@@ -1,7 +1,7 @@
-import { concerns, foundAgainst } from '@safeguard/contracts';
+import { concerns, personsWithAdverseFindings } from '@safeguard/contracts';
 import type { EvidenceRecord, Facts } from '@safeguard/contracts';
 import type { RevisionContent } from '../../person/facts/additive-revision.js';
-import { isWarning, paperFor, statementsIn } from '../../person/facts/risk-indicators.js';
+import { isRiskIndicator, evidenceKindFor, statementsIn } from '../../person/facts/risk-indicators.js';
 import type { Statement } from '../../person/facts/risk-indicators.js';
 
 type OnFile = Pick<RevisionContent, 'facts' | 'evidence' | 'persons' | 'excludedPlaces'>;
@@ -10,36 +10,42 @@ export interface Overturning {
   readonly before: OnFile;
   readonly after: OnFile;
   readonly retracted: readonly EvidenceRecord[];
-  /** Warnings of others, given outside the authority, that the change unsays. */
+  /** The risk indicators that the change retracts and that other users outside the authority reported. */
   readonly unsaid: readonly Statement[];
-  /** Grave facts that it takes off without a newer paper. */
+  /** The grave facts that the change removes without newer evidence. */
   readonly dropped: readonly Statement[];
 }
 
-/** Also by a paper with tomorrow's date: when its day comes, nothing happens on the file that anybody could be told of. */
-const answers = (paper: EvidenceRecord, finding: EvidenceRecord): boolean =>
-  paper.kind === finding.kind && paper.outcome === 'favourable' && paper.basis !== 'stated' && paper.validFrom > finding.validFrom;
+/**
+ * Returns whether the record overturns the finding. Evidence dated tomorrow already counts, because no event occurs when its date arrives,
+ * so no alert could be raised then.
+ */
+const answers = (record: EvidenceRecord, finding: EvidenceRecord): boolean =>
+  record.kind === finding.kind && record.outcome === 'favourable' && record.basis !== 'stated' && record.validFrom > finding.validFrom;
 
-/** The kind of each finding, by which finding it is and for whom and which safeguard a later paper answers it. */
-function answeredOn({ evidence, persons }: OnFile): Map<string, string> {
+/**
+ * Maps each resolved adverse finding to its evidence kind. The key identifies the finding, and the person and safeguard for which later
+ * evidence resolves it.
+ */
+function answeredFindings({ evidence, persons }: OnFile): Map<string, string> {
   const answered = new Map<string, string>();
   const findings = evidence.filter(({ outcome }) => outcome === 'adverse');
   for (const finding of findings) {
     const alike = findings.filter(({ kind, validFrom }) => kind === finding.kind && validFrom === finding.validFrom);
     const which = `${finding.kind} ${finding.validFrom} ${String(alike.indexOf(finding))}`;
-    const later = evidence.filter((paper) => answers(paper, finding));
-    for (const person of foundAgainst(persons, [finding])) {
-      const hers = later.filter((paper) => concerns(paper, person));
-      const spokenOf = new Set(hers.flatMap(({ safeguards = [] }) => safeguards));
-      const named = (finding.safeguards ?? []).filter((code) => spokenOf.has(code));
-      for (const part of hers.length === 0 ? [] : ['', ...named]) answered.set(`${which} ${person} ${part}`, finding.kind);
+    const later = evidence.filter((record) => answers(record, finding));
+    for (const person of personsWithAdverseFindings(persons, [finding])) {
+      const aboutPerson = later.filter((record) => concerns(record, person));
+      const addressed = new Set(aboutPerson.flatMap(({ safeguards = [] }) => safeguards));
+      const named = (finding.safeguards ?? []).filter((code) => addressed.has(code));
+      for (const part of aboutPerson.length === 0 ? [] : ['', ...named]) answered.set(`${which} ${person} ${part}`, finding.kind);
     }
   }
   return answered;
 }
 
-/** What bars an enforced return only (SG-16, SG-18, SG-20, SG-21). */
-const AGAINST_FORCE = [
+/** The fact values that bar only a forced return (SG-16, SG-18, SG-20, SG-21). */
+const BARS_TO_FORCED_RETURN = [
   ['identificationStatus', ['indicators-noted', 'reasonable-grounds']],
   ['identificationChallenge', ['review-pending', 'court-pending']],
   ['reflectionStatus', ['running']],
@@ -48,39 +54,42 @@ const AGAINST_FORCE = [
   ['returnDecision', ['suspended', 'annulled']],
   ['asylumStatus', ['protected']],
 ] as const;
-export const isOwnWish = ({ returnBasis }: Facts): boolean => returnBasis === 'voluntary' || returnBasis === 'assisted-voluntary';
+export const isVoluntaryReturn = ({ returnBasis }: Facts): boolean => returnBasis === 'voluntary' || returnBasis === 'assisted-voluntary';
 
-/** Facts that held the return and do so no more, although nobody has unsaid them. */
-function sidestepped({ before: { facts: before }, after: { facts: after } }: Overturning): string[] {
-  if (isOwnWish(before) || !isOwnWish(after)) return [];
-  return AGAINST_FORCE.flatMap(([name, values]) => (values.some((value) => before[name] === value) ? [name] : []));
-}
-
-/** Companions who are taken off the return while their own facts speak against it: they may be entered again. */
-function takenOff({ before, after }: Overturning): string[] {
-  const isGone = (companion: string | null): boolean =>
-    companion !== null && after.persons.every(({ personRef }) => personRef !== companion);
-  return statementsIn(before).flatMap((one) => (isGone(one.companion) && isWarning(one) ? [one.name] : []));
+/** Returns the facts that stop blocking the return because it became voluntary, although they were not retracted. */
+function bypassedByVoluntaryReturn({ before: { facts: before }, after: { facts: after } }: Overturning): string[] {
+  if (isVoluntaryReturn(before) || !isVoluntaryReturn(after)) return [];
+  return BARS_TO_FORCED_RETURN.flatMap(([name, values]) => (values.some((value) => before[name] === value) ? [name] : []));
 }
 
 /**
- * What spoke against a return and by this change does so no more (AL-37): how it went, then the kinds of paper concerned. Empty where
- * nothing did. Whoever made the change: the authority chooses whom it lets into a case and whom it sends a link.
+ * Returns the risk indicators of companions who are removed from the return. Those companions could be added again without the indicators.
  */
-export function overturned(change: Overturning): string[] {
+function indicatorsOfRemovedCompanions({ before, after }: Overturning): string[] {
+  const isGone = (companion: string | null): boolean =>
+    companion !== null && after.persons.every(({ personRef }) => personRef !== companion);
+  return statementsIn(before).flatMap((one) => (isGone(one.companion) && isRiskIndicator(one) ? [one.name] : []));
+}
+
+/**
+ * Returns the reasons for AL-37 if the change overturns a finding or risk that opposed the return, or else an empty list. The list names
+ * how it was overturned, then the evidence kinds concerned. The alert applies to every author, because the authority chooses who gets
+ * access to a case or a link.
+ */
+export function overturnReasons(change: Overturning): string[] {
   const { before, after, retracted, unsaid, dropped } = change;
-  const answeredBefore = answeredOn(before);
-  const ways = {
+  const answeredBefore = answeredFindings(before);
+  const kindsByReason = {
     'finding-retracted': retracted.filter(({ outcome }) => outcome === 'adverse').map(({ kind }): string => kind),
-    'finding-answered': [...answeredOn(after)].flatMap(([finding, kind]) => (answeredBefore.has(finding) ? [] : [kind])),
-    'warning-unsaid': unsaid.map(({ name }) => paperFor(name)),
-    'grave-fact-dropped': dropped.map(({ name }) => paperFor(name)),
-    'disclosure-removed': before.facts.exposedGroup === 'yes' && after.facts.exposedGroup !== 'yes' ? [paperFor('lgbti')] : [],
-    'made-voluntary': sidestepped(change).map(paperFor),
-    'person-taken-off': takenOff(change).map(paperFor),
+    'finding-answered': [...answeredFindings(after)].flatMap(([finding, kind]) => (answeredBefore.has(finding) ? [] : [kind])),
+    'warning-unsaid': unsaid.map(({ name }) => evidenceKindFor(name)),
+    'grave-fact-dropped': dropped.map(({ name }) => evidenceKindFor(name)),
+    'disclosure-removed': before.facts.exposedGroup === 'yes' && after.facts.exposedGroup !== 'yes' ? [evidenceKindFor('lgbti')] : [],
+    'made-voluntary': bypassedByVoluntaryReturn(change).map(evidenceKindFor),
+    'person-taken-off': indicatorsOfRemovedCompanions(change).map(evidenceKindFor),
   };
-  const taken = Object.entries(ways).flatMap(([way, kinds]) => (kinds.length === 0 ? [] : [way]));
+  const reasons = Object.entries(kindsByReason).flatMap(([reason, kinds]) => (kinds.length === 0 ? [] : [reason]));
   const isPlaceRemoved = before.excludedPlaces.some((place) => !after.excludedPlaces.includes(place));
-  const kinds = [...new Set(Object.values(ways).flat())].filter((kind) => kind !== '').sort();
-  return [...taken, ...(isPlaceRemoved ? ['place-removed'] : []), ...kinds];
+  const kinds = [...new Set(Object.values(kindsByReason).flat())].filter((kind) => kind !== '').sort();
+  return [...reasons, ...(isPlaceRemoved ? ['place-removed'] : []), ...kinds];
 }

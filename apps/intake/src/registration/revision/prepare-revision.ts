@@ -1,4 +1,10 @@
-import { deniedByFindings, FACTS_KEPT_IN_INTAKE, travellingFacts, whyNotReviewed, withFindings } from '@safeguard/contracts';
+import {
+  contradictionsWithFindings,
+  FACTS_KEPT_IN_INTAKE,
+  shareableFacts,
+  unreviewableRegionReason,
+  withFindings,
+} from '@safeguard/contracts';
 import type { CodedPerson, EvidenceRecord, Facts, FieldProblem, TravelWindow } from '@safeguard/contracts';
 import {
   contradictingPairs,
@@ -10,7 +16,7 @@ import {
 import { deriveFacts, withoutUnknown } from '../../person/facts/derived-facts.js';
 import type { PersonStated } from '../../person/facts/derived-facts.js';
 
-/** What a revision is made of: what people stated, and the day it is judged for. */
+/** The inputs of a revision: what users stated, and the day for which it is evaluated. */
 export interface RevisionStated {
   readonly facts: Facts;
   readonly persons: readonly PersonStated[];
@@ -24,12 +30,14 @@ export interface RevisionStated {
 }
 
 export interface PreparedRevision {
-  /** Stated and derived, without what stays in intake: these travel. */
+  /** The stated and derived facts that are sent to other services. Intake-only facts are left out. */
   readonly facts: Facts;
-  /** F-PR-04 and F-PR-05: sealed, never sent. */
+  /** The person's disclosures (F-PR-04 and F-PR-05), which are stored encrypted and never sent. */
   readonly disclosures: Facts;
   readonly persons: readonly CodedPerson[];
-  /** Per kind with favourable evidence dated not later than today: last day of the longest record, null = until changed. */
+  /**
+   * For each kind with favourable evidence dated today or earlier, the latest end date among its records. Null means valid until changed.
+   */
   readonly evidenceEnds: Readonly<Record<string, string | null>>;
 }
 
@@ -37,8 +45,8 @@ export function evidenceEnds(evidence: readonly EvidenceRecord[], today: string)
   const ends: Record<string, string | null> = {};
   for (const record of evidence) {
     if (record.outcome !== 'favourable' || record.validFrom > today) continue;
-    const so = ends[record.kind];
-    const longer = so === undefined || (so !== null && (record.validUntil === null || record.validUntil > so));
+    const currentEnd = ends[record.kind];
+    const longer = currentEnd === undefined || (currentEnd !== null && (record.validUntil === null || record.validUntil > currentEnd));
     if (longer) ends[record.kind] = record.validUntil;
   }
   return ends;
@@ -47,68 +55,77 @@ export function evidenceEnds(evidence: readonly EvidenceRecord[], today: string)
 function split(facts: Facts): { travelling: Facts; kept: Facts } {
   const kept = Object.fromEntries(FACTS_KEPT_IN_INTAKE.flatMap((name) => (facts[name] === undefined ? [] : [[name, facts[name]]])));
   if (Object.keys(kept).length === 0) return { travelling: facts, kept };
-  return { travelling: travellingFacts(facts), kept };
+  return { travelling: shareableFacts(facts), kept };
 }
 
 /**
- * Stated facts that time or an adverse finding has overtaken: the situation of a child that is none any more, "no proceedings" when the
- * prosecutor needs the person. They are asked anew; kept, they would have every later word refused, also a court's.
+ * Returns the stated facts that time or an adverse finding has superseded. Examples are an adult's child situation, or "no proceedings"
+ * when the prosecutor needs the person. They are cleared, because their contradiction would otherwise block every later statement, even a
+ * court's.
  */
-export function overtakenFacts(stated: RevisionStated): string[] {
+export function supersededFacts(stated: RevisionStated): string[] {
   const { facts } = deriveFacts({ ...stated, ...withFindings(stated, stated.evidence, stated.today), asOf: stated.today });
   const found = withFindings({ ...stated, facts: {} }, stated.evidence, stated.today).facts;
-  const isOnlySaid = (name: string): boolean => name in stated.facts && !(name in found);
-  // Between two words of people nothing here decides.
-  return contradictingPairs(facts).flatMap((names) => (names.every(isOnlySaid) ? [] : names.filter(isOnlySaid)));
+  const isOnlyStated = (name: string): boolean => name in stated.facts && !(name in found);
+  // If both facts were merely stated, neither supersedes the other.
+  return contradictingPairs(facts).flatMap((names) => (names.every(isOnlyStated) ? [] : names.filter(isOnlyStated)));
 }
 
-const OF_A_CHILD: FieldProblem = {
+const OUTCOME_FOR_ADULT_PROBLEM: FieldProblem = {
   pointer: '/facts/bestInterestsOutcome',
   rule: 'contradiction',
   detail: 'describes the principal, who is not a child: state it for the child, under persons',
 };
 
-const BESIDE_DANGER: FieldProblem = {
+const PLACE_OF_RISK_PROBLEM: FieldProblem = {
   pointer: '/facts/traffickersAtDestination',
   rule: 'place-of-risk',
   detail: 'no contradicts placesOfRisk: the destination is one of them, and no fact states who poses a threat there',
 };
 
-/** A region of another country is a contradiction, and told as that. */
+/** Rejects a region that is not reviewed as part of this country. A region of another country is reported as a contradiction instead. */
 function regionNotReviewed({ destinationRegion: region }: Facts): FieldProblem[] {
-  const detail = whyNotReviewed(region);
+  const detail = unreviewableRegionReason(region);
   return detail === null ? [] : [{ pointer: '/facts/destinationRegion', rule: 'region', detail }];
 }
 
 /**
- * Makes a revision of what is stated, or says everything that contradicts. `statedNow`: what this very request says; where it denies
- * an adverse finding that still stands, it is refused. What the findings say is set either way.
+ * Builds a revision from the stated data, and returns all contradictions. `statedNow` is the content of this request, which is refused if
+ * it denies a valid adverse finding. The findings' facts are applied in either case.
  */
 export function prepareRevision(
   stated: RevisionStated,
   statedNow: Pick<RevisionStated, 'facts' | 'persons'>,
 ): { readonly problems: readonly FieldProblem[]; readonly revision: PreparedRevision } {
-  const denied = deniedByFindings(statedNow, stated.evidence, stated.today, stated.persons);
-  const told = withFindings(stated, stated.evidence, stated.today);
-  // An earlier no is asked anew: a warning is never refused for what was believed before it.
-  const isBesideDanger = deniesPlaceOfRisk(told.facts, stated.placesOfRisk);
-  const believed: Facts = isBesideDanger ? { ...told.facts, traffickersAtDestination: 'unknown' } : told.facts;
-  const { facts: derived, persons } = deriveFacts({ ...stated, ...told, facts: believed, asOf: stated.today });
-  // So is an earlier `not-a-child`: an identifier who doubts the age may not change it.
-  const isAskedAnew = deniesChild(derived) && statedNow.facts.childSituation === undefined;
-  const facts = isAskedAnew ? withoutUnknown({ ...derived, childSituation: 'unknown' }) : derived;
+  const denied = contradictionsWithFindings(statedNow, stated.evidence, stated.today, stated.persons);
+  const withFindingsApplied = withFindings(stated, stated.evidence, stated.today);
+  // Clears an earlier "no" that contradicts a place of risk, so that an old value never causes a risk report to be rejected.
+  const contradictsPlaceOfRisk = deniesPlaceOfRisk(withFindingsApplied.facts, stated.placesOfRisk);
+  const effectiveFacts: Facts = contradictsPlaceOfRisk
+    ? { ...withFindingsApplied.facts, traffickersAtDestination: 'unknown' }
+    : withFindingsApplied.facts;
+  const { facts: derived, persons } = deriveFacts({ ...stated, ...withFindingsApplied, facts: effectiveFacts, asOf: stated.today });
+  // An earlier `not-a-child` is cleared too, because an identifier who doubts the age may not change that fact.
+  const clearsChildSituation = deniesChild(derived) && statedNow.facts.childSituation === undefined;
+  const facts = clearsChildSituation ? withoutUnknown({ ...derived, childSituation: 'unknown' }) : derived;
   const contradictions = [...contradictionsIn(facts), ...transferToOwnCountry(stated.facts)].map((problem) => ({
     ...problem,
     pointer: `/facts${problem.pointer}`,
   }));
-  const { travelling, kept } = split(facts);
-  // Said of a mother it is said of no child of hers: taken, it would count for nothing, and nobody would know.
-  const isUnheard = statedNow.facts.bestInterestsOutcome === 'against-return' && facts.bestInterestsOutcome !== 'against-return';
-  const isDeniedNow = isBesideDanger && statedNow.facts.traffickersAtDestination === 'no';
-  // Of what is said now only: a region on file keeps nobody from saying anything else.
+  const { travelling: shared, kept } = split(facts);
+  // An outcome stated for an adult principal does not apply to their child. Accepting it would silently have no effect.
+  const isOutcomeIgnored = statedNow.facts.bestInterestsOutcome === 'against-return' && facts.bestInterestsOutcome !== 'against-return';
+  const isDeniedNow = contradictsPlaceOfRisk && statedNow.facts.traffickersAtDestination === 'no';
+  // Only this request is checked, so that a region already on file does not block other changes.
   const notReviewed = regionNotReviewed(statedNow.facts);
   return {
-    problems: [...denied, ...contradictions, ...(isUnheard ? [OF_A_CHILD] : []), ...(isDeniedNow ? [BESIDE_DANGER] : []), ...notReviewed],
-    revision: { facts: travelling, disclosures: kept, persons, evidenceEnds: evidenceEnds(stated.evidence, stated.today) },
+    problems: [
+      ...denied,
+      ...contradictions,
+      ...(isOutcomeIgnored ? [OUTCOME_FOR_ADULT_PROBLEM] : []),
+      ...(isDeniedNow ? [PLACE_OF_RISK_PROBLEM] : []),
+      ...notReviewed,
+    ],
+    revision: { facts: shared, disclosures: kept, persons, evidenceEnds: evidenceEnds(stated.evidence, stated.today) },
   };
 }

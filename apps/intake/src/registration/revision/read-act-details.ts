@@ -2,14 +2,14 @@ import { CHANNELS, DAY_TIME_AND_OFFSET, ROLES } from '@safeguard/contracts';
 import type { Channel } from '@safeguard/contracts';
 import type { FieldReading } from '../../person/field-reading.js';
 
-/** What a request says about the act itself; left out, it is the caller's own, now. */
+/** A request's details about the action itself. By default, the action is the caller's own and happens now. */
 export interface ActStated {
   readonly happenedAt?: string;
   readonly channel?: Channel;
   readonly whose?: string;
   readonly onBehalfOf?: string;
   readonly document?: string;
-  /** Why, in plain words; never about the person by name. */
+  /** The reasons in free text, which must not name the person. */
   readonly reasons?: string;
 }
 

@@ -1,8 +1,8 @@
-import { FACTS, MAY_HAPPEN_AGAIN, pointerSegment } from '@safeguard/contracts';
+import { FACTS, RECURRING_FACTS, pointerSegment } from '@safeguard/contracts';
 import type { FactName, Facts, ServiceCode, TravelWindow } from '@safeguard/contracts';
 import { readEvidence } from '../evidence/read-evidence.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
-import { factsNotTheirs } from '../../person/facts/who-may-set.js';
+import { factAuthorProblems } from '../../person/facts/who-may-set.js';
 import { readPersons } from '../../person/identity/read-persons.js';
 import type { PersonInput } from '../../person/identity/read-persons.js';
 import type { FieldReading } from '../../person/field-reading.js';
@@ -11,31 +11,31 @@ import type { ActStated } from './read-act-details.js';
 import { readCompanionsKnown, readFacts, readPlaces, readServices, readTravelWindow } from '../create/read-return.js';
 import type { PlaceOfRisk, ReadingContext } from '../create/read-return.js';
 
-/** What changes about a return. What is left out stays; a fact given as `null` or `unknown` is unknown again. */
+/** A change to a return. Omitted parts stay unchanged, and a fact given as `null` or `unknown` becomes unknown. */
 export interface ReturnPatch {
   readonly facts: Facts;
   readonly unknown: readonly FactName[];
-  /** What somebody was asked and nobody knows: it stays unknown, and that it was asked is on record. */
+  /** Facts that were asked about but could not be answered. They stay unknown, and the question is recorded. */
   readonly asked: readonly FactName[];
-  /** Facts that a case system does not merely repeat. */
+  /** Facts that a case system marks as newly answered rather than merely resent. */
   readonly answeredAnew?: readonly FactName[];
-  /** Dangers that are new whatever the file says of them. Each is a `yes` among `facts`. */
+  /** Risks that count as new even if the file already holds them. Each is a `yes` in `facts`. */
   readonly happenedAgain: readonly FactName[];
-  /** Facts whose latest entry was a mistake: each returns to its previous value. */
+  /** Facts whose latest entry was a mistake. Each reverts to its previous value. */
   readonly enteredInError?: readonly FactName[];
   readonly travelWindow?: TravelWindow | null;
   readonly persons?: readonly PersonInput[];
-  /** With `persons`: whether they are everybody who travels. Who only corrects a name has not said so. */
+  /** Whether `persons` lists everybody who travels. A request that only corrects a name leaves this out. */
   readonly companionsKnown?: boolean;
-  /** Nobody is meant to leave the return by it, or to become another person. */
+  /** True if the change only corrects data and must not remove or replace any person. */
   readonly correctionOnly?: boolean;
   readonly addedServices?: readonly ServiceCode[];
   readonly placesOfRisk?: readonly PlaceOfRisk[];
   readonly evidence: readonly EvidenceInput[];
   readonly act: ActStated;
-  /** Somebody no longer agrees to the return: whose word it is (empty: everybody's) and the day it was said. */
+  /** A withdrawal of consent to the return, with the persons who withdrew (empty means all) and the day. */
   readonly consentTakenBack?: { readonly saidOn: string; readonly persons: readonly string[] };
-  /** Whether the person wants her family to be sought; it comes from her recorded choice, never from a request. */
+  /** Whether the person wants family tracing. It comes from their recorded choice, never from a request. */
   readonly wantsTracing?: boolean;
 }
 
@@ -54,25 +54,31 @@ const FIELDS = [
   'evidence',
   'act',
 ];
-/** What those who look after one person may change: what they establish, with its evidence. */
-const OUTSIDERS_FIELDS = ['facts', 'asked', 'answeredAnew', 'happenedAgain', 'enteredInError', 'evidence', 'act'];
-/** Records are added without a revision read, and what changes beside a finding is taken for its effect and for nobody's warning. */
+/** The fields that external users may change: the facts that they establish, and the evidence for them. */
+const EXTERNAL_USER_FIELDS = ['facts', 'asked', 'answeredAnew', 'happenedAgain', 'enteredInError', 'evidence', 'act'];
+/**
+ * The fields allowed when adding evidence. Such a request names no revision. Any change that accompanies a finding is treated as an effect
+ * of that finding, not as a user's risk report.
+ */
 export const EVIDENCE_FIELDS = ['evidence', 'act'];
 
 export const NO_PATCH: ReturnPatch = { facts: {}, unknown: [], asked: [], happenedAgain: [], evidence: [], act: {} };
 
 const isFactName = (value: unknown): value is FactName => typeof value === 'string' && Object.hasOwn(FACTS, value);
-/** What people tell of themselves is nobody's question, and not even its name is kept in the open. */
+/**
+ * Whether a fact may be listed as asked. Disclosures may not: they are never asked for, and even their fact names are stored only
+ * encrypted.
+ */
 const isAskable = (value: unknown): value is FactName => isFactName(value) && FACTS[value].kind !== 'disclosure';
-const isDanger = (value: unknown): value is FactName => isFactName(value) && MAY_HAPPEN_AGAIN.includes(value);
+const isDanger = (value: unknown): value is FactName => isFactName(value) && RECURRING_FACTS.includes(value);
 
-/** Fields that list facts by name, and which facts they take. */
+/** Validators for the fields that list facts by name. */
 const ASKABLE = [isAskable, 'a fact that people are asked for'] as const;
-const NAMING = {
+const FACT_LIST_FIELDS = {
   asked: ASKABLE,
   answeredAnew: ASKABLE,
   enteredInError: ASKABLE,
-  happenedAgain: [isDanger, `one of ${MAY_HAPPEN_AGAIN.join(', ')}`],
+  happenedAgain: [isDanger, `one of ${RECURRING_FACTS.join(', ')}`],
 } as const;
 
 function splitFacts(reading: FieldReading, value: unknown, at: string, context: ReadingContext): { facts: Facts; unknown: FactName[] } {
@@ -82,30 +88,30 @@ function splitFacts(reading: FieldReading, value: unknown, at: string, context: 
   }
   const entries = Object.entries(value as Record<string, unknown>);
   const given = Object.fromEntries(entries.filter(([, stated]) => stated !== null && stated !== 'unknown'));
-  const taken = entries.filter(([, stated]) => stated === null || stated === 'unknown').map(([name]) => name);
-  for (const name of taken.filter((each) => !isFactName(each))) {
+  const cleared = entries.filter(([, stated]) => stated === null || stated === 'unknown').map(([name]) => name);
+  for (const name of cleared.filter((each) => !isFactName(each))) {
     reading.refuse(`${at}/${pointerSegment(name)}`, 'fact-name', 'is not a known fact');
   }
-  reading.refuseAll(at, factsNotTheirs(taken, context.roles));
-  return { facts: readFacts(reading, given, at, context), unknown: taken as FactName[] };
+  reading.refuseAll(at, factAuthorProblems(cleared, context.roles));
+  return { facts: readFacts(reading, given, at, context), unknown: cleared as FactName[] };
 }
 
 function readNames(
   reading: FieldReading,
   fields: Record<string, unknown>,
-  field: keyof typeof NAMING,
+  field: keyof typeof FACT_LIST_FIELDS,
   { roles }: ReadingContext,
 ): FactName[] {
-  const [isTaken, expected] = NAMING[field];
+  const [isAllowed, expected] = FACT_LIST_FIELDS[field];
   const readName = (entry: unknown, where: string): FactName | undefined => {
-    const name = reading.where(entry, where, isTaken, 'fact-name', expected);
-    for (const { rule, detail } of name === undefined ? [] : factsNotTheirs([name], roles)) reading.refuse(where, rule, detail);
+    const name = reading.where(entry, where, isAllowed, 'fact-name', expected);
+    for (const { rule, detail } of name === undefined ? [] : factAuthorProblems([name], roles)) reading.refuse(where, rule, detail);
     return name;
   };
   return [...new Set(reading.field(fields, field, '', (list, at) => reading.list(list, at, Object.keys(FACTS).length, readName)))];
 }
 
-/** Reads a change; `context.window` is the travel window as it stands. */
+/** Parses a change. `context.window` is the current travel window. */
 export function readPatch(
   reading: FieldReading,
   body: unknown,
@@ -114,7 +120,7 @@ export function readPatch(
 ): ReturnPatch {
   const fields = reading.object(body, '', known) ?? {};
   if (context.outsider) {
-    for (const name of Object.keys(fields).filter((each) => known.includes(each) && !OUTSIDERS_FIELDS.includes(each))) {
+    for (const name of Object.keys(fields).filter((each) => known.includes(each) && !EXTERNAL_USER_FIELDS.includes(each))) {
       reading.refuse(`/${name}`, 'not-yours', 'can be changed only by the authority');
     }
   }
@@ -132,7 +138,7 @@ export function readPatch(
   const stated = reading.field(fields, 'facts', '', (facts, at) => splitFacts(reading, facts, at, context)) ?? { facts: {}, unknown: [] };
   const happenedAgain = readNames(reading, fields, 'happenedAgain', context);
   return {
-    // Bad news is not refused for an old answer that a case system sends beside it.
+    // A reported recurrence overrides an old value that a case system sends in the same request. The request is not rejected.
     facts: { ...stated.facts, ...Object.fromEntries(happenedAgain.map((name) => [name, 'yes'])) },
     unknown: stated.unknown.filter((name) => !happenedAgain.includes(name)),
     happenedAgain,

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { Row } from './revision-rows.js';
 
-/** As PostgreSQL writes jsonb: shorter names first. */
+/** Serialises a value as PostgreSQL prints jsonb, with shorter keys first. */
 function jsonbText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(jsonbText).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
@@ -31,14 +31,18 @@ export function recordedLines(revision: Row, evidence: readonly Row[]): string[]
 }
 
 /**
- * What the audit log holds of a revision: its evidence by kind and outcome, and one digest over its facts, persons, travel window,
- * evidence, places of risk, added services and whether it only adds, which `npm run audit -- verify` works out from the tables again.
+ * Returns what the audit log stores for a revision: its evidence by kind and outcome, and one digest. The digest covers facts, persons,
+ * travel window, evidence, places of risk, added services and the additive flag. `npm run audit -- verify` recomputes it from the tables.
+ * `texts` are the digests of the encrypted text of written evidence.
  */
 export function loggedRecord(
   revision: Row,
   evidence: readonly Row[],
-): { readonly recorded: string; readonly evidence?: readonly string[] } {
+): { readonly recorded: string; readonly evidence?: readonly string[]; readonly texts?: readonly string[] } {
   const recorded = createHash('sha256').update(recordedLines(revision, evidence).join('\n')).digest('hex');
   const kinds = evidence.map((row) => `${text(row['kind'])} ${text(row['outcome'])}`).sort(byText);
-  return kinds.length === 0 ? { recorded } : { recorded, evidence: kinds };
+  const texts = evidence.flatMap((row) =>
+    typeof row['sealed_text'] === 'string' ? [createHash('sha256').update(row['sealed_text'], 'base64').digest('hex')] : [],
+  );
+  return { recorded, ...(kinds.length > 0 && { evidence: kinds }), ...(texts.length > 0 && { texts }) };
 }

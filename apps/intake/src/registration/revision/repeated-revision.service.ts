@@ -7,31 +7,31 @@ import { insertCaseRows } from '../case-rows.queries.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { loadCurrentCase } from './current-case.queries.js';
 import { evidenceOnFile } from '../evidence/evidence-on-file.js';
-import { factsOnRecord } from './facts-on-record.js';
+import { revisionMessageOf } from './revision-message.js';
 import { evidenceEnds } from './prepare-revision.js';
 import { revisionRow } from './revision-rows.js';
 import type { Row } from './revision-rows.js';
 import { raiseRevision } from './revision.queries.js';
 
-/** What the person no longer wants. */
+/** The changes that result from a person's refusal or withdrawal of consent. */
 export interface Unwanted {
   readonly endsTracing?: boolean;
-  /** Only such as no other fact is derived from. */
+  /** The facts to change. May include only facts from which no other fact is derived. */
   readonly facts?: Facts;
 }
 
 export interface RepeatedRevision {
-  /** Names of what differs from the one before. */
+  /** The names of the facts and parts that differ from the previous revision. */
   readonly changed: readonly string[];
   readonly revision: number;
   readonly row: Row;
-  /** For whoever judges the case and looks for support. */
+  /** The message for the services that review the case and find support. */
   readonly message: FactsOnRecord;
 }
 
 /**
- * What is on record, unchanged, as a revision of its own for another authority: what was answered for the one before (by another State's
- * law, to other people) counts no more. Or unchanged but for what is `Unwanted`. Needs no key: what is sealed stays where it is.
+ * Copies the current revision as a new revision, either for another authority or with only the `Unwanted` changes. After a transfer, facts
+ * established under the previous authority's law no longer count. Needs no key, because encrypted data is not touched.
  */
 export async function repeatedRevision(
   tx: Tx,
@@ -44,10 +44,13 @@ export async function repeatedRevision(
   const revision = before + 1;
   const { persons, travelWindow, excludedPlaces } = file;
   const facts = { ...file.facts, ...of.facts };
-  const said = Object.entries(of.facts ?? {}).flatMap(([name, value]) => (value === file.facts[name as keyof Facts] ? [] : [name]));
-  const changed = endsTracing ? [...said, 'addedServices'] : said;
+  const changedFactNames = Object.entries(of.facts ?? {}).flatMap(([name, value]) =>
+    value === file.facts[name as keyof Facts] ? [] : [name],
+  );
+  const changed = endsTracing ? [...changedFactNames, 'addedServices'] : changedFactNames;
   const addedServices = endsTracing ? withTracing(file.addedServices, false) : file.addedServices;
-  // No name is opened: whoever came after somebody with a finding had left may be that one.
+  // Identities are not decrypted here. If a person with a finding was removed, anyone who joined later is therefore treated as possibly the
+  // same person.
   const evidence = evidenceOnFile({ ...file, identities: new Map() });
   const prepared = { facts, persons, disclosures: {}, evidenceEnds: evidenceEnds(evidence, dayOf(at)) };
   const contents = { prepared, travelWindow, addedServices, excludedPlaces };
@@ -55,12 +58,12 @@ export async function repeatedRevision(
     changed,
     revision,
     row: revisionRow({ returnId, revision, actId, at }, { ...contents, additive: changed.length === 0 }),
-    message: factsOnRecord({ ...contents, ...of.kept, caseRef, revision, recordedAt: at, authority, evidence }),
+    message: revisionMessageOf({ ...contents, ...of.kept, caseRef, revision, recordedAt: at, authority, evidence }),
   };
 }
 
-/** Once its act is on record. */
-export async function putOnRecord(tx: Tx, { returnId }: CaseSnapshot, { revision, row }: RepeatedRevision): Promise<void> {
+/** Stores the revision. Call it after its action is recorded. */
+export async function storeRepeatedRevision(tx: Tx, { returnId }: CaseSnapshot, { revision, row }: RepeatedRevision): Promise<void> {
   await insertCaseRows(tx, { revisions: [row] });
   await raiseRevision(tx, returnId, revision);
 }

@@ -3,7 +3,7 @@ import type { Caller } from '@safeguard/identity';
 import type { Tx } from '@safeguard/persistence';
 import type { UnplannedStop } from '../../case/clearance/unplanned-stop.js';
 
-/** The facts of the last revision in which she agreed that the authorities of the destination are told (F-CO-09). */
+/** Returns the facts of the last revision in which the person consented to informing the destination's authorities (F-CO-09). */
 export async function factsWhenAgreed(tx: Tx, returnId: string): Promise<Facts | undefined> {
   const rows = await tx.query<{ facts: Facts }[]>(
     `SELECT facts FROM return_revision WHERE return_id = $1 AND facts ->> 'shareWithOriginAuthorities' = 'yes' ORDER BY revision DESC LIMIT 1`,
@@ -13,10 +13,10 @@ export async function factsWhenAgreed(tx: Tx, returnId: string): Promise<Facts |
 }
 
 /**
- * The newest yes to CN-03, if it is a guardian's. Where it is only a fact, it dates from the first revision that holds it, and is taken
- * for a guardian's unless she was an adult then.
+ * Returns the newest consent to CN-03 if a guardian gave it. A consent recorded only as a fact dates from the first revision that holds it.
+ * It counts as a guardian's unless the person was an adult then.
  */
-export async function guardiansYes(tx: Tx, returnId: string): Promise<{ at: Date; isRemovedSince: boolean } | undefined> {
+export async function latestGuardianConsent(tx: Tx, returnId: string): Promise<{ at: Date; isRemovedSince: boolean } | undefined> {
   const rows = await tx.query<{ at: Date; isRemovedSince: boolean }[]>(
     `SELECT y.at, is_guardian_removed_since(n.person_ref, y.at) AS "isRemovedSince" FROM person n CROSS JOIN LATERAL (
        SELECT 0 AS rank, k.at, t.whose = 'guardian' AS is_guardians FROM consent k JOIN act t USING (act_id)
@@ -30,7 +30,7 @@ export async function guardiansYes(tx: Tx, returnId: string): Promise<{ at: Date
   return rows[0];
 }
 
-/** Those of `names` that any revision so far has held as they are `stated`. */
+/** Returns the facts in `names` that had the `stated` value in any earlier revision. */
 export async function heldBefore(tx: Tx, returnId: string, names: readonly FactName[], stated: Facts): Promise<FactName[]> {
   if (names.length === 0) return [];
   const rows = await tx.query<{ name: FactName }[]>(
@@ -45,15 +45,15 @@ export function unplannedStops(tx: Tx, returnId: string): Promise<UnplannedStop[
   return tx.query('SELECT stop, place FROM unplanned_stops($1)', [returnId]);
 }
 
-/** In base64. */
-interface SealedSource {
+/** An evidence record's encrypted issuer and document reference, in base64. */
+interface EncryptedSource {
   readonly evidenceId: string;
   readonly issuer: string | null;
   readonly document: string | null;
 }
 
-/** Issuer and reference of these records, the newest first. Only of those that the caller could retract to file them anew. */
-export function sealedSources(tx: Tx, returnId: string, evidenceIds: readonly string[], by: Caller): Promise<SealedSource[]> {
+/** Returns the issuer and reference of these records, newest first. Covers only records that the caller could retract and file again. */
+export function encryptedSources(tx: Tx, returnId: string, evidenceIds: readonly string[], by: Caller): Promise<EncryptedSource[]> {
   return tx.query(
     `SELECT e.evidence_id AS "evidenceId", e.issuer, e.document FROM evidence e JOIN act a USING (act_id)
       WHERE e.return_id = $1 AND e.evidence_id = ANY ($2) AND a.organisation = $3 AND coalesce(e.issuer_user, $4) = $4 ORDER BY e.revision DESC`,

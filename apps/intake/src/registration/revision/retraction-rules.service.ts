@@ -14,8 +14,12 @@ import { originsOf } from './statement-authors.queries.js';
 
 export const AUTHORITY: readonly string[] = ['officer', 'senior-officer'];
 
-export function refuseTakingBack({ userId, organisation, roles }: Caller, standing: CaseSnapshot, origins: readonly RecordOrigin[]): void {
-  const isAuthority = organisation === standing.organisation && roles.some((role) => AUTHORITY.includes(role));
+export function refuseForbiddenRetraction(
+  { userId, organisation, roles }: Caller,
+  snapshot: CaseSnapshot,
+  origins: readonly RecordOrigin[],
+): void {
+  const isAuthority = organisation === snapshot.organisation && roles.some((role) => AUTHORITY.includes(role));
   const isSenior = mayDoPart('take-finding-back', roles);
   for (const origin of origins) {
     const refusal = evidenceRetractionRefusal(origin, { userId, organisation, isAuthority, isSenior });
@@ -27,8 +31,8 @@ export function refuseTakingBack({ userId, organisation, roles }: Caller, standi
   }
 }
 
-/** Those of these records that somebody beside the authority could take back, so that nothing is offered that would be refused. */
-export async function evidenceOfOutsider(
+/** Returns the records that this external user may retract, so that the interface offers no retraction that would be refused. */
+export async function retractableByExternalUser(
   tx: Tx,
   { userId, organisation }: Caller,
   returnId: string,
@@ -41,10 +45,10 @@ export async function evidenceOfOutsider(
 }
 
 /**
- * Whoever is taken off a return takes safeguards along (a child its determination): a senior officer answers for it. So for a name that
- * makes somebody else of a person on file. It cannot be undone, so it is not done for whoever meant a correction only.
+ * Rejects the removal or replacement of a person unless a senior officer requests it, because the person's safeguards (such as a child's
+ * best-interests determination) are removed too. This cannot be undone, so it is also rejected for a request marked `correctionOnly`.
  */
-export function refuseLeavingSomebodyOut(caller: Caller, opened: OpenedCase, next: NextRevision, { correctionOnly }: ReturnPatch): void {
+export function refuseRemovingPersons(caller: Caller, opened: OpenedCase, next: NextRevision, { correctionOnly }: ReturnPatch): void {
   const persons = personsLeftOut(opened.file, next);
   if (persons.length > 0 && !mayDoPart('leave-somebody-out', caller.roles))
     throw new Problem('senior-required', 403, 'Only a senior officer may remove or replace a person on a return.', {
@@ -59,18 +63,18 @@ export function refuseLeavingSomebodyOut(caller: Caller, opened: OpenedCase, nex
     );
 }
 
-/** Who was stopped, or missed at the arrival, may never arrive. */
+/** Whether the person is in transit as planned. A person who was stopped, or who missed the arrival, may never arrive. */
 function isTravellingAsPlanned({ stored, departure, halts, arrivals }: CaseSnapshot): boolean {
   if (stored.state !== 'departed' || departure === null || halts.includes('stop') || halts.includes('person-missing')) return false;
   return !arrivals.some(({ kind, at }) => kind === 'missed' && at >= departure.departedAt);
 }
 
 /**
- * `correction-on-the-way` 409: as another person she has agreed to nothing and cannot be asked, so the partner who waits would lose her
- * name and flight. That somebody of another name has left is heard.
+ * Throws `correction-on-the-way` (409) if a correction in transit would make the traveller a new person without consents. The waiting
+ * partner would lose their name and flight. A report that somebody with another name departed is accepted.
  */
-export function refuseCorrectionOnTheWay(standing: CaseSnapshot, { file }: OpenedCase, next: NextRevision): void {
-  if (!isTravellingAsPlanned(standing)) return;
+export function refuseCorrectionInTransit(snapshot: CaseSnapshot, { file }: OpenedCase, next: NextRevision): void {
+  if (!isTravellingAsPlanned(snapshot)) return;
   const persons = personsLeftOut(file, next).filter((gone) =>
     newcomers(file, next).some(({ input }) => keepsName(file.identities.get(gone), input.identity)),
   );

@@ -1,13 +1,13 @@
-import { MOST_EVIDENCE } from '@safeguard/contracts';
+import { MAX_EVIDENCE } from '@safeguard/contracts';
 import type { FieldProblem } from '@safeguard/contracts';
 import { FieldProblems, Problem } from '@safeguard/platform';
-import { refuseChangingKept } from '../referral-fill/kept-by-referral.service.js';
-import { refuseMakingAdult, refuseMakingAnother, refuseMakingParent, refuseUndisclosing } from './fact-override.service.js';
+import { refuseChangingReferralFacts } from '../referral-fill/kept-by-referral.service.js';
+import { refuseMakingAdult, refuseIdentitySwap, refuseMakingParent, refuseRemovingDisclosures } from './fact-override.service.js';
 import { refuseDroppingGraveFacts } from './grave-fact.service.js';
 import type { NextRevision } from './next-revision.js';
-import { refuseCorrectionOnTheWay, refuseLeavingSomebodyOut } from './retraction-rules.service.js';
+import { refuseCorrectionInTransit, refuseRemovingPersons } from './retraction-rules.service.js';
 import type { ChangeContext, RevisionEffects, RevisionPlan } from './revision-plan.service.js';
-import { overruledWarnings } from './risk-indicator.service.js';
+import { unansweredIndicatorProblems } from './risk-indicator.service.js';
 
 type PlanCheck = (context: ChangeContext, plan: RevisionPlan) => void;
 type EffectCheck = (context: ChangeContext, plan: RevisionPlan, effects: RevisionEffects) => void;
@@ -18,24 +18,27 @@ export const fieldProblems = (problems: readonly FieldProblem[]): FieldProblems 
 const MAX_WITH_FAVOURABLE = 400;
 const MAX_WITH_ADVERSE = 460;
 
-/** Favourable evidence leaves room in a message for adverse findings, and those for everybody's consent refusal (EV-12). */
-function roomFor(added: NextRevision['added']): number {
+/**
+ * Returns the maximum number of evidence records. The limit reserves room in a message for adverse findings, and further room for every
+ * person's consent refusal (EV-12).
+ */
+function evidenceLimitFor(added: NextRevision['added']): number {
   if (added.some(({ outcome }) => outcome === 'favourable')) return MAX_WITH_FAVOURABLE;
-  return added.some(({ kind }) => kind !== 'EV-12') ? MAX_WITH_ADVERSE : MOST_EVIDENCE;
+  return added.some(({ kind }) => kind !== 'EV-12') ? MAX_WITH_ADVERSE : MAX_EVIDENCE;
 }
 
 const keepsReferralFacts: PlanCheck = ({ change }, { next }) => {
-  refuseChangingKept(change, next);
+  refuseChangingReferralFacts(change, next);
 };
 
 const hasNoContradiction: PlanCheck = ({ news }, { problems }) => {
-  // A value that was left out as a repetition may be why the rest contradicts the case.
-  const related = news.problems.filter((left) => problems.some(({ pointer }) => pointer === left.pointer));
+  // Also reports values that were dropped as repetitions, because dropping them may be why the rest of the request contradicts the case.
+  const related = news.problems.filter((problem) => problems.some(({ pointer }) => pointer === problem.pointer));
   if (problems.length > 0) throw fieldProblems([...problems, ...related]);
 };
 
 const hasRoomForEvidence: PlanCheck = (_, { next }) => {
-  if (next.after.evidence.length > roomFor(next.added))
+  if (next.after.evidence.length > evidenceLimitFor(next.added))
     throw new Problem(
       'too-much-evidence',
       409,
@@ -43,20 +46,20 @@ const hasRoomForEvidence: PlanCheck = (_, { next }) => {
     );
 };
 
-const keepsPersonsOrIsSenior: PlanCheck = ({ caller, standing, opened, stated }, { next }) => {
-  refuseCorrectionOnTheWay(standing, opened, next);
-  refuseLeavingSomebodyOut(caller, opened, next, stated);
+const keepsPersonsOrIsSenior: PlanCheck = ({ caller, standing: snapshot, opened, stated }, { next }) => {
+  refuseCorrectionInTransit(snapshot, opened, next);
+  refuseRemovingPersons(caller, opened, next, stated);
 };
 
 const keepsAgeIdentityAndKin: EffectCheck = ({ caller, change: { file, today }, outsider }, { next }, { removedIndicators }) => {
   const isOwnDoubt = removedIndicators.some(({ name, by, was }) => name === 'ageInDoubt' && by === outsider && was !== 'yes');
   if (!isOwnDoubt) refuseMakingAdult(caller, file, next, today);
-  refuseMakingAnother(caller, file, next);
+  refuseIdentitySwap(caller, file, next);
   refuseMakingParent(caller, file, next);
 };
 
 const keepsDisclosures: EffectCheck = ({ outsider }, { next }) => {
-  if (outsider !== null) refuseUndisclosing(next);
+  if (outsider !== null) refuseRemovingDisclosures(next);
 };
 
 /** Only a new consent record ends a refusal; a change of facts does not. */
@@ -70,9 +73,9 @@ const keepsConsentRefusals: EffectCheck = (_, __, { overriddenRefusals }) => {
 };
 
 const keepsReportedIndicators: EffectCheck = ({ revising, change, outsider }, { next }, { unsaid }) => {
-  // A representative records the person's consent as it is given.
+  // A representative may record the person's consent regardless of reported risk indicators.
   if (outsider !== null && revising.right === 'return.consent') return;
-  const overruled = overruledWarnings(unsaid, change, next);
+  const overruled = unansweredIndicatorProblems(unsaid, change, next);
   if (overruled.length > 0) throw fieldProblems(overruled);
 };
 
@@ -84,17 +87,17 @@ const isNotOnlyRepetition: EffectCheck = ({ news }, { patch }, { isSame }) => {
   if (isSame && patch.asked.length === 0 && news.problems.length > 0) throw fieldProblems(news.problems);
 };
 
-/** Consent given after a recorded refusal has its own rules, in `ConsentService`. */
+/** Skips a check for consent given after a recorded refusal, which has its own rules in `ConsentService`. */
 const unlessAfterRefusal =
   (check: EffectCheck): EffectCheck =>
   (context, plan, effects) => {
-    if (context.revising.isAfterNo !== true) check(context, plan, effects);
+    if (context.revising.isAfterRefusal !== true) check(context, plan, effects);
   };
 
 /** Checks of the plan itself. The first that fails decides the error, so the order is part of the API. */
 export const REVISION_CHECKS: readonly PlanCheck[] = [keepsReferralFacts, hasNoContradiction, hasRoomForEvidence, keepsPersonsOrIsSenior];
 
-/** Checks that nobody overrides an earlier statement without the evidence or the rank for it. They run after `REVISION_CHECKS`. */
+/** Checks that an earlier statement is not overridden without the required evidence or role. They run after `REVISION_CHECKS`. */
 export const EFFECT_CHECKS: readonly EffectCheck[] = [
   ...[keepsAgeIdentityAndKin, keepsDisclosures, keepsConsentRefusals, keepsReportedIndicators].map(unlessAfterRefusal),
   keepsGraveFacts,

@@ -7,51 +7,61 @@ import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import type { ActKind } from '../../case/act/act-kind.js';
 import { ActService } from '../../case/act/act.service.js';
-import type { Performed } from '../../case/act/case-act.service.js';
-import { raised } from '../../case/act/alert-messages.js';
+import type { ActionResult } from '../../case/act/case-act.service.js';
+import { raisedAlert } from '../../case/act/alert-messages.js';
 import { keptRefusal } from '../../case/approval-rules/active-refusal.js';
 import { isAdditive } from '../../person/facts/additive-revision.js';
-import { firstNamesOf, numbersGone } from '../../person/facts/same-person.js';
+import { referenceNamesOf, removedNumbers } from '../../person/facts/same-person.js';
 import { mayBeChild } from '../../person/identity/possible-child.js';
+import { REPLACEMENTS } from '../../person/rules/process-rules.js';
 import { nameOf } from '../../person/facts/risk-indicators.js';
 import type { Statement } from '../../person/facts/risk-indicators.js';
-import { contactChanged, handoverOver, refusedElsewhere } from '../../case/disclosure/deletion-notices.service.js';
+import { contactChangedAlerts, handoverEndedAlerts, endedConsentAlerts } from '../../case/disclosure/deletion-notices.service.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 import type { CaseVault } from '../../vault/identity-vault/identity-vault.service.js';
-import { isNo } from '../../person/consent-facts.js';
+import { isRefusal } from '../../person/consent-facts.js';
 import { withdrawalAlerts } from '../../case/disclosure/withdrawal-alerts.js';
 import { MatchScoringService } from '../matching/match-scoring.service.js';
-import { RelatedCasesService } from '../same-person/related-cases.service.js';
+import { RelatedCasesService } from '../linked-cases/related-cases.service.js';
 import { nextFacts } from './outdated-answers.js';
-import { factAlerts, joinedAfterDeparture } from './case-alerts.js';
+import { factAlerts, joinedAfterDepartureAlerts } from './case-alerts.js';
 import type { OpenedCase } from './case-file.service.js';
 import { insertCaseRows } from '../case-rows.queries.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { changedValues } from './changed-values.js';
-import { factsOnRecord } from './facts-on-record.js';
-import type { TakenOff } from './grave-fact.service.js';
+import { revisionMessageOf } from './revision-message.js';
+import { withoutOwnCorrections } from './grave-fact.service.js';
+import type { GraveFactsRemoved } from './grave-fact.service.js';
 import { personAnswers } from '../create/new-registration.js';
 import type { PersonAnswer } from '../create/new-registration.js';
 import { changedNames, identityChange, newcomers, personOnFile, personsLeftOut } from './next-revision.js';
 import type { NextRevision } from './next-revision.js';
 import { changedFacts, statedValue, statesDanger } from './mistaken-entries.js';
 import type { FactEntry } from './mistaken-entries.js';
-import { overturned } from './overturned-findings.js';
+import { overturnReasons } from './overturned-findings.js';
 import type { ReturnPatch } from './read-patch.js';
 import { loggedRecord } from './recorded-digest.js';
 import { placeRows } from '../create/registration-rows.js';
 import type { RegistrationRows } from '../create/registration-rows.js';
 import { disclosureRow, evidenceRow, revisionRow } from './revision-rows.js';
-import type { OfRevision } from './revision-rows.js';
-import { leavePersons, raiseRevision, removePlaces, replaceIdentities, retractEvidence, setPapersAside } from './revision.queries.js';
-import { consentsStanding } from './statement-authors.queries.js';
+import type { RevisionRef } from './revision-rows.js';
+import {
+  markPersonsRemoved,
+  raiseRevision,
+  removePlaces,
+  replaceIdentities,
+  retractEvidence,
+  retractReplacedPrincipalEvidence,
+  safetyMeasuresOf,
+} from './revision.queries.js';
+import { activeConsents } from './statement-authors.queries.js';
 
-/** Which act changes the record, and what of it takes something back. */
+/** Describes the action that changes the record, and anything that it retracts or withdraws. */
 export interface Revising {
-  /** A consent is taken back. */
-  readonly saysNo?: boolean;
-  /** A consent is given after a recorded no: who may do that has rules of its own. */
-  readonly isAfterNo?: boolean;
+  /** The change refuses or withdraws a consent. */
+  readonly isRefusal?: boolean;
+  /** Whether the change gives consent after a recorded refusal. Separate rules govern who may make such a change. */
+  readonly isAfterRefusal?: boolean;
   /** The values come from the authority's register. */
   readonly fromRegister?: boolean;
   readonly right: Act;
@@ -62,32 +72,32 @@ export interface Revising {
 export interface Revised {
   readonly persons: readonly PersonAnswer[];
   readonly evidenceIds: readonly string[];
-  /** False where nothing differs from what is on record: no revision was made. */
+  /** False if nothing differed from the record, so that no revision was made. */
   readonly changed: boolean;
 }
 
-/** A revision that nothing forbids. */
-export interface AllowedRevision extends TakenOff {
+/** A revision that has passed all checks. */
+export interface AllowedRevision extends GraveFactsRemoved {
   readonly caller: Caller;
   readonly standing: CaseSnapshot;
   readonly revising: Revising;
   readonly patch: ReturnPatch;
   readonly opened: OpenedCase;
   readonly next: NextRevision;
-  /** Facts that somebody outside the authority warns of as they stand already. */
+  /** Risk indicators that an external user reports although the case already has them. */
   readonly repeated: readonly string[];
-  /** Warnings of others that it unsays. */
+  /** Other users' risk indicators that the revision retracts. */
   readonly unsaid: readonly Statement[];
-  /** What stands again since the paper that answered it counts no more: nobody's new entry. */
+  /** Statements restored because the evidence that cleared them no longer counts. They are not a user's new entry. */
   readonly revived: readonly Statement[];
-  /** Entries that it marks as errors. */
+  /** The entries that the revision marks as errors. */
   readonly corrected: readonly FactEntry[];
 }
 
-type SealedCase = OpenedCase & { readonly vault: CaseVault };
+type CaseWithVault = OpenedCase & { readonly vault: CaseVault };
 type Recorded = Pick<RegistrationRows, 'revisions' | 'evidence'>;
 
-/** What a later correction, and the approval guard, need to know about this revision. */
+/** Returns the details of this revision that a later correction and the approval guard need. */
 function correctionDetails({ revising, patch, opened, next, corrected }: AllowedRevision, today: string): Record<string, unknown> {
   const identity = identityChange(opened.file, next, today);
   const isEntry = revising.kind === 'revise' && corrected.length === 0;
@@ -104,65 +114,81 @@ function correctionDetails({ revising, patch, opened, next, corrected }: Allowed
   };
 }
 
-function overturnedAlerts({ standing, revising, opened, next, unsaid, dropped }: AllowedRevision, revision: number, at: Date): object[] {
+function overturnedAlerts(
+  { standing: snapshot, revising, opened, next, unsaid, dropped }: AllowedRevision,
+  revision: number,
+  at: Date,
+): object[] {
   const retracted = opened.file.evidence.filter(({ evidenceId }) => revising.retracts?.includes(evidenceId));
-  const reasons = overturned({ before: next.before, after: next.after, retracted, unsaid, dropped });
-  return reasons.length === 0 ? [] : [raised('AL-37', standing, { at, subject: String(revision), reasons })];
+  const reasons = overturnReasons({ before: next.before, after: next.after, retracted, unsaid, dropped });
+  return reasons.length === 0 ? [] : [raisedAlert('AL-37', snapshot, { at, subject: String(revision), reasons })];
 }
 
 /**
- * Her consents end when somebody else is put in her place, and after an approval the partner may hold her name and history. Whoever has
- * left is met and visited by them, under whichever name.
+ * Alerts the partner when the principal is replaced after approval, because their consents end and the partner may hold their name and
+ * history. After departure the consents remain valid, since the traveller must be met and visited under any name.
  */
-async function replacedAlerts(tx: Tx, { standing, opened, next }: AllowedRevision, at: Date): Promise<object[]> {
-  if (standing.approval === null || standing.departure !== null) return [];
+async function replacedAlerts(tx: Tx, { standing: snapshot, opened, next }: AllowedRevision, at: Date): Promise<object[]> {
+  if (snapshot.approval === null || snapshot.departure !== null) return [];
   const left = personsLeftOut(opened.file, next);
   if (!opened.file.persons.some(({ role, personRef }) => role === 'principal' && left.includes(personRef))) return [];
-  const ended = await consentsStanding(tx, standing.returnId, ['CN-02', 'CN-04']);
-  return ended.flatMap((code) => withdrawalAlerts(standing, code, at));
+  const ended = await activeConsents(tx, snapshot.returnId, ['CN-02', 'CN-04']);
+  return ended.flatMap((code) => withdrawalAlerts(snapshot, code, at));
 }
 
-/** Who goes along no more is nobody's to meet. After the departure one who takes a companion's place is the same under another name. */
-async function removedAlerts(tx: Tx, { standing, opened, next }: AllowedRevision, at: Date): Promise<object[]> {
-  if (standing.departure !== null && newcomers(opened.file, next).length > 0) return [];
+/**
+ * Ends the handover for companions who no longer travel. After departure, a replacement companion is treated as the same person under
+ * another name.
+ */
+async function removedAlerts(tx: Tx, { standing: snapshot, opened, next }: AllowedRevision, at: Date): Promise<object[]> {
+  if (snapshot.departure !== null && newcomers(opened.file, next).length > 0) return [];
   const left = personsLeftOut(opened.file, next);
   const companions = opened.file.persons.flatMap(({ role, personRef }) =>
     role !== 'principal' && left.includes(personRef) ? [personRef] : [],
   );
-  return companions.length === 0 ? [] : handoverOver(tx, standing, at, companions);
+  return companions.length === 0 ? [] : handoverEndedAlerts(tx, snapshot, at, companions);
 }
 
-/** Whether somebody on file has another telephone, address or safe way of contact now; the principal also where she gets a new reference. */
-function isReachedOtherwise({ opened: { file }, next }: AllowedRevision): boolean {
+/** Whether a person on file has new contact details. This includes a principal who gets a new person reference. */
+function hasContactChanged({ opened: { file }, next }: AllowedRevision): boolean {
   return next.identified.some(({ input }) => {
     const was = personOnFile(file.persons, input)?.personRef;
     return was !== undefined && !isDeepStrictEqual(file.identities.get(was)?.contact ?? {}, input.identity?.contact ?? {});
   });
 }
 
-/** Whether a no may reach further by this revision: somebody is named or corrected, or it is entered as a fact. A consent tells partners itself. */
-function mayRefuseAnew({ revising, next: { before, after, identified } }: AllowedRevision): boolean {
-  const isSaidNow = after.facts.shareWithPartner === 'no' && before.facts.shareWithPartner !== 'no' && revising.saysNo !== true;
-  return isSaidNow || identified.length > 0;
+/**
+ * Whether a consent may have stopped counting on this or a linked case: an identity changed, a refusal was entered as a fact, the person
+ * proved to be a child, or the guardian was removed. A consent entry notifies partners itself.
+ */
+function mayEndConsent({ revising, next: { before, after, identified, added } }: AllowedRevision): boolean {
+  const isRefusedNow = after.facts.shareWithPartner === 'no' && before.facts.shareWithPartner !== 'no' && revising.isRefusal !== true;
+  const isChildNow = after.facts.isChild === 'yes' && before.facts.isChild !== 'yes';
+  return (
+    isRefusedNow || isChildNow || identified.length > 0 || added.some(({ kind, outcome }) => kind === 'EV-19' && outcome === 'adverse')
+  );
 }
 
-/** A consent or a choice of hers; or her no and nothing else that is new, where it comes as a fact or a finding (EV-12), or is repeated. */
-function isHerWordAlone(
+/**
+ * Whether the revision records only the person's own decision. That is a consent, a service choice, or a refusal as a fact, finding (EV-12)
+ * or repetition.
+ */
+function isOnlyPersonsDecision(
   { revising, patch, repeated, next: { after, added, identified } }: AllowedRevision,
   changed: readonly string[],
 ): boolean {
   if (revising.right === 'return.consent' || revising.right === 'return.service-choice') return true;
   if (revising.retracts !== undefined || identified.length > 0 || patch.happenedAgain.length > 0) return false;
-  // Not what follows from it, or from the time that has passed.
+  // Ignores changes that are derived from the request or from the passing of time.
   const stated = changed.filter((name) => name in patch || name in patch.facts || patch.unknown.includes(name as FactName));
   return (
     stated.length + added.length + repeated.length > 0 &&
-    (stated as FactName[]).every((name) => isNo(name, after.facts[name])) &&
+    (stated as FactName[]).every((name) => isRefusal(name, after.facts[name])) &&
     added.every(({ kind, outcome }) => kind === 'EV-12' && outcome === 'adverse')
   );
 }
 
-/** Puts a revision on record: its act, its rows, what is sealed of it, and what others are told. */
+/** Stores a revision with its action, rows and encrypted data, and builds the messages about it. */
 @Injectable()
 export class RevisionRecordService {
   constructor(
@@ -172,20 +198,21 @@ export class RevisionRecordService {
     private readonly matching: MatchScoringService,
   ) {}
 
-  async record(tx: Tx, allowed: AllowedRevision, now: Date): Promise<Performed<Revised>> {
-    const { caller, standing, revising, patch, next, repeated, unsaid, answeredByPaper, revived } = allowed;
+  async record(tx: Tx, allowed: AllowedRevision, now: Date): Promise<ActionResult<Revised>> {
+    const { caller, standing: snapshot, revising, patch, next, repeated, unsaid, answeredByPaper, revived } = allowed;
     const { before, after, prepared } = next;
-    const { returnId, caseRef } = standing;
-    const revision = standing.revision + 1;
+    const { returnId, caseRef } = snapshot;
+    const revision = snapshot.revision + 1;
     const { reasons, ...details } = patch.act;
     const named = next.identified.map(({ personRef }) => personRef);
     const vault = await this.vault.including(allowed.opened.vault ?? (await this.newVault(tx, returnId, now)), named);
     const opened = { ...allowed.opened, vault };
     const of = { returnId, revision, actId: newId(), at: now };
     const rows = this.recordedRows(allowed, opened, of);
-    const takenBack = [...(revising.retracts ?? []), ...next.setAside];
+    const retractedIds = [...(revising.retracts ?? []), ...next.setAside];
     const changed = changedNames(before, after);
-    const kept = isHerWordAlone(allowed, changed) ? keptRefusal(standing) : {};
+    const dropped = withoutOwnCorrections(allowed.dropped, caller, dayOf(now));
+    const kept = isOnlyPersonsDecision(allowed, changed) ? keptRefusal(snapshot) : {};
     await this.acts.record(
       tx,
       { returnId, caseRef, revision },
@@ -199,58 +226,62 @@ export class RevisionRecordService {
         payload: {
           ...{ revision, changed, ...kept, ...correctionDetails(allowed, dayOf(now)) },
           ...(patch.happenedAgain.length === 0 ? {} : { happenedAgain: patch.happenedAgain }),
+          ...(next.replacements.length === 0 ? {} : { replaced: next.replacements.map((name) => REPLACEMENTS[name]) }),
           ...(revising.fromRegister === true && { fromRegister: true }),
           ...(repeated.length === 0 ? {} : { repeated }),
           ...(unsaid.length === 0 ? {} : { unsaid: [...new Set(unsaid.map(nameOf))] }),
           ...(answeredByPaper.length === 0 ? {} : { answeredByPaper: answeredByPaper.map(nameOf) }),
+          ...(dropped.length === 0 ? {} : { dropped: [...new Set(dropped.map(nameOf))] }),
           ...(revived.length === 0 ? {} : { revived: revived.map(nameOf) }),
         },
         logged: {
           changes: changedValues(opened.file, next, (name, value) => vault.commitment(name, value)),
           ...loggedRecord(rows.revisions[0] ?? {}, rows.evidence),
-          ...(takenBack.length === 0 ? {} : { takenBack }),
+          ...(retractedIds.length === 0 ? {} : { takenBack: retractedIds }),
         },
         ...(reasons === undefined ? {} : { reasons }),
       },
     );
-    const replaced = await replacedAlerts(tx, allowed, now); // while she is still on the return
+    const replaced = await replacedAlerts(tx, allowed, now); // This must run while the replaced person is still on the return.
     await this.write(tx, patch, opened, next, of, rows);
     if (revising.retracts !== undefined) await retractEvidence(tx, returnId, revising.retracts, revision, of.actId);
-    if (next.setAside.length > 0) await setPapersAside(tx, returnId, revision, of.actId);
+    if (next.setAside.length > 0) await retractReplacedPrincipalEvidence(tx, returnId, revision, of.actId);
     const { travelWindow, excludedPlaces, evidence } = after;
     const { addedServices } = next;
-    const message = { caseRef, revision, recordedAt: now, authority: standing.organisation, prepared, ...kept };
-    const facts = factsOnRecord({ ...message, travelWindow, evidence, addedServices, excludedPlaces });
+    const message = { caseRef, revision, recordedAt: now, authority: snapshot.organisation, prepared, ...kept };
+    const mayChangePlan = retractedIds.length > 0 || next.added.some(({ measures }) => measures !== undefined);
+    const measures = mayChangePlan ? { safetyMeasures: await safetyMeasuresOf(tx, returnId) } : {};
+    const facts = revisionMessageOf({ ...message, ...measures, travelWindow, evidence, addedServices, excludedPlaces });
     await this.match(tx, returnId, next);
-    await this.related.nameIn(tx, [{ returnId, facts }]);
+    await this.related.addToMessages(tx, [{ returnId, facts }]);
     const evidenceIds = rows.evidence.map((row) => row['evidence_id'] as string);
-    const born = newcomers(opened.file, next).map(({ input }) => input.identity?.birthDate);
+    const birthDate = newcomers(opened.file, next).map(({ input }) => input.identity?.birthDate);
     const knownBefore = nextFacts(before.facts, {}, patch.happenedAgain);
     return {
       result: { persons: personAnswers(next.persons), evidenceIds, changed: true },
       alerts: [
         facts,
-        ...factAlerts(standing, knownBefore, after.facts, now, next.added, after.persons.length < before.persons.length),
+        ...factAlerts(snapshot, knownBefore, after.facts, now, next.added, after.persons.length < before.persons.length),
         ...replaced,
         ...(await removedAlerts(tx, allowed, now)),
-        ...(isReachedOtherwise(allowed) ? await contactChanged(tx, standing, now) : []),
-        ...(mayRefuseAnew(allowed) ? await refusedElsewhere(tx, [returnId], now) : []),
-        ...joinedAfterDeparture(standing, born, now),
+        ...(hasContactChanged(allowed) ? await contactChangedAlerts(tx, snapshot, now) : []),
+        ...(mayEndConsent(allowed) ? await endedConsentAlerts(tx, [returnId], now) : []),
+        ...joinedAfterDepartureAlerts(snapshot, birthDate, now),
         ...overturnedAlerts(allowed, revision, now),
       ],
     };
   }
 
-  /** What nobody knows although it was asked: no fact changes by it, so neither does the revision, nor what is judged of it. */
+  /** Records that facts were asked about but remain unknown. No fact changes, so the revision and its review stay as they are. */
   async recordUnknown(
     tx: Tx,
-    { caller, standing, revising, patch }: Pick<AllowedRevision, 'caller' | 'standing' | 'revising' | 'patch'>,
+    { caller, standing: snapshot, revising, patch }: Pick<AllowedRevision, 'caller' | 'standing' | 'revising' | 'patch'>,
     isSame: boolean,
   ): Promise<void> {
     const { reasons, ...details } = patch.act;
     await this.acts.record(
       tx,
-      { ...standing, revision: standing.revision + (isSame ? 0 : 1) },
+      { ...snapshot, revision: snapshot.revision + (isSame ? 0 : 1) },
       {
         ...{ kind: 'record-unknown', caller, right: revising.right, details, payload: { asked: patch.asked } },
         ...(reasons === undefined ? {} : { reasons }),
@@ -268,14 +299,14 @@ export class RevisionRecordService {
     if (named.length + children.length > 0) await this.matching.scoreEntered(tx, [returnId], { isLocked: true });
   }
 
-  /** What a revision changes is sealed, or committed to, with the keys of its case; one of which nothing was sealed so far gets it now. */
+  /** Creates the key for a case that has none yet. A revision needs it to encrypt its changes and to compute commitments. */
   private async newVault(tx: Tx, returnId: string, at: Date): Promise<CaseVault> {
     const vault = await this.vault.vaultOf(returnId);
     await insertCaseRows(tx, { caseKeys: [{ return_id: returnId, created_at: at }] });
     return vault;
   }
 
-  private recordedRows({ caller, next, revising, patch }: AllowedRevision, opened: SealedCase, of: OfRevision): Recorded {
+  private recordedRows({ caller, next, revising, patch }: AllowedRevision, opened: CaseWithVault, of: RevisionRef): Recorded {
     const { before, after, prepared } = next;
     const { vault } = opened;
     const isSetback = next.overcounted || (revising.retracts ?? []).length > 0 || patch.happenedAgain.length > 0;
@@ -298,27 +329,32 @@ export class RevisionRecordService {
   private async write(
     tx: Tx,
     patch: ReturnPatch,
-    opened: SealedCase,
+    opened: CaseWithVault,
     next: NextRevision,
-    of: OfRevision,
+    of: RevisionRef,
     recorded: Recorded,
   ): Promise<void> {
     const { before, after } = next;
     const { vault } = opened;
-    const fresh = newcomers(opened.file, next);
+    const newPersons = newcomers(opened.file, next);
     const places = patch.placesOfRisk ?? [];
-    // Who names a place again need not have read why it is one: the reason on record stays.
+    // Keeps the stored reason of a place that is listed again without a reason, because the user may not have read it.
     const named = places.filter(({ place, reason }) => reason === undefined && opened.file.excludedPlaces.includes(place));
     if (patch.placesOfRisk !== undefined) {
       const kept = named.map(({ place }) => place);
       await removePlaces(tx, of.returnId, of.actId, kept);
     }
-    // Before anybody comes: a return has one principal at a time.
+    // Persons are removed before any are added, because a return has only one principal at a time.
     const left = personsLeftOut(opened.file, next);
-    if (left.length > 0) await leavePersons(tx, of.returnId, left, of.at);
+    if (left.length > 0) await markPersonsRemoved(tx, of.returnId, left, of.at);
     await insertCaseRows(tx, {
       ...recorded,
-      persons: fresh.map(({ personRef, input }) => ({ person_ref: personRef, return_id: of.returnId, role: input.role, added_at: of.at })),
+      persons: newPersons.map(({ personRef, input }) => ({
+        person_ref: personRef,
+        return_id: of.returnId,
+        role: input.role,
+        added_at: of.at,
+      })),
       disclosures: isDeepStrictEqual(before.keptFacts, after.keptFacts) ? [] : [disclosureRow(of, after.keptFacts, vault)],
       places: placeRows(
         of,
@@ -327,26 +363,27 @@ export class RevisionRecordService {
         newId,
       ),
     });
-    await this.identify(tx, opened, next, of);
+    await this.storeIdentities(tx, opened, next, of);
     await raiseRevision(tx, of.returnId, of.revision);
   }
 
-  private async identify(tx: Tx, { vault, file }: SealedCase, next: NextRevision, of: OfRevision): Promise<void> {
+  private async storeIdentities(tx: Tx, { vault, file }: CaseWithVault, next: NextRevision, of: RevisionRef): Promise<void> {
     const rows = next.identified.flatMap(({ personRef, input: { identity } }) => {
       if (identity === undefined) return [];
       const before = file.identities.get(personRef) ?? {};
       const tokens = this.vault.searchTokens(identity);
-      // What is corrected goes on finding the person, also where the index is made anew.
+      // Keeps the old search tokens, so that corrected details still find the person after the index is rebuilt.
       const former = this.vault.searchTokens(before).filter((old) => !tokens.some((now) => isDeepStrictEqual(old, now)));
-      const formerTokens = former.length === 0 ? [] : [vault.seal(`tokens:${personRef}`, former)];
+      const formerTokens = former.length === 0 ? [] : [vault.encrypt(`tokens:${personRef}`, former)];
       const corrected = file.beforeCorrection.get(personRef);
-      const first = firstNamesOf(corrected?.names ?? before.names, identity.names);
-      const firstNames = isDeepStrictEqual(first, firstNamesOf(identity.names)) ? null : vault.seal(`names:${personRef}`, first);
-      const born = corrected?.birthDate ?? before.birthDate;
-      const firstBirthDate = born === undefined || born === identity.birthDate ? null : vault.seal(`born:${personRef}`, born);
-      const gone = numbersGone(before, identity, corrected);
-      const formerNumbers = gone.length === 0 ? null : vault.seal(`numbers:${personRef}`, gone);
-      const sealed = vault.seal(`person:${personRef}`, identity);
+      const first = referenceNamesOf(corrected?.names ?? before.names, identity.names);
+      const firstNames = isDeepStrictEqual(first, referenceNamesOf(identity.names)) ? null : vault.encrypt(`names:${personRef}`, first);
+      const birthDate = corrected?.birthDate ?? before.birthDate;
+      const firstBirthDate =
+        birthDate === undefined || birthDate === identity.birthDate ? null : vault.encrypt(`born:${personRef}`, birthDate);
+      const gone = removedNumbers(before, identity, corrected);
+      const formerNumbers = gone.length === 0 ? null : vault.encrypt(`numbers:${personRef}`, gone);
+      const sealed = vault.encrypt(`person:${personRef}`, identity);
       return [{ personRef, returnId: of.returnId, sealed, tokens, formerTokens, firstNames, firstBirthDate, formerNumbers, at: of.at }];
     });
     await replaceIdentities(tx, rows);

@@ -2,15 +2,15 @@ import { randomUUID } from 'node:crypto';
 import type { ServiceCode, TravelWindow } from '@safeguard/contracts';
 import { issuerIdentity } from '../evidence/issuer-identity.js';
 import type { EvidenceInput } from '../evidence/read-evidence.js';
-import { base64 } from '../../vault/identity-vault/case-seal.js';
-import type { CaseSeal } from '../../vault/identity-vault/case-seal.js';
+import { base64 } from '../../vault/identity-vault/case-encryptor.js';
+import type { CaseEncryptor } from '../../vault/identity-vault/case-encryptor.js';
 import type { PreparedRevision } from './prepare-revision.js';
 
-/** A row by column names, bytes as base64. */
+/** A row keyed by column name, with bytes as base64. */
 export type Row = Readonly<Record<string, unknown>>;
 
-/** Which return and revision a row belongs to, and the act that brought it. */
-export interface OfRevision {
+/** The return and revision that a row belongs to, and the action that added it. */
+export interface RevisionRef {
   readonly returnId: string;
   readonly revision: number;
   readonly actId: string;
@@ -27,7 +27,7 @@ export interface RevisionContents {
 
 const knownText = (value: unknown): string | null => (typeof value === 'string' && value !== 'unknown' ? value : null);
 
-export function revisionRow(of: OfRevision, contents: RevisionContents): Row {
+export function revisionRow(of: RevisionRef, contents: RevisionContents): Row {
   const { facts, persons, evidenceEnds } = contents.prepared;
   return {
     return_id: of.returnId,
@@ -48,18 +48,21 @@ export function revisionRow(of: OfRevision, contents: RevisionContents): Row {
   };
 }
 
-/** Whose account records evidence, and how its issuer is kept. */
+/** The account that records evidence, and the means to protect the issuer's identity. */
 export interface Recorder {
   readonly userId: string;
-  readonly seal: CaseSeal | undefined;
-  /** Keyed commitment: the same issuer is seen again, nobody sees which. */
+  readonly seal: CaseEncryptor | undefined;
+  /** Returns a keyed commitment, which recognises the same issuer again without revealing who it is. */
   readonly markOf: (issuer: string) => string;
 }
 
-/** Who issued it by name is a third person's data, and the number of a paper may hold a name: sealed with the case. `issuerUser`: the account, where it is the issuer's own. */
-export function evidenceRow(of: OfRevision, evidenceId: string, record: EvidenceInput, by: Recorder): Row {
-  const { issuer, document } = record;
-  const { seal, userId, markOf } = by;
+/**
+ * Builds an evidence row. The issuer's name is third-party data and a document number may contain a name, so both are encrypted with the
+ * case key. `issuer_user` is set if the issuer used their own account.
+ */
+export function evidenceRow(of: RevisionRef, evidenceId: string, record: EvidenceInput, by: Recorder): Row {
+  const { issuer, document, text } = record;
+  const { seal: encryptor, userId, markOf } = by;
   return {
     return_id: of.returnId,
     evidence_id: evidenceId,
@@ -68,8 +71,8 @@ export function evidenceRow(of: OfRevision, evidenceId: string, record: Evidence
     outcome: record.outcome,
     basis: record.basis,
     issuer_role: record.issuerRole,
-    // Left out of the JSON where there is nothing to say: most records are many and short.
-    issuer: issuer === undefined || seal === undefined ? undefined : base64(seal.seal(`issuer:${evidenceId}`, issuer)),
+    // Empty fields are omitted from the JSON, because there are many records and most are short.
+    issuer: issuer === undefined || encryptor === undefined ? undefined : base64(encryptor.encrypt(`issuer:${evidenceId}`, issuer)),
     issuer_mark: issuer === undefined ? undefined : markOf(issuerIdentity(issuer)),
     issuer_partner_id: issuer?.partnerId,
     issuer_user: record.basis === 'issued' ? userId : undefined,
@@ -77,13 +80,16 @@ export function evidenceRow(of: OfRevision, evidenceId: string, record: Evidence
     valid_until: record.validUntil ?? undefined,
     safeguards: record.safeguards,
     persons: record.persons,
-    document: document === undefined || seal === undefined ? undefined : base64(seal.seal(`act:${evidenceId}`, { document })),
+    document: document === undefined || encryptor === undefined ? undefined : base64(encryptor.encrypt(`act:${evidenceId}`, { document })),
+    is_written: record.isWritten === true,
+    sealed_text: text === undefined || encryptor === undefined ? undefined : base64(encryptor.encrypt(`evidence:${evidenceId}`, text)),
+    measures: record.measures,
     act_id: of.actId,
   };
 }
 
-/** F-PR-04 and F-PR-05, where anything was disclosed or a disclosure was taken back. */
-export function disclosureRow(of: OfRevision, disclosures: PreparedRevision['disclosures'], seal: CaseSeal): Row {
+/** Builds the row for the disclosures (F-PR-04 and F-PR-05), which is stored when one is made or withdrawn. */
+export function disclosureRow(of: RevisionRef, disclosures: PreparedRevision['disclosures'], encryptor: CaseEncryptor): Row {
   const place = `disclosure:${of.returnId}:${String(of.revision)}` as const;
-  return { return_id: of.returnId, revision: of.revision, sealed: base64(seal.seal(place, disclosures)) };
+  return { return_id: of.returnId, revision: of.revision, sealed: base64(encryptor.encrypt(place, disclosures)) };
 }

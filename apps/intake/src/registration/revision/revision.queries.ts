@@ -1,3 +1,4 @@
+import type { SafetyMeasures } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import type { SearchToken } from '../../vault/identity-vault/search-words.js';
 
@@ -35,8 +36,11 @@ export async function replaceIdentities(
   }
 }
 
-/** What is sealed of them stays a while, for the same reasons as that of a closed case, and then goes by itself. */
-export async function leavePersons(tx: Tx, returnId: string, personRefs: readonly string[], at: Date): Promise<void> {
+/**
+ * Marks persons as removed from the return. Their encrypted data is retained for a while, as a closed case's data is, and is then erased
+ * automatically.
+ */
+export async function markPersonsRemoved(tx: Tx, returnId: string, personRefs: readonly string[], at: Date): Promise<void> {
   await tx.query('UPDATE person SET left_at = $3 WHERE return_id = $1 AND person_ref = ANY ($2::uuid[])', [returnId, personRefs, at]);
 }
 
@@ -62,7 +66,19 @@ export async function retractEvidence(
   );
 }
 
-/** Takes back the papers of whoever was the principal and is no more, also what others issued: they are about somebody else. */
-export async function setPapersAside(tx: Tx, returnId: string, revision: number, actId: string): Promise<void> {
+/** Retracts the evidence about a replaced principal, including records that others issued, because it concerns a different person. */
+export async function retractReplacedPrincipalEvidence(tx: Tx, returnId: string, revision: number, actId: string): Promise<void> {
   await tx.query('SELECT retract_replaced_principal_evidence($1, $2, $3)', [returnId, revision, actId]);
+}
+
+/** Returns what the newest written safety plan expects of partners. */
+export async function safetyMeasuresOf(tx: Tx, returnId: string): Promise<SafetyMeasures> {
+  const [plan] = await tx.query<{ measures: SafetyMeasures }[]>(
+    `SELECT e.measures FROM evidence e
+      WHERE e.return_id = $1 AND e.measures IS NOT NULL
+        AND NOT EXISTS (SELECT FROM evidence_retraction x WHERE x.return_id = $1 AND x.evidence_id = e.evidence_id)
+      ORDER BY e.revision DESC LIMIT 1`,
+    [returnId],
+  );
+  return plan?.measures ?? { onArrival: [], onFollowUp: [] };
 }

@@ -6,7 +6,7 @@ import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { QueryFailedError } from 'typeorm';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import type { CaseAnswer, OfCase, Performed } from '../../case/act/case-act.service.js';
+import type { CaseAnswer, CaseTarget, ActionResult } from '../../case/act/case-act.service.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { FieldReading } from '../../person/field-reading.js';
 import type { PersonInput } from '../../person/identity/read-persons.js';
@@ -23,6 +23,7 @@ import { planRevision } from './revision-plan.service.js';
 import type { ChangeContext, ChangeRequest, RevisionEffects, RevisionPlan } from './revision-plan.service.js';
 import { RevisionRecordService } from './revision-record.service.js';
 import type { Revised, Revising } from './revision-record.service.js';
+import { refuseSupersedingUnread } from './unread-findings.service.js';
 
 export { fieldProblems };
 
@@ -32,13 +33,13 @@ interface CheckedChange {
   readonly effects: RevisionEffects;
 }
 
-/** What the reading of a change depends on besides the request. */
-export function patchContext({ organisation, roles }: Caller, standing: CaseSnapshot, now: Date): Parameters<typeof readPatch>[2] {
-  const outsider = standing.organisation !== organisation || !roles.some((role) => AUTHORITY.includes(role));
-  return { today: dayOf(now), roles, window: standing.current?.window ?? null, outsider };
+/** Returns the context needed to parse a change, apart from the request itself. */
+export function patchContext({ organisation, roles }: Caller, snapshot: CaseSnapshot, now: Date): Parameters<typeof readPatch>[2] {
+  const outsider = snapshot.organisation !== organisation || !roles.some((role) => AUTHORITY.includes(role));
+  return { today: dayOf(now), roles, window: snapshot.current?.window ?? null, outsider };
 }
 
-/** Changes what is on record about a return. Every change is a new revision; the one before stays as it was. */
+/** Changes a return's record. Every change creates a new revision and leaves the previous one unchanged. */
 @Injectable()
 export class RevisionService {
   private readonly logger = new Logger('Revision');
@@ -49,23 +50,29 @@ export class RevisionService {
     private readonly records: RevisionRecordService,
   ) {}
 
-  /** `not-found` 404, `revision-changed` 412, `senior-required` 403, `case-ended`, `another-person`, `kept-by-referral`, `correction-on-the-way` and `word-of-the-person` 409, `invalid-fields` 422. */
-  revise(caller: Caller, of: Omit<OfCase, 'right'>, revising: Revising, body: unknown): Promise<Revised & CaseAnswer> {
+  /**
+   * Applies a request as a new revision. Throws `not-found` (404), `revision-changed` (412), `senior-required` (403) or `invalid-fields`
+   * (422). Its conflicts (409) are `case-ended`, `another-person`, `kept-by-referral`, `correction-on-the-way` and `word-of-the-person`.
+   */
+  revise(caller: Caller, of: Omit<CaseTarget, 'right'>, revising: Revising, body: unknown): Promise<Revised & CaseAnswer> {
     const right = { ...of, right: revising.right };
-    const read = (standing: CaseSnapshot, now: Date): ReturnPatch => {
+    const read = (snapshot: CaseSnapshot, now: Date): ReturnPatch => {
       const reading = new FieldReading();
-      const context = patchContext(caller, standing, now);
+      const context = patchContext(caller, snapshot, now);
       const patch = readPatch(reading, body, context, revising.kind === 'add-evidence' ? EVIDENCE_FIELDS : undefined);
       if (reading.problems.length > 0) throw fieldProblems(reading.problems);
       return patch;
     };
-    // Whoever is new has the same reference before the lock and under it: it is what the key is kept by.
-    const drawn: string[] = [];
-    const refAt = (index: number): string => (drawn[index] ??= newId());
-    const act = (tx: Tx, standing: CaseSnapshot, now: Date): Promise<Performed<Revised>> =>
-      this.change(tx, caller, standing, revising, read(standing, now), now, refAt);
-    return this.cases.perform(caller, right, act, (tx, standing, now) =>
-      named(tx, caller, standing.returnId, read(standing, now).persons ?? [], refAt),
+    // A new person must get the same reference before and after locking, because their key is stored under it.
+    const newRefs: string[] = [];
+    const refAt = (index: number): string => (newRefs[index] ??= newId());
+    const act = async (tx: Tx, snapshot: CaseSnapshot, now: Date): Promise<ActionResult<Revised>> => {
+      const checked = await this.check(tx, { caller, standing: snapshot, revising, stated: read(snapshot, now), now }, refAt);
+      if (of.revision === undefined) await refuseSupersedingUnread(tx, checked.context);
+      return this.write(tx, checked);
+    };
+    return this.cases.perform(caller, right, act, (tx, snapshot, now) =>
+      personsNeedingKeys(tx, caller, snapshot.returnId, read(snapshot, now).persons ?? [], refAt),
     );
   }
 
@@ -73,16 +80,16 @@ export class RevisionService {
   async change(
     tx: Tx,
     caller: Caller,
-    standing: CaseSnapshot,
+    snapshot: CaseSnapshot,
     revising: Revising,
     stated: ReturnPatch,
     now: Date,
     refAt: (index: number) => string = newId,
-  ): Promise<Performed<Revised>> {
-    return this.write(tx, await this.check(tx, { caller, standing, revising, stated, now }, refAt));
+  ): Promise<ActionResult<Revised>> {
+    return this.write(tx, await this.check(tx, { caller, standing: snapshot, revising, stated, now }, refAt));
   }
 
-  /** Load, plan, check, load the plan's effects, check. Throws what `change` would, and writes nothing. */
+  /** Plans and checks a change without writing anything. Throws the same errors as `change`. */
   async check(tx: Tx, request: ChangeRequest, refAt: (index: number) => string = newId): Promise<CheckedChange> {
     const context = await this.loader.loadChange(tx, request);
     const plan = planRevision(context, refAt);
@@ -92,11 +99,11 @@ export class RevisionService {
     return { context, plan, effects };
   }
 
-  private async write(tx: Tx, { context, plan, effects }: CheckedChange): Promise<Performed<Revised>> {
-    const { caller, standing, revising, opened, news, revived, correction, now } = context;
+  private async write(tx: Tx, { context, plan, effects }: CheckedChange): Promise<ActionResult<Revised>> {
+    const { caller, standing: snapshot, revising, opened, news, revived, correction, now } = context;
     const { patch, next } = plan;
     const { repeated, unsaid, answeredByPaper, dropped, isSame } = effects;
-    const allowed = { caller, standing, revising, patch, opened, next, repeated, unsaid, revived, answeredByPaper, dropped };
+    const allowed = { caller, standing: snapshot, revising, patch, opened, next, repeated, unsaid, revived, answeredByPaper, dropped };
     const recorded = isSame
       ? { result: { persons: personAnswers(next.persons), evidenceIds: [], changed: false } }
       : await this.records.record(tx, { ...allowed, corrected: correction.entries }, now);
@@ -105,8 +112,8 @@ export class RevisionService {
   }
 
   /**
-   * What somebody who says no changes on record. The word itself stands whatever becomes of that: where a key cannot be had now, or older
-   * facts contradict each other, no revision is made (null), and the caller sees to it that no approval stands.
+   * Applies the fact changes that follow from a refusal. The refusal remains valid even if this fails. Returns null if a key is unavailable
+   * or older facts contradict each other. The caller must then ensure that no approval stays active.
    */
   async changeByRefusal(...change: Parameters<RevisionService['change']>): Promise<readonly object[] | null> {
     try {
@@ -120,8 +127,8 @@ export class RevisionService {
   }
 }
 
-/** Persons who may get their key by a change: those whom it says the name of. */
-async function named(
+/** Returns the persons who may need a key for this change: those whose identity it states. */
+async function personsNeedingKeys(
   tx: Tx,
   caller: Caller,
   returnId: string,
@@ -134,7 +141,7 @@ async function named(
     if (person.identity === undefined) return [];
     const onFile = personOnFile(persons, person);
     if (onFile === undefined) return [refAt(index)];
-    // By another name a senior officer puts somebody else in the place of a person on file.
+    // A senior officer can replace a person on file by giving another name.
     return mayDoPart('leave-somebody-out', caller.roles) ? [onFile.personRef, refAt(index)] : [onFile.personRef];
   });
 }

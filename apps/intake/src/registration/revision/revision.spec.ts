@@ -11,12 +11,12 @@ setUpReturns();
 describe('revision', () => {
   test('merges facts and publishes each change as a revision', async () => {
     const { caseRef } = await registered();
-    await intake.forget();
+    await intake.clearMessages();
     const response = await patch(caseRef, 1, { facts: { detained: 'yes', incomePlan: null, safeHousing: 'unknown' } });
     expect([response.status, response.body]).toEqual([200, expect.objectContaining({ revision: 2, changed: true })]);
-    const said = await intake.said();
-    expect(said.map(({ type }) => type)).toContain('return.revised');
-    const facts = said.find(({ type }) => type === 'return.revised')!.body['facts'] as Record<string, unknown>;
+    const messages = await intake.sentMessages();
+    expect(messages.map(({ type }) => type)).toContain('return.revised');
+    const facts = messages.find(({ type }) => type === 'return.revised')!.body['facts'] as Record<string, unknown>;
     expect([facts['detained'], facts['incomePlan'], facts['safeHousing'], facts['travelFitness']]).toEqual([
       'yes',
       undefined,
@@ -31,7 +31,7 @@ describe('revision', () => {
     });
   });
 
-  test('answers 412, 428 or 400 for a stale, missing or invalid If-Match', async () => {
+  test('returns 412, 428 or 400 for a stale, missing or invalid If-Match', async () => {
     const { caseRef } = await registered();
     expect((await patch(caseRef, 1, { facts: { detained: 'yes' } })).status).toBe(200);
     const stale = await patch(caseRef, 1, { facts: { detained: 'no' } });
@@ -55,20 +55,20 @@ describe('revision', () => {
 
   test('creates no revision when nothing changes', async () => {
     const { caseRef } = await registered();
-    await intake.forget();
+    await intake.clearMessages();
     const response = await patch(caseRef, 1, { facts: { detained: 'no' }, travelWindow: baselineWindow(today()) });
     expect([response.status, response.body.revision, response.body.changed]).toEqual([200, 1, false]);
-    expect(await intake.said('return.revised')).toEqual([]);
+    expect(await intake.sentMessages('return.revised')).toEqual([]);
   });
 
   test('records an explicit unknown without a new review', async () => {
     const { caseRef } = await registered({ facts: { detained: 'no' } });
-    await intake.forget();
+    await intake.clearMessages();
     const read = async (user: DemoUserName) => (await http.get(`/api/returns/${caseRef}`).set(await as(user))).body;
     const before = await read('olga.officer');
     const asked = await patch(caseRef, 1, { asked: ['threatsReceived'] });
     expect([asked.status, asked.body.revision, asked.body.changed]).toEqual([200, 1, false]);
-    expect(await intake.said('return.revised')).toEqual([]);
+    expect(await intake.sentMessages('return.revised')).toEqual([]);
     const at = intake.clock.now().toISOString();
     const by = `${intake.issuer.issuers[0]!.issuer}|olga.officer`;
     const after = await read('olga.officer');
@@ -85,7 +85,7 @@ describe('revision', () => {
     ]);
     expect((await patch(caseRef, 1, { asked: ['detained'] })).body.errors).toMatchObject([{ pointer: '#/asked/0', rule: 'contradiction' }]);
 
-    // Somebody found it out; that it was not so after all leaves a new question.
+    // Clearing a fact that had a value also resets it to not asked.
     for (const [revision, threatsReceived] of [[1, 'yes'] as const, [2, null] as const]) {
       intake.clock.set(new Date(intake.clock.now().getTime() + 1_000));
       expect((await patch(caseRef, revision, { facts: { threatsReceived } })).status).toBe(200);
@@ -95,21 +95,21 @@ describe('revision', () => {
 
   describe('a travel plan', () => {
     const isPlanned = async (caseRef: string, revision: number, change: object): Promise<boolean> => {
-      await intake.forget();
+      await intake.clearMessages();
       const response = await patch(caseRef, revision, { ...change });
       expect([response.status, response.body.errors]).toEqual([200, undefined]);
-      const evidence = (await intake.said('return.revised'))[0]!.body['evidence'] as { kind: string }[];
+      const evidence = (await intake.sentMessages('return.revised'))[0]!.body['evidence'] as { kind: string }[];
       return evidence.some(({ kind }) => kind === 'EV-22');
     };
 
-    test('counts only for its travel date', async () => {
+    test('counts only for the travel dates that it was made for', async () => {
       const { caseRef } = await registered();
       const window = baselineWindow(today());
       expect(await isPlanned(caseRef, 1, { travelWindow: baselineWindow(dayFromNow(-7)) })).toBe(false);
       expect(await isPlanned(caseRef, 2, { travelWindow: { ...window, earliest: window.latest } })).toBe(true);
     });
 
-    test('binds to the first dates if it was made without any', async () => {
+    test('a travel plan made without travel dates applies to the first dates entered', async () => {
       const { caseRef } = await registered(baseline({ travelWindow: null }));
       expect(await isPlanned(caseRef, 1, { travelWindow: baselineWindow(today()) })).toBe(true);
       const plan = baselineEvidence(today()).find(({ kind }) => kind === 'EV-22');
@@ -117,7 +117,7 @@ describe('revision', () => {
     });
   });
 
-  test('counts evidence only for the place it was made for', async () => {
+  test('evidence counts only for the place that it was made for', async () => {
     const ofHome = (['EV-04', 'EV-20'] as const).map((kind) => ({ ...baselineEvidence(today())[0], kind, issuerRole: 'partner' }));
     const body = baseline({ evidence: [...baselineEvidence(today(), ['EV-04', 'EV-20']), ...ofHome] });
     const { caseRef } = await registered(body);
@@ -130,10 +130,10 @@ describe('revision', () => {
     } = body['facts'] as Record<string, unknown>;
     const home = { destinationCountry, destinationRegion, nationalities, transitCountries };
     const missingAfter = async (revision: number, facts: object): Promise<string[]> => {
-      await intake.forget();
+      await intake.clearMessages();
       const response = await patch(caseRef, revision, { facts: { ...home, ...facts } });
       expect([response.status, response.body.errors]).toEqual([200, undefined]);
-      const evidence = (await intake.said('return.revised'))[0]!.body['evidence'] as { kind: string }[];
+      const evidence = (await intake.sentMessages('return.revised'))[0]!.body['evidence'] as { kind: string }[];
       return all.filter((kind) => !evidence.some((record) => record.kind === kind)).sort();
     };
     expect(await missingAfter(1, { transitCountries: ['LY'] })).toEqual(['EV-22']);
@@ -174,8 +174,8 @@ describe('revision', () => {
   });
 
   describe('family tracing (SV-15)', () => {
-    const YES = { choice: 'accepted', document: 'Form 7 of the file' };
-    const NO = { choice: 'declined-after-counselling', document: 'Form 8 of the file' };
+    const ACCEPTED = { choice: 'accepted', document: 'Form 7 of the file' };
+    const DECLINED = { choice: 'declined-after-counselling', document: 'Form 8 of the file' };
     const act = async (caseRef: string, path: string, body: object, user: DemoUserName = 'olga.officer') => {
       const [{ revision } = {}] = await rows('SELECT revision FROM planned_return WHERE case_ref = $1', [caseRef]);
       return http
@@ -183,48 +183,48 @@ describe('revision', () => {
         .set({ ...(await as(user)), 'if-match': `"${String(revision)}"` })
         .send(body);
     };
-    const chooses = (caseRef: string, word: object, user?: DemoUserName) =>
-      act(caseRef, 'service-choices', { service: 'SV-15', ...word }, user);
+    const chooses = (caseRef: string, choiceBody: object, user?: DemoUserName) =>
+      act(caseRef, 'service-choices', { service: 'SV-15', ...choiceBody }, user);
     const retracts = (caseRef: string, { body }: supertest.Response) =>
       act(caseRef, 'retraction', { actId: body.actId, reason: 'wrong-case', explanation: 'It was meant for another case of the day.' });
-    const askedOfPartners = async () => (await intake.said('return.revised')).map(({ body }) => body['addedServices']);
+    const publishedServices = async () => (await intake.sentMessages('return.revised')).map(({ body }) => body['addedServices']);
 
-    test('needs signed consent and ends on withdrawal', async () => {
+    test('requires signed consent and ends when the consent is withdrawn', async () => {
       const { caseRef } = await registered(baseline({ addedServices: ['SV-18'] }));
       await invite(caseRef, 'konrad.counsellor', 'counsellor');
       expect((await chooses(caseRef, { choice: 'accepted' })).body.errors).toMatchObject([{ rule: 'document-required' }]);
-      expect((await chooses(caseRef, YES)).body).toMatchObject({ revision: 2 });
+      expect((await chooses(caseRef, ACCEPTED)).body).toMatchObject({ revision: 2 });
       expect((await patch(caseRef, 2, { addedServices: ['SV-18'] })).body.errors).toMatchObject([{ rule: 'only-adds' }]);
       expect((await chooses(caseRef, { choice: 'undecided' }, 'konrad.counsellor')).body).toMatchObject({ revision: 3 });
-      expect(await askedOfPartners()).toEqual([['SV-18', 'SV-15'], ['SV-18']]);
+      expect(await publishedServices()).toEqual([['SV-18', 'SV-15'], ['SV-18']]);
     });
 
     test('ignores consent older than a retracted refusal', async () => {
       const { caseRef } = await registered();
       const happenedAt = new Date(intake.clock.now().getTime() - 1_000).toISOString();
-      const no = await chooses(caseRef, NO);
-      expect((await chooses(caseRef, { ...YES, happenedAt }, 'sara.senior')).body).toMatchObject({ revision: 1 });
-      expect((await retracts(caseRef, no)).body).toMatchObject({ revision: 1 });
+      const refusal = await chooses(caseRef, DECLINED);
+      expect((await chooses(caseRef, { ...ACCEPTED, happenedAt }, 'sara.senior')).body).toMatchObject({ revision: 1 });
+      expect((await retracts(caseRef, refusal)).body).toMatchObject({ revision: 1 });
     });
 
-    test('ends with a refusal recorded after the consent', async () => {
+    test('ends when a refusal is recorded after the consent, even if the refusal is backdated', async () => {
       const { caseRef } = await registered();
-      await chooses(caseRef, YES);
-      await chooses(caseRef, { ...NO, happenedAt: new Date(intake.clock.now().getTime() - 60_000).toISOString() });
-      expect(await askedOfPartners()).toEqual([['SV-15'], []]);
+      await chooses(caseRef, ACCEPTED);
+      await chooses(caseRef, { ...DECLINED, happenedAt: new Date(intake.clock.now().getTime() - 60_000).toISOString() });
+      expect(await publishedServices()).toEqual([['SV-15'], []]);
     });
 
     const OVERRULES = { status: 409, type: '/problems/word-of-the-person' };
 
-    test('resumes after a refusal to a counsellor only through the person’s own side', async () => {
+    test('after a refusal recorded by a counsellor, only a user who represents the person can resume tracing', async () => {
       const { caseRef } = await registered();
       await invite(caseRef, 'konrad.counsellor', 'counsellor');
-      await chooses(caseRef, NO, 'konrad.counsellor');
+      await chooses(caseRef, DECLINED, 'konrad.counsellor');
       for (const user of ['olga.officer', 'sara.senior'] as const)
-        expect((await chooses(caseRef, YES, user)).body).toMatchObject(OVERRULES);
-      expect((await chooses(caseRef, YES, 'konrad.counsellor')).body).toMatchObject({ revision: 2 });
-      const told = (await intake.said('attention.raised')).filter(({ body }) => body['code'] === 'AL-35');
-      expect(told).toMatchObject([{ body: { caseRef, reasons: ['SV-15'] } }]);
+        expect((await chooses(caseRef, ACCEPTED, user)).body).toMatchObject(OVERRULES);
+      expect((await chooses(caseRef, ACCEPTED, 'konrad.counsellor')).body).toMatchObject({ revision: 2 });
+      const alerts = (await intake.sentMessages('attention.raised')).filter(({ body }) => body['code'] === 'AL-35');
+      expect(alerts).toMatchObject([{ body: { caseRef, reasons: ['SV-15'] } }]);
     });
 
     test.each([
@@ -233,37 +233,37 @@ describe('revision', () => {
       ['olga.officer', 'sara.senior', { revision: 2 }],
     ] as const)('without a representative, after a retracted refusal to %s and consent to %s: %j', async (first, second, answer) => {
       const { caseRef } = await registered();
-      expect((await retracts(caseRef, await chooses(caseRef, NO, first))).status).toBe(200);
-      expect((await chooses(caseRef, YES, second)).body).toMatchObject(answer);
+      expect((await retracts(caseRef, await chooses(caseRef, DECLINED, first))).status).toBe(200);
+      expect((await chooses(caseRef, ACCEPTED, second)).body).toMatchObject(answer);
     });
 
-    test('ends when a revision names relatives', async () => {
+    test('ends on a refusal, and the published revision still lists the related cases', async () => {
       const sister = await registered(baseline({ party: { kind: 'family' } }));
       const [party] = await rows('SELECT party_id AS "partyId" FROM planned_return WHERE case_ref = $1', [sister.caseRef]);
       const { caseRef } = await registered(baseline({ party }));
-      await chooses(caseRef, YES);
-      await chooses(caseRef, NO);
-      expect((await intake.said('return.revised')).at(-1)?.body).toMatchObject({ addedServices: [], related: [sister.caseRef] });
+      await chooses(caseRef, ACCEPTED);
+      await chooses(caseRef, DECLINED);
+      expect((await intake.sentMessages('return.revised')).at(-1)?.body).toMatchObject({ addedServices: [], related: [sister.caseRef] });
     });
 
     test('ends when the consent is retracted', async () => {
       const { caseRef } = await registered();
-      await retracts(caseRef, await chooses(caseRef, YES));
-      expect(await askedOfPartners()).toEqual([['SV-15'], []]);
+      await retracts(caseRef, await chooses(caseRef, ACCEPTED));
+      expect(await publishedServices()).toEqual([['SV-15'], []]);
     });
 
-    test('does not pass to a replacement principal', async () => {
+    test('does not carry over to a new principal who replaces the consenting person', async () => {
       const named = (given: string, family: string) => ({
         persons: [{ role: 'principal', ageBand: '21-29', identity: { names: [{ given, family }] } }],
       });
       const { caseRef } = await registered(baseline(named('Wanda', 'Traced')));
-      await chooses(caseRef, YES);
+      await chooses(caseRef, ACCEPTED);
       expect((await patch(caseRef, 2, named('Ifeoma', 'Unasked'), 'sara.senior')).body).toMatchObject({ revision: 3 });
-      expect(await askedOfPartners()).toEqual([['SV-15'], []]);
+      expect(await publishedServices()).toEqual([['SV-15'], []]);
     });
   });
 
-  test('treats a first name or a changed fact as non-additive', async () => {
+  test('treats the first entry of a name, or a changed fact, as non-additive', async () => {
     const { caseRef, persons } = await registered(baseline({ persons: [{ role: 'principal', ageBand: '21-29' }] }));
     const named = await patch(caseRef, 1, {
       persons: [{ role: 'principal', personRef: persons[0]!.personRef, identity: { names: [{ full: 'Somebody Else' }] } }],
@@ -334,11 +334,11 @@ describe('revision', () => {
     const { caseRef, persons } = await registered(baseline({ persons: [{ role: 'principal', identity }] }));
     const other = { persons: [{ role: 'principal', identity: { names: [{ full: 'Quite Another' }], birthDate: '1985-05-05' } }] };
     expect((await patch(caseRef, 1, other)).body).toMatchObject({ status: 403, type: '/problems/senior-required' });
-    await intake.forget();
+    await intake.clearMessages();
     const replaced = await patch(caseRef, 1, other, 'sara.senior');
     expect([replaced.status, replaced.body.persons]).toEqual([200, [{ role: 'principal', personRef: expect.any(String) }]]);
     expect(replaced.body.persons[0].personRef).not.toBe(persons[0]!.personRef);
-    expect((await intake.said('return.revised'))[0]!.body['evidence']).toEqual([]);
+    expect((await intake.sentMessages('return.revised'))[0]!.body['evidence']).toEqual([]);
     const { body } = await http.get(`/api/returns/${caseRef}`).set(await as('olga.officer'));
     expect([body.evidence, body.persons.length]).toEqual([[], 1]);
     expect((await patch(caseRef, 2, { facts: { yearsAway: 9 } })).status).toBe(200);
@@ -351,7 +351,7 @@ describe('revision', () => {
     const { caseRef } = await registered(baseline(called('Lina Haddad')));
     expect((await patch(caseRef, 1, called('Li Na Haddad'))).status).toBe(200);
     expect((await patch(caseRef, 2, called('Haddad Li Na'))).status).toBe(200);
-    // From here to Nila is one more space.
+    // "Na Li" is only one more small correction away from "Nila", a different name.
     expect((await patch(caseRef, 3, called('Na Li Haddad'))).body).toMatchObject({ status: 403, type: '/problems/senior-required' });
     expect((await patch(caseRef, 3, called('Leena Haddad'))).status).toBe(200);
   });
@@ -366,10 +366,10 @@ describe('revision', () => {
       return { persons: [{ role: 'principal', identity }] };
     };
     const { caseRef, persons } = await registered(baseline(as('Olena', 'AB 1234')));
-    // Twice: a correction that takes nothing off forgets nothing.
+    // Sent twice to show that a correction that removes nothing keeps the earlier values.
     for (const revision of [1, 2]) expect((await patch(caseRef, revision, as(between, passport, `Town ${revision}`))).status).toBe(200);
     expect((await patch(caseRef, 3, as('Alina', 'CD 5678'))).body).toMatchObject({ status: 403, type: '/problems/senior-required' });
-    // A senior officer answers for it: she keeps her papers, and officers go on working on her file.
+    // If a senior officer confirms it, the person keeps their evidence, and officers can go on editing the case.
     expect((await patch(caseRef, 3, as('Alina', 'CD 5678'), 'sara.senior')).body).toMatchObject({ revision: 4, persons });
     expect((await patch(caseRef, 4, as('Alina', 'CD 5678', 'Village'))).status).toBe(200);
   });
@@ -391,10 +391,10 @@ describe('revision', () => {
     const child = { role: 'accompanying', relation: 'child', ageBand: '16-17' };
     const { caseRef, persons } = await registered(baseline({ persons: [{ role: 'principal', ageBand: '30-59' }, child] }));
     const { ageBand: _, ...same } = { ...child, personRef: persons[1]?.personRef };
-    const says = (age: object) => patch(caseRef, 1, { persons: [{ role: 'principal' }, { ...same, ...age }] });
+    const patchAge = (age: object) => patch(caseRef, 1, { persons: [{ role: 'principal' }, { ...same, ...age }] });
     for (const age of [{ ageBand: '21-29' }, { identity: { birthDate: '1999-01-01' } }])
-      expect((await says(age)).body.type).toBe('/problems/senior-required');
-    expect((await says({ ageBand: '12-15' })).status).toBe(200);
+      expect((await patchAge(age)).body.type).toBe('/problems/senior-required');
+    expect((await patchAge({ ageBand: '12-15' })).status).toBe(200);
     const doubted = await registered();
     expect((await patch(doubted.caseRef, 1, { facts: { ageInDoubt: 'yes', childSituation: 'unaccompanied' } })).status).toBe(200);
     const dispelled = await patch(doubted.caseRef, 2, { facts: { ageInDoubt: 'no', childSituation: 'not-a-child' } });
@@ -403,8 +403,8 @@ describe('revision', () => {
 
   test('lets an officer remove a parent relation but not add one', async () => {
     const relabelled = async (relations: readonly (string | undefined)[], place: 0 | 1, relation: string, bands = ['0-11', '30-59']) => {
-      const along = bands.map((band, index) => ({ role: 'accompanying', relation: relations[index], ageBand: band }));
-      const { caseRef, persons } = await registered(baseline({ persons: [{ role: 'principal', ageBand: '21-29' }, ...along] }));
+      const companions = bands.map((band, index) => ({ role: 'accompanying', relation: relations[index], ageBand: band }));
+      const { caseRef, persons } = await registered(baseline({ persons: [{ role: 'principal', ageBand: '21-29' }, ...companions] }));
       const stated = persons.map(({ personRef }, index) => ({
         role: index === 0 ? 'principal' : 'accompanying',
         personRef,
@@ -417,7 +417,7 @@ describe('revision', () => {
     expect(await relabelled(['other', 'parent'], 0, 'sibling')).toBe(403);
     expect(await relabelled(['child', 'carer'], 0, 'sibling')).toBe(200);
     expect(await relabelled([undefined, 'carer'], 0, 'child')).toBe(200);
-    // Among adults too: the next change may say that one of them is a child.
+    // This applies among adults too, because the next change may record one of them as a child.
     expect(await relabelled(['sibling', 'carer'], 1, 'parent', ['18-20', '30-59'])).toBe(403);
     expect(await relabelled(['niece', 'friend'], 1, 'carer', ['18-20', '30-59'])).toBe(403);
     expect(await relabelled(['niece', 'friend'], 0, 'daughter', ['18-20', '30-59'])).toBe(403);
@@ -456,13 +456,13 @@ describe('revision', () => {
 
   test('rejects a fact update that would override refused consent', async () => {
     const { caseRef, persons } = await registered();
-    const no = { personRef: persons[0]?.personRef, code: 'CN-02', given: false };
+    const refusal = { personRef: persons[0]?.personRef, code: 'CN-02', given: false };
     expect(
       (
         await http
           .post(`/api/returns/${caseRef}/consents`)
           .set(await as('olga.officer'))
-          .send(no)
+          .send(refusal)
       ).status,
     ).toBe(201);
     expect((await patch(caseRef, 2, { facts: { shareWithPartner: 'yes' } })).body.type).toBe('/problems/word-of-the-person');
@@ -470,24 +470,24 @@ describe('revision', () => {
 
   test('raises a separate alert for each withdrawal and disclosure', async () => {
     const { caseRef } = await registered();
-    await intake.forget();
+    await intake.clearMessages();
     const facts = { consentStatus: 'withdrawn', disclosureToOrigin: 'without-consent' };
     const meanwhile = { consentStatus: 'unknown', disclosureToOrigin: 'unknown' };
     for (const [index, each] of [facts, meanwhile, facts].entries()) {
       expect((await patch(caseRef, index + 1, { facts: each })).status).toBe(200);
       await intake.moveTo(new Date(intake.clock.now().getTime() + 1_000));
     }
-    expect(new Set((await intake.said('attention.raised')).map(({ body }) => body['dedupeKey'])).size).toBe(4);
+    expect(new Set((await intake.sentMessages('attention.raised')).map(({ body }) => body['dedupeKey'])).size).toBe(4);
   });
 
   test('raises AL-15 on withdrawn consent and AL-14 on disclosure without consent', async () => {
     const { caseRef } = await registered();
-    await intake.forget();
+    await intake.clearMessages();
     await patch(caseRef, 1, {
       facts: { consentStatus: 'withdrawn', disclosureToOrigin: 'without-consent' },
       act: { channel: 'phone', whose: 'person' },
     });
-    expect((await intake.said('attention.raised')).map(({ body }) => body['code'])).toEqual(['AL-15', 'AL-14']);
+    expect((await intake.sentMessages('attention.raised')).map(({ body }) => body['code'])).toEqual(['AL-15', 'AL-14']);
     const [act] = await rows(
       "SELECT channel, whose FROM act JOIN planned_return USING (return_id) WHERE case_ref = $1 AND kind = 'revise'",
       [caseRef],
@@ -495,14 +495,14 @@ describe('revision', () => {
     expect(act).toEqual({ channel: 'phone', whose: 'person' });
   });
 
-  test('does not let post-dated evidence answer a later finding', async () => {
+  test('does not let post-dated evidence supersede an adverse finding that was filed later', async () => {
     const assessment = { kind: 'EV-01', issuerRole: 'assessor', basis: 'shown' };
     const ahead = { ...assessment, outcome: 'favourable', validFrom: dayFromNow(1) };
     const { caseRef } = await registered(baseline());
     expect((await patch(caseRef, 1, { evidence: [ahead] })).status).toBe(200);
     expect((await patch(caseRef, 2, { evidence: [{ ...assessment, outcome: 'adverse', validFrom: today() }] })).status).toBe(200);
     expect((await patch(caseRef, 3, { facts: { otherDebts: 'yes' } })).status).toBe(200);
-    const revisions = (await intake.said())
+    const revisions = (await intake.sentMessages())
       .filter(({ type }) => type === 'return.revised')
       .map(({ body }) => body as unknown as FactsOnRecord);
     expect(revisions.map(({ evidence }) => evidence.some(({ validFrom }) => validFrom === ahead.validFrom))).toEqual([true, false, false]);
@@ -519,22 +519,26 @@ describe('revision', () => {
     expect((await patch(caseRef, 3, { placesOfRisk })).body.changed).toBe(false);
   });
 
-  test('does not infer from an identity that no child accompanies', async () => {
+  test('does not treat entering an identity as confirmation that no child accompanies the person', async () => {
     const persons = [{ role: 'principal', identity: { names: [{ full: 'Somebody' }] } }];
-    await intake.forget();
+    await intake.clearMessages();
     const { caseRef } = await registered(baseline({ persons, companionsKnown: false }));
     const spouse = [...persons, { role: 'accompanying', relation: 'spouse', ageBand: '30-59' }];
     const doubted = await patch(caseRef, 1, { persons: spouse, companionsKnown: false });
     expect(doubted.body.errors).toEqual([expect.objectContaining({ pointer: '#/companionsKnown', rule: 'companions' })]);
     await patch(caseRef, 1, { persons: [{ role: 'principal', identity: { contact: { phones: ['+1 555 0100'] } } }] });
     await patch(caseRef, 2, { persons: [{ role: 'principal' }], companionsKnown: true });
-    const said = [...(await intake.said('return.submitted')), ...(await intake.said('return.revised'))];
-    expect(said.map(({ body }) => (body['facts'] as Record<string, unknown>)['dependentChildren'])).toEqual([undefined, undefined, 'no']);
+    const messages = [...(await intake.sentMessages('return.submitted')), ...(await intake.sentMessages('return.revised'))];
+    expect(messages.map(({ body }) => (body['facts'] as Record<string, unknown>)['dependentChildren'])).toEqual([
+      undefined,
+      undefined,
+      'no',
+    ]);
   });
 
   test('uses the least favourable values when a child joins', async () => {
     const { caseRef, persons } = await registered();
-    await intake.forget();
+    await intake.clearMessages();
     const response = await patch(caseRef, 1, {
       persons: [
         { role: 'principal', personRef: persons[0]!.personRef },
@@ -546,7 +550,7 @@ describe('revision', () => {
       { personRef: persons[0]!.personRef, role: 'principal' },
       { personRef: expect.any(String), role: 'accompanying', key: 'kid' },
     ]);
-    const facts = (await intake.said('return.revised'))[0]!.body['facts'] as Record<string, unknown>;
+    const facts = (await intake.sentMessages('return.revised'))[0]!.body['facts'] as Record<string, unknown>;
     expect([facts['dependentChildren'], facts['travelFitness'], facts['destinationAdmission']]).toEqual(['yes', undefined, undefined]);
   });
 
@@ -596,59 +600,63 @@ describe('consents and invitations', () => {
       .post(`/api/returns/${caseRef}/consents`)
       .set(await as(user))
       .send({ ...SIGNED, ...body });
-  /** After a no it takes somebody who speaks for the person. */
+  /** After a refusal, new consent must be recorded by a user who represents the person. */
   const agreesAgain = async (caseRef: string, personRef: string): Promise<supertest.Response> => {
     expect((await invite(caseRef, 'konrad.counsellor', 'counsellor')).status).toBe(201);
     return consent(caseRef, { personRef, code: 'CN-01', given: true }, 'konrad.counsellor');
   };
 
-  test('needs the guardian for a child’s consent but accepts anybody’s refusal', async () => {
-    const child = { facts: baselineFacts({ childSituation: 'separated' }), persons: [{ role: 'principal', ageBand: '12-15' }] };
+  test('only the guardian can record a child’s consent, but anybody can record a refusal', async () => {
+    const child = {
+      facts: baselineFacts({ childSituation: 'separated', shareWithOriginAuthorities: undefined }),
+      persons: [{ role: 'principal', ageBand: '12-15' }],
+    };
     const { caseRef, persons } = await registered(baseline(child));
-    const yes = { personRef: persons[0]!.personRef, code: 'CN-03', given: true };
+    const grant = { personRef: persons[0]!.personRef, code: 'CN-03', given: true };
     await invite(caseRef, 'konrad.counsellor', 'counsellor');
     await invite(caseRef, 'gabor.guardian', 'guardian');
     for (const [user, whose] of [
       ['olga.officer', 'person'],
       ['konrad.counsellor', undefined],
     ] as const) {
-      expect((await consent(caseRef, { ...yes, whose }, user)).body.errors).toMatchObject([
+      expect((await consent(caseRef, { ...grant, whose }, user)).body.errors).toMatchObject([
         { pointer: '#/whose', rule: 'guardian-required' },
       ]);
-      expect((await consent(caseRef, { ...yes, whose: 'guardian' }, user)).status).toBe(201);
+      expect((await consent(caseRef, { ...grant, whose: 'guardian' }, user)).status).toBe(201);
     }
-    expect((await consent(caseRef, { ...yes, whose: undefined }, 'gabor.guardian')).status).toBe(201);
-    expect((await consent(caseRef, { ...yes, given: false })).status).toBe(201);
+    expect((await consent(caseRef, { ...grant, whose: undefined }, 'gabor.guardian')).status).toBe(201);
+    expect((await consent(caseRef, { ...grant, given: false })).status).toBe(201);
   });
 
-  test('after departure, a child’s own consent opens support but no disclosure to the State', async () => {
+  test('after departure, a child’s own consent permits support but not disclosure to the State', async () => {
     const child = { facts: baselineFacts({ childSituation: 'separated' }), persons: [{ role: 'principal', ageBand: '12-15' }] };
     const { caseRef, persons } = await registered(baseline(child));
-    const yes = async (code: string) =>
+    const grant = async (code: string) =>
       (await consent(caseRef, { personRef: persons[0]!.personRef, code, given: true, whose: 'person' })).status;
-    expect(await yes('CN-02')).toBe(422);
+    expect(await grant('CN-02')).toBe(422);
     await http
       .post(`/api/returns/${caseRef}/departure-outside`)
       .set(await as('olga.officer'))
       .send({ by: 'person', knownThrough: 'person', account: 'Left alone.' });
-    expect([await yes('CN-02'), await yes('CN-03')]).toEqual([201, 422]);
+    expect([await grant('CN-02'), await grant('CN-03')]).toEqual([201, 422]);
   });
 
   test('turns a withdrawal by phone into a revision and AL-15', async () => {
     const { caseRef, persons } = await registered();
     const personRef = persons[0]!.personRef;
-    await intake.forget();
+    await intake.clearMessages();
     const back = await consent(caseRef, { personRef, code: 'CN-01', given: false, channel: 'phone', whose: 'person', language: 'sq' });
     expect([back.status, back.body.revision]).toEqual([201, 2]);
-    expect((await intake.said('return.revised'))[0]!.body['facts']).toMatchObject({ consentStatus: 'withdrawn' });
-    expect((await intake.said('attention.raised')).map(({ body }) => body['code'])).toContain('AL-15');
-    intake.clock.advance({ minutes: 1 }); // of two words at one instant the no counts
-    // Said alone, a new yes is on record and changes nothing: a consent counts with its paper (EV-12).
+    expect((await intake.sentMessages('return.revised'))[0]!.body['facts']).toMatchObject({ consentStatus: 'withdrawn' });
+    expect((await intake.sentMessages('attention.raised')).map(({ body }) => body['code'])).toContain('AL-15');
+    intake.clock.advance({ minutes: 1 }); // If consent and refusal have the same timestamp, the refusal wins.
+    // A new consent is recorded but changes no fact on its own, because it counts only with its evidence (EV-12).
     expect((await agreesAgain(caseRef, personRef)).body.revision).toBe(2);
     expect((await consent(caseRef, { personRef, code: 'CN-07', given: true })).body.revision).toBe(2);
     const shown = await http.get(`/api/returns/${caseRef}`).set(await as('olga.officer'));
     expect(shown.body.consents.map(({ code, given }: { code: string; given: boolean }) => [code, given])).toEqual([
       ['CN-01', true],
+      ['CN-03', false],
       ['CN-07', true],
     ]);
     const acts = await rows(
@@ -669,46 +677,52 @@ describe('consents and invitations', () => {
     expect(await consentNow()).toBe('withdrawn');
     const restated = await patch(caseRef, 2, { facts: { consentStatus: 'given' } });
     expect(restated.body).toMatchObject({ status: 422, errors: [{ pointer: '#/facts/consentStatus', rule: 'adverse-finding' }] });
-    const paper = { kind: 'EV-12', outcome: 'favourable', basis: 'shown', issuerRole: 'person', validFrom: daysAgo(1).slice(0, 10) };
-    expect((await patch(caseRef, 2, { evidence: [paper] })).body.revision).toBe(3);
+    const evidenceRecord = {
+      kind: 'EV-12',
+      outcome: 'favourable',
+      basis: 'shown',
+      issuerRole: 'person',
+      validFrom: daysAgo(1).slice(0, 10),
+    };
+    expect((await patch(caseRef, 2, { evidence: [evidenceRecord] })).body.revision).toBe(3);
     expect((await agreesAgain(caseRef, personRef)).status).toBe(201);
     expect(await consentNow()).toBe('given');
   });
 
-  const consentPaper = (outcome: string, days: number) => ({
+  const consentEvidence = (outcome: string, days: number) => ({
     ...{ kind: 'EV-12', outcome, basis: 'shown', issuerRole: 'person' },
     validFrom: new Date(intake.clock.now().getTime() + days * 86_400_000).toISOString().slice(0, 10),
   });
   const lacksConsent = async (caseRef: string) =>
     (await rows('SELECT FROM planned_return WHERE case_ref = $1 AND is_consent_missing(return_id)', [caseRef])).length === 1;
 
-  test('SG-23: earlier evidence does not answer a refusal given at registration', async () => {
+  test('SG-23: earlier evidence does not override a refusal given at registration', async () => {
     const facts = baselineFacts({ consentStatus: 'refused' });
-    const { caseRef } = await registered(baseline({ facts, evidence: [consentPaper('favourable', -9)] }));
+    const { caseRef } = await registered(baseline({ facts, evidence: [consentEvidence('favourable', -9)] }));
     await patch(caseRef, 1, { facts: { consentStatus: 'given' } });
     expect(await lacksConsent(caseRef)).toBe(true);
   });
 
   test.each([
-    ['an earlier consent', () => [consentPaper('favourable', -9)], 2],
-    ['an earlier no that was answered', () => [consentPaper('adverse', -9), consentPaper('favourable', -5)], 3],
-    ['its own paper', () => [consentPaper('adverse', 0)], 1],
-  ])('SG-23: records one finding for a refusal sent with %s', async (_, papers, filed) => {
+    ['an earlier consent', () => [consentEvidence('favourable', -9)], 2],
+    ['an earlier no that was answered', () => [consentEvidence('adverse', -9), consentEvidence('favourable', -5)], 3],
+    ['its own evidence record', () => [consentEvidence('adverse', 0)], 1],
+  ])('SG-23: records one finding for a refusal sent with %s', async (_, records, filed) => {
     const { caseRef } = await registered();
-    const { body } = await patch(caseRef, 1, { facts: { consentStatus: 'refused' }, evidence: papers() });
+    const { body } = await patch(caseRef, 1, { facts: { consentStatus: 'refused' }, evidence: records() });
     expect([body.evidenceIds.length, await lacksConsent(caseRef)]).toEqual([filed, true]);
   });
 
   test.each([
-    ['a paper', 'SG-23', () => ({ evidence: [consentPaper('adverse', 0)] })],
+    ['an evidence record', 'SG-23', () => ({ evidence: [consentEvidence('adverse', 0)] })],
     ['a refusal', 'SG-23', () => ({ facts: { consentStatus: 'refused' } })],
     ['a fact', 'CN-03', () => ({ facts: { shareWithOriginAuthorities: 'no' } })],
   ])('raises AL-15 once when consent is withdrawn by %s (%s)', async (_, reason, change) => {
     const { caseRef } = await registered(baseline({ facts: baselineFacts({ shareWithOriginAuthorities: 'yes' }) }));
-    await intake.forget();
+    await intake.clearMessages();
     await patch(caseRef, 1, change());
     await patch(caseRef, 2, change());
-    expect(await intake.said('attention.raised')).toMatchObject([{ body: { code: 'AL-15', reasons: [reason] } }]);
+    expect(await intake.sentMessages('attention.raised')).toMatchObject([{ body: { code: 'AL-15', reasons: [reason] } }]);
   });
 
   test('SG-23: ignores the refusal of a removed companion', async () => {
@@ -722,22 +736,22 @@ describe('consents and invitations', () => {
     expect(await lacksConsent(caseRef)).toBe(false);
   });
 
-  test('starts T-09 only at the first refusal after a consent', async () => {
+  test('starts the cooling-off period (T-09) only at the first refusal after a consent', async () => {
     const withdrawnAt = async (caseRef: string) =>
       (await rows('SELECT consent_withdrawn_at(return_id) AS at FROM planned_return WHERE case_ref = $1', [caseRef]))[0]!['at'];
     const enforced = (consentStatus: string) =>
       registered({ persons: [{ role: 'principal' }], facts: { returnBasis: 'forced', consentStatus } });
-    const no = async ({ caseRef, persons }: Awaited<ReturnType<typeof registered>>): Promise<unknown> => {
+    const refusal = async ({ caseRef, persons }: Awaited<ReturnType<typeof registered>>): Promise<unknown> => {
       intake.clock.advance({ minutes: 1 });
       expect((await consent(caseRef, { personRef: persons[0]!.personRef, code: 'CN-01', given: false })).status).toBe(201);
       return withdrawnAt(caseRef);
     };
     const [agreed, never] = [await enforced('given'), await enforced('not-asked')];
-    const first = await no(agreed);
-    expect([first, await no(agreed)]).toEqual([expect.any(Date), first]);
-    expect([await no(never), await no(never)]).toEqual([null, null]);
+    const first = await refusal(agreed);
+    expect([first, await refusal(agreed)]).toEqual([expect.any(Date), first]);
+    expect([await refusal(never), await refusal(never)]).toEqual([null, null]);
     expect((await agreesAgain(agreed.caseRef, agreed.persons[0]!.personRef)).status).toBe(201);
-    expect(await no(agreed)).not.toEqual(first);
+    expect(await refusal(agreed)).not.toEqual(first);
   });
 
   test.each([
@@ -745,17 +759,17 @@ describe('consents and invitations', () => {
     ['CN-03', { shareWithOriginAuthorities: 'no' }],
     ['CN-05', { monitoringChoice: 'declined' }],
   ])('publishes the withdrawal of %s and notifies its recipients', async (code, fact) => {
-    const { caseRef, persons } = await registered();
-    const say = (given: boolean) => consent(caseRef, { personRef: persons[0]!.personRef, code, given });
-    await say(true);
-    await intake.forget();
-    expect((await say(false)).status).toBe(201);
-    expect((await intake.said('return.revised'))[0]!.body['facts']).toMatchObject(fact);
-    const told = (await intake.said('attention.raised')).map(({ body }) => body);
-    expect(told.filter((alert) => alert['code'] === 'AL-15')).toMatchObject([{ caseRef, reasons: [code] }]);
+    const { caseRef, persons } = await registered(baseline({ facts: baselineFacts({ shareWithOriginAuthorities: undefined }) }));
+    const recordConsent = (given: boolean) => consent(caseRef, { personRef: persons[0]!.personRef, code, given });
+    await recordConsent(true);
+    await intake.clearMessages();
+    expect((await recordConsent(false)).status).toBe(201);
+    expect((await intake.sentMessages('return.revised'))[0]!.body['facts']).toMatchObject(fact);
+    const alerts = (await intake.sentMessages('attention.raised')).map(({ body }) => body);
+    expect(alerts.filter((alert) => alert['code'] === 'AL-15')).toMatchObject([{ caseRef, reasons: [code] }]);
   });
 
-  test('rejects a consent for a foreign person or an unknown code', async () => {
+  test('rejects a consent for a person on another case or with an unknown code', async () => {
     const [one, other] = [await registered(), await registered()];
     expect((await consent(one.caseRef, { personRef: other.persons[0]!.personRef, code: 'CN-01', given: false })).status).toBe(404);
     expect((await consent(one.caseRef, { personRef: one.persons[0]!.personRef, code: 'CN-99', given: false })).status).toBe(422);
@@ -765,16 +779,16 @@ describe('consents and invitations', () => {
   test('shows an invited user as present only after they read the case', async () => {
     const [{ caseRef }, other] = [await registered(), await registered()];
     const read = async (ref: string, user: DemoUserName) => (await http.get(`/api/returns/${ref}`).set(await as(user))).status;
-    const cameIn = async (): Promise<unknown[]> => {
+    const presence = async (): Promise<unknown[]> => {
       const { body } = await http.get(`/api/returns/${caseRef}/access`).set(await as('olga.officer'));
       return (body.items as { role: string; hasComeIn: boolean }[]).map(({ role, hasComeIn }) => ({ [role]: hasComeIn }));
     };
     for (const ref of [caseRef, other.caseRef]) await invite(ref, 'konrad.counsellor', 'counsellor');
     await invite(caseRef, 'gabor.guardain' as DemoUserName, 'guardian');
     expect([await read(other.caseRef, 'konrad.counsellor'), await read(caseRef, 'olga.officer')]).toEqual([200, 200]);
-    expect(await cameIn()).toEqual([{ counsellor: false }, { guardian: false }]);
+    expect(await presence()).toEqual([{ counsellor: false }, { guardian: false }]);
     expect([await read(caseRef, 'konrad.counsellor'), await read(caseRef, 'gabor.guardian')]).toEqual([200, 404]);
-    expect(await cameIn()).toEqual([{ counsellor: true }, { guardian: false }]);
+    expect(await presence()).toEqual([{ counsellor: true }, { guardian: false }]);
   });
 
   test.each([
@@ -795,16 +809,16 @@ describe('consents and invitations', () => {
 
   test('limits invitations for each role, also under concurrency', async () => {
     const { caseRef } = await registered();
-    const letIn = (n: number, path?: string) => invite(caseRef, `invented-${n}` as DemoUserName, 'counsellor', path);
-    await letIn(0);
-    const answers = await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((n) => letIn(n)));
+    const grantAccess = (n: number, path?: string) => invite(caseRef, `invented-${n}` as DemoUserName, 'counsellor', path);
+    await grantAccess(0);
+    const answers = await Promise.all([1, 2, 3, 4, 5, 6, 7, 8].map((n) => grantAccess(n)));
     expect(answers.filter(({ status }) => status !== 201).map(({ body }) => body.type)).toEqual(['/problems/too-many-let-in']);
     const later = [
-      await letIn(0),
+      await grantAccess(0),
       await invite(caseRef, 'gabor.guardian', 'guardian'),
-      await letIn(0, 'access/end'),
-      await letIn(9),
-      await letIn(0),
+      await grantAccess(0, 'access/end'),
+      await grantAccess(9),
+      await grantAccess(0),
     ];
     expect(later.map(({ status }) => status)).toEqual([201, 201, 200, 201, 409]);
     expect((await http.get(`/api/returns/${caseRef}/access`).set(await as('olga.officer'))).body).toMatchObject({

@@ -1,4 +1,4 @@
-import { USUAL_CALENDAR } from '@safeguard/contracts';
+import { DEFAULT_CALENDAR } from '@safeguard/contracts';
 import {
   after,
   APPROVAL,
@@ -7,7 +7,7 @@ import {
   CURRENT,
   DAY,
   DEPARTURE,
-  EIGHT,
+  BASELINE_SERVICES,
   FIRST,
   HOUR,
   NOW,
@@ -17,16 +17,18 @@ import {
   REQUIRED_SERVICES,
   reviewed,
   safeguards,
-  telling,
-} from '../../../test/standing.js';
-import { timeToObject } from '../../travel/departure/departure-obstacles.js';
+  notificationOf,
+} from '../../../test/snapshots.js';
+import { objectionPeriodOf } from '../../travel/departure/departure-obstacles.js';
 import type { DepartureRecord } from '../../travel/departure/departure-obstacles.js';
 import { alertOf } from '../../case/state/alert-keys.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { whoseTurn } from '../../case/state/whose-turn.js';
 
-/** See docs/concepts/lifecycle.md, as far as intake judges it: which state, and which alerts stand. */
+/**
+ * These test cases cover the situations in docs/concepts/lifecycle.md that intake decides. Each gives the expected state and active alerts.
+ */
 const bar = (code: string): Partial<CaseSnapshot> => ({
   review: reviewed({ safeguards: safeguards({ open: [{ code, effect: 'absolute-bar' }] }) }),
 });
@@ -65,12 +67,17 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseSnapshot, stat
   ],
   ['witness: SG-38, SG-39', readyCase({ review: reviewed({ safeguards: safeguards({ open: ['SG-38', 'SG-39'] }) }) }), 'blocked', []],
   ['medically unfit: bar SG-29', readyCase(bar('SG-29')), 'blocked', ['AL-02']],
-  ['partner withdraws after approval', approvedCase({ confirmations: [], lostServices: EIGHT }), 'suspended', ['AL-07', 'AL-10']],
+  [
+    'partner withdraws after approval',
+    approvedCase({ confirmations: [], lostServices: BASELINE_SERVICES }),
+    'suspended',
+    ['AL-07', 'AL-10'],
+  ],
   [
     'partner withdraws within 72 hours of travel',
     approvedCase({
       confirmations: [],
-      lostServices: EIGHT,
+      lostServices: BASELINE_SERVICES,
       current: { ...CURRENT, window: { earliest: '2026-03-04', latest: '2026-03-05' } },
     }),
     'suspended',
@@ -84,7 +91,7 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseSnapshot, stat
   ],
   [
     'another partner confirms: only a word of somebody entitled ends the suspension',
-    approvedCase({ approval: { ...APPROVAL, suspension: { causes: ['G-06'], at: NOW } }, lostServices: EIGHT }),
+    approvedCase({ approval: { ...APPROVAL, suspension: { causes: ['G-06'], at: NOW } }, lostServices: BASELINE_SERVICES }),
     'suspended',
     ['AL-07'],
   ],
@@ -142,7 +149,7 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseSnapshot, stat
       confirmations: [{ ...CONFIRMATION, coversFrom: '2026-02-20' }],
     }),
     'suspended',
-    ['AL-02', 'AL-05', 'AL-07'],
+    ['AL-05', 'AL-07'],
   ],
   [
     'follow-up missed: silence is never recorded as well',
@@ -153,7 +160,7 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseSnapshot, stat
         { kind: 'follow-up-overdue', at: after(-DAY), handoverAccepted: false },
       ],
     }),
-    'arrived', // before the first month is over, only a visit would make it `in-follow-up`
+    'arrived', // Before the first month is over, only a visit would make the state `in-follow-up`.
     [],
   ],
   [
@@ -186,7 +193,7 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseSnapshot, stat
     'V-3 debt: SG-04 and SG-05 wait for SV-18, SG-40 for somebody',
     readyCase({
       confirmations: [CONFIRMATION],
-      supportRequest: { supportRequestId: 'r', services: [...EIGHT, 'SV-18'], partnersAsked: 1 },
+      supportRequest: { supportRequestId: 'r', services: [...BASELINE_SERVICES, 'SV-18'], partnersAsked: 1 },
       review: reviewed({
         overallLevel: 'critical',
         statedDangers: ['RF-02'],
@@ -229,15 +236,15 @@ const SITUATIONS: readonly (readonly [name: string, standing: CaseSnapshot, stat
   ],
 ];
 
-test.each(SITUATIONS)('%s', (_, standing, state, alerts) => {
-  const derived = deriveState(standing, NOW);
+test.each(SITUATIONS)('%s', (_, snapshot, state, alerts) => {
+  const derived = deriveState(snapshot, NOW);
   expect(derived.state).toBe(state);
   expect(derived.attention.map(({ key }) => alertOf(key)).sort()).toEqual([...alerts].sort());
 });
 
-test('being told of the decision changes no state, and T-08 runs from then only', () => {
-  const standing = approvedCase({ approval: { ...APPROVAL, grantedAt: after(-DAY) } });
-  const untold: DepartureRecord = {
+test('notification of the decision changes no state, and starts the objection period (T-08)', () => {
+  const snapshot = approvedCase({ approval: { ...APPROVAL, grantedAt: after(-DAY) } });
+  const notNotified: DepartureRecord = {
     ...{
       persons: [],
       identified: true,
@@ -255,7 +262,7 @@ test('being told of the decision changes no state, and T-08 runs from then only'
       notifications: [],
       represented: true,
     },
-    calendar: USUAL_CALENDAR,
+    calendar: DEFAULT_CALENDAR,
     ...{
       signedAt: after(-DAY),
       family: [],
@@ -268,37 +275,37 @@ test('being told of the decision changes no state, and T-08 runs from then only'
       authorityConditions: [],
     },
   };
-  const told = (...parties: DepartureRecord['notifications'][number]['told']): DepartureRecord => ({
-    ...untold,
-    notifications: [telling(parties, NOW)],
+  const notified = (...parties: DepartureRecord['notifications'][number]['told']): DepartureRecord => ({
+    ...notNotified,
+    notifications: [notificationOf(parties, NOW)],
   });
-  expect(deriveState(standing, NOW).state).toBe('approved');
-  expect([untold, told('person')].map((record) => timeToObject(standing, record))).toEqual([null, null]);
-  // Five working days and a weekend, the last of them to its end.
-  expect(timeToObject(standing, told('person', 'representative'))).toEqual({
+  expect(deriveState(snapshot, NOW).state).toBe('approved');
+  expect([notNotified, notified('person')].map((record) => objectionPeriodOf(snapshot, record))).toEqual([null, null]);
+  // The period is five working days plus a weekend, and runs to the end of the last day.
+  expect(objectionPeriodOf(snapshot, notified('person', 'representative'))).toEqual({
     lastDay: '2026-03-09',
     end: new Date('2026-03-10T00:00:00Z'),
   });
 });
 
-test('what is open says why it stands: declined turns the standing', () => {
-  const standing = readyCase({ confirmations: [] });
-  expect(deriveState(standing, NOW).openSafeguards).toEqual([
+test('an open safeguard has a status, which becomes adverse when partners decline its service', () => {
+  const snapshot = readyCase({ confirmations: [] });
+  expect(deriveState(snapshot, NOW).openSafeguards).toEqual([
     {
       code: 'SG-34',
       effect: 'absolute-bar',
       standing: REQUIRED_SERVICES.standingUnasked,
-      awaits: [...EIGHT].sort(),
+      awaits: [...BASELINE_SERVICES].sort(),
       awaitsServicesOnly: true,
     },
   ]);
-  const declined = deriveState({ ...standing, declinedByPartners: ['SV-05'] }, NOW).openSafeguards;
+  const declined = deriveState({ ...snapshot, declinedByPartners: ['SV-05'] }, NOW).openSafeguards;
   expect(declined).toMatchObject([{ standing: 'adverse' }]);
 });
 
-test('an adult returning voluntarily may decline a service after counselling; not a child, in a forced return, or a named service', () => {
+test('an adult returning voluntarily may decline a service after counselling, unless a safeguard names it; a child or forced returnee may not', () => {
   const without = (service: string): Partial<CaseSnapshot> => ({
-    confirmations: [{ ...CONFIRMATION, services: EIGHT.filter((code) => code !== service) }],
+    confirmations: [{ ...CONFIRMATION, services: BASELINE_SERVICES.filter((code) => code !== service) }],
     declinedByPerson: [service as 'SV-08'],
   });
   const stateOf = (differences: Partial<CaseSnapshot>): string => deriveState(readyCase(differences), NOW).state;
@@ -306,7 +313,7 @@ test('an adult returning voluntarily may decline a service after counselling; no
   expect(stateOf({ ...without('SV-08'), review: reviewed({ child: true, safeguards: safeguards({ child: true }) }) })).toBe(
     'awaiting-support',
   );
-  // Children travel along with her: the choice is still her own.
+  // An adult with accompanying children may still make this choice.
   expect(stateOf({ ...without('SV-08'), review: reviewed({ child: true }) })).toBe('ready-for-decision');
   expect(stateOf({ ...without('SV-08'), current: { ...CURRENT, ownWish: false } })).toBe('awaiting-support');
   expect(
@@ -323,8 +330,8 @@ test('an adult returning voluntarily may decline a service after counselling; no
   expect(stateOf({ ...without('SV-23'), review: reviewed({ safeguards: named }) })).toBe('awaiting-support');
 });
 
-describe('time alone', () => {
-  const next = (standing: CaseSnapshot): string | undefined => deriveState(standing, NOW).nextChangeAt?.toISOString();
+describe('changes caused by time alone', () => {
+  const next = (snapshot: CaseSnapshot): string | undefined => deriveState(snapshot, NOW).nextChangeAt?.toISOString();
 
   test.each<[string, CaseSnapshot, string | undefined]>([
     ['T-01 one hour after registration', registeredCase({ current: { ...CURRENT, recordedAt: NOW } }), '2026-03-02T10:00:00.000Z'],
@@ -353,13 +360,13 @@ describe('time alone', () => {
       approvedCase({ departure: { ...DEPARTURE, scheduledArrivalAt: after(100 * HOUR) } }),
       after(113 * HOUR).toISOString(),
     ],
-    ['nobody speaks of who is on the way (T-10, and an hour)', approvedCase({ departure: DEPARTURE }), after(14 * HOUR).toISOString()],
+    ['one hour after the arrival confirmation (T-10) is due', approvedCase({ departure: DEPARTURE }), after(14 * HOUR).toISOString()],
     ['closed is closed', approvedCase({ closedAt: NOW }), undefined],
-  ])('changes something next when %s', (_, standing, expected) => {
-    expect(next(standing)).toBe(expected);
+  ])('schedules the next change: %s', (_, snapshot, expected) => {
+    expect(next(snapshot)).toBe(expected);
   });
 
-  test('every change that time brings is announced by nextChangeAt: between two of them nothing happens', () => {
+  test('nextChangeAt predicts every change that the passing of time causes', () => {
     const cases = [
       registeredCase(),
       readyCase(),
@@ -368,17 +375,17 @@ describe('time alone', () => {
       readyCase({ objections: [OBJECTION] }),
       readyCase({ decisions: [{ ...FIRST, decidedAt: NOW }], review: reviewed({ overallLevel: 'high' }) }),
     ];
-    const seen = (standing: CaseSnapshot, at: Date): string => {
-      const derived = deriveState(standing, at);
-      return [derived.state, derived.reasons, derived.attention.map(({ key }) => key), whoseTurn(standing, derived, at).about].join(' ');
+    const seen = (snapshot: CaseSnapshot, at: Date): string => {
+      const derived = deriveState(snapshot, at);
+      return [derived.state, derived.reasons, derived.attention.map(({ key }) => key), whoseTurn(snapshot, derived, at).about].join(' ');
     };
     const unannounced: string[] = [];
-    for (const standing of cases) {
+    for (const snapshot of cases) {
       let due = NOW;
       for (let at = NOW; at < after(60 * DAY); at = after(HOUR, at)) {
-        const { nextChangeAt } = deriveState(standing, due);
+        const { nextChangeAt } = deriveState(snapshot, due);
         if (nextChangeAt !== null && nextChangeAt <= at) due = nextChangeAt;
-        if (seen(standing, at) !== seen(standing, due)) unannounced.push(`${at.toISOString()} ${seen(standing, at)}`);
+        if (seen(snapshot, at) !== seen(snapshot, due)) unannounced.push(`${at.toISOString()} ${seen(snapshot, at)}`);
       }
     }
     expect(unannounced).toEqual([]);

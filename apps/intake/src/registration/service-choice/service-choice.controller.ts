@@ -1,5 +1,5 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -8,12 +8,11 @@ import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
 import { ServiceChoiceDto } from './service-choice.dto.js';
 import { ServiceChoiceService } from './service-choice.service.js';
 
-@ApiTags('support')
 @Controller('api/returns/:caseRef/service-choices')
 export class ServiceChoiceController {
   constructor(private readonly choices: ServiceChoiceService) {}
 
-  /** Whether the person takes a service that is kept open: accepted, declined after counselling, undecided. */
+  /** Records the person's choice on an offered service: accepted, declined after counselling, or undecided. */
   @Post()
   @HttpCode(200)
   @Allows('return.service-choice')

@@ -7,9 +7,9 @@ import { ActDto } from '../../case/act/act.dto.js';
 export const SERVICE_CHOICES = ['accepted', 'declined-after-counselling', 'undecided'] as const;
 export type ServiceChoice = (typeof SERVICE_CHOICES)[number];
 
-/** The person's own act, whoever records it. */
+/** The choice is attributed to the person, regardless of who records it. */
 export class ServiceChoiceDto extends OmitType(ActDto, ['whose']) {
   @ApiProperty({ enum: SERVICE_CODES }) @IsIn(SERVICE_CODES) service!: ServiceCode;
-  /** What the person said. */
+  /** The person's choice. */
   @ApiProperty({ enum: SERVICE_CHOICES }) @IsIn(SERVICE_CHOICES) choice!: ServiceChoice;
 }

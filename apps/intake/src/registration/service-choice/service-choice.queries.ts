@@ -1,12 +1,13 @@
 import { FAMILY_TRACING } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
+import type { Portion } from '@safeguard/platform';
 
-/** A no of hers to family tracing that no yes has ended. */
-export async function hasNoToTracing(tx: Tx, returnId: string): Promise<boolean> {
+/** Whether the person has refused family tracing, on this or a linked case, and not consented since. */
+export async function hasRefusedTracing(tx: Tx, returnId: string): Promise<boolean> {
   return (await tx.query<unknown[]>('SELECT FROM tracing_refusals($1) WHERE is_no', [returnId])).length > 0;
 }
 
-/** The current revision adds family tracing, and her yes to it no longer stands. */
+/** Whether the current revision adds family tracing although the consent to it is no longer valid. */
 export async function addsUnwantedTracing(tx: Tx, returnId: string): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
     `SELECT FROM planned_return p JOIN return_revision v USING (return_id, revision)
@@ -16,7 +17,10 @@ export async function addsUnwantedTracing(tx: Tx, returnId: string): Promise<boo
   return rows.length > 0;
 }
 
-/** Since then nobody has come onto the return, and it leads to the same place. Before its registration it was as registered. */
+/**
+ * Whether no person has joined the return since `at` and its destination is unchanged. For a time before registration, the first revision
+ * is used.
+ */
 export async function isSameReturnSince(tx: Tx, returnId: string, at: Date): Promise<boolean> {
   const [{ same }] = await tx.query<[{ same: boolean }]>(
     'SELECT choice_holds($1, coalesce(max(revision), 1)) AS same FROM return_revision WHERE return_id = $1 AND recorded_at <= $2',
@@ -24,3 +28,9 @@ export async function isSameReturnSince(tx: Tx, returnId: string, at: Date): Pro
   );
   return same;
 }
+
+export const casesWithRefusedTracing = (tx: Tx, { limit, except }: Portion): Promise<{ caseRef: string; organisation: string }[]> =>
+  tx.query('SELECT case_ref AS "caseRef", organisation FROM cases_with_refused_tracing() WHERE case_ref <> ALL ($2) LIMIT $1', [
+    limit,
+    except,
+  ]);

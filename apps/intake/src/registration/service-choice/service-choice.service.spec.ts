@@ -1,20 +1,20 @@
 import { randomUUID } from 'node:crypto';
 import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
-import { addRequest, addReview, becomes, OLGA, revise } from '../../../test/case-file.js';
-import { EIGHT, safeguards } from '../../../test/standing.js';
+import { addRequest, addReview, actAs, OLGA, revise } from '../../../test/case-file.js';
+import { BASELINE_SERVICES, safeguards } from '../../../test/snapshots.js';
 
 let intake: ActingIntake;
 beforeAll(async () => {
   intake = await ActingIntake.start();
 });
 afterAll(() => intake.stop());
-beforeEach(() => becomes(intake.acts, OLGA));
+beforeEach(() => actAs(intake.acts, OLGA));
 
-const without = (code: string) => EIGHT.filter((service) => service !== code);
+const without = (code: string) => BASELINE_SERVICES.filter((service) => service !== code);
 const WITHOUT_LAWYER = without('SV-16');
 const DECLINED = { service: 'SV-16', choice: 'declined-after-counselling', document: 'Form 7 of the file' };
 
-test('a service declined after counselling counts as covered for an adult who goes of the own wish, until the choice changes', async () => {
+test('a service declined after counselling counts as covered for an adult returning voluntarily, until the choice changes', async () => {
   const file = await intake.given({ confirmed: WITHOUT_LAWYER });
   expect((await intake.act('olga.officer', file, 'decision', APPROVE)).status).toBe(409);
   expect((await intake.act('olga.officer', file, 'service-choices', DECLINED)).body).toMatchObject({ state: 'ready-for-decision' });
@@ -23,7 +23,7 @@ test('a service declined after counselling counts as covered for an adult who go
   expect((await intake.act('olga.officer', file, 'service-choices', accepted)).body).toMatchObject({ state: 'suspended' });
 });
 
-test('a no from a clock that is ahead does not outrank the yes that follows it', async () => {
+test('a refusal timestamped by a clock that runs fast does not override a later acceptance', async () => {
   const file = await intake.given({ confirmed: WITHOUT_LAWYER });
   const happenedAt = new Date(intake.clock.now().getTime() + 100_000).toISOString();
   expect((await intake.act('olga.officer', file, 'service-choices', { ...DECLINED, happenedAt })).body.state).toBe('ready-for-decision');
@@ -31,7 +31,7 @@ test('a no from a clock that is ahead does not outrank the yes that follows it',
   expect((await intake.act('olga.officer', file, 'service-choices', accepted)).body).toMatchObject({ state: 'awaiting-support' });
 });
 
-test('an adult with whom children travel chooses for herself, and two people sign', async () => {
+test('an adult with accompanying children makes their own choice, and two signatures are needed', async () => {
   const file = await intake.given({ confirmed: WITHOUT_LAWYER, child: true, safeguards: safeguards() });
   expect((await intake.act('olga.officer', file, 'service-choices', DECLINED)).body).toMatchObject({ state: 'ready-for-decision' });
   expect((await intake.act('olga.officer', file, 'decision', APPROVE)).body).toMatchObject({ approved: false });
@@ -39,15 +39,15 @@ test('an adult with whom children travel chooses for herself, and two people sig
 
 test.each([
   ['the same people go to the same place', true, [], 'NG'],
-  ['somebody has joined her, or taken her place', false, [{ personRef: randomUUID() }], 'NG'],
-  ['she goes elsewhere', false, [], 'GH'],
-])('after a revision in which %s, what she declined counts: %s', async (_, counts, persons, country) => {
+  ['a person has joined or replaced the returnee', false, [{ personRef: randomUUID() }], 'NG'],
+  ['the destination changes', false, [], 'GH'],
+])('after a revision in which %s, the declined service counts as covered: %s', async (_, counts, persons, country) => {
   const file = await intake.given({ confirmed: WITHOUT_LAWYER });
   await intake.act('olga.officer', file, 'service-choices', DECLINED);
   await revise(intake.acts, file.returnId, 2, { persons, country });
   await intake.outside.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
   await addReview(intake.projections, file, { version: 2, revision: 2 });
-  await addRequest(intake.projections, file.returnId, 2, EIGHT);
+  await addRequest(intake.projections, file.returnId, 2, BASELINE_SERVICES);
   const { rows } = await intake.outside.query(
     `SELECT 'SV-16' = ANY (c.uncovered) AS wanted, s.acts -> 'declinedByPerson' AS declined FROM support_cover($1, guard_now()) c, case_snapshots(ARRAY[$1]::uuid[]) s`,
     [file.returnId],
@@ -68,29 +68,29 @@ test.each([
   [{ isChild: 'yes' }, false],
   [{ returnBasis: 'forced' }, false],
   [{ isChild: 'unknown', returnBasis: 'unknown' }, true],
-])('what she declined before or while the file said %j counts afterwards: %s', async (facts, counts) => {
+])('a service declined before or while the file said %j counts as covered afterwards: %s', async (facts, counts) => {
   const file = await intake.given({ confirmed: WITHOUT_LAWYER });
   const declines = async (revision: number, more = {}) =>
     (await intake.act('olga.officer', file, 'service-choices', { ...DECLINED, ...more }, { revision })).body.state;
-  const says = async (revision: number, facts = {}) => {
+  const reviseFacts = async (revision: number, facts = {}) => {
     await intake.clock.advance({ minutes: 1 });
     await revise(intake.acts, file.returnId, revision, { facts, at: intake.clock.now() });
     await intake.outside.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [file.returnId, revision]);
     await addReview(intake.projections, file, { version: revision, revision });
-    await addRequest(intake.projections, file.returnId, revision, EIGHT);
+    await addRequest(intake.projections, file.returnId, revision, BASELINE_SERVICES);
     return (await intake.outside.query('SELECT complete FROM support_cover($1, guard_now())', [file.returnId])).rows[0].complete;
   };
   await declines(1);
-  expect(await says(2, facts)).toBe(false);
-  await says(3, { isChild: 'unknown', returnBasis: 'unknown' });
+  expect(await reviseFacts(2, facts)).toBe(false);
+  await reviseFacts(3, { isChild: 'unknown', returnBasis: 'unknown' });
   await declines(3);
   const happenedAt = intake.clock.now().toISOString();
-  expect(await says(4, { coercionSigns: 'no', canDecide: 'yes', isChild: 'no' })).toBe(counts);
+  expect(await reviseFacts(4, { coercionSigns: 'no', canDecide: 'yes', isChild: 'no' })).toBe(counts);
   expect(await declines(4, { happenedAt })).toBe(counts ? 'ready-for-decision' : 'awaiting-support');
   expect(await declines(4)).toBe('ready-for-decision');
 });
 
-async function withYesRetracted() {
+async function withAcceptanceRetracted() {
   const file = await intake.given({ confirmed: WITHOUT_LAWYER });
   await intake.act('olga.officer', file, 'service-choices', DECLINED);
   const { body } = await intake.act('olga.officer', file, 'service-choices', { service: 'SV-16', choice: 'accepted' });
@@ -99,15 +99,15 @@ async function withYesRetracted() {
   return file;
 }
 
-test('taking back her later yes does not bring back her no: that is recorded anew', async () => {
-  const file = await withYesRetracted();
+test('retracting a later acceptance does not restore the earlier refusal, which must be recorded again', async () => {
+  const file = await withAcceptanceRetracted();
   expect(await intake.stateOf(file)).toBe('awaiting-support');
   const { rows } = await intake.outside.query('SELECT uncovered FROM support_cover($1, guard_now())', [file.returnId]);
   expect(rows).toEqual([{ uncovered: ['SV-16'] }]);
   expect((await intake.act('olga.officer', file, 'service-choices', DECLINED)).body).toMatchObject({ state: 'ready-for-decision' });
 });
 
-test('taking the record back brings the need back', async () => {
+test('retracting a refusal makes the service required again', async () => {
   const file = await intake.given({ confirmed: WITHOUT_LAWYER });
   const { body } = await intake.act('olga.officer', file, 'service-choices', DECLINED);
   const retraction = { actId: body.actId, reason: 'wrong-case', explanation: 'It was meant for another case of the day.' };
@@ -118,21 +118,25 @@ test.each([
   ['an enforced return', { ownWish: false }, DECLINED],
   ['a child', { child: true }, DECLINED],
   ['the doctor, of a mother', { child: true, safeguards: safeguards(), confirmed: without('SV-05') }, { ...DECLINED, service: 'SV-05' }],
-  ['protection, whose safeguard may be lifted', { required: [...EIGHT, 'SV-18'], confirmed: EIGHT }, { ...DECLINED, service: 'SV-18' }],
+  [
+    'protection, whose safeguard may be waived',
+    { required: [...BASELINE_SERVICES, 'SV-18'], confirmed: BASELINE_SERVICES },
+    { ...DECLINED, service: 'SV-18' },
+  ],
   ['the emergency line', { confirmed: without('SV-24') }, { ...DECLINED, service: 'SV-24' }],
-  ['a child’s service', { required: [...EIGHT, 'SV-12'], confirmed: EIGHT }, { ...DECLINED, service: 'SV-12' }],
+  ['a child’s service', { required: [...BASELINE_SERVICES, 'SV-12'], confirmed: BASELINE_SERVICES }, { ...DECLINED, service: 'SV-12' }],
   [
     'a service that a safeguard names',
     {
-      required: [...EIGHT, 'SV-03'],
-      confirmed: EIGHT,
+      required: [...BASELINE_SERVICES, 'SV-03'],
+      confirmed: BASELINE_SERVICES,
       safeguards: safeguards({
         residual: { 'SG-07': { alternatives: [[['SV-03']]], standingUnasked: 'unanswered', standingDeclined: 'adverse' } },
       }),
     },
     { ...DECLINED, service: 'SV-03' },
   ],
-] as const)('%s: the wish is recorded and covers nothing', async (_, given, choice) => {
+] as const)('%s: the refusal is recorded, but the service does not count as covered', async (_, given, choice) => {
   const file = await intake.given({ confirmed: WITHOUT_LAWYER, ...given });
   const { status, body } = await intake.act('olga.officer', file, 'service-choices', choice);
   expect([status, body.state]).not.toEqual([200, 'ready-for-decision']);
@@ -142,7 +146,7 @@ test.each([
   ]);
 });
 
-test('who may record it, and how', async () => {
+test('only users with access to the case may record a choice, and an officer needs a signed statement', async () => {
   const file = await intake.given();
   const act = (user: Parameters<ActingIntake['act']>[0], body: object) => intake.act(user, file, 'service-choices', body);
   const { document: _, ...unsigned } = DECLINED;
@@ -151,16 +155,16 @@ test('who may record it, and how', async () => {
   expect((await act('olga.officer', { ...DECLINED, whose: 'officer' })).status).toBe(422);
   expect((await act('olga.officer', { ...DECLINED, service: 'SV-99' })).status).toBe(422);
   expect((await act('mona.monitor', DECLINED)).status).toBe(403);
-  expect((await act('konrad.counsellor', DECLINED)).status).toBe(404); // not invited to this case
+  expect((await act('konrad.counsellor', DECLINED)).status).toBe(404); // The counsellor is not invited to this case.
   expect((await act('oskar.officer', DECLINED)).status).toBe(404);
   expect(await intake.count('service_choice', file)).toBe(0);
 });
 
 describe('family tracing (SV-15)', () => {
-  const YES = { service: 'SV-15', choice: 'accepted', document: 'Form 7 of the file' };
-  const NO = { service: 'SV-15', choice: 'declined-after-counselling' };
+  const TRACING_ACCEPTED = { service: 'SV-15', choice: 'accepted', document: 'Form 7 of the file' };
+  const TRACING_DECLINED = { service: 'SV-15', choice: 'declined-after-counselling' };
   const REMOVED = { by: 'police', knownThrough: 'carrier', account: 'Put on the plane.' };
-  const SLIP = { reason: 'wrong-case', explanation: 'It was meant for another case of the day.' };
+  const MISTAKE = { reason: 'wrong-case', explanation: 'It was meant for another case of the day.' };
 
   async function traced() {
     const { body: file } = await intake.post('olga.officer', '/api/returns', { persons: [{ ageBand: '21-29' }] });
@@ -168,29 +172,30 @@ describe('family tracing (SV-15)', () => {
     const read = async () => (await intake.get('olga.officer', path)).body;
     const act = async (what: string, body: object) =>
       (await intake.post('sara.senior', `${path}/${what}`, body, { revision: (await read()).revision })).body;
-    expect(await act('service-choices', YES)).toMatchObject({ revision: 2 });
+    expect(await act('service-choices', TRACING_ACCEPTED)).toMatchObject({ revision: 2 });
     return { read, act, patch: (body: object) => intake.send('patch', 'olga.officer', path, body, { revision: 2 }) };
   }
 
-  test('her yes is kept while a rule requires it anyway', async () => {
+  test('consent is stored even while a rule already requires tracing', async () => {
     const { body: file } = await intake.post('olga.officer', '/api/returns', { persons: [{ ageBand: '16-17' }] });
     const { rows } = await intake.outside.query('SELECT return_id FROM planned_return WHERE case_ref = $1', [file.caseRef]);
-    await addRequest(intake.projections, rows[0].return_id, 1, [...EIGHT, 'SV-15']);
-    expect((await intake.act('olga.officer', file, 'service-choices', YES)).body).toMatchObject({ revision: 2 });
+    await addRequest(intake.projections, rows[0].return_id, 1, [...BASELINE_SERVICES, 'SV-15']);
+    expect((await intake.act('olga.officer', file, 'service-choices', TRACING_ACCEPTED)).body).toMatchObject({ revision: 2 });
   });
 
-  test('abroad her no is taken, without a paper, and no other choice', async () => {
+  test('after departure, a refusal is accepted without a document, but no other choice is', async () => {
     const { act, read } = await traced();
     await act('departure-outside', REMOVED);
-    for (const other of [YES, DECLINED]) expect((await act('service-choices', other)).type).toBe('/problems/not-before-departure');
-    await act('service-choices', NO);
+    for (const other of [TRACING_ACCEPTED, DECLINED])
+      expect((await act('service-choices', other)).type).toBe('/problems/not-before-departure');
+    await act('service-choices', TRACING_DECLINED);
     expect(await read()).toMatchObject({ state: 'departed-outside', addedServices: [] });
   });
 
-  test('her no ends it while the key store is away, and is taken where there is nothing to end', async () => {
+  test('a refusal ends tracing during a key store outage, and is accepted when tracing has already ended', async () => {
     const { act, read } = await traced();
-    const signed = { ...NO, document: 'Form 8 of the file' };
-    await intake.keys.whileAway(async () => {
+    const signed = { ...TRACING_DECLINED, document: 'Form 8 of the file' };
+    await intake.keys.whileUnavailable(async () => {
       expect([await act('service-choices', signed), await act('service-choices', signed)]).toMatchObject([
         { revision: 3 },
         { revision: 3 },
@@ -199,23 +204,26 @@ describe('family tracing (SV-15)', () => {
     expect((await read()).addedServices).toEqual([]);
   });
 
-  test.each(['revision', 'retraction', 'removal'])('her no leaves a refused return refused, and holds after a %s', async (how) => {
-    const { act, read, patch } = await traced();
-    await act('decision', { outcome: 'refuse', reasons: 'She would not be safe there at present.' });
-    const { rows } = await intake.outside.query(`SELECT act_id FROM act WHERE kind = 'refuse' ORDER BY act_id DESC LIMIT 1`);
-    expect(await act('service-choices', NO)).toMatchObject({ state: 'refused' });
-    expect((await patch({ addedServices: ['SV-15'] })).body).toMatchObject({ state: 'refused' });
-    if (how === 'revision') await patch({ facts: { destinationCountry: 'AL' } });
-    if (how === 'retraction') await act('retraction', { ...SLIP, actId: rows[0].act_id });
-    if (how === 'removal') await act('departure-outside', REMOVED);
-    expect(await read()).toMatchObject({ revision: 3, addedServices: [] });
-  });
+  test.each(['revision', 'retraction', 'removal'])(
+    'a refusal of tracing leaves a refused return refused, and takes effect after a %s',
+    async (how) => {
+      const { act, read, patch } = await traced();
+      await act('decision', { outcome: 'refuse', reasons: 'She would not be safe there at present.' });
+      const { rows } = await intake.outside.query(`SELECT act_id FROM act WHERE kind = 'refuse' ORDER BY act_id DESC LIMIT 1`);
+      expect(await act('service-choices', TRACING_DECLINED)).toMatchObject({ state: 'refused' });
+      expect((await patch({ addedServices: ['SV-15'] })).body).toMatchObject({ state: 'refused' });
+      if (how === 'revision') await patch({ facts: { destinationCountry: 'AL' } });
+      if (how === 'retraction') await act('retraction', { ...MISTAKE, actId: rows[0].act_id });
+      if (how === 'removal') await act('departure-outside', REMOVED);
+      expect(await read()).toMatchObject({ revision: 3, addedServices: [] });
+    },
+  );
 
-  test('the newest yes that is retracted ends it, whatever stands before, and any new yes starts it', async () => {
+  test('retracting the newest consent ends tracing despite earlier ones, and a new consent restarts it', async () => {
     const { act, read } = await traced();
-    await act('retraction', { ...SLIP, actId: (await act('service-choices', YES)).actId });
+    await act('retraction', { ...MISTAKE, actId: (await act('service-choices', TRACING_ACCEPTED)).actId });
     expect((await read()).addedServices).toEqual([]);
-    await act('service-choices', YES);
+    await act('service-choices', TRACING_ACCEPTED);
     expect((await read()).addedServices).toEqual(['SV-15']);
   });
 });

@@ -8,21 +8,27 @@ import { ActService } from '../../case/act/act.service.js';
 import { actingRole } from '../../case/act/acting-role.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
-import { raised, subjectOf } from '../../case/act/alert-messages.js';
+import { raisedAlert, subjectOf } from '../../case/act/alert-messages.js';
 import { isBeforeDeparture } from '../../case/state/alert-conditions.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { NO_PATCH } from '../revision/read-patch.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { RevisionService } from '../revision/revision.service.js';
 import type { ServiceChoiceDto } from './service-choice.dto.js';
-import { hasNoToTracing, isSameReturnSince } from './service-choice.queries.js';
+import { hasRefusedTracing, isSameReturnSince } from './service-choice.queries.js';
 import { TracingEndService } from './tracing-end.service.js';
 
-/** An authority does not vouch by itself for what spares it a confirmation, or sends somebody to her family. */
+/**
+ * Whether the authority needs the person's signature for this choice. It does if the choice removes the need for a partner's confirmation,
+ * or starts family tracing.
+ */
 const needsSignature = ({ service, choice }: ServiceChoiceDto): boolean =>
   choice === (service === FAMILY_TRACING ? 'accepted' : 'declined-after-counselling');
 
-/** A choice is stamped with the revision of its entry: an old decline would cover a place, or a person, that it was not about. */
+/**
+ * Rejects a declined service that is backdated to before the destination or persons changed. A choice is stored with the current revision,
+ * so it could otherwise cover a destination or person that it never concerned.
+ */
 async function refuseOutdatedDecline(tx: Tx, returnId: string, { choice, happenedAt }: ServiceChoiceDto): Promise<void> {
   if (choice !== 'declined-after-counselling' || happenedAt === undefined) return;
   if (await isSameReturnSince(tx, returnId, new Date(happenedAt))) return;
@@ -31,9 +37,9 @@ async function refuseOutdatedDecline(tx: Tx, returnId: string, { choice, happene
 }
 
 /**
- * Which of the services kept open the person takes (docs/concepts/support.md). What is declined after counselling counts as
- * covered where an adult goes of the own wish, informed; never for one that a safeguard names, that is kept open for everybody, or
- * that also serves those who travel with her. Family tracing that no rule requires is asked of partners by her yes, and no more after any other word.
+ * Records which of the offered services the person accepts (docs/concepts/support.md). A service declined after counselling counts as
+ * covered for an informed adult who returns voluntarily. This excludes services that a safeguard names, that stay available to everybody,
+ * or that also serve companions. Family tracing that no rule requires is requested on the person's consent, and ends with any other choice.
  */
 @Injectable()
 export class ServiceChoiceService {
@@ -44,7 +50,10 @@ export class ServiceChoiceService {
     private readonly tracing: TracingEndService,
   ) {}
 
-  /** The person's own act, whoever records it; the newest for a service counts. `not-before-departure`, `word-of-the-person` 409. */
+  /**
+   * Records a choice as the person's own action, regardless of who enters it. The newest choice for a service counts. Throws
+   * `not-before-departure` or `word-of-the-person` (409).
+   */
   choose(caller: Caller, caseRef: string, revision: number, dto: ServiceChoiceDto): Promise<{ readonly actId: string } & CaseAnswer> {
     const role = actingRole(caller.roles, rolesFor('return.service-choice'));
     if ((role === 'officer' || role === 'senior-officer') && needsSignature(dto) && dto.document === undefined) {
@@ -55,14 +64,14 @@ export class ServiceChoiceService {
     const { service, choice } = dto;
     const startsTracing = service === FAMILY_TRACING && choice === 'accepted';
     const endsTracing = service === FAMILY_TRACING && !startsTracing;
-    // Her no rests on nothing that was read.
+    // Skips the revision check when the choice ends tracing, because a refusal does not depend on the revision that the caller read.
     const read = endsTracing ? {} : { revision };
-    return this.cases.perform(caller, { caseRef, ...read, right: 'return.service-choice' }, async (tx, standing, now) => {
-      const { state } = deriveState(standing, now);
+    return this.cases.perform(caller, { caseRef, ...read, right: 'return.service-choice' }, async (tx, snapshot, now) => {
+      const { state } = deriveState(snapshot, now);
       if (!endsTracing && !isBeforeDeparture(state))
         throw new Problem('not-before-departure', 409, `This action is not possible while the return is ${state}.`, { state });
-      const followsNo = startsTracing && (await hasNoToTracing(tx, standing.returnId));
-      const recorded = await this.acts.record(tx, standing, {
+      const followsRefusal = startsTracing && (await hasRefusedTracing(tx, snapshot.returnId));
+      const recorded = await this.acts.record(tx, snapshot, {
         kind: 'choose-service',
         caller,
         right: 'return.service-choice',
@@ -71,25 +80,33 @@ export class ServiceChoiceService {
         urgent: endsTracing,
         payload: { service, choice },
       });
-      if (!endsTracing) await refuseOutdatedDecline(tx, standing.returnId, dto);
-      await this.acts.effect(tx, standing, recorded, 'service_choice', {
+      if (!endsTracing) await refuseOutdatedDecline(tx, snapshot.returnId, dto);
+      await this.acts.effect(tx, snapshot, recorded, 'service_choice', {
         service_choice_id: newId(),
         service,
         choice,
-        // A choice from a clock that is ahead would outrank that of the next minute.
+        // A timestamp from a fast clock is capped, or it would outrank a choice made a minute later.
         chosen_at: recorded.happenedAt > recorded.recordedAt ? recorded.recordedAt : recorded.happenedAt,
       });
       const { actId } = recorded;
-      if (endsTracing) await this.tracing.endIfUnwanted(tx, standing.returnId, { caller, right: 'return.service-choice' }, now);
-      const turned = followsNo ? [raised('AL-35', standing, { at: now, subject: subjectOf(actId), reasons: [service] })] : [];
-      return { result: { actId }, alerts: startsTracing ? [...(await this.startTracing(tx, caller, standing, now)), ...turned] : [] };
+      if (endsTracing) await this.tracing.endIfUnwanted(tx, snapshot.returnId, { caller, right: 'return.service-choice' }, now);
+      const overrideAlerts = followsRefusal
+        ? [raisedAlert('AL-35', snapshot, { at: now, subject: subjectOf(actId), reasons: [service] })]
+        : [];
+      return {
+        result: { actId },
+        alerts: startsTracing ? [...(await this.startTracing(tx, caller, snapshot, now)), ...overrideAlerts] : [],
+      };
     });
   }
 
-  /** Also where a rule requires it already: her yes outlasts the rule. One from before her no starts nothing. */
-  private async startTracing(tx: Tx, caller: Caller, standing: CaseSnapshot, now: Date): Promise<readonly object[]> {
-    if (await hasNoToTracing(tx, standing.returnId)) return [];
+  /**
+   * Adds tracing even if a rule already requires it, because the consent remains after the rule stops applying. Consent dated before a
+   * refusal does not start tracing.
+   */
+  private async startTracing(tx: Tx, caller: Caller, snapshot: CaseSnapshot, now: Date): Promise<readonly object[]> {
+    if (await hasRefusedTracing(tx, snapshot.returnId)) return [];
     const revising = { right: 'return.service-choice', kind: 'revise' } as const;
-    return (await this.revisions.change(tx, caller, standing, revising, { ...NO_PATCH, wantsTracing: true }, now)).alerts ?? [];
+    return (await this.revisions.change(tx, caller, snapshot, revising, { ...NO_PATCH, wantsTracing: true }, now)).alerts ?? [];
   }
 }

@@ -7,11 +7,11 @@ import { CaseStateService } from '../../case/state/case-state.service.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { addsUnwantedTracing } from './service-choice.queries.js';
 
-/** Takes family tracing off a return whose person no longer wants it. */
+/** Removes family tracing from a return whose person no longer wants it. */
 @Injectable()
 export class TracingEndService implements TracingEnd {
   constructor(
-    private readonly bare: RefusalRevisionService,
+    private readonly refusalRevisions: RefusalRevisionService,
     private readonly states: CaseStateService,
   ) {}
 
@@ -19,13 +19,16 @@ export class TracingEndService implements TracingEnd {
     return addsUnwantedTracing(tx, returnId);
   }
 
-  /** Within an act, the return locked. Of a refused return no partner is asked: it waits until that goes on. */
+  /**
+   * Ends family tracing if the person no longer wants it. Call it within an action, with the return locked. A refused return sends no
+   * requests to partners, so the change waits until the return resumes.
+   */
   async endIfUnwanted(tx: Tx, returnId: string, by: { readonly caller: Caller; readonly right: Act }, at: Date): Promise<void> {
     if (!(await this.isUnwanted(tx, returnId))) return;
-    const [standing] = await this.states.load(tx, [returnId]);
-    if (standing === undefined) throw new Error('a locked return vanished from its own transaction');
-    const { state } = deriveState(standing, at);
+    const [snapshot] = await this.states.load(tx, [returnId]);
+    if (snapshot === undefined) throw new Error('a locked return vanished from its own transaction');
+    const { state } = deriveState(snapshot, at);
     if (state === 'refused' || state === 'closed') return;
-    await this.bare.record(tx, standing, by, { endsTracing: true }, at);
+    await this.refusalRevisions.record(tx, snapshot, by, { endsTracing: true }, at);
   }
 }

@@ -6,9 +6,9 @@ import type { Situation, Values } from './situation.js';
 
 /** Answers to the questions of a task. The value `unknown` means that it was asked and is not known. */
 export interface Answers {
-  /** About the return and its principal. */
+  /** The answers about the return and its principal. */
   readonly facts: Values;
-  /** By the reference of each person who is asked about separately. */
+  /** The answers for each person who is asked separately, by person reference. */
   readonly persons: Readonly<Record<string, Values>>;
 }
 
@@ -30,7 +30,7 @@ export function withAnswers(situation: Situation, answers: Answers): Situation {
 export const recordsOf = ({ records = [] }: PartRule, situation: Situation): RecordRule[] =>
   records.filter(({ when }) => allMatch(when, valuesOf(situation)));
 
-/** Who may issue the document of a part, the usual issuer first. A guardian signs for a child. */
+/** Returns the roles that may issue a part's document, the usual issuer first. A guardian signs for a child. */
 export function issuersOf({ issuer, records = [] }: PartRule, { facts }: Situation): IssuerRole[] {
   if (issuer === undefined) return [];
   if (issuer === 'person') return [facts.isChild === 'yes' ? 'guardian' : 'person'];
@@ -38,16 +38,16 @@ export function issuersOf({ issuer, records = [] }: PartRule, { facts }: Situati
   return [issuer, ...others.filter((role) => records.every(({ kind }) => EVIDENCE_ISSUERS[kind].includes(role)))];
 }
 
-/** Undefined where the answers support neither outcome: the record is then not filed. */
+/** Returns undefined if the answers support neither outcome, in which case the record is not filed. */
 export function outcomeOf(rule: RecordRule, values: Values, stated: EvidenceOutcome | undefined): EvidenceOutcome | undefined {
   if (rule.askOutcome === true) return stated;
   if (anyMatches(rule.adverseIf, values)) return 'adverse';
   return allMatch(rule.favourableIf, values) ? 'favourable' : undefined;
 }
 
-/** The records that the document of a part provides, and the facts that follow without a question. */
+/** Returns the records that a part's document provides, and the facts that are derived without asking a question. */
 export function findingsOf(part: PartRule, answered: Situation, stated?: EvidenceOutcome): { findings: Finding[]; implied: Values } {
-  // Unnamed, the principal's consent would also answer a refusal by an accompanying person.
+  // Names the principal on the record, because otherwise their consent would also override a companion's refusal.
   const signer = part.issuer === 'person' ? principalOf(answered) : undefined;
   const rules = recordsOf(part, answered);
   const findings = rules.flatMap((rule) =>
@@ -69,7 +69,7 @@ export function findingsOf(part: PartRule, answered: Situation, stated?: Evidenc
   return { findings, implied: Object.fromEntries([...inapplicable, ...established]) };
 }
 
-/** Answers as the fields of a revision request. The principal's own values are facts of the return, except the age band. */
+/** Converts answers to the fields of a revision request. The principal's own values become facts of the return, except the age band. */
 export function revisionFields(answers: Answers, { persons }: Situation): { facts: Values; asked: string[]; persons?: Values[] } {
   const principal = persons.find(({ role }) => role === 'principal');
   const { ageBand, ...facts } = { ...answers.facts, ...answers.persons[principal?.personRef ?? ''] } as Values;

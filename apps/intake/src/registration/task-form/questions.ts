@@ -5,7 +5,7 @@ import type { Condition, PartRule, QuestionRule } from '../../person/rules/task-
 import { allMatch, subjectsOf, valuesOf } from './situation.js';
 import type { Situation } from './situation.js';
 
-export const QUESTION_TYPES = ['choice', 'checklist', 'list', 'number', 'place', 'companions', 'travelWindow'] as const;
+export const QUESTION_TYPES = ['choice', 'checklist', 'list', 'number', 'day', 'place', 'companions', 'travelWindow'] as const;
 
 /** A question as a form shows it. */
 export interface Question {
@@ -13,18 +13,18 @@ export interface Question {
   readonly id: string;
   readonly type: (typeof QUESTION_TYPES)[number];
   readonly facts: readonly FactName[];
-  /** The answers to a choice, besides `unknown`. */
+  /** The options of a choice question, besides `unknown`. */
   readonly values: readonly string[];
   /** Set where each traveller is asked separately. */
   readonly personRef: string | null;
   readonly about: 'principal' | 'everybody' | 'person';
   readonly optional: boolean;
-  /** The question applies only with these answers to other questions of its part. */
+  /** The answers that other questions in the same part of the form must have for this question to apply. */
   readonly showIf: Condition;
 }
 
 const TYPE_OF_KIND: Readonly<Record<FactDeclaration['kind'], Question['type']>> = {
-  ...({ tri: 'choice', disclosure: 'choice', enum: 'choice', text: 'choice', integer: 'number' } as const),
+  ...({ tri: 'choice', disclosure: 'choice', enum: 'choice', text: 'choice', integer: 'number', day: 'day' } as const),
   ...({ set: 'list', countries: 'list', languages: 'list', country: 'place', region: 'place', places: 'place' } as const),
 };
 

@@ -3,7 +3,7 @@ import type { CodedPerson, Facts, TravelWindow } from '@safeguard/contracts';
 import { FACTS_PER_PERSON } from '../../person/facts/derived-facts.js';
 import type { Condition } from '../../person/rules/task-rules.js';
 
-/** What decides which questions and documents of a task apply. */
+/** The case data that decides which questions and documents of a task apply. */
 export interface Situation {
   readonly facts: Facts;
   readonly persons: readonly CodedPerson[];
@@ -17,14 +17,20 @@ export const OWN_FACTS: readonly string[] = ['ageBand', ...FACTS_PER_PERSON];
 
 const mayBePregnant = ({ gender, ageBand }: CodedPerson): boolean => gender !== 'masculine' && ageBand !== '0-11';
 
-/** Read as in the risk review, which treats the destination as a third country for anybody else until told otherwise. */
+/**
+ * Whether the principal is a national of the destination. Matches the risk review, which treats the destination as a third country for
+ * non-nationals unless stated otherwise.
+ */
 function isNational({ facts, persons }: Situation): boolean {
   const own = persons.find(({ role }) => role === 'principal')?.destinationAdmission ?? 'unknown';
   const admission = own === 'unknown' ? facts.destinationAdmission : own;
   return admission === 'national' || (Array.isArray(facts.nationalities) && facts.nationalities.includes(facts.destinationCountry));
 }
 
-/** The facts of the return as conditions read them. With a person, that person's own values replace those of the whole family. */
+/**
+ * Returns the return's facts in the form that conditions evaluate. If `person` is given, that person's values replace the family-wide
+ * values.
+ */
 export function valuesOf(situation: Situation, person?: CodedPerson): Values {
   const { facts, persons } = situation;
   const own = person === undefined ? [] : Object.entries(person).filter(([name]) => OWN_FACTS.includes(name));

@@ -13,12 +13,12 @@ const arrived: ClosingCase = {
 };
 const attempt = (day: string, way: string) => ({ at: new Date(`${day}T09:00:00Z`), way });
 
-test('follow-up complete closes only a case whose last follow-up is recorded', () => {
+test('follow-up-complete closes only a case whose last follow-up is recorded', () => {
   expect(closingRefusals('follow-up-complete', arrived, now)).toEqual(['follow-up-not-complete']);
   expect(closingRefusals('follow-up-complete', { ...arrived, followUpComplete: true }, now)).toEqual([]);
 });
 
-test('declined monitoring closes only after a safe arrival', () => {
+test('a case can be closed for declined monitoring only after a safe arrival', () => {
   expect(closingRefusals('monitoring-declined', { ...arrived, monitoringDeclined: true, arrivalSafe: false }, now)).toEqual([
     'arrival-not-safe',
   ]);
@@ -28,7 +28,7 @@ test('declined monitoring closes only after a safe arrival', () => {
   expect(closingRefusals('monitoring-declined', { ...arrived, monitoringDeclined: true }, now)).toEqual([]);
 });
 
-test('T-14: untraceable takes 90 days, four attempts after the last sign, two ways', () => {
+test('T-14: untraceable needs 90 days and four attempts by two methods after the last contact', () => {
   const attempts = [
     attempt('2026-08-10', 'call'),
     attempt('2026-09-10', 'call'),
@@ -49,7 +49,7 @@ test('T-14: untraceable takes 90 days, four attempts after the last sign, two wa
   expect(closingRefusals('untraceable', { ...arrived, attempts, lastHeardAt: null }, now)).toEqual(['T-14-days']);
 });
 
-test('nothing closes a draft or a closed case, and nobody on the way is closed as registered in error', () => {
+test('a draft or closed case cannot be closed, and a departed one cannot be closed as registered in error', () => {
   for (const reason of CLOSING_REASON_CODES) {
     expect(closingRefusals(reason, { ...arrived, state: 'closed' }, now)).toEqual(['already-closed']);
     expect(closingRefusals(reason, { ...arrived, state: 'draft' }, now)).toEqual(['not-from-this-state']);

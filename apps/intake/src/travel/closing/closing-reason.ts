@@ -1,13 +1,13 @@
-import { DAY_MS, SOUGHT_DAYS } from '@safeguard/contracts';
+import { DAY_MS, SEARCH_PERIOD_DAYS } from '@safeguard/contracts';
 import type { ReturnState } from '@safeguard/contracts';
 
-/** Why a case is closed, and from which states (docs/concepts/lifecycle.md#states). */
+/** The reasons for closing a case, and the states in which each is allowed (docs/concepts/lifecycle.md#states). */
 export const CLOSING_REASONS = {
   'follow-up-complete': { from: ['in-follow-up'] },
   'monitoring-declined': { from: ['arrived', 'in-follow-up'] },
   untraceable: { from: ['departed', 'departed-outside', 'arrived', 'in-follow-up'] },
   death: { from: 'any' },
-  // On a closed case nobody stops a boarding, and a court's order calls nobody.
+  // Not allowed in transit, because on a closed case no boarding can be stopped and a court order raises no alert.
   transferred: { from: 'not-on-the-way' },
   duplicate: { from: 'before-departure' },
   'registered-in-error': { from: 'before-departure' },
@@ -15,14 +15,17 @@ export const CLOSING_REASONS = {
   withdrawn: { from: ['withdrawn'] },
 } as const satisfies Record<string, { readonly from: readonly ReturnState[] | 'any' | 'not-on-the-way' | 'before-departure' }>;
 
-/** Reasons that make a case vanish from the work of others: a senior officer answers for them (G-14 no longer waits for a closed case). */
+/**
+ * Reasons that need a senior officer, because they remove the case from other users' work. For example, the family guard (G-14) ignores a
+ * closed case.
+ */
 export const SENIOR_REASONS: readonly string[] = ['duplicate', 'registered-in-error', 'transferred'];
 
 export type ClosingReason = keyof typeof CLOSING_REASONS;
 export const CLOSING_REASON_CODES = Object.keys(CLOSING_REASONS) as ClosingReason[];
 
-/** T-14: the person counts as untraceable after this time and these attempts. */
-export const UNTRACEABLE = { days: SOUGHT_DAYS, attempts: 4, ways: 2 } as const;
+/** The time, attempts and contact methods after which the person counts as untraceable (T-14). */
+export const UNTRACEABLE = { days: SEARCH_PERIOD_DAYS, attempts: 4, ways: 2 } as const;
 
 const TRAVELLED: readonly ReturnState[] = ['departed', 'departed-outside', 'arrived', 'in-follow-up'];
 
@@ -33,13 +36,15 @@ export interface ContactAttempt {
 
 export interface ClosingCase {
   readonly state: ReturnState;
+  /** After a refusal, the person awaits the notification or the outcome of protection. */
+  readonly isPersonWaiting?: boolean;
   /** The last follow-up of the plan was recorded. */
   readonly followUpComplete: boolean;
   /** The person ended or declined monitoring (CN-05). */
   readonly monitoringDeclined: boolean;
-  /** null: no arrival on record. */
+  /** Null if no arrival is on record. */
   readonly arrivalSafe: boolean | null;
-  /** Last sign of the person: arrival, follow-up, departure. */
+  /** The last contact with the person: the departure, the arrival or a follow-up. */
   readonly lastHeardAt: Date | null;
   readonly attempts: readonly ContactAttempt[];
 }
@@ -47,6 +52,7 @@ export interface ClosingCase {
 export type ClosingRefusal =
   | 'already-closed'
   | 'not-from-this-state'
+  | 'person-waits'
   | 'follow-up-not-complete'
   | 'monitoring-not-declined'
   | 'arrival-not-safe'
@@ -64,20 +70,24 @@ function stateAllows(reason: ClosingReason, state: ReturnState): boolean {
 
 function untraceableRefusals(closing: ClosingCase, now: Date): ClosingRefusal[] {
   const since = closing.lastHeardAt;
-  // An attempt counts when it was made after the last sign of the person: calls before it say nothing.
+  // Only attempts made after the last contact with the person count.
   const attempts = closing.attempts.filter(({ at }) => at <= now && (since === null || at >= since));
   const refusals: ClosingRefusal[] = [];
   if (since === null || now.getTime() - since.getTime() < UNTRACEABLE.days * DAY_MS) refusals.push('T-14-days');
-  // One attempt that is listed four times is still one.
+  // Counts attempts with the same timestamp only once.
   if (new Set(attempts.map(({ at }) => at.getTime())).size < UNTRACEABLE.attempts) refusals.push('T-14-attempts');
   if (new Set(attempts.map(({ way }) => way)).size < UNTRACEABLE.ways) refusals.push('T-14-ways');
   return refusals;
 }
 
-/** Every reason why the case may not be closed for `reason`. Silence is never recorded as "well" (docs/concepts/follow-up.md). */
+/**
+ * Returns every reason why the case may not be closed for `reason`. Lack of contact never counts as the person being well
+ * (docs/concepts/follow-up.md).
+ */
 export function closingRefusals(reason: ClosingReason, closing: ClosingCase, now: Date): ClosingRefusal[] {
   if (closing.state === 'closed') return ['already-closed'];
   if (!stateAllows(reason, closing.state)) return ['not-from-this-state'];
+  if (closing.isPersonWaiting === true && reason !== 'death') return ['person-waits'];
   switch (reason) {
     case 'follow-up-complete':
       return closing.followUpComplete ? [] : ['follow-up-not-complete'];

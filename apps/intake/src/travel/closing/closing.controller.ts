@@ -1,5 +1,5 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -8,12 +8,11 @@ import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
 import { ClosingDto } from './closing.dto.js';
 import { ClosingService } from './closing.service.js';
 
-@ApiTags('closing')
 @Controller('api/returns/:caseRef')
 export class ClosingController {
   constructor(private readonly closings: ClosingService) {}
 
-  /** Closes the case for a reason of the list. */
+  /** Closes the case for one of the listed reasons. */
   @Post('closing')
   @HttpCode(200)
   @Allows('return.close')

@@ -6,16 +6,16 @@ import { ActDto } from '../../case/act/act.dto.js';
 import { CLOSING_REASON_CODES } from './closing-reason.js';
 import type { ClosingReason } from './closing-reason.js';
 
-export const CONTACT_WAYS = ['call', 'message', 'visit', 'relative-agreed', 'partner', 'post'] as const;
+export const CONTACT_METHODS = ['call', 'message', 'visit', 'relative-agreed', 'partner', 'post'] as const;
 
 export class ContactAttemptDto {
   @ApiProperty({ format: 'date-time' })
   @IsInstant()
   at!: string;
 
-  @ApiProperty({ enum: CONTACT_WAYS })
-  @IsIn(CONTACT_WAYS)
-  way!: (typeof CONTACT_WAYS)[number];
+  @ApiProperty({ enum: CONTACT_METHODS })
+  @IsIn(CONTACT_METHODS)
+  way!: (typeof CONTACT_METHODS)[number];
 }
 
 export class ClosingDto extends ActDto {
@@ -28,7 +28,7 @@ export class ClosingDto extends ActDto {
   @IsReasons(20, 4000)
   explanation!: string;
 
-  /** T-14: the attempts to find the person, for `untraceable`. */
+  /** The attempts to find the person, required for `untraceable` (T-14). */
   @ApiPropertyOptional({ type: [ContactAttemptDto] })
   @IsOptional()
   @IsArray()

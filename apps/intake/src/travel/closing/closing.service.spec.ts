@@ -12,7 +12,7 @@ import {
 } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import { ActingIntake, REFUSE } from '../../../test/acting-intake.js';
-import { addPerson, becomes, OLGA } from '../../../test/case-file.js';
+import { addPerson, actAs, OLGA } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 
 let intake: ActingIntake;
@@ -20,7 +20,7 @@ beforeAll(async () => {
   intake = await ActingIntake.start();
 });
 afterAll(() => intake.stop());
-beforeEach(() => becomes(intake.acts, OLGA));
+beforeEach(() => actAs(intake.acts, OLGA));
 
 const close = (file: CaseFile, reason: string, more: object = {}, by: 'olga.officer' | 'sara.senior' | 'selim.senior' = 'olga.officer') =>
   intake.act(by, file, 'closing', { reason, explanation: 'This is how the case came to its end.', ...more });
@@ -30,14 +30,14 @@ async function arrived(condition: 'safe' | 'concern' = 'safe', party = {}): Prom
   await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
   await intake.clock.advance({ minutes: 1 });
   const at = intake.clock.now().toISOString();
-  await intake.partner.say(
+  await intake.partner.publish(
     messageOf(ArrivalConfirmed, { caseRef: file.caseRef, version: 1, partnerId, at, condition, handoverAccepted: true }),
   );
   await until(async () => (await intake.stateOf(file)) === 'arrived');
   return file;
 }
 
-test('a duplicate is closed before departure, and a closed case takes no further act', async () => {
+test('a duplicate can be closed before departure, and a closed case accepts no further action', async () => {
   const file = await intake.given();
   expect((await close(file, 'no-reason')).status).toBe(422);
   expect((await intake.act('mona.monitor', file, 'closing', {})).status).toBe(403);
@@ -51,25 +51,25 @@ test('a duplicate is closed before departure, and a closed case takes no further
   expect((await intake.act('mona.monitor', file, 'stop', { reasons: 'Hold.' }, {})).status).toBe(409);
 });
 
-test('a closing that should not have been is taken back by a senior officer', async () => {
+test('a senior officer can retract a mistaken closing', async () => {
   const file = await intake.given();
   const { body } = await close(file, 'registered-in-error', {}, 'selim.senior');
   const retraction = { actId: body.actId, reason: 'wrong-case', explanation: 'Another case was the duplicate.' };
   expect((await intake.act('sara.senior', file, 'retraction', retraction, {})).body).toMatchObject({ state: 'ready-for-decision' });
 });
 
-test('AL-21: a death is told to the monitor at once', async () => {
+test('AL-21: a death alerts the monitor at once', async () => {
   const file = await intake.given();
   expect((await close(file, 'death')).body).toMatchObject({ state: 'closed' });
   expect(await intake.alert('AL-21', file)).toMatchObject({ severity: 'critical' });
 });
 
-test('a death abroad ends help and visits, unless others were on the return; taken back, they go on', async () => {
+test('a death abroad ends support and visits unless others were on the return, and a retraction resumes them', async () => {
   const [alone, withChild] = [await arrived(), await arrived()];
   for (const file of [alone, withChild, withChild]) await addPerson(intake.acts, file);
   await close(withChild, 'death');
   const { body } = await close(alone, 'death');
-  const closed = await intake.heard(intake.partner, ReturnClosed, alone);
+  const closed = await intake.lastMessage(intake.partner, ReturnClosed, alone);
   expect(intake.partner.neighbour.of(ReturnClosed, withChild.caseRef)).toEqual([]);
   await intake.act(
     'sara.senior',
@@ -81,23 +81,23 @@ test('a death abroad ends help and visits, unless others were on the return; tak
   await until(() =>
     intake.partner.neighbour.of(ReturnDeparted, alone.caseRef).find(({ version }) => Number(version) > Number(closed['version'])),
   );
-  // Whoever took on the death that was none hears of a real one.
+  // A real death after a retracted one raises a new alert, even if the first was acknowledged.
   await close(alone, 'death');
-  const told = () => intake.notification.neighbour.of(AttentionRaised, alone.caseRef).filter(({ code }) => code === 'AL-21');
-  await until(() => new Set(told().map(({ dedupeKey }) => dedupeKey)).size === 2);
+  const deathAlerts = () => intake.notification.neighbour.of(AttentionRaised, alone.caseRef).filter(({ code }) => code === 'AL-21');
+  await until(() => new Set(deathAlerts().map(({ dedupeKey }) => dedupeKey)).size === 2);
 });
 
-test('declined monitoring closes after a safe arrival only, once the person said so', async () => {
+test('declined monitoring closes a case only after a safe arrival and once the person has declined', async () => {
   const safe = await arrived();
   expect((await close(safe, 'monitoring-declined')).body.refusals).toEqual(['monitoring-not-declined']);
   await intake.clock.advance({ minutes: 1 });
   const fields = { followUpId: randomUUID(), month: 12, adverse: false, last: true, stopped: true, at: intake.clock.now().toISOString() };
-  await intake.partner.say(messageOf(FollowUpRecorded, { caseRef: safe.caseRef, version: 2, partnerId, ...fields }));
+  await intake.partner.publish(messageOf(FollowUpRecorded, { caseRef: safe.caseRef, version: 2, partnerId, ...fields }));
   await until(async () => (await intake.stateOf(safe)) === 'in-follow-up');
   expect((await close(safe, 'monitoring-declined')).body).toMatchObject({ state: 'closed' });
 
   const worrying = await arrived('concern');
-  await intake.partner.say(
+  await intake.partner.publish(
     messageOf(FollowUpRecorded, { caseRef: worrying.caseRef, version: 2, partnerId, ...fields, at: intake.clock.now().toISOString() }),
   );
   await until(async () => (await intake.stateOf(worrying)) === 'in-follow-up');
@@ -109,23 +109,23 @@ test.each([
   ['a concern', null],
   ['the last visit', {}],
   ['what others say of somebody who was not reached', { notReached: true, signsOfDanger: true }],
-])('after danger was reported by %s, a senior officer answers for the closing', async (_, visit) => {
+])('only a senior officer may close a case after danger was reported by %s', async (_, visit) => {
   const file = await arrived();
   const about = { caseRef: file.caseRef, partnerId, at: intake.clock.now().toISOString() };
   const last = { ...about, version: 2, followUpId: randomUUID(), month: 1, adverse: visit !== null, last: true, stopped: true, ...visit };
-  await intake.partner.say(messageOf(FollowUpRecorded, last));
+  await intake.partner.publish(messageOf(FollowUpRecorded, last));
   if (visit === null)
-    await intake.partner.say(messageOf(ConcernRaised, { ...about, version: 3, organisation: 'ngo-harbour', safety: 'harmed' }));
+    await intake.partner.publish(messageOf(ConcernRaised, { ...about, version: 3, organisation: 'ngo-harbour', safety: 'harmed' }));
   await until(async () => (await intake.count('arrival_event', file)) === (visit === null ? 3 : 2));
   expect((await close(file, 'monitoring-declined')).body).toMatchObject({ type: '/problems/senior-required', dangerReported: true });
   expect((await close(file, 'monitoring-declined', {}, 'sara.senior')).body).toMatchObject({ state: 'closed' });
 });
 
-test('a last visit at which nobody was reached completes nothing, and is no sign of the person', async () => {
+test('a last visit that did not reach the person neither completes follow-up nor counts as contact', async () => {
   const file = await arrived();
   await intake.clock.advance({ days: 365 });
   const silent = { followUpId: randomUUID(), month: 12, adverse: true, notReached: true, last: true, stopped: false };
-  await intake.partner.say(
+  await intake.partner.publish(
     messageOf(FollowUpRecorded, { caseRef: file.caseRef, version: 2, partnerId, ...silent, at: intake.clock.now().toISOString() }),
   );
   await until(async () => (await intake.stateOf(file)) === 'in-follow-up');
@@ -133,7 +133,21 @@ test('a last visit at which nobody was reached completes nothing, and is no sign
   expect((await close(file, 'untraceable')).body.refusals).not.toContain('T-14-days');
 });
 
-test('T-14: untraceable takes ninety days and four attempts in two ways after the last sign, and halts her family', async () => {
+test('AL-100: a year after arrival, a case without further visits gets a task to close it, until it is closed', async () => {
+  const file = await arrived();
+  const last = { followUpId: randomUUID(), month: 12, adverse: false, last: true, stopped: false };
+  await intake.clock.advance({ days: 366 });
+  await intake.partner.publish(
+    messageOf(FollowUpRecorded, { caseRef: file.caseRef, version: 2, partnerId, ...last, at: intake.clock.now().toISOString() }),
+  );
+  const { dedupeKey } = await intake.alert('AL-100', file);
+  const { items } = (await intake.get('olga.officer', '/api/returns?state=in-follow-up')).body;
+  expect(items).toContainEqual(expect.objectContaining({ caseRef: file.caseRef, nextStep: { action: 'close', task: null } }));
+  expect((await close(file, 'follow-up-complete')).body).toMatchObject({ state: 'closed' });
+  await until(() => intake.notification.neighbour.of(AttentionCleared).find((each) => each['dedupeKey'] === dedupeKey));
+});
+
+test('T-14: untraceable needs 90 days and four attempts by two methods after the last contact, and puts the family on hold', async () => {
   const partyId = randomUUID();
   const family = `INSERT INTO party (party_id, organisation, kind, created_at) VALUES ($1, 'authority-north', 'family', guard_now())`;
   await intake.acts.query(family, [partyId]);
@@ -161,13 +175,13 @@ test('T-14: untraceable takes ninety days and four attempts in two ways after th
   );
 });
 
-test('T-14: to be met is a sign of her, also where nobody took her over', async () => {
+test('T-14: being met counts as contact, even if the handover was refused', async () => {
   const file = await intake.given();
   await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
   await intake.clock.advance({ days: 91 });
   const isTooEarly = async () => ((await close(file, 'untraceable', {}, 'sara.senior')).body.refusals as string[]).includes('T-14-days');
   expect(await isTooEarly()).toBe(false);
   const at = intake.clock.now().toISOString();
-  await intake.partner.say(messageOf(ArrivalMissed, { caseRef: file.caseRef, version: 1, partnerId, at, cause: 'handover-refused' }));
+  await intake.partner.publish(messageOf(ArrivalMissed, { caseRef: file.caseRef, version: 1, partnerId, at, cause: 'handover-refused' }));
   await until(isTooEarly);
 });

@@ -1,7 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import {
-  accountMark,
+  accountPseudonym,
   ArrivalConfirmed,
+  ArrivalRetracted,
   AttentionCleared,
   AttentionRaised,
   BarsChanged,
@@ -14,22 +15,22 @@ import { SYSTEM, transactionsToken } from '@safeguard/persistence';
 import type { Transactions } from '@safeguard/persistence';
 import { Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
-import { act, addPaper, addRequest, addReview, revise } from '../../../test/case-file.js';
+import { act, addEvidence, addRequest, addReview, revise } from '../../../test/case-file.js';
 import type { CaseFile, Given } from '../../../test/case-file.js';
 import {
-  calledFor,
+  transitAlertsAfter,
   codes,
   depart,
   family,
   givenTraveller,
   givenTravellers,
   intake,
-  isAssessed,
-  isWithParent,
+  markFamilyAssessed,
+  markWithParent,
   journeyOf,
   KINDS,
   legs,
-  names,
+  nameParent,
   OUTSIDE,
   REASONS,
   setUpDepartures,
@@ -39,11 +40,11 @@ import {
   yearsAhead,
 } from '../../../test/departure-setup.js';
 import { received } from '../../../test/running-intake.js';
-import { EIGHT, safeguards } from '../../../test/standing.js';
+import { BASELINE_SERVICES, safeguards } from '../../../test/snapshots.js';
 import { DueService } from '../../case/due/due.service.js';
 import { SupportService } from '../../case/projections/support/support.service.js';
 import { loadCaseSnapshots } from '../../case/state/case-snapshot.queries.js';
-import { obstacleToAsking } from '../../documents/evidence-request/evidence-request.queries.js';
+import { blockerToAsking } from '../../documents/evidence-request/evidence-request.queries.js';
 import { countQuarter } from '../../oversight/statistics/statistics.queries.js';
 import { ErasureService } from '../../privacy/erasure/erasure.service.js';
 
@@ -60,25 +61,25 @@ describe('a revision abroad with expired evidence', () => {
     expect((await depart(file)).body.state).toBe('departed');
     return file;
   }
-  async function revised(file: CaseFile, revision = 2, facts: object = {}, standing: 'unanswered' | 'adverse' = 'unanswered') {
+  async function revised(file: CaseFile, revision = 2, facts: object = {}, safeguardStatus: 'unanswered' | 'adverse' = 'unanswered') {
     await revise(intake.acts, file.returnId, revision, { facts, at: intake.clock.now() });
     await intake.outside.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [file.returnId, revision]);
-    const found = safeguards({ open: ['SG-20', 'SG-23', 'SG-31'].map((code) => ({ code, standing })) });
+    const found = safeguards({ open: ['SG-20', 'SG-23', 'SG-31'].map((code) => ({ code, standing: safeguardStatus })) });
     await addReview(intake.projections, file, { version: revision, revision, level: 'high', child: true, safeguards: found });
-    await addRequest(intake.projections, file.returnId, revision, [...EIGHT, 'SV-09']);
+    await addRequest(intake.projections, file.returnId, revision, [...BASELINE_SERVICES, 'SV-09']);
   }
 
-  test('keeps an adult an adult unless an age is stated', async () => {
+  test('still treats an adult as an adult unless an age is stated', async () => {
     const partyId = await family();
-    const his = await departed({ partyId });
-    const hers = await intake.given({ partyId });
-    const untie = () => intake.act('sara.senior', hers, 'family/removal', { remove: his.caseRef, ...REASONS });
+    const fatherCase = await departed({ partyId });
+    const motherCase = await intake.given({ partyId });
+    const untie = () => intake.act('sara.senior', motherCase, 'family/removal', { remove: fatherCase.caseRef, ...REASONS });
     for (const [index, facts] of [{ isChild: 'yes' }, { dependentChildren: 'yes' }].entries()) {
-      await revised(his, 2 + index, facts);
+      await revised(fatherCase, 2 + index, facts);
       expect((await untie()).body.errors).toMatchObject([{ pointer: '#/remove' }]);
     }
-    await revised(his, 4);
-    expect((await read(hers)).party.adults).toMatchObject([{ caseRef: his.caseRef }]);
+    await revised(fatherCase, 4);
+    expect((await read(motherCase)).party.adults).toMatchObject([{ caseRef: fatherCase.caseRef }]);
     expect((await untie()).status).toBe(200);
   });
 
@@ -90,25 +91,25 @@ describe('a revision abroad with expired evidence', () => {
       [file.returnId, await act(intake.acts, file.returnId, 'choose-service')],
     );
     const ever = { name: 'ever', from: new Date(0), before: new Date('2100-01-01') };
-    const told = async () => {
+    const reported = async () => {
       const { approval, support } = await read(file);
       const { objectionWorkingDays, timeToObject } = await read(file, '/letter?purpose=safeguard-review');
       const bars = (await worker().run(SYSTEM, (tx) => countQuarter(tx, ever))).safeguards['SG-20'] ?? 0;
       return { clearedOn: approval.clearedReviewId, uncovered: support.uncovered, objectionWorkingDays, timeToObject, bars };
     };
-    const before = { ...(await told()), clearedOn: (await read(file)).review.reviewId };
+    const before = { ...(await reported()), clearedOn: (await read(file)).review.reviewId };
     await revised(file);
-    expect(await told()).toEqual(before);
+    expect(await reported()).toEqual(before);
     expect((await read(file)).review.overallLevel).toBe('high');
     await revised(file, 3, {}, 'adverse');
-    expect((await told()).uncovered).toEqual(['SV-09']);
+    expect((await reported()).uncovered).toEqual(['SV-09']);
     await revised(file, 4);
     await turnBack(file);
-    expect(await told()).toMatchObject({ clearedOn: null, uncovered: ['SV-09'], objectionWorkingDays: 10, bars: before.bars + 1 });
+    expect(await reported()).toMatchObject({ clearedOn: null, uncovered: ['SV-09'], objectionWorkingDays: 10, bars: before.bars + 1 });
     expect((await intake.outside.query('SELECT WHERE is_reviewed_as_adult($1)', [file.returnId])).rowCount).toBe(0);
   });
 
-  test('keeps nothing of retracted evidence', async () => {
+  test('carries nothing over from retracted evidence', async () => {
     const file = await departed();
     await revised(file);
     const doubted = async (): Promise<unknown> => {
@@ -134,13 +135,13 @@ describe('a revision abroad with expired evidence', () => {
       UPDATE return_revision SET facts = facts || '${JSON.stringify(facts)}' WHERE return_id = '${file.returnId}'; COMMIT`);
     const asked = { returnId: file.returnId, issuerRole: 'child-protection-authority', kinds: ['EV-20'] } as const;
     const query = async (sql: string, values: unknown[]) => (await intake.acts.query(sql, values)).rows;
-    const obstacle = () => obstacleToAsking({ query } as never, asked, []);
+    const obstacle = () => blockerToAsking({ query } as never, asked, []);
     await revised(file, 2, facts, 'adverse');
     expect(await obstacle()).toBe('SG-20');
     await revised(file, 3, { asylumStatus: 'refused-final' });
     expect(await obstacle()).toBe('SG-20');
     await revised(file, 4, facts);
-    expect(await obstacle()).toBe('CN-03'); // all that is missing
+    expect(await obstacle()).toBe('CN-03'); // Only this consent is missing.
     await turnBack(file);
     expect(await obstacle()).toBe('SG-20');
   });
@@ -202,15 +203,15 @@ describe('a family', () => {
     ['child', 'without-parent'],
     ['mother', 'child-stays'],
   ])('AL-36: alerts while only the %s is recorded as departed', async (first, reason) => {
-    const [gone, other] = await inOrder(first);
+    const [departedCase, other] = await inOrder(first);
     await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
-    expect((await depart(gone)).body).toMatchObject({ state: 'departed' });
-    expect(await calledFor(125, gone, other)).toEqual([[], []]);
-    await calledFor(10, gone);
-    const raised = await intake.alert('AL-36', gone);
+    expect((await depart(departedCase)).body).toMatchObject({ state: 'departed' });
+    expect(await transitAlertsAfter(125, departedCase, other)).toEqual([[], []]);
+    await transitAlertsAfter(10, departedCase);
+    const raised = await intake.alert('AL-36', departedCase);
     expect(raised).toMatchObject({ severity: 'critical', reasons: [reason] });
     expect((await depart(other)).body).toMatchObject({ state: 'departed' });
-    expect(await calledFor(0, gone, other)).toEqual([[], []]);
+    expect(await transitAlertsAfter(0, departedCase, other)).toEqual([[], []]);
     await until(() =>
       intake.notification.neighbour.events.some(
         ({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === raised['dedupeKey'],
@@ -221,15 +222,15 @@ describe('a family', () => {
   test('AL-36: alerts for each child stopped after its mother left', async () => {
     const [mother, child, second] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
     for (const each of [child, second]) {
-      await isWithParent(each);
-      await names(each, mother);
+      await markWithParent(each);
+      await nameParent(each, mother);
     }
     await depart(mother);
     await intake.act('mona.monitor', child, 'stop', { reasons: 'It is ill.' }, {});
     expect(await intake.alert('AL-36', mother)).toMatchObject({ severity: 'critical', reasons: ['child-stays'] });
-    expect(await calledFor(0, mother)).toEqual([['AL-36:child-stays']]);
+    expect(await transitAlertsAfter(0, mother)).toEqual([['AL-36:child-stays']]);
     await intake.act('mona.monitor', second, 'stop', { reasons: 'It is ill too.' }, {});
-    expect(await calledFor(0, mother)).toEqual([['AL-36:child-stays', 'AL-36:child-stays']]);
+    expect(await transitAlertsAfter(0, mother)).toEqual([['AL-36:child-stays', 'AL-36:child-stays']]);
   });
 
   test.each(['mother', 'child'])('AL-36: no alert when both are turned back, the %s first', async (first) => {
@@ -238,7 +239,7 @@ describe('a family', () => {
     await intake.clock.advance({ hours: 2 });
     for (const file of files) {
       expect((await intake.act('olga.officer', file, 'turned-back', REASONS, {})).body).toMatchObject({ state: 'suspended' });
-      expect(await calledFor(6, ...files)).toEqual([[], []]);
+      expect(await transitAlertsAfter(6, ...files)).toEqual([[], []]);
     }
     for (const file of files) await intake.alert('AL-07', file);
     expect(
@@ -248,21 +249,21 @@ describe('a family', () => {
 
   const arrives = async (file: CaseFile, condition: 'safe' | 'concern' = 'safe') => {
     const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
-    await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition, handoverAccepted: true }));
+    await intake.partner.publish(messageOf(ArrivalConfirmed, { ...met, condition, handoverAccepted: true }));
     await until(async () => (await intake.stateOf(file)) === 'arrived');
   };
 
-  test('AL-36: alerts for a child on concerns at its mother’s arrival', async () => {
+  test('AL-36: alerts on the child’s case when concerns are reported at the mother’s arrival', async () => {
     const [mother, child] = await withMother();
     for (const file of [mother, child]) await depart(file);
     await arrives(mother, 'concern');
-    expect(await calledFor(1, mother, child)).toEqual([[], ['AL-36:not-safe']]);
+    expect(await transitAlertsAfter(1, mother, child)).toEqual([[], ['AL-36:not-safe']]);
     const worse = { caseRef: mother.caseRef, version: 2, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
-    await intake.partner.say(messageOf(ConcernRaised, { ...worse, organisation: 'ngo-harbour', safety: 'threatened' }));
+    await intake.partner.publish(messageOf(ConcernRaised, { ...worse, organisation: 'ngo-harbour', safety: 'threatened' }));
     await until(async () => (await intake.count('stop', child)) === 2);
-    expect(await calledFor(1, child)).toEqual([['AL-36:not-safe#2']]);
+    expect(await transitAlertsAfter(1, child)).toEqual([['AL-36:not-safe#2']]);
     await arrives(child);
-    expect(await calledFor(1, child)).toEqual([[]]);
+    expect(await transitAlertsAfter(1, child)).toEqual([[]]);
   });
 
   test.each(['mother', 'child'])('AL-36: no alert when both are diverted and arrive together, the %s first', async (first) => {
@@ -272,7 +273,7 @@ describe('a family', () => {
     for (const step of [(file: CaseFile) => intake.act('olga.officer', file, 'diverted', diversion, {}), arrives])
       for (const file of files) {
         await step(file);
-        expect(await calledFor(step === arrives ? 60 : 6, ...files)).toEqual([[], []]);
+        expect(await transitAlertsAfter(step === arrives ? 60 : 6, ...files)).toEqual([[], []]);
       }
   });
 
@@ -285,16 +286,16 @@ describe('a family', () => {
     const [mother, child] = await withMother();
     const [one, other] = first === 'mother' ? [mother, child] : [child, mother];
     for (const file of [mother, child]) await depart(file);
-    await calledFor(1, mother, child);
-    // Elsewhere, at the hour that was planned.
+    await transitAlertsAfter(1, mother, child);
+    // The diversion changes the place but keeps the planned arrival time.
     await divert(one, '17:00:00');
-    expect(await calledFor(11, mother, child)).toEqual([[], ['AL-36:without-parent']]);
+    expect(await transitAlertsAfter(11, mother, child)).toEqual([[], ['AL-36:without-parent']]);
     await divert(other, '21:00:00');
-    expect(await calledFor(11, mother, child)).toEqual([[], ['AL-36:without-parent']]);
+    expect(await transitAlertsAfter(11, mother, child)).toEqual([[], ['AL-36:without-parent']]);
     await divert(other, '17:00:00');
-    expect(await calledFor(11, mother, child)).toEqual([[], []]);
+    expect(await transitAlertsAfter(11, mother, child)).toEqual([[], []]);
     await intake.act('olga.officer', mother, 'turned-back', REASONS, {});
-    expect(await calledFor(6, mother, child)).toEqual([[], []]);
+    expect(await transitAlertsAfter(6, mother, child)).toEqual([[], []]);
   });
 
   test('AL-36: alerts for an arrived child whose mother is refused entry', async () => {
@@ -302,20 +303,20 @@ describe('a family', () => {
     for (const file of [mother, child]) await depart(file);
     await arrives(child);
     await intake.act('olga.officer', mother, 'entry-refused', REASONS, {});
-    expect(await calledFor(11, child)).toEqual([['AL-36:without-parent']]);
+    expect(await transitAlertsAfter(11, child)).toEqual([['AL-36:without-parent']]);
   });
 
   test('AL-36: stays open for an arrived child when its mother is diverted again', async () => {
     const [mother, child] = await withMother();
     for (const file of [mother, child]) await depart(file);
     await divert(mother, '19:00:00');
-    await calledFor(11, child);
+    await transitAlertsAfter(11, child);
     await arrives(child);
     await divert(mother, '21:00:00');
-    for (const minutes of [1, 11]) expect(await calledFor(minutes, child)).toEqual([['AL-36:without-parent']]);
+    for (const minutes of [1, 11]) expect(await transitAlertsAfter(minutes, child)).toEqual([['AL-36:without-parent']]);
   });
 
-  test('uses the correction of two diversions with the same time', async () => {
+  test('uses the later-recorded diversion when two have the same time', async () => {
     const file = await givenTraveller();
     await depart(file);
     await intake.clock.advance({ minutes: 5 });
@@ -328,7 +329,7 @@ describe('a family', () => {
     expect((await intake.outside.query(awaited, [[file.returnId]])).rows).toEqual([{ at: Date.parse(`${travelDay}T19:00:00Z`) }]);
   });
 
-  const isErased = async (file: CaseFile, reason: string): Promise<void> => {
+  const closeAndErase = async (file: CaseFile, reason: string): Promise<void> => {
     expect((await intake.act('sara.senior', file, 'closing', { reason, explanation: REASONS.reasons })).body.state).toBe('closed');
     expect((await intake.post('dina.dpo', `/api/returns/${file.caseRef}/erasure`, REASONS)).status).toBe(202);
     await until(async () => {
@@ -336,53 +337,53 @@ describe('a family', () => {
       return (await intake.count('erasure', file, `part = 'file' AND key_destroyed_at IS NOT NULL`)) === 1;
     });
   };
-  const judgedAnew = async ({ returnId }: CaseFile) =>
+  const scheduleReevaluation = async ({ returnId }: CaseFile) =>
     intake.outside.query('UPDATE planned_return SET next_change_at = guard_now() WHERE return_id = $1', [returnId]);
 
   test.each([
     ['with it', []],
     ['another way', ['AL-36:without-parent']],
-  ])('AL-36: erasing a mother who went %s keeps her child’s alert', async (way, called) => {
+  ])('AL-36: erasing a mother who went %s keeps her child’s alert', async (way, expectedAlerts) => {
     const [mother, child] = await withMother();
     for (const file of [mother, child]) await depart(file);
     if (way === 'another way') await divert(mother, '19:00:00');
-    await calledFor(11, child);
+    await transitAlertsAfter(11, child);
     await arrives(mother);
-    await isErased(mother, 'transferred');
-    await judgedAnew(child);
-    expect(await calledFor(1, child)).toEqual([called]);
+    await closeAndErase(mother, 'transferred');
+    await scheduleReevaluation(child);
+    expect(await transitAlertsAfter(1, child)).toEqual([expectedAlerts]);
   });
 
-  test('AL-36: erasing a child who stayed keeps its mother’s alert', async () => {
+  test('AL-36: erasing a child who stayed behind keeps the alert on the mother’s case', async () => {
     const [mother, child] = await withMother();
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
-    expect(await calledFor(11, mother)).toEqual([['AL-36:child-stays']]);
-    // Of a rare case the facts are erased too, and only its review says that it was a child.
+    expect(await transitAlertsAfter(11, mother)).toEqual([['AL-36:child-stays']]);
+    // For a rare case the facts are erased too, so only its review still shows that it concerned a child.
     await intake.outside.query('UPDATE risk_review SET child = true WHERE return_id = $1', [child.returnId]);
-    await isErased(child, 'transferred');
-    await judgedAnew(mother);
-    expect(await calledFor(1, mother)).toEqual([['AL-36:child-stays']]);
+    await closeAndErase(child, 'transferred');
+    await scheduleReevaluation(mother);
+    expect(await transitAlertsAfter(1, mother)).toEqual([['AL-36:child-stays']]);
   });
 
   test('AL-36: stays open when a child arrives alone', async () => {
     const [, child] = await withMother();
     await depart(child);
-    await calledFor(420, child);
+    await transitAlertsAfter(420, child);
     await arrives(child, 'concern');
-    expect(await calledFor(1, child)).toEqual([['AL-36:without-parent']]);
+    expect(await transitAlertsAfter(1, child)).toEqual([['AL-36:without-parent']]);
   });
 
   test('AL-36: no alert for a child removed from the journey before departure', async () => {
     const [mother, child] = await withMother();
     await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
     await intake.send('patch', 'olga.officer', await journeyOf(mother), { returns: [mother.caseRef] }, { revision: 1 });
-    await isAssessed(mother);
+    await markFamilyAssessed(mother);
     await intake.act('sara.senior', mother, 'separation', REASONS);
     await intake.clock.advance({ minutes: 1 });
     await intake.act('olga.officer', mother, 'rechecks', { kind: 'papers-and-plan', outcome: 'holds' });
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
     await intake.act('mona.monitor', child, 'stop', { reasons: 'It is ill.' }, {});
-    expect(await calledFor(180, mother)).toEqual([[]]);
+    expect(await transitAlertsAfter(180, mother)).toEqual([[]]);
   });
 });
 
@@ -402,7 +403,7 @@ describe('in transit', () => {
   test('does not reuse a barred partner’s evidence after a turn-back', async () => {
     const file = await givenTraveller();
     await depart(file);
-    await addPaper(intake, file, 'EV-04');
+    await addEvidence(intake, file, 'EV-04');
     await intake.outside.query(`UPDATE evidence SET issuer_role = 'partner' WHERE return_id = $1`, [file.returnId]);
     const { journeyId } = (
       await intake.outside.query('SELECT journey_id AS "journeyId" FROM journey_return WHERE return_id = $1', [file.returnId])
@@ -410,7 +411,7 @@ describe('in transit', () => {
     const bar = messageOf(BarsChanged, { caseRef: file.caseRef, organisations: ['ngo-harbour'], at: intake.clock.now().toISOString() });
     await intake.app.get(SupportService).barsChanged([received(bar)]);
     expect(await intake.stateOf(file)).toBe('departed');
-    // Nobody holds her at the gate for it, so her child may board with her.
+    // This does not hold the mother at the gate, so her child may board with her.
     expect((await intake.outside.query('SELECT has_boarded($1, $2) AS aboard', [file.returnId, journeyId])).rows).toEqual([
       { aboard: true },
     ]);
@@ -422,16 +423,16 @@ describe('in transit', () => {
     const file = await givenTraveller();
     await depart(file);
     expect((await intake.act('olga.officer', file, event, { reasons: 'Came back.' }, {})).body).toMatchObject({ state: 'suspended' });
-    expect(await intake.heard(intake.partner, ReturnSuspended, file)).toBeDefined();
+    expect(await intake.lastMessage(intake.partner, ReturnSuspended, file)).toBeDefined();
     expect((await intake.act('olga.officer', file, event, { reasons: 'Again.' }, {})).body).toMatchObject({
       type: '/problems/not-travelling',
     });
     expect(codes((await depart(file)).body)).toContain('not-approved');
     await intake.clock.advance({ minutes: 1 });
-    const revision = event === 'entry-refused' ? await addPaper(intake, file, 'EV-28') : 1;
+    const revision = event === 'entry-refused' ? await addEvidence(intake, file, 'EV-28') : 1;
     const then = async (path: string, body: object = {}) => (await intake.act('omar.officer', file, path, body, { revision })).body;
     expect(await then('reconfirmation', REASONS)).toMatchObject({ state: 'approved' });
-    // What was asked before she would not board says nothing about boarding now.
+    // Checks made before the person refused to board do not count for the new departure.
     expect(codes(await then('departure'))).toEqual([...KINDS]);
     await intake.clock.advance({ minutes: 1 });
     for (const kind of KINDS) await then('rechecks', { kind, outcome: 'holds' });
@@ -480,9 +481,9 @@ describe('in transit', () => {
     );
     await intake.act('olga.officer', file, 'diverted', { ...REASONS, place: 'ACC', scheduledArrivalAt: `${travelDay}T23:00:00Z` }, {});
     const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
-    const said = end === 'retraction' ? { actId: body.actId, reason: 'wrong-case', explanation: REASONS.reasons } : REASONS;
-    if (end === 'met') await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }));
-    else await intake.act('sara.senior', file, end, said, {});
+    const report = end === 'retraction' ? { actId: body.actId, reason: 'wrong-case', explanation: REASONS.reasons } : REASONS;
+    if (end === 'met') await intake.partner.publish(messageOf(ArrivalConfirmed, { ...met, condition: 'safe', handoverAccepted: true }));
+    else await intake.act('sara.senior', file, end, report, {});
     const keys = (of: string): string[] =>
       intake.notification.neighbour.events
         .flatMap(({ type, data }) => (type === of ? [String(data['dedupeKey'])] : []))
@@ -511,13 +512,13 @@ describe('in transit', () => {
 
   test('AL-17: alerts on a departure the partner never received', async () => {
     const file = await givenTraveller();
-    await depart(file); // arrives after seven hours, and nobody answers: as if the message had been lost
+    await depart(file); // The arrival is due after seven hours, and the partner never answers, as if the message were lost.
     await intake.clock.advance({ hours: 20 });
     const alert = await intake.alert('AL-17', file);
     expect(alert).toMatchObject({ severity: 'critical', dedupeKey: `AL-17:${file.caseRef}`, reasons: ['T-10'] });
     const at = intake.clock.now().toISOString();
     const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at, condition: 'safe', handoverAccepted: true } as const;
-    await intake.partner.say(messageOf(ArrivalConfirmed, met));
+    await intake.partner.publish(messageOf(ArrivalConfirmed, met));
     await until(() =>
       intake.notification.neighbour.events.some(
         ({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === alert['dedupeKey'],
@@ -571,7 +572,7 @@ describe('in transit', () => {
   test('rejects a turn-back after arrival', async () => {
     const file = await givenTraveller();
     await depart(file);
-    // A promise past its validity covers nothing, and its partner still leads: all that is missing here is the person's own word.
+    // An expired confirmation covers no service, but its partner remains the lead partner. Only the person's own consent is missing here.
     await intake.outside.query('UPDATE support_confirmation SET valid_until = $2 WHERE return_id = $1', [
       file.returnId,
       intake.clock.now(),
@@ -580,7 +581,7 @@ describe('in transit', () => {
     expect([handover.status, handover.body.reasons]).toEqual([409, ['CN-02']]);
     await intake.clock.advance({ hours: 8 });
     const at = intake.clock.now().toISOString();
-    await intake.partner.say(
+    await intake.partner.publish(
       messageOf(ArrivalConfirmed, {
         caseRef: file.caseRef,
         version: 1,
@@ -612,7 +613,7 @@ describe('in transit', () => {
     const { actId } = (await depart(file)).body;
     await intake.clock.advance({ hours: 8 });
     const met = { caseRef: file.caseRef, version: 1, partnerId: randomUUID(), at: intake.clock.now().toISOString() };
-    await intake.partner.say(messageOf(ArrivalConfirmed, { ...met, condition: 'concern', handoverAccepted: true }));
+    await intake.partner.publish(messageOf(ArrivalConfirmed, { ...met, condition: 'concern', handoverAccepted: true }));
     await until(async () => (await intake.stateOf(file)) === 'arrived');
     await intake.act('sara.senior', file, 'retraction', { actId, reason: 'wrong-case', explanation: REASONS.reasons }, {});
     expect(await intake.alert('AL-16', file)).toMatchObject({ severity: 'critical', reasons: ['arrived-without-departure'] });
@@ -620,7 +621,7 @@ describe('in transit', () => {
 });
 
 describe('alerts', () => {
-  test('AL-40: when one officer ends a case after the person may have left', async () => {
+  test('AL-40: alerts when a single officer ends a case after the person may have left', async () => {
     const files = await givenTravellers(4);
     const [removed, aborted, diverted, booked] = files as [CaseFile, CaseFile, CaseFile, CaseFile];
     for (const file of [aborted, diverted]) await depart(file);
@@ -637,47 +638,74 @@ describe('alerts', () => {
     const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [booked.returnId]);
     await intake.send('delete', 'olga.officer', `/api/journeys/${String(rows[0].journey_id)}`, { reason: 'Over.' }, { revision: 1 });
     expect(await intake.alert('AL-40', booked)).toMatchObject({ audience: [{ role: 'monitor' }] });
-    const told = files.map(({ caseRef }) =>
+    const reported = files.map(({ caseRef }) =>
       intake.notification.neighbour.of(AttentionRaised, caseRef).flatMap(({ code, reasons }) => (code === 'AL-40' ? reasons : [])),
     );
-    expect(told).toEqual([[], ['departure-undone'], ['arrival-put-off'], ['booking-undone']]);
+    expect(reported).toEqual([[], ['departure-undone'], ['arrival-put-off'], ['booking-undone']]);
   });
 
-  test('AL-17: when a journey is over without a recorded departure', async () => {
+  test('AL-17: reopens after a retracted arrival in either message order, and stays open for monitors after an abort', async () => {
+    const files = (await givenTravellers(2)) as [CaseFile, CaseFile];
+    for (const file of files) await depart(file);
+    await intake.clock.advance({ hours: 8 });
+    const at = intake.clock.now().toISOString();
+    for (const [index, file] of files.entries()) {
+      const report = { caseRef: file.caseRef, partnerId: randomUUID(), at };
+      const messages = [
+        messageOf(ArrivalConfirmed, { ...report, version: 1, condition: 'safe', handoverAccepted: true }),
+        messageOf(ArrivalRetracted, { ...report, version: 2, arrivedAt: at }),
+      ];
+      for (const [before, message] of (index === 0 ? messages : messages.toReversed()).entries()) {
+        await intake.partner.publish(message);
+        await until(async () => (await intake.count('arrival_event', file)) === before + 1);
+      }
+      expect(await intake.stateOf(file)).toBe('departed');
+    }
+    await intake.clock.advance({ hours: 13 });
+    await intake.drain();
+    const [file] = files;
+    expect(await intake.alert('AL-17', file)).toMatchObject({ reasons: ['T-10'] });
+    await intake.act('olga.officer', file, 'departure-aborted', REASONS, {});
+    const kept = () =>
+      intake.notification.neighbour.of(AttentionRaised, file.caseRef).find(({ reasons }) => String(reasons) === 'not-seen');
+    expect(await until(kept)).toMatchObject({ code: 'AL-17', severity: 'critical', audience: [{ role: 'monitor' }] });
+  });
+
+  test('AL-17: alerts when a journey is over without a recorded departure', async () => {
     const [removed, rebooked, back] = (await givenTravellers(3)) as [CaseFile, CaseFile, CaseFile];
     await depart(back);
     await intake.act('olga.officer', back, 'departure-aborted', REASONS, {});
-    const calledFor = (file: CaseFile) => intake.count('planned_return', file, `'AL-17:unrecorded' = ANY (attention)`);
+    const alertCountOf = (file: CaseFile) => intake.count('planned_return', file, `'AL-17:unrecorded' = ANY (attention)`);
     await intake.clock.moveTo(new Date(`${travelDay}T18:00:00Z`));
     await until(async () => {
       await intake.app.get(DueService).deriveDue(new Portions());
-      return (await calledFor(removed)) + (await calledFor(rebooked)) === 2;
+      return (await alertCountOf(removed)) + (await alertCountOf(rebooked)) === 2;
     });
     expect(await intake.alert('AL-17', removed)).toMatchObject({ reasons: ['departure-unrecorded'] });
     const outside = { by: 'police', knownThrough: 'representative', account: 'Put on the plane.' };
     await intake.act('olga.officer', removed, 'departure-outside', outside, {});
     await intake.post('olga.officer', '/api/journeys', { legs: legs(shifted(travelDay, 1)), returns: [rebooked.caseRef] });
-    expect([await calledFor(removed), await calledFor(rebooked), await calledFor(back)]).toEqual([0, 0, 0]);
+    expect([await alertCountOf(removed), await alertCountOf(rebooked), await alertCountOf(back)]).toEqual([0, 0, 0]);
     const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [removed.returnId]);
     await intake.send('delete', 'olga.officer', `/api/journeys/${String(rows[0].journey_id)}`, { reason: 'Over.' }, { revision: 1 });
     await intake.alert('AL-27', back);
-    const told = intake.notification.neighbour.of(AttentionRaised, removed.caseRef).filter(({ code }) => code === 'AL-27');
-    expect(told.filter(({ reasons }) => !String(reasons).includes('left-unplanned'))).toEqual([]);
+    const reported = intake.notification.neighbour.of(AttentionRaised, removed.caseRef).filter(({ code }) => code === 'AL-27');
+    expect(reported.filter(({ reasons }) => !String(reasons).includes('left-unplanned'))).toEqual([]);
   });
 
-  test('when a partner reports danger, before or after departure', async () => {
-    const [here, gone] = (await givenTravellers(2)) as [CaseFile, CaseFile];
-    await depart(gone);
-    const said = { version: 1, partnerId: randomUUID(), organisation: 'ngo-harbour', safety: 'threatened' as const };
-    for (const file of [here, gone]) {
-      await intake.partner.say(messageOf(ConcernRaised, { ...said, caseRef: file.caseRef, at: intake.clock.now().toISOString() }));
+  test('alerts when a partner reports danger, before or after departure', async () => {
+    const [here, departedCase] = (await givenTravellers(2)) as [CaseFile, CaseFile];
+    await depart(departedCase);
+    const report = { version: 1, partnerId: randomUUID(), organisation: 'ngo-harbour', safety: 'threatened' as const };
+    for (const file of [here, departedCase]) {
+      await intake.partner.publish(messageOf(ConcernRaised, { ...report, caseRef: file.caseRef, at: intake.clock.now().toISOString() }));
       await until(async () => (await intake.count('arrival_event', file)) === 1);
     }
     expect(codes((await depart(here)).body)).toContain('not-approved');
-    expect((await intake.get('olga.officer', `/api/returns/${gone.caseRef}`)).body.turn.about).toBe('danger-reported');
-    expect(await intake.alert('AL-36', gone)).toMatchObject({ reasons: ['not-safe'] });
-    await intake.act('olga.officer', gone, 'turned-back', REASONS, {});
-    expect(codes((await intake.act('sara.senior', gone, 'reconfirmation', REASONS)).body)).toContain('not-safe');
+    expect((await intake.get('olga.officer', `/api/returns/${departedCase.caseRef}`)).body.turn.about).toBe('danger-reported');
+    expect(await intake.alert('AL-36', departedCase)).toMatchObject({ reasons: ['not-safe'] });
+    await intake.act('olga.officer', departedCase, 'turned-back', REASONS, {});
+    expect(codes((await intake.act('sara.senior', departedCase, 'reconfirmation', REASONS)).body)).toContain('not-safe');
   });
 });
 
@@ -696,8 +724,8 @@ test('removes a no-show from a journey without affecting the others', async () =
   const [refused, taken] = [await takeOff(flown), await takeOff(absent)];
   expect([refused.body.type, taken.status]).toEqual(['/problems/not-before-departure', 200]);
   await intake.alert('AL-27', absent);
-  const calledFor = (file: CaseFile) => intake.count('planned_return', file, `'AL-17:unrecorded' = ANY (attention)`);
-  expect([await calledFor(absent), await calledFor(unrecorded), await calledFor(back)]).toEqual([0, 1, 0]);
+  const alertCountOf = (file: CaseFile) => intake.count('planned_return', file, `'AL-17:unrecorded' = ANY (attention)`);
+  expect([await alertCountOf(absent), await alertCountOf(unrecorded), await alertCountOf(back)]).toEqual([0, 1, 0]);
   expect((await depart(unrecorded, { happenedAt })).body).toMatchObject({ state: 'departed' });
   expect(intake.notification.neighbour.of(AttentionRaised, unrecorded.caseRef).map(({ code }) => code)).not.toContain('AL-27');
 });
@@ -711,7 +739,7 @@ describe('outside clearance', () => {
     const outside = await intake.act('olga.officer', file, 'departure-outside', OUTSIDE, {});
     expect(outside.body).toMatchObject({ state: 'departed-outside' });
     expect(await intake.alert('AL-16', file)).toMatchObject({ severity: 'critical' });
-    expect(await intake.heard(intake.partner, ReturnDeparted, file)).toMatchObject({ outside: true });
+    expect(await intake.lastMessage(intake.partner, ReturnDeparted, file)).toMatchObject({ outside: true });
     expect(await intake.count('approval', file)).toBe(0);
     expect((await depart(file)).body).toMatchObject({ type: '/problems/already-departed' });
   });
@@ -719,13 +747,13 @@ describe('outside clearance', () => {
   test('notifies the current lawyer and guardian only', async () => {
     const file = await intake.given();
     const account = (name: string, role: string) => ({ userId: `https://id.example|${name}`, role });
-    const [former, told] = [account('former', 'representative'), [account('lawyer', 'representative'), account('greta', 'guardian')]];
-    for (const each of [former, ...told, account('cora', 'counsellor')]) await intake.act('olga.officer', file, 'access', each, {});
+    const [former, reported] = [account('former', 'representative'), [account('lawyer', 'representative'), account('greta', 'guardian')]];
+    for (const each of [former, ...reported, account('cora', 'counsellor')]) await intake.act('olga.officer', file, 'access', each, {});
     await intake.act('sara.senior', file, 'access/end', former, {});
     await intake.act('olga.officer', file, 'departure-outside', OUTSIDE, {});
     expect((await intake.alert('AL-16', file))['audience']).toEqual([
       ...[{ role: 'monitor' }, { role: 'authority-head', organisation: 'authority-north' }, { role: 'operator' }],
-      ...told.map((each) => ({ role: each.role, account: accountMark(each) })),
+      ...reported.map((each) => ({ role: each.role, account: accountPseudonym(each) })),
     ]);
   });
 
@@ -754,7 +782,7 @@ describe('outside clearance', () => {
     const scheduledArrivalAt = new Date(left.getTime() + hours * 3_600_000).toISOString();
     const report = { ...OUTSIDE, happenedAt: left.toISOString(), scheduledArrivalAt };
     expect((await intake.act('olga.officer', file, 'departure-outside', report, {})).status).toBe(200);
-    expect(await intake.heard(intake.partner, ReturnDeparted, file)).toMatchObject({
+    expect(await intake.lastMessage(intake.partner, ReturnDeparted, file)).toMatchObject({
       scheduledArrivalAt: counts ? scheduledArrivalAt : null,
     });
   });

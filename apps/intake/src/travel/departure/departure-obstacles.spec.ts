@@ -1,4 +1,4 @@
-import { USUAL_CALENDAR } from '@safeguard/contracts';
+import { DEFAULT_CALENDAR } from '@safeguard/contracts';
 import {
   after,
   APPROVAL,
@@ -11,16 +11,16 @@ import {
   readyCase,
   reviewed,
   safeguards,
-  telling,
-} from '../../../test/standing.js';
+  notificationOf,
+} from '../../../test/snapshots.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { deriveState } from '../../case/state/return-state.js';
-import { requiredRechecks } from '../recheck/recheck-kind.js';
-import { departureObstacles, timeToObject } from './departure-obstacles.js';
+import { requiredRechecks } from '../pre-departure-check/recheck-kind.js';
+import { departureObstacles, objectionPeriodOf } from './departure-obstacles.js';
 import type { DepartureRecord, FamilyMember } from './departure-obstacles.js';
 
 const RECHECK_KINDS = requiredRechecks(true, []);
-/** Travels today; told a fortnight and a day ago; everything checked again yesterday. */
+/** The person travels today, was notified 15 days ago, and passed all pre-departure checks yesterday. */
 const TODAY = { ...CURRENT, window: { earliest: '2026-03-01', latest: '2026-03-03' } };
 const SIGNED = after(-20 * DAY);
 const RECORD: DepartureRecord = {
@@ -51,14 +51,14 @@ const RECORD: DepartureRecord = {
   unplannedStops: [],
   fitForOneJourney: false,
   authorityConditions: [],
-  notifications: [telling(['person', 'representative', 'guardian'], after(-15 * DAY))],
-  calendar: USUAL_CALENDAR,
+  notifications: [notificationOf(['person', 'representative', 'guardian'], after(-15 * DAY))],
+  calendar: DEFAULT_CALENDAR,
   represented: false,
   signedAt: SIGNED,
   family: [],
 };
 
-/** Planned on the same journey, and not cleared for it. */
+/** A relative who is booked on the same journey but not cleared for it. */
 const RELATIVE = {
   ended: false,
   separated: false,
@@ -80,22 +80,26 @@ function travelling(differences: Partial<CaseSnapshot> = {}): CaseSnapshot {
   });
 }
 
-function obstacles(differences: Partial<CaseSnapshot> = {}, record: Partial<DepartureRecord> = {}, departedAt = NOW): string[] {
-  const standing = travelling(differences);
+function obstacles(
+  differences: Partial<CaseSnapshot> = {},
+  record: Partial<Parameters<typeof departureObstacles>[2]> = {},
+  departedAt = NOW,
+): string[] {
+  const snapshot = travelling(differences);
   return departureObstacles(
-    standing,
-    deriveState(standing, NOW),
-    { ...RECORD, ...record, journey: [], consent: [], isClearedAfterwards: false },
+    snapshot,
+    deriveState(snapshot, NOW),
+    { ...RECORD, journey: [], consent: [], isClearedAfterwards: false, ...record },
     departedAt,
     NOW,
   ).flatMap(({ guard, about }) => [guard, ...about]);
 }
 
-test('an approved return departs when nothing stands in the way', () => {
+test('an approved return may depart if no condition blocks it', () => {
   expect(obstacles()).toEqual([]);
 });
 
-test('a departure is cleared up to 72 hours afterwards, and never for an hour before the approval', () => {
+test('a departure can be cleared up to 72 hours afterwards, but not if it preceded the approval', () => {
   expect(obstacles({}, {}, after(-72 * HOUR))).not.toContain('recorded-too-late');
   expect(obstacles({}, {}, after(-72 * HOUR - 1))).toContain('recorded-too-late');
   const approval = { ...APPROVAL, grantedAt: after(-HOUR) };
@@ -103,20 +107,20 @@ test('a departure is cleared up to 72 hours afterwards, and never for an hour be
   expect(obstacles({ approval }, {}, after(-HOUR - 1))).toEqual(['case', 'before-approval']);
 });
 
-test('G-11: a look at papers and plan says nothing of those filed after it, and 72 hours are counted until the journey leaves', () => {
-  const looks = (differences: object) => ({ rechecks: RECORD.rechecks.map((look) => ({ ...look, ...differences })) });
-  expect(obstacles({}, looks({ plannedSince: true }))).toEqual(['G-11', 'papers-and-plan']);
-  const early = { ...looks({ checkedAt: after(-80 * HOUR) }), journeyChangedAt: after(-5 * DAY) };
+test('G-11: a check does not cover later documents or plans, and the 72 hours count back from the scheduled departure', () => {
+  const checksWith = (differences: object) => ({ rechecks: RECORD.rechecks.map((check) => ({ ...check, ...differences })) });
+  expect(obstacles({}, checksWith({ plannedSince: true }))).toEqual(['G-11', 'papers-and-plan']);
+  const early = { ...checksWith({ checkedAt: after(-80 * HOUR) }), journeyChangedAt: after(-5 * DAY) };
   expect(obstacles({}, early, after(-11 * HOUR))).toEqual(['G-11', ...RECHECK_KINDS]);
 });
 
-test('G-11: a look that failed and waits for its paper stands, also where it was entered after a later one that held', () => {
+test('G-11: a failed check that awaits new evidence still blocks, even if a check dated later passed', () => {
   const failed = { kind: 'fitness', outcome: 'fails', personRef: null, checkedAt: after(-2 * DAY), plannedSince: false } as const;
   expect(obstacles({}, { rechecks: [...RECORD.rechecks, { ...failed, awaitsPaper: true }] })).toEqual(['G-11', 'fitness']);
   expect(obstacles({}, { rechecks: [...RECORD.rechecks, { ...failed, awaitsPaper: false }] })).toEqual([]);
 });
 
-test('a child that is with a parent leaves beside the adult it names, not after one who left on another journey', () => {
+test('a child with a parent must leave with the named adult, not after that adult left on another journey', () => {
   const left = { ...RELATIVE, returnId: 'mother', departed: true, boarded: true };
   const beside = (differences: object) =>
     obstacles({}, { parentElsewhere: true, namedParent: 'mother', family: [{ ...left, ...differences }] });
@@ -135,20 +139,20 @@ test('a child that is with a parent leaves beside the adult it names, not after 
   for (const refused of [apart({}), apart({}, 'other'), apart({}, 'nobody')]) expect(refused).toEqual(['case', 'without-parent']);
 });
 
-test('G-12: who turns out not to have understood is told anew, and the time runs from then', () => {
-  const denied = [...RECORD.notifications, { ...telling(['person'], after(-12 * DAY)), understood: false }];
+test('G-12: a person who did not understand must be notified again, which restarts the objection period', () => {
+  const denied = [...RECORD.notifications, { ...notificationOf(['person'], after(-12 * DAY)), understood: false }];
   expect(obstacles({}, { notifications: denied })).toEqual(['G-12', 'not-told']);
-  expect(obstacles({}, { notifications: [...denied, telling(['person'], after(-DAY))] })).toEqual(['G-12', 'T-08']);
-  expect(obstacles({}, { notifications: [...denied, telling(['person'], after(-11 * DAY))] })).toEqual([]);
+  expect(obstacles({}, { notifications: [...denied, notificationOf(['person'], after(-DAY))] })).toEqual(['G-12', 'T-08']);
+  expect(obstacles({}, { notifications: [...denied, notificationOf(['person'], after(-11 * DAY))] })).toEqual([]);
 });
 
-test('G-11: under a yes on conditions nobody leaves before the first hour of arrival is accepted', () => {
+test('G-11: a conditional confirmation blocks departure until the first arrival time is accepted', () => {
   const first = { plannedArrivals: [after(8 * HOUR)], ledOnConditions: true };
   expect(obstacles({}, first)).toEqual(['G-11', 'arrival-hour']);
   expect(obstacles({}, { ...first, acceptedArrivalAt: after(8 * HOUR) })).toEqual([]);
 });
 
-test('G-11: for a changed hour of arrival nobody leaves before whoever leads there has accepted that very hour', () => {
+test('G-11: a changed arrival time blocks departure until the lead partner accepts that exact time', () => {
   const changed = { plannedArrivals: [after(6 * HOUR), after(8 * HOUR)] };
   expect(obstacles({}, changed)).toEqual(['G-11', 'arrival-hour']);
   expect(obstacles({}, { ...changed, acceptedArrivalAt: after(6 * HOUR) })).toEqual(['G-11', 'arrival-hour']);
@@ -246,11 +250,17 @@ test.each<[string, string, Partial<CaseSnapshot>, Partial<DepartureRecord>, Date
     NOW,
   ],
   ['G-12', 'nobody was told', {}, { notifications: [] }, NOW],
-  ['G-12', 'it was not understood', {}, { notifications: [{ ...telling(['person'], after(-15 * DAY)), understood: false }] }, NOW],
-  ['G-12', 'it was said before the decision', {}, { notifications: [telling(['person'], after(-21 * DAY))] }, NOW],
-  ['G-12', 'the representative was not told', {}, { represented: true, notifications: [telling(['person'], after(-15 * DAY))] }, NOW],
+  ['G-12', 'it was not understood', {}, { notifications: [{ ...notificationOf(['person'], after(-15 * DAY)), understood: false }] }, NOW],
+  ['G-12', 'it was said before the decision', {}, { notifications: [notificationOf(['person'], after(-21 * DAY))] }, NOW],
+  [
+    'G-12',
+    'the representative was not told',
+    {},
+    { represented: true, notifications: [notificationOf(['person'], after(-15 * DAY))] },
+    NOW,
+  ],
   ['G-12', 'the flight was to leave before they were over', {}, { departsAt: after(-14 * DAY) }, NOW],
-  ['G-12', 'five working days are not over', {}, { notifications: [telling(['person'], after(-6 * DAY))] }, NOW],
+  ['G-12', 'five working days are not over', {}, { notifications: [notificationOf(['person'], after(-6 * DAY))] }, NOW],
   [
     'G-13',
     'the approval is older than T-16',
@@ -286,7 +296,7 @@ test.each<[string, string, Partial<CaseSnapshot>, Partial<DepartureRecord>, Date
     'G-12',
     'a child’s guardian was not told',
     { review: reviewed({ child: true }) },
-    { notifications: [telling(['person'], after(-19 * DAY))] },
+    { notifications: [notificationOf(['person'], after(-19 * DAY))] },
     NOW,
   ],
   ['in-the-future', 'it has not happened yet', {}, {}, after(HOUR)],
@@ -294,12 +304,12 @@ test.each<[string, string, Partial<CaseSnapshot>, Partial<DepartureRecord>, Date
   expect(obstacles(differences, record, departedAt)).toContain(guard);
 });
 
-test('consent is checked again only for an own wish', () => {
+test('consent is checked again only for a voluntary return', () => {
   const rechecks = RECORD.rechecks.filter(({ kind }) => kind !== 'consent');
   expect(obstacles({ current: { ...TODAY, ownWish: false } }, { rechecks })).toEqual([]);
 });
 
-test('what was found at one is answered at that person', () => {
+test('a failed check of one person is cleared by a later check of that person', () => {
   const found = { kind: 'fitness', personRef: 'p-1', plannedSince: false, awaitsPaper: false, checkedAt: after(-2 * HOUR) } as const;
   const rechecks = [...RECORD.rechecks, { ...found, outcome: 'fails' }, { ...found, outcome: 'holds', checkedAt: after(-HOUR) }] as const;
   expect(obstacles({}, { rechecks })).toEqual([]);
@@ -309,11 +319,11 @@ test.each([
   ['everybody else has left', { ...RELATIVE, returnId: 'c', departed: true }],
   ['everybody else is cleared', { ...RELATIVE, returnId: 'c', cleared: true }],
   ['the other case is closed', { ...RELATIVE, returnId: 'c', ended: true }],
-])('G-14 holds when %s', (_, member) => {
+])('G-14 is satisfied when %s', (_, member) => {
   expect(obstacles({}, { family: [member] })).toEqual([]);
 });
 
-test('G-14 a separation decision lets one go alone, but not without whoever came into the family later', () => {
+test('G-14: a separation lets a person travel alone, but does not cover relatives who joined the family later', () => {
   const brother = { ...RELATIVE, returnId: 'brother', separated: true };
   expect(obstacles({}, { family: [brother] })).toEqual([]);
   expect(obstacles({}, { family: [brother, { ...brother, returnId: 'daughter', separated: false }] })).toEqual(['G-14', 'daughter']);
@@ -323,8 +333,8 @@ test.each<[Partial<FamilyMember>, string[]]>([
   [{}, []],
   [{ stranded: true }, ['case', 'child-stays']],
   [{ travelsAlong: false }, ['case', 'child-left-behind']],
-  [{ keptAtTheGate: true }, ['case', 'child-left-behind']],
-])('a separation lets no mother leave a child unassessed: %j', (differences, expected) => {
+  [{ isChildUnableToBoard: true }, ['case', 'child-left-behind']],
+])('a separation does not let a mother leave a child behind without an assessment: %j', (differences, expected) => {
   const child = { ...RELATIVE, returnId: 'child', separated: true, adult: false, hasChildHere: true, ...differences };
   expect(obstacles({}, { family: [child] })).toEqual(expected);
 });
@@ -333,16 +343,16 @@ test.each<[Partial<FamilyMember>, string[]]>([
   [{}, []],
   [{ travelsAlong: false }, ['case', 'without-parent']],
   [{ waits: true }, ['case', 'without-parent']],
-])('nor a child leave without the parent with whom it was cleared: %j', (differences, expected) => {
+])('a separation does not let a child leave without the parent with whom it was cleared: %j', (differences, expected) => {
   const mother = { ...RELATIVE, returnId: 'mother', separated: true, cleared: true, ...differences };
   expect(obstacles({}, { parentElsewhere: true, namedParent: 'mother', family: [mother] })).toEqual(expected);
 });
 
-test('T-08 is ten working days for high, critical, a child and a lift, and runs from the last one told', () => {
+test('the objection period (T-08) is ten working days for high or critical risk, a child or a waiver, and runs from the last notification', () => {
   const end = (differences: Partial<CaseSnapshot>, record: Partial<DepartureRecord> = {}): string | undefined =>
-    timeToObject(travelling(differences), {
+    objectionPeriodOf(travelling(differences), {
       ...RECORD,
-      notifications: [telling(['person', 'guardian'], after(-14 * DAY))],
+      notifications: [notificationOf(['person', 'guardian'], after(-14 * DAY))],
       ...record,
     })?.lastDay;
   expect(end({})).toBe('2026-02-23');
@@ -350,13 +360,24 @@ test('T-08 is ten working days for high, critical, a child and a lift, and runs 
     expect(end({ review })).toBe('2026-03-02');
   expect(end({ lifts: [{ safeguard: 'SG-04', revision: 1, signedBy: 's', overtaken: false }] })).toBe('2026-03-02');
   expect(end({ revision: 2, lifts: [{ safeguard: 'SG-04', revision: 2, signedBy: 's', overtaken: false }] })).toBe('2026-03-02');
-  const apart = [telling(['person'], after(-14 * DAY)), telling(['representative'], after(-7 * DAY))];
+  const apart = [notificationOf(['person'], after(-14 * DAY)), notificationOf(['representative'], after(-7 * DAY))];
   expect(end({}, { represented: true, notifications: apart })).toBe('2026-03-02');
 });
 
-test('T-08 ends no earlier than the last day that was promised, counted anew or not', () => {
-  const promised = { lastDay: '2026-03-05', end: new Date('2026-03-05T23:00:00Z') };
-  const notifications = [{ ...telling(['person'], after(-15 * DAY)), ...promised }, telling(['person'], after(-DAY))];
-  expect(timeToObject(travelling(), { ...RECORD, notifications })).toEqual(promised);
+test('the objection period (T-08) never ends before the last day that was promised', () => {
+  const announcedDeadline = { lastDay: '2026-03-05', end: new Date('2026-03-05T23:00:00Z') };
+  const notifications = [
+    { ...notificationOf(['person'], after(-15 * DAY)), ...announcedDeadline },
+    notificationOf(['person'], after(-DAY)),
+  ];
+  expect(objectionPeriodOf(travelling(), { ...RECORD, notifications })).toEqual(announcedDeadline);
   expect(obstacles({}, { notifications })).toEqual(['G-12', 'T-08']);
+});
+
+test.each([
+  ['other-route', { journey: [{ guard: 'case', about: ['other-route'] }] }],
+  ['T-09', { consent: [{ guard: 'case', about: ['T-09'] }] }],
+  ['cleared-afterwards', { isClearedAfterwards: true }],
+] as const)('refuses a departure when the database reports %s', (code, record) => {
+  expect(obstacles({}, record)).toEqual(['case', code]);
 });

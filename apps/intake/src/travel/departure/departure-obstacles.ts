@@ -6,132 +6,145 @@ import type { GuardObstacle } from '../../case/clearance/guard-table.js';
 import { isAtRisk } from '../../case/clearance/unplanned-stop.js';
 import type { UnplannedStop } from '../../case/clearance/unplanned-stop.js';
 import { decisionWeight } from '../../case/approval-rules/signature-obstacles.js';
-import { daysToObject, laterOf, objectionWindowWorkingDays } from '../notified/objection-window.js';
-import type { DaysToObject } from '../notified/objection-window.js';
+import { objectionPeriodFrom, laterOf, objectionWindowWorkingDays } from '../notification/objection-window.js';
+import type { ObjectionPeriod } from '../notification/objection-window.js';
 import type { ApprovalStatus } from '../../case/state/approval-status.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
-import { RECHECK_WINDOW_HOURS, requiredRechecks } from '../recheck/recheck-kind.js';
-import type { RecheckKind } from '../recheck/recheck-kind.js';
-import { isMetByAnotherSince } from '../../case/projections/support/partner-change.js';
+import { RECHECK_WINDOW_HOURS, requiredRechecks } from '../pre-departure-check/recheck-kind.js';
+import type { RecheckKind } from '../pre-departure-check/recheck-kind.js';
+import { hasReceptionChangedSince } from '../../case/projections/support/partner-change.js';
 import { dueAt } from '../../case/time/timers.js';
 
 export interface Recheck {
   readonly kind: RecheckKind;
   readonly outcome: 'holds' | 'fails';
-  /** null: everybody of the return. */
+  /** Null if the check covers everybody on the return. */
   readonly personRef: string | null;
   readonly checkedAt: Date;
-  /** A travel plan or a check of documents came onto the file after it, or the return was taken off a journey. */
+  /** Whether a travel plan or document check was filed after this check, or the return was removed from a journey. */
   readonly plannedSince: boolean;
-  /** It failed, and what a physician or a court has found is taken back by a new paper only, not by a second look. */
+  /** Whether the check failed on a physician's or court's finding, which only new evidence can clear, not another check. */
   readonly awaitsPaper: boolean;
 }
 
-export type ToldParty = 'person' | 'representative' | 'guardian';
+export type NotifiedParty = 'person' | 'representative' | 'guardian';
 
-/** That somebody was told of the decision the approval goes back to, with the last day to object that was promised then. */
-export interface Notification extends DaysToObject {
-  readonly told: readonly ToldParty[];
+/** A notification of the decision behind the approval, with the last day to object that was promised then. */
+export interface Notification extends ObjectionPeriod {
+  readonly told: readonly NotifiedParty[];
   readonly toldAt: Date;
   readonly understood: boolean;
 }
 
-/** Somebody else of the same family. */
+/** Another member of the same family group. */
 export interface FamilyMember {
   readonly returnId: string;
-  /** Closed, and not because the person stays behind or has died. */
+  /** Their case is closed, and not because they stay behind or have died. */
   readonly ended: boolean;
-  /** A decision to separate them is on record, made since this one belongs to the family, and not before this one's return was refused or given up. */
+  /** A separation was decided after this member joined the family, and after any refusal or withdrawal of their return. */
   readonly separated: boolean;
   readonly departed: boolean;
-  /** Nothing of their own stands in the way at that hour. */
+  /** Whether their own case has no condition that blocks a departure at that time. */
   readonly cleared: boolean;
-  /** On the same journey. */
+  /** They are booked on the same journey. */
   readonly travelsAlong: boolean;
-  /** Departed on it, as it leaves now, and alive. */
+  /** They departed on the journey as it is now scheduled, and are alive. */
   readonly boarded: boolean;
   readonly adult: boolean;
-  /** A child is on their return, or may be, that has not left. */
+  /** Their return includes, or may include, a child who has not left. */
   readonly hasChildHere: boolean;
-  /** The named parent, who has to wait for a third of the family (G-14) or for another child. */
+  /** They are the named parent and must wait for another family member (G-14) or another child. */
   readonly waits?: boolean;
-  /** A `with-parent` child of whoever is asked about, planned on the same journey, that could not leave on it. */
+  /** They are a `with-parent` child of the person being checked, booked on the same journey but unable to leave on it. */
   readonly stranded?: boolean;
-  /** With a child, anybody's, planned on the same journey, and could not leave on it. */
-  readonly keptAtTheGate?: boolean;
+  /** Their return includes a child and is booked on the same journey, but cannot leave on it. */
+  readonly isChildUnableToBoard?: boolean;
 }
 
-/** What departure asks besides the standing of the case. Retracted acts are left out. */
+/** The data that the departure guards need besides the case snapshot. Retracted actions are left out. */
 export interface DepartureRecord {
   readonly persons: readonly string[];
-  /** Of everybody it is known who they are, so that earlier files of theirs were found. */
+  /** Every traveller's identity is known, so their linked cases have been found. */
   readonly identified: boolean;
-  /** The file says that the partner may know who comes (SG-43), and the person's own word for it (CN-02) is not on record. */
+  /** The facts say that the partner may learn who arrives (SG-43), but the person's own consent (CN-02) is not on record. */
   readonly unnamedToPartner: boolean;
-  /** The return is of a child that is said to be with a parent, and none is on it: the parent has a return of her or his own. */
+  /** The return is for a child recorded as with a parent, and that parent has a separate return. */
   readonly parentElsewhere: boolean;
-  /** Which of the family that is, where a senior officer has said so. */
+  /** The return of that parent, if a senior officer has named one. */
   readonly namedParent: string | null;
-  /** None is named, or who is named will not leave any more. Nobody is taken for the parent: it may be a grown brother, or who sold the child. */
+  /**
+   * True if no parent is named, or the named parent will no longer travel. No adult is assumed to be the parent, because they could be a
+   * sibling or the child's trafficker.
+   */
   readonly parentInDoubt: boolean;
-  /** Somebody travels along who is not known to be a child. */
+  /** True if a companion is not known to be a child, and so may be an adult. */
   readonly adultAlong: boolean;
-  /** Was taken out of a family whose child is still here, and reviewed as if nobody stayed (SG-27). */
+  /** The return was removed from a family whose child is still here, and was reviewed as if no family stayed behind (SG-27). */
   readonly leavesChildOfFormerFamily: boolean;
   readonly rechecks: readonly Recheck[];
-  /** When the approval was last re-confirmed, or somebody of the return came back: would not board, was turned back, was refused entry. */
+  /**
+   * When the approval was last reconfirmed, or a traveller last came back after refusing to board, being turned back or being refused
+   * entry.
+   */
   readonly resumedAt: Date | null;
-  /** When the journey was last planned or changed; null without one. */
+  /** When the journey was last planned or changed. Null if there is no journey. */
   readonly journeyChangedAt: Date | null;
-  /** When it was last stated who meets them. */
+  /** When the receiver at the destination was last stated. */
   readonly contactsStatedAt: Date | null;
-  /** The journey names another receiver, and the lead partner has not accepted them. */
+  /** The journey has another receiver or a new arrival point, which the lead partner has not accepted. */
   readonly isReceiverUnaccepted: boolean;
-  /** When it is to leave. */
+  /** A lead or receiving partner without an account was not told the journey by telephone. */
+  readonly isPartnerUncalled: boolean;
+  /** The journey's scheduled departure. */
   readonly departsAt: Date | null;
-  /** When it arrives, and every hour of arrival that was ever planned for this return. */
+  /** The journey's scheduled arrival. `plannedArrivals` lists every arrival time ever planned for this return. */
   readonly arrivesAt: Date | null;
   readonly plannedArrivals: readonly Date[];
-  /** The hour at which the partner that leads has said that it will be there. */
+  /** The arrival time that the lead partner has accepted. */
   readonly acceptedArrivalAt: Date | null;
-  /** Its yes has conditions, such as an arrival by day. */
+  /** The lead partner's confirmation has conditions, such as arrival in daytime. */
   readonly ledOnConditions: boolean;
-  /** What the authority has to meet for the promises that stand, of whichever partner. */
+  /** The conditions that the authority must meet under any partner's active confirmation. */
   readonly authorityConditions: readonly string[];
   readonly unplannedStops: readonly UnplannedStop[];
-  /** Somebody is fit on conditions, or by a specialist's opinion (EV-35): for a short flight, perhaps, and not for a night on a bus. */
+  /**
+   * A traveller is fit only on conditions, or by a specialist's opinion (EV-35). That may cover a short flight but not a night on a bus.
+   */
   readonly fitForOneJourney: boolean;
-  /** The nearest last day first, which is the order in which those of one party were recorded. */
+  /** The notifications, ordered by their last day to object, earliest first. For any one party, this is the order of recording. */
   readonly notifications: readonly Notification[];
-  /** Of the authority. */
+  /** The authority's calendar. */
   readonly calendar: OrganisationCalendar;
-  /** A representative has access to the file, or had it since the decision: nobody is shown out so as not to be told. */
+  /** A representative has access to the case, or has had it since the decision. Revoking access thus cannot avoid the duty to notify. */
   readonly represented: boolean;
   /** When the last signature of the decision was given. */
   readonly signedAt: Date | null;
   readonly family: readonly FamilyMember[];
 }
 
-/** Days of the window are local ones, so an hour of travel may lie half a day beside them in UTC. */
+/** The travel window is in local days, so a time of travel in UTC may lie up to 14 hours outside it. */
 const TIME_ZONES_HOURS = 14;
 const CLOCK_SKEW_MS = 5 * 60_000;
 
-/** Who must have been told before T-08 runs: the person; the representative, where there is one; a child's guardian. */
-export function partiesToTell(child: boolean, represented: boolean): ToldParty[] {
+/** Returns the parties to notify before the objection period (T-08) starts: the person, any representative, and a child's guardian. */
+export function partiesToNotify(child: boolean, represented: boolean): NotifiedParty[] {
   return ['person', ...(child ? (['guardian'] as const) : []), ...(represented ? (['representative'] as const) : [])];
 }
 
-type ToldRecord = Pick<DepartureRecord, 'notifications' | 'calendar' | 'represented' | 'signedAt'>;
+type NotificationRecord = Pick<DepartureRecord, 'notifications' | 'calendar' | 'represented' | 'signedAt'>;
 
-/** Of each who has to be told of the approval, the first telling that counts. Nobody has to without an approval. */
-function tellings(standing: CaseSnapshot, record: ToldRecord): { party: ToldParty; telling: Notification | undefined }[] {
-  const { approval } = standing;
+/** Returns the first valid notification for each party that must be notified of the approval. Empty without an approval. */
+function firstValidNotifications(
+  snapshot: CaseSnapshot,
+  record: NotificationRecord,
+): { party: NotifiedParty; telling: Notification | undefined }[] {
+  const { approval } = snapshot;
   const { signedAt } = record;
   if (approval === null || signedAt === null) return [];
-  const parties = partiesToTell(decisionWeight(standing, approval.decisionRevision).child, record.represented);
+  const parties = partiesToNotify(decisionWeight(snapshot, approval.decisionRevision).child, record.represented);
   const counting = record.notifications.filter(({ toldAt, understood }) => understood && toldAt >= signedAt);
-  // Who turns out not to have understood was not told, whatever was believed before.
-  const isDenied = (party: ToldParty, since: Date): boolean =>
+  // A party later found not to have understood does not count as notified.
+  const isDenied = (party: NotifiedParty, since: Date): boolean =>
     record.notifications.some(({ told, toldAt, understood }) => !understood && told.includes(party) && toldAt >= since);
   return parties.map((party) => ({
     party,
@@ -139,99 +152,101 @@ function tellings(standing: CaseSnapshot, record: ToldRecord): { party: ToldPart
   }));
 }
 
-/** For whom T-08 waits. */
-export const stillToTell = (standing: CaseSnapshot, record: ToldRecord): ToldParty[] =>
-  tellings(standing, record).flatMap(({ party, telling }) => (telling === undefined ? [party] : []));
+/** Returns the parties that must still be notified before the objection period (T-08) starts. */
+export const partiesStillToNotify = (snapshot: CaseSnapshot, record: NotificationRecord): NotifiedParty[] =>
+  firstValidNotifications(snapshot, record).flatMap(({ party, telling }) => (telling === undefined ? [party] : []));
 
-/** G-12: how long T-08 runs; null while somebody has not been told in a language understood. */
-export function timeToObject(standing: CaseSnapshot, record: ToldRecord): DaysToObject | null {
-  const needed = tellings(standing, record);
+/** Returns the objection period (T-08, G-12). Null until every party has been notified in a language that they understand. */
+export function objectionPeriodOf(snapshot: CaseSnapshot, record: NotificationRecord): ObjectionPeriod | null {
+  const needed = firstValidNotifications(snapshot, record);
   const first = needed.flatMap(({ telling }) => telling ?? []);
   if (needed.length === 0 || first.length < needed.length) return null;
-  const weight = decisionWeight(standing, standing.approval?.decisionRevision);
+  const weight = decisionWeight(snapshot, snapshot.approval?.decisionRevision);
   const since = Math.max(...first.map(({ toldAt }) => toldAt.getTime()));
-  return first.reduce(laterOf, daysToObject(new Date(since), objectionWindowWorkingDays(weight), record.calendar));
+  return first.reduce(laterOf, objectionPeriodFrom(new Date(since), objectionWindowWorkingDays(weight), record.calendar));
 }
 
-/** Of whom something is asked again before departure, and what was last answered. */
-export interface LastLook {
+/** One pre-departure check required for a person, with its latest result. */
+export interface PreDepartureCheck {
   readonly kind: RecheckKind;
   readonly personRef: string | null;
-  /** null: not answered within the 72 hours before the departure, nor since `resumedAt`, or since the journey or its papers changed. */
+  /** Null if no result was recorded within 72 hours before departure, since `resumedAt`, or since the journey or its documents changed. */
   readonly answer: Recheck | null;
 }
 
-const OF_ONE_JOURNEY: readonly RecheckKind[] = ['papers-and-plan', 'escort-to-arrival-point'];
+const JOURNEY_SPECIFIC_CHECKS: readonly RecheckKind[] = ['papers-and-plan', 'escort-to-arrival-point'];
 
-/** Latest first; of two answers at the same instant the worse one counts. */
+/** Sorts the latest result first. Of two results with the same timestamp, the failure counts. */
 const byTime = (a: Recheck, b: Recheck): number => b.checkedAt.getTime() - a.checkedAt.getTime() || (a.outcome < b.outcome ? -1 : 1);
 
 /**
- * G-11: every re-check of every person, with the answer that counts for a departure at that hour. A no stands however old it is; one
- * about somebody by name is answered by another look at that person only, never by a word about everybody.
+ * Returns every person's pre-departure checks (G-11), each with the result that counts for a departure at that time. A failed check never
+ * expires. If it names a person, only another check of that person clears it, never a check of everybody.
  */
-export function lastLooks(ownWish: boolean, record: DepartureRecord, departedAt: Date): LastLook[] {
-  // A departure is recorded up to half a day before the journey leaves, which lengthens no 72 hours.
+export function preDepartureChecksOf(isOwnWish: boolean, record: DepartureRecord, departedAt: Date): PreDepartureCheck[] {
+  // Counts the 72 hours back from the later of the recorded and scheduled departure. A departure can be recorded up to half a day early,
+  // which must not extend that period.
   const earliest = Math.max(departedAt.getTime(), record.departsAt?.getTime() ?? 0) - RECHECK_WINDOW_HOURS * HOUR_MS;
   const isOfThisJourney = ({ checkedAt }: Recheck): boolean => record.journeyChangedAt === null || checkedAt > record.journeyChangedAt;
-  const isFresh = (look: Recheck): boolean =>
-    look.checkedAt.getTime() >= earliest &&
-    (record.resumedAt === null || look.checkedAt > record.resumedAt) &&
-    (!OF_ONE_JOURNEY.includes(look.kind) || (isOfThisJourney(look) && !look.plannedSince)) &&
-    (look.kind !== 'fitness' || !record.fitForOneJourney || isOfThisJourney(look));
+  const isFresh = (check: Recheck): boolean =>
+    check.checkedAt.getTime() >= earliest &&
+    (record.resumedAt === null || check.checkedAt > record.resumedAt) &&
+    (!JOURNEY_SPECIFIC_CHECKS.includes(check.kind) || (isOfThisJourney(check) && !check.plannedSince)) &&
+    (check.kind !== 'fitness' || !record.fitForOneJourney || isOfThisJourney(check));
   const persons: readonly (string | null)[] = record.persons.length === 0 ? [null] : record.persons;
-  const looks = record.rechecks.filter(({ checkedAt }) => checkedAt <= departedAt).sort(byTime);
-  return requiredRechecks(ownWish, record.authorityConditions).flatMap((kind) =>
+  const checks = record.rechecks.filter(({ checkedAt }) => checkedAt <= departedAt).sort(byTime);
+  return requiredRechecks(isOwnWish, record.authorityConditions).flatMap((kind) =>
     persons.map((personRef) => {
-      const atThem = looks.filter((look) => look.kind === kind && (look.personRef === null || look.personRef === personRef));
-      const byName = atThem.find((look) => look.personRef !== null);
-      const latest = atThem.find(({ awaitsPaper }) => awaitsPaper) ?? (byName?.outcome === 'fails' ? byName : atThem[0]);
+      const ofPerson = checks.filter((check) => check.kind === kind && (check.personRef === null || check.personRef === personRef));
+      const byName = ofPerson.find((check) => check.personRef !== null);
+      const latest = ofPerson.find(({ awaitsPaper }) => awaitsPaper) ?? (byName?.outcome === 'fails' ? byName : ofPerson[0]);
       return { kind, personRef, answer: latest !== undefined && (latest.outcome === 'fails' || isFresh(latest)) ? latest : null };
     }),
   );
 }
 
 /**
- * Somebody waits there by the hours of the journey: after a change whoever leads there says so itself (docs/concepts/departure.md). So it
- * does for the first hour where its yes has conditions: only the partner knows whether they are met.
+ * Whether the lead partner has yet to accept the arrival time (docs/concepts/departure.md). The partner must accept any changed time,
+ * because its staff meet the person on arrival. It must also accept the first time if its confirmation has conditions, since only the
+ * partner knows whether they are met.
  */
-export function isHourOpen({ arrivesAt, plannedArrivals, acceptedArrivalAt, ledOnConditions }: DepartureRecord): boolean {
+export function isArrivalTimeUnaccepted({ arrivesAt, plannedArrivals, acceptedArrivalAt, ledOnConditions }: DepartureRecord): boolean {
   const isOther = (hour: Date): boolean => hour.getTime() !== arrivesAt?.getTime();
-  const isAsked = ledOnConditions || plannedArrivals.some(isOther);
-  return arrivesAt !== null && isAsked && (acceptedArrivalAt === null || isOther(acceptedArrivalAt));
+  const needsAcceptance = ledOnConditions || plannedArrivals.some(isOther);
+  return arrivesAt !== null && needsAcceptance && (acceptedArrivalAt === null || isOther(acceptedArrivalAt));
 }
 
-/** G-14: would be left behind without a decision. */
-export const isWaitedFor = (other: FamilyMember): boolean =>
+/** Whether this member would be left behind without a separation decision (G-14). */
+export const mustBeWaitedFor = (other: FamilyMember): boolean =>
   !other.ended && !other.separated && !other.departed && !(other.cleared && other.travelsAlong);
 
-const leavesAlong = ({ boarded, cleared, travelsAlong, waits }: FamilyMember): boolean =>
+const leavesOnSameJourney = ({ boarded, cleared, travelsAlong, waits }: FamilyMember): boolean =>
   boarded || (cleared && travelsAlong && waits !== true);
 
-/** `others`: the family but for the parent, as the child sees it. */
+/** Whether a child booked on the journey cannot leave on it. `others` is the child's family without the parent. */
 export function isStranded(child: FamilyMember, others: readonly FamilyMember[]): boolean {
-  return child.travelsAlong && !child.departed && (!child.cleared || others.some(isWaitedFor));
+  return child.travelsAlong && !child.departed && (!child.cleared || others.some(mustBeWaitedFor));
 }
 
 /**
- * An adult leaves a child of the family behind, and was reviewed as if nobody stayed: a separation decides G-14, it does not assess family
- * life (SG-27; ECHR 8, CRC 9). Who is whose child is not on record, so it is asked of every adult.
+ * Whether an adult would leave a child of the family behind, although the review assumed that no family stays. A separation satisfies G-14
+ * but does not assess family life (SG-27; ECHR 8, CRC 9). Parentage is not on record, so every adult is checked.
  */
 export function leavesChildUnassessed(
   { review }: CaseSnapshot,
   { family, adultAlong }: Pick<DepartureRecord, 'family' | 'adultAlong'>,
 ): boolean {
   const notApplied = review?.safeguards.na ?? [];
-  const stays = (other: FamilyMember): boolean => other.hasChildHere && (!other.travelsAlong || other.keptAtTheGate === true);
+  const stays = (other: FamilyMember): boolean => other.hasChildHere && (!other.travelsAlong || other.isChildUnableToBoard === true);
   return notApplied.includes('SG-27') && (notApplied.includes('SG-31') || adultAlong) && family.some(stays);
 }
 
 /**
- * It was cleared without guardian, care arrangement and placement (SG-31, SG-32): no separation, and no closing of the parent's file,
- * changes that.
+ * Whether a child would leave without its parent. The child was cleared without a guardian, care arrangement or placement (SG-31, SG-32),
+ * so neither a separation nor closing the parent's case lets it travel alone.
  */
 function isWithoutParent({ parentElsewhere, namedParent, family }: DepartureRecord): boolean {
-  return parentElsewhere && !family.some((other) => other.returnId === namedParent && other.adult && leavesAlong(other));
+  return parentElsewhere && !family.some((other) => other.returnId === namedParent && other.adult && leavesOnSameJourney(other));
 }
 
 function timeObstacles({ current, approval }: CaseSnapshot, departedAt: Date, now: Date): string[] {
@@ -247,13 +262,15 @@ function timeObstacles({ current, approval }: CaseSnapshot, departedAt: Date, no
   ];
 }
 
-/** G-11. */
-function preDepartureCheckObstacles(standing: CaseSnapshot, record: DepartureRecord, departedAt: Date): GuardObstacle[] {
-  const unanswered = lastLooks(standing.current?.ownWish ?? false, record, departedAt).filter(({ answer }) => answer?.outcome !== 'holds');
-  return failing('G-11', [...unanswered.map(({ kind }) => kind), ...(isHourOpen(record) ? ['arrival-hour'] : [])]);
+/** Checks that the pre-departure checks have passed (G-11). */
+function preDepartureCheckObstacles(snapshot: CaseSnapshot, record: DepartureRecord, departedAt: Date): GuardObstacle[] {
+  const unanswered = preDepartureChecksOf(snapshot.current?.ownWish ?? false, record, departedAt).filter(
+    ({ answer }) => answer?.outcome !== 'holds',
+  );
+  return failing('G-11', [...unanswered.map(({ kind }) => kind), ...(isArrivalTimeUnaccepted(record) ? ['arrival-hour'] : [])]);
 }
 
-/** G-13. A departure is recorded up to half a day before the journey leaves, which lengthens no approval. */
+/** Checks that the approval has not expired (G-13). Recording a departure before the journey leaves must not extend the approval. */
 function expiryObstacles({ approval }: CaseSnapshot, { departsAt }: DepartureRecord, now: Date): GuardObstacle[] {
   const leavesAt = departsAt !== null && departsAt > now ? departsAt : now;
   return failing('G-13', approval !== null && dueAt('T-16', approval.grantedAt) < leavesAt ? ['T-16'] : []);
@@ -261,23 +278,25 @@ function expiryObstacles({ approval }: CaseSnapshot, { departsAt }: DepartureRec
 
 const caseObstacle = (code: string, applies: boolean): GuardObstacle[] => failing('case', applies ? [code] : []);
 
-/** G-14, and the rules that keep a child with its parent. */
-function familyObstacles(standing: CaseSnapshot, record: DepartureRecord): GuardObstacle[] {
-  const alone = record.family.filter(isWaitedFor).map(({ returnId }) => returnId);
-  // A doubt is said beside G-14: two such children wait for each other, and neither file would say what helps.
-  const withoutParent = record.parentInDoubt || (alone.length === 0 && isWithoutParent(record));
-  // A separation that was meant for a brother frees the mother from everybody: to leave her child, it is taken off the journey.
-  const childStays = alone.length === 0 && record.family.some(({ stranded }) => stranded === true);
-  const childLeft = alone.length === 0 && !childStays && (record.leavesChildOfFormerFamily || leavesChildUnassessed(standing, record));
+/** Checks that the family travels together (G-14), and the rules that keep a child with its parent. */
+function familyObstacles(snapshot: CaseSnapshot, record: DepartureRecord): GuardObstacle[] {
+  const awaited = record.family.filter(mustBeWaitedFor).map(({ returnId }) => returnId);
+  // Reports a doubt about the parent alongside G-14. Otherwise two children with an unconfirmed parent would wait for each other, and
+  // neither case would show the remedy.
+  const withoutParent = record.parentInDoubt || (awaited.length === 0 && isWithoutParent(record));
+  // A separation meant for one relative lets the parent depart without any of the relatives. To leave a child behind, that child must also
+  // be removed from the journey.
+  const childStays = awaited.length === 0 && record.family.some(({ stranded }) => stranded === true);
+  const childLeft = awaited.length === 0 && !childStays && (record.leavesChildOfFormerFamily || leavesChildUnassessed(snapshot, record));
   return [
-    ...failing('G-14', alone),
+    ...failing('G-14', awaited),
     ...caseObstacle('without-parent', withoutParent),
     ...caseObstacle('child-stays', childStays),
     ...caseObstacle('child-left-behind', childLeft),
   ];
 }
 
-/** Findings that need the journey or the persons' other cases. */
+/** The results of checks that depend on the journey or on the persons' other cases. */
 export interface DepartureFindings {
   readonly journey: readonly GuardObstacle[];
   readonly consent: readonly GuardObstacle[];
@@ -285,40 +304,47 @@ export interface DepartureFindings {
   readonly isClearedAfterwards: boolean;
 }
 
-/** Everything that blocks a cleared departure, by the guard table. What fails here can still be recorded as `departed-outside`. */
+/**
+ * Returns everything that blocks a cleared departure, following the guard table. A departure that fails here can still be recorded as
+ * `departed-outside`.
+ */
 export function departureObstacles(
-  standing: CaseSnapshot,
+  snapshot: CaseSnapshot,
   judged: { readonly clearance: Clearance; readonly approval: ApprovalStatus },
   record: DepartureRecord & DepartureFindings,
   departedAt: Date,
   now: Date,
 ): GuardObstacle[] {
   return runGuards('departure', {
-    approvalIsValid: () => caseObstacle('not-approved', judged.approval.is !== 'stands' || standing.departure !== null),
+    approvalIsValid: () => caseObstacle('not-approved', judged.approval.is !== 'stands' || snapshot.departure !== null),
     clearance: () => judged.clearance.obstacles,
-    preDepartureChecks: () => preDepartureCheckObstacles(standing, record, departedAt),
-    objectionPeriodIsOver: () => objectionObstacles(timeToObject(standing, record), record, departedAt),
-    approvalHasNotExpired: () => expiryObstacles(standing, record, now),
-    familyTravelsTogether: () => familyObstacles(standing, record),
+    preDepartureChecks: () => preDepartureCheckObstacles(snapshot, record, departedAt),
+    objectionPeriodIsOver: () => objectionObstacles(objectionPeriodOf(snapshot, record), record, departedAt),
+    approvalHasNotExpired: () => expiryObstacles(snapshot, record, now),
+    familyTravelsTogether: () => familyObstacles(snapshot, record),
     everybodyIsIdentified: () => [
       ...caseObstacle('not-identified', !record.identified),
-      // The partner would wait for somebody and not be told for whom.
+      // Blocks departure without consent to name the person to the partner, who would otherwise not know whom to meet.
       ...caseObstacle('not-named-to-partner', record.unnamedToPartner),
     ],
     receptionAndStops: () => [
-      ...caseObstacle('met-by-another', record.contactsStatedAt !== null && isMetByAnotherSince(standing, record.contactsStatedAt)),
+      ...caseObstacle('met-by-another', record.contactsStatedAt !== null && hasReceptionChangedSince(snapshot, record.contactsStatedAt)),
       ...caseObstacle('receiver-not-accepted', record.isReceiverUnaccepted),
+      ...caseObstacle('partner-not-called', record.isPartnerUncalled),
       ...caseObstacle('stop-at-risk', record.unplannedStops.some(isAtRisk)),
     ],
-    departureTime: () => failing('case', timeObstacles(standing, departedAt, now)),
+    departureTime: () => failing('case', timeObstacles(snapshot, departedAt, now)),
     journeyIsAsReviewed: () => record.journey,
     consent: () => record.consent,
     notClearedAfterwards: () => caseObstacle('cleared-afterwards', record.isClearedAfterwards),
   });
 }
 
-/** G-12. A flight that was to leave inside the time to object is not cleared by being recorded after it: a late one is changed first. */
-function objectionObstacles(window: DaysToObject | null, { departsAt }: DepartureRecord, departedAt: Date): GuardObstacle[] {
+/**
+ * Checks that the objection period is over (G-12). A flight scheduled within that period is not cleared by recording it later. A delayed
+ * flight must be rescheduled first.
+ */
+function objectionObstacles(window: ObjectionPeriod | null, { departsAt }: DepartureRecord, departedAt: Date): GuardObstacle[] {
   if (window === null) return [{ guard: 'G-12', about: ['not-told'] }];
   if (window.end > departedAt) return [{ guard: 'G-12', about: ['T-08'] }];
   return departsAt !== null && window.end > departsAt ? [{ guard: 'G-12', about: ['not-the-journey-planned'] }] : [];

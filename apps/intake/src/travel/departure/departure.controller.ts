@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiOkResponse, ApiProperty, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse, ApiProperty } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -24,7 +24,6 @@ export class DepartureAnswerDto extends ActAnswerDto {
   @ApiProperty({ format: 'uuid' }) departureId!: string;
 }
 
-@ApiTags('departure')
 @Controller('api/returns/:caseRef')
 export class DepartureController {
   constructor(
@@ -34,7 +33,7 @@ export class DepartureController {
     private readonly prospects: DepartureProspectService,
   ) {}
 
-  /** When the person could leave at the earliest and what that follows from, what stands in the way of leaving now, and the journey. */
+  /** Shows the earliest possible departure and its constraints, the conditions that block a departure now, and the journey. */
   @Get('departure')
   @Allows('return.read')
   @ApiOkResponse({ type: DepartureProspectView })
@@ -43,13 +42,13 @@ export class DepartureController {
     return this.prospects.read(caller, caseRef);
   }
 
-  /** Records that the person left, if every guard G-02 to G-14 holds now, with live answers. */
+  /** Records that the person left, if guards G-02 to G-14 are satisfied now. The other services are queried for their current status. */
   @Post('departure')
   @HttpCode(200)
   @Allows('return.depart')
   @Idempotent()
   @ApiOkResponse({ type: DepartureAnswerDto })
-  @ApiProblems('not-found', 'not-cleared', 'already-departed', 'standing-unknown', 'revision-changed', 'invalid-fields')
+  @ApiProblems('not-found', 'not-cleared', 'kept-apart', 'already-departed', 'standing-unknown', 'revision-changed', 'invalid-fields')
   depart(
     @CurrentCaller() caller: Caller,
     @Param('caseRef', UuidPipe) caseRef: string,
@@ -59,7 +58,10 @@ export class DepartureController {
     return this.departures.depart(caller, caseRef, revision, dto);
   }
 
-  /** Records that the person left or was removed without clearance: always possible, never an approval, never silent. */
+  /**
+   * Records that the person left or was removed without clearance. This is always possible, never counts as an approval, and always raises
+   * an alert.
+   */
   @Post('departure-outside')
   @HttpCode(200)
   @Allows('return.outside')
@@ -85,7 +87,7 @@ export class DepartureController {
     @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: AfterDepartureDto,
   ): Promise<ActAnswerDto> {
-    return this.afterwards.comeBack(caller, caseRef, 'aborted', dto);
+    return this.afterwards.recordComeback(caller, caseRef, 'aborted', dto);
   }
 
   @Post('turned-back')
@@ -99,7 +101,7 @@ export class DepartureController {
     @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: AfterDepartureDto,
   ): Promise<ActAnswerDto> {
-    return this.afterwards.comeBack(caller, caseRef, 'turned-back', dto);
+    return this.afterwards.recordComeback(caller, caseRef, 'turned-back', dto);
   }
 
   @Post('entry-refused')
@@ -113,10 +115,10 @@ export class DepartureController {
     @Param('caseRef', UuidPipe) caseRef: string,
     @Body() dto: AfterDepartureDto,
   ): Promise<ActAnswerDto> {
-    return this.afterwards.comeBack(caller, caseRef, 'entry-refused', dto);
+    return this.afterwards.recordComeback(caller, caseRef, 'entry-refused', dto);
   }
 
-  /** Still on the way, to another place or hour: T-10 starts again. */
+  /** Records a new place or time of arrival during the journey. The time limit for confirming the arrival (T-10) restarts. */
   @Post('diverted')
   @HttpCode(200)
   @Allows('return.depart')
@@ -127,7 +129,7 @@ export class DepartureController {
     return this.afterwards.divert(caller, caseRef, dto);
   }
 
-  /** Ties another return to this one: from now on nobody of them departs without the others (G-14). */
+  /** Adds another return to this return's family group. From then on, no member may depart without the others (G-14). */
   @Post('family')
   @HttpCode(200)
   @Allows('return.tie-family')
@@ -138,7 +140,10 @@ export class DepartureController {
     return this.families.tie(caller, caseRef, dto);
   }
 
-  /** Takes another adult's return out of this one's family, and halts all of them. On that return the halt alone is recorded. */
+  /**
+   * Removes another adult's return from this return's family group, and puts all the returns on hold. Only the hold is recorded on the
+   * removed return.
+   */
   @Post('family/removal')
   @HttpCode(200)
   @Allows('return.untie-family')
@@ -154,7 +159,7 @@ export class DepartureController {
     return this.families.untie(caller, caseRef, revision, dto);
   }
 
-  /** A family travels apart by a reasoned decision (G-14); with `separates: false` a child's parent is named and nobody is parted. */
+  /** Records a reasoned decision that a family travels apart (G-14). With `separates: false`, it only names a child's parent. */
   @Post('separation')
   @HttpCode(200)
   @Allows('return.separate')

@@ -5,7 +5,7 @@ import { ActDto } from '../../case/act/act.dto.js';
 import { ReadMarks } from '../../case/act/change-tokens.dto.js';
 
 export class DepartureDto extends ActDto {
-  /** The journey the person left on; left out: the one that serves this return. */
+  /** The journey on which the person departed. Defaults to the journey booked for this return. */
   @ApiPropertyOptional({ format: 'uuid' })
   @IsOptional()
   @IsUUID()
@@ -15,7 +15,7 @@ export class DepartureDto extends ActDto {
 export const LEFT_BY = ['person', 'authority', 'police', 'other-authority', 'unknown'] as const;
 export const KNOWN_THROUGH = ['own-record', 'carrier', 'border', 'representative', 'partner', 'person', 'press', 'other'] as const;
 
-/** The person left or was removed without clearance: what is known, for a record that approves nothing. */
+/** The known details of a departure or removal without clearance. Recording them approves nothing. */
 export class DepartureOutsideDto extends ActDto {
   @ApiProperty({ enum: LEFT_BY })
   @IsIn(LEFT_BY)
@@ -44,13 +44,13 @@ export class AfterDepartureDto extends ActDto {
 }
 
 export class DiversionDto extends AfterDepartureDto {
-  /** The partner that leads reads it in the handover. */
+  /** The new place of arrival, which the lead partner sees in the handover. */
   @ApiProperty({ maxLength: 80 })
   @IsString()
   @Length(1, 80)
   place!: string;
 
-  /** New T-10 counts from it. */
+  /** The new arrival time, from which the time limit for confirming the arrival (T-10) runs. */
   @ApiProperty({ format: 'date-time' })
   @IsInstant()
   scheduledArrivalAt!: string;
@@ -70,13 +70,16 @@ export class SeparationDto extends ActDto {
   @IsReasons(3, 400)
   guardianHeard?: string;
 
-  /** On a child's return: the reference of the parent it leaves with. Needed where anybody of the family stays behind, or no adult of it is of an age to be taken for the parent. */
+  /**
+   * On a child's return, the case reference of the parent with whom the child leaves. Required if any family member stays behind, or no
+   * adult in the family is old enough to be the parent.
+   */
   @ApiPropertyOptional({ format: 'uuid' })
   @IsOptional()
   @IsUUID()
   parent?: string;
 
-  /** false: only the `parent` is named, and everybody still waits for everybody. */
+  /** If false, only the `parent` is named, and the family must still travel together. */
   @ApiPropertyOptional({ default: true })
   @IsOptional()
   @IsBoolean()
@@ -86,7 +89,7 @@ export class SeparationDto extends ActDto {
   readMarks?: string[];
 }
 
-/** Two returns belong to one family. */
+/** A statement that two returns belong to one family. */
 export class FamilyDto {
   /** The reference of the other return. */
   @ApiProperty({ format: 'uuid' })
@@ -100,9 +103,9 @@ export class FamilyDto {
   reasons!: string;
 }
 
-/** Its reasons are kept on this file alone. */
+/** Removes a return from a family group. The reasons are stored only on this case. */
 export class FamilyRemovalDto extends PickType(SeparationDto, ['reasons', 'guardianHeard'] as const) {
-  /** The reference of the return that is taken out: an adult's, with no child on it. */
+  /** The case reference of the return to remove. It must be an adult's return that includes no child. */
   @ApiProperty({ format: 'uuid' })
   @IsUUID()
   remove!: string;

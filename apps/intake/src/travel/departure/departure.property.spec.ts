@@ -2,12 +2,13 @@ import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { DataSource } from 'typeorm';
 import { intakeDatabase } from '../../../test/database.js';
-import { addPerson, approve, becomes, Connections, givenCase, OLGA, SARA } from '../../../test/case-file.js';
+import { addPerson, approve, actAs, Connections, givenCase, OLGA, SARA } from '../../../test/case-file.js';
 import { departureRows } from '../../../test/departure-rows.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import { JourneyService } from '../journey/journey.service.js';
 import { CaseStateService } from '../../case/state/case-state.service.js';
 import { deriveState } from '../../case/state/return-state.js';
+import { ReceptionService } from '../reception/reception.service.js';
 import { DepartureService } from './departure.service.js';
 
 const database = await intakeDatabase();
@@ -28,9 +29,17 @@ const { hours, clockAt, boarding, told, recheck, travels, depart } = departureRo
 const unused = undefined as never;
 const states = new CaseStateService(unused, {} as never);
 const journeys = new JourneyService(unused, unused, unused);
-const departures = new DepartureService(new CaseActService(unused, states, unused, unused, unused), unused, unused, unused, journeys);
+const reception = new ReceptionService(unused, journeys, unused, unused);
+const departures = new DepartureService(
+  new CaseActService(unused, states, unused, unused, unused),
+  unused,
+  unused,
+  unused,
+  journeys,
+  reception,
+);
 
-/** Mostly the first value, so that many cases fail one check at most. */
+/** Generates the first value most of the time, so that many cases fail at most one check. */
 const mostly = <const T>(usual: T, ...others: T[]): fc.Arbitrary<T> =>
   fc.oneof({ withCrossShrink: true }, { weight: 9, arbitrary: fc.constant(usual) }, { weight: 1, arbitrary: fc.constantFrom(...others) });
 
@@ -53,7 +62,7 @@ const world = fc.record({
 type World = typeof world extends fc.Arbitrary<infer T> ? T : never;
 
 async function approvedCase({ ownWish, level, isIdentified }: Pick<World, 'ownWish' | 'level' | 'isIdentified'>, partyId?: string) {
-  await becomes(acts, OLGA);
+  await actAs(acts, OLGA);
   const file = await givenCase(acts, projections, { ownWish, level, ...(partyId === undefined ? {} : { partyId }) });
   if (isIdentified) await addPerson(acts, file);
   return { file, approvalId: await approve(acts, file, level === 'high' ? [OLGA, SARA] : [OLGA]) };
@@ -72,7 +81,7 @@ async function write(w: World) {
     await told(file);
     if (w.relative !== 'unchecked') await recheck(file);
   }
-  await becomes(acts, OLGA);
+  await actAs(acts, OLGA);
   if (w.notifiedAt !== null) await told(own.file, ['person'], { at: hours(w.notifiedAt), understood: w.understood });
   await travels(own.file, { countries: w.countries, plannedAt: hours(w.journeyPlannedAt) }, w.relative === 'on-no-journey');
   for (const [index, { at, outcome }] of w.checks.entries())
@@ -86,10 +95,10 @@ function judgedByService(returnId: string, moment: { now: Date; departedAt: Date
       `SELECT set_config('app.organisation', 'authority-north', true), set_config('app.user_id', $1, true), set_config('app.roles', 'officer', true)`,
       [OLGA.user],
     );
-    const standing = (await states.load(tx, [returnId]))[0]!;
+    const snapshot = (await states.load(tx, [returnId]))[0]!;
     const taken = await journeys.takenBy(tx, returnId);
-    const record = await departures.recordOf(tx, standing, taken[0], moment);
-    const obstacles = await departures.obstacles(tx, standing, deriveState(standing, moment.now), record, taken, moment);
+    const record = await departures.recordOf(tx, snapshot, taken[0], moment);
+    const obstacles = await departures.obstacles(tx, snapshot, deriveState(snapshot, moment.now), record, taken, moment);
     return obstacles.flatMap(({ guard, about }) => [guard, ...about]);
   });
 }
@@ -117,6 +126,6 @@ test('the service and the database clear the same departures', async () => {
     }),
     { numRuns: process.env['TEST_FULL'] === '1' ? 1_000 : 80 },
   );
-  // The comparison is worth little unless both verdicts occur.
+  // The comparison is meaningful only if both cleared and blocked departures occur.
   expect([...seen]).toEqual(expect.arrayContaining(['cleared', 'G-11', 'G-12', 'G-14']));
 }, 900_000);

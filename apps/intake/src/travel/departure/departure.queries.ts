@@ -1,17 +1,17 @@
 import type { Tx } from '@safeguard/persistence';
-import type { LiveDeparture } from '../../case/state/case-snapshot.js';
-import { CUT_SHORT } from './aborted-departure-sql.js';
+import type { ActiveDeparture } from '../../case/state/case-snapshot.js';
+import { ABORTED_DEPARTURE } from './aborted-departure-sql.js';
 import type { DepartureRecord, Notification, Recheck } from './departure-obstacles.js';
-import type { FamilyElsewhere, LetGo } from './family.js';
+import type { FamilyElsewhere, FamilyStatus } from './family.js';
 
-const KEPT = 'NOT EXISTS (SELECT FROM act a WHERE a.return_id = x.return_id AND a.retracts = x.act_id)';
+const NOT_RETRACTED = 'NOT EXISTS (SELECT FROM act a WHERE a.return_id = x.return_id AND a.retracts = x.act_id)';
 
 export type StoredDepartureRecord = Omit<
   DepartureRecord,
-  'journeyChangedAt' | 'contactsStatedAt' | 'isReceiverUnaccepted' | 'departsAt' | 'arrivesAt' | 'family'
+  'journeyChangedAt' | 'contactsStatedAt' | 'isReceiverUnaccepted' | 'isPartnerUncalled' | 'departsAt' | 'arrivesAt' | 'family'
 >;
 
-/** What departure asks besides the standing of the case; retracted acts are left out. */
+/** Loads the data that the departure guards need besides the case snapshot. Retracted actions are left out. */
 export async function departureRecord(
   tx: Tx,
   returnId: string,
@@ -21,16 +21,17 @@ export async function departureRecord(
   const rechecks = await tx.query<Recheck[]>(
     `SELECT x.kind, x.outcome, x.person_ref AS "personRef", x.checked_at AS "checkedAt", is_travel_replanned_since($1, x.checked_at) AS "plannedSince",
             x.recheck_id = ANY (failed_checks_awaiting_evidence($1)) AS "awaitsPaper"
-       FROM recheck x WHERE x.return_id = $1 AND ${KEPT}`,
+       FROM recheck x WHERE x.return_id = $1 AND ${NOT_RETRACTED}`,
     [returnId],
   );
   const notifications = await tx.query<Notification[]>(
     `SELECT CASE WHEN x.understood THEN still_notified(x) ELSE x.told END AS told,
             x.told_at AS "toldAt", x.understood, x.last_day::text AS "lastDay", x.last_day_ends_at AS "end" FROM notified x
-      WHERE x.return_id = $1 AND x.decision_revision = $2 AND x.attempt = $3 AND ${KEPT}
-        -- Who was told that the return is on hold was given neither reasons nor a last day.
+      WHERE x.return_id = $1 AND x.decision_revision = $2 AND x.attempt = $3 AND ${NOT_RETRACTED}
+        -- A notification that the return is on hold gave neither reasons nor a last day to object.
         AND NOT (x.understood AND was_on_hold($1, $2, $3, x.told_at))
-        -- Who was told of a refusal since had nothing to object to, also where that was taken back: they are told anew.
+        -- A later notification of a refusal left nothing to object to. The person must be notified again, even if that refusal was
+        -- retracted.
         AND NOT EXISTS (SELECT FROM notified r WHERE r.return_id = $1 AND r.told_at > x.told_at AND (r.decision_revision, r.attempt) <> ($2, $3)
                            AND NOT EXISTS (SELECT FROM act b WHERE b.return_id = $1 AND b.retracts = r.act_id))
       ORDER BY x.last_day_ends_at, x.told_at DESC`,
@@ -43,7 +44,7 @@ export async function departureRecord(
             lacks_consent_to_inform_partner($1) AS "unnamedToPartner",
             (SELECT json_build_object('timeZone', c.time_zone, 'weekend', c.weekend, 'holidays', c.holidays) FROM calendar_of($1) c) AS calendar,
             (SELECT greatest(max(x.at), max(d.departed_at), reconfirmed_at($1)) FROM departure_event x JOIN departure d USING (return_id, departure_id)
-              WHERE x.return_id = $1 AND x.kind <> 'diverted' AND ${KEPT}) AS "resumedAt",
+              WHERE x.return_id = $1 AND x.kind <> 'diverted' AND ${NOT_RETRACTED}) AS "resumedAt",
             ARRAY(SELECT DISTINCT j.arrives_at FROM journey j JOIN journey_return r USING (journey_id, version) WHERE r.return_id = $1) AS "plannedArrivals",
             (SELECT max(c.accepted_arrival_at) FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead) AS "acceptedArrivalAt",
             EXISTS (SELECT FROM support_confirmation c WHERE c.return_id = $1 AND c.status = 'standing' AND c.lead AND c.conditional) AS "ledOnConditions",
@@ -57,14 +58,14 @@ export async function departureRecord(
   return { ...rest, rechecks, notifications };
 }
 
-/** The file is read as it is now: what came onto it after she had left does not clear her. */
+/** Whether clearance depends on something recorded after the person left. The guards read the current file, so this needs its own check. */
 export async function isClearedAfterwards(tx: Tx, returnId: string, departedAt: Date): Promise<boolean> {
   const [{ late }] = await tx.query<[{ late: boolean }]>('SELECT is_cleared_afterwards($1, $2) AS late', [returnId, departedAt]);
   return late;
 }
 
-export async function letGo(tx: Tx, returnId: string, journeyId: string | null, departedAt: Date): Promise<LetGo> {
-  const [found] = await tx.query<LetGo[]>(
+export async function familyStatusOf(tx: Tx, returnId: string, journeyId: string | null, departedAt: Date): Promise<FamilyStatus> {
+  const [found] = await tx.query<FamilyStatus[]>(
     `SELECT coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_left_family(o.return_id)), '{}') AS gone,
             coalesce(array_agg(o.case_ref::text) FILTER (WHERE was_separated_from(p.return_id, o.return_id, $3)), '{}') AS separated,
             coalesce(array_agg(o.case_ref::text) FILTER (WHERE has_boarded(o.return_id, $2)), '{}') AS boarded,
@@ -75,7 +76,7 @@ export async function letGo(tx: Tx, returnId: string, journeyId: string | null, 
   return found ?? { gone: [], separated: [], boarded: [], withChildHere: [] };
 }
 
-/** Row-level security hides these from every other query here. */
+/** Returns the status of family members that row-level security hides from the other queries in this file. */
 export async function familyElsewhere(tx: Tx, returnId: string): Promise<FamilyElsewhere> {
   const [found] = await tx.query<[FamilyElsewhere]>(
     'SELECT is_waited_for AS "isWaitedFor", child_stays AS "childStays", concerns_child AS "concernsChild" FROM family_elsewhere($1)',
@@ -84,7 +85,7 @@ export async function familyElsewhere(tx: Tx, returnId: string): Promise<FamilyE
   return found;
 }
 
-/** The `with-parent` children that name this return as their parent, or name none and may be its children. */
+/** Returns the `with-parent` children that name this return as their parent, or that name none and may be its children. */
 export function childrenOf(tx: Tx, returnId: string): Promise<{ readonly caseRef: string }[]> {
   return tx.query(
     `SELECT o.case_ref AS "caseRef"
@@ -94,14 +95,14 @@ export function childrenOf(tx: Tx, returnId: string): Promise<{ readonly caseRef
   );
 }
 
-/** Kind of the party, where the return belongs to one. */
+/** Returns the kind of a party, or undefined if it does not exist. */
 export async function partyKind(tx: Tx, partyId: string): Promise<string | undefined> {
   const rows = await tx.query<{ kind: string }[]>('SELECT kind FROM party WHERE party_id = $1', [partyId]);
   return rows[0]?.kind;
 }
 
-/** Those of these returns that were taken out of a family. */
-export async function wasUntied(tx: Tx, returnIds: readonly string[]): Promise<string[]> {
+/** Returns the ids in `returnIds` whose returns were removed from a family group. */
+export async function removedFromFamily(tx: Tx, returnIds: readonly string[]): Promise<string[]> {
   const rows = await tx.query<{ return_id: string }[]>(
     'SELECT return_id FROM planned_return WHERE return_id = ANY ($1) AND former_parties IS NOT NULL',
     [returnIds],
@@ -109,18 +110,23 @@ export async function wasUntied(tx: Tx, returnIds: readonly string[]): Promise<s
   return rows.map((row) => row.return_id);
 }
 
-/** Makes the family where it is new. */
-export async function joinFamily(tx: Tx, partyId: string, organisation: string, returnIds: readonly string[]): Promise<void> {
+/** Adds the returns to a family group, and creates the group if it is new. Returns the ids of all returns in the group. */
+export async function joinFamily(tx: Tx, partyId: string, organisation: string, returnIds: readonly string[]): Promise<string[]> {
   await tx.query(
     `INSERT INTO party (party_id, organisation, kind, created_at)
      SELECT $1, $2, 'family', guard_now() WHERE NOT EXISTS (SELECT FROM party WHERE party_id = $1)`,
     [partyId, organisation],
   );
   await tx.query('UPDATE planned_return SET party_id = $1 WHERE return_id = ANY ($2)', [partyId, returnIds]);
+  const members = await tx.query<{ id: string }[]>('SELECT return_id AS id FROM planned_return WHERE party_id = $1', [partyId]);
+  return members.map(({ id }) => id);
 }
 
-export async function departureCutShort(tx: Tx, returnId: string): Promise<Pick<LiveDeparture, 'departureId' | 'departedAt'> | undefined> {
-  const rows = await tx.query<{ departureId: string; departedAt: Date }[]>(CUT_SHORT, [returnId]);
+export async function abortedDepartureOf(
+  tx: Tx,
+  returnId: string,
+): Promise<Pick<ActiveDeparture, 'departureId' | 'departedAt'> | undefined> {
+  const rows = await tx.query<{ departureId: string; departedAt: Date }[]>(ABORTED_DEPARTURE, [returnId]);
   return rows[0];
 }
 

@@ -6,14 +6,14 @@ import {
   OrganisationCalendarArranged,
   ReturnInvited,
   SupportLapsed,
-  USUAL_CALENDAR,
+  DEFAULT_CALENDAR,
 } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { until, testNow } from '@safeguard/testing';
 import { APPROVE, REFUSE } from '../../../test/acting-intake.js';
 import {
   addConfirmation,
-  addPaper,
+  addEvidence,
   addPerson,
   addRequest,
   addReview,
@@ -43,15 +43,15 @@ import {
   yearsAhead,
 } from '../../../test/departure-setup.js';
 import { confirmationMessage } from '../../../test/running-intake.js';
-import { EIGHT } from '../../../test/standing.js';
+import { BASELINE_SERVICES } from '../../../test/snapshots.js';
 import { BlindIndexService } from '../../registration/blind-index/blind-index.service.js';
-import { daysToObject } from '../notified/objection-window.js';
+import { objectionPeriodFrom } from '../notification/objection-window.js';
 
 setUpDepartures();
 
 const windowEnd = async ({ returnId }: CaseFile) =>
   (await intake.outside.query<{ at: Date | null }>('SELECT objection_window_end($1) AS at', [returnId])).rows[0]!.at;
-async function lookAgain(file: CaseFile): Promise<void> {
+async function repeatChecks(file: CaseFile): Promise<void> {
   for (const kind of KINDS) await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
 }
 async function heldFor(hours: number, file: CaseFile): Promise<void> {
@@ -61,7 +61,7 @@ async function heldFor(hours: number, file: CaseFile): Promise<void> {
   expect((await intake.act('olga.officer', file, 'reconfirmation', REASONS)).body.state).toBe('approved');
 }
 
-test('blocks departure on the consent of a removed guardian', async () => {
+test('blocks a departure that relies on a removed guardian’s consent', async () => {
   const file = await givenTraveller();
   await listPersons(intake.outside, file);
   await intake.outside.query(`SET LOCAL session_replication_role = replica;
@@ -85,16 +85,16 @@ test.each([
     `UPDATE support_confirmation SET status = 'withdrawn', version = 2, ended_at = guard_now(), received_at = guard_now() WHERE confirmation_id = $1`,
     [former],
   );
-  const prospect = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body;
-  const { journeyId } = (await prospect()).journeys[0];
+  const readDeparture = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body;
+  const { journeyId } = (await readDeparture()).journeys[0];
   const held = async () => {
     const { rows } = await intake.outside.query('SELECT arrival_obstacles($1, $2) AS open', [file.returnId, journeyId]);
-    return [codes(await prospect()).includes('met-by-another'), rows[0].open];
+    return [codes(await readDeparture()).includes('met-by-another'), rows[0].open];
   };
   expect(await held()).toEqual([true, ['met-by-another']]);
   await intake.clock.advance({ hours: 1 });
   const heldAfter = async (change: object) => {
-    const { version: revision } = (await prospect()).journeys[0];
+    const { version: revision } = (await readDeparture()).journeys[0];
     expect((await intake.send('patch', 'olga.officer', `/api/journeys/${String(journeyId)}`, change, { revision })).status).toBe(200);
     return held();
   };
@@ -108,13 +108,14 @@ test.each([
     { legs: later, returns: [file.caseRef, other.caseRef] },
   ])
     expect(await heldAfter(change)).toEqual([true, ['met-by-another']]);
-  // Legs that cannot be read may have named the same.
-  const { version: revision } = (await prospect()).journeys[0];
+  // Corrupts the stored legs. Legs that cannot be decrypted may have named the same contact.
+  const { version: revision } = (await readDeparture()).journeys[0];
   await intake.outside.query(`UPDATE journey SET sealed = sealed || 'x'::bytea WHERE journey_id = $1`, [journeyId]);
   await intake.send('patch', 'olga.officer', `/api/journeys/${String(journeyId)}`, { legs: namingAnother('Day desk') }, { revision });
   expect(await held()).toEqual([true, ['met-by-another']]);
-  expect(await heldAfter(stated())).toEqual([false, []]);
-  // Nothing was stated later than it was recorded.
+  // The lead partner must still accept the newly stated receiver.
+  expect(await heldAfter(stated())).toEqual([false, ['receiver-not-accepted']]);
+  // The time at which contacts were stated is capped at the time the journey was recorded.
   await intake.outside.query(
     `UPDATE journey SET contacts_since = recorded_at, recorded_at = recorded_at - interval '2 hours' WHERE journey_id = $1`,
     [journeyId],
@@ -123,7 +124,7 @@ test.each([
 });
 
 describe('a rebooked journey', () => {
-  const prospect = async ({ caseRef }: CaseFile, user: DemoUserName = 'olga.officer') =>
+  const readDeparture = async ({ caseRef }: CaseFile, user: DemoUserName = 'olga.officer') =>
     (await intake.get(user, `/api/returns/${caseRef}/departure`)).body;
   const onFile = ({ returnId }: CaseFile, change: string, since = 1) =>
     intake.outside.query(`UPDATE return_revision SET ${change} WHERE return_id = $1 AND revision >= $2`, [returnId, since]);
@@ -140,56 +141,56 @@ describe('a rebooked journey', () => {
     await write(file, 'patch', { legs: [flight, bus] });
   }
   async function write(file: CaseFile, method: 'patch' | 'delete', body: object): Promise<void> {
-    const { journeyId, version: revision } = (await prospect(file)).journeys[0];
+    const { journeyId, version: revision } = (await readDeparture(file)).journeys[0];
     expect((await intake.send(method, 'olga.officer', `/api/journeys/${String(journeyId)}`, body, { revision })).status).toBe(200);
     await aMinuteLater();
   }
   const cancel = (file: CaseFile) => write(file, 'delete', {});
   const leaveOnly = (file: CaseFile, { caseRef }: CaseFile) => write(file, 'patch', { returns: [caseRef] });
-  /** By the service, and by the guard. */
+  /** Returns whether the service and the SQL guard each block the departure. */
   async function heldBy(file: CaseFile, code: string, ofGuard = code): Promise<boolean[]> {
-    const told = await prospect(file);
+    const departureView = await readDeparture(file);
     const { rows } = await intake.outside.query(
       'SELECT $3 = ANY (journey_obstacles($1, $2, guard_now()) || arrival_obstacles($1, $2)) AS held',
-      [file.returnId, told.journeys[0].journeyId, ofGuard],
+      [file.returnId, departureView.journeys[0].journeyId, ofGuard],
     );
-    return [codes(told).includes(code), rows[0].held];
+    return [codes(departureView).includes(code), rows[0].held];
   }
 
   test('needs a travel plan that covers a stop in a place of risk', async () => {
     const file = await inTheMorning();
-    // `addPaper` carries no places on.
+    // `addEvidence` does not carry the places of risk over to its new revision.
     const filed = async (kind: string) => {
       await onFile(file, `excluded_places = '{}'`);
-      const revision = await addPaper(intake, file, kind);
+      const revision = await addEvidence(intake, file, kind);
       await onFile(file, `excluded_places = '{NG-ED,NG-DE}'`);
       return revision;
     };
-    const planAnew = () => filed('EV-22');
+    const fileNewPlan = () => filed('EV-22');
     const held = () => heldBy(file, 'stop-at-risk');
     const heldVia = (region?: string) => rebook(file, region).then(held);
-    await planAnew();
+    await fileNewPlan();
     expect(await heldVia('NG-FC')).toEqual([false, false]);
     expect(await heldVia('NG-ED')).toEqual([true, true]);
-    expect(codes(await prospect(file, 'mona.monitor')).filter((code) => /^(stop|way)-/.test(code))).toEqual(['stop-at-risk']);
-    await planAnew();
+    expect(codes(await readDeparture(file, 'mona.monitor')).filter((code) => /^(stop|way)-/.test(code))).toEqual(['stop-at-risk']);
+    await fileNewPlan();
     expect(await heldVia('NG-ED')).toEqual([false, false]);
     expect(await heldVia('NG-DE')).toEqual([true, true]);
 
     expect(await heldVia()).toEqual([true, true]);
-    await planAnew();
+    await fileNewPlan();
     expect(await held()).toEqual([false, false]);
     expect(await heldVia()).toEqual([true, true]);
 
     await rebook(file, 'NG-FC');
-    await planAnew();
+    await fileNewPlan();
     await onFile(file, `excluded_places = '{NG-FC}'`, await filed('EV-17'));
     expect(await held()).toEqual([true, true]);
     await onFile(file, `destination_region = 'NG-FC'`);
     expect(await held()).toEqual([false, false]);
   });
 
-  test('does not accept the old travel plan resent', async () => {
+  test('is not cleared by resubmitting the old travel plan', async () => {
     const file = await inTheMorning();
     const dated = { validFrom: addDays(travelDay, -1), validUntil: addDays(travelDay, 30) };
     const evidence = [{ kind: 'EV-22', outcome: 'favourable', basis: 'shown', issuerRole: 'officer', ...dated }];
@@ -204,31 +205,31 @@ describe('a rebooked journey', () => {
 
   test('cannot end in a place of risk when no region was reviewed', async () => {
     const file = await inTheMorning();
-    const planAnew = async () => {
+    const fileNewPlan = async () => {
       await onFile(file, `excluded_places = '{}'`);
-      await addPaper(intake, file, 'EV-22');
+      await addEvidence(intake, file, 'EV-22');
       await onFile(file, `excluded_places = '{NG-ED}'`);
     };
     const heldTo = (toRegion?: string) => rebook(file, 'NG-FC', { toRegion }).then(() => heldBy(file, 'stop-at-risk'));
-    // A plan for passing through is none for staying.
+    // A plan for passing through a place does not cover staying there.
     await rebook(file, 'NG-ED');
-    await planAnew();
+    await fileNewPlan();
     expect(await heldTo('NG-LA')).toEqual([false, false]);
     expect(await heldTo()).toEqual([true, true]);
     expect(await heldTo('NG-ED')).toEqual([true, true]);
-    await planAnew();
+    await fileNewPlan();
     expect(await heldTo('NG-ED')).toEqual([false, false]);
   });
 
   test.each([
     ['was cancelled', cancel, 'NG-FC', 'NG-ED'],
-    ['she was taken off', leaveOnly, 'NG-ED', 'NG-LA'],
-  ])('is not cleared by a later travel plan that %s', async (_, giveUp, via, toRegion) => {
+    ['the person was removed from', leaveOnly, 'NG-ED', 'NG-LA'],
+  ])('is not cleared by the travel plan of an earlier journey that %s', async (_, giveUp, via, toRegion) => {
     const [file, other] = (await givenTravellers(2)) as [CaseFile, CaseFile];
     await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
     await rebook(file, via, { toRegion });
     await giveUp(file, other);
-    await addPaper(intake, file, 'EV-22');
+    await addEvidence(intake, file, 'EV-22');
     await onFile(file, `excluded_places = '{NG-ED}'`);
     await aMinuteLater();
     await journey(file);
@@ -236,11 +237,11 @@ describe('a rebooked journey', () => {
     expect(await heldBy(file, 'stop-at-risk')).toEqual([true, true]);
   });
 
-  test('is not cleared by a travel plan that does not count for the person', async () => {
+  test('is not cleared by a travel plan that is not valid evidence for the person', async () => {
     const file = await inTheMorning();
     await rebook(file, 'NG-ED');
-    const revision = await addPaper(intake, file, 'EV-22');
-    await addPaper(intake, file, 'EV-17');
+    const revision = await addEvidence(intake, file, 'EV-22');
+    await addEvidence(intake, file, 'EV-17');
     await addPerson(intake.acts, file);
     await onFile(file, `excluded_places = '{NG-ED}', destination_region = 'NG-LA', facts = facts || '{"transitCountries": ["TR"]}'`);
     const naming = (role: string) =>
@@ -268,7 +269,7 @@ describe('a rebooked journey', () => {
 
   test.each<[string, (file: CaseFile) => Promise<number>]>([
     ['is fit on conditions', (file) => onFile(file, `persons = '[{"travelFitness": "fit-with-conditions"}]'`).then(() => 1)],
-    ['needed a specialist’s opinion', (file) => addPaper(intake, file, 'EV-35')],
+    ['needed a specialist’s opinion', (file) => addEvidence(intake, file, 'EV-35')],
   ])('needs a new fitness check for somebody who %s', async (_, given) => {
     const file = await inTheMorning();
     await rebook(file);
@@ -280,20 +281,20 @@ describe('a rebooked journey', () => {
     expect(await heldBy(file, 'fitness', 'G-11')).toEqual([false, false]);
   });
 
-  test('needs new plan and fitness checks when a sister is removed', async () => {
+  test('needs a new travel plan check and fitness check when a sister is removed from the journey', async () => {
     const [file] = (await givenTravellers(2)) as [CaseFile];
     await intake.clock.moveTo(new Date(`${travelDay}T08:00:00Z`));
     await rebook(file);
-    await addPaper(intake, file, 'EV-22');
-    const revision = await addPaper(intake, file, 'EV-35');
+    await addEvidence(intake, file, 'EV-22');
+    const revision = await addEvidence(intake, file, 'EV-35');
     await onFile(file, `excluded_places = '{NG-ED}'`);
-    const look = (kind: string) => intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' }, { revision });
+    const check = (kind: string) => intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' }, { revision });
     const held = async () => {
       await aMinuteLater();
-      await look('papers-and-plan');
+      await check('papers-and-plan');
       return [...(await heldBy(file, 'stop-at-risk')), ...(await heldBy(file, 'fitness', 'G-11'))];
     };
-    await look('fitness');
+    await check('fitness');
     expect(await held()).toEqual([false, false, false, false]);
     await leaveOnly(file, file);
     expect(await held()).toEqual([true, true, true, true]);
@@ -301,80 +302,80 @@ describe('a rebooked journey', () => {
 
   test('ignores passed checks of the former journey and keeps failed ones', async () => {
     const file = await inTheMorning();
-    const { journeyId } = (await prospect(file)).journeys[0];
-    const look = (outcome: string, ...versions: number[]) => {
+    const { journeyId } = (await readDeparture(file)).journeys[0];
+    const check = (outcome: string, ...versions: number[]) => {
       const readJourneys = versions.map((version) => `${String(journeyId)}:${String(version)}`);
       return intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome, readJourneys });
     };
     await rebook(file);
-    expect((await look('holds', 1)).body).toMatchObject({ status: 412, type: '/problems/version-changed' });
-    expect((await look('holds')).status).toBe(412);
-    expect((await look('holds', 2)).status).toBe(200);
-    expect((await look('holds', 1, 2)).status).toBe(412);
+    expect((await check('holds', 1)).body).toMatchObject({ status: 412, type: '/problems/version-changed' });
+    expect((await check('holds')).status).toBe(412);
+    expect((await check('holds', 2)).status).toBe(200);
+    expect((await check('holds', 1, 2)).status).toBe(412);
     await cancel(file);
-    expect((await look('holds', 2)).status).toBe(412);
-    expect((await look('fails', 1)).body.state).toBe('suspended');
+    expect((await check('holds', 2)).status).toBe(412);
+    expect((await check('fails', 1)).body.state).toBe('suspended');
   });
 });
 
 describe('a partner’s condition for the authority', () => {
   const MEDICINE = 'medicine-for-30-days';
-  /** Of a second partner, which does not lead. */
-  async function promised(file: CaseFile, said: object, confirmationId: string = randomUUID(), version = 1) {
-    const fields = { confirmationId, version, lead: false, services: ['SV-07' as const], validUntil: yearsAhead(), ...said };
+  /** Adds a confirmation from a second partner, which is not the lead partner. */
+  async function confirmBySecondPartner(file: CaseFile, overrides: object, confirmationId: string = randomUUID(), version = 1) {
+    const fields = { confirmationId, version, lead: false, services: ['SV-07' as const], validUntil: yearsAhead(), ...overrides };
     const message = confirmationMessage(file.caseRef, [shifted(travelDay, -7), shifted(travelDay, 18)], fields);
-    await intake.partner.say(message);
-    await heard(file, confirmationId, version);
+    await intake.partner.publish(message);
+    await waitForConfirmation(file, confirmationId, version);
     return message;
   }
-  const heard = (file: CaseFile, id: string, version: number) =>
+  const waitForConfirmation = (file: CaseFile, id: string, version: number) =>
     until(
       async () => (await intake.count('support_confirmation', file, `confirmation_id = '${id}' AND version = ${String(version)}`)) === 1,
     );
-  const look = (file: CaseFile, kind: string, outcome = 'holds') => intake.act('olga.officer', file, 'rechecks', { kind, outcome });
+  const check = (file: CaseFile, kind: string, outcome = 'holds') => intake.act('olga.officer', file, 'rechecks', { kind, outcome });
 
   test('is a pre-departure check while the confirmation is valid', async () => {
     const file = await givenTraveller();
-    const { confirmationId } = await promised(file, { authorityConditions: [MEDICINE] });
-    await promised(file, {}, confirmationId, 2);
-    const escort = await promised(file, { authorityConditions: ['escort-to-arrival-point', MEDICINE] });
+    const { confirmationId } = await confirmBySecondPartner(file, { authorityConditions: [MEDICINE] });
+    await confirmBySecondPartner(file, {}, confirmationId, 2);
+    const escort = await confirmBySecondPartner(file, { authorityConditions: ['escort-to-arrival-point', MEDICINE] });
     expect(codes((await depart(file)).body)).toEqual([MEDICINE, 'escort-to-arrival-point']);
-    await look(file, 'escort-to-arrival-point', 'fails');
+    await check(file, 'escort-to-arrival-point', 'fails');
     const reconfirm = async () => (await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body;
     expect(codes(await reconfirm())).toEqual(['look-failed']);
     const { supportRequestId, caseRef, partnerId, services } = escort;
     const ended = { confirmationId: escort.confirmationId, version: 2, supportRequestId, caseRef, partnerId, services };
-    await intake.partner.say(messageOf(SupportLapsed, { ...ended, at: intake.clock.now().toISOString() }));
-    await heard(file, escort.confirmationId, 2);
+    await intake.partner.publish(messageOf(SupportLapsed, { ...ended, at: intake.clock.now().toISOString() }));
+    await waitForConfirmation(file, escort.confirmationId, 2);
     await reconfirm();
-    await lookAgain(file);
+    await repeatChecks(file);
     expect(codes((await depart(file)).body)).toEqual([MEDICINE]);
-    await look(file, MEDICINE);
+    await check(file, MEDICINE);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
   test('needs a new escort check, but no medicine check, for a changed journey', async () => {
     const file = await givenTraveller();
     const escort = 'escort-to-arrival-point';
-    await promised(file, { authorityConditions: [escort, MEDICINE] });
-    for (const kind of [escort, MEDICINE]) await look(file, kind);
+    await confirmBySecondPartner(file, { authorityConditions: [escort, MEDICINE] });
+    for (const kind of [escort, MEDICINE]) await check(file, kind);
     const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [file.returnId]);
     const journeyId = rows[0].journey_id as string;
     const rebooked = { legs: legs(travelDay, '11:00'), returns: [file.caseRef], reason: 'The flight was rebooked.' };
     expect((await intake.send('patch', 'olga.officer', `/api/journeys/${journeyId}`, rebooked, { revision: 1 })).status).toBe(200);
     await intake.clock.advance({ hours: 1 });
-    await look(file, 'papers-and-plan');
+    await check(file, 'papers-and-plan');
     const guarded = await intake.outside.query('SELECT journey_obstacles($1, $2, guard_now()) AS open', [file.returnId, journeyId]);
     expect([codes((await depart(file)).body), guarded.rows[0].open]).toEqual([[escort], ['G-11']]);
-    await look(file, escort);
+    await check(file, escort);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
-  test('applies to the family and suspends the approval if unmet', async () => {
+  test('a partner’s condition applies to the whole family and suspends the approval if unmet', async () => {
     const [child, mother] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
-    await promised(mother, { authorityConditions: [MEDICINE] });
+    await confirmBySecondPartner(mother, { authorityConditions: [MEDICINE] });
     expect((await depart(child)).body.obstacles).toEqual([{ code: mother.caseRef, guard: 'G-14' }]);
-    await look(mother, MEDICINE);
+    await check(mother, MEDICINE);
     expect((await depart(child)).body).toMatchObject({ state: 'departed' });
     expect(intake.partner.neighbour.questions.at(-1)).toMatchObject({
       heardConditions: expect.arrayContaining([
@@ -382,17 +383,17 @@ describe('a partner’s condition for the authority', () => {
         { caseRef: mother.caseRef, conditions: [MEDICINE] },
       ]),
     });
-    expect((await look(mother, MEDICINE, 'fails')).body).toMatchObject({ state: 'suspended' });
+    expect((await check(mother, MEDICINE, 'fails')).body).toMatchObject({ state: 'suspended' });
   });
 });
 
 describe('departure guards', () => {
   test.each([
     ['G-11: a re-check is missing', {}, { rechecks: ['consent', 'fitness', 'litigation'] }, ['papers-and-plan']],
-    ['G-12: nobody was told', {}, { notified: null }, ['not-told']],
-    ['G-12: told, but not understood', {}, { notified: { ...NOTIFIED, understood: false } }, ['not-told']],
+    ['G-12: nobody was notified', {}, { notified: null }, ['not-told']],
+    ['G-12: the notification was not understood', {}, { notified: { ...NOTIFIED, understood: false } }, ['not-told']],
     [
-      'G-12: the guardian of a child was not told',
+      'G-12: the guardian of a child was not notified',
       { child: true },
       { second: true, notified: { ...NOTIFIED, told: ['person'] } },
       ['not-told'],
@@ -414,25 +415,25 @@ describe('departure guards', () => {
     await intake.act('sara.senior', file, 'retraction', { actId: rows[0].act_id, reason: 'wrong-case', explanation: REASONS.reasons });
     await intake.act('olga.officer', file, 'decision', APPROVE);
     expect((await intake.act('sara.senior', file, 'second-approval', REASONS)).body.state).toBe('approved');
-    await lookAgain(file);
+    await repeatChecks(file);
     expect([codes((await depart(file)).body), await windowEnd(file)]).toEqual([['not-told'], null]);
   });
 
   test('G-12: does not count a notification made during a hold', async () => {
     const [late, early] = (await givenTravellers(2, {}, { notified: null })) as [CaseFile, CaseFile];
     const beforeTheHold = { ...NOTIFIED, happenedAt: new Date(intake.clock.now().getTime() - 60_000).toISOString() };
-    for (const [file, told] of [
+    for (const [file, departureView] of [
       [late, NOTIFIED],
       [early, beforeTheHold],
     ] as const) {
       await intake.act('mona.monitor', file, 'stop', { reasons: 'Her uncle waits at the airport.' }, {});
       await intake.clock.advance({ minutes: 1 });
-      const { lastDayToObject } = (await intake.act('olga.officer', file, 'notified', told)).body;
+      const { lastDayToObject } = (await intake.act('olga.officer', file, 'notified', departureView)).body;
       expect(lastDayToObject).toEqual(file === late ? null : expect.any(String));
       await intake.clock.advance({ minutes: 1 });
       await intake.act('selim.senior', file, 'stop/end', REASONS);
       await intake.act('olga.officer', file, 'reconfirmation', REASONS);
-      await lookAgain(file);
+      await repeatChecks(file);
     }
     expect([codes((await depart(late)).body), await windowEnd(late)]).toEqual([['not-told'], null]);
     await intake.act('olga.officer', late, 'notified', NOTIFIED);
@@ -442,17 +443,17 @@ describe('departure guards', () => {
 
   test('G-12: restarts the objection period after a long or late hold', async () => {
     const files = (await givenTravellers(4, {}, { notified: null })) as [CaseFile, CaseFile, CaseFile, CaseFile];
-    const [briefly, forLong, atTheEnd, inHerLawyersTime] = files;
+    const [briefly, forLong, atTheEnd, inLawyersPeriod] = files;
     await intake.clock.moveTo(new Date(`${shifted(travelDay, -15)}T12:00:00Z`));
-    for (const file of files) await intake.act('olga.officer', file, 'notified', NOTIFIED);
+    for (const file of files) await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, told: ['person'] });
     const end = (await windowEnd(briefly))!;
     await heldFor(23, briefly);
     await heldFor(25, forLong);
     await intake.clock.moveTo(new Date(end.getTime() - 3_600_000));
     await heldFor(2, atTheEnd);
-    await intake.act('olga.officer', inHerLawyersTime, 'notified', { ...NOTIFIED, told: ['representative'] });
-    await heldFor(25, inHerLawyersTime);
-    // She has had her time.
+    await intake.act('olga.officer', inLawyersPeriod, 'notified', { ...NOTIFIED, told: ['representative'] });
+    await heldFor(25, inLawyersPeriod);
+    // This person's objection period is already over.
     await heldFor(25, briefly);
     expect(await Promise.all(files.map(windowEnd))).toEqual([end, null, null, null]);
     expect(codes((await depart(forLong)).body)).toContain('not-told');
@@ -475,6 +476,29 @@ describe('departure guards', () => {
     expect([codes((await depart(file)).body), await windowEnd(file)]).toEqual([['T-08'], expect.any(Date)]);
   });
 
+  test('G-12: neither a needless notification nor the same lawyer’s linked account restarts the objection period', async () => {
+    const file = await givenTraveller({}, { notified: null });
+    const lawyer = (name: string) => ({ userId: `https://id.example|${name}`, role: 'representative' });
+    await intake.clock.moveTo(new Date(`${shifted(travelDay, -15)}T12:00:00Z`));
+    await intake.act('olga.officer', file, 'access', lawyer('old'), {});
+    await intake.act('olga.officer', file, 'notified', NOTIFIED);
+    const end = (await windowEnd(file))!;
+    await intake.clock.moveTo(new Date(end.getTime() + 3_600_000));
+    expect((await intake.act('olga.officer', file, 'notified', NOTIFIED)).status).toBe(200);
+    await intake.clock.advance({ minutes: 1 });
+    await heldFor(25, file);
+    expect(await windowEnd(file)).toEqual(end);
+
+    await intake.act('olga.officer', file, 'access', lawyer('new'), {});
+    await intake.act('sara.senior', file, 'access/end', lawyer('old'), {});
+    expect(await windowEnd(file)).toBeNull();
+    await intake.outside.query(
+      `INSERT INTO account_person (user_id, person, recorded_by, recorded_at) SELECT u, 'link:lawyer', u, guard_now() FROM unnest($1::text[]) u`,
+      [[lawyer('old').userId, lawyer('new').userId]],
+    );
+    expect(await windowEnd(file)).toEqual(end);
+  });
+
   test('G-11: requires new checks after a hold or a cancelled journey', async () => {
     const file = await givenTraveller();
     const open = async () => [
@@ -484,7 +508,7 @@ describe('departure guards', () => {
     await heldFor(0, file);
     expect(await open()).toEqual([KINDS, ['G-11']]);
     const other = await intake.post('olga.officer', '/api/journeys', { legs: legs(travelDay, '11:00'), returns: [file.caseRef] });
-    await lookAgain(file);
+    await repeatChecks(file);
     await intake.send(
       'delete',
       'olga.officer',
@@ -493,26 +517,26 @@ describe('departure guards', () => {
       { revision: 1 },
     );
     expect(await open()).toEqual([['papers-and-plan'], ['G-11']]);
-    await lookAgain(file);
+    await repeatChecks(file);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
-  test('G-12: does not count a notification made while an addition awaited review', async () => {
+  test('G-12: does not count a notification made while an additive revision awaited review', async () => {
     await intake.clock.moveTo(testNow());
     const file = await intake.given();
     await intake.act('sara.senior', file, 'decision', APPROVE);
     await revise(intake.acts, file.returnId, 2, { additive: true });
     await intake.acts.query('UPDATE planned_return SET revision = 2 WHERE return_id = $1', [file.returnId]);
-    const tell = async () => {
+    const notify = async () => {
       await intake.clock.advance({ minutes: 1 });
       return (await intake.act('olga.officer', file, 'notified', NOTIFIED, { revision: 2 })).body;
     };
-    expect(await tell()).toMatchObject({ state: 'under-review', lastDayToObject: null });
+    expect(await notify()).toMatchObject({ state: 'under-review', lastDayToObject: null });
     await intake.clock.advance({ minutes: 1 });
     await addReview(intake.projections, file, { revision: 2, version: 2 });
-    await addRequest(intake.projections, file.returnId, 2, EIGHT);
+    await addRequest(intake.projections, file.returnId, 2, BASELINE_SERVICES);
     expect((await intake.outside.query('SELECT objection_window_end($1) AS at', [file.returnId])).rows).toEqual([{ at: null }]);
-    expect(await tell()).toMatchObject({ state: 'approved', lastDayToObject: expect.any(String) });
+    expect(await notify()).toMatchObject({ state: 'approved', lastDayToObject: expect.any(String) });
   });
 
   test('blocks departure until older names are indexed', async () => {
@@ -531,13 +555,13 @@ describe('departure guards', () => {
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
-  test('G-10, G-07: blocks on a missing or negative freshness answer or a new objection', async () => {
+  test('G-10, G-07: blocks departure on an unavailable or failed freshness check, or a new objection', async () => {
     const file = await givenTraveller();
     intake.partner.neighbour.answer = 'fails';
     expect((await depart(file)).body).toMatchObject({ type: '/problems/standing-unknown', services: ['reintegration-partner'] });
     intake.partner.neighbour.answer = { stands: false, reasons: ['lapsed'] };
     expect(codes((await depart(file)).body)).toEqual(['G-10']);
-    // The hour of arrival is asked about at the departure, and not at the decision.
+    // The arrival time is checked at the departure, not at the decision.
     const asked = intake.partner.neighbour.questions as { caseRef: string; departing?: boolean }[];
     expect(asked.filter(({ caseRef }) => caseRef === file.caseRef).map(({ departing }) => departing)).toEqual([false, true, true]);
     intake.partner.neighbour.answer = { stands: true, reasons: [] };
@@ -602,9 +626,9 @@ describe('departure guards', () => {
       [file.returnId],
     );
     expect([revision, rows]).toEqual([2, [{ said: 'withdrawn' }]]);
-    // A "yes" that somebody notes two hours later brings nothing back: neither by itself nor with a re-confirmation.
+    // A passed consent check two hours later does not restore the approval, even with a reconfirmation.
     await addReview(intake.projections, file, { revision, version: 2 });
-    await addRequest(intake.projections, file.returnId, revision, EIGHT);
+    await addRequest(intake.projections, file.returnId, revision, BASELINE_SERVICES);
     expect(codes((await intake.act('omar.officer', file, 'reconfirmation', REASONS, { revision })).body)).toContain('SG-23');
     await intake.clock.advance({ hours: 2 });
     await intake.act('olga.officer', file, 'rechecks', { kind: 'consent', outcome: 'holds', whose: 'person' }, { revision });
@@ -614,8 +638,8 @@ describe('departure guards', () => {
   test('SG-23: lets a companion withdraw consent on the day of travel', async () => {
     const file = await givenTraveller();
     const companion = await addPerson(intake.acts, file);
-    const said = { personRef: companion, code: 'CN-01', given: false, whose: 'person' };
-    const back = await intake.act('olga.officer', file, 'consents', said, {});
+    const overrides = { personRef: companion, code: 'CN-01', given: false, whose: 'person' };
+    const back = await intake.act('olga.officer', file, 'consents', overrides, {});
     expect(back.body).toMatchObject({ state: 'suspended' });
     expect(await intake.alert('AL-15', file)).toMatchObject({ reasons: ['SG-23'] });
     const { revision } = back.body;
@@ -630,15 +654,15 @@ describe('departure guards', () => {
       'SELECT person_ref AS "personRef" FROM person WHERE return_id = $1',
       [file.returnId],
     );
-    const papers = (outcome: string, of: object = rows[0]!) =>
+    const recheckDocuments = (outcome: string, of: object = rows[0]!) =>
       intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome, ...of });
-    await papers('fails');
-    await papers('holds', {});
+    await recheckDocuments('fails');
+    await recheckDocuments('holds', {});
     expect(codes((await intake.act('omar.officer', file, 'reconfirmation', REASONS)).body)).toEqual(['look-failed']);
     expect(codes((await depart(file)).body)).toContain('papers-and-plan');
-    await papers('holds');
+    await recheckDocuments('holds');
     await intake.act('omar.officer', file, 'reconfirmation', REASONS);
-    await lookAgain(file);
+    await repeatChecks(file);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
@@ -657,23 +681,23 @@ describe('departure guards', () => {
     expect((await read('/departure')).lastLooks).toMatchObject([unfit]);
 
     await intake.clock.advance({ minutes: 1 });
-    const revision = await addPaper(intake, file, 'EV-17');
+    const revision = await addEvidence(intake, file, 'EV-17');
     const reconfirm = async () => (await intake.act('omar.officer', file, 'reconfirmation', REASONS, { revision })).body;
     expect(codes(await reconfirm())).toEqual(['look-failed']);
     const { actId } = (await intake.act('olga.officer', file, 'rechecks', { ...unfit, outcome: 'holds' }, { revision })).body;
     expect(await reconfirm()).toMatchObject({ state: 'approved' });
-    // Without its answer the finding stands again.
+    // Retracting the passed check makes the failed one count again.
     const back = { actId, reason: 'wrong-case', explanation: REASONS.reasons };
     expect((await intake.act('olga.officer', file, 'retraction', back, {})).body).toMatchObject({ state: 'suspended' });
   });
 
-  test('G-11: lets a counsellor pass only the consent check but fail any', async () => {
+  test('G-11: lets a counsellor record a failure for any check, but a pass only for the consent check', async () => {
     const file = await givenTraveller();
     const counsellor = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|konrad.counsellor`, role: 'counsellor' };
     await intake.act('olga.officer', file, 'access', counsellor, {});
-    const look = (kind: string, outcome: string) => intake.act('konrad.counsellor', file, 'rechecks', { kind, outcome });
-    expect((await look('litigation', 'holds')).body.errors).toMatchObject([{ pointer: '#/kind', rule: 'consent-only' }]);
-    expect([(await look('consent', 'holds')).body.state, (await look('fitness', 'fails')).body.state]).toEqual(['approved', 'suspended']);
+    const check = (kind: string, outcome: string) => intake.act('konrad.counsellor', file, 'rechecks', { kind, outcome });
+    expect((await check('litigation', 'holds')).body.errors).toMatchObject([{ pointer: '#/kind', rule: 'consent-only' }]);
+    expect([(await check('consent', 'holds')).body.state, (await check('fitness', 'fails')).body.state]).toEqual(['approved', 'suspended']);
   });
 
   test('G-11: needs new evidence after a failed fitness or litigation check', async () => {
@@ -686,33 +710,33 @@ describe('departure guards', () => {
       ['fitness', 'EV-17'],
       ['litigation', 'EV-10'],
     ] as const) {
-      const look = (outcome: string) => intake.act('olga.officer', file, 'rechecks', { kind, outcome, ...rows[0] }, { revision });
-      await look('fails');
-      expect((await look('holds')).body.errors).toMatchObject([{ pointer: '#/outcome', rule: 'paper-first' }]);
+      const check = (outcome: string) => intake.act('olga.officer', file, 'rechecks', { kind, outcome, ...rows[0] }, { revision });
+      await check('fails');
+      expect((await check('holds')).body.errors).toMatchObject([{ pointer: '#/outcome', rule: 'paper-first' }]);
       await intake.clock.advance({ minutes: 1 });
-      await addPaper(intake, file, paper, { daysOld: 1 });
-      await addPaper(intake, file, paper, { persons: [randomUUID()] });
-      revision = await addPaper(intake, file, paper, { basis: 'stated' });
-      expect([(await look('holds')).status, await guarded()]).toEqual([422, ['G-11']]);
-      revision = await addPaper(intake, file, paper);
-      expect((await look('holds')).status).toBe(200);
+      await addEvidence(intake, file, paper, { daysOld: 1 });
+      await addEvidence(intake, file, paper, { persons: [randomUUID()] });
+      revision = await addEvidence(intake, file, paper, { basis: 'stated' });
+      expect([(await check('holds')).status, await guarded()]).toEqual([422, ['G-11']]);
+      revision = await addEvidence(intake, file, paper);
+      expect((await check('holds')).status).toBe(200);
     }
   });
 
   test.each([
     ['found unfit', 'rechecks', { kind: 'fitness', outcome: 'fails' }],
     ['not understood', 'notified', { ...NOTIFIED, understood: false }],
-  ])('G-11, G-12: needs a senior officer to retract “%s” and another user to approve', async (_, path, said) => {
+  ])('G-11, G-12: needs a senior officer to retract “%s” and another user to approve', async (_, path, overrides) => {
     const file = await givenTraveller();
-    const { actId } = (await intake.act('omar.officer', file, path, said)).body;
+    const { actId } = (await intake.act('omar.officer', file, path, overrides)).body;
     const back = { actId, reason: 'wrong-case', explanation: REASONS.reasons };
     expect((await intake.act('olga.officer', file, 'retraction', back, {})).body).toMatchObject({ type: '/problems/senior-required' });
-    // She signed before, which spares her nothing.
+    // Having signed earlier does not exempt this senior officer.
     expect((await intake.act('sara.senior', file, 'retraction', back, {})).body).toMatchObject({ state: 'suspended' });
     expect((await intake.act('sara.senior', file, 'reconfirmation', REASONS)).body).toMatchObject({ refusals: ['freer-decides'] });
     expect((await intake.act('sara.senior', file, 'decision', APPROVE)).body).toMatchObject({ refusals: ['freer-decides'] });
     await intake.act('olga.officer', file, 'reconfirmation', REASONS);
-    await lookAgain(file);
+    await repeatChecks(file);
     expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
@@ -746,8 +770,8 @@ describe('departure guards', () => {
     const file = await givenTraveller({}, { notified: null, rechecks: [] });
     const early = new Date(intake.clock.now().getTime() - 30 * 3_600_000).toISOString();
     const late = new Date(intake.clock.now().getTime() + 3_600_000).toISOString();
-    const told = await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, happenedAt: early });
-    expect([told.status, told.body.errors[0].rule]).toEqual([422, 'document-required']);
+    const departureView = await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, happenedAt: early });
+    expect([departureView.status, departureView.body.errors[0].rule]).toEqual([422, 'document-required']);
     const ahead = await intake.act('olga.officer', file, 'rechecks', { kind: 'consent', outcome: 'holds', happenedAt: late });
     expect([ahead.status, ahead.body.errors[0].rule]).toEqual([422, 'act-time-future']);
     const long = new Date(intake.clock.now().getTime() - 40 * 86_400_000).toISOString();
@@ -757,8 +781,8 @@ describe('departure guards', () => {
   });
 
   describe('T-08 for a notification recorded late', () => {
-    const inWorkingDays = (days: number) => daysToObject(intake.clock.now(), days, USUAL_CALENDAR);
-    async function tell(file: CaseFile, daysAgo: number) {
+    const inWorkingDays = (days: number) => objectionPeriodFrom(intake.clock.now(), days, DEFAULT_CALENDAR);
+    async function notify(file: CaseFile, daysAgo: number) {
       const happenedAt = new Date(intake.clock.now().getTime() - daysAgo * 86_400_000).toISOString();
       return (await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, happenedAt, document: 'register 7' })).body;
     }
@@ -769,24 +793,24 @@ describe('departure guards', () => {
     ] as const)('leaves %i working days from the recording: %j', async (days, given) => {
       const file = await givenTraveller(given, { notified: null, second: 'level' in given });
       const { lastDay, end } = inWorkingDays(days);
-      expect([(await tell(file, 20)).lastDayToObject, await windowEnd(file)]).toEqual([lastDay, end]);
+      expect([(await notify(file, 20)).lastDayToObject, await windowEnd(file)]).toEqual([lastDay, end]);
       expect(codes((await depart(file)).body)).toEqual(['T-08']);
     });
 
     test('keeps the last day of a retracted notification', async () => {
       const file = await givenTraveller({}, { notified: null, rechecks: [] });
-      const { actId } = await tell(file, 0);
+      const { actId } = await notify(file, 0);
       const retraction = { actId, reason: 'wrong-case', explanation: REASONS.reasons };
       expect((await intake.act('sara.senior', file, 'retraction', retraction)).status).toBe(200);
-      expect((await tell(file, 8)).lastDayToObject).toBe(inWorkingDays(5).lastDay);
+      expect((await notify(file, 8)).lastDayToObject).toBe(inWorkingDays(5).lastDay);
     });
 
-    test('does not restart once the period has run', async () => {
+    test('does not restart the objection period after it has expired', async () => {
       const file = await givenTraveller({}, { notified: null, rechecks: [] });
       const { lastDay, end } = inWorkingDays(5);
-      await tell(file, 0);
+      await notify(file, 0);
       await intake.clock.advance({ hours: 7 * 24 });
-      expect([(await tell(file, 20)).lastDayToObject, await windowEnd(file)]).toEqual([lastDay, end]);
+      expect([(await notify(file, 20)).lastDayToObject, await windowEnd(file)]).toEqual([lastDay, end]);
     });
   });
 
@@ -810,8 +834,12 @@ describe('departure guards', () => {
     const file = await givenTraveller({ ownWish: false });
     const other = await agreedElsewhere(intake, file);
     await revise(intake.acts, other.returnId, 2, { ownWish: false });
-    const told = await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`);
-    expect([await intake.stateOf(file), codes(told.body), codes((await depart(file)).body)]).toEqual(['approved', ['T-09'], ['T-09']]);
+    const departureView = await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`);
+    expect([await intake.stateOf(file), codes(departureView.body), codes((await depart(file)).body)]).toEqual([
+      'approved',
+      ['T-09'],
+      ['T-09'],
+    ]);
   });
 
   test('does not start T-08 from a retracted notification', async () => {
@@ -837,7 +865,7 @@ test('needs two signatures to overrule a refusal after a retracted departure', a
 });
 
 describe('concurrency', () => {
-  test('departs once on a double click and serialises a racing objection', async () => {
+  test('records one departure on a double click, and serialises a concurrent objection', async () => {
     const files = await givenTravellers(6);
     for (const [index, file] of files.entries()) {
       const key = randomUUID();
@@ -851,14 +879,15 @@ describe('concurrency', () => {
       const departed = await intake.count('departure', file);
       expect(departed).toBe(one.status === 200 ? 1 : 0);
       if (one.status === 200) expect(one.body).toEqual(two.body);
-      // Whoever came second saw the first: an objection after the departure is too late, a departure after the objection refused.
+      // The second request sees the result of the first. An objection after the departure is too late, and a departure after the objection
+      // is refused.
       expect(objection.status).toBe(departed === 1 ? 409 : 201);
       expect(await intake.stateOf(file)).toBe(departed === 1 ? 'departed' : 'suspended');
     }
   });
 });
 
-test('issues no approval letter once the approval has fallen', async () => {
+test('issues no approval letter once the approval has ended', async () => {
   await intake.clock.moveTo(testNow());
   const ends = [
     ['withdrawal', { by: 'authority', ...REASONS }, { revision: 1 }],
@@ -880,46 +909,48 @@ test('rejects a notification of another decision unless it was not understood', 
   const file = await intake.given();
   await intake.act('olga.officer', file, 'decision', APPROVE);
   const letter = await intake.get('olga.officer', `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`);
-  const tell = async (decidedAt: unknown, understood: boolean) =>
+  const notify = async (decidedAt: unknown, understood: boolean) =>
     (await intake.act('olga.officer', file, 'notified', { told: ['person'], language: 'sq', copyHandedOver: true, understood, decidedAt }))
       .status;
   const earlier = '2020-01-01T00:00:00Z';
-  expect([await tell(earlier, true), await tell(earlier, false), await tell(letter.body.decidedAt, true)]).toEqual([412, 200, 200]);
+  expect([await notify(earlier, true), await notify(earlier, false), await notify(letter.body.decidedAt, true)]).toEqual([412, 200, 200]);
 });
 
 test('previews the earliest departure, open steps and the letter', async () => {
   await intake.clock.moveTo(testNow());
   const file = await intake.given();
-  const prospect = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body;
+  const readDeparture = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body;
   const letterFor = (user: DemoUserName) => intake.get(user, `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`);
   expect((await letterFor('olga.officer')).body).toMatchObject({ type: '/problems/nothing-to-tell' });
   await intake.act('sara.senior', file, 'decision', APPROVE);
-  const before = await prospect();
+  const before = await readDeparture();
   expect(before.earliest.holds.map(({ code }: { code: string }) => code)).toContain('T-08');
   expect(codes(before)).toEqual(expect.arrayContaining(['not-told', 'consent', 'no-journey']));
   const letter = (await letterFor('olga.officer')).body;
   expect(letter).toMatchObject({ outcome: 'approved', reasons: [APPROVE.reasons], objectionWorkingDays: 5, suspendedBecause: [] });
   expect(letter).toMatchObject({ openSafeguards: [], receivedBy: { name: 'Invented House' } });
-  // By when, as a day: if it were told today, and then as it was told; what the authority has off is not counted, nor taken back later.
+  // The letter names the last day to object, first as if notified today and then as actually notified. The authority's holidays do not
+  // count, and a promised day is never brought forward.
   const today = dayOf(intake.clock.now());
-  const { lastDay } = daysToObject(intake.clock.now(), 5, USUAL_CALENDAR);
+  const { lastDay } = objectionPeriodFrom(intake.clock.now(), 5, DEFAULT_CALENDAR);
   expect(letter.timeToObject).toEqual({ lastDay, ifToldOn: today, stillToTell: ['person'] });
   const calendar = { timeZone: 'UTC', weekend: [6, 7], holidays: [lastDay] };
-  await intake.notification.say(
+  await intake.notification.publish(
     messageOf(OrganisationCalendarArranged, { organisation: 'authority-north', calendarVersion: 1, ...calendar }),
   );
-  const later = daysToObject(intake.clock.now(), 5, calendar).lastDay;
+  const later = objectionPeriodFrom(intake.clock.now(), 5, calendar).lastDay;
   await until(async () => (await letterFor('olga.officer')).body.timeToObject.lastDay === later);
   await intake.act('olga.officer', file, 'notified', NOTIFIED);
   await intake.outside.query('DELETE FROM organisation_calendar');
   expect((await letterFor('olga.officer')).body.timeToObject).toEqual({ lastDay: later, ifToldOn: null, stillToTell: [] });
   expect((await letterFor('mona.monitor')).status).toBe(403);
-  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/letter`)).status).toBe(422); // nobody reads it without a purpose
+  // The letter cannot be read without a purpose.
+  expect((await intake.get('olga.officer', `/api/returns/${file.caseRef}/letter`)).status).toBe(422);
   await intake.act('mona.monitor', file, 'stop', { reasons: 'Wait.' }, {});
   expect((await letterFor('olga.officer')).body).toMatchObject({ outcome: 'suspended' });
 });
 
-test('names no last day in the letter until everybody is notified', async () => {
+test('omits the last day to object from the letter until every party is notified', async () => {
   await intake.clock.moveTo(testNow());
   const file = await intake.given({ child: true });
   for (const [user, role] of [
@@ -931,21 +962,21 @@ test('names no last day in the letter until everybody is notified', async () => 
   }
   await intake.act('sara.senior', file, 'decision', APPROVE);
   await intake.act('selim.senior', file, 'second-approval', REASONS);
-  const toldOn = async () =>
+  const notifiedOn = async () =>
     (await intake.get('gabor.guardian', `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`)).body.timeToObject.ifToldOn;
   const { body } = await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, told: ['person', 'guardian'] });
   expect(body.stillToTell).toEqual(['representative']);
-  expect(await toldOn()).toBe(dayOf(intake.clock.now()));
+  expect(await notifiedOn()).toBe(dayOf(intake.clock.now()));
   await intake.act('olga.officer', file, 'notified', { ...NOTIFIED, told: ['representative'] });
-  expect(await toldOn()).toBeNull();
+  expect(await notifiedOn()).toBeNull();
 });
 
-test('keeps the last day in the letter after departure', async () => {
+test('keeps the last day to object in the letter after departure', async () => {
   const file = await givenTraveller();
   await depart(file);
   const letter = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/letter?purpose=safeguard-review`)).body;
   expect((await letter()).timeToObject).toEqual({ lastDay: expect.any(String), ifToldOn: null, stillToTell: [] });
-  // As if she had left under a version that counted a telling during a hold.
+  // Simulates a departure under an older version, which counted a notification made during a hold.
   await intake.outside.query('UPDATE notified SET attempt = attempt + 1 WHERE return_id = $1', [file.returnId]);
   expect(await letter()).toMatchObject({ outcome: 'approved', timeToObject: null });
 });
@@ -955,14 +986,14 @@ test('asks for each traveller’s checks only once they would count', async () =
   planTravelDay();
   const file = await intake.given();
   const [mother, child] = [await addPerson(intake.acts, file), await addPerson(intake.acts, file)];
-  const looks = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body.lastLooks;
+  const preDepartureChecks = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body.lastLooks;
   await journey(file);
   await intake.act('olga.officer', file, 'rechecks', { kind: 'consent', outcome: 'holds' });
   await intake.clock.moveTo(new Date(`${shifted(travelDay, -3)}T09:59:00Z`));
-  expect(await looks()).toEqual([]);
+  expect(await preDepartureChecks()).toEqual([]);
   await intake.clock.moveTo(new Date(`${shifted(travelDay, -3)}T10:00:00Z`));
   await intake.act('olga.officer', file, 'rechecks', { kind: 'consent', outcome: 'holds', personRef: mother });
-  const asked = await looks();
+  const asked = await preDepartureChecks();
   expect(asked).toHaveLength(2 * KINDS.length);
   expect(asked).toContainEqual({ kind: 'consent', personRef: mother, outcome: 'holds', checkedAt: expect.any(String) });
   expect(asked).toContainEqual({ kind: 'consent', personRef: child, outcome: null, checkedAt: null });

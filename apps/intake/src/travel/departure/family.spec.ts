@@ -3,42 +3,42 @@ import { AttentionRaised } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { until } from '@safeguard/testing';
 import { APPROVE, REFUSE } from '../../../test/acting-intake.js';
-import { addPaper, addPerson, addReview, becomes, OLGA, revise } from '../../../test/case-file.js';
+import { addEvidence, addPerson, addReview, actAs, OLGA, revise } from '../../../test/case-file.js';
 import type { CaseFile, Given } from '../../../test/case-file.js';
 import {
-  calledFor,
+  transitAlertsAfter,
   codes,
   depart,
   family,
   givenTraveller,
   givenTravellers,
   intake,
-  isAssessed,
-  isWithParent,
+  markFamilyAssessed,
+  markWithParent,
   journeyOf,
   KINDS,
   legs,
-  names,
+  nameParent,
   NOTIFIED,
   OUTSIDE,
   REASONS,
-  says,
+  setFacts,
   setUpDepartures,
   travelDay,
   withMother,
 } from '../../../test/departure-setup.js';
-import { safeguards } from '../../../test/standing.js';
+import { safeguards } from '../../../test/snapshots.js';
 
 setUpDepartures();
 
 describe('a family', () => {
-  test('G-14: departs together under concurrent requests', async () => {
+  test('G-14: both members depart when their requests are concurrent', async () => {
     const files = await givenTravellers(2, { partyId: await family() });
     const both = await Promise.all(files.map((file) => depart(file)));
     expect(both.map(({ body }) => body.state)).toEqual(['departed', 'departed']);
   });
 
-  test('G-14: can be recorded after landing without a separation', async () => {
+  test('G-14: a family’s departures can be recorded after landing without a separation', async () => {
     const files = await givenTravellers(2, { partyId: await family() });
     await intake.clock.advance({ hours: 9 });
     for (const file of files) expect((await depart(file, { happenedAt: `${travelDay}T10:00:00Z` })).body.state).toBe('departed');
@@ -58,12 +58,12 @@ describe('a family', () => {
 
   test('G-14: waits for an approved member who cannot board', async () => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() }, { rechecks: [] })) as [CaseFile, CaseFile];
-    const lookAt = async (file: CaseFile) => {
+    const passChecks = async (file: CaseFile) => {
       for (const kind of KINDS) await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
     };
-    await lookAt(mother);
+    await passChecks(mother);
     expect(codes((await depart(mother)).body)).toEqual([child.caseRef]);
-    await lookAt(child);
+    await passChecks(child);
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 
@@ -95,7 +95,7 @@ describe('a family', () => {
   test('G-14: waits for a member who is not on the journey', async () => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
     expect(codes((await depart(mother)).body)).toEqual([child.caseRef]);
-    // A letter is about one of them, and waits for nobody else's case.
+    // A letter concerns one member, so it does not wait for a lock on another member's case.
     await intake.outside.query('BEGIN');
     await intake.outside.query('SELECT FROM planned_return WHERE return_id = $1 FOR UPDATE', [child.returnId]);
     const letter = await intake.get('olga.officer', `/api/returns/${mother.caseRef}/letter?purpose=safeguard-review`);
@@ -110,6 +110,8 @@ describe('a family', () => {
     ] as const) {
       const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
       expect((await intake.act('olga.officer', child, ending, body)).status).toBe(200);
+      if (ending === 'decision')
+        await intake.act('olga.officer', child, 'notified', { told: ['person'], language: 'en', understood: true, copyHandedOver: true });
       expect((await intake.act('olga.officer', child, 'closing', { reason, explanation: REASONS.reasons })).body).toMatchObject({
         state: 'closed',
       });
@@ -134,14 +136,14 @@ describe('a family', () => {
       await intake.act('mona.monitor', child, 'stop', { reasons: 'The child is ill.' }, {});
       expect((await intake.act('sara.senior', mother, 'separation', written)).ok).toBe(true);
       expect((await intake.act('sara.senior', child, ending, body)).status).toBe(200);
-      // Nor one that came while it was written.
+      // A separation also does not cover a refusal or withdrawal that happened while the separation was being written.
       expect((await intake.act('sara.senior', mother, 'separation', written)).status).toBe(412);
       expect(codes((await depart(mother)).body)).toEqual([child.caseRef]);
       await intake.act('sara.senior', mother, 'separation', { ...REASONS, ...(await intake.read('sara.senior', mother)) });
       expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
     }
   });
-  const guarded = async ({ returnId }: CaseFile): Promise<unknown> =>
+  const sqlGuardCodes = async ({ returnId }: CaseFile): Promise<unknown> =>
     (
       await intake.outside.query('SELECT journey_obstacles($1, journey_id, guard_now()) AS open FROM journey_return WHERE return_id = $1', [
         returnId,
@@ -153,21 +155,21 @@ describe('a family', () => {
     expect((await intake.act('olga.officer', dead, 'closing', { reason: 'death', explanation: REASONS.reasons })).status).toBe(200);
     expect(codes((await depart(orphan)).body)).toEqual([dead.caseRef, 'without-parent']);
     await intake.act('sara.senior', orphan, 'separation', REASONS);
-    expect([codes((await depart(orphan)).body), await guarded(orphan)]).toEqual([['without-parent'], ['without-parent']]);
+    expect([codes((await depart(orphan)).body), await sqlGuardCodes(orphan)]).toEqual([['without-parent'], ['without-parent']]);
     const father = [{ personRef: randomUUID(), role: 'accompanying', relation: 'parent', ageBand: '30-59' }];
     await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [orphan.returnId, JSON.stringify(father)]);
-    expect(await guarded(orphan)).toEqual([]);
+    expect(await sqlGuardCodes(orphan)).toEqual([]);
     const [boarded, bereaved] = await withMother();
     await depart(boarded);
     expect((await intake.act('olga.officer', boarded, 'closing', { reason: 'death', explanation: REASONS.reasons })).status).toBe(200);
-    expect([codes((await depart(bereaved)).body), await guarded(bereaved)]).toEqual([
+    expect([codes((await depart(bereaved)).body), await sqlGuardCodes(bereaved)]).toEqual([
       ['not-approved', 'not-safe', 'without-parent'],
       ['without-parent'],
     ]);
     const [stopped, alone] = await withMother();
     await intake.act('mona.monitor', stopped, 'stop', { reasons: 'She is ill.' }, {});
     await intake.act('sara.senior', alone, 'separation', REASONS);
-    expect([codes((await depart(alone)).body), await guarded(alone)]).toEqual([['without-parent'], ['without-parent']]);
+    expect([codes((await depart(alone)).body), await sqlGuardCodes(alone)]).toEqual([['without-parent'], ['without-parent']]);
     for (const file of (await withMother()).reverse()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
     for (const file of await withMother()) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
@@ -181,10 +183,13 @@ describe('a family', () => {
       ['12-15', 'parent', '21-29', []],
       ['0-11', 'parent', '18-20', []],
     ] as const) {
-      await says(child, { childSituation: 'with-parent', ageBand: own });
-      const along = [{ personRef: randomUUID(), role: 'accompanying', relation, ageBand }];
-      await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [child.returnId, JSON.stringify(along)]);
-      expect(await guarded(child)).toEqual(open);
+      await setFacts(child, { childSituation: 'with-parent', ageBand: own });
+      const companions = [{ personRef: randomUUID(), role: 'accompanying', relation, ageBand }];
+      await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [
+        child.returnId,
+        JSON.stringify(companions),
+      ]);
+      expect(await sqlGuardCodes(child)).toEqual(open);
     }
   });
 
@@ -227,11 +232,11 @@ describe('a family', () => {
 
   test('a senior officer must name the parent when a member stays behind', async () => {
     const [stays, goes, child] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child);
+    await markWithParent(child);
     await intake.act('mona.monitor', stays, 'stop', { reasons: 'She is ill.' }, {});
     const separate = (file: CaseFile, parent?: string) => intake.act('sara.senior', file, 'separation', { ...REASONS, parent });
     const isKept = async () =>
-      expect([codes((await depart(child)).body), await guarded(child)]).toEqual([['without-parent'], ['without-parent']]);
+      expect([codes((await depart(child)).body), await sqlGuardCodes(child)]).toEqual([['without-parent'], ['without-parent']]);
     for (const file of [goes, child]) await separate(file);
     await isKept();
     for (const nobody of [child.caseRef, randomUUID()])
@@ -245,30 +250,30 @@ describe('a family', () => {
 
   test('no adult counts as the parent until named', async () => {
     const [adult, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
-    await isWithParent(child);
-    await says(adult, { ageBand: '30-59' });
-    expect(await guarded(child)).toEqual(['without-parent']);
+    await markWithParent(child);
+    await setFacts(adult, { ageBand: '30-59' });
+    expect(await sqlGuardCodes(child)).toEqual(['without-parent']);
     expect(codes((await depart(child)).body)).toEqual(['without-parent']);
-    expect([codes((await depart(adult)).body), await guarded(adult)]).toEqual([[child.caseRef], ['G-14']]);
-    await names(child, adult);
+    expect([codes((await depart(adult)).body), await sqlGuardCodes(adult)]).toEqual([[child.caseRef], ['G-14']]);
+    await nameParent(child, adult);
     const history = await intake.get('olga.officer', `/api/returns/${child.caseRef}/timeline`);
     expect(history.body.entries).toContainEqual(expect.objectContaining({ kind: 'name-parent', changed: { parentReturn: adult.caseRef } }));
     for (const file of [adult, child]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
-  test('naming the parent separates nobody', async () => {
+  test('naming the parent does not separate the family', async () => {
     const [mother, child, brother] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child);
-    await says(child, { ageBand: '12-15' });
-    const decide = (file: CaseFile, said = {}) => intake.act('sara.senior', file, 'separation', { ...REASONS, ...said });
+    await markWithParent(child);
+    await setFacts(child, { ageBand: '12-15' });
+    const decide = (file: CaseFile, overrides = {}) => intake.act('sara.senior', file, 'separation', { ...REASONS, ...overrides });
     expect((await decide(child, { separates: false })).body.errors).toMatchObject([{ pointer: '#/parent' }]);
     await decide(child, { parent: mother.caseRef, separates: false });
-    expect(await guarded(child)).toEqual([]);
+    expect(await sqlGuardCodes(child)).toEqual([]);
     await intake.act('mona.monitor', brother, 'stop', { reasons: 'He is ill.' }, {});
     expect(codes((await depart(child)).body)).toEqual([brother.caseRef]);
     await decide(child);
     expect(codes((await depart(child)).body)).toEqual(['without-parent']);
-    expect(await guarded(child)).toEqual(['without-parent']);
+    expect(await sqlGuardCodes(child)).toEqual(['without-parent']);
     await decide(mother);
     for (const file of [child, mother]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
@@ -276,18 +281,18 @@ describe('a family', () => {
   test.each(['ABM', 'AMB', 'BAM', 'BMA', 'MAB', 'MBA'])('a mother M and her children A and B leave in the order %s', async (order) => {
     const files = await givenTravellers(3, { partyId: await family() });
     const [mother, a, b] = files as [CaseFile, CaseFile, CaseFile];
-    for (const child of [a, b]) await isWithParent(child);
-    for (const child of [a, b]) await names(child, mother);
+    for (const child of [a, b]) await markWithParent(child);
+    for (const child of [a, b]) await nameParent(child, mother);
     for (const who of order) {
       const { body } = await depart(files['MAB'.indexOf(who)]!);
       expect([who, codes(body), body.state]).toEqual([who, [], 'departed']);
     }
   });
 
-  const isKeptFor = async (file: CaseFile, code: string) =>
-    expect([codes((await depart(file)).body), await guarded(file)]).toEqual([[code], [code]]);
+  const expectBlockedBy = async (file: CaseFile, code: string) =>
+    expect([codes((await depart(file)).body), await sqlGuardCodes(file)]).toEqual([[code], [code]]);
 
-  const HEARD = { ...REASONS, guardianHeard: 'In person, minutes on file.' };
+  const GUARDIAN_CONSULTED = { ...REASONS, guardianHeard: 'In person, minutes on file.' };
 
   test.each([
     ['is not on the journey', () => Promise.resolve()],
@@ -300,9 +305,9 @@ describe('a family', () => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
     await addReview(intake.projections, child, { version: 2, child: true });
     await stays(child);
-    await intake.act('sara.senior', mother, 'separation', HEARD);
-    await isKeptFor(mother, 'child-left-behind');
-    await isAssessed(mother);
+    await intake.act('sara.senior', mother, 'separation', GUARDIAN_CONSULTED);
+    await expectBlockedBy(mother, 'child-left-behind');
+    await markFamilyAssessed(mother);
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 
@@ -320,36 +325,36 @@ describe('a family', () => {
     expect(rows).toEqual([{ is_waited_for: false }]);
     expect((await depart(mother)).body.obstacles).toEqual([{ code: 'family-elsewhere', guard: 'G-14' }]);
     expect((await intake.act('sara.senior', mother, 'separation', REASONS)).body.errors).toMatchObject([{ rule: 'guardian-heard' }]);
-    await intake.act('sara.senior', mother, 'separation', HEARD);
-    await isKeptFor(mother, 'child-left-behind');
-    await isAssessed(mother);
+    await intake.act('sara.senior', mother, 'separation', GUARDIAN_CONSULTED);
+    await expectBlockedBy(mother, 'child-left-behind');
+    await markFamilyAssessed(mother);
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
     expect(await shown('oskar.officer', child)).not.toContain('family-elsewhere');
   });
 
-  test('SG-27: a parent accompanying one child cannot leave another', async () => {
+  test('SG-27: a parent accompanying one child cannot leave another child behind', async () => {
     const [leaving, staying] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
     await addReview(intake.projections, staying, { version: 2, child: true });
     const ofChild = 'UPDATE risk_review SET safeguards = $2 WHERE return_id = $1';
     await intake.outside.query(ofChild, [leaving.returnId, safeguards({ child: true })]);
-    await intake.act('sara.senior', leaving, 'separation', HEARD);
-    expect(await guarded(leaving)).toEqual([]);
+    await intake.act('sara.senior', leaving, 'separation', GUARDIAN_CONSULTED);
+    expect(await sqlGuardCodes(leaving)).toEqual([]);
     const father = [{ personRef: randomUUID(), role: 'accompanying', relation: 'parent', ageBand: '30-59' }];
     await intake.outside.query('UPDATE return_revision SET persons = $2 WHERE return_id = $1', [leaving.returnId, JSON.stringify(father)]);
-    await isKeptFor(leaving, 'child-left-behind');
+    await expectBlockedBy(leaving, 'child-left-behind');
   });
 
   test('G-14: a relative booked on two journeys is cleared for neither', async () => {
     const [mother, child] = await withMother();
     await intake.post('olga.officer', '/api/journeys', { legs: legs(travelDay, '11:00'), returns: [child.caseRef] });
-    expect([codes((await depart(mother)).body), await guarded(mother)]).toEqual([[child.caseRef], ['G-14']]);
+    expect([codes((await depart(mother)).body), await sqlGuardCodes(mother)]).toEqual([[child.caseRef], ['G-14']]);
   });
 
   describe('recorded after the event', () => {
     const LATE = 'cleared-afterwards';
     const then = () => ({ happenedAt: `${travelDay}T10:00:00Z` });
     const before = () => ({ happenedAt: `${travelDay}T09:00:00Z` });
-    async function wasKeptFor(file: CaseFile, code: string, guard = code): Promise<void> {
+    async function expectBlockedThenBy(file: CaseFile, code: string, guard = code): Promise<void> {
       const asked =
         'SELECT journey_obstacles($1, journey_id, $2) || party_obstacles($1, guard_now(), $2) AS open FROM journey_return WHERE return_id = $1';
       const { rows } = await intake.outside.query(asked, [file.returnId, then().happenedAt]);
@@ -357,67 +362,67 @@ describe('a family', () => {
       expect([body.type, codes(body), rows[0].open]).toEqual(['/problems/not-cleared', [code], [guard]]);
     }
 
-    test('is not cleared by a later separation, departure or closing', async () => {
+    test('a blocked departure is not cleared by a later separation, a relative’s departure or a case closure', async () => {
       const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
       await intake.act('mona.monitor', child, 'stop', { reasons: 'The child is ill.' }, {});
       await intake.clock.advance({ hours: 9 });
-      expect((await intake.act('sara.senior', mother, 'separation', { ...HEARD, ...before() })).status).toBe(200);
-      await wasKeptFor(mother, child.caseRef, 'G-14');
+      expect((await intake.act('sara.senior', mother, 'separation', { ...GUARDIAN_CONSULTED, ...before() })).status).toBe(200);
+      await expectBlockedThenBy(mother, child.caseRef, 'G-14');
       await intake.act('sara.senior', child, 'closing', { reason: 'registered-in-error', explanation: REASONS.reasons });
-      await wasKeptFor(mother, LATE);
+      await expectBlockedThenBy(mother, LATE);
       const [first, follows] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
       await intake.clock.advance({ hours: 9 });
       await intake.act('olga.officer', follows, 'departure-outside', OUTSIDE, {});
-      await wasKeptFor(first, LATE);
+      await expectBlockedThenBy(first, LATE);
     });
 
-    test('is not cleared by naming the parent later', async () => {
+    test('a blocked departure is not cleared by naming the parent later', async () => {
       const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
-      await isWithParent(child);
+      await markWithParent(child);
       await intake.clock.advance({ hours: 9 });
-      await names(child, mother);
-      await wasKeptFor(child, LATE);
-      await wasKeptFor(mother, child.caseRef, 'G-14');
+      await nameParent(child, mother);
+      await expectBlockedThenBy(child, LATE);
+      await expectBlockedThenBy(mother, child.caseRef, 'G-14');
     });
 
-    test('is not cleared by removing a blocked child later', async () => {
+    test('a blocked departure is not cleared by later removing a blocked child from the journey', async () => {
       const [mother, child] = await withMother();
-      await isAssessed(mother);
+      await markFamilyAssessed(mother);
       await intake.act('mona.monitor', child, 'stop', { reasons: 'The child is ill.' }, {});
-      await intake.act('sara.senior', mother, 'separation', HEARD);
+      await intake.act('sara.senior', mother, 'separation', GUARDIAN_CONSULTED);
       await intake.clock.advance({ hours: 9 });
       await intake.send('delete', 'olga.officer', await journeyOf(child), { noShow: child.caseRef }, { revision: 1 });
-      await wasKeptFor(mother, LATE);
+      await expectBlockedThenBy(mother, LATE);
     });
 
-    test('is not cleared by later consent, arrival acceptance or retraction', async () => {
-      const [unnamed, unawaited, untold, awaited] = (await givenTravellers(4)) as [CaseFile, CaseFile, CaseFile, CaseFile];
+    test('a blocked departure is not cleared by a later consent, arrival acceptance or retraction', async () => {
+      const [unnamed, unawaited, notNotified, awaited] = (await givenTravellers(4)) as [CaseFile, CaseFile, CaseFile, CaseFile];
       const accepted = 'UPDATE support_confirmation SET conditional = true, accepted_arrival_at = $2 WHERE return_id = $1';
       const accepts = ({ returnId }: CaseFile) => intake.outside.query(accepted, [returnId, `${travelDay}T17:00:00Z`]);
       await accepts(awaited);
-      await says(unnamed, { shareWithPartner: 'yes' });
-      const denied = await intake.act('olga.officer', untold, 'notified', { ...NOTIFIED, understood: false }, { revision: 9 });
+      await setFacts(unnamed, { shareWithPartner: 'yes' });
+      const denied = await intake.act('olga.officer', notNotified, 'notified', { ...NOTIFIED, understood: false }, { revision: 9 });
       await intake.clock.advance({ hours: 9 });
       for (const file of [unawaited, awaited]) await accepts(file);
       const { rows } = await intake.outside.query('SELECT person_ref FROM person WHERE return_id = $1', [unnamed.returnId]);
       const yes = { personRef: rows[0].person_ref, code: 'CN-02', given: true, whose: 'person', document: 'form 12' };
       expect((await intake.act('olga.officer', unnamed, 'consents', { ...yes, ...before() })).body).not.toHaveProperty('errors');
-      await intake.act('sara.senior', untold, 'retraction', {
+      await intake.act('sara.senior', notNotified, 'retraction', {
         actId: denied.body.actId,
         reason: 'wrong-case',
         explanation: REASONS.reasons,
       });
-      await wasKeptFor(unawaited, LATE);
-      expect(await intake.stateOf(untold)).toBe('suspended');
+      await expectBlockedThenBy(unawaited, LATE);
+      expect(await intake.stateOf(notNotified)).toBe('suspended');
       expect(codes((await intake.act('olga.officer', unnamed, 'departure', then(), { revision: 2 })).body)).toContain(LATE);
       expect((await depart(awaited, then())).body.state).toBe('departed');
     });
 
-    test('is not cleared by a later revision, EV-12 or ended confirmation', async () => {
+    test('a blocked departure is not cleared by a later revision, later EV-12 evidence or a later end of a confirmation', async () => {
       const [revised, planned, rid, untouched] = (await givenTravellers(4)) as [CaseFile, CaseFile, CaseFile, CaseFile];
       await intake.clock.advance({ hours: 9 });
       for (const file of [revised, planned, untouched]) {
-        await addPaper(intake, file, file === planned ? 'EV-12' : 'EV-07');
+        await addEvidence(intake, file, file === planned ? 'EV-12' : 'EV-07');
         const its = `SELECT act_id FROM ${file === revised ? 'return_revision' : 'evidence'} WHERE return_id = $1 ORDER BY revision DESC LIMIT 1`;
         await intake.outside.query(`UPDATE act SET recorded_at = guard_now() WHERE act_id = (${its})`, [file.returnId]);
       }
@@ -430,9 +435,9 @@ describe('a family', () => {
       expect(rows.map(({ late }) => late)).toEqual([true, true, true, false]);
     });
 
-    test('is cleared by a separation that was valid at the time', async () => {
+    test('a departure is cleared by a separation that was valid at the time', async () => {
       const [leaves, stays] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
-      await intake.act('sara.senior', leaves, 'separation', HEARD);
+      await intake.act('sara.senior', leaves, 'separation', GUARDIAN_CONSULTED);
       await intake.clock.advance({ hours: 9 });
       expect((await intake.act('olga.officer', stays, 'withdrawal', { by: 'authority', ...REASONS })).body).toMatchObject({
         state: 'withdrawn',
@@ -440,10 +445,10 @@ describe('a family', () => {
       expect((await depart(leaves, then())).body.state).toBe('departed');
     });
 
-    test('is cleared if the members flew together', async () => {
+    test('a departure is cleared if the family members flew together', async () => {
       const [mother, child] = await withMother();
       await intake.clock.advance({ minutes: 20 });
-      await intake.act('sara.senior', child, 'separation', { ...HEARD, parent: mother.caseRef });
+      await intake.act('sara.senior', child, 'separation', { ...GUARDIAN_CONSULTED, parent: mother.caseRef });
       expect((await depart(mother)).body.state).toBe('departed');
       await intake.clock.advance({ hours: 9 });
       expect((await depart(child, then())).body.state).toBe('departed');
@@ -453,69 +458,69 @@ describe('a family', () => {
   test('SG-27: a child who must wait for another member counts as staying', async () => {
     const partyId = await family();
     const [mother, child, father] = (await givenTravellers(3, { partyId }, { aboard: 2 })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child);
-    await names(child, father);
-    await intake.act('sara.senior', mother, 'separation', HEARD);
-    await isKeptFor(mother, 'child-left-behind');
+    await markWithParent(child);
+    await nameParent(child, father);
+    await intake.act('sara.senior', mother, 'separation', GUARDIAN_CONSULTED);
+    await expectBlockedBy(mother, 'child-left-behind');
   });
 
-  test('SG-27: a dead child is not left behind, but its companion is', async () => {
+  test('SG-27: a child who has died does not count as left behind, but the child’s companion does', async () => {
     const [mother, other] = (await givenTravellers(2, { partyId: await family() }, { aboard: 1 })) as [CaseFile, CaseFile];
     await addReview(intake.projections, other, { version: 2, child: true });
     await intake.act('olga.officer', other, 'closing', { reason: 'death', explanation: REASONS.reasons });
-    await intake.act('sara.senior', mother, 'separation', HEARD);
-    expect(await guarded(mother)).toEqual([]);
+    await intake.act('sara.senior', mother, 'separation', GUARDIAN_CONSULTED);
+    expect(await sqlGuardCodes(mother)).toEqual([]);
     await intake.outside.query(`UPDATE person SET role = 'accompanying' WHERE return_id = $1`, [other.returnId]);
-    await isKeptFor(mother, 'child-left-behind');
+    await expectBlockedBy(mother, 'child-left-behind');
   });
 
-  test('a mother waits for a child who must wait for another', async () => {
+  test('a mother waits for a child who must wait for another family member', async () => {
     const [mother, child, brother] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child);
-    const decide = (file: CaseFile, said = {}) => intake.act('sara.senior', file, 'separation', { ...REASONS, ...said });
+    await markWithParent(child);
+    const decide = (file: CaseFile, overrides = {}) => intake.act('sara.senior', file, 'separation', { ...REASONS, ...overrides });
     await intake.act('mona.monitor', brother, 'stop', { reasons: 'He is ill.' }, {});
     await decide(mother);
-    await isKeptFor(mother, 'child-stays');
+    await expectBlockedBy(mother, 'child-stays');
     await decide(child, { parent: mother.caseRef, separates: false });
-    await isKeptFor(mother, 'child-stays');
+    await expectBlockedBy(mother, 'child-stays');
     await decide(child);
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
     expect((await depart(child)).body).toMatchObject({ state: 'departed' });
   });
 
-  test('a blocked child keeps its family until removed from the journey', async () => {
+  test('a blocked child keeps its family from leaving until it is removed from the journey', async () => {
     const [mother, ill, sister] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    for (const child of [ill, sister]) await isWithParent(child);
-    await isAssessed(sister); // her review is that of an adult here
+    for (const child of [ill, sister]) await markWithParent(child);
+    await markFamilyAssessed(sister); // In this test the sister's review is that of an adult.
     await intake.act('mona.monitor', ill, 'stop', { reasons: 'The child is ill.' }, {});
     for (const file of [mother, sister]) await intake.act('sara.senior', file, 'separation', REASONS);
-    await names(ill, mother);
-    await names(sister, mother);
-    await isKeptFor(mother, 'child-stays');
-    await isKeptFor(sister, 'without-parent');
+    await nameParent(ill, mother);
+    await nameParent(sister, mother);
+    await expectBlockedBy(mother, 'child-stays');
+    await expectBlockedBy(sister, 'without-parent');
     const { rows } = await intake.outside.query('SELECT journey_id FROM journey_return WHERE return_id = $1', [ill.returnId]);
     const without = { legs: legs(travelDay, '11:00'), returns: [mother.caseRef, sister.caseRef], reason: 'The child stays in hospital.' };
     const changed = await intake.send('patch', 'olga.officer', `/api/journeys/${rows[0].journey_id as string}`, without, { revision: 1 });
     expect(changed.status).toBe(200);
     await intake.clock.advance({ hours: 1 });
     for (const file of [mother, sister]) await intake.act('olga.officer', file, 'rechecks', { kind: 'papers-and-plan', outcome: 'holds' });
-    await isKeptFor(mother, 'child-left-behind');
-    await isKeptFor(sister, 'without-parent');
-    await isAssessed(mother);
+    await expectBlockedBy(mother, 'child-left-behind');
+    await expectBlockedBy(sister, 'without-parent');
+    await markFamilyAssessed(mother);
     for (const file of [mother, sister]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
-  test('a blocked child keeps no unrelated adult, and nobody once its case is closed', async () => {
+  test('a blocked child does not block an unrelated adult, and blocks nobody once the child’s case is closed', async () => {
     const [mother, child, uncle] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child);
+    await markWithParent(child);
     await intake.act('mona.monitor', uncle, 'stop', { reasons: 'He is ill.' }, {});
     for (const file of [mother, child]) await intake.act('sara.senior', file, 'separation', REASONS);
-    await isKeptFor(mother, 'child-stays');
+    await expectBlockedBy(mother, 'child-stays');
     await intake.act('sara.senior', child, 'separation', { ...REASONS, parent: mother.caseRef });
     await intake.act('olga.officer', child, 'withdrawal', { by: 'authority', ...REASONS });
     for (const file of [mother, uncle]) await intake.act('sara.senior', file, 'separation', REASONS);
-    for (const file of [mother, uncle]) await isAssessed(file);
-    expect([await guarded(mother), await guarded(uncle)]).toEqual([['child-stays'], []]);
+    for (const file of [mother, uncle]) await markFamilyAssessed(file);
+    expect([await sqlGuardCodes(mother), await sqlGuardCodes(uncle)]).toEqual([['child-stays'], []]);
     await intake.act('olga.officer', child, 'closing', { reason: 'withdrawn', explanation: REASONS.reasons });
     await intake.act('sara.senior', mother, 'separation', REASONS);
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
@@ -523,34 +528,34 @@ describe('a family', () => {
 
   test('a new parent must be named when the named one dies', async () => {
     const [mother, child, father] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child);
-    await names(child, father);
+    await markWithParent(child);
+    await nameParent(child, father);
     await intake.act('olga.officer', father, 'closing', { reason: 'death', explanation: REASONS.reasons });
     for (const file of [mother, child]) await intake.act('sara.senior', file, 'separation', REASONS);
-    await isKeptFor(mother, 'child-stays');
-    await names(child, mother);
+    await expectBlockedBy(mother, 'child-stays');
+    await nameParent(child, mother);
     for (const file of [mother, child]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
   test('a new parent must be named when the named one has left', async () => {
     const [mother, child, father] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
-    await isWithParent(child);
-    await names(child, father);
+    await markWithParent(child);
+    await nameParent(child, father);
     const removed = { by: 'police', knownThrough: 'representative', account: 'Put on a plane in the night.' };
     expect((await intake.act('olga.officer', father, 'departure-outside', removed, {})).status).toBe(200);
-    expect([await guarded(mother), codes((await depart(mother)).body)]).toEqual([['G-14'], [child.caseRef]]);
-    await names(child, mother);
+    expect([await sqlGuardCodes(mother), codes((await depart(mother)).body)]).toEqual([['G-14'], [child.caseRef]]);
+    await nameParent(child, mother);
     for (const file of [mother, child]) expect((await depart(file)).body).toMatchObject({ state: 'departed' });
   });
 
   test('a mother who has checked in can still be named', async () => {
     const [mother, child] = (await givenTravellers(2, { partyId: await family() })) as [CaseFile, CaseFile];
     await depart(mother);
-    await isWithParent(child);
-    await isKeptFor(child, 'without-parent');
+    await markWithParent(child);
+    await expectBlockedBy(child, 'without-parent');
     const { adults } = (await intake.get('sara.senior', `/api/returns/${child.caseRef}`)).body.party;
     expect(adults).toMatchObject([{ caseRef: mother.caseRef, state: 'departed' }]);
-    await names(child, mother);
+    await nameParent(child, mother);
     expect((await depart(child)).body).toMatchObject({ state: 'departed' });
     expect((await intake.acts.query('SELECT is_replaced_case($1) AS is', [mother.returnId])).rows).toEqual([{ is: false }]);
   });
@@ -562,9 +567,9 @@ describe('a family', () => {
       await intake.given({ partyId, child: true }),
       await intake.given({ partyId }),
     ];
-    await says(child, { childSituation: 'with-parent', ageBand: '12-15' });
-    await says(mother, { ageBand: '21-29', gender: 'feminine' });
-    await says(sister, { ageBand: '30-59' }); // as her passport has it; her age is in doubt
+    await setFacts(child, { childSituation: 'with-parent', ageBand: '12-15' });
+    await setFacts(mother, { ageBand: '21-29', gender: 'feminine' });
+    await setFacts(sister, { ageBand: '30-59' }); // This is the age in the passport, which is in doubt.
     const shown = async (user: DemoUserName, { caseRef }: CaseFile) =>
       (await intake.get(user, `/api/returns/${caseRef}`)).body.party.adults;
     expect(await shown('sara.senior', child)).toEqual([
@@ -575,7 +580,7 @@ describe('a family', () => {
   });
 
   test.each([
-    ['she is stopped', (mother: CaseFile) => intake.act('mona.monitor', mother, 'stop', { reasons: 'She is not at the gate.' }, {})],
+    ['her return is stopped', (mother: CaseFile) => intake.act('mona.monitor', mother, 'stop', { reasons: 'She is not at the gate.' }, {})],
     [
       'she asks for asylum',
       async (mother: CaseFile) => {
@@ -604,7 +609,7 @@ describe('a family', () => {
     expect((await depart(child)).body).toMatchObject({
       obstacles: expect.arrayContaining([expect.objectContaining({ code: 'without-parent' })]),
     });
-    expect(await guarded(child)).toContain('without-parent');
+    expect(await sqlGuardCodes(child)).toContain('without-parent');
   });
 
   /** Gives the person of the second file the passport number of the first. */
@@ -614,12 +619,12 @@ describe('a family', () => {
        SELECT t.token, $2, n.person_ref, true FROM person_token t, person n WHERE t.return_id = $1 AND t.identifying AND n.return_id = $2 LIMIT 1`,
       [one.returnId, other.returnId],
     );
-  async function givenUp(file: CaseFile): Promise<void> {
+  async function withdrawAndClose(file: CaseFile): Promise<void> {
     await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', ...REASONS });
     expect((await intake.act('olga.officer', file, 'closing', { reason: 'withdrawn', explanation: REASONS.reasons })).status).toBe(200);
   }
-  async function somebodyOf(given: Given): Promise<CaseFile> {
-    await becomes(intake.acts, OLGA);
+  async function caseWithPerson(given: Given): Promise<CaseFile> {
+    await actAs(intake.acts, OLGA);
     const file = await intake.given(given);
     await addPerson(intake.acts, file);
     return file;
@@ -628,25 +633,25 @@ describe('a family', () => {
   test('G-14: a closed case with a successor in the family blocks nobody', async () => {
     const [mother, child, before] = (await givenTravellers(3, { partyId: await family() })) as [CaseFile, CaseFile, CaseFile];
     await sharesNumber(child, before);
-    await givenUp(before);
+    await withdrawAndClose(before);
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 
   test('G-14: a successor case must include the closed case’s companion', async () => {
     const partyId = await family();
     const mother = await givenTraveller({ partyId });
-    const before = await somebodyOf({ partyId });
+    const before = await caseWithPerson({ partyId });
     await sharesNumber(mother, before);
     await addPerson(intake.acts, before);
-    await givenUp(before);
-    expect(await guarded(mother)).toContain('G-14');
+    await withdrawAndClose(before);
+    expect(await sqlGuardCodes(mother)).toContain('G-14');
   });
 
   test('G-12: the lawyer of a linked case must be notified too', async () => {
     const file = await givenTraveller({}, { notified: { ...NOTIFIED, told: ['person'] } });
-    const before = await somebodyOf({});
+    const before = await caseWithPerson({});
     await intake.act('olga.officer', before, 'access', { userId: 'https://id.example|hers', role: 'representative' }, {});
-    await givenUp(before);
+    await withdrawAndClose(before);
     await sharesNumber(file, before);
     expect(codes((await depart(file)).body)).toContain('not-told');
   });
@@ -654,33 +659,33 @@ describe('a family', () => {
   test('G-14: a shared passport number does not make relatives one person', async () => {
     const partyId = await family();
     const mother = await givenTraveller({ partyId });
-    const [child, husband] = [await somebodyOf({ partyId, child: true }), await somebodyOf({ partyId })];
+    const [child, husband] = [await caseWithPerson({ partyId, child: true }), await caseWithPerson({ partyId })];
     await intake.outside.query(
       'INSERT INTO person_token (token, return_id, person_ref, identifying) SELECT 1, return_id, person_ref, false FROM person WHERE return_id = $1',
       [husband.returnId],
     );
     for (const file of [child, husband]) {
-      await givenUp(file);
+      await withdrawAndClose(file);
       await sharesNumber(mother, file);
     }
     expect(new Set(codes((await depart(mother)).body))).toEqual(new Set([child.caseRef, husband.caseRef]));
-    expect(await guarded(mother)).toEqual(['G-14']);
+    expect(await sqlGuardCodes(mother)).toEqual(['G-14']);
   });
 
   test.each([false, true])('SG-27 applies to the child of a linked case (removed from the family: %s)', async (isOut) => {
     const [mother, partyId] = [await givenTraveller(), await family()];
-    const [before, child] = [await somebodyOf({ partyId }), await somebodyOf({ partyId, child: true })];
-    const removal = { remove: before.caseRef, ...HEARD };
+    const [before, child] = [await caseWithPerson({ partyId }), await caseWithPerson({ partyId, child: true })];
+    const removal = { remove: before.caseRef, ...GUARDIAN_CONSULTED };
     if (isOut) expect((await intake.act('sara.senior', child, 'family/removal', removal)).status).toBe(200);
-    await givenUp(before);
+    await withdrawAndClose(before);
     await sharesNumber(mother, before);
     expect(codes((await depart(mother)).body)).toContain('child-left-behind');
-    expect(await guarded(mother)).toContain('child-left-behind');
-    if (isOut) await isAssessed(mother);
+    expect(await sqlGuardCodes(mother)).toContain('child-left-behind');
+    if (isOut) await markFamilyAssessed(mother);
     else {
-      const anew = await somebodyOf({ child: true });
-      await sharesNumber(child, anew);
-      await intake.act('olga.officer', mother, 'family', { with: anew.caseRef, ...REASONS }, {});
+      const newCase = await caseWithPerson({ child: true });
+      await sharesNumber(child, newCase);
+      await intake.act('olga.officer', mother, 'family', { with: newCase.caseRef, ...REASONS }, {});
     }
     expect(codes((await depart(mother)).body)).not.toContain('child-left-behind');
     expect((await intake.outside.query('SELECT leaves_child_of_former_family($1) AS is', [mother.returnId])).rows).toEqual([{ is: false }]);
@@ -691,7 +696,7 @@ describe('a family', () => {
     const [mother, brother] = (await givenTravellers(2, { partyId })) as [CaseFile, CaseFile];
     await intake.act('mona.monitor', brother, 'stop', { reasons: 'He is ill.' }, {});
     expect((await intake.act('sara.senior', mother, 'separation', REASONS)).status).toBe(200);
-    await becomes(intake.acts, OLGA);
+    await actAs(intake.acts, OLGA);
     const daughter = await intake.given({ partyId });
     await intake.outside.query('UPDATE planned_return SET registered_at = guard_now() WHERE return_id = $1', [daughter.returnId]);
     expect(codes((await depart(mother)).body)).toEqual([daughter.caseRef]);
@@ -701,7 +706,7 @@ describe('a family', () => {
     expect((await depart(mother)).body).toMatchObject({ state: 'departed' });
   });
 
-  test('G-14: returns can be joined, and earlier separations do not cover them', async () => {
+  test('G-14: returns can be joined into a family, and earlier separations do not cover the new members', async () => {
     const [mother, daughter, son] = (await givenTravellers(3)) as [CaseFile, CaseFile, CaseFile];
     const tie = (one: CaseFile, other: Pick<CaseFile, 'caseRef'>, by: DemoUserName = 'olga.officer') =>
       intake.act(by, one, 'family', { with: other.caseRef, ...REASONS }, {});
@@ -722,55 +727,55 @@ describe('a family', () => {
   });
 
   describe('an adult removed from the family', () => {
-    const HEARD = { guardianHeard: 'In person, minutes on file.' };
-    const untie = (hers: CaseFile, { caseRef }: CaseFile, more: object = {}, by: DemoUserName = 'sara.senior') =>
-      intake.act(by, hers, 'family/removal', { remove: caseRef, ...REASONS, ...more });
+    const GUARDIAN_CONSULTED = { guardianHeard: 'In person, minutes on file.' };
+    const untie = (motherCase: CaseFile, { caseRef }: CaseFile, more: object = {}, by: DemoUserName = 'sara.senior') =>
+      intake.act(by, motherCase, 'family/removal', { remove: caseRef, ...REASONS, ...more });
     const history = async ({ caseRef }: CaseFile) => (await intake.get('mona.monitor', `/api/returns/${caseRef}/timeline`)).body.entries;
     const alerts = ({ caseRef }: CaseFile) => intake.notification.neighbour.of(AttentionRaised, caseRef);
 
-    test('is held without a stated reason, and only a senior officer rejoins them', async () => {
-      const [hers, child, his] = (await givenTravellers(3, { partyId: await family() }, { aboard: 2, rechecks: [] })) as [
+    test('is put on hold with no reason shown on their case, and only a senior officer can add them back to the family', async () => {
+      const [motherCase, child, fatherCase] = (await givenTravellers(3, { partyId: await family() }, { aboard: 2, rechecks: [] })) as [
         CaseFile,
         CaseFile,
         CaseFile,
       ];
-      await isWithParent(child);
-      await names(child, his);
-      expect((await untie(hers, his, {}, 'olga.officer')).status).toBe(403);
-      expect((await untie(hers, his)).body).toMatchObject({ state: 'suspended' });
-      expect([await intake.stateOf(child), await intake.stateOf(his)]).toEqual(['suspended', 'suspended']);
-      const before = await history(his);
-      expect(JSON.stringify(before)).not.toMatch(new RegExp(`untie|${hers.caseRef}|${REASONS.reasons}`));
-      for (const file of [hers, his])
+      await markWithParent(child);
+      await nameParent(child, fatherCase);
+      expect((await untie(motherCase, fatherCase, {}, 'olga.officer')).status).toBe(403);
+      expect((await untie(motherCase, fatherCase)).body).toMatchObject({ state: 'suspended' });
+      expect([await intake.stateOf(child), await intake.stateOf(fatherCase)]).toEqual(['suspended', 'suspended']);
+      const before = await history(fatherCase);
+      expect(JSON.stringify(before)).not.toMatch(new RegExp(`untie|${motherCase.caseRef}|${REASONS.reasons}`));
+      for (const file of [motherCase, fatherCase])
         expect(await intake.alert('AL-37', file)).toMatchObject({ reasons: ['family-untied'], audience: [{ role: 'monitor' }] });
-      expect(await history(hers)).toContainEqual(expect.objectContaining({ kind: 'untie-family', ...REASONS }));
+      expect(await history(motherCase)).toContainEqual(expect.objectContaining({ kind: 'untie-family', ...REASONS }));
       const asked = 'SELECT is_parent_in_doubt($1) AS doubt, ARRAY(SELECT related_cases($2)) AS related';
-      expect((await intake.outside.query(asked, [child.returnId, his.returnId])).rows).toEqual([{ doubt: true, related: [] }]);
+      expect((await intake.outside.query(asked, [child.returnId, fatherCase.returnId])).rows).toEqual([{ doubt: true, related: [] }]);
 
       const missing = (file: CaseFile) => intake.act('olga.officer', file, 'stop', { cause: 'person-missing', ...REASONS }, {});
-      await missing(hers);
-      expect(await history(his)).toEqual(before);
-      await missing(his);
-      expect(await intake.count('stop', hers, `cause = 'not-safe'`)).toBe(1);
+      await missing(motherCase);
+      expect(await history(fatherCase)).toEqual(before);
+      await missing(fatherCase);
+      expect(await intake.count('stop', motherCase, `cause = 'not-safe'`)).toBe(1);
 
-      const tie = (by: DemoUserName) => intake.act(by, his, 'family', { with: hers.caseRef, ...REASONS }, {});
+      const tie = (by: DemoUserName) => intake.act(by, fatherCase, 'family', { with: motherCase.caseRef, ...REASONS }, {});
       expect((await tie('olga.officer')).body).toMatchObject({ type: '/problems/senior-required' });
       expect((await tie('selim.senior')).status).toBe(200);
-      await until(() => alerts(hers).some(({ reasons }) => String(reasons) === 'family-tied-again'));
+      await until(() => alerts(motherCase).some(({ reasons }) => String(reasons) === 'family-tied-again'));
     });
 
-    test('must not be a child or leave one behind', async () => {
+    test('a child cannot be removed from the family, and a removed adult cannot leave a child behind unassessed', async () => {
       const partyId = await family();
       const mother = await givenTraveller({ partyId });
       const [child, unknown] = [await intake.given({ partyId, child: true }), await intake.given({ partyId, review: false })];
       for (const other of [mother, child, unknown])
-        expect((await untie(mother, other, HEARD)).body.errors).toMatchObject([{ pointer: '#/remove' }]);
+        expect((await untie(mother, other, GUARDIAN_CONSULTED)).body.errors).toMatchObject([{ pointer: '#/remove' }]);
       expect((await untie(child, mother)).body.errors).toMatchObject([{ rule: 'guardian-heard' }]);
-      expect((await untie(child, mother, HEARD)).status).toBe(200);
+      expect((await untie(child, mother, GUARDIAN_CONSULTED)).status).toBe(200);
       expect(codes((await depart(mother)).body)).toContain('child-left-behind');
-      expect(await guarded(mother)).toContain('child-left-behind');
-      await isAssessed(mother);
-      expect(await guarded(mother)).not.toContain('child-left-behind');
+      expect(await sqlGuardCodes(mother)).toContain('child-left-behind');
+      await markFamilyAssessed(mother);
+      expect(await sqlGuardCodes(mother)).not.toContain('child-left-behind');
     });
 
     test.each([
@@ -781,36 +786,36 @@ describe('a family', () => {
       ],
       ['he may be a child himself', { facts: { ageInDoubt: 'yes' } }],
     ])('is held again when %s', async (_, change) => {
-      const hers = await intake.given();
+      const motherCase = await intake.given();
       const { caseRef } = (await intake.post('olga.officer', '/api/returns', { persons: [{ ageBand: '21-29' }] })).body;
       const { rows } = await intake.outside.query('SELECT return_id FROM planned_return WHERE case_ref = $1', [caseRef]);
-      const his = { ...hers, caseRef, returnId: rows[0].return_id };
-      await addReview(intake.projections, his, {});
-      await intake.act('olga.officer', hers, 'family', { with: caseRef, ...REASONS }, {});
-      expect((await untie(hers, his)).status).toBe(200);
-      expect((await intake.act('selim.senior', his, 'stop/end', REASONS)).status).toBe(200);
-      const path = `/api/returns/${his.caseRef}`;
+      const fatherCase = { ...motherCase, caseRef, returnId: rows[0].return_id };
+      await addReview(intake.projections, fatherCase, {});
+      await intake.act('olga.officer', motherCase, 'family', { with: caseRef, ...REASONS }, {});
+      expect((await untie(motherCase, fatherCase)).status).toBe(200);
+      expect((await intake.act('selim.senior', fatherCase, 'stop/end', REASONS)).status).toBe(200);
+      const path = `/api/returns/${fatherCase.caseRef}`;
       const stopsAfter = async (revision: number, body: object) => {
         expect((await intake.send('patch', 'olga.officer', path, body, { revision })).status).toBe(200);
-        return intake.count('stop', his);
+        return intake.count('stop', fatherCase);
       };
       expect(await stopsAfter(1, { facts: { destinationCountry: 'NG' } })).toBe(1);
       expect(await stopsAfter(2, change)).toBe(2);
-      expect((await intake.get('olga.officer', path)).body).toMatchObject({ halts: ['not-safe'], state: await intake.stateOf(his) });
+      expect((await intake.get('olga.officer', path)).body).toMatchObject({ halts: ['not-safe'], state: await intake.stateOf(fatherCase) });
       expect(await stopsAfter(3, { facts: { destinationCountry: 'GH' } })).toBe(2);
-      expect(await intake.count('stop', hers)).toBe(1);
-      const [principal, along] = (await intake.get('olga.officer', path)).body.persons;
-      if (along?.ageBand !== 'unknown') return;
-      const proven = { personRef: along.personRef, role: 'accompanying', relation: 'child', ageBand: '0-11' };
+      expect(await intake.count('stop', motherCase)).toBe(1);
+      const [principal, companions] = (await intake.get('olga.officer', path)).body.persons;
+      if (companions?.ageBand !== 'unknown') return;
+      const proven = { personRef: companions.personRef, role: 'accompanying', relation: 'child', ageBand: '0-11' };
       expect(await stopsAfter(4, { persons: [{ personRef: principal.personRef, role: 'principal' }, proven] })).toBe(3);
     });
 
-    test('must first leave the shared journey; in transit it raises an alert', async () => {
+    test('requires the adult to leave a shared journey first, and raises an alert for a removal in transit', async () => {
       const [adult, child] = await withMother();
       expect((await untie(child, adult)).body).toMatchObject({ status: 409, type: '/problems/shared-journey' });
       for (const file of [adult, child]) await depart(file);
       expect((await untie(child, adult)).body).toMatchObject({ state: 'departed' });
-      expect(await calledFor(0, child, adult)).toEqual([['AL-36:not-safe', 'AL-36:without-parent'], ['AL-36:not-safe']]);
+      expect(await transitAlertsAfter(0, child, adult)).toEqual([['AL-36:not-safe', 'AL-36:without-parent'], ['AL-36:not-safe']]);
     });
   });
 
@@ -828,7 +833,7 @@ describe('a family', () => {
     await addReview(intake.projections, other, { version: 2, child: true });
     expect(codes((await depart(one)).body)).toEqual([other.caseRef]);
     await intake.act('sara.senior', one, 'separation', { ...REASONS, guardianHeard: 'In person, minutes on file.' });
-    await isAssessed(one);
+    await markFamilyAssessed(one);
     expect((await depart(one)).body).toMatchObject({ state: 'departed' });
   });
 

@@ -2,54 +2,61 @@ import { agesOf } from '../../case/state/case-snapshot.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import type { FamilyMember } from './departure-obstacles.js';
 
-/** For which others of its family a return need not wait, by case reference. */
-export interface LetGo {
-  /** Closed, and not because the person stays behind or has died: that takes a separation. */
+/** The status of a return's other family members, by case reference. It determines which members the return need not wait for. */
+export interface FamilyStatus {
+  /** Members whose case is closed, unless they stay behind or have died. Those two reasons need a separation. */
   readonly gone: readonly string[];
-  /** A separation was decided since they belong to the family. */
+  /** Members for whom a separation was decided after they joined the family. */
   readonly separated: readonly string[];
-  /** Their departure is recorded on this very journey. */
+  /** Members whose departure is recorded on this same journey. */
   readonly boarded: readonly string[];
-  /** A child is on their return, or may be, that has not left. */
+  /** Members whose return includes, or may include, a child who has not left. */
   readonly withChildHere: readonly string[];
 }
 
-/** Case references of the others who are known to be adults. */
-export const familyAdults = (standing: CaseSnapshot, party: readonly CaseSnapshot[]): string[] =>
-  party.filter((other) => other.returnId !== standing.returnId && agesOf(other).isAdult).map(({ caseRef }) => caseRef);
+/** Returns the case references of the other members who are known to be adults. */
+export const familyAdults = (snapshot: CaseSnapshot, party: readonly CaseSnapshot[]): string[] =>
+  party.filter((other) => other.returnId !== snapshot.returnId && agesOf(other).isAdult).map(({ caseRef }) => caseRef);
 
-/** The others of a family as G-14 sees them; `aboard`: whom the journey serves, by case reference, if there is one; `cleared`: who could board it. A draft counts: somebody was about to travel along. */
+/**
+ * Returns the other family members as the family guard (G-14) sees them. Drafts count, because their person was about to travel too.
+ * @param aboard the case references booked on the journey, if there is one
+ * @param cleared the case references that could board it
+ */
 export function familyOf(
-  standing: CaseSnapshot,
+  snapshot: CaseSnapshot,
   party: readonly CaseSnapshot[],
   aboard: readonly string[] | undefined,
-  { gone, separated, boarded, withChildHere }: LetGo,
+  { gone, separated, boarded, withChildHere }: FamilyStatus,
   cleared: readonly string[],
 ): FamilyMember[] {
   return party
-    .filter(({ returnId }) => returnId !== standing.returnId)
+    .filter(({ returnId }) => returnId !== snapshot.returnId)
     .map((other) => ({
-      returnId: other.caseRef, // named in problems: the internal key stays inside
+      returnId: other.caseRef, // This appears in problem responses, so the internal id is not used.
       ended: gone.includes(other.caseRef),
       separated: separated.includes(other.caseRef),
       departed: other.departure !== null,
       cleared: cleared.includes(other.caseRef),
-      travelsAlong: aboard?.includes(other.caseRef) ?? true, // without a journey nobody leaves at all
+      travelsAlong: aboard?.includes(other.caseRef) ?? true, // Without a journey, no member can leave anyway.
       boarded: boarded.includes(other.caseRef),
       adult: agesOf(other).isAdult,
       hasChildHere: withChildHere.includes(other.caseRef),
     }));
 }
 
-/** All that an authority learns of the relatives whose cases others have. */
+/** Everything that an authority may learn about relatives whose cases belong to other authorities. */
 export interface FamilyElsewhere {
   readonly isWaitedFor: boolean;
   readonly childStays: boolean;
-  /** One of them is a child, or may be. */
+  /** Whether one of those relatives is, or may be, a child. */
   readonly concernsChild: boolean;
 }
 
-/** All of them as one member. It never leaves along: nobody here can book it, or ask whether its clearance stands (G-10). */
+/**
+ * Represents all relatives under other authorities as one family member. This member never travels on the same journey, because this
+ * authority can neither book their returns nor run their freshness checks (G-10).
+ */
 export const memberElsewhere = ({ isWaitedFor, childStays }: FamilyElsewhere): FamilyMember => ({
   returnId: 'family-elsewhere',
   separated: !isWaitedFor,

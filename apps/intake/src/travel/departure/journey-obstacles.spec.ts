@@ -11,7 +11,7 @@ const plan = {
 const about = (journeys: (typeof journey)[], at: string, reviewed = plan) =>
   journeyObstacles(journeys, reviewed, new Date(at)).flatMap((each) => each.about);
 
-test('T-10: nobody leaves without a journey on record, or at another time than it says', () => {
+test('T-10: a departure needs a journey on record, and must match its time', () => {
   expect(about([], '2026-05-04T10:00:00Z')).toEqual(['no-journey']);
   expect(about([journey, journey], '2026-05-04T10:00:00Z')).toEqual(['several-journeys']);
   expect(about([journey], '2026-05-04T10:20:00Z')).toEqual([]);
@@ -19,7 +19,7 @@ test('T-10: nobody leaves without a journey on record, or at another time than i
   expect(about([journey], '2026-05-04T18:00:00Z')).toEqual(['not-the-journey-planned']);
 });
 
-test('nobody leaves on a journey from which the plan has moved away', () => {
+test('a departure is blocked if the journey no longer matches the plan', () => {
   const moved = { ...plan, destinationCountry: 'GH', window: { earliest: '2026-05-03', latest: '2026-05-03' } };
   expect(about([journey], '2026-05-04T10:00:00Z', moved)).toEqual(['way-not-reviewed', 'journey-outside-window']);
 });

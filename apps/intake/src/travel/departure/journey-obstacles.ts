@@ -3,7 +3,10 @@ import type { GuardObstacle } from '../../case/clearance/guard-table.js';
 import { routeRefusals } from '../journey/route.js';
 import type { ReviewedPlan, Route, RouteRefusal } from '../journey/route.js';
 
-/** Boarding closes some hours before, and a flight leaves late; further off it is another journey. */
+/**
+ * How many hours before its scheduled time a departure can be recorded, since boarding closes early. An earlier departure belongs to
+ * another journey.
+ */
 export const EARLY_HOURS = 12;
 
 interface Journey {
@@ -17,21 +20,21 @@ const CODES: Readonly<Record<RouteRefusal, string>> = {
   'way-not-reviewed': 'way-not-reviewed',
 };
 
-/** Whether somebody who left then can be on this journey. */
-export const isLeftOn = ({ departsAt, arrivesAt }: Omit<Journey, 'route'>, departedAt: Date): boolean =>
+/** Whether a person who left at that time can be on this journey. */
+export const matchesDepartureTime = ({ departsAt, arrivesAt }: Omit<Journey, 'route'>, departedAt: Date): boolean =>
   departedAt.getTime() >= Date.parse(departsAt) - EARLY_HOURS * HOUR_MS && departedAt < new Date(arrivesAt);
 
 /**
- * T-10 counts from the scheduled arrival of the journey and somebody waits there by its hours: nobody leaves on a journey that
- * is not on record, nor at another time than it says. A changed flight is a changed journey first. Where it goes is
- * compared once more: destination, transit and days of travel may have been revised since it was planned.
+ * Requires a recorded journey that matches the time of departure. The arrival time limit (T-10) and the reception depend on its schedule,
+ * so a changed flight must be recorded first. The route is checked again, because destination, transit and dates may have been revised
+ * since booking.
  */
 export function journeyObstacles(journeys: readonly Journey[], plan: ReviewedPlan, departedAt: Date): GuardObstacle[] {
   const [journey, ...others] = journeys;
   if (journey === undefined) return [{ guard: 'case', about: ['no-journey'] }];
   if (others.length > 0) return [{ guard: 'case', about: ['several-journeys'] }];
   const about = [
-    ...(isLeftOn(journey, departedAt) ? [] : ['not-the-journey-planned']),
+    ...(matchesDepartureTime(journey, departedAt) ? [] : ['not-the-journey-planned']),
     ...routeRefusals(journey.route, plan).map((refusal) => CODES[refusal]),
   ];
   return about.length === 0 ? [] : [{ guard: 'case', about }];

@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { Portions } from '@safeguard/platform';
 import { until, testNow } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
-import { act, addPaper, addPerson, becomes, insertApproval, OLGA, OMAR, revise } from '../../../test/case-file.js';
+import { act, addEvidence, addPerson, actAs, insertApproval, OLGA, OMAR, revise } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 import { ErasureService } from '../../privacy/erasure/erasure.service.js';
 
@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => intake.stop());
 beforeEach(async () => {
-  await becomes(intake.acts, OLGA);
+  await actAs(intake.acts, OLGA);
   await intake.clock.moveTo(testNow());
 });
 
@@ -22,7 +22,7 @@ const codes = (body: { obstacles?: { code: string }[] }): string[] => (body.obst
 const view = async ({ caseRef }: CaseFile) => (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body;
 const reconfirm = async (file: CaseFile, revision = 1) =>
   (await intake.act('sara.senior', file, 'reconfirmation', REASONS, { revision })).body;
-const guarded = async ({ returnId }: CaseFile): Promise<string[]> =>
+const sqlGuardCodes = async ({ returnId }: CaseFile): Promise<string[]> =>
   (await intake.outside.query('SELECT clearance($1, guard_now())', [returnId])).rows[0].clearance as string[];
 
 async function approved(token?: number): Promise<CaseFile> {
@@ -43,7 +43,7 @@ async function refusedEntry(file: CaseFile, meanwhile: () => Promise<unknown> = 
   return file;
 }
 
-async function lookedAt(file: CaseFile): Promise<void> {
+async function reviewLinkedCases(file: CaseFile): Promise<void> {
   const files = ((await view(file)).relatedFiles as Record<string, string>[]).map(({ fileRef, outcome, questions }) => ({
     fileRef,
     outcome,
@@ -52,7 +52,7 @@ async function lookedAt(file: CaseFile): Promise<void> {
   await intake.act('selim.senior', file, 'earlier-files/review', { files, ...REASONS });
 }
 
-/** The next revision leads to that country, from now by the guard's clock. */
+/** Adds a revision with that destination country, timestamped by the guards' clock. */
 async function moved({ returnId }: CaseFile, revision: number, country: string): Promise<void> {
   await revise(intake.acts, returnId, revision, { country });
   await intake.outside.query('UPDATE return_revision SET recorded_at = guard_now() WHERE return_id = $1 AND revision = $2', [
@@ -62,7 +62,7 @@ async function moved({ returnId }: CaseFile, revision: number, country: string):
   await intake.acts.query('UPDATE planned_return SET revision = $2 WHERE return_id = $1', [returnId, revision]);
 }
 
-test('nobody is sent again on the document check that the refusal disproved, and the officer is told what it takes', async () => {
+test('a document check disproved by a refusal of entry cannot be reused, and the officer sees what is required', async () => {
   const file = await refusedEntry(await approved());
   expect(codes(await reconfirm(file))).toEqual(['admission-anew']);
   expect(codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body)).toContain('admission-anew');
@@ -70,69 +70,69 @@ test('nobody is sent again on the document check that the refusal disproved, and
   expect((await view(file)).turn).toMatchObject({ about: 'admission-anew', whose: 'officer', codes: ['EV-28'] });
 
   const { rows } = await intake.outside.query('SELECT approval_id FROM approval WHERE return_id = $1', [file.returnId]);
-  await becomes(intake.acts, OMAR);
+  await actAs(intake.acts, OMAR);
   const byHand = { kind: 'reconfirmed', continues: rows[0].approval_id as string, confirmedBy: OMAR };
   await expect(insertApproval(intake.acts, file, await act(intake.acts, file.returnId, 'reconfirm'), byHand)).rejects.toThrow(
     /not cleared: .*admission-anew/,
   );
-  await becomes(intake.acts, OLGA);
-  expect(await reconfirm(file, await addPaper(intake, file, 'EV-28'))).toMatchObject({ state: 'approved' });
+  await actAs(intake.acts, OLGA);
+  expect(await reconfirm(file, await addEvidence(intake, file, 'EV-28'))).toMatchObject({ state: 'approved' });
 });
 
 test.each([
   ['hearsay', { basis: 'stated' }],
-  ['the old paper filed once more', { daysOld: 7 }],
-  ['a paper whose day has not come', { daysOld: -2 }],
-])('%s is no new check', async (_, paper) => {
+  ['the old evidence record filed again', { daysOld: 7 }],
+  ['a post-dated evidence record', { daysOld: -2 }],
+])('%s does not count as a new check', async (_, evidenceOptions) => {
   const file = await refusedEntry(await approved());
-  expect(codes(await reconfirm(file, await addPaper(intake, file, 'EV-28', paper)))).toEqual(['admission-anew']);
+  expect(codes(await reconfirm(file, await addEvidence(intake, file, 'EV-28', evidenceOptions)))).toEqual(['admission-anew']);
 });
 
-test('nor is one from before the refusal, one that ends before the journey, or one that was taken back', async () => {
+test('a document check does not count if it predates the refusal of entry, expires before the journey or was retracted', async () => {
   const file = await approved();
-  await addPaper(intake, file, 'EV-28');
+  await addEvidence(intake, file, 'EV-28');
   await refusedEntry(file);
-  expect(await guarded(file)).toContain('admission-anew');
+  expect(await sqlGuardCodes(file)).toContain('admission-anew');
 
   const OF_REVISION = 'return_id = $1 AND revision = $2';
-  const short = await addPaper(intake, file, 'EV-28');
+  const short = await addEvidence(intake, file, 'EV-28');
   await intake.outside.query(`UPDATE evidence SET valid_until = valid_from + 2 WHERE ${OF_REVISION}`, [file.returnId, short]);
-  expect(await guarded(file)).toContain('admission-anew');
+  expect(await sqlGuardCodes(file)).toContain('admission-anew');
 
-  const good = await addPaper(intake, file, 'EV-28');
-  expect(await guarded(file)).toEqual([]);
+  const good = await addEvidence(intake, file, 'EV-28');
+  expect(await sqlGuardCodes(file)).toEqual([]);
   await intake.outside.query(
     `INSERT INTO evidence_retraction (return_id, evidence_id, revision, act_id) SELECT return_id, evidence_id, revision, $3 FROM evidence WHERE ${OF_REVISION}`,
     [file.returnId, good, await act(intake.acts, file.returnId, 'retract-evidence')],
   );
-  expect(await guarded(file)).toContain('admission-anew');
+  expect(await sqlGuardCodes(file)).toContain('admission-anew');
 });
 
-test('a check of the mother does not let her child in', async () => {
+test('a check of the mother does not cover her child', async () => {
   const file = await intake.given();
   const [mother, child] = [await addPerson(intake.acts, file), await addPerson(intake.acts, file)];
   await intake.act('sara.senior', file, 'decision', APPROVE);
   await refusedEntry(file);
-  expect(codes(await reconfirm(file, await addPaper(intake, file, 'EV-28', { persons: [mother] })))).toEqual(['admission-anew']);
-  expect(await reconfirm(file, await addPaper(intake, file, 'EV-28', { persons: [child] }))).toMatchObject({ state: 'approved' });
+  expect(codes(await reconfirm(file, await addEvidence(intake, file, 'EV-28', { persons: [mother] })))).toEqual(['admission-anew']);
+  expect(await reconfirm(file, await addEvidence(intake, file, 'EV-28', { persons: [child] }))).toMatchObject({ state: 'approved' });
 });
 
-test('another country has refused nobody, and a check made for it is none for the first', async () => {
+test('a refusal of entry does not apply to another country, and a check for that country does not clear the refusal', async () => {
   const file = await refusedEntry(await approved());
   await moved(file, 2, 'GH');
-  expect(await guarded(file)).not.toContain('admission-anew');
-  const revision = await addPaper(intake, file, 'EV-28');
+  expect(await sqlGuardCodes(file)).not.toContain('admission-anew');
+  const revision = await addEvidence(intake, file, 'EV-28');
   await moved(file, revision + 1, 'NG');
-  expect(await guarded(file)).toContain('admission-anew');
+  expect(await sqlGuardCodes(file)).toContain('admission-anew');
 });
 
-test('a destination that was corrected while she was on the way may be the one that refused', async () => {
+test('a refused entry also applies to a destination that was corrected in transit', async () => {
   const file = await approved();
   await refusedEntry(file, () => moved(file, 2, 'GH'));
-  expect(await guarded(file)).toContain('admission-anew');
+  expect(await sqlGuardCodes(file)).toContain('admission-anew');
 });
 
-test.each(['turned-back', 'departure-aborted'])('a refusal that was entered as %s is put right, once', async (path) => {
+test.each(['turned-back', 'departure-aborted'])('a refusal that was entered as %s can be corrected once', async (path) => {
   const file = await approved();
   const refuse = async () => (await intake.act('olga.officer', file, 'entry-refused', REASONS, {})).body;
   expect(await refuse()).toMatchObject({ type: '/problems/not-travelling' });
@@ -147,29 +147,32 @@ test.each(['turned-back', 'departure-aborted'])('a refusal that was entered as %
   expect(await refuse()).toMatchObject({ type: '/problems/not-travelling' });
 });
 
-test.each(['suspended', 'approved', 'withdrawn'])('the case offers a late refusal exactly while it is taken: %s', async (state) => {
-  const file = await approved();
-  const offeredAndTaken = async () => [
-    (await view(file)).lateRefusalPossible,
-    (await intake.act('olga.officer', file, 'entry-refused', REASONS, {})).status,
-  ];
-  expect(await offeredAndTaken()).toEqual([false, 409]);
-  await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
-  await intake.clock.advance({ minutes: 1 });
-  await intake.act('olga.officer', file, 'turned-back', REASONS, {});
-  if (state === 'approved') await reconfirm(file);
-  if (state === 'withdrawn') await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', ...REASONS });
-  expect(await intake.stateOf(file)).toBe(state);
-  expect(await offeredAndTaken()).toEqual([true, 200]);
-  expect(await offeredAndTaken()).toEqual([false, 409]);
-});
+test.each(['suspended', 'approved', 'withdrawn'])(
+  'the case offers to record a late refusal exactly when that is accepted: %s',
+  async (state) => {
+    const file = await approved();
+    const offeredAndAccepted = async () => [
+      (await view(file)).lateRefusalPossible,
+      (await intake.act('olga.officer', file, 'entry-refused', REASONS, {})).status,
+    ];
+    expect(await offeredAndAccepted()).toEqual([false, 409]);
+    await intake.act('olga.officer', file, 'departure-outside', LEFT, {});
+    await intake.clock.advance({ minutes: 1 });
+    await intake.act('olga.officer', file, 'turned-back', REASONS, {});
+    if (state === 'approved') await reconfirm(file);
+    if (state === 'withdrawn') await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', ...REASONS });
+    expect(await intake.stateOf(file)).toBe(state);
+    expect(await offeredAndAccepted()).toEqual([true, 200]);
+    expect(await offeredAndAccepted()).toEqual([false, 409]);
+  },
+);
 
-test('her other file is halted, also one that is approved already; so is a new one after the plan was given up', async () => {
+test('the person’s other cases are held, including an approved one and one registered after the plan was withdrawn', async () => {
   const token = randomInt(2 ** 47);
   const older = await approved(token);
   const file = await intake.given();
   await addPerson(intake.acts, file, token);
-  await lookedAt(file);
+  await reviewLinkedCases(file);
   await intake.act('sara.senior', file, 'decision', APPROVE);
   expect([await intake.stateOf(older), await intake.stateOf(file)]).toEqual(['approved', 'approved']);
   await refusedEntry(file);
@@ -178,36 +181,36 @@ test('her other file is halted, also one that is approved already; so is a new o
   for (const each of [older, file]) await intake.act('olga.officer', each, 'withdrawal', { by: 'authority', ...REASONS });
   const next = await intake.given();
   await addPerson(intake.acts, next, token);
-  expect(await guarded(next)).toContain('G-08');
+  expect(await sqlGuardCodes(next)).toContain('G-08');
 });
 
-/** A new file of whoever was refused entry on one that was given up, after a senior officer's look. */
-async function registeredAnew(): Promise<CaseFile & { readonly her: string }> {
+/** Creates a new case for a person who was refused entry on a withdrawn case, and has a senior officer review the link. */
+async function registeredAgain(): Promise<CaseFile & { readonly her: string }> {
   const token = randomInt(2 ** 47);
   await intake.act('olga.officer', await refusedEntry(await approved(token)), 'withdrawal', { by: 'authority', ...REASONS });
   const file = await intake.given();
-  const her = await addPerson(intake.acts, file, token);
-  await lookedAt(file);
-  return { ...file, her };
+  const addedPerson = await addPerson(intake.acts, file, token);
+  await reviewLinkedCases(file);
+  return { ...file, her: addedPerson };
 }
 
-test('no look frees a new file from the refusal: it takes a new check of her, and of nobody who was not refused', async () => {
-  const file = await registeredAnew();
+test('a review of linked cases does not clear the refusal: the refused person, and only that person, needs a new check', async () => {
+  const file = await registeredAgain();
   const companion = await addPerson(intake.acts, file);
   expect(codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body)).toEqual(['admission-anew']);
-  await addPaper(intake, file, 'EV-28', { daysOld: 7 });
-  await addPaper(intake, file, 'EV-28', { persons: [companion] });
-  expect(await guarded(file)).toContain('admission-anew');
+  await addEvidence(intake, file, 'EV-28', { daysOld: 7 });
+  await addEvidence(intake, file, 'EV-28', { persons: [companion] });
+  expect(await sqlGuardCodes(file)).toContain('admission-anew');
 
-  const other = await registeredAnew();
+  const other = await registeredAgain();
   await addPerson(intake.acts, other);
-  const revision = await addPaper(intake, other, 'EV-28', { persons: [other.her] });
+  const revision = await addEvidence(intake, other, 'EV-28', { persons: [other.her] });
   expect((await intake.act('sara.senior', other, 'decision', APPROVE, { revision })).body).toMatchObject({ state: 'approved' });
 });
 
-/** A new file that is submitted now, with a check of today. */
+/** Creates a new case that is submitted now, with a check dated today. */
 async function submittedWithCheck(daysLater: number): Promise<CaseFile> {
-  const file = await registeredAnew();
+  const file = await registeredAgain();
   await intake.clock.advance({ days: daysLater });
   await intake.outside.query('UPDATE return_revision SET recorded_at = guard_now() WHERE return_id = $1', [file.returnId]);
   await intake.outside.query(
@@ -218,25 +221,28 @@ async function submittedWithCheck(daysLater: number): Promise<CaseFile> {
   return file;
 }
 
-test('a check of the day of the refusal that came with the registration may have waited in a draft, and is filed again', async () => {
+test('a check dated the day of the refusal and submitted at registration must be filed again, because it may come from a draft', async () => {
   const file = await submittedWithCheck(0);
-  expect(await guarded(file)).toContain('admission-anew');
-  await addPaper(intake, file, 'EV-28');
-  expect(await guarded(file)).not.toContain('admission-anew');
-  expect(await guarded(await submittedWithCheck(1))).not.toContain('admission-anew');
+  expect(await sqlGuardCodes(file)).toContain('admission-anew');
+  await addEvidence(intake, file, 'EV-28');
+  expect(await sqlGuardCodes(file)).not.toContain('admission-anew');
+  expect(await sqlGuardCodes(await submittedWithCheck(1))).not.toContain('admission-anew');
 });
 
-test('a new file to another country needs the look alone', async () => {
-  const file = await registeredAnew();
+test('a new case to another country needs only the review of linked cases', async () => {
+  const file = await registeredAgain();
   await moved(file, 2, 'GH');
-  expect(await guarded(file)).not.toContain('admission-anew');
+  expect(await sqlGuardCodes(file)).not.toContain('admission-anew');
 });
 
-/** The token of somebody whose refusal was answered on its own file, which was then given up: it halts no other. */
-async function answeredAndGivenUp(): Promise<number> {
+/**
+ * Returns the token of a person whose refusal of entry was cleared on the same case, which was then withdrawn. That case puts no other case
+ * on hold.
+ */
+async function answeredAndWithdrawn(): Promise<number> {
   const token = randomInt(2 ** 47);
   const file = await refusedEntry(await approved(token));
-  const revision = await addPaper(intake, file, 'EV-28');
+  const revision = await addEvidence(intake, file, 'EV-28');
   expect(await reconfirm(file, revision)).toMatchObject({ state: 'approved' });
   await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', ...REASONS }, { revision });
   return token;
@@ -254,24 +260,24 @@ async function erase(file: CaseFile): Promise<void> {
   });
 }
 
-test('erasing the refused file frees no other; where it no longer says which country refused, each may have', async () => {
+test('erasing the refused case frees no other case, and a refusal whose country was erased applies to every country', async () => {
   const token = randomInt(2 ** 47);
   const refused = await refusedEntry(await approved(token));
-  // So few went there that nothing but codes is left.
+  // So few people were returned to this country that erasure keeps only codes.
   await intake.outside.query(`UPDATE return_revision SET destination_country = 'TG' WHERE return_id = $1`, [refused.returnId]);
   await intake.act('olga.officer', refused, 'withdrawal', { by: 'authority', ...REASONS });
   const [elsewhere, again] = [await intake.given(), await intake.given()];
   await addPerson(intake.acts, elsewhere, token);
-  await lookedAt(elsewhere);
+  await reviewLinkedCases(elsewhere);
   expect((await intake.act('sara.senior', elsewhere, 'decision', APPROVE)).body).toMatchObject({ state: 'approved' });
   await addPerson(intake.acts, again, token);
   await moved(again, 2, 'TG');
-  expect([await intake.stateOf(elsewhere), await guarded(again)]).toEqual(['approved', expect.arrayContaining(['admission-anew'])]);
+  expect([await intake.stateOf(elsewhere), await sqlGuardCodes(again)]).toEqual(['approved', expect.arrayContaining(['admission-anew'])]);
 
   await erase(refused);
-  expect([await intake.stateOf(elsewhere), await guarded(again)]).toEqual(['suspended', expect.arrayContaining(['admission-anew'])]);
-  await addPaper(intake, again, 'EV-28');
-  expect(await guarded(again)).not.toContain('admission-anew');
+  expect([await intake.stateOf(elsewhere), await sqlGuardCodes(again)]).toEqual(['suspended', expect.arrayContaining(['admission-anew'])]);
+  await addEvidence(intake, again, 'EV-28');
+  expect(await sqlGuardCodes(again)).not.toContain('admission-anew');
 });
 
 async function inTheSouth(token: number): Promise<CaseFile> {
@@ -281,20 +287,20 @@ async function inTheSouth(token: number): Promise<CaseFile> {
   return file;
 }
 
-test('another authority is halted for a look, and learns neither of the refusal nor of the country', async () => {
+test('another authority’s case is held for review, but learns neither of the refusal nor of the country', async () => {
   const token = randomInt(2 ** 47);
   await refusedEntry(await approved(token));
   const file = await inTheSouth(token);
   const { body } = await intake.get('oskar.officer', `/api/returns/${file.caseRef}`);
   expect(body.turn).toMatchObject({ about: 'earlier-file' });
   expect(JSON.stringify(body)).not.toContain('admission-anew');
-  expect(await guarded(file)).toEqual(expect.arrayContaining(['G-08']));
-  expect(await guarded(file)).not.toContain('admission-anew');
+  expect(await sqlGuardCodes(file)).toEqual(expect.arrayContaining(['G-08']));
+  expect(await sqlGuardCodes(file)).not.toContain('admission-anew');
 
-  expect(await guarded(await inTheSouth(await answeredAndGivenUp()))).toEqual([]);
+  expect(await sqlGuardCodes(await inTheSouth(await answeredAndWithdrawn()))).toEqual([]);
 });
 
-test('handing the refused file over frees no file of who recorded the refusal, and binds those of who gets it', async () => {
+test('after the refused case is transferred, the refusal applies to the cases of both authorities', async () => {
   const token = randomInt(2 ** 47);
   const refused = await refusedEntry(await approved(token));
   const [north, south] = [await intake.given(), await inTheSouth(token)];
@@ -305,13 +311,13 @@ test('handing the refused file over frees no file of who recorded the refusal, a
   expect(await isStored()).toBe(false);
 
   expect((await intake.act('sara.senior', refused, 'hand-over', { to: 'authority-south', ...REASONS })).status).toBe(200);
-  for (const file of [north, south]) expect(await guarded(file)).toContain('admission-anew');
+  for (const file of [north, south]) expect(await sqlGuardCodes(file)).toContain('admission-anew');
   await intake.drain();
   expect(await isStored()).toBe(true);
 });
 
-test('a new file on which nobody has acted says what it waits for, in the case and in the lists', async () => {
-  const token = await answeredAndGivenUp();
+test('a new case without any action shows what it waits for, in the case and in the lists', async () => {
+  const token = await answeredAndWithdrawn();
   const file = await intake.given();
   await addPerson(intake.acts, file, token);
   const { state, turn } = await view(file);
@@ -322,8 +328,8 @@ test('a new file on which nobody has acted says what it waits for, in the case a
   expect(codes((await intake.act('sara.senior', file, 'decision', APPROVE)).body)).toEqual(['admission-anew']);
 });
 
-test('an approval falls once its file turns out to be hers', async () => {
-  const token = await answeredAndGivenUp();
+test('an approval is suspended once its case turns out to concern the refused person', async () => {
+  const token = await answeredAndWithdrawn();
   const file = await approved();
   await intake.acts.query(
     'INSERT INTO person_token (token, return_id, person_ref, identifying) SELECT $1, return_id, person_ref, true FROM person WHERE return_id = $2',
@@ -332,7 +338,7 @@ test('an approval falls once its file turns out to be hers', async () => {
   expect(await intake.stateOf(file)).toBe('suspended');
 });
 
-test('a refusal that is recorded late is not charged to a destination that was named after she was back', async () => {
+test('a refusal recorded late does not apply to a destination named after the person came back', async () => {
   const file = await approved();
   for (const [path, body] of [
     ['departure-outside', LEFT],
@@ -344,16 +350,16 @@ test('a refusal that is recorded late is not charged to a destination that was n
   await moved(file, 2, 'GH');
   await intake.clock.advance({ minutes: 1 });
   expect((await intake.act('olga.officer', file, 'entry-refused', REASONS, {})).status).toBe(200);
-  expect(await guarded(file)).not.toContain('admission-anew');
+  expect(await sqlGuardCodes(file)).not.toContain('admission-anew');
   await moved(file, 3, 'NG');
-  expect(await guarded(file)).toContain('admission-anew');
+  expect(await sqlGuardCodes(file)).toContain('admission-anew');
 });
 
 test.each([
   ['a companion who was added on the way was refused', 'on the way', 'accompanying', true],
   ['a companion who joined afterwards was not', 'afterwards', 'accompanying', false],
   ['a principal who was named afterwards may be the same woman', 'afterwards', 'principal', true],
-])('on her own file: %s', async (_, when, role, isAsked) => {
+])('on the person’s own case: %s', async (_, when, role, isAsked) => {
   const token = randomInt(2 ** 47);
   const refused = await approved();
   const joins = async () => {
@@ -369,17 +375,17 @@ test.each([
   if (when === 'afterwards') await joins();
   const own = await intake.given();
   await addPerson(intake.acts, own, token);
-  expect((await guarded(own)).includes('admission-anew')).toBe(isAsked);
+  expect((await sqlGuardCodes(own)).includes('admission-anew')).toBe(isAsked);
 });
 
 test.each([
   ['NG', false],
   ['GH', true],
-])('a new check from before a destination was named is for the first that is: %s', async (first, isAsked) => {
-  const file = await registeredAnew();
-  const revision = await addPaper(intake, file, 'EV-28');
+])('a new check filed before any destination was named applies to the first one named: %s', async (first, isAsked) => {
+  const file = await registeredAgain();
+  const revision = await addEvidence(intake, file, 'EV-28');
   await intake.outside.query('UPDATE return_revision SET destination_country = NULL WHERE return_id = $1', [file.returnId]);
   await moved(file, revision + 1, first);
   await moved(file, revision + 2, 'NG');
-  expect((await guarded(file)).includes('admission-anew')).toBe(isAsked);
+  expect((await sqlGuardCodes(file)).includes('admission-anew')).toBe(isAsked);
 });

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Header, Param, Post } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,14 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { EmergencyAnswerDto, EmergencyDto, OpenedPersonView } from './emergency-access.dto.js';
 import { EmergencyAccessService } from './emergency-access.service.js';
 
-@ApiTags('persons')
 @Controller('api/returns/:caseRef')
 export class EmergencyAccessController {
   constructor(private readonly access: EmergencyAccessService) {}
 
-  /** Opens name and contact for a few hours to somebody who normally never sees them; data protection, the authority and monitors are told at once. */
+  /**
+   * Grants a few hours' access to name and contact details to a user who normally never sees them. Data protection, the authority and
+   * monitors are alerted at once.
+   */
   @Post('emergency-access')
   @Allows('identity.emergency')
   @Idempotent()
@@ -35,7 +37,7 @@ export class EmergencyAccessController {
     return this.access.read(caller, caseRef);
   }
 
-  /** Persons who agreed to be known to monitors (CN-06), as long as they do. */
+  /** Lists the persons who currently consent to being identified to monitors (CN-06). */
   @Get('consented-identity')
   @Header('cache-control', 'no-store')
   @Allows('identity.consented')

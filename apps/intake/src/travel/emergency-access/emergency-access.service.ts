@@ -7,26 +7,29 @@ import { Clock, newId, Problem } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
 import type { CaseAnswer } from '../../case/act/case-act.service.js';
-import { raised } from '../../case/act/alert-messages.js';
-import { seenCase } from '../../case/act/roles-on-case.service.js';
+import { raisedAlert } from '../../case/act/alert-messages.js';
+import { requireVisibleCase } from '../../case/act/roles-on-case.service.js';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
-import type { Identity } from '../../vault/identity-vault/sealed-values.js';
+import type { Identity } from '../../vault/identity-vault/encrypted-values.js';
 import { NAMES_AND_CONTACT, partsOf } from '../../person/identity/identity.js';
 import type { EmergencyDto } from './emergency-access.dto.js';
 import { EmergencyAccess } from './emergency-access.entity.js';
-import { isEmergencyOpen, openIdentities, partnerMayKnow } from './emergency-access.queries.js';
+import { isEmergencyOpen, accessibleIdentities, partnerMayKnow } from './emergency-access.queries.js';
 
 export interface OpenedPerson {
   readonly personRef: string;
   readonly role: string;
-  /** null: erased, nobody can say any more who it was. */
+  /** Null if the identity was erased. */
   readonly identity: Identity | null;
 }
 
 const DEFAULT_MINUTES = 60;
 
-/** A partner is in the country of origin: an emergency spares it the wait for the approval, never the person's word (CN-02). */
-async function refuseAgainstHerWord(tx: Tx, caller: Caller, returnId: string): Promise<void> {
+/**
+ * Requires the person's consent (CN-02) if the caller is a partner, because partners are based in the country of origin. An emergency
+ * waives the wait for approval, but never this consent.
+ */
+async function requirePartnerConsent(tx: Tx, caller: Caller, returnId: string): Promise<void> {
   if (isPartner(caller) && !(await partnerMayKnow(tx, returnId)))
     throw new Problem(
       'not-consented',
@@ -35,14 +38,16 @@ async function refuseAgainstHerWord(tx: Tx, caller: Caller, returnId: string): P
     );
 }
 
-/** Whom the caller's emergency access would name now; opens no name. */
+/** Returns the persons whom the caller's emergency access would identify now, without decrypting any name. */
 export async function namedInEmergency(tx: Tx, returnId: string): Promise<string[]> {
-  return (await openIdentities(tx, returnId, null)).flatMap(({ personRef, sealed }) => (sealed === null ? [] : [personRef]));
+  return (await accessibleIdentities(tx, returnId, null)).flatMap(({ personRef, sealed: encrypted }) =>
+    encrypted === null ? [] : [personRef],
+  );
 }
 
 /**
- * Identity for those who normally never see it. In an emergency: with a reason, for hours, and everybody who answers for it is told at
- * once. For a monitor also with the person's word (CN-06), until it is taken back.
+ * Shows identities to users who normally never see them. Emergency access needs a reason, lasts for hours and alerts the responsible people
+ * at once. A monitor may also see an identity while the person consents (CN-06).
  */
 @Injectable()
 export class EmergencyAccessService {
@@ -54,42 +59,42 @@ export class EmergencyAccessService {
     private readonly clock: Clock,
   ) {}
 
-  /** `not-consented` 403, `too-many-emergencies` 409. */
+  /** Grants emergency access. Throws `not-consented` (403) or `too-many-emergencies` (409). */
   open(caller: Caller, caseRef: string, dto: EmergencyDto): Promise<{ readonly expiresAt: string } & CaseAnswer> {
-    return this.cases.perform(caller, { caseRef, right: 'identity.emergency' }, async (tx, standing, at) => {
-      await refuseAgainstHerWord(tx, caller, standing.returnId);
+    return this.cases.perform(caller, { caseRef, right: 'identity.emergency' }, async (tx, snapshot, at) => {
+      await requirePartnerConsent(tx, caller, snapshot.returnId);
       const until = new Date(at.getTime() + (dto.minutes ?? DEFAULT_MINUTES) * 60_000);
       const right = 'identity.emergency';
       const payload = { until: until.toISOString() };
-      const { actId, role } = await this.acts.record(tx, standing, {
+      const { actId, role } = await this.acts.record(tx, snapshot, {
         kind: 'open-in-emergency',
         caller,
         right,
         reasons: dto.reasons,
         payload,
       });
-      const access = { returnId: standing.returnId, userId: caller.userId, role, openedAt: at, expiresAt: until, actId };
+      const access = { returnId: snapshot.returnId, userId: caller.userId, role, openedAt: at, expiresAt: until, actId };
       await tx.getRepository(EmergencyAccess).insert({ emergencyAccessId: newId(), ...access });
-      return { result: { expiresAt: until.toISOString() }, alerts: [raised('AL-30', standing, { at, subject: actId })] };
+      return { result: { expiresAt: until.toISOString() }, alerts: [raisedAlert('AL-30', snapshot, { at, subject: actId })] };
     });
   }
 
-  /** Names and contact while the emergency lasts. `emergency-over`, `not-consented` 403. */
+  /** Returns names and contact details while the emergency access lasts. Throws `emergency-over` or `not-consented` (403). */
   read(caller: Caller, caseRef: string): Promise<readonly OpenedPerson[]> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId } = await seenCase(tx, caller, caseRef, 'identity.emergency');
+      const { returnId } = await requireVisibleCase(tx, caller, caseRef, 'identity.emergency');
       if (!(await isEmergencyOpen(tx, returnId)))
         throw new Problem('emergency-over', 403, 'You have no active emergency access. Request it and give a reason.');
-      await refuseAgainstHerWord(tx, caller, returnId);
+      await requirePartnerConsent(tx, caller, returnId);
       const persons = await this.identities(tx, caller, caseRef, returnId, 'emergency');
       return persons.map((person) => ({ ...person, identity: person.identity && partsOf(person.identity, NAMES_AND_CONTACT) }));
     });
   }
 
-  /** Who the persons are who agreed that monitors may know it. `not-consented` 403. */
+  /** Returns the identities of the persons who consent to being known to monitors. Throws `not-consented` (403). */
   consented(caller: Caller, caseRef: string): Promise<readonly OpenedPerson[]> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId } = await seenCase(tx, caller, caseRef, 'identity.consented');
+      const { returnId } = await requireVisibleCase(tx, caller, caseRef, 'identity.consented');
       const persons = await this.identities(tx, caller, caseRef, returnId, 'oversight');
       if (persons.every(({ identity }) => identity === null))
         throw new Problem('not-consented', 403, 'No one in this case has consented to being identified to monitors (CN-06).');
@@ -98,16 +103,16 @@ export class EmergencyAccessService {
   }
 
   private async identities(tx: Tx, caller: Caller, caseRef: string, returnId: string, purpose: 'emergency' | 'oversight') {
-    const sealed = await openIdentities(tx, returnId, purpose === 'oversight' ? 'CN-06' : null);
+    const encrypted = await accessibleIdentities(tx, returnId, purpose === 'oversight' ? 'CN-06' : null);
     await recordAudit(
       tx,
-      { action: 'return.read-identity', caller, subject: caseRef, detail: { purpose, persons: sealed.length } },
+      { action: 'return.read-identity', caller, subject: caseRef, detail: { purpose, persons: encrypted.length } },
       this.clock.now(),
     );
-    const vault = await this.vault.openPersons(sealed.map(({ personRef }) => personRef));
-    return sealed.map(({ personRef, role, sealed: bytes }): OpenedPerson => ({
+    const vault = await this.vault.openPersons(encrypted.map(({ personRef }) => personRef));
+    return encrypted.map(({ personRef, role, sealed: bytes }): OpenedPerson => ({
       ...{ personRef, role },
-      identity: bytes === null ? null : vault.open(`person:${personRef}`, bytes),
+      identity: bytes === null ? null : vault.decrypt(`person:${personRef}`, bytes),
     }));
   }
 }

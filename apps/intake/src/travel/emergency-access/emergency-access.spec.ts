@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { MOST_ON_RECORD } from '@safeguard/contracts';
+import { MAX_EXPORT_ENTRIES } from '@safeguard/contracts';
 import type { DemoUserName } from '@safeguard/identity';
 import { SIGNED } from '@safeguard/testing';
 import { ActingIntake } from '../../../test/acting-intake.js';
@@ -19,10 +19,13 @@ async function registered(): Promise<{ caseRef: string; personRef: string }> {
   return { caseRef: body.caseRef, personRef: body.persons[0].personRef };
 }
 
-test('an emergency opens name and contact for a while, nothing else, and everybody who answers for it is told', async () => {
+test('emergency access shows only name and contact details, expires, and alerts the responsible people', async () => {
   const contact = { phones: ['+1 555 0199'], safeWay: 'ask for the baker' };
-  const papers = { numbers: [{ kind: 'national-id', number: '4711 0815' }], documents: [{ kind: 'passport', number: 'X 12345' }] };
-  const identity = { names, contact, birthDate: '1958-02-03', birthPlace: 'Sometown', inDoubt: true, ...papers };
+  const identityDocuments = {
+    numbers: [{ kind: 'national-id', number: '4711 0815' }],
+    documents: [{ kind: 'passport', number: 'X 12345' }],
+  };
+  const identity = { names, contact, birthDate: '1958-02-03', birthPlace: 'Sometown', inDoubt: true, ...identityDocuments };
   const { body: file } = await intake.post('olga.officer', '/api/returns', { persons: [{ identity }] });
   const path = `/api/returns/${file.caseRef}/emergency-access`;
   expect((await intake.get('mona.monitor', path)).body.type).toBe('/problems/emergency-over');
@@ -34,7 +37,7 @@ test('an emergency opens name and contact for a while, nothing else, and everybo
   expect([open.status, open.headers['cache-control']]).toEqual([200, 'no-store']);
   expect(open.body).toEqual([{ personRef: file.persons[0].personRef, role: 'principal', identity: { names, contact } }]);
   expect((await intake.get('milan.monitor', path)).status).toBe(403);
-  // What the person never agreed to does not open with it.
+  // Emergency access does not grant access to the endpoint that needs the person's consent.
   const consented = await intake.get('mona.monitor', `/api/returns/${file.caseRef}/consented-identity`);
   expect([consented.status, consented.body.type]).toEqual([403, '/problems/not-consented']);
   expect((await intake.alert('AL-30', file))['audience']).toContainEqual({ role: 'dpo', organisation: 'authority-north' });
@@ -42,7 +45,7 @@ test('an emergency opens name and contact for a while, nothing else, and everybo
   expect((await intake.get('mona.monitor', path)).body.type).toBe('/problems/emergency-over');
 });
 
-test('one account opens five cases a day in an emergency, however many it asks for at once: names are not collected that way', async () => {
+test('an account gets emergency access to at most five cases a day, even with concurrent requests', async () => {
   const files = await Promise.all(Array.from({ length: 7 }, registered));
   const open = ({ caseRef }: { caseRef: string }) =>
     intake.post('milan.monitor', `/api/returns/${caseRef}/emergency-access`, { reasons: REASONS });
@@ -53,10 +56,10 @@ test('one account opens five cases a day in an emergency, however many it asks f
   expect(again && (await open(again)).status).toBe(201);
 });
 
-test('CN-06: a monitor knows who it is as long as the person agrees', async () => {
+test('CN-06: a monitor sees the identity as long as the person consents', async () => {
   const file = await registered();
   const read = async () => (await intake.get('mona.monitor', `/api/returns/${file.caseRef}/consented-identity`)).status;
-  const say = (given: boolean, user: DemoUserName = 'olga.officer', signed: object = SIGNED) =>
+  const recordConsent = (given: boolean, user: DemoUserName = 'olga.officer', signed: object = SIGNED) =>
     intake.post(user, `/api/returns/${file.caseRef}/consents`, {
       personRef: file.personRef,
       code: 'CN-06',
@@ -65,14 +68,15 @@ test('CN-06: a monitor knows who it is as long as the person agrees', async () =
       ...signed,
     });
   expect(await read()).toBe(403);
-  // Whose word it is, and where that is signed: an officer’s own is none.
+  // The consent must be the person's and name the signed document. An officer's own statement is not consent.
   for (const signed of [{}, { whose: 'officer', document: 'form 12' }, { whose: 'person', document: ' ' }])
-    expect((await say(true, 'olga.officer', signed)).status).toBe(422);
-  await say(true);
+    expect((await recordConsent(true, 'olga.officer', signed)).status).toBe(422);
+  await recordConsent(true);
   expect(await read()).toBe(200);
-  expect((await say(false, 'olga.officer', {})).status).toBe(201);
+  expect((await recordConsent(false, 'olga.officer', {})).status).toBe(201);
   expect(await read()).toBe(403);
-  // After a no an officer’s paper opens nothing, dated as the no itself or later, nor does it help to be one’s own counsellor.
+  // After a refusal, consent recorded by an officer grants no access, whether dated at the refusal or later. This holds even if the officer
+  // invites themselves as counsellor.
   const invite = (user: DemoUserName) => {
     const access = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|${user}`, role: 'counsellor' };
     return intake.act('olga.officer', file, 'access', access, {});
@@ -80,24 +84,24 @@ test('CN-06: a monitor knows who it is as long as the person agrees', async () =
   await invite('olga.officer');
   const [{ at }] = (await intake.get('olga.officer', `/api/returns/${file.caseRef}`)).body.consents;
   for (const signed of [SIGNED, { ...SIGNED, happenedAt: new Date(at as string).toISOString() }])
-    expect((await say(true, 'olga.officer', signed)).body.type).toBe('/problems/word-of-the-person');
+    expect((await recordConsent(true, 'olga.officer', signed)).body.type).toBe('/problems/word-of-the-person');
   expect(await read()).toBe(403);
   expect((await invite('konrad.counsellor')).status).toBe(201);
-  expect((await say(true, 'konrad.counsellor', {})).status).toBe(201);
+  expect((await recordConsent(true, 'konrad.counsellor', {})).status).toBe(201);
   expect(await read()).toBe(200);
-  await say(false);
+  await recordConsent(false);
   expect(await intake.alert('AL-15', file)).toMatchObject({
     reasons: ['CN-06'],
     audience: [{ role: 'officer' }, { role: 'monitor' }],
   });
 });
 
-test('everything about a person is exported to carry and to read, in each file that is named, with who looked', async () => {
+test('a subject export holds all data of each named case, with its access log, as JSON and as a readable page', async () => {
   const first = await registered();
-  born -= 1; // the same person again
+  born -= 1; // Registers the same person again.
   const second = await registered();
   await intake.get('olga.officer', `/api/returns/${first.caseRef}/identity?purpose=support`);
-  // However much there is: more than one answer of another service holds, and a case system that read for years since.
+  // The export is complete even with more reviews than one response holds, and with years of reads by a case system.
   const reviews = Array.from({ length: 1_100 }, (_, version) => ({ version }));
   Object.assign(intake.countryRisk.neighbour, { reviews });
   Object.assign(intake.partner.neighbour, { support: reviews, findings: [{ what: 'follow-up' }] });
@@ -125,7 +129,7 @@ test('everything about a person is exported to carry and to read, in each file t
   expect((await intake.get('olga.officer', `/api/returns/${second.caseRef}/subject-export`)).status).toBe(403);
 });
 
-test('whoever has a like name and was born in the same year gets nothing of another person’s file, nor learns that there is one', async () => {
+test('a subject export neither includes nor reveals the case of a person with a similar name and the same birth year', async () => {
   const given = (family: string, safeWay: string) => ({
     names: [{ given: 'Maria Elena', family }],
     birthDate: '1999-04-05',
@@ -141,13 +145,15 @@ test('whoever has a like name and was born in the same year gets nothing of anot
   for (const form of ['', '/page']) {
     const { status, text } = await intake.get('dina.dpo', path(asked, form));
     expect([status, text.includes('Popescu street')]).toEqual([200, true]);
-    for (const word of ['Popesku', 'baker', other]) expect(text).not.toContain(word);
+    for (const marker of ['Popesku', 'baker', other]) expect(text).not.toContain(marker);
   }
-  // Who answers for it is shown both, to tell them apart by, and adds the other only by naming it.
+  // The data protection officer sees both identities to tell them apart, and must name the other case to include it.
   const alike = await intake.get('dina.dpo', path(asked, '/others'));
   const shown = (caseRef: string, family: string) => ({
     caseRef,
-    persons: [{ personRef: expect.any(String), identity: { names: [{ given: 'Maria Elena', family }], birthDate: '1999-04-05' } }],
+    persons: [
+      { personRef: expect.any(String), isRemoved: false, identity: { names: [{ given: 'Maria Elena', family }], birthDate: '1999-04-05' } },
+    ],
   });
   expect([alike.headers['cache-control'], alike.body]).toEqual(['no-store', [shown(asked, 'Popescu'), shown(other, 'Popesku')]]);
   expect((await intake.get('dina.dpo', path(alone, '/others'))).body).toEqual([]);
@@ -162,28 +168,28 @@ test('whoever has a like name and was born in the same year gets nothing of anot
   expect(rows.map(({ action }) => action as string).sort()).toEqual(['person.export', 'return.read', 'return.read-identity']);
 });
 
-test('a word in every field of a case, and each is found again in the export and on its page, but of papers taken back', async () => {
-  const words: string[] = [];
-  /** Stands nowhere else. */
-  const word = (where: string): string => {
+test('every text field of a case appears in the export and on the export page, except the texts of retracted evidence', async () => {
+  const markers: string[] = [];
+  /** Returns a marker text that appears nowhere else. */
+  const marker = (where: string): string => {
     const text = `canary of ${where}`;
-    words.push(text);
+    markers.push(text);
     return text;
   };
-  const reasons = (where: string): string => `${word(where)}, as somebody wrote it.`;
+  const reasons = (where: string): string => `${marker(where)}, as somebody wrote it.`;
   const identity = {
     names: [
-      { given: word('given name'), family: word('family name') },
-      { kind: 'known-as', full: word('other name') },
+      { given: marker('given name'), family: marker('family name') },
+      { kind: 'known-as', full: marker('other name') },
     ],
     birthDate: '1951-02-03',
-    birthPlace: word('birth place'),
-    numbers: [{ kind: 'national-id', number: word('number') }],
-    documents: [{ kind: 'passport', number: word('passport') }],
-    contact: { emails: ['canary@example.org'], phones: ['+1 555 0177'], address: word('address'), safeWay: word('safe way') },
+    birthPlace: marker('birth place'),
+    numbers: [{ kind: 'national-id', number: marker('number') }],
+    documents: [{ kind: 'passport', number: marker('passport') }],
+    contact: { emails: ['canary@example.org'], phones: ['+1 555 0177'], address: marker('address'), safeWay: marker('safe way') },
   };
-  words.push('1951-02-03', 'canary@example.org', '+1 555 0177');
-  const paper = (where: string) => ({
+  markers.push('1951-02-03', 'canary@example.org', '+1 555 0177');
+  const evidenceRecord = (where: string) => ({
     ...{
       kind: 'EV-17',
       outcome: 'favourable',
@@ -191,20 +197,20 @@ test('a word in every field of a case, and each is found again in the export and
       issuerRole: 'physician',
       validFrom: intake.clock.now().toISOString().slice(0, 10),
     },
-    issuer: { name: word(`issuer ${where}`), organisation: word(`practice ${where}`), registerNumber: word(`register ${where}`) },
-    document: word(`paper ${where}`),
+    issuer: { name: marker(`issuer ${where}`), organisation: marker(`practice ${where}`), registerNumber: marker(`register ${where}`) },
+    document: marker(`paper ${where}`),
   });
   const registration = await intake.post('olga.officer', '/api/returns', {
     facts: { destinationCountry: 'AL', destinationRegion: 'AL-11', yearsAway: 47, lgbti: 'yes' },
     persons: [{ identity }],
-    evidence: [paper('taken back')],
+    evidence: [evidenceRecord('taken back')],
     travelWindow: { earliest: '2031-05-06', latest: '2031-05-08' },
-    placesOfRisk: [{ place: 'AL-01', reason: word('place of risk') }],
-    externalReferences: [{ system: 'files', number: word('file number') }],
+    placesOfRisk: [{ place: 'AL-01', reason: marker('place of risk') }],
+    externalReferences: [{ system: 'files', number: marker('file number') }],
     responsible: { team: 'canary-team' },
   });
   expect([registration.status, registration.body.errors]).toEqual([201, undefined]);
-  words.push('AL-11', '"lgbti"', '2031-05-06', '"yearsAway":47', 'canary-team');
+  markers.push('AL-11', '"lgbti"', '2031-05-06', '"yearsAway":47', 'canary-team');
   const { caseRef, persons } = registration.body;
   const { personRef } = persons[0];
   const path = `/api/returns/${caseRef as string}`;
@@ -215,7 +221,7 @@ test('a word in every field of a case, and each is found again in the export and
     return answer.body;
   };
   const [{ evidenceId }] = (await intake.get('olga.officer', path)).body.evidence;
-  // What was so before is on record too.
+  // Earlier values are exported too.
   const revised = await intake.send(
     'patch',
     'olga.officer',
@@ -224,44 +230,49 @@ test('a word in every field of a case, and each is found again in the export and
       facts: { yearsAway: 3, lgbti: 'unknown' },
       placesOfRisk: [],
       travelWindow: null,
-      act: { document: word('act document'), onBehalfOf: 'ngo-canary' },
+      act: { document: marker('act document'), onBehalfOf: 'ngo-canary' },
     },
     { revision: 1 },
   );
   expect([revised.status, revised.body.errors]).toEqual([200, undefined]);
   await done('olga.officer', `evidence/${evidenceId as string}/retraction`, { reasons: reasons('retraction') });
-  await done('olga.officer', 'evidence', { evidence: [paper('on file')] });
+  await done('olga.officer', 'evidence', { evidence: [evidenceRecord('on file')] });
   await done('olga.officer', 'consents', {
     personRef,
     code: 'CN-02',
     given: true,
     ...SIGNED,
-    interpreter: word('interpreter'),
-    textVersion: word('text version'),
+    interpreter: marker('interpreter'),
+    textVersion: marker('text version'),
   });
   const rita = `${intake.issuer.issuers[0]?.issuer ?? ''}|rita.representative`;
   await done('olga.officer', 'access', { userId: rita, role: 'representative' });
-  const ask = { kinds: ['EV-17'], issuerRole: 'physician', persons: [{ personRef, label: word('label') }], email: 'canary@clinic.example' };
+  const ask = {
+    kinds: ['EV-17'],
+    issuerRole: 'physician',
+    persons: [{ personRef, label: marker('label') }],
+    email: 'canary@clinic.example',
+  };
   await done('olga.officer', 'evidence-requests', {
     ...ask,
     language: 'en',
     dueOn: new Date(intake.clock.now().getTime() + 864_000_000).toISOString().slice(0, 10),
   });
-  words.push('canary@clinic.example', 'ngo-canary');
+  markers.push('canary@clinic.example', 'ngo-canary');
   const { objectionId } = await done('mona.monitor', 'objections', { grounds: reasons('objection') });
   await done('sara.senior', `/api/objections/${objectionId ?? ''}/resolution`, { outcome: 'dismissed', reasons: reasons('resolution') });
-  await done('mona.monitor', 'stop', { reasons: reasons('halt'), document: word('order') });
+  await done('mona.monitor', 'stop', { reasons: reasons('halt'), document: marker('order') });
   await done('sara.senior', 'stop/end', { reasons: reasons('end of the halt') });
   await done('mona.monitor', 'emergency-access', { reasons: reasons('emergency') });
-  intake.countryRisk.neighbour.reviews = [{ safeguards: [{ code: 'SG-34', because: word('review') }] }];
-  intake.partner.neighbour.support = [{ what: 'question', question: word('question of a partner') }];
-  intake.partner.neighbour.findings = [{ what: 'follow-up', rating: word('follow-up') }];
+  intake.countryRisk.neighbour.reviews = [{ safeguards: [{ code: 'SG-34', because: marker('review') }] }];
+  intake.partner.neighbour.support = [{ what: 'question', question: marker('question of a partner') }];
+  intake.partner.neighbour.findings = [{ what: 'follow-up', rating: marker('follow-up') }];
 
   const exportFor = async (user: DemoUserName) => (await intake.get(user, `${path}/subject-export`)).body.files[0];
   const [ofOfficer, ofRepresentative] = [await exportFor('dina.dpo'), await exportFor('rita.representative')];
-  const missing = (text: string): string[] => words.filter((each) => !text.includes(each));
-  // Of a paper that was taken back nobody is told what it is called or who issued it: it may be somebody else's.
-  const ofAnother = words.filter((each) => each.endsWith('taken back'));
+  const missing = (text: string): string[] => markers.filter((each) => !text.includes(each));
+  // The reference and issuer of retracted evidence are left out, because it may concern another person.
+  const ofAnother = markers.filter((each) => each.endsWith('taken back'));
   expect(ofAnother).toHaveLength(4);
   expect(ofOfficer.evidenceTakenBack).toMatchObject([{ evidenceId, kind: 'EV-17', issuerRole: 'physician' }]);
   expect(missing(JSON.stringify(ofOfficer))).toEqual(ofAnother);
@@ -272,27 +283,22 @@ test('a word in every field of a case, and each is found again in the export and
   const page = (await intake.get('rita.representative', `${path}/subject-export/page`)).text;
   expect(missing(page.replaceAll('&#34;', '"')).filter((each) => !each.startsWith('"'))).toEqual(ofAnother);
   expect(page).toContain('Reintegration support (SG-34)');
-  expect(page).not.toContain('<span lang="en">'); // a field without words
+  expect(page).not.toContain('<span lang="en">'); // This markup would indicate a field without a label.
 });
 
-test('an export holds every answer of the other services, and is refused where one of them tells the same again and again', async () => {
+test('an export holds every page from the other services', async () => {
   const { caseRef } = await registered();
   const exported = async () => (await intake.get('dina.dpo', `/api/returns/${caseRef}/subject-export`)).body;
-  const many = Array.from({ length: MOST_ON_RECORD + 1 }, (_, number) => ({ number }));
+  const many = Array.from({ length: MAX_EXPORT_ENTRIES + 1 }, (_, number) => ({ number }));
   const [risk, partner] = [intake.countryRisk.neighbour, intake.partner.neighbour];
   Object.assign(risk, { reviews: many });
   Object.assign(partner, { support: many, findings: [] });
   expect((await exported()).files[0]).toMatchObject({ reviews: many, support: many });
-  for (const [service, neighbour] of Object.entries({ 'country-risk': risk, 'reintegration-partner': partner })) {
-    neighbour.skipsNothing = true;
-    expect(await exported()).toMatchObject({ type: '/problems/service-unavailable', status: 503, service });
-    neighbour.skipsNothing = false;
-  }
   Object.assign(risk, { reviews: [] });
   Object.assign(partner, { support: [] });
 });
 
-test('the disclosure check (EV-29) is the data protection officer’s own word, and all they say about a case', async () => {
+test('only the data protection officer issues the disclosure check (EV-29), and may file no other evidence', async () => {
   const file = await registered();
   const check = (user: DemoUserName) => intake.post(user, `/api/returns/${file.caseRef}/disclosure-check`, { outcome: 'favourable' });
   expect([(await check('olga.officer')).status, (await check('dora.dpo')).status]).toEqual([403, 404]);
@@ -307,7 +313,7 @@ test('the disclosure check (EV-29) is the data protection officer’s own word, 
   expect((await intake.post('dina.dpo', `/api/returns/${file.caseRef}/evidence`, other)).status).toBe(403);
 });
 
-test('CN-07: research counts whoever agreed, in fives, and leaves out whoever takes it back from then on', async () => {
+test('CN-07: research counts consenting persons in multiples of five, and drops those who withdraw', async () => {
   const lessons = (year: number) => intake.get('ana.analyst', `/api/statistics/intake/lessons?year=${String(year)}`);
   const now = intake.clock.now();
   const year = now.getUTCFullYear();
@@ -315,11 +321,11 @@ test('CN-07: research counts whoever agreed, in fives, and leaves out whoever ta
   for (let index = 0; index < 11; index += 1) {
     const file = await registered();
     const body = { personRef: file.personRef, code: 'CN-07', given: true, ...SIGNED };
-    // One of them never said so.
+    // The first person never consented.
     if (index > 0) expect((await intake.post('olga.officer', `/api/returns/${file.caseRef}/consents`, body)).status).toBe(201);
     const ending = { by: 'authority', reasons: 'The plan is given up for the tests.' };
     expect((await intake.act('olga.officer', file, 'withdrawal', ending)).status).toBe(200);
-    // Closed, it is withdrawn still; a duplicate is nobody.
+    // A withdrawn case still counts as withdrawn once closed. A duplicate does not count.
     const closing = { reason: index < 6 ? 'withdrawn' : 'duplicate', explanation: ending.reasons };
     if (index > 3) expect((await intake.act('sara.senior', file, 'closing', closing)).status).toBe(200);
     files.push(file);

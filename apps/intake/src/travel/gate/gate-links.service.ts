@@ -1,39 +1,38 @@
-import { timingSafeEqual } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
+import { readToken, signToken } from '@safeguard/pages';
+import type { Signer } from '@safeguard/pages';
 import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
 
-/** What an escort's sheet was printed for. After a transfer, the old authority's sheets no longer find the case. */
+/**
+ * The case and journey that an escort's sheet was printed for. After a transfer, the old authority's sheets no longer resolve to the case.
+ */
 export interface GateLink {
   readonly authority: string;
   readonly caseRef: string;
   readonly journeyId: string;
+  /** How often the return's sheets had been cancelled when this one was printed. */
+  readonly cancellations: number;
 }
 
-const UUID = '[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}';
-/** 128 bits of the signature keep the QR code coarse enough for an old camera. */
+/** The signature is shortened to 128 bits, so that an old camera can still read the QR code. */
 const SIGNATURE_DIGITS = 32;
-const TOKEN = new RegExp(`^([a-z0-9-]{1,63})\\.(${UUID})\\.(${UUID})\\.([0-9a-f]{${String(SIGNATURE_DIGITS)}})$`);
 
 /** Signs the links on escorts' sheets with a key from the key store. */
 @Injectable()
 export class GateLinks {
+  private readonly signer: Signer = (text) => [this.vault.keyedDigests('gate-links')(text).slice(0, SIGNATURE_DIGITS)];
+
   constructor(private readonly vault: IdentityVault) {}
 
-  /** The path below the public address. */
-  pathOf(link: GateLink): string {
-    return `/api/gate/${signedPart(link)}.${this.signatureOf(link)}`;
+  /** Returns the link's path, relative to the public base URL. */
+  pathOf({ authority, caseRef, journeyId, cancellations }: GateLink): string {
+    const parts = [authority, caseRef, journeyId, ...(cancellations === 0 ? [] : [String(cancellations)])];
+    return `/api/gate/${signToken(parts, this.signer)}`;
   }
 
   /** Undefined for any text that this installation did not sign. */
   read(token: string): GateLink | undefined {
-    const [, authority = '', caseRef = '', journeyId = '', signature] = TOKEN.exec(token) ?? [];
-    const link = { authority, caseRef, journeyId };
-    return signature !== undefined && timingSafeEqual(Buffer.from(signature), Buffer.from(this.signatureOf(link))) ? link : undefined;
-  }
-
-  private signatureOf(link: GateLink): string {
-    return this.vault.keyedDigests('gate-links')(signedPart(link)).slice(0, SIGNATURE_DIGITS);
+    const [authority, caseRef = '', journeyId = '', cancellations = '0'] = readToken(token, this.signer) ?? [];
+    return authority === undefined ? undefined : { authority, caseRef, journeyId, cancellations: Number(cancellations) };
   }
 }
-
-const signedPart = ({ authority, caseRef, journeyId }: GateLink): string => `${authority}.${caseRef}.${journeyId}`;

@@ -1,5 +1,5 @@
-import { caseNumberOf } from '@safeguard/contracts';
-import { framed, html, STYLE_WITHIN, textsBeside } from '@safeguard/pages';
+import { dateLocaleOf, caseNumberOf, onClockOf } from '@safeguard/contracts';
+import { fillPlaceholders, renderPage, html, INLINE_STYLE, phoneLink, textsBeside } from '@safeguard/pages';
 import type { Html, Language, Texts } from '@safeguard/pages';
 import type { GateAnswer } from './gate-rules.js';
 
@@ -12,7 +12,7 @@ export interface GatePage {
 }
 
 export const MOST_REASONS = 2_000;
-/** The colour only repeats the words. */
+/** The colour only reinforces the text. */
 const TONES: Readonly<Record<GateAnswer['outcome'], string>> = {
   go: 'go',
   stop: 'stop',
@@ -25,24 +25,35 @@ const TONES: Readonly<Record<GateAnswer['outcome'], string>> = {
 const textsIn = (language: Language): Texts => textsBeside(import.meta.url, language);
 
 function verdict({ outcome, at, timeZone }: GateAnswer, language: Language, text: Texts): Html {
-  const parts = { day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZoneName: 'short' } as const;
+  const parts = { day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit', hourCycle: 'h23', timeZone: 'UTC' } as const;
   return html`<div class="verdict ${TONES[outcome]}" role="status" data-outcome="${outcome}">
     <strong>${text(outcome)}</strong>
     <p>${text(`${outcome}.next`)}</p>
-    <p><time datetime="${at.toISOString()}">${at.toLocaleString(language, { ...parts, timeZone })}</time></p>
+    <p>
+      <time datetime="${at.toISOString()}">${onClockOf(at, timeZone).toLocaleString(dateLocaleOf(language), parts)} (${timeZone})</time>
+    </p>
   </div>`;
 }
 
 const dutyLine = (dutyNumber: string | undefined, text: Texts): Html =>
-  dutyNumber === undefined
-    ? html`${text('no-duty-number')}`
-    : html`<a href="tel:${dutyNumber.replace(/[^\d+]/g, '')}" dir="ltr">${dutyNumber}</a>`;
+  dutyNumber === undefined ? html`${text('no-duty-number')}` : phoneLink(dutyNumber);
 
-/** Shows no name, reason or destination. The title stays neutral, because browsers keep it. */
+const stopForm = (language: Language, text: Texts, isOpen: boolean): Html =>
+  html`<details ${isOpen ? 'open' : ''}>
+    <summary class="button wide danger">${text('stop-return')}</summary>
+    <form method="post" action="?lang=${language}">
+      <p>${text('stop-explained')}</p>
+      <label for="reasons">${text('reasons')} ${fillPlaceholders(text('limit'), { count: MOST_REASONS.toLocaleString(language) })}</label>
+      <textarea id="reasons" name="reasons" rows="3" maxlength="${String(MOST_REASONS)}"></textarea>
+      <p><button class="wide danger" name="action" value="stop">${text('stop-now')}</button></p>
+    </form>
+  </details>`;
+
+/** Shows no name, reason or destination. The title stays neutral, because browsers keep it. An invalid sheet cannot stop a return. */
 export function gatePage({ language, caseRef, dutyNumber, answer }: GatePage): string {
   const text = textsIn(language);
-  return framed(
-    { language, title: text('title'), head: STYLE_WITHIN, again: {} },
+  return renderPage(
+    { language, title: text('title'), head: INLINE_STYLE, again: {} },
     html`${answer === undefined ? html`<p>${text('explained')}</p>` : verdict(answer, language, text)}
       <dl>
         <dt>${text('case')}</dt>
@@ -53,23 +64,15 @@ export function gatePage({ language, caseRef, dutyNumber, answer }: GatePage): s
       <form method="post" action="?lang=${language}">
         <p><button class="wide" name="action" value="check">${text(answer === undefined ? 'check' : 'check-again')}</button></p>
       </form>
-      <details ${answer?.outcome === 'not-stopped' ? 'open' : ''}>
-        <summary class="button wide danger">${text('stop-return')}</summary>
-        <form method="post" action="?lang=${language}">
-          <p>${text('stop-explained')}</p>
-          <label for="reasons">${text('reasons')}</label>
-          <textarea id="reasons" name="reasons" rows="3" maxlength="${String(MOST_REASONS)}"></textarea>
-          <p><button class="wide danger" name="action" value="stop">${text('stop-now')}</button></p>
-        </form>
-      </details>`,
+      ${answer?.outcome === 'invalid-sheet' ? '' : stopForm(language, text, answer?.outcome === 'not-stopped')}`,
   );
 }
 
-/** For a link that this installation did not sign. */
+/** Renders the page for a link that this installation did not sign. */
 export function unknownLinkPage(language: Language): string {
   const text = textsIn(language);
-  return framed(
-    { language, title: text('title'), head: STYLE_WITHIN, again: {} },
+  return renderPage(
+    { language, title: text('title'), head: INLINE_STYLE, again: {} },
     html`<div class="verdict stop" role="status" data-outcome="invalid-sheet">
       <strong>${text('invalid-sheet')}</strong>
       <p>${text('unknown-link')}</p>

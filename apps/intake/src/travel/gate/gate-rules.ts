@@ -24,22 +24,37 @@ export interface JourneyTimes {
   readonly arrivesAt: Date;
 }
 
+/**
+ * A check that repeats the last check within this time gets a response but is not recorded, so that a sheet's holder cannot flood the
+ * history.
+ */
+export const REPEAT_MS = { valid: 60_000, invalid: 3_600_000 } as const;
+
 const VALID_AFTER_ARRIVAL_HOURS = 24;
 
-/** A sheet works from the earliest time at which the departure can be recorded. A diversion moves its end. */
+/**
+ * Returns a sheet's validity period. It starts at the earliest time at which the departure can be recorded, and a diversion changes its
+ * end.
+ */
 export function validityOf({ departure }: CaseSnapshot, journey: JourneyTimes): { readonly from: Date; readonly until: Date } {
   const arrivesAt = departure?.outside === false ? (departure.scheduledArrivalAt ?? journey.arrivesAt) : journey.arrivesAt;
   return { from: addHours(journey.departsAt, -EARLY_HOURS), until: addHours(arrivesAt, VALID_AFTER_ARRIVAL_HOURS) };
 }
 
-/** `journey` is undefined if it no longer serves the return. A confirmed arrival ends the sheet, so a late scan raises no alert. */
+/**
+ * Whether the sheet is valid now. `journey` is undefined if the return is no longer on it. A confirmed arrival invalidates the sheet, so a
+ * late scan raises no alert.
+ */
 export function isSheetValid(snapshot: CaseSnapshot, journey: JourneyTimes | undefined, now: Date): boolean {
   if (journey === undefined || (snapshot.departure !== null && arrivalOf(snapshot) !== null)) return false;
   const { from, until } = validityOf(snapshot, journey);
   return from <= now && now <= until;
 }
 
-/** The last check before the handover. `transitAlertAt`: when a bar, danger or consent refusal was last recorded in transit. */
+/**
+ * Gives the verdict in transit, the last check before the handover. `transitAlertAt` is when a legal bar, danger or consent refusal was
+ * last recorded in transit.
+ */
 export function travellingVerdict({ departure, halts, stored }: CaseSnapshot, transitAlertAt: Date | null): Verdict {
   const isAlerted = transitAlertAt !== null && departure !== null && transitAlertAt >= departure.recordedAt;
   const reasons = [

@@ -1,13 +1,7 @@
-import { Readable } from 'node:stream';
-import { text } from 'node:stream/consumers';
 import { Body, Controller, Get, Param, Post, Query, Req, Res } from '@nestjs/common';
-import { ApiBody, ApiConsumes, ApiTags } from '@nestjs/swagger';
-import { chooseLanguage } from '@safeguard/pages';
-import { ApiProblems, Problem } from '@safeguard/platform';
+import { chooseLanguage, postedForm, PublicForm, PublicPage, PublicPageQuery } from '@safeguard/pages';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { Contacts } from '../../case/contacts/contacts.js';
-import { AnswerPageQuery } from '../../referral/answer-link/answer-link.dto.js';
-import { PublicPage } from '../../referral/public-page.decorator.js';
 import { GateLinks } from './gate-links.service.js';
 import type { GateLink } from './gate-links.service.js';
 import { gatePage, MOST_REASONS, unknownLinkPage } from './gate-page.js';
@@ -23,7 +17,6 @@ const FORM = {
 };
 
 /** The page behind the QR code on an escort's sheet. */
-@ApiTags('departure')
 @Controller('api/gate')
 export class GateController {
   constructor(
@@ -32,33 +25,30 @@ export class GateController {
     private readonly contacts: Contacts,
   ) {}
 
-  /** Reads and records nothing, because scanners open links by themselves. */
+  /** Shows the page without recording anything, because scanners open links automatically. A cancelled sheet says so at once. */
   @Get(':token')
   @PublicPage('The buttons to check and to stop. A 404 page says that the link is not valid')
-  open(
+  async open(
     @Param('token') token: string,
-    @Query() _query: AnswerPageQuery,
+    @Query() _query: PublicPageQuery,
     @Req() request: FastifyRequest,
     @Res({ passthrough: true }) reply: FastifyReply,
-  ): string {
-    return this.page(request, reply, this.links.read(token));
+  ): Promise<string> {
+    const link = this.links.read(token);
+    return this.page(request, reply, link, link && (await this.gate.ifCancelled(link)));
   }
 
   /** Checks or stops the return. Only `go` permits the escort to proceed. */
   @Post(':token')
-  @PublicPage('The result, also in the page’s `data-outcome` attribute. A 404 page says that the link is not valid')
-  @ApiConsumes('application/x-www-form-urlencoded')
-  @ApiBody({ schema: FORM })
-  @ApiProblems('unsupported-media-type', 'too-large')
+  @PublicForm('The result, also in the page’s `data-outcome` attribute. A 404 page says that the link is not valid', FORM)
   async answer(
     @Param('token') token: string,
-    @Query() _query: AnswerPageQuery,
+    @Query() _query: PublicPageQuery,
     @Req() request: FastifyRequest,
     @Body() body: unknown,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<string> {
-    if (!(body instanceof Readable)) throw new Problem('unsupported-media-type', 415, 'Use the buttons on the page.');
-    const form = new URLSearchParams(await text(body));
+    const form = await postedForm(body);
     const link = this.links.read(token);
     if (link === undefined) return this.page(request, reply, link);
     const reasons = (form.get('reasons') ?? '').slice(0, MOST_REASONS);

@@ -6,10 +6,15 @@ export class GateSheetView {
   path!: string;
   @ApiProperty({ format: 'date-time' }) validFrom!: string;
   @ApiProperty({ format: 'date-time' }) validUntil!: string;
+  @ApiProperty({ description: 'The authority’s time zone, in which the sheet and the escort’s page show times' }) timeZone!: string;
 }
 
 export class GateSheetsView {
   @ApiProperty({ type: [GateSheetView], description: 'One for each booked journey' }) sheets!: GateSheetView[];
   @ApiProperty({ type: String, nullable: true, description: 'The authority’s duty number, if one is configured' })
   dutyNumber!: string | null;
+}
+
+export class GateSheetsCancellationView {
+  @ApiProperty({ format: 'uuid' }) actId!: string;
 }

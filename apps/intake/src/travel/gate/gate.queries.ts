@@ -17,11 +17,30 @@ export function gateChecksOf(tx: Tx, returnIds: readonly string[]): Promise<Gate
   );
 }
 
+export async function cancellationsOf(tx: Tx, returnId: string): Promise<number> {
+  const [{ count }] = await tx.query<[{ count: number }]>(
+    `SELECT count(*)::int FROM act WHERE return_id = $1 AND kind = 'cancel-gate-sheets'`,
+    [returnId],
+  );
+  return count;
+}
+
+/** Whether the return's latest check since `since` has this payload. Checks with an invalid sheet are compared only with each other. */
+export async function repeatsLastCheck(tx: Tx, returnId: string, payload: object, since: Date): Promise<boolean> {
+  const [last] = await tx.query<{ isSame: boolean }[]>(
+    `SELECT payload @> $2::jsonb AS "isSame" FROM act
+      WHERE return_id = $1 AND kind = 'gate-check' AND recorded_at > $3 AND payload ? 'invalidSheet' = $2::jsonb ? 'invalidSheet'
+      ORDER BY recorded_at DESC, act_id DESC LIMIT 1`,
+    [returnId, JSON.stringify(payload), since],
+  );
+  return last?.isSame === true;
+}
+
 export interface GateFacts {
   readonly transitAlertAt: Date | null;
   /** The check that raised AL-58 for this journey, unless a `go` has followed it. */
   readonly alertingCheckId: string | null;
-  /** Of the authority. */
+  /** The authority's time zone. */
   readonly timeZone: string;
 }
 

@@ -1,11 +1,12 @@
 import { Injectable, Logger } from '@nestjs/common';
 import type { Caller } from '@safeguard/identity';
+import { SERVICE_DEADLINE_MS, withinDeadline } from '@safeguard/pages';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, isRecord, problemOf } from '@safeguard/platform';
 import { ActService } from '../../case/act/act.service.js';
-import { cleared, raised, subjectOf } from '../../case/act/alert-messages.js';
+import { clearedAlert, raisedAlert, subjectOf } from '../../case/act/alert-messages.js';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import type { Performed } from '../../case/act/case-act.service.js';
+import type { ActionResult } from '../../case/act/case-act.service.js';
 import { stopsOf } from '../../case/state/active-stops.service.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { StopService } from '../../decision/stop/stop.service.js';
@@ -13,9 +14,12 @@ import { DepartureService } from '../departure/departure.service.js';
 import type { DepartureStep } from '../departure/departure.service.js';
 import { JourneyService } from '../journey/journey.service.js';
 import type { GateLink } from './gate-links.service.js';
-import { isSheetValid, travellingVerdict } from './gate-rules.js';
+import { isSheetValid, REPEAT_MS, travellingVerdict } from './gate-rules.js';
 import type { GateAnswer, Verdict } from './gate-rules.js';
-import { gateFactsOf, rolledBack } from './gate.queries.js';
+import { cancellationsOf, gateFactsOf, repeatsLastCheck, rolledBack } from './gate.queries.js';
+
+/** The page must open quickly even during an outage, because it shows the duty number. */
+const OPENING_DEADLINE_MS = 1_000;
 
 /** The gate runs the guards with an officer's view of the case. Its actions are recorded as the escort's. */
 const gateAccount = ({ authority }: GateLink): Caller => ({
@@ -27,7 +31,7 @@ const gateAccount = ({ authority }: GateLink): Caller => ({
   actsAs: 'escort',
 });
 
-/** An escort's check and stop, without an account (docs/guides/escort.md). */
+/** Lets an escort check or stop a return without an account (docs/guides/escort.md). */
 @Injectable()
 export class GateService {
   private readonly logger = new Logger(GateService.name);
@@ -41,29 +45,62 @@ export class GateService {
     private readonly clock: Clock,
   ) {}
 
-  /** Never fails: whatever cannot be verified is `unknown`. */
-  async check(link: GateLink): Promise<GateAnswer> {
+  /** Never throws. A return that cannot be verified in time is reported as `unknown`. */
+  check(link: GateLink): Promise<GateAnswer> {
+    let isLate = false;
+    return withinDeadline(
+      SERVICE_DEADLINE_MS,
+      this.performCheck(link, () => isLate),
+      () => {
+        isLate = true;
+        return this.bare('unknown');
+      },
+    );
+  }
+
+  /** Returns the result for a cancelled sheet, without recording anything. Undefined for any other sheet, or if the case cannot be read in time. */
+  ifCancelled(link: GateLink): Promise<GateAnswer | undefined> {
+    const found = this.cases.precheck(
+      gateAccount(link),
+      { caseRef: link.caseRef, right: 'return.gate-check' },
+      async (tx, { returnId }, at) => {
+        if (link.cancellations === (await cancellationsOf(tx, returnId))) return undefined;
+        return { outcome: 'invalid-sheet', at, timeZone: (await gateFactsOf(tx, returnId, link.journeyId)).timeZone } as const;
+      },
+    );
+    const answer = found.then((each) => each.found).catch(() => undefined);
+    return withinDeadline(OPENING_DEADLINE_MS, answer, () => undefined);
+  }
+
+  /** Places an ordinary stop (G-08). Submitting the form again does not add a second stop. */
+  stop(link: GateLink, reasons: string): Promise<GateAnswer> {
+    return withinDeadline(SERVICE_DEADLINE_MS, this.performStop(link, reasons), () => this.bare('not-stopped'));
+  }
+
+  private async performCheck(link: GateLink, isLate: () => boolean): Promise<GateAnswer> {
     const caller = gateAccount(link);
     const of = { caseRef: link.caseRef, right: 'return.gate-check', wholeParty: true } as const;
     try {
-      // Other services are asked first, so that no row is locked meanwhile. A refusal is judged under the lock, like any other.
+      // Queries the other services first, so that no row is locked while waiting. Any rejection from this step is evaluated under the lock,
+      // as all other rejections are.
       const depart = await this.departures
         .prepare(caller, of, { journeyId: link.journeyId })
         .catch((error: unknown): DepartureStep => () => {
           throw error;
         });
-      const { answer } = await this.cases.perform(caller, of, (tx, snapshot, now) => this.recordCheck(tx, link, snapshot, now, depart));
+      const { answer } = await this.cases.perform(caller, of, (tx, snapshot, now) =>
+        this.recordCheck(tx, link, snapshot, now, { depart, isLate }),
+      );
       return answer;
     } catch (error) {
       return this.failed(error, 'unknown');
     }
   }
 
-  /** An ordinary stop (G-08). Sending the form again adds no second one. */
-  async stop(link: GateLink, reasons: string): Promise<GateAnswer> {
+  private async performStop(link: GateLink, reasons: string): Promise<GateAnswer> {
     const caller = gateAccount(link);
     try {
-      const { now, found } = await this.cases.look(
+      const { now, found } = await this.cases.precheck(
         caller,
         { caseRef: link.caseRef, right: 'return.gate-check' },
         async (tx, snapshot, at) => ({
@@ -85,8 +122,8 @@ export class GateService {
     link: GateLink,
     snapshot: CaseSnapshot,
     now: Date,
-    depart: DepartureStep,
-  ): Promise<Performed<{ readonly answer: GateAnswer }>> {
+    { depart, isLate }: { readonly depart: DepartureStep; readonly isLate: () => boolean },
+  ): Promise<ActionResult<{ readonly answer: GateAnswer }>> {
     const { journeyId } = link;
     const { transitAlertAt, alertingCheckId, timeZone } = await gateFactsOf(tx, snapshot.returnId, journeyId);
     const record = (payload: Readonly<Record<string, unknown>>): Promise<{ readonly actId: string }> =>
@@ -97,26 +134,32 @@ export class GateService {
         details: { channel: 'link' },
         payload: { journeyId, ...payload },
       });
+    const recordUnlessRepeated = async (payload: Readonly<Record<string, unknown>>, withinMs: number): Promise<void> => {
+      const since = new Date(now.getTime() - withinMs);
+      if (!(await repeatsLastCheck(tx, snapshot.returnId, { journeyId, ...payload }, since))) await record(payload);
+    };
     if (!(await this.isValid(tx, link, snapshot, now))) {
       // An old sheet must not keep writing to a closed or erased case.
-      if (snapshot.closedAt === null) await record({ result: 'stop', invalidSheet: true });
+      if (snapshot.closedAt === null) await recordUnlessRepeated({ result: 'stop', invalidSheet: true }, REPEAT_MS.invalid);
       return { result: { answer: { outcome: 'invalid-sheet', at: now, timeZone } } };
     }
-    const { result, reasons } =
+    const { result: found, reasons } =
       snapshot.departure === null
         ? await this.tryDeparture(tx, () => depart(tx, snapshot, now))
         : travellingVerdict(snapshot, transitAlertAt);
+    // Records `unknown` instead of `go` after the deadline, because the escort has already been shown UNKNOWN.
+    const result = found === 'go' && isLate() ? 'unknown' : found;
     const answer = { outcome: result, at: now, timeZone };
     if (result === 'stop' && alertingCheckId === null) {
       const { actId } = await record({ result, obstacles: reasons, alerted: true });
-      return { result: { answer }, alerts: [raised('AL-58', snapshot, { at: now, subject: subjectOf(actId), reasons })] };
+      return { result: { answer }, alerts: [raisedAlert('AL-58', snapshot, { at: now, subject: subjectOf(actId), reasons })] };
     }
     const clears = result === 'go' ? alertingCheckId : null;
-    await record({ result, obstacles: reasons, ...(clears !== null && { clears }) });
-    return { result: { answer }, alerts: clears === null ? [] : [cleared('AL-58', snapshot, now, subjectOf(clears))] };
+    await recordUnlessRepeated({ result, obstacles: reasons, ...(clears !== null && { clears }) }, REPEAT_MS.valid);
+    return { result: { answer }, alerts: clears === null ? [] : [clearedAlert('AL-58', snapshot, now, subjectOf(clears))] };
   }
 
-  /** Records the departure and rolls it back, so that the database's guards judge it too. */
+  /** Records the departure and rolls it back, so that the database's guards check it too. */
   private async tryDeparture(tx: Tx, depart: () => Promise<unknown>): Promise<Verdict> {
     try {
       await rolledBack(tx, depart);
@@ -129,7 +172,8 @@ export class GateService {
     }
   }
 
-  private async isValid(tx: Tx, { journeyId }: GateLink, snapshot: CaseSnapshot, now: Date): Promise<boolean> {
+  private async isValid(tx: Tx, { journeyId, cancellations }: GateLink, snapshot: CaseSnapshot, now: Date): Promise<boolean> {
+    if (cancellations !== (await cancellationsOf(tx, snapshot.returnId))) return false;
     const journeys = await this.journeys.timesOf(tx, snapshot);
     return isSheetValid(
       snapshot,
@@ -141,7 +185,12 @@ export class GateService {
   private failed(error: unknown, outcome: 'unknown' | 'not-stopped'): GateAnswer {
     const isGone = problemOf(error).status === 404;
     if (!isGone) this.logger.error({ err: error }, 'a request from the gate failed');
-    return { outcome: isGone ? 'invalid-sheet' : outcome, at: this.clock.now(), timeZone: 'UTC' };
+    return this.bare(isGone ? 'invalid-sheet' : outcome);
+  }
+
+  /** Builds a gate result without querying the database. */
+  private bare(outcome: GateAnswer['outcome']): GateAnswer {
+    return { outcome, at: this.clock.now(), timeZone: 'UTC' };
   }
 }
 

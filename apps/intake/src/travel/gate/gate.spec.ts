@@ -1,5 +1,5 @@
 import { AttentionCleared, AttentionRaised, caseNumberOf } from '@safeguard/contracts';
-import { FULL_RUN } from '@safeguard/testing';
+import { FULL_RUN, until } from '@safeguard/testing';
 import fc from 'fast-check';
 import request from 'supertest';
 import { addPerson, listPersons } from '../../../test/case-file.js';
@@ -43,7 +43,7 @@ async function timelineOf({ caseRef }: CaseFile, kind: string) {
   );
 }
 
-test('says go, then stop after a stop, alerts once, and records every check but no departure', async () => {
+test('the gate shows go, then stop once the return is stopped, alerts once, and records every check but no departure', async () => {
   const file = await givenTraveller();
   const sheet = await sheetOf(file);
   await at('09:00');
@@ -75,7 +75,7 @@ test('says go, then stop after a stop, alerts once, and records every check but 
   expect(rows).toEqual([{ action: 'return.gate-check', count: 3 }]);
 });
 
-test('a go ends the alert, and the next stop raises a new one', async () => {
+test('a go result ends the alert, and the next stop result raises a new alert', async () => {
   const file = await givenTraveller({}, { rechecks: KINDS.slice(1) });
   const sheet = await sheetOf(file);
   expect(await check(sheet)).toBe('stop');
@@ -90,14 +90,14 @@ test('a go ends the alert, and the next stop raises a new one', async () => {
   expect([ended.includes(first), ended.includes(second), more]).toEqual([true, false, []]);
 });
 
-test('says unknown without an alert while country-risk is silent', async () => {
+test('the gate shows unknown and raises no alert while country-risk does not respond', async () => {
   const file = await givenTraveller();
   intake.countryRisk.neighbour.answer = 'fails';
   expect(await check(await sheetOf(file))).toBe('unknown');
   expect(await alertsOf(file, 'AL-58')).toEqual([]);
 });
 
-test('says stop after landing when a monitor stopped the return in transit, and go once that stop has ended', async () => {
+test('the gate shows stop after landing if a monitor stopped the return in transit, and go once that stop has ended', async () => {
   const file = await givenTraveller();
   const sheet = await sheetOf(file);
   await at('09:30');
@@ -112,7 +112,7 @@ test('says stop after landing when a monitor stopped the return in transit, and 
   expect(await check(sheet)).toBe('go');
 });
 
-test('says stop after a consent refusal in transit, a departure outside clearance, or a withdrawal', async () => {
+test('the gate shows stop after a consent refusal in transit, a departure outside clearance, or a withdrawal', async () => {
   const [refusing, removed, withdrawn] = (await givenTravellers(3)) as [CaseFile, CaseFile, CaseFile];
   const sheets = [await sheetOf(refusing), await sheetOf(removed), await sheetOf(withdrawn)];
   await depart(refusing);
@@ -133,7 +133,7 @@ test('says stop after a consent refusal in transit, a departure outside clearanc
   for (const sheet of sheets) expect(await check(sheet)).toBe('stop');
 });
 
-test('a sheet neither clears, alerts nor stops outside its time, or after a move to another journey', async () => {
+test('a sheet cannot clear, alert or stop outside its validity period, or after the return moves to another journey', async () => {
   const [file, moved] = (await givenTravellers(2)) as [CaseFile, CaseFile];
   const [sheet, oldSheet] = [await sheetOf(file), await sheetOf(moved)];
   await at('08:00');
@@ -148,6 +148,41 @@ test('a sheet neither clears, alerts nor stops outside its time, or after a move
   expect([await alertsOf(file, 'AL-58'), await alertsOf(moved, 'AL-58'), await intake.count('stop', moved)]).toEqual([[], [], 0]);
 });
 
+test('a cancelled sheet can neither clear nor stop a return, but a new sheet can', async () => {
+  const file = await givenTraveller();
+  const lost = await sheetOf(file);
+  expect(lost).toMatch(new RegExp(`^/api/gate/authority-north\\.${file.caseRef}\\.[\\da-f-]{36}\\.[\\da-f]{32}$`));
+  expect((await intake.act('olga.officer', file, 'gate-sheets/cancellation', {}, {})).status).toBe(201);
+  expect([await check(lost), outcomeOf(await tap(lost, { action: 'stop' }))]).toEqual(['invalid-sheet', 'invalid-sheet']);
+  const opened = await request(intake.app.getHttpServer()).get(lost);
+  expect([outcomeOf(opened), opened.text.includes('value="stop"')]).toEqual(['invalid-sheet', false]);
+  expect((await tap(lost, { action: 'check' })).text).not.toContain('value="stop"');
+  expect(await check(await sheetOf(file))).toBe('go');
+  expect(await timelineOf(file, 'cancel-gate-sheets')).toHaveLength(1);
+});
+
+test('repeated checks each get a result, but are recorded in the history only once a minute', async () => {
+  const file = await givenTraveller();
+  const sheet = await sheetOf(file);
+  for (const time of ['09:00', '09:00', '09:00', '09:02']) {
+    await at(time);
+    expect(await check(sheet)).toBe('go');
+  }
+  expect(await timelineOf(file, 'gate-check')).toHaveLength(2);
+});
+
+test('while the database hangs, the escort is told not to proceed, and a requested stop is recorded later', async () => {
+  const [checked, stopped] = (await givenTravellers(2)) as [CaseFile, CaseFile];
+  const sheets = [await sheetOf(checked), await sheetOf(stopped)];
+  await intake.outside.query('BEGIN; LOCK planned_return');
+  const pages = await Promise.all([tap(sheets[0]!, { action: 'check' }), tap(sheets[1]!, { action: 'stop' })]);
+  await intake.outside.query('ROLLBACK');
+  expect(pages.map(outcomeOf)).toEqual(['unknown', 'not-stopped']);
+  for (const { text } of pages) expect(text).toContain('Do not proceed.');
+  await until(async () => (await intake.count('stop', stopped)) === 1 && (await timelineOf(checked, 'gate-check')).length === 1);
+  expect(await timelineOf(checked, 'gate-check')).toMatchObject([{ changed: { result: 'unknown' } }]);
+});
+
 const WATCHERS = [{ role: 'monitor' }, { role: 'representative' }, { role: 'guardian' }];
 
 test('the escort stops the return once, with reasons, and a senior officer can end that stop', async () => {
@@ -160,12 +195,15 @@ test('the escort stops the return once, with reasons, and a senior officer can e
   expect([await intake.stateOf(file), (await alertsOf(file, 'AL-07')).length]).toEqual(['suspended', 1]);
   expect(await timelineOf(file, 'stop')).toMatchObject([{ whose: 'escort', reasons: form.reasons }]);
   expect(await alertsOf(file, 'AL-87')).toMatchObject([{ audience: WATCHERS }]);
-  expect(await alertsOf(file, 'AL-68')).toMatchObject([{ audience: [{ role: 'officer' }, { role: 'senior-officer' }] }]);
+  expect(await alertsOf(file, 'AL-68')).toMatchObject([
+    { reasons: ['G-08', 'by-escort'], audience: [{ role: 'officer' }, { role: 'senior-officer' }] },
+  ]);
+  expect((await intake.get('mona.monitor', `/api/returns/${file.caseRef}`)).body.stops).toMatchObject([{ reasons: form.reasons }]);
   expect((await intake.act('selim.senior', file, 'stop/end', REASONS)).status).toBe(200);
   expect(await alertsOf(file, 'AL-88')).toMatchObject([{ audience: WATCHERS }]);
 });
 
-test('each stop gets its own answer, which the case shows until the approval is reconfirmed', async () => {
+test('lifting stops requires reasons for each stop, which the case shows until the approval is reconfirmed', async () => {
   const file = await givenTraveller();
   const read = async (user = 'olga.officer') => (await intake.get(user as 'olga.officer', `/api/returns/${file.caseRef}`)).body;
   const end = (body: object) => intake.act('selim.senior', file, 'stop/end', body);
@@ -189,7 +227,7 @@ test('each stop gets its own answer, which the case shows until the approval is 
   expect((await read()).liftedStops).toEqual([]);
 });
 
-test('lifting an officer’s own stop alerts nobody, unless it was recorded as the person’s', async () => {
+test('lifting an officer’s stop raises no alert, unless the stop was recorded on the person’s behalf', async () => {
   const [own, asked] = (await givenTravellers(2)) as [CaseFile, CaseFile];
   await intake.act('olga.officer', own, 'stop', REASONS, {});
   await intake.act('olga.officer', asked, 'stop', { ...REASONS, whose: 'person' }, {});
@@ -211,7 +249,7 @@ test('opening a link records nothing, and an altered link is refused', async () 
   expect([altered.status, await intake.count('stop', other), await timelineOf(file, 'gate-check')]).toEqual([404, 0, []]);
 });
 
-test('says stop where only the database would refuse the departure', async () => {
+test('the gate shows stop when only the database guard would reject the departure', async () => {
   const file = await givenTraveller();
   await listPersons(intake.outside, file);
   await addPerson(intake.acts, file);
@@ -220,7 +258,7 @@ test('says stop where only the database would refuse the departure', async () =>
   expect((await depart(file)).body.detail).toContain('persons-not-reviewed');
 });
 
-/** What can happen to a cleared return on its last day. */
+/** Events that can happen to a cleared return on its last day. */
 const EVENTS: Readonly<Record<string, (file: CaseFile) => unknown>> = {
   stop,
   'stop ended': (file) => intake.act('selim.senior', file, 'stop/end', REASONS),
@@ -237,7 +275,7 @@ const EVENTS: Readonly<Record<string, (file: CaseFile) => unknown>> = {
   },
 };
 
-test('says go for an undeparted return exactly when its departure is accepted at that moment', async () => {
+test('before departure, the gate shows go exactly when a departure would be accepted at that moment', async () => {
   const seen = new Set<string | undefined>();
   const day = fc.record({
     events: fc.array(fc.constantFrom(...Object.keys(EVENTS)), { maxLength: 2 }),

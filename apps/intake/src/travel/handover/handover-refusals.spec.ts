@@ -3,7 +3,7 @@ import { handoverRefusals } from './handover-refusals.js';
 
 const agreed = { shareWithPartner: 'yes', consentGiven: true };
 
-test('name and contact open with a standing approval and CN-02, and close with either', () => {
+test('name and contact details are available only with both a valid approval and CN-02', () => {
   expect(handoverRefusals('approved', agreed)).toEqual([]);
   expect(handoverRefusals('approved', { ...agreed, consentGiven: null })).toEqual(['CN-02']);
   expect(handoverRefusals('approved', { ...agreed, consentGiven: false })).toEqual(['CN-02']);
@@ -11,7 +11,7 @@ test('name and contact open with a standing approval and CN-02, and close with e
   expect(handoverRefusals('approved', { ...agreed, shareWithPartner: null })).toEqual(['CN-02']);
 });
 
-test('no state before an approval, nor after the end, opens them', () => {
+test('name and contact details are unavailable before approval and after the case has ended', () => {
   const open = RETURN_STATES.filter((state) => handoverRefusals(state, agreed).length === 0);
   expect(open).toEqual(['in-follow-up', 'arrived', 'departed', 'departed-outside', 'approved']);
 });

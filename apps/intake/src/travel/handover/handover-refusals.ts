@@ -1,23 +1,23 @@
 import type { ReturnState } from '@safeguard/contracts';
 
-/** From the approval on until the file is closed: somebody is about to travel, travels, or is followed up. */
-const OPEN: readonly ReturnState[] = ['approved', 'departed', 'departed-outside', 'arrived', 'in-follow-up'];
+/** The states in which the handover is available: from approval, through travel and follow-up, until the case is closed. */
+const HANDOVER_STATES: readonly ReturnState[] = ['approved', 'departed', 'departed-outside', 'arrived', 'in-follow-up'];
 
 export type HandoverRefusal = 'not-approved' | 'CN-02';
 
 /**
- * Why name and contact stay closed to the leading partner (docs/concepts/support.md): no approval stands, or the
- * person did not agree, or took the agreement back. That the file says so is not the person's word: the consent itself is on record.
- * `handed`: whom the database hands over. Of a closed case these are at most the survivors abroad (`has_survivors_abroad`).
+ * Returns why name and contact details are withheld from the lead partner (docs/concepts/support.md). Either no approval is valid, or
+ * consent is missing or withdrawn. The fact alone is not enough: the consent itself must be on record.
+ * @param handed the persons whom the database releases. For a closed case, it does so only while visits are due (`is_handed_over`).
  */
 export function handoverRefusals(
   state: ReturnState,
   consent: { readonly shareWithPartner: string | null; readonly consentGiven: boolean | null },
-  handed: readonly { readonly role: string }[] = [],
+  handed: readonly object[] = [],
 ): HandoverRefusal[] {
-  const isOfSurvivors = state === 'closed' && handed.length > 0 && handed.every(({ role }) => role !== 'principal');
+  const isStillVisited = state === 'closed' && handed.length > 0;
   return [
-    ...(OPEN.includes(state) || isOfSurvivors ? [] : (['not-approved'] as const)),
+    ...(HANDOVER_STATES.includes(state) || isStillVisited ? [] : (['not-approved'] as const)),
     ...(consent.shareWithPartner === 'yes' && consent.consentGiven === true ? [] : (['CN-02'] as const)),
   ];
 }

@@ -1,17 +1,19 @@
 import { Controller, Get, Header, Param } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { HandoverExtentView, HandoverView } from './handover.dto.js';
 import { HandoverService } from './handover.service.js';
 
-@ApiTags('handover')
 @Controller('api/returns/:caseRef/handover')
 export class HandoverController {
   constructor(private readonly handovers: HandoverService) {}
 
-  /** Name, contact and arrival for the partner who leads, once an approval stands and the person agreed (CN-02). Each access is recorded. */
+  /**
+   * Shows name, contact and arrival details to the lead partner, once an approval is valid and the person has consented (CN-02). Each
+   * access is logged.
+   */
   @Get()
   @Header('cache-control', 'no-store')
   @Allows('handover.read')
@@ -21,7 +23,10 @@ export class HandoverController {
     return this.handovers.read(caller, caseRef);
   }
 
-  /** Whether a handover that was read may still be shown: as long as `extent` is the same. Names nobody, and is not recorded as an access. */
+  /**
+   * Checks whether a handover that was read may still be shown, which is the case while `extent` is unchanged. The response names no person
+   * and is not logged as an access.
+   */
   @Get('extent')
   @Header('cache-control', 'no-store')
   @Allows('handover.read')

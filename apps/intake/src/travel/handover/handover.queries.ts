@@ -1,30 +1,30 @@
 import type { Facts } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 
-export interface SealedPerson {
+export interface EncryptedPerson {
   readonly personRef: string;
   readonly role: 'principal' | 'accompanying';
   readonly relation: string | null;
   readonly ageBand: string;
-  /** null: nothing is known, the person was erased, or has not agreed to be named to the partner. */
+  /** Null if the identity is unknown or erased, or the person has not consented to being named to the partner. */
   readonly sealed: Buffer | null;
 }
 
 export interface HandoverFile {
-  /** The partner keeps a standing confirmation open for this case; whether it leads. null: none. */
+  /** Whether the partner is the lead partner. Null if it has no active confirmation for this case. */
   readonly leads: boolean | null;
   readonly shareWithPartner: string | null;
-  /** Newest CN-02 of the principal, a no on another file included: null where nobody recorded one. */
+  /** The principal's newest decision on CN-02, including a refusal on a linked case. Null if none is recorded. */
   readonly consentGiven: boolean | null;
-  /** Coded facts, and whether the person agreed that the partner knows what happened to her or him (CN-04). */
+  /** The coded facts. `historyConsented` says whether the person consented to sharing the trafficking history (CN-04). */
   readonly facts: Facts;
   readonly historyConsented: boolean;
   readonly languages: readonly string[];
-  readonly persons: readonly SealedPerson[];
+  readonly persons: readonly EncryptedPerson[];
   readonly services: readonly string[];
 }
 
-/** What the leading partner is handed: its own promise, and of the case what the database tells it (`handover_facts`, `handover_persons`). */
+/** Loads the lead partner's own confirmation and the case data that the database releases to it (`handover_facts`, `handover_persons`). */
 export async function handoverFile(tx: Tx, returnId: string, organisation: string): Promise<HandoverFile> {
   const [file] = await tx.query<Omit<HandoverFile, 'persons'>[]>(
     `WITH own AS (SELECT lead, services FROM support_confirmation WHERE return_id = $1 AND status = 'standing' AND organisation = $2)
@@ -43,7 +43,7 @@ export async function handoverFile(tx: Tx, returnId: string, organisation: strin
       persons: [],
       services: [],
     };
-  return { ...file, persons: await tx.query<SealedPerson[]>('SELECT * FROM handover_persons($1)', [returnId]) };
+  return { ...file, persons: await tx.query<EncryptedPerson[]>('SELECT * FROM handover_persons($1)', [returnId]) };
 }
 
 export interface HandedDeparture {
@@ -55,14 +55,24 @@ export async function handedDeparture(tx: Tx, returnId: string): Promise<HandedD
   return (await tx.query<HandedDeparture[]>('SELECT * FROM handover_departure($1)', [returnId]))[0] ?? null;
 }
 
-/** `sealed`: the words of the act, of which the partner is told the place alone. */
-export interface SealedDiversion {
+/** A diversion. `sealed` holds the action's encrypted text. The partner sees only the place from that text. */
+export interface EncryptedDiversion {
   readonly actId: string;
   readonly sealed: Buffer | null;
   readonly scheduledArrivalAt: Date;
 }
 
-/** The last one of this departure. */
-export async function handedDiversion(tx: Tx, returnId: string, departureId: string): Promise<SealedDiversion | null> {
-  return (await tx.query<SealedDiversion[]>('SELECT * FROM handover_diversion($1, $2)', [returnId, departureId]))[0] ?? null;
+/** Returns the latest diversion of this departure. */
+export async function handedDiversion(tx: Tx, returnId: string, departureId: string): Promise<EncryptedDiversion | null> {
+  return (await tx.query<EncryptedDiversion[]>('SELECT * FROM handover_diversion($1, $2)', [returnId, departureId]))[0] ?? null;
+}
+
+export interface EncryptedSafetyPlan {
+  readonly evidenceId: string;
+  readonly sealed: Buffer;
+}
+
+/** Returns the newest written safety plan, if the person consents to sharing their history (CN-04). */
+export async function handedSafetyPlan(tx: Tx, returnId: string): Promise<EncryptedSafetyPlan | null> {
+  return (await tx.query<EncryptedSafetyPlan[]>('SELECT * FROM handover_safety_plan($1)', [returnId]))[0] ?? null;
 }

@@ -12,15 +12,15 @@ import {
   read,
   registered,
   revise,
-  say,
+  recordConsent,
   setUpHandovers,
   somebody,
   TO_DELETE,
-  toldToDelete,
+  withdrawalAlertsOf,
 } from '../../../test/handover-setup.js';
 import type { Registered } from '../../../test/handover-setup.js';
 import { confirmationMessage, lapseMessage, received, withdrawalMessage } from '../../../test/running-intake.js';
-import { EIGHT } from '../../../test/standing.js';
+import { BASELINE_SERVICES } from '../../../test/snapshots.js';
 import { ArrivalService } from '../../case/projections/arrival/arrival.service.js';
 import { ErasureService } from '../../privacy/erasure/erasure.service.js';
 
@@ -49,21 +49,21 @@ test('shows the leading partner name and contact after approval, and audits it',
     caseRef: file.caseRef,
     persons: [{ role: 'principal', ageBand: '21-29', names: IDENTITY.names, contact: IDENTITY.contact }],
     languages: ['fr'],
-    services: EIGHT,
+    services: BASELINE_SERVICES,
     journeys: [],
     diversion: null,
   });
   for (const secret of ['2001-02-03', 'X 000 000', 'passport', 'RF-', 'trafficker'])
     expect(JSON.stringify(open.body)).not.toContain(secret);
-  // Asking whether it may still be shown is no access.
+  // Checking whether the handover may still be shown does not count as an access.
   const extentNow = async () => (await extent('casper.caseworker', file)).body;
   expect(await extentNow()).toEqual({ extent: open.body.extent, inEmergency: [], receiverAwaited: false });
   expect(await accesses(file)).toEqual(['handover-closed', 'read']);
-  await say(file, 'CN-04', true);
+  await recordConsent(file, 'CN-04', true);
   const withHistory = await extentNow();
   expect(withHistory.extent).not.toBe(open.body.extent);
 
-  // Who was taken off the return is nobody's to meet.
+  // A person removed from the return is no longer in the handover.
   const left = await addPerson(intake.acts, file);
   expect((await read('carla.coordinator', file)).body.persons).toHaveLength(2);
   expect(await extentNow()).not.toEqual(withHistory);
@@ -102,7 +102,7 @@ test('hides a flight from which the person was removed', async () => {
   const planned = await intake.post('olga.officer', '/api/journeys', { legs: [leg], returns: [file.caseRef, other.caseRef] });
   await intake.act('omar.officer', file, 'decision', APPROVE);
   expect((await read('carla.coordinator', file)).body.journeys).toHaveLength(1);
-  // Nobody else could change it.
+  // The transfer is refused, because the other authority could not change the journey.
   await intake.get('oskar.officer', '/api/returns');
   const handed = await intake.act('sara.senior', file, 'hand-over', { to: 'authority-south', reasons: 'She lives in the south by now.' });
   expect(handed.body).toMatchObject({ type: '/problems/not-handed-over', detail: expect.stringContaining('journey') });
@@ -116,19 +116,19 @@ const flightTo = (to: string, day: string) => ({
   contact: { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' },
 });
 
-test('shows the journey that was taken, of two with one arrival time', async () => {
+test('shows the journey that was taken when two journeys have the same arrival time', async () => {
   const file = await registered({ returnBasis: 'forced', transitCountries: [] });
   const day = dayFromNow(21);
   const plan = async (to: string): Promise<string> => {
     const leg = flightTo(to, day);
     return (await intake.post('olga.officer', '/api/journeys', { legs: [leg], returns: [file.caseRef] })).body.journeyId as string;
   };
-  const told = async () => (await read('carla.coordinator', file)).body.journeys.map(({ journeyId }: { journeyId: string }) => journeyId);
+  const alerts = async () => (await read('carla.coordinator', file)).body.journeys.map(({ journeyId }: { journeyId: string }) => journeyId);
   const [other, taken] = [await plan('LOS'), await plan('KAN')];
   await intake.act('omar.officer', file, 'decision', APPROVE);
   await intake.act('olga.officer', file, 'notified', { told: ['person'], language: 'fr', understood: true, copyHandedOver: true });
-  expect(await told()).toEqual([other, taken]);
-  // A page that stays open learns of each change by the extent alone.
+  expect(await alerts()).toEqual([other, taken]);
+  // An open page can detect each change by comparing only the `extent` token.
   const extents: string[] = [];
   const hasNewExtent = async (): Promise<void> => {
     const now = (await extent('carla.coordinator', file)).body.extent as string;
@@ -143,11 +143,12 @@ test('shows the journey that was taken, of two with one arrival time', async () 
     await intake.clock.moveTo(new Date(`${day}T10:00:00Z`));
     for (const kind of ['fitness', 'litigation', 'papers-and-plan'])
       await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
+    await intake.act('carla.coordinator', file, 'handover/receiver', { journeyId: taken, version: 1, answer: 'accepted' }, {});
     expect((await intake.act('olga.officer', file, 'departure', { journeyId: taken })).body).toMatchObject({ state: 'departed' });
-    expect(await told()).toEqual([taken]);
+    expect(await alerts()).toEqual([taken]);
     await hasNewExtent();
     const cancelled = await intake.send('delete', 'olga.officer', `/api/journeys/${taken}`, { reason: 'Others stay.' }, { revision: 1 });
-    expect([cancelled.status, await told()]).toEqual([200, [taken]]);
+    expect([cancelled.status, await alerts()]).toEqual([200, [taken]]);
     const scheduledArrivalAt = `${day}T20:00:00.000Z`;
     for (const place of ['ACC', 'ABV']) {
       await intake.act('olga.officer', file, 'diverted', { reasons: 'Weather.', place, scheduledArrivalAt }, {});
@@ -163,7 +164,7 @@ describe('with a flight booked', () => {
   let day: string;
   async function booked(companions: readonly object[] = []): Promise<Registered> {
     const file = await registered({ returnBasis: 'forced', transitCountries: [], dependentChildren: undefined }, companions);
-    day = dayFromNow(21); // after its window was counted: midnight may pass during a run
+    day = dayFromNow(21); // Computed after the travel window, because midnight may pass during a run.
     await intake.post('olga.officer', '/api/journeys', { legs: [flightTo('LOS', day)], returns: [file.caseRef] });
     await intake.act('omar.officer', file, 'decision', APPROVE);
     return file;
@@ -178,11 +179,11 @@ describe('with a flight booked', () => {
     expect(await intake.alert('AL-27', file)).toMatchObject({ severity: 'critical', reasons: ['left-unplanned'], audience });
   });
 
-  test('closes a dead principal’s data but not the child’s name', async () => {
+  test('stays open after closing while visits are due, but withholds a dead principal’s data', async () => {
     const closed = async (reason: string, hasLeft: boolean) => {
       const identity = { names: [{ full: 'Little Madeup' }], birthDate: dayFromNow(-born) };
       const file = await booked([{ role: 'accompanying', relation: 'child', identity }]);
-      expect((await say(file, 'CN-04', true)).status).toBe(201);
+      expect((await recordConsent(file, 'CN-04', true)).status).toBe(201);
       const removal = { by: 'police', knownThrough: 'person', account: 'In the night.' };
       if (hasLeft) await intake.act('olga.officer', file, 'departure-outside', removal, {});
       const { body } = await intake.act('sara.senior', file, 'closing', { reason, explanation: 'So the case came to its end.' });
@@ -193,11 +194,15 @@ describe('with a flight booked', () => {
     const { body } = await read('carla.coordinator', file);
     expect(body).toMatchObject({ persons: [{ relation: 'child', names: [{ full: 'Little Madeup' }] }], history: null });
     expect((await extent('carla.coordinator', file)).body.extent).toBe(body.extent);
-    await say(refused, 'CN-02', false);
-    for (const other of [refused, await closed('death', false), await closed('transferred', true)])
+    await recordConsent(refused, 'CN-02', false);
+    for (const other of [refused, await closed('death', false), await closed('transferred', false)])
       expect((await read('carla.coordinator', other)).status).toBe(409);
+    const transferred = await closed('transferred', true);
+    expect((await read('carla.coordinator', transferred)).body.persons).toMatchObject([{ names: IDENTITY.names }, { relation: 'child' }]);
+    await intake.outside.query(`UPDATE closing SET reason = 'untraceable' WHERE return_id = $1`, [transferred.returnId]);
+    expect((await read('carla.coordinator', transferred)).body.persons).toHaveLength(2);
     await intake.clock.advance({ days: 400 });
-    expect((await read('carla.coordinator', file)).status).toBe(409);
+    for (const ended of [file, transferred]) expect((await read('carla.coordinator', ended)).status).toBe(409);
   });
 
   async function depart(file: Registered): Promise<void> {
@@ -208,46 +213,46 @@ describe('with a flight booked', () => {
     expect((await intake.act('olga.officer', file, 'departure', {})).body).toMatchObject({ state: 'departed' });
   }
 
-  const called = (full: string, birthDate = '1990-05-06') => ({ names: [{ full }], birthDate });
+  const identityOf = (full: string, birthDate = '1990-05-06') => ({ names: [{ full }], birthDate });
 
   test('blocks departure if the partner may not know the name', async () => {
-    const file = await registered({}, [], false, called('Una Untold'));
+    const file = await registered({}, [], false, identityOf('Una Untold'));
     const obstacles = async () => (await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body.obstacles;
     const unnamed = expect.objectContaining({ code: 'not-named-to-partner' });
     await intake.act('omar.officer', file, 'decision', APPROVE);
     expect(await obstacles()).toContainEqual(unnamed);
-    await say(file, 'CN-02', true);
+    await recordConsent(file, 'CN-02', true);
     expect(await obstacles()).not.toContainEqual(unnamed);
   });
 
-  test('blocks a signature on an outdated age', async () => {
-    const file = await registered({}, [], true, called('Bea Birthday', dayFromNow(2 - Math.floor(21 * 365.25))));
+  test('blocks a signature while the recorded age is outdated', async () => {
+    const file = await registered({}, [], true, identityOf('Bea Birthday', dayFromNow(2 - Math.floor(21 * 365.25))));
     await intake.clock.advance({ days: 4 });
     expect((await intake.act('omar.officer', file, 'decision', APPROVE)).body.obstacles).toMatchObject([{ code: 'G-02' }]);
     expect([await intake.count('return_revision', file), await intake.count('decision', file)]).toEqual([2, 0]);
   });
 
-  const sister = (name: string) => ({ role: 'accompanying', relation: 'sibling', identity: called(name) });
+  const sister = (name: string) => ({ role: 'accompanying', relation: 'sibling', identity: identityOf(name) });
   const viewOf = async ({ caseRef }: CaseFile) => (await intake.get('olga.officer', `/api/returns/${caseRef}`)).body;
-  const saysNo = async (file: CaseFile, personRef: string) =>
+  const isRefusal = async (file: CaseFile, personRef: string) =>
     (await intake.act('olga.officer', file, 'rechecks', { kind: 'consent', outcome: 'fails', personRef })).body;
 
   test('suspends an enforced return on a companion’s refusal, recorded as theirs', async () => {
     const file = await booked([sister('Nora Against')]);
-    expect((await saysNo(file, file.caseRef)).errors).toMatchObject([{ pointer: '#/personRef', rule: 'person-of-return' }]);
-    expect(await saysNo(file, (await viewOf(file)).persons[1].personRef)).toMatchObject({ state: 'suspended', revision: 1 });
+    expect((await isRefusal(file, file.caseRef)).errors).toMatchObject([{ pointer: '#/personRef', rule: 'person-of-return' }]);
+    expect(await isRefusal(file, (await viewOf(file)).persons[1].personRef)).toMatchObject({ state: 'suspended', revision: 1 });
   });
 
   test('ignores the refusal of a removed companion', async () => {
-    const file = await registered({}, [sister('Lida Removed')], true, called('Mira Remaining'));
+    const file = await registered({}, [sister('Lida Removed')], true, identityOf('Mira Remaining'));
     const { personRef } = (await viewOf(file)).persons[1];
     await revise(file, { role: 'principal', personRef: file.principal });
-    expect((await say(file, 'CN-01', false, personRef)).status).toBe(201);
-    expect(await saysNo(file, personRef)).toMatchObject({ revision: 2 });
+    expect((await recordConsent(file, 'CN-01', false, personRef)).status).toBe(201);
+    expect(await isRefusal(file, personRef)).toMatchObject({ revision: 2 });
     expect(await intake.count('evidence', file)).toBe(0);
   });
 
-  test('rejects a corrected birth date in transit but accepts that somebody else left', async () => {
+  test('rejects a corrected birth date in transit, but accepts a report that a different person departed', async () => {
     const file = await booked();
     await depart(file);
     const identity = { ...IDENTITY, birthDate: `${String(born)}-03-02` };
@@ -291,7 +296,7 @@ test('names nobody in the messages of an approval', async () => {
 
 test('asks for deletion when the principal is replaced', async () => {
   const [unapproved, file] = [await registered(), await registered()];
-  await say(file, 'CN-04', true);
+  await recordConsent(file, 'CN-04', true);
   await intake.act('omar.officer', file, 'decision', APPROVE);
   expect((await read('carla.coordinator', file)).status).toBe(200);
   for (const { caseRef } of [unapproved, file]) {
@@ -315,7 +320,7 @@ async function handedOver(companions: readonly object[] = []): Promise<Registere
   return file;
 }
 
-test('notifies readers of a corrected contact', async () => {
+test('notifies partners who read the handover when contact details are corrected', async () => {
   const file = await handedOver();
   await intake.act('olga.officer', file, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
   const shown = (await extent('carla.coordinator', file)).body.extent;
@@ -324,17 +329,17 @@ test('notifies readers of a corrected contact', async () => {
     { contact: { safeWay: 'That number is his. Never use it.' } },
   ])
     expect((await revise(file, { role: 'principal', identity })).status).toBe(200);
-  await say(file, 'CN-07', false);
-  await until(() => toldToDelete(file).some(({ reasons }) => String(reasons) === 'CN-07'));
-  expect(toldToDelete(file)).toMatchObject([{ ...TO_DELETE, reasons: ['contact-changed'], dueAt: null }, { reasons: ['CN-07'] }]);
+  await recordConsent(file, 'CN-07', false);
+  await until(() => withdrawalAlertsOf(file).some(({ reasons }) => String(reasons) === 'CN-07'));
+  expect(withdrawalAlertsOf(file)).toMatchObject([{ ...TO_DELETE, reasons: ['contact-changed'], dueAt: null }, { reasons: ['CN-07'] }]);
   expect([shown, null]).not.toContain((await extent('carla.coordinator', file)).body.extent);
 });
 
-test('notifies readers of a contact change after a corrected birth date', async () => {
+test('notifies partners who read the handover of a contact change after a corrected birth date', async () => {
   const file = await handedOver();
   for (const identity of [somebody(), { contact: { safeWay: 'That number is his. Never use it.' } }])
     expect((await revise(file, { role: 'principal', identity })).status).toBe(200);
-  await until(() => toldToDelete(file).some(({ reasons }) => String(reasons) === 'contact-changed'));
+  await until(() => withdrawalAlertsOf(file).some(({ reasons }) => String(reasons) === 'contact-changed'));
 });
 
 test('checks a handover’s validity without waiting for the case lock', async () => {
@@ -348,7 +353,7 @@ test('checks a handover’s validity without waiting for the case lock', async (
   }
 });
 
-test('asks for deletion of a removed companion only if the partner read them', async () => {
+test('requests deletion of a removed companion’s data only if the partner has read it', async () => {
   const companion = () => ({ role: 'accompanying', relation: 'sibling', identity: somebody() });
   const file = await handedOver([companion()]);
   await intake.clock.advance({ minutes: 1 });
@@ -360,9 +365,9 @@ test('asks for deletion of a removed companion only if the partner read them', a
       200,
     ]);
   }
-  await say(file, 'CN-07', false);
-  await until(() => toldToDelete(file).some(({ reasons }) => String(reasons) === 'CN-07'));
-  expect(toldToDelete(file)).toMatchObject([{ reasons: ['person-removed'], ...TO_DELETE }, { reasons: ['CN-07'] }]);
+  await recordConsent(file, 'CN-07', false);
+  await until(() => withdrawalAlertsOf(file).some(({ reasons }) => String(reasons) === 'CN-07'));
+  expect(withdrawalAlertsOf(file)).toMatchObject([{ reasons: ['person-removed'], ...TO_DELETE }, { reasons: ['CN-07'] }]);
 });
 
 test('asks for deletion when the return is withdrawn, closed or erased', async () => {
@@ -370,9 +375,9 @@ test('asks for deletion when the return is withdrawn, closed or erased', async (
   expect((await read('carla.coordinator', unread)).status).toBe(409);
   const counsellor = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|konrad.counsellor`, role: 'counsellor' };
   await intake.act('olga.officer', withdrawn, 'access', counsellor, {});
-  const herWord = { by: 'person', reasons: 'She has decided to stay after all.' };
-  expect((await intake.act('olga.officer', unread, 'withdrawal', herWord)).body.state).toBe('withdrawn');
-  expect((await intake.act('konrad.counsellor', withdrawn, 'withdrawal', herWord)).body.state).toBe('withdrawn');
+  const withdrawalByPerson = { by: 'person', reasons: 'She has decided to stay after all.' };
+  expect((await intake.act('olga.officer', unread, 'withdrawal', withdrawalByPerson)).body.state).toBe('withdrawn');
+  expect((await intake.act('konrad.counsellor', withdrawn, 'withdrawal', withdrawalByPerson)).body.state).toBe('withdrawn');
   await intake.act('olga.officer', abroad, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
   const explanation = 'This is how the case came to its end.';
   for (const [file, reason] of [
@@ -384,28 +389,28 @@ test('asks for deletion when the return is withdrawn, closed or erased', async (
   await intake.clock.advance({ minutes: 1 });
   const at = intake.clock.now().toISOString();
   await intake.post('dina.dpo', `/api/returns/${abroad.caseRef}/erasure`, { reasons: 'The person asked for it, and no claim is pending.' });
-  await until(() => toldToDelete(abroad).length > 0);
+  await until(() => withdrawalAlertsOf(abroad).length > 0);
   const over = { reasons: ['handover-over'], ...TO_DELETE };
-  expect([unread, withdrawn, duplicate, abroad].map(toldToDelete)).toMatchObject([[], [over], [over], [over]]);
-  // Not at the closing: help abroad outlasts it.
-  expect(String(toldToDelete(abroad)[0]?.['at']) >= at).toBe(true);
+  expect([unread, withdrawn, duplicate, abroad].map(withdrawalAlertsOf)).toMatchObject([[], [over], [over], [over]]);
+  // Deletion is not requested at the closing, because support abroad continues after it.
+  expect(String(withdrawalAlertsOf(abroad)[0]?.['at']) >= at).toBe(true);
 });
 
 describe('the partner of an earlier plan', () => {
-  const promiseOf = ({ caseRef, confirmationId }: CaseFile) =>
+  const confirmationOf = ({ caseRef, confirmationId }: CaseFile) =>
     confirmationMessage(caseRef, [dayFromNow(14), dayFromNow(40)], { confirmationId });
 
   test('does not learn the new destination', async () => {
     const file = await handedOver();
     const facts = { destinationCountry: 'GH' };
     expect((await intake.send('patch', 'sara.senior', `/api/returns/${file.caseRef}`, { facts }, { revision: 1 })).status).toBe(200);
-    await say(file, 'CN-04', false);
-    await until(() => toldToDelete(file).length > 0);
-    const told = intake.notification.neighbour
+    await recordConsent(file, 'CN-04', false);
+    await until(() => withdrawalAlertsOf(file).length > 0);
+    const alerts = intake.notification.neighbour
       .of(AttentionRaised, file.caseRef)
       .filter(({ audience }) => JSON.stringify(audience).includes('ngo-harbour'));
-    expect(told).toContainEqual(expect.objectContaining({ code: 'AL-07' }));
-    expect(told.filter(({ country }) => country === 'GH')).toEqual([]);
+    expect(alerts).toContainEqual(expect.objectContaining({ code: 'AL-07' }));
+    expect(alerts.filter(({ country }) => country === 'GH')).toEqual([]);
   });
 
   test('must delete the handover when its confirmation ends, unless it leads again', async () => {
@@ -427,44 +432,44 @@ describe('the partner of an earlier plan', () => {
     );
     const files = [unread, withdrawn, abroad, met, unawaited, file];
     for (const each of files) {
-      await intake.partner.say(lapseMessage(promiseOf(each)));
+      await intake.partner.publish(lapseMessage(confirmationOf(each)));
       const ended = `SELECT FROM support_confirmation WHERE return_id = $1 AND status = 'lapsed'`;
       await until(async () => (await intake.outside.query(ended, [each.returnId])).rowCount === 1);
     }
-    const order = await until(() => toldToDelete(file)[0]);
-    await intake.partner.say(messageOf(SupportConfirmed, { ...promiseOf(file), version: 3 }));
+    const order = await until(() => withdrawalAlertsOf(file)[0]);
+    await intake.partner.publish(messageOf(SupportConfirmed, { ...confirmationOf(file), version: 3 }));
     await until(() =>
       intake.notification.neighbour.events.some(
         ({ type, data }) => type === AttentionCleared.type && data['dedupeKey'] === order['dedupeKey'],
       ),
     );
     const over = { reasons: ['handover-over'], ...TO_DELETE };
-    expect(files.map(toldToDelete)).toMatchObject([[], [over], [], [], [], [over]]);
+    expect(files.map(withdrawalAlertsOf)).toMatchObject([[], [over], [], [], [], [over]]);
   });
 });
 
 test('notifies liaisons for a partner without an account', async () => {
   const file = await registered();
-  const promise = confirmationMessage(file.caseRef, [dayFromNow(14), dayFromNow(40)], { organisation: 'ngo-village', lead: false });
-  const heard = (version: number) =>
+  const confirmation = confirmationMessage(file.caseRef, [dayFromNow(14), dayFromNow(40)], { organisation: 'ngo-village', lead: false });
+  const waitForVersion = (version: number) =>
     until(async () => {
       const which = 'SELECT FROM support_confirmation WHERE confirmation_id = $1 AND version = $2';
-      return (await intake.outside.query(which, [promise.confirmationId, version])).rowCount === 1;
+      return (await intake.outside.query(which, [confirmation.confirmationId, version])).rowCount === 1;
     });
-  const takenBack = async (isOfInterest: (alert: Record<string, unknown>) => boolean) => {
-    await say(file, 'CN-04', false);
+  const withdrawalAudience = async (isOfInterest: (alert: Record<string, unknown>) => boolean) => {
+    await recordConsent(file, 'CN-04', false);
     const raised = () => intake.notification.neighbour.of(AttentionRaised, file.caseRef);
     return (await until(() => raised().find((alert) => alert['code'] === 'AL-15' && isOfInterest(alert))))['audience'];
   };
-  await intake.partner.say(messageOf(SupportConfirmed, { ...promise, byLiaison: true }));
-  await heard(1);
-  // An older replica does not say it, which does not make it untrue.
-  await intake.partner.say(messageOf(SupportConfirmed, { ...promise, version: 2 }));
-  await heard(2);
-  expect(await takenBack(() => true)).toContainEqual({ role: 'partner-liaison' });
-  await intake.partner.say(withdrawalMessage(promise, 3));
-  await heard(3);
-  const toFormer = await takenBack(({ country }) => country === null);
+  await intake.partner.publish(messageOf(SupportConfirmed, { ...confirmation, byLiaison: true }));
+  await waitForVersion(1);
+  // A message from an older replica omits the field, which must not reset it.
+  await intake.partner.publish(messageOf(SupportConfirmed, { ...confirmation, version: 2 }));
+  await waitForVersion(2);
+  expect(await withdrawalAudience(() => true)).toContainEqual({ role: 'partner-liaison' });
+  await intake.partner.publish(withdrawalMessage(confirmation, 3));
+  await waitForVersion(3);
+  const toFormer = await withdrawalAudience(({ country }) => country === null);
   expect(toFormer).toEqual([{ role: 'partner-coordinator', organisation: 'ngo-village' }, { role: 'partner-liaison' }]);
 });
 
@@ -514,7 +519,7 @@ describe('database access as a confirming partner', () => {
     const { rows } = await partner.query('SELECT facts, languages FROM handover_facts($1)', [file.returnId]);
     expect(rows).toEqual([{ facts: {}, languages: ['fr'] }]);
 
-    await say(file, 'CN-02', false);
+    await recordConsent(file, 'CN-02', false);
     expect([await found(file), await named(file)]).toEqual([always, []]);
     const unasked = await registered({}, [], false);
     await intake.act('omar.officer', unasked, 'decision', APPROVE);
@@ -554,10 +559,10 @@ describe('database access as a confirming partner', () => {
   test('can stop the return and use emergency access', async () => {
     const file = await registered();
     await intake.act('omar.officer', file, 'decision', APPROVE);
-    const halted = await intake.post('carla.coordinator', `/api/returns/${file.caseRef}/stop`, {
+    const stopResponse = await intake.post('carla.coordinator', `/api/returns/${file.caseRef}/stop`, {
       reasons: 'Somebody waits at the station.',
     });
-    expect([halted.status, halted.body.state, halted.body.reasons]).toEqual([201, 'suspended', []]);
+    expect([stopResponse.status, stopResponse.body.state, stopResponse.body.reasons]).toEqual([201, 'suspended', []]);
     const emergency = `/api/returns/${file.caseRef}/emergency-access`;
     const reasons = 'She has not come to the meeting point, and nobody answers.';
     expect((await intake.post('casper.caseworker', emergency, { reasons })).status).toBe(201);
@@ -597,23 +602,23 @@ describe('database access as a confirming partner', () => {
     const shown = async () => (await intake.get('carla.coordinator', emergency)).body;
     const atThePrompt = async () => (await partner.query('SELECT FROM person_identity WHERE return_id = $1', [file.returnId])).rowCount;
     expect((await open()).body).toMatchObject({ status: 403, type: '/problems/not-consented' });
-    await say(file, 'CN-02', true);
+    await recordConsent(file, 'CN-02', true);
     expect((await open()).status).toBe(201);
     expect(await shown()).toMatchObject([{ role: 'principal', identity: IDENTITY }]);
     await intake.act('olga.officer', file, 'withdrawal', { by: 'authority', reasons: 'The return is given up after all.' });
-    await until(() => toldToDelete(file).length > 0);
-    expect(toldToDelete(file)).toMatchObject([{ reasons: ['handover-over'], ...TO_DELETE }]);
+    await until(() => withdrawalAlertsOf(file).length > 0);
+    expect(withdrawalAlertsOf(file)).toMatchObject([{ reasons: ['handover-over'], ...TO_DELETE }]);
     await partner.query(`SELECT set_config('app.user_id', $1, false)`, [`${intake.issuer.issuers[0]?.issuer ?? ''}|carla.coordinator`]);
     expect(await atThePrompt()).toBe(1);
     const stillOpen = async () => (await extent('carla.coordinator', file)).body.inEmergency;
     expect(await stillOpen()).toEqual([file.principal]);
-    await say(file, 'CN-02', false);
+    await recordConsent(file, 'CN-02', false);
     expect(await stillOpen()).toEqual([]);
     expect([await shown(), await atThePrompt()]).toMatchObject([{ type: '/problems/not-consented' }, 0]);
   });
 });
 
-// Last, since a year passes.
+// This test runs last, because it advances the clock by a year.
 test('asks once for deletion when the retention period ends', async () => {
   const [stayed, abroad] = [await handedOver(), await handedOver()];
   await intake.act('olga.officer', abroad, 'departure-outside', { by: 'person', knownThrough: 'person', account: 'Left alone.' }, {});
@@ -623,7 +628,7 @@ test('asks once for deletion when the retention period ends', async () => {
   const erasures = intake.app.get(ErasureService);
   await erasures.planRetention();
   while ((await erasures.eraseDue(new Portions())) > 0);
-  await until(() => toldToDelete(abroad).length > 0);
+  await until(() => withdrawalAlertsOf(abroad).length > 0);
   const over = { reasons: ['handover-over'], ...TO_DELETE };
-  expect([stayed, abroad].map(toldToDelete)).toMatchObject([[over], [over]]);
+  expect([stayed, abroad].map(withdrawalAlertsOf)).toMatchObject([[over], [over]]);
 });

@@ -7,19 +7,20 @@ import { recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
 import { CaseActService } from '../../case/act/case-act.service.js';
-import { notFound, seenCase } from '../../case/act/roles-on-case.service.js';
-import { isLeftOn } from '../departure/journey-obstacles.js';
+import { notFound, requireVisibleCase } from '../../case/act/roles-on-case.service.js';
+import { matchesDepartureTime } from '../departure/journey-obstacles.js';
 import { namedInEmergency } from '../emergency-access/emergency-access.service.js';
-import { IdentityVault } from '../../vault/identity-vault/identity-vault.service.js';
-import type { Contact, Identity, PersonName } from '../../vault/identity-vault/sealed-values.js';
+import { IdentityVault, unlessLost } from '../../vault/identity-vault/identity-vault.service.js';
+import type { Contact, Identity, PersonName } from '../../vault/identity-vault/encrypted-values.js';
 import { JourneyService } from '../journey/journey.service.js';
-import type { ToldJourney } from '../journey/journey.service.js';
+import type { DisclosedJourney } from '../journey/journey.service.js';
 import type { ReceiverState } from '../reception/receivers.js';
+import type { ReceptionQuestion } from '../reception/reception-terms.js';
 import { ReceptionService } from '../reception/reception.service.js';
 import { deriveState } from '../../case/state/return-state.js';
 import { handoverRefusals } from './handover-refusals.js';
-import { handedDeparture, handedDiversion, handoverFile } from './handover.queries.js';
-import type { HandedDeparture, HandoverFile, SealedDiversion } from './handover.queries.js';
+import { handedDeparture, handedDiversion, handedSafetyPlan, handoverFile } from './handover.queries.js';
+import type { HandedDeparture, HandoverFile, EncryptedDiversion, EncryptedSafetyPlan } from './handover.queries.js';
 
 export interface HandedPerson {
   readonly personRef: string;
@@ -33,48 +34,57 @@ export interface HandedPerson {
 export interface OtherReceiver {
   readonly journeyId: string;
   readonly state: ReceiverState;
+  readonly toAccept: readonly ReceptionQuestion[];
 }
 
-/** Name, contact, arrival and what was confirmed; no papers, no proceedings, no history (docs/concepts/support.md). */
+/**
+ * Name, contact, arrival details and confirmed services. It includes no documents or proceedings, and the history only with consent
+ * (docs/concepts/support.md).
+ */
 export interface Handover {
   readonly caseRef: string;
   readonly extent: string;
   readonly persons: readonly HandedPerson[];
   readonly languages: readonly string[];
-  /** What happened to the person, in codes, for her or his care: only with CN-04. */
+  /** The coded trafficking history, for the person's care. Included only with consent (CN-04). */
   readonly history: Facts | null;
+  readonly safetyNotes: readonly { readonly service: string; readonly note: string }[];
   readonly services: readonly string[];
-  readonly journeys: readonly ToldJourney[];
+  readonly journeys: readonly DisclosedJourney[];
   readonly otherReceivers: readonly OtherReceiver[];
   readonly diversion: { readonly place: string | null; readonly scheduledArrivalAt: string } | null;
 }
 
-/** What may be handed over, still sealed. */
-interface Handed {
+/** The data that may be handed over, still encrypted. */
+interface EncryptedHandover {
   readonly file: HandoverFile;
   readonly extent: string;
-  readonly journeys: () => Promise<ToldJourney[]>;
+  readonly journeys: () => Promise<DisclosedJourney[]>;
   readonly otherReceivers: readonly OtherReceiver[];
   readonly returnId: string;
-  /** When she left outside clearance: nobody is to wait for a journey that she cannot be on. */
+  /** When the person left outside clearance. The partner must not wait for a journey that the person cannot be on. */
   readonly removedAt: Date | null;
-  readonly diversion: SealedDiversion | null;
+  readonly diversion: EncryptedDiversion | null;
+  readonly safetyPlan: EncryptedSafetyPlan | null;
 }
 
 /**
- * That she has spoken against her traffickers is a statement, which no partner is told (docs/concepts/support.md): it is what they take
- * revenge for.
+ * Whether a fact may be shared for the person's care. No partner learns that the person gave information about the traffickers, because
+ * that provokes reprisals (docs/concepts/support.md).
  */
 const isForCare = (name: string): boolean =>
   name in FACTS && FACTS[name as FactName].code.startsWith('F-TX-') && name !== 'gaveInformation';
 
-/** Facts of the trafficking experience (F-TX). */
+/** Returns the facts about the trafficking experience (F-TX), if the person has consented. */
 function historyOf({ facts, historyConsented }: HandoverFile): Facts | null {
   if (!historyConsented) return null;
   return Object.fromEntries(Object.entries(facts).filter(([name]) => isForCare(name)));
 }
 
-/** What the leading partner is told once the person may travel; contact data is read here and copied nowhere (docs/concepts/support.md). */
+/**
+ * Gives the lead partner the handover once the person may travel. Contact data is read here and never copied elsewhere
+ * (docs/concepts/support.md).
+ */
 @Injectable()
 export class HandoverService {
   constructor(
@@ -86,34 +96,38 @@ export class HandoverService {
     private readonly clock: Clock,
   ) {}
 
-  /** `not-found` 404, `not-leading` 403, `handover-closed` 409. Every access, also a refused one, is in the audit. */
+  /** Throws `not-found` (404), `not-leading` (403) or `handover-closed` (409). Every access is audited, including a refused one. */
   async read(caller: Caller, caseRef: string): Promise<Handover> {
     const outcome = await this.transactions.run(caller, (tx) => this.readIn(tx, caller, caseRef));
-    if (outcome instanceof Problem) throw outcome; // after the commit: the refused access stays recorded
+    if (outcome instanceof Problem) throw outcome; // Thrown after the commit, so that the refused access stays in the audit log.
     const { file, extent, journeys, removedAt } = outcome;
-    // After it, too: the case is not locked while a key service thinks.
+    // Decrypts after the commit, so that the case is not locked while waiting for a key service.
     return {
       caseRef,
       extent,
       persons: await this.open(file),
       languages: file.languages,
       history: historyOf(file),
+      safetyNotes: await this.decryptSafetyNotes(outcome),
       services: file.services,
       journeys: (await journeys())
-        .filter((journey) => removedAt === null || isLeftOn(journey, removedAt))
+        .filter((journey) => removedAt === null || matchesDepartureTime(journey, removedAt))
         .map((journey) => ({ ...journey, returns: [caseRef] })),
       otherReceivers: outcome.otherReceivers,
-      diversion: await this.openDiversion(outcome),
+      diversion: await this.decryptDiversion(outcome),
     };
   }
 
-  /** What `read` would hand over now, null for nothing, and whom an emergency would name. Opens no name. `not-found` 404. */
+  /**
+   * Returns the extent of what `read` would release now (null for nothing), and whom emergency access would identify. Decrypts no name.
+   * Throws `not-found` (404).
+   */
   extent(
     caller: Caller,
     caseRef: string,
   ): Promise<{ readonly extent: string | null; readonly inEmergency: string[]; readonly receiverAwaited: boolean }> {
     return this.transactions.run(caller, async (tx) => {
-      const { returnId, state } = await seenCase(tx, caller, caseRef, 'handover.read');
+      const { returnId, state } = await requireVisibleCase(tx, caller, caseRef, 'handover.read');
       const file = await handoverFile(tx, returnId, caller.organisation);
       if (file.leads === null) throw notFound();
       const isOpen = this.refusal(file, state) === null;
@@ -126,52 +140,67 @@ export class HandoverService {
     });
   }
 
-  private async readIn(tx: Tx, caller: Caller, caseRef: string): Promise<Handed | Problem> {
-    const standing = await this.cases.lock(tx, caller, { caseRef, right: 'handover.read' }); // nobody suspends or closes the case while it is judged
-    const file = await handoverFile(tx, standing.returnId, caller.organisation);
+  private async readIn(tx: Tx, caller: Caller, caseRef: string): Promise<EncryptedHandover | Problem> {
+    // The lock prevents a suspension or closing during the check.
+    const snapshot = await this.cases.lock(tx, caller, { caseRef, right: 'handover.read' });
+    const file = await handoverFile(tx, snapshot.returnId, caller.organisation);
     const now = this.clock.now();
-    const refusal = this.refusal(file, deriveState(standing, now).state);
+    const refusal = this.refusal(file, deriveState(snapshot, now).state);
     await recordAudit(
       tx,
       {
         action: 'handover.read',
         caller,
         subject: caseRef,
-        detail: { purpose: 'arrival-and-follow-up', revision: standing.revision, outcome: refusal === null ? 'read' : refusal.slug },
+        detail: { purpose: 'arrival-and-follow-up', revision: snapshot.revision, outcome: refusal === null ? 'read' : refusal.slug },
       },
       now,
     );
     if (refusal !== null) return refusal;
-    const { returnId, departure } = standing;
+    const { returnId, departure } = snapshot;
     const removedAt = departure?.outside === true ? departure.departedAt : null;
     return { file, returnId, removedAt, ...(await this.extentOf(tx, file, returnId, departure)) };
   }
 
-  /** Of which parts a handover consists, the way she comes among them, and nothing of what they say; with what was read for it. */
+  /**
+   * Computes a digest of the parts that make up a handover, including the journey, without revealing their contents. Also returns the data
+   * that it loaded.
+   */
   private async extentOf(
     tx: Tx,
     { persons, historyConsented }: HandoverFile,
     returnId: string,
     departure: HandedDeparture | null,
-  ): Promise<Pick<Handed, 'extent' | 'journeys' | 'otherReceivers' | 'diversion'>> {
+  ): Promise<Pick<EncryptedHandover, 'extent' | 'journeys' | 'otherReceivers' | 'diversion' | 'safetyPlan'>> {
     const { versions, open } = await this.journeys.serving(tx, returnId, departure?.journeyId);
     const diversion = departure && (await handedDiversion(tx, returnId, departure.departureId));
-    // Sealed anew with every correction.
+    const safetyPlan = historyConsented ? await handedSafetyPlan(tx, returnId) : null;
+    // The ciphertext changes with every correction, and so does the digest.
     const parts = persons.map(({ personRef, sealed }) => `${personRef} ${sealed?.toString('base64') ?? 'unnamed'}`).sort();
     const extent = createHash('sha256')
-      .update(JSON.stringify([parts, historyConsented, versions, departure?.departureId, diversion?.actId]))
+      .update(JSON.stringify([parts, historyConsented, versions, departure?.departureId, diversion?.actId, safetyPlan?.evidenceId]))
       .digest('hex');
     const otherReceivers: OtherReceiver[] = [];
     for (const [journeyId] of versions) {
-      const state = await this.reception.stateOf(tx, returnId, journeyId);
-      if (state !== null) otherReceivers.push({ journeyId, state });
+      const { state, toAccept } = await this.reception.statusOf(tx, returnId, journeyId);
+      if (state !== null) otherReceivers.push({ journeyId, state, toAccept: toAccept ?? [] });
     }
-    return { extent, journeys: open, otherReceivers, diversion };
+    return { extent, journeys: open, otherReceivers, diversion, safetyPlan };
   }
 
-  private async openDiversion({ returnId, diversion }: Handed): Promise<Handover['diversion']> {
+  /** Returns only the notes for this partner's own services, and only of measures to which the person agreed. */
+  private async decryptSafetyNotes({ returnId, safetyPlan, file }: EncryptedHandover): Promise<Handover['safetyNotes']> {
+    if (safetyPlan === null) return [];
+    const vault = await this.vault.openCase(returnId);
+    const measures = unlessLost(() => vault.decrypt(`evidence:${safetyPlan.evidenceId}`, safetyPlan.sealed).measures) ?? [];
+    return measures.flatMap(({ service, isAgreed, noteForPartner: note }) =>
+      isAgreed && note !== undefined && service !== undefined && file.services.includes(service) ? [{ service, note }] : [],
+    );
+  }
+
+  private async decryptDiversion({ returnId, diversion }: EncryptedHandover): Promise<Handover['diversion']> {
     if (diversion === null) return null;
-    const place = (await this.vault.openTexts(returnId, [diversion])).get(diversion.actId)?.place ?? null;
+    const place = (await this.vault.decryptTexts(returnId, [diversion])).get(diversion.actId)?.place ?? null;
     return { place, scheduledArrivalAt: diversion.scheduledArrivalAt.toISOString() };
   }
 
@@ -187,7 +216,7 @@ export class HandoverService {
   private async open({ persons }: HandoverFile): Promise<HandedPerson[]> {
     const vault = await this.vault.openPersons(persons.map(({ personRef }) => personRef));
     return persons.map(({ personRef, role, relation, ageBand, sealed }) => {
-      const identity: Identity = sealed === null ? {} : vault.open(`person:${personRef}`, sealed);
+      const identity: Identity = sealed === null ? {} : vault.decrypt(`person:${personRef}`, sealed);
       return { personRef, role, relation, ageBand, names: identity.names ?? [], contact: identity.contact ?? null };
     });
   }

@@ -1,4 +1,4 @@
-import { itineraryHours, itineraryProblems } from './itinerary.js';
+import { itineraryTimes, itineraryProblems } from './itinerary.js';
 import type { Leg } from './itinerary.js';
 
 const leg = (overrides: Partial<Leg> = {}): Leg => ({
@@ -25,24 +25,24 @@ const onward = leg({
   arrivesZone: 'Africa/Lagos',
 });
 
-test('legs are compared by instants, not by the numbers on the clock', () => {
+test('legs are compared by instants, not by local times', () => {
   expect(itineraryProblems([leg(), onward])).toEqual([]);
   expect(itineraryProblems([leg({ arrivesLocal: '2026-05-04T22:30', arrivesZone: 'Europe/Istanbul' })])).toMatchObject([
     { rule: 'leg-order', pointer: '#/legs/0/arrivesLocal' },
   ]);
-  expect(itineraryHours([leg(), onward])).toEqual({
+  expect(itineraryTimes([leg(), onward])).toEqual({
     departsAt: new Date('2026-05-04T20:00:00Z'),
     arrivesAt: new Date('2026-05-05T07:10:00Z'),
   });
 });
 
-test('nobody travels for more than three days: a year that was mistyped is refused', () => {
+test('a journey longer than three days, such as one with a mistyped year, is refused', () => {
   const ends = (arrivesLocal: string) => itineraryProblems([leg(), { ...onward, arrivesLocal }]);
   expect(ends('2026-05-07T21:00')).toEqual([]);
   expect(ends('2027-05-05T08:10')).toMatchObject([{ pointer: '#/legs/1/arrivesLocal', rule: 'journey-length' }]);
 });
 
-test('each impossible field is named', () => {
+test('reports a problem for each impossible field', () => {
   const problems = itineraryProblems([
     leg({ departsZone: '+02:00', arrivesLocal: '2026-02-30T10:00' }),
     { ...onward, from: 'SAW', fromCountry: 'GR', toRegion: 'TR-34' },

@@ -1,8 +1,10 @@
-import { whyNoRegionOf } from '@safeguard/contracts';
+import { regionMismatchReason } from '@safeguard/contracts';
 import { journeyTooLong } from './journey-length.js';
 import { instantOf, isZone } from './local-time.js';
 
-/** Who receives the person at the end of a leg, and how to reach them on the day. Staff, never the person's own contacts. */
+/**
+ * The staff member who receives the person at the end of a leg, and how to reach them on the day. Never one of the person's own contacts.
+ */
 export interface LegContact {
   readonly name: string;
   readonly organisation: string;
@@ -16,7 +18,7 @@ export interface Leg {
   readonly fromCountry: string;
   readonly to: string;
   readonly toCountry: string;
-  /** Where the person returns to is reviewed by region, if one is known. */
+  /** The region of arrival. The destination is reviewed by region where one is known. */
   readonly toRegion?: string;
   readonly departsLocal: string;
   readonly departsZone: string;
@@ -26,35 +28,30 @@ export interface Leg {
   readonly contact: LegContact;
 }
 
-/** A leg as it is told to whoever need not call anybody: the organisation that waits there, and neither name nor number. */
-export interface ToldLeg extends Omit<Leg, 'contact'> {
+/** A leg as shown to a user. Users who need not call the receiver see only the organisation, without name or phone number. */
+export interface DisclosedLeg extends Omit<Leg, 'contact'> {
   readonly contact: Omit<LegContact, 'name' | 'phone'> & { readonly name: string | null; readonly phone: string | null };
 }
 
-export const withoutReceiver = ({ contact: { organisation }, ...leg }: ToldLeg): ToldLeg => ({
+export const withoutReceiver = ({ contact: { organisation }, ...leg }: DisclosedLeg): DisclosedLeg => ({
   ...leg,
   contact: { organisation, name: null, phone: null },
 });
 
-/** Legs were once taken without a contact. */
-export type StoredLeg = Omit<ToldLeg, 'contact'> & { readonly contact?: ToldLeg['contact'] | null };
+/** Older legs were stored without a contact. */
+export type StoredLeg = Omit<DisclosedLeg, 'contact'> & { readonly contact?: DisclosedLeg['contact'] | null };
 
-export const storedLeg = (leg: StoredLeg): ToldLeg => ({ ...leg, contact: leg.contact ?? { organisation: '', name: null, phone: null } });
+export const storedLeg = (leg: StoredLeg): DisclosedLeg => ({
+  ...leg,
+  contact: leg.contact ?? { organisation: '', name: null, phone: null },
+});
 
-const isSame = (one: ToldLeg['contact'], other: ToldLeg['contact']): boolean =>
+const isSame = (one: DisclosedLeg['contact'], other: DisclosedLeg['contact']): boolean =>
   one.name === other.name && one.organisation === other.organisation && one.phone === other.phone;
 
-/** Whether somebody receives them in the country of destination whom the former legs did not name. */
-export const namesAnotherReceiver = (legs: readonly ToldLeg[], former: readonly ToldLeg[]): boolean =>
+/** Whether the legs name a receiver in the destination country whom the former legs did not. */
+export const namesAnotherReceiver = (legs: readonly DisclosedLeg[], former: readonly DisclosedLeg[]): boolean =>
   legs.some(({ toCountry, contact }) => toCountry === legs.at(-1)?.toCountry && !former.some((leg) => isSame(leg.contact, contact)));
-
-/** The contacts that the lead partner is asked to accept. */
-export const otherReceivers = (legs: readonly StoredLeg[]): ToldLeg['contact'][] =>
-  legs.flatMap(({ contact }) => (contact?.reason == null ? [] : [contact]));
-
-/** Whether an acceptance of the former legs' other receivers covers all of these. */
-export const keepsOtherReceivers = (legs: readonly ToldLeg[], former: readonly ToldLeg[]): boolean =>
-  otherReceivers(legs).every((contact) => otherReceivers(former).some((before) => isSame(before, contact)));
 
 export interface ItineraryProblem {
   readonly pointer: string;
@@ -62,13 +59,13 @@ export interface ItineraryProblem {
   readonly detail: string;
 }
 
-const hour = (leg: ToldLeg, end: 'departs' | 'arrives'): Date | null => {
+const instantAt = (leg: DisclosedLeg, end: 'departs' | 'arrives'): Date | null => {
   const zone = end === 'departs' ? leg.departsZone : leg.arrivesZone;
   return isZone(zone) ? instantOf({ local: end === 'departs' ? leg.departsLocal : leg.arrivesLocal, zone }) : null;
 };
 
-/** Every field of the legs that cannot be travelled: no such zone or hour, arrival before departure, a gap between legs. */
-export function itineraryProblems(legs: readonly ToldLeg[]): ItineraryProblem[] {
+/** Returns a problem for each impossible field, such as an invalid zone or time, an arrival before departure, or a gap between legs. */
+export function itineraryProblems(legs: readonly DisclosedLeg[]): ItineraryProblem[] {
   const problems: ItineraryProblem[] = [];
   let arrivedAt: Date | null = null;
   for (const [index, leg] of legs.entries()) {
@@ -76,15 +73,15 @@ export function itineraryProblems(legs: readonly ToldLeg[]): ItineraryProblem[] 
     for (const end of ['departs', 'arrives'] as const) {
       const zone = end === 'departs' ? leg.departsZone : leg.arrivesZone;
       if (!isZone(zone)) problems.push({ pointer: at(`${end}Zone`), rule: 'zone', detail: 'must be an IANA time zone' });
-      else if (hour(leg, end) === null)
+      else if (instantAt(leg, end) === null)
         problems.push({
           pointer: at(`${end}Local`),
           rule: 'local-time',
           detail: 'must be a time that exists in its zone, YYYY-MM-DDTHH:MM',
         });
     }
-    const departs = hour(leg, 'departs');
-    const arrives = hour(leg, 'arrives');
+    const departs = instantAt(leg, 'departs');
+    const arrives = instantAt(leg, 'arrives');
     if (departs !== null && arrivedAt !== null && departs < arrivedAt)
       problems.push({ pointer: at('departsLocal'), rule: 'leg-order', detail: 'must not be before the previous leg’s arrival' });
     if (departs !== null && arrives !== null && arrives <= departs)
@@ -94,19 +91,19 @@ export function itineraryProblems(legs: readonly ToldLeg[]): ItineraryProblem[] 
       problems.push({ pointer: at('from'), rule: 'leg-gap', detail: 'must be the place where the previous leg ends' });
     if (before !== undefined && before.toCountry !== leg.fromCountry)
       problems.push({ pointer: at('fromCountry'), rule: 'leg-gap', detail: 'must be the country where the previous leg ends' });
-    const detail = leg.toRegion == null ? null : whyNoRegionOf(leg.toCountry, leg.toRegion);
+    const detail = leg.toRegion == null ? null : regionMismatchReason(leg.toCountry, leg.toRegion);
     if (detail !== null) problems.push({ pointer: at('toRegion'), rule: 'region', detail });
     arrivedAt = arrives;
   }
-  const hours = problems.length === 0 ? itineraryHours(legs) : null;
+  const hours = problems.length === 0 ? itineraryTimes(legs) : null;
   const tooLong = hours === null ? null : journeyTooLong(hours.departsAt, hours.arrivesAt);
   return tooLong === null ? problems : [{ pointer: `#/legs/${String(legs.length - 1)}/arrivesLocal`, ...tooLong }];
 }
 
-/** First departure and last arrival of legs that have no problems. */
-export function itineraryHours(legs: readonly ToldLeg[]): { readonly departsAt: Date; readonly arrivesAt: Date } | null {
+/** Returns the first departure and last arrival of valid legs. */
+export function itineraryTimes(legs: readonly DisclosedLeg[]): { readonly departsAt: Date; readonly arrivesAt: Date } | null {
   const [first, last] = [legs.at(0), legs.at(-1)];
   if (first === undefined || last === undefined) return null;
-  const [departsAt, arrivesAt] = [hour(first, 'departs'), hour(last, 'arrives')];
+  const [departsAt, arrivesAt] = [instantAt(first, 'departs'), instantAt(last, 'arrives')];
   return departsAt === null || arrivesAt === null ? null : { departsAt, arrivesAt };
 }

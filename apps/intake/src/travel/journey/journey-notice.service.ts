@@ -2,24 +2,24 @@ import { Injectable } from '@nestjs/common';
 import { HOUR_MS, messageOf, ReturnHourChanged } from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { raised, subjectOf } from '../../case/act/alert-messages.js';
+import { raisedAlert, subjectOf } from '../../case/act/alert-messages.js';
 import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { CRITICAL_BEFORE_TRAVEL_HOURS } from '../../case/time/timers.js';
-import type { ToldLeg } from './itinerary.js';
-import { departuresBeside, hoursOfArrival, journeysOf } from './journey.queries.js';
-import type { HourOfArrival, StoredJourney } from './journey.queries.js';
+import type { DisclosedLeg } from './itinerary.js';
+import { otherDepartures, plannedArrivalsOf, journeysOf } from './journey.queries.js';
+import type { PlannedArrival, StoredJourney } from './journey.queries.js';
 import { JourneyService } from './journey.service.js';
 
 interface SavedLegs {
   readonly journeyId: string;
-  readonly legs: readonly ToldLeg[];
+  readonly legs: readonly DisclosedLeg[];
 }
 
 type SavedVersion = Pick<StoredJourney, 'journeyId' | 'version' | 'departsAt'>;
 
 const isNear = (departsAt: Date, now: Date): boolean => departsAt.getTime() - now.getTime() <= CRITICAL_BEFORE_TRAVEL_HOURS * HOUR_MS;
 
-/** Tells those who wait along the way what has become of a journey. */
+/** Notifies partners and monitors when a journey is booked, changed or cancelled. */
 @Injectable()
 export class JourneyNoticeService {
   constructor(
@@ -27,8 +27,8 @@ export class JourneyNoticeService {
     private readonly outbox: Outbox,
   ) {}
 
-  /** A journey that is over is called off for who stayed: it is no news for those who flew. */
-  async tellOfChange(
+  /** Raises AL-27 for a changed journey. If the journey is already over, only returns that did not travel on it are alerted. */
+  async notifyOfChange(
     tx: Tx,
     affected: readonly CaseSnapshot[],
     before: StoredJourney,
@@ -36,16 +36,17 @@ export class JourneyNoticeService {
     now: Date,
   ): Promise<void> {
     const concerned = affected.filter(({ departure }) => departure === null || before.arrivesAt > now);
-    const alerts = concerned.flatMap((standing) => {
-      // To the side of who was taken off, a critical alert would say that the others now leave within three days.
-      const departures = [before.departsAt, ...(saved.returns.includes(standing.caseRef) ? [saved.departsAt] : [])];
-      return alertsOf([standing], saved.journeyId, saved.version, departures, now);
+    const alerts = concerned.flatMap((snapshot) => {
+      // For a return removed from the journey, only the old departure time sets the severity. A critical alert would otherwise reveal that
+      // the others now leave within three days.
+      const departures = [before.departsAt, ...(saved.returns.includes(snapshot.caseRef) ? [saved.departsAt] : [])];
+      return alertsOf([snapshot], saved.journeyId, saved.version, departures, now);
     });
     await this.outbox.add(tx, alerts);
   }
 
-  /** AL-61: monitors learn of a forced return that is booked, or whose departure moves, so that they can attend. */
-  async tellMonitors(
+  /** Raises AL-61 when a forced return is booked or its departure moves, so that monitors can attend. */
+  async notifyMonitors(
     tx: Tx,
     booked: readonly CaseSnapshot[],
     saved: SavedVersion,
@@ -56,43 +57,43 @@ export class JourneyNoticeService {
     const news = booked.filter(({ caseRef, current }) => current?.isForced === true && (isMoved || !before.returns.includes(caseRef)));
     const subject = `${subjectOf(saved.journeyId)}.${String(saved.version)}`;
     const raise = { at: now, subject, ...(isNear(saved.departsAt, now) && { severity: 'high' as const }) };
-    await this.outbox.add(tx, news.map((standing) => raised('AL-61', standing, raise))); // prettier-ignore
+    await this.outbox.add(tx, news.map((snapshot) => raisedAlert('AL-61', snapshot, raise))); // prettier-ignore
   }
 
-  /** A second journey can be taken in the place of the first, and may end at another airport at the same hour: it is a change too. */
-  async tellOfSecond(tx: Tx, served: readonly CaseSnapshot[], planned: SavedVersion, now: Date): Promise<void> {
+  /** Notifies of a second journey as a change, because it can replace the first and may end at another airport at the same time. */
+  async notifyOfSecondJourney(tx: Tx, served: readonly CaseSnapshot[], planned: SavedVersion, now: Date): Promise<void> {
     const { journeyId, version, departsAt } = planned;
-    const others = await departuresBeside(
+    const others = await otherDepartures(
       tx,
       served.map(({ returnId }) => returnId),
       journeyId,
     );
-    const alerts = served.flatMap((standing) => {
-      const departures = others.filter(({ returnId }) => returnId === standing.returnId).map((other) => other.departsAt);
-      return departures.length === 0 ? [] : alertsOf([standing], journeyId, version, [...departures, departsAt], now);
+    const alerts = served.flatMap((snapshot) => {
+      const departures = others.filter(({ returnId }) => returnId === snapshot.returnId).map((other) => other.departsAt);
+      return departures.length === 0 ? [] : alertsOf([snapshot], journeyId, version, [...departures, departsAt], now);
     });
     await this.outbox.add(tx, alerts);
   }
 
   /**
-   * After a change the partner that leads says whether somebody will be there: nobody else's word counts (G-11). Whoever is served no more
-   * may still travel on another journey, of which the partner has to hear again, or on none: then it is asked no more.
-   * A first hour is sent whatever was promised so far: a yes on conditions may come later.
+   * Asks the lead partner to accept the arrival time, which no other party can do (G-11). For a return removed from the journey, sends the
+   * time of its other journey, if any, or cancels the request. The first time is always sent, because a conditional confirmation may come
+   * later.
    */
-  async askWhoWaits(tx: Tx, standings: readonly CaseSnapshot[], saved: SavedLegs, at: Date): Promise<void> {
-    const returnIds = standings.map(({ returnId }) => returnId);
-    const hours = await hoursOfArrival(tx, returnIds, saved.journeyId);
+  async askToAcceptArrival(tx: Tx, snapshots: readonly CaseSnapshot[], saved: SavedLegs, at: Date): Promise<void> {
+    const returnIds = snapshots.map(({ returnId }) => returnId);
+    const arrivals = await plannedArrivalsOf(tx, returnIds, saved.journeyId);
     const questions: object[] = [];
-    for (const { returnId, caseRef, organisation } of standings) {
-      const hour = hours.get(returnId);
-      if (hour === undefined) continue;
-      const { arrivesAt, cancelled, first } = hour;
+    for (const { returnId, caseRef, organisation } of snapshots) {
+      const arrival = arrivals.get(returnId);
+      if (arrival === undefined) continue;
+      const { arrivesAt, cancelled, first } = arrival;
       const about = { caseRef, authority: organisation, arrivesAt: arrivesAt.toISOString(), first, at: at.toISOString() };
-      const timeZone = cancelled ? undefined : await this.zoneOf(tx, hour, saved);
+      const timeZone = cancelled ? undefined : await this.zoneOf(tx, arrival, saved);
       questions.push(
         messageOf<ReturnHourChanged>(ReturnHourChanged, {
           ...about,
-          ...(cancelled && { cancelled }),
+          ...(cancelled ? { cancelled } : { departsAt: arrival.departsAt.toISOString() }),
           ...(timeZone !== undefined && { timeZone }),
         }),
       );
@@ -100,17 +101,19 @@ export class JourneyNoticeService {
     await this.outbox.add(tx, questions);
   }
 
-  /** Of the place where the journey of this hour ends, which may be another than the one that was saved. */
-  private async zoneOf(tx: Tx, { returnId, journeyId }: HourOfArrival, saved: SavedLegs): Promise<string | undefined> {
+  /** Returns the time zone at the end of this arrival's journey, which may differ from the journey just saved. */
+  private async zoneOf(tx: Tx, { returnId, journeyId }: PlannedArrival, saved: SavedLegs): Promise<string | undefined> {
     if (journeyId === saved.journeyId) return saved.legs.at(-1)?.arrivesZone;
     const other = (await journeysOf(tx, returnId)).find((each) => each.journeyId === journeyId);
     return other === undefined ? undefined : (await this.journeys.legsOf(other)).at(-1)?.arrivesZone;
   }
 }
 
-/** AL-27: every contact of every leg learns of the change, at once when somebody travels within 72 hours by either plan. */
+/**
+ * Raises AL-27 so that every leg's contact learns of the change. It is critical if either the old or the new departure is within 72 hours.
+ */
 function alertsOf(
-  standings: readonly CaseSnapshot[],
+  snapshots: readonly CaseSnapshot[],
   journeyId: string,
   version: number,
   departures: readonly Date[],
@@ -118,5 +121,7 @@ function alertsOf(
 ): object[] {
   const near = departures.some((at) => isNear(at, now));
   const subject = `${subjectOf(journeyId)}.${String(version)}`;
-  return standings.map((standing) => raised('AL-27', standing, { at: now, subject, ...(near ? { severity: 'critical' as const } : {}) }));
+  return snapshots.map((snapshot) =>
+    raisedAlert('AL-27', snapshot, { at: now, subject, ...(near ? { severity: 'critical' as const } : {}) }),
+  );
 }

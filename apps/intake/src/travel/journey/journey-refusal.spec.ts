@@ -9,13 +9,13 @@ const plan: ReviewedPlan = {
   transitCountries: [],
 };
 
-test('on the reviewed way inside the window a journey moves freely, elsewhere the plan is revised first', () => {
+test('a journey may change freely within the reviewed route and window, and otherwise needs a revision first', () => {
   expect(journeyRefusal(route, plan, { state: 'approved' }, ['fit'])).toBeNull();
   expect(journeyRefusal(route, { ...plan, window: null }, { state: 'approved' }, ['fit'])).toBe('outside-window');
   expect(journeyRefusal({ ...route, countries: ['AT', 'LY'] }, plan, { state: 'approved' }, [])).toBe('way-not-reviewed');
 });
 
-test('no date is set for somebody unfit, nor after departure', () => {
+test('no journey can be booked for an unfit person, or after departure', () => {
   expect(journeyRefusal(route, plan, { state: 'blocked' }, ['fit', 'unfit'])).toBe('unfit-to-travel');
   for (const state of ['departed', 'withdrawn', 'closed', 'refused', 'draft'] as const) {
     expect(journeyRefusal(route, plan, { state }, ['fit'])).toBe('not-before-departure');

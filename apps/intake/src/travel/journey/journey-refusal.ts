@@ -6,9 +6,9 @@ import type { ReviewedPlan, Route, RouteRefusal } from './route.js';
 export type JourneyRefusal = 'not-before-departure' | 'unfit-to-travel' | RouteRefusal;
 
 /**
- * Why this journey cannot serve this return, or null. On the reviewed way and inside the travel window it moves freely; elsewhere support,
- * evidence and the decision were given for another way or other days, so the plan is revised first (docs/concepts/decisions.md). An unfit
- * person gets no date.
+ * Returns why this journey cannot serve this return, or null. A journey may change freely within the reviewed route and travel window.
+ * Otherwise the plan must be revised first, because support, evidence and decision were for another route or dates
+ * (docs/concepts/decisions.md). An unfit person cannot be booked.
  */
 export function journeyRefusal(
   route: Route | null,
@@ -21,7 +21,7 @@ export function journeyRefusal(
   return routeRefusals(route, plan)[0] ?? null;
 }
 
-/** As the API says it. */
+/** The API problem for each refusal. */
 export const REFUSALS = {
   'not-before-departure': { slug: 'not-before-departure', status: 409, detail: 'A journey can be planned only before departure.' },
   'outside-window': {

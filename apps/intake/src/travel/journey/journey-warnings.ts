@@ -3,11 +3,11 @@ import type { CaseSnapshot } from '../../case/state/case-snapshot.js';
 import { unconfirmedLegs } from '../reception/receivers.js';
 import type { Reception } from '../reception/receivers.js';
 import { storedLeg } from './itinerary.js';
-import type { ToldLeg } from './itinerary.js';
+import type { DisclosedLeg } from './itinerary.js';
 
 export const JOURNEY_WARNINGS = ['other-receiver', 'receiver-unchecked', 'evidence-expires'] as const;
 
-/** Names nobody, because answers to writes are stored. */
+/** A warning about a journey. It names no person, because responses to writes are stored. */
 export interface JourneyWarning {
   readonly code: (typeof JOURNEY_WARNINGS)[number];
   readonly caseRef: string;
@@ -16,7 +16,7 @@ export interface JourneyWarning {
 }
 
 interface Booked {
-  readonly legs: readonly ToldLeg[];
+  readonly legs: readonly DisclosedLeg[];
   readonly departsAt: Date;
 }
 
@@ -29,30 +29,31 @@ export function evidenceExpiringBefore({ current }: CaseSnapshot, departsAt: Dat
   );
 }
 
-function receiverWarnings(reception: Reception | undefined, legs: readonly ToldLeg[]): Omit<JourneyWarning, 'caseRef'>[] {
+function receiverWarnings(reception: Reception | undefined, legs: readonly DisclosedLeg[]): Omit<JourneyWarning, 'caseRef'>[] {
   if (reception?.receiving == null) {
-    const detail = 'No partner has confirmed reception yet. Check the contact once one has.';
+    const detail = 'No partner has confirmed reception yet, so the lead partner must accept this contact before departure.';
     return [{ code: 'receiver-unchecked', pointer: `#/legs/${String(legs.length - 1)}/contact`, detail }];
   }
   const isNamed = reception.receiving.name !== null;
   return unconfirmedLegs(legs, reception).map((index) => {
     const pointer = `#/legs/${String(index)}/contact`;
     if (!isNamed)
-      return { code: 'receiver-unchecked', pointer, detail: 'The partner directory did not answer. Check the contact yourself.' };
-    const remedy =
-      legs[index]?.contact.reason == null
-        ? 'Name that partner, or give a `reason` so that the lead partner can accept this contact.'
-        : 'The lead partner must accept this contact before departure.';
+      return {
+        code: 'receiver-unchecked',
+        pointer,
+        detail: 'The partner directory did not answer. Save the journey again, or have the lead partner accept it.',
+      };
+    const remedy = 'The lead partner must accept this contact before departure.';
     return { code: 'other-receiver', pointer, detail: `This contact is not the partner that confirmed reception. ${remedy}` };
   });
 }
 
-/** What is wrong with a booking for one return, but does not refuse it. */
-export function journeyWarnings(standing: CaseSnapshot, reception: Reception | undefined, { legs, departsAt }: Booked): JourneyWarning[] {
-  const expiring = evidenceExpiringBefore(standing, departsAt).map((kind) => ({
+/** Returns one return's booking warnings: problems that do not prevent the booking. */
+export function journeyWarnings(snapshot: CaseSnapshot, reception: Reception | undefined, { legs, departsAt }: Booked): JourneyWarning[] {
+  const expiring = evidenceExpiringBefore(snapshot, departsAt).map((kind) => ({
     code: 'evidence-expires' as const,
     pointer: '#/legs/0/departsLocal',
     detail: `${kind} expires at midnight UTC before this departure. Renew it first.`,
   }));
-  return [...receiverWarnings(reception, legs.map(storedLeg)), ...expiring].map((warning) => ({ ...warning, caseRef: standing.caseRef }));
+  return [...receiverWarnings(reception, legs.map(storedLeg)), ...expiring].map((warning) => ({ ...warning, caseRef: snapshot.caseRef }));
 }

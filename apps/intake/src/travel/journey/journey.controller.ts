@@ -1,12 +1,12 @@
 import { Body, Controller, Delete, Get, HttpCode, Param, Patch, Post, Query } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiProperty, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse, ApiProperty } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, IfMatch, UuidPipe } from '@safeguard/platform';
 import { IdentityQuery } from '../../registration/create/planned-return.dto.js';
-import { ObjectionPeriodsView } from '../notified/objection-periods.dto.js';
-import { ObjectionPeriodsService } from '../notified/objection-periods.service.js';
+import { ObjectionPeriodsView } from '../notification/objection-periods.dto.js';
+import { ObjectionPeriodsService } from '../notification/objection-periods.service.js';
 import { JOURNEY_WARNINGS } from './journey-warnings.js';
 import { JourneyCancellationDto, JourneyChangeDto, JourneyDto, LegView } from './journey.dto.js';
 import { JourneyPlanningService } from './journey-planning.service.js';
@@ -14,7 +14,7 @@ import { JourneyService } from './journey.service.js';
 
 export class JourneyHoursDto {
   @ApiProperty({ format: 'uuid' }) journeyId!: string;
-  /** For `If-Match` of the next change. */
+  /** The journey's version, to send as `If-Match` with the next change. */
   @ApiProperty({ minimum: 1 }) version!: number;
   @ApiProperty({ format: 'date-time' }) departsAt!: string;
   @ApiProperty({ format: 'date-time' }) arrivesAt!: string;
@@ -30,7 +30,7 @@ class JourneyWarningView {
 }
 
 class BookingDto extends JourneyHoursDto {
-  /** The journey is saved despite these. */
+  /** The journey is saved despite these warnings. */
   @ApiProperty({ type: [JourneyWarningView] }) warnings!: readonly JourneyWarningView[];
 }
 
@@ -38,9 +38,16 @@ export class JourneyAnswerDto extends JourneyHoursDto {
   @ApiProperty({ type: [LegView] }) legs!: readonly LegView[];
 }
 
-const REFUSALS = ['not-found', 'outside-window', 'way-not-reviewed', 'unfit-to-travel', 'not-before-departure', 'invalid-fields'] as const;
+const REFUSALS = [
+  'not-found',
+  'outside-window',
+  'way-not-reviewed',
+  'unfit-to-travel',
+  'kept-apart',
+  'not-before-departure',
+  'invalid-fields',
+] as const;
 
-@ApiTags('journeys')
 @Controller('api/journeys')
 export class JourneyController {
   constructor(
@@ -49,7 +56,7 @@ export class JourneyController {
     private readonly periods: ObjectionPeriodsService,
   ) {}
 
-  /** Plans a journey for one return or many, inside the travel window of each. */
+  /** Plans a journey for one or more returns. It must be inside each return's travel window. */
   @Post()
   @Allows('return.journey')
   @Idempotent()
@@ -59,7 +66,7 @@ export class JourneyController {
     return this.planning.plan(caller, dto);
   }
 
-  /** The first days on which a person could leave who is notified of an approval today. */
+  /** Shows the earliest days of departure for a person who is notified of an approval today. */
   @Get('earliest-departure')
   @Allows('return.journey')
   @ApiOkResponse({ type: ObjectionPeriodsView })
@@ -67,7 +74,10 @@ export class JourneyController {
     return this.periods.fromToday(caller);
   }
 
-  /** Its legs, and to those who may have to call them, who receives the person and under which number; recorded with its purpose. */
+  /**
+   * Shows the journey's legs. Users who may have to call a receiver also see the name and phone number. The access is logged with its
+   * purpose.
+   */
   @Get(':journeyId')
   @Allows('return.read')
   @ApiOkResponse({ type: JourneyAnswerDto })
@@ -80,7 +90,7 @@ export class JourneyController {
     return this.journeys.read(caller, journeyId, purpose);
   }
 
-  /** Moves it freely inside the travel window; everybody concerned is told (AL-27). `If-Match` names the journey's version. */
+  /** Changes the journey within the travel window, and alerts everybody concerned (AL-27). `If-Match` names the journey's version. */
   @Patch(':journeyId')
   @Allows('return.journey')
   @Idempotent()
@@ -95,7 +105,7 @@ export class JourneyController {
     return this.planning.change(caller, journeyId, version, dto);
   }
 
-  /** Cancels it, for everybody or for a `noShow`; what was planned stays on record. */
+  /** Cancels the journey for all travellers, or only for the return named in `noShow`. The earlier plan remains on record. */
   @Delete(':journeyId')
   @HttpCode(200)
   @Allows('return.journey')

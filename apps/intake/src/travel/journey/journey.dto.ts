@@ -59,12 +59,12 @@ export class LegDto {
   @Length(1, 80)
   to!: string;
 
-  /** Where the journey ends it is the reviewed destination; on its way it passes the reviewed countries of transit only. */
+  /** The last leg must end in the reviewed destination, and earlier legs in reviewed transit countries. */
   @ApiProperty({ example: 'TR' })
   @IsCountryCode()
   toCountry!: string;
 
-  /** Asked of the last leg where a region was reviewed. A stop without one may lie in any place of risk of its country. */
+  /** Required on the last leg if a region was reviewed. A stop without a region may lie in any place of risk in its country. */
   @ApiPropertyOptional({ example: 'TR-34' })
   @IsOptional()
   @IsRegionCode()
@@ -104,7 +104,7 @@ export class LegDto {
 
 export class ReceiverView {
   @ApiProperty() organisation!: string;
-  /** null for whoever need not call anybody, and wherever no purpose was asked for. */
+  /** Null for users who need not call the receiver, and in responses that require no purpose. */
   @ApiProperty({ type: String, nullable: true }) name!: string | null;
   @ApiProperty({ type: String, nullable: true }) phone!: string | null;
   /** Why this contact receives the person instead of the confirming partner. Shown with the name and number. */
@@ -124,7 +124,7 @@ export class JourneyDto {
   @Type(() => LegDto)
   legs!: LegDto[];
 
-  /** The returns it serves: a family, a charter. */
+  /** The returns on the journey, such as a family or a charter group. */
   @ApiProperty({ type: [String] })
   @IsArray()
   @ArrayMinSize(1)
@@ -135,7 +135,7 @@ export class JourneyDto {
 }
 
 export class JourneyChangeDto extends PartialType(JourneyDto) {
-  /** Goes into the history of every return concerned, where officers alone read it. */
+  /** Stored in the history of every return concerned, where only officers can read it. */
   @ApiPropertyOptional({ maxLength: 400 })
   @IsOptional()
   @IsString()
@@ -151,7 +151,7 @@ export class JourneyChangeDto extends PartialType(JourneyDto) {
 }
 
 export class JourneyCancellationDto extends PickType(JourneyChangeDto, ['reason'] as const) {
-  /** A return that did not travel when the journey left: it is called off for this one, and stands for the others. */
+  /** A return that did not travel when the journey left. The journey is cancelled for this return only. */
   @ApiPropertyOptional({ format: 'uuid' })
   @IsOptional()
   @IsUUID()

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { AttentionRaised, ReturnHourChanged } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
 import { ActingIntake, APPROVE } from '../../../test/acting-intake.js';
-import { becomes, dayFromNow, OLGA } from '../../../test/case-file.js';
+import { actAs, dayFromNow, OLGA } from '../../../test/case-file.js';
 import type { CaseFile } from '../../../test/case-file.js';
 import { confirmationMessage } from '../../../test/running-intake.js';
 import { JourneyPlanningService } from './journey-planning.service.js';
@@ -12,7 +12,7 @@ beforeAll(async () => {
   intake = await ActingIntake.start();
 });
 afterAll(() => intake.stop());
-beforeEach(() => becomes(intake.acts, OLGA));
+beforeEach(() => actAs(intake.acts, OLGA));
 
 const contact = { name: 'Duty desk', organisation: 'ngo-harbour', phone: '+1 555 0100' };
 const legs = (day = dayFromNow(21)) => [
@@ -30,7 +30,7 @@ const plan = (files: readonly Pick<CaseFile, 'caseRef'>[], body: object = {}) =>
 const change = (journeyId: string, body: object, revision: number, user: 'olga.officer' | 'oskar.officer' = 'olga.officer') =>
   intake.send('patch', user, `/api/journeys/${journeyId}`, body, { revision });
 
-test('serves many returns, moves freely inside the window without a revision, and tells every contact (AL-27)', async () => {
+test('a journey serves many returns, changes within the window without a revision, and alerts every contact (AL-27)', async () => {
   const files = [await intake.given(), await intake.given()];
   for (const file of files) await intake.act('olga.officer', file, 'decision', APPROVE);
   const planned = await plan(files);
@@ -46,26 +46,29 @@ test('serves many returns, moves freely inside the window without a revision, an
   const path = `/api/journeys/${planned.body.journeyId}`;
   const read = await intake.get('olga.officer', `${path}?purpose=support`);
   expect(read.body).toMatchObject({ version: 2, departsAt: moved.body.departsAt, legs: legs(dayFromNow(22)) });
-  // Whom to call is for those who may have to: others, and who does not say what for, read the organisation.
-  const untold = legs(dayFromNow(22)).map((leg) => ({ ...leg, contact: { organisation: contact.organisation, name: null, phone: null } }));
-  expect((await intake.get('mona.monitor', `${path}?purpose=oversight`)).body).toMatchObject({ version: 2, legs: untold });
-  const prospect = await intake.get('olga.officer', `/api/returns/${files[0]?.caseRef ?? ''}/departure`);
-  expect(prospect.body.journeys[0].legs).toEqual(untold);
-  expect(prospect.body.journeys[0].returns).toEqual(planned.body.returns);
+  // Only users who may have to call a receiver see the name and number. Others, and reads without a purpose, get only the organisation.
+  const redactedLegs = legs(dayFromNow(22)).map((leg) => ({
+    ...leg,
+    contact: { organisation: contact.organisation, name: null, phone: null },
+  }));
+  expect((await intake.get('mona.monitor', `${path}?purpose=oversight`)).body).toMatchObject({ version: 2, legs: redactedLegs });
+  const departureView = await intake.get('olga.officer', `/api/returns/${files[0]?.caseRef ?? ''}/departure`);
+  expect(departureView.body.journeys[0].legs).toEqual(redactedLegs);
+  expect(departureView.body.journeys[0].returns).toEqual(planned.body.returns);
   const overseen = await intake.get('mona.monitor', `/api/returns/${files[0]?.caseRef ?? ''}/departure`);
   expect(overseen.body.journeys[0]).not.toHaveProperty('returns');
   expect((await intake.get('olga.officer', path)).status).toBe(422);
   const { rows } = await intake.outside.query<{ said: string; subject: string }>(
     `SELECT concat_ws(' ', split_part(actor, '|', 2), action, detail ->> 'purpose') AS said, subject FROM audit_entry WHERE detail @> '{"what": "journey"}'`,
   );
-  const said = ['olga.officer return.read-identity support', 'mona.monitor return.read oversight'];
-  const entries = files.flatMap(({ caseRef }) => said.map((each) => `${each} ${caseRef}`));
+  const expectedReads = ['olga.officer return.read-identity support', 'mona.monitor return.read oversight'];
+  const entries = files.flatMap(({ caseRef }) => expectedReads.map((each) => `${each} ${caseRef}`));
   expect(rows.map(({ said: each, subject }) => `${each} ${subject}`).sort()).toEqual(entries.sort());
-  // Answers to writes are remembered: they name nobody.
+  // Responses to writes are stored, so they name no person.
   expect([planned.body.legs, moved.body.legs]).toEqual([undefined, undefined]);
 });
 
-test('AL-27: another airport at the same hour is told, by a change and by a second journey alike', async () => {
+test('AL-27: another airport at the same time raises an alert, whether by a change or by a second journey', async () => {
   const [changed, doubled, fresh] = [await intake.given(), await intake.given(), await intake.given()];
   const toAbuja = legs().map((leg) => (leg.to === 'LOS' ? { ...leg, to: 'ABV' } : leg));
   await change((await plan([changed])).body.journeyId, { legs: toAbuja }, 1);
@@ -76,7 +79,7 @@ test('AL-27: another airport at the same hour is told, by a change and by a seco
   expect(intake.notification.neighbour.of(AttentionRaised, fresh.caseRef).map(({ code }) => code)).not.toContain('AL-27');
 });
 
-test('outside the window of one of them it is refused: revise first', async () => {
+test('a journey outside the travel window of any of its returns is refused', async () => {
   const near = await intake.given();
   const far = await intake.given({ window: [dayFromNow(30), dayFromNow(31)] });
   const { status, body } = await plan([near, far]);
@@ -93,10 +96,10 @@ test('outside the window of one of them it is refused: revise first', async () =
   });
 });
 
-test('to or through a country at which nobody looked it is refused, when it is planned and when it is changed', async () => {
+test('a journey to or through an unreviewed country is refused, both when planned and when changed', async () => {
   const file = await intake.given();
   const [toIstanbul, toLagos] = legs() as [object, object];
-  const ways = [
+  const itineraries = [
     [toIstanbul],
     [
       { ...toIstanbul, to: 'TIP', toCountry: 'LY' },
@@ -104,14 +107,14 @@ test('to or through a country at which nobody looked it is refused, when it is p
     ],
   ];
   const { body } = await plan([file]);
-  for (const way of ways) {
+  for (const way of itineraries) {
     const refused = { type: '/problems/way-not-reviewed', returns: [{ caseRef: file.caseRef, refusal: 'way-not-reviewed' }] };
     expect((await plan([file], { legs: way })).body).toMatchObject(refused);
     expect((await change(body.journeyId, { legs: way }, 1)).body).toMatchObject(refused);
   }
 });
 
-test('every impossible field is named; a time that has passed is none', async () => {
+test('reports every impossible field, and rejects a departure in the past', async () => {
   const file = await intake.given();
   const wrong = legs();
   wrong[0] = { ...wrong[0]!, departsZone: 'Europe/Nowhere', arrivesLocal: '2026-02-30T10:00' };
@@ -123,12 +126,12 @@ test('every impossible field is named; a time that has passed is none', async ()
   expect((await plan([], {})).status).toBe(422);
 });
 
-test('a leg says who receives the person at its end', async () => {
+test('a leg must name who receives the person at its end', async () => {
   const { status, body } = await plan([await intake.given()], { legs: legs().map((leg) => ({ ...leg, contact: undefined })) });
   expect([status, body.errors?.[0]]).toMatchObject([422, { pointer: '#/legs/0/contact' }]);
 });
 
-test('a leg that was stored without saying so is read as naming nobody', async () => {
+test('a leg that was stored without a contact is read with an empty contact', async () => {
   const file = await intake.given();
   const journeys = intake.app.get(JourneyPlanningService);
   const asBefore = journeys.plan.bind(journeys);
@@ -143,7 +146,7 @@ test('a leg that was stored without saying so is read as naming nobody', async (
     expect((await intake.get(user, `/api/journeys/${journeyId}?purpose=oversight`)).body).toMatchObject({ legs: nobody });
 });
 
-test('T-03: no date is set for somebody unfit to travel', async () => {
+test('T-03: no journey can be booked for a person who is unfit to travel', async () => {
   const file = await intake.given();
   await intake.outside.query(`UPDATE return_revision SET facts = facts || '{"travelFitness": "unfit"}' WHERE return_id = $1`, [
     file.returnId,
@@ -151,7 +154,7 @@ test('T-03: no date is set for somebody unfit to travel', async () => {
   expect((await plan([file])).body).toMatchObject({ type: '/problems/unfit-to-travel' });
 });
 
-test('of another authority: not there, neither the journey nor its returns', async () => {
+test('another authority’s journeys and returns are not found', async () => {
   const own = await intake.given();
   const south = await intake.connectionsOf('authority-south');
   const foreign = await intake.givenBy(south, 'authority-south');
@@ -163,7 +166,7 @@ test('of another authority: not there, neither the journey nor its returns', asy
   expect((await plan([{ caseRef: randomUUID() }])).status).toBe(404);
 });
 
-test('two changes of one version: one is too late; a cancelled journey stays cancelled', async () => {
+test('one of two concurrent changes is refused, and a cancelled journey stays cancelled', async () => {
   const file = await intake.given();
   const { body } = await plan([file]);
   const both = await Promise.all([22, 23].map((day) => change(body.journeyId, { legs: legs(dayFromNow(day)) }, 1)));
@@ -174,7 +177,7 @@ test('two changes of one version: one is too late; a cancelled journey stays can
   expect((await change(body.journeyId, { legs: legs() }, 3)).body).toMatchObject({ type: '/problems/journey-cancelled' });
 });
 
-test('who is taken off a journey is told too', async () => {
+test('a return that is removed from a journey is alerted too', async () => {
   const [stays, goes] = [await intake.given(), await intake.given()];
   const { body } = await plan([stays, goes]);
   await change(body.journeyId, { returns: [stays.caseRef] }, 1);
@@ -186,7 +189,7 @@ test('who is taken off a journey is told too', async () => {
   expect(rows).toEqual([{ serves: 'false' }]);
 });
 
-test('the side of who is taken off learns nothing of the new hours, not even that they are near', async () => {
+test('the alerts of a removed return reveal nothing about the new times, not even that they are near', async () => {
   const given = () => intake.given({ window: [dayFromNow(2), dayFromNow(5)] });
   const [she, he] = [await given(), await given()];
   const access = { userId: `${intake.issuer.issuers[0]?.issuer ?? ''}|rita.representative`, role: 'representative' };
@@ -201,13 +204,13 @@ test('the side of who is taken off learns nothing of the new hours, not even tha
     expect([part, status]).toEqual([part, 200]);
     for (const hour of [moved.departsAt, moved.arrivesAt]) expect(text).not.toContain(hour);
   }
-  await until(async () => (await intake.heard(intake.partner, ReturnHourChanged, he))['cancelled'] === true);
-  expect(await intake.heard(intake.partner, ReturnHourChanged, he)).toMatchObject({ arrivesAt });
+  await until(async () => (await intake.lastMessage(intake.partner, ReturnHourChanged, he))['cancelled'] === true);
+  expect(await intake.lastMessage(intake.partner, ReturnHourChanged, he)).toMatchObject({ arrivesAt });
   expect(await intake.alert('AL-27', she)).toMatchObject({ severity: 'critical' });
   expect(await intake.alert('AL-27', he)).toMatchObject({ severity: 'warning' });
 });
 
-test('she gets off a journey that another could not be booked on any more, and on one of her own', async () => {
+test('a person can be moved to another journey even if a fellow traveller could no longer be booked', async () => {
   const [she, he] = [await intake.given(), await intake.given()];
   const { journeyId } = (await plan([she, he])).body;
   await intake.outside.query(`UPDATE return_revision SET facts = facts || '{"travelFitness": "unfit"}' WHERE return_id = $1`, [
@@ -219,12 +222,12 @@ test('she gets off a journey that another could not be booked on any more, and o
   expect((await plan([she])).body).toMatchObject({ returns: [she.caseRef] });
 });
 
-test('a yes on conditions holds the first hour until it is accepted, also when an earlier version speaks of it again', async () => {
+test('a conditional confirmation blocks the first arrival time until it is accepted, even if a later message omits the condition', async () => {
   const file = await intake.given();
   const { arrivesAt } = (await plan([file])).body as { arrivesAt: string };
-  const isHeldAfter = async (version: number, said: object): Promise<boolean> => {
-    const promise = { confirmationId: file.confirmationId, version, ...said };
-    await intake.partner.say(confirmationMessage(file.caseRef, [dayFromNow(15), dayFromNow(40)], promise));
+  const isHeldAfter = async (version: number, expectedReads: object): Promise<boolean> => {
+    const confirmationFields = { confirmationId: file.confirmationId, version, ...expectedReads };
+    await intake.partner.publish(confirmationMessage(file.caseRef, [dayFromNow(15), dayFromNow(40)], confirmationFields));
     await until(async () => (await intake.count('support_confirmation', file, `version = ${String(version)}`)) === 1);
     const obstacles = (await intake.act('olga.officer', file, 'departure', {})).body.obstacles as { code: string }[];
     return obstacles.some(({ code }) => code === 'arrival-hour');
@@ -235,21 +238,21 @@ test('a yes on conditions holds the first hour until it is accepted, also when a
   expect(await isHeldAfter(5, { conditional: true, acceptedArrivalAt: arrivesAt })).toBe(false);
 });
 
-test('an alternative that is cancelled leaves the first journey, of whose hour the partner hears again', async () => {
+test('cancelling an alternative journey sends the partner the first journey’s arrival time again', async () => {
   const file = await intake.given();
   const first = await plan([file]);
-  // Told whatever was promised so far: a yes on conditions may come later.
-  expect(await intake.heard(intake.partner, ReturnHourChanged, file)).toMatchObject({ arrivesAt: first.body.arrivesAt, first: true });
+  // The first time is always sent, because a conditional confirmation may come later.
+  expect(await intake.lastMessage(intake.partner, ReturnHourChanged, file)).toMatchObject({ arrivesAt: first.body.arrivesAt, first: true });
   const other = await plan([file], {
     legs: legs(dayFromNow(22)).map((leg, at) => (at === 1 ? { ...leg, arrivesZone: 'Africa/Accra' } : leg)),
   });
-  const asked = async () => (await intake.heard(intake.partner, ReturnHourChanged, file))['arrivesAt'] as string;
+  const asked = async () => (await intake.lastMessage(intake.partner, ReturnHourChanged, file))['arrivesAt'] as string;
   await until(async () => (await asked()) === other.body.arrivesAt);
-  expect(await intake.heard(intake.partner, ReturnHourChanged, file)).toMatchObject({ timeZone: 'Africa/Accra' });
+  expect(await intake.lastMessage(intake.partner, ReturnHourChanged, file)).toMatchObject({ timeZone: 'Africa/Accra' });
   await intake.send('delete', 'olga.officer', `/api/journeys/${other.body.journeyId}`, { reason: 'Not needed.' }, { revision: 1 });
   await until(async () => (await asked()) === first.body.arrivesAt);
-  expect(await intake.heard(intake.partner, ReturnHourChanged, file)).toMatchObject({ first: false, timeZone: 'Africa/Lagos' });
-  // Of an hour that nobody arrives at it is asked no more.
+  expect(await intake.lastMessage(intake.partner, ReturnHourChanged, file)).toMatchObject({ first: false, timeZone: 'Africa/Lagos' });
+  // The partner is no longer asked about an arrival that is cancelled.
   await intake.send('delete', 'olga.officer', `/api/journeys/${first.body.journeyId}`, { reason: 'Not needed.' }, { revision: 1 });
-  await until(async () => (await intake.heard(intake.partner, ReturnHourChanged, file))['cancelled'] === true);
+  await until(async () => (await intake.lastMessage(intake.partner, ReturnHourChanged, file))['cancelled'] === true);
 });

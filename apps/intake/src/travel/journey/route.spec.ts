@@ -26,7 +26,7 @@ test.each<[string, Partial<Route>, Partial<ReviewedPlan>, string[]]>([
   expect(routeRefusals({ ...route, ...way }, { ...plan, ...reviewed })).toEqual(refusals);
 });
 
-test('a journey that does not say where it goes carries nobody', () => {
+test('a journey without a recorded route is refused', () => {
   expect(routeRefusals(null, plan)).toEqual(['way-not-reviewed', 'outside-window']);
 });
 

@@ -1,18 +1,20 @@
 import { countryOfRegion } from '@safeguard/contracts';
-import type { ToldLeg } from './itinerary.js';
+import type { DisclosedLeg } from './itinerary.js';
 
-/** Where a journey begins, passes and ends, and when: what is on record of its legs in the clear, for the guard that comes last. */
+/**
+ * Where and when a journey begins, passes and ends. This part of the legs is stored unencrypted, so that the database's guard can check it.
+ */
 export interface Route {
   /** The country of departure, and where each leg ends. */
   readonly countries: readonly string[];
-  /** Region where it ends, if it is said. */
+  /** The region where the journey ends, if stated. */
   readonly region: string | null;
   /** Local days of the first departure and the last arrival. */
   readonly firstDay: string;
   readonly lastDay: string;
 }
 
-/** What the current revision says of the way and the days of travel: that is what was reviewed, and what support is confirmed for. */
+/** The route and travel dates of the current revision, which were reviewed and for which support is confirmed. */
 export interface ReviewedPlan {
   readonly window: { readonly earliest: string; readonly latest: string } | null;
   readonly destinationCountry: string | null;
@@ -20,7 +22,7 @@ export interface ReviewedPlan {
   readonly transitCountries: readonly string[];
 }
 
-export function routeOf(legs: readonly ToldLeg[]): Route | null {
+export function routeOf(legs: readonly DisclosedLeg[]): Route | null {
   const [first, last] = [legs.at(0), legs.at(-1)];
   if (first === undefined || last === undefined) return null;
   return {
@@ -31,14 +33,15 @@ export function routeOf(legs: readonly ToldLeg[]): Route | null {
   };
 }
 
-/** Where each leg but the last ends: the region, or the country where none is said. */
-export const stopsOf = (legs: readonly ToldLeg[]): string[] => legs.slice(0, -1).map(({ toRegion, toCountry }) => toRegion ?? toCountry);
+/** Returns where each leg but the last ends: the region, or the country if no region is stated. */
+export const stopsOf = (legs: readonly DisclosedLeg[]): string[] =>
+  legs.slice(0, -1).map(({ toRegion, toCountry }) => toRegion ?? toCountry);
 
 /**
- * Does it end where it was found safe to return to, and pass only where somebody looked? Elsewhere traffickers may wait, or a border
- * guard. Inside the countries of departure and of destination it may stop on its way; departure asks whether such a stop `isAtRisk`.
+ * Whether the route ends at the reviewed destination and passes only through reviewed countries. Elsewhere, traffickers or border guards
+ * may be a danger. Stops within the countries of departure and destination are allowed, and checked with `isAtRisk` at departure.
  */
-function isReviewedWay({ countries, region }: Route, { destinationCountry, destinationRegion, transitCountries }: ReviewedPlan): boolean {
+function isReviewedRoute({ countries, region }: Route, { destinationCountry, destinationRegion, transitCountries }: ReviewedPlan): boolean {
   const known = [countries[0], destinationCountry, ...transitCountries];
   return (
     countries.length > 1 &&
@@ -50,8 +53,8 @@ function isReviewedWay({ countries, region }: Route, { destinationCountry, desti
 }
 
 /**
- * Does it lie inside the days of travel, by the local days of its first departure and last arrival? Support is confirmed for arrival on
- * every day of the window and for no other, so both ends count (docs/concepts/departure.md).
+ * Whether the local days of the first departure and last arrival lie within the travel window. Both count, because support is confirmed
+ * only for arrival on those days (docs/concepts/departure.md).
  */
 function isInsideWindow({ firstDay, lastDay }: Route, { window }: ReviewedPlan): boolean {
   return window !== null && firstDay >= window.earliest && lastDay <= window.latest;
@@ -59,10 +62,13 @@ function isInsideWindow({ firstDay, lastDay }: Route, { window }: ReviewedPlan):
 
 export type RouteRefusal = 'outside-window' | 'way-not-reviewed';
 
-/** Why nobody travels this way by the plan as it stands now. Asked when a journey is planned, changed and taken: the plan may change between. */
+/**
+ * Returns why the current plan does not allow this route. It is checked when a journey is planned, changed and taken, because the plan may
+ * change in between.
+ */
 export function routeRefusals(route: Route | null, plan: ReviewedPlan): RouteRefusal[] {
   return [
-    ...(route !== null && isReviewedWay(route, plan) ? [] : (['way-not-reviewed'] as const)),
+    ...(route !== null && isReviewedRoute(route, plan) ? [] : (['way-not-reviewed'] as const)),
     ...(route !== null && isInsideWindow(route, plan) ? [] : (['outside-window'] as const)),
   ];
 }

@@ -1,8 +1,10 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { NOTIFIED_PARTIES } from '../notified/notified.dto.js';
-import type { NotifiedParty } from '../notified/notified.dto.js';
+import { NOTIFIED_PARTIES } from '../notification/notified.dto.js';
+import type { NotifiedParty } from '../notification/notified.dto.js';
 import { RECEIVER_STATES } from '../reception/receivers.js';
 import type { ReceiverState } from '../reception/receivers.js';
+import { RECEPTION_QUESTIONS } from '../reception/reception-terms.js';
+import type { ReceptionQuestion } from '../reception/reception-terms.js';
 import { ReceivingPartnerView } from '../reception/reception.dto.js';
 
 const TRAVEL_STEPS = ['decided', 'notified', 'booked', 'checked', 'departed', 'arrived', 'followed-up'] as const;
@@ -10,15 +12,15 @@ const TEXT = { type: String, nullable: true } as const;
 
 export class TravelEventView {
   @ApiProperty({ enum: TRAVEL_STEPS }) step!: (typeof TRAVEL_STEPS)[number];
-  /** As in the case history: `approve`, `notify`, `call-partner`, `arrival-confirmed` and so on. */
+  /** The kind of event, named as in the case history: `approve`, `notify`, `call-partner`, `arrival-confirmed` and so on. */
   @ApiProperty({ example: 'approve' }) kind!: string;
   @ApiProperty({ format: 'date-time' }) at!: string;
   /** The role that acted; null for a partner's report. */
   @ApiProperty(TEXT) whose!: string | null;
   @ApiProperty(TEXT) organisation!: string | null;
-  /** The account, shown only to its own organisation. */
+  /** The account that recorded the step. Shown only to users of the same organisation. */
   @ApiProperty(TEXT) recordedBy!: string | null;
-  /** The name of the partner that reported, answered or was called. */
+  /** The name of the partner that reported, replied or was called. */
   @ApiProperty(TEXT) partner!: string | null;
   /** The reasons for a decision. */
   @ApiProperty(TEXT) reasons!: string | null;
@@ -27,7 +29,7 @@ export class TravelEventView {
 }
 
 class ObjectionProgressView {
-  /** null until everybody has been notified. */
+  /** Null until every party has been notified. */
   @ApiProperty({ ...TEXT, format: 'date' }) lastDay!: string | null;
   @ApiProperty({ ...TEXT, format: 'date-time' }) endsAt!: string | null;
   @ApiProperty({ enum: NOTIFIED_PARTIES, isArray: true }) stillToTell!: readonly NotifiedParty[];
@@ -41,18 +43,20 @@ class PartnerToCallView extends ReceivingPartnerView {
 class BookedReceiversView {
   @ApiProperty({ format: 'uuid' }) journeyId!: string;
   @ApiProperty({ minimum: 1 }) version!: number;
-  /** The lead partner's answer; null if no contact has a `reason`. */
+  /** What the lead partner is asked to accept: another `receiver`, or a new `place` of arrival. */
+  @ApiProperty({ enum: RECEPTION_QUESTIONS, isArray: true }) toAccept!: readonly ReceptionQuestion[];
+  /** The lead partner's reply; null if there is nothing to accept. */
   @ApiProperty({ enum: RECEIVER_STATES, nullable: true }) answer!: ReceiverState | null;
-  /** Indexes of the legs whose contact has confirmed nothing and was not accepted. Letters name the receiving partner instead. */
+  /** The indexes of the legs whose contact is neither a confirming partner nor accepted. Letters name the receiving partner instead. */
   @ApiProperty({ type: [Number] }) unacceptedLegs!: readonly number[];
-  /** Kinds of evidence that expire at midnight UTC before it leaves. */
+  /** The kinds of evidence that expire at midnight UTC before the journey leaves. */
   @ApiProperty({ type: [String] }) expiringEvidence!: readonly string[];
 }
 
 export class TravelProgressView {
   /** What has happened under the current decision and on the current journey, oldest first. */
   @ApiProperty({ type: [TravelEventView] }) events!: readonly TravelEventView[];
-  /** null without an approval. */
+  /** Null without an approval. */
   @ApiProperty({ type: ObjectionProgressView, nullable: true }) objection!: ObjectionProgressView | null;
   /** The objection period of this case, in working days. */
   @ApiProperty() objectionWorkingDays!: number;

@@ -1,17 +1,17 @@
 import type { Tx } from '@safeguard/persistence';
-import type { LiveDeparture } from '../../case/state/case-snapshot.js';
-import type { Told } from '../notified/decision-to-notify.js';
+import type { ActiveDeparture } from '../../case/state/case-snapshot.js';
+import type { NotifiableDecision } from '../notification/decision-to-notify.js';
 import type { TravelEventView } from './travel-progress.dto.js';
 
 export interface TravelEventRow extends Pick<TravelEventView, 'step' | 'kind' | 'whose' | 'organisation' | 'recordedBy' | 'detail'> {
   readonly at: Date;
   readonly partnerId: string | null;
-  /** With `sealed`, the encrypted reasons of a decision. */
+  /** The action of a decision, whose encrypted reasons are in `sealed`. */
   readonly actId: string | null;
   readonly sealed: Buffer | null;
 }
 
-/** Each action that counts, with its step and what to add to its payload. */
+/** Selects the case actions that count as travel progress, each with its step and the fields to add to its payload. */
 const ACTIONS = `
   SELECT 'decided' AS step, act_id, '{}'::jsonb AS more FROM decision WHERE return_id = $1 AND revision = $2 AND attempt = $3 AND outcome = $4
   UNION ALL SELECT 'decided', act_id, '{}' FROM approval
@@ -27,9 +27,9 @@ const ACTIONS = `
 export function travelEvents(
   tx: Tx,
   returnId: string,
-  decision: Told | null,
+  decision: NotifiableDecision | null,
   journeyIds: readonly string[],
-  departure: LiveDeparture | null,
+  departure: ActiveDeparture | null,
 ): Promise<TravelEventRow[]> {
   return tx.query(
     `SELECT x.step, a.kind, a.happened_at AS at, a.whose, a.organisation, a.recorded_by AS "recordedBy", a.payload || x.more AS detail,
@@ -38,7 +38,7 @@ export function travelEvents(
        LEFT JOIN support_confirmation c ON c.return_id = $1 AND c.confirmation_id::text = a.payload ->> 'confirmationId'
       WHERE NOT is_retracted($1, a.act_id)
      UNION ALL
-     SELECT CASE WHEN e.kind IN ('confirmed', 'missed') THEN 'arrived' ELSE 'followed-up' END, 'arrival-' || e.kind, e.at, NULL, NULL, NULL,
+     SELECT CASE WHEN e.kind IN ('confirmed', 'missed', 'retracted', 'mistaken') THEN 'arrived' ELSE 'followed-up' END, 'arrival-' || e.kind, e.at, NULL, NULL, NULL,
             e.detail, e.partner_id, NULL, NULL
        FROM arrival_event e WHERE e.return_id = $1 AND e.at >= $7::timestamptz
      ORDER BY at, "actId"`,

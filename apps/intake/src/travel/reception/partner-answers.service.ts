@@ -41,40 +41,45 @@ export class PartnerAnswersService {
     private readonly reception: ReceptionService,
   ) {}
 
-  /** `not-leading` 403, `version-changed` 412. */
+  /**
+   * Records whether the lead partner accepts another receiver or a new arrival point. Throws `not-leading` (403) or `version-changed`
+   * (412).
+   */
   answer(caller: Caller, caseRef: string, dto: ReceiverAnswerDto): Promise<Recorded> {
     const right = 'handover.answer-receiver';
-    return this.cases.perform(caller, { caseRef, right }, async (tx, standing, now) => {
-      const lead = standing.confirmations.find((each) => each.lead && each.organisation === caller.organisation);
-      if (lead === undefined) throw new Problem('not-leading', 403, 'Only the lead partner can accept another receiver.');
-      const journey = journeyAsRead(await this.journeys.takenBy(tx, standing.returnId), dto);
-      if (!journey.hasOtherReceiver) throw invalid('#/journeyId', 'other-receiver', 'must be a journey that names another receiver');
-      const actId = await this.recordAnswer(tx, standing, journey, dto.answer, { caller, right, confirmationId: lead.confirmationId });
-      await this.reception.alertWhileUnaccepted(tx, [standing], journey.journeyId, now);
+    return this.cases.perform(caller, { caseRef, right }, async (tx, snapshot, now) => {
+      const lead = snapshot.confirmations.find((each) => each.lead && each.organisation === caller.organisation);
+      if (lead === undefined)
+        throw new Problem('not-leading', 403, 'Only the lead partner can accept another receiver or a new arrival point.');
+      const journey = journeyAsRead(await this.journeys.takenBy(tx, snapshot.returnId), dto);
+      if (!(await this.isAsked(tx, snapshot, journey)))
+        throw invalid('#/journeyId', 'other-receiver', 'must be a journey with another receiver or a new arrival point');
+      const actId = await this.recordAnswer(tx, snapshot, journey, dto.answer, { caller, right, confirmationId: lead.confirmationId });
+      await this.reception.alertWhileUnaccepted(tx, [snapshot], journey.journeyId, now);
       return { result: { actId } };
     });
   }
 
-  /** A partner without an account cannot read the handover, so an officer telephones. `version-changed` 412. */
+  /** Records an officer's call to a partner that has no account and so cannot read the handover. Throws `version-changed` (412). */
   call(caller: Caller, caseRef: string, dto: PartnerCallDto): Promise<Recorded> {
     const right = 'handover.call';
     const { result, spokeTo, receiver } = dto;
-    return this.cases.perform(caller, { caseRef, right }, async (tx, standing, now) => {
-      const toCall = partnersToCall(receptionOf(await this.reception.partners(tx, standing.caseRef)));
+    return this.cases.perform(caller, { caseRef, right }, async (tx, snapshot, now) => {
+      const toCall = partnersToCall(receptionOf(await this.reception.partners(tx, snapshot.caseRef)));
       const partner = toCall.find(({ partnerId }) => partnerId === dto.partnerId.toLowerCase());
       if (partner === undefined)
         throw invalid('#/partnerId', 'partner-to-call', 'must be the lead or receiving partner, and have no account');
       if (result === 'passed-on' && spokeTo == null) throw invalid('#/spokeTo', 'required', 'must say who took the call');
-      const journey = journeyAsRead(await this.journeys.takenBy(tx, standing.returnId), dto);
-      if (receiver != null && (result !== 'passed-on' || !partner.lead || !journey.hasOtherReceiver))
+      const journey = journeyAsRead(await this.journeys.takenBy(tx, snapshot.returnId), dto);
+      if (receiver != null && (result !== 'passed-on' || !partner.lead || !(await this.isAsked(tx, snapshot, journey))))
         throw invalid(
           '#/receiver',
           'other-receiver',
-          'is allowed only if you reached the lead partner and the journey names another receiver',
+          'is allowed only if you reached the lead partner and the journey has another receiver or a new arrival point',
         );
       const { journeyId, version } = journey;
       const { confirmationId } = partner;
-      const { actId } = await this.acts.record(tx, standing, {
+      const { actId } = await this.acts.record(tx, snapshot, {
         kind: 'call-partner',
         caller,
         right,
@@ -84,21 +89,25 @@ export class PartnerAnswersService {
       });
       if (receiver != null && spokeTo != null) {
         const details = { channel: 'phone', whose: 'partner-coordinator', onBehalfOf: spokeTo } as const;
-        await this.recordAnswer(tx, standing, journey, receiver, { caller, right, confirmationId, details });
-        await this.reception.alertWhileUnaccepted(tx, [standing], journeyId, now);
+        await this.recordAnswer(tx, snapshot, journey, receiver, { caller, right, confirmationId, details });
+        await this.reception.alertWhileUnaccepted(tx, [snapshot], journeyId, now);
       }
       return { result: { actId } };
     });
   }
 
+  private async isAsked(tx: Tx, { returnId }: CaseSnapshot, { journeyId }: TakenJourney): Promise<boolean> {
+    return (await this.reception.statusOf(tx, returnId, journeyId)).state !== null;
+  }
+
   private async recordAnswer(
     tx: Tx,
-    standing: CaseSnapshot,
+    snapshot: CaseSnapshot,
     { journeyId, version }: TakenJourney,
     answer: ReceiverAnswerDto['answer'],
     { confirmationId, ...act }: Answering,
   ): Promise<string> {
     const payload = { journeyId, version, confirmationId, answer };
-    return (await this.acts.record(tx, standing, { kind: 'answer-receiver', ...act, payload })).actId;
+    return (await this.acts.record(tx, snapshot, { kind: 'answer-receiver', ...act, payload })).actId;
   }
 }

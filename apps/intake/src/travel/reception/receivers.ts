@@ -1,9 +1,9 @@
 import type { ServiceCode } from '@safeguard/contracts';
-import type { ToldLeg } from '../journey/itinerary.js';
+import type { DisclosedLeg } from '../journey/itinerary.js';
 
 export const RECEIVER_ANSWERS = ['accepted', 'refused'] as const;
 export const RECEIVER_STATES = ['awaited', ...RECEIVER_ANSWERS] as const;
-/** What the lead partner has said about a journey's other receiver. */
+/** What the lead partner has said about a journey's other receiver or new arrival point. */
 export type ReceiverState = (typeof RECEIVER_STATES)[number];
 
 export interface ConfirmingPartner {
@@ -15,7 +15,7 @@ export interface ConfirmingPartner {
   readonly hasAccount: boolean;
 }
 
-/** From the partner directory. Both are null while it does not answer. */
+/** A partner's entry in the directory. Both fields are null while the directory is unavailable. */
 export interface DirectoryEntry {
   readonly name: string | null;
   readonly phone: string | null;
@@ -27,7 +27,7 @@ export type ListedPartner = ConfirmingPartner & DirectoryEntry;
 export interface Reception<Partner = ListedPartner> {
   readonly partners: readonly Partner[];
   readonly lead: Partner | null;
-  /** Meets the person on arrival (SV-01). */
+  /** The partner that meets the person on arrival (SV-01). */
   readonly receiving: Partner | null;
 }
 
@@ -40,23 +40,24 @@ export function receptionOf<Partner extends ConfirmingPartner>(partners: readonl
 export const partnersToCall = <Partner extends ConfirmingPartner>({ lead, receiving }: Reception<Partner>): Partner[] =>
   [...new Set([lead, receiving])].flatMap((partner) => (partner === null || partner.hasAccount ? [] : [partner]));
 
-const plain = (name: string): string =>
+/** Ignores case, accents and punctuation. */
+export const plain = (name: string): string =>
   name
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[^\p{L}\p{N}]/gu, '');
 
-/** By its id or its name, with or without a closing remark in brackets. */
+/** Matches a partner by its id or its name, with or without a trailing remark in brackets. */
 function isPartner(typed: string, { organisation, name }: ListedPartner): boolean {
   const names = name === null ? [] : [name, name.replace(/\([^()]*\)$/, '')];
   return plain(typed) !== '' && [organisation, ...names].map(plain).includes(plain(typed));
 }
 
 /**
- * The indexes of the legs whose contact has confirmed nothing. The first leg into the destination country belongs to the receiving partner,
- * and later ones to any confirming partner. Partners do not work in transit countries.
+ * Returns the indexes of the legs whose contact is not a confirming partner. The first leg into the destination country needs the receiving
+ * partner, and later ones any confirming partner. Partners do not work in transit countries.
  */
-export function unconfirmedLegs(legs: readonly ToldLeg[], { partners, receiving }: Reception): number[] {
+export function unconfirmedLegs(legs: readonly DisclosedLeg[], { partners, receiving }: Reception): number[] {
   if (receiving === null) return [];
   const destination = legs.at(-1)?.toCountry;
   const arrival = legs.findIndex(({ toCountry }) => toCountry === destination);
@@ -67,6 +68,9 @@ export function unconfirmedLegs(legs: readonly ToldLeg[], { partners, receiving 
   });
 }
 
-/** The legs on which the person must not be told to go with the contact: it has confirmed nothing, and the lead partner has not accepted it. */
-export const unacceptedLegs = (legs: readonly ToldLeg[], reception: Reception, state: ReceiverState | null): number[] =>
-  unconfirmedLegs(legs, reception).filter((index) => state !== 'accepted' || legs[index]?.contact.reason == null);
+/**
+ * Returns the legs whose contact is neither a confirming partner nor accepted by the lead partner. The person must not be told to go with
+ * that contact.
+ */
+export const unacceptedLegs = (legs: readonly DisclosedLeg[], reception: Reception, isReceiverAccepted: boolean): number[] =>
+  isReceiverAccepted ? [] : unconfirmedLegs(legs, reception);

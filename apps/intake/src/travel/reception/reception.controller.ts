@@ -1,5 +1,5 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -8,12 +8,14 @@ import { ActAnswerDto } from '../../case/act/case-answer.dto.js';
 import { PartnerAnswersService } from './partner-answers.service.js';
 import { PartnerCallDto, ReceiverAnswerDto } from './reception.dto.js';
 
-@ApiTags('handover')
 @Controller('api/returns/:caseRef/handover')
 export class ReceptionController {
   constructor(private readonly answers: PartnerAnswersService) {}
 
-  /** The lead partner accepts or refuses a journey's other receiver. Nobody departs before it has accepted. */
+  /**
+   * Records whether the lead partner accepts a journey's other receiver or new arrival point. Departure is blocked until the partner
+   * accepts.
+   */
   @Post('receiver')
   @HttpCode(200)
   @Allows('handover.answer-receiver')
@@ -28,7 +30,7 @@ export class ReceptionController {
     return this.answers.answer(caller, caseRef, dto);
   }
 
-  /** Records an officer's call to pass the travel details to a partner without an account. */
+  /** Records an officer's call to pass the travel details to a partner without an account. Departure is blocked until then. */
   @Post('calls')
   @HttpCode(200)
   @Allows('handover.call')

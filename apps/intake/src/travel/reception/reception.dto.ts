@@ -7,7 +7,7 @@ export type CallResult = (typeof CALL_RESULTS)[number];
 
 export class AboutJourneyDto {
   @ApiProperty({ format: 'uuid' }) @IsUUID() journeyId!: string;
-  /** As last read. The response is 412 if the journey has changed since. */
+  /** The journey's version as last read. The response is 412 if it has changed since. */
   @ApiProperty({ minimum: 1 }) @IsInt() @Min(1) version!: number;
 }
 
@@ -26,7 +26,7 @@ export class PartnerCallDto extends AboutJourneyDto {
   @Length(1, 120)
   spokeTo?: string;
 
-  /** The lead partner's answer, if the journey names another receiver. */
+  /** The lead partner's reply, if the journey has another receiver or a new arrival point. */
   @ApiPropertyOptional({ enum: RECEIVER_ANSWERS })
   @IsOptional()
   @IsIn(RECEIVER_ANSWERS)
@@ -36,9 +36,9 @@ export class PartnerCallDto extends AboutJourneyDto {
 export class ReceivingPartnerView {
   @ApiProperty({ format: 'uuid' }) partnerId!: string;
   @ApiProperty() organisation!: string;
-  /** As the directory of partners has it; null while nobody answers there. */
+  /** The name from the partner directory. Null while the directory is unavailable. */
   @ApiProperty({ type: String, nullable: true }) name!: string | null;
-  /** From the directory. null if it has none, and for readers who see no contact numbers. */
+  /** The number from the directory. Null if it has none, and for readers who may not see contact numbers. */
   @ApiProperty({ type: String, nullable: true }) phone!: string | null;
 }
 

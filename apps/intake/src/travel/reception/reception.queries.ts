@@ -1,7 +1,8 @@
 import type { Tx } from '@safeguard/persistence';
-import type { ConfirmingPartner, ReceiverState } from './receivers.js';
+import type { ConfirmingPartner } from './receivers.js';
+import type { ReceptionStatus } from './reception-terms.js';
 
-/** Confirmations for the current destination, the lead partner's first. */
+/** Returns the confirmations for the current destination, the lead partner's first. */
 export function confirmingPartners(tx: Tx, caseRefs: readonly string[]): Promise<(ConfirmingPartner & { readonly caseRef: string })[]> {
   return tx.query(
     `SELECT p.case_ref AS "caseRef", c.confirmation_id AS "confirmationId", c.partner_id AS "partnerId", c.organisation, c.services, c.lead,
@@ -13,10 +14,13 @@ export function confirmingPartners(tx: Tx, caseRefs: readonly string[]): Promise
   );
 }
 
-/** null if the journey names no other receiver. */
-export async function receiverState(tx: Tx, returnId: string, journeyId: string): Promise<ReceiverState | null> {
-  const [{ state }] = await tx.query<[{ state: ReceiverState | null }]>('SELECT receiver_answer($1, $2) AS state', [returnId, journeyId]);
-  return state;
+export async function receptionStatus(tx: Tx, returnId: string, journeyId: string): Promise<ReceptionStatus> {
+  const [status] = await tx.query<[ReceptionStatus]>(
+    `SELECT receiver_answer($1, $2) AS state, partners_to_call($1, $2)::text[] AS "toCall",
+            (SELECT to_accept FROM journey_return WHERE return_id = $1 AND journey_id = $2 ORDER BY version DESC LIMIT 1) AS "toAccept"`,
+    [returnId, journeyId],
+  );
+  return status;
 }
 
 export async function partnerMayKnow(tx: Tx, returnId: string): Promise<boolean> {

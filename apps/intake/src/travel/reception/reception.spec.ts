@@ -4,7 +4,7 @@ import { until } from '@safeguard/testing';
 import { APPROVE } from '../../../test/acting-intake.js';
 import { act, addPerson, dayFromNow } from '../../../test/case-file.js';
 import type { CaseFile, Given } from '../../../test/case-file.js';
-import { codes, depart, intake, KINDS, legs, NOTIFIED, says, setUpDepartures, shifted } from '../../../test/departure-setup.js';
+import { codes, depart, intake, KINDS, legs, NOTIFIED, setFacts, setUpDepartures, shifted } from '../../../test/departure-setup.js';
 
 setUpDepartures();
 let start: Date;
@@ -21,14 +21,14 @@ const rebook = ({ journeyId, version }: { journeyId: string; version: number }, 
   intake.send('patch', 'olga.officer', `/api/journeys/${journeyId}`, { legs: booked }, { revision: version });
 const travel = async (file: CaseFile, user: 'olga.officer' | 'mona.monitor' = 'olga.officer') =>
   (await intake.get(user, `/api/returns/${file.caseRef}/travel`)).body;
-const answer = (file: CaseFile, { journeyId, version }: { journeyId: string; version: number }, said: string) =>
-  intake.act('carla.coordinator', file, 'handover/receiver', { journeyId, version, answer: said }, {});
+const answer = (file: CaseFile, { journeyId, version }: { journeyId: string; version: number }, receiverAnswer: string) =>
+  intake.act('carla.coordinator', file, 'handover/receiver', { journeyId, version, answer: receiverAnswer }, {});
 
 async function approved(given: Given = {}, consents = true): Promise<CaseFile> {
   await intake.clock.moveTo(start);
   const file = await intake.given(given);
   const personRef = await addPerson(intake.acts, file);
-  await says(file, { shareWithPartner: 'yes' });
+  await setFacts(file, { shareWithPartner: 'yes' });
   if (consents)
     await intake.acts.query(
       `INSERT INTO consent (consent_id, return_id, person_ref, code, given, at, act_id) VALUES (gen_random_uuid(), $1, $2, 'CN-02', true, guard_now(), $3)`,
@@ -39,9 +39,11 @@ async function approved(given: Given = {}, consents = true): Promise<CaseFile> {
   return file;
 }
 
-async function checkedAt(file: CaseFile, instant: string): Promise<void> {
+/** Moves the clock once for all cases. It keeps running, so a second move to the same instant would put earlier checks in the future. */
+async function checkedAt(files: CaseFile | CaseFile[], instant: string): Promise<void> {
   await intake.clock.moveTo(new Date(instant));
-  for (const kind of KINDS) await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
+  for (const file of [files].flat())
+    for (const kind of KINDS) await intake.act('olga.officer', file, 'rechecks', { kind, outcome: 'holds' });
 }
 
 async function withoutAccount({ returnId }: CaseFile): Promise<string> {
@@ -57,15 +59,68 @@ test('the letter gives the partner that confirmed reception, with its number fro
   expect(body).toMatchObject({ reception: partner, receivedBy: partner, monitorContact: null });
 });
 
-test('a booking warns of another receiver, and a client that gives no reason can still record the departure', async () => {
+/** What blocks the departure according to the service, and to the database. */
+async function held(file: CaseFile, { journeyId }: { journeyId: string }) {
+  const { rows } = await intake.outside.query('SELECT arrival_obstacles($1, $2) AS obstacles', [file.returnId, journeyId]);
+  return [codes((await intake.get('olga.officer', `/api/returns/${file.caseRef}/departure`)).body), rows[0].obstacles];
+}
+const UNACCEPTED = [['receiver-not-accepted'], ['receiver-not-accepted']];
+
+test('another receiver blocks the departure even if no reason is given', async () => {
   const file = await approved();
   const booked = await book(file, metBy({ organisation: 'invented house' }));
   expect([booked.status, booked.body.warnings]).toEqual([201, []]);
   const changed = await rebook(booked.body, metBy(UNCLE));
   expect(changed.body.warnings).toMatchObject([{ code: 'other-receiver', caseRef: file.caseRef, pointer: '#/legs/0/contact' }]);
   expect(JSON.stringify(changed.body)).not.toContain('uncle');
-  expect((await travel(file)).journeys).toMatchObject([{ answer: null, unacceptedLegs: [0] }]);
+  expect((await travel(file)).journeys).toMatchObject([{ toAccept: ['receiver'], answer: 'awaited', unacceptedLegs: [0] }]);
   await checkedAt(file, `${DAY}T10:00:00Z`);
+  expect(await held(file, changed.body)).toEqual(UNACCEPTED);
+  await answer(file, changed.body, 'accepted');
+  expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+});
+
+test('a new arrival point needs the lead partner’s acceptance, also on a new journey, and before the person leaves', async () => {
+  const file = await approved();
+  const first = (await book(file, legs(DAY))).body;
+  await intake.send('delete', 'olga.officer', `/api/journeys/${first.journeyId}`, { reason: 'No seats.' }, { revision: 1 });
+  const second = (
+    await book(
+      file,
+      legs(DAY).map((leg) => ({ ...leg, to: 'ABV' })),
+    )
+  ).body;
+  expect(await intake.alert('AL-67', file)).toMatchObject({ audience: [{ role: 'partner-coordinator' }] });
+  await checkedAt(file, `${DAY}T09:00:00Z`);
+  await intake.clock.moveTo(new Date(`${DAY}T10:30:00Z`));
+  expect(await held(file, second)).toEqual(UNACCEPTED);
+  await answer(file, second, 'accepted');
+  expect(codes((await depart(file, { happenedAt: `${DAY}T10:00:00Z` })).body)).toEqual(['cleared-afterwards']);
+  expect((await depart(file)).body).toMatchObject({ state: 'departed' });
+});
+
+test('a journey stored by an earlier release is held only if it names another receiver', async () => {
+  const [ordinary, other] = [await approved(), await approved()];
+  await book(ordinary, metBy({ organisation: 'Invented House' }));
+  await book(other, metBy(UNCLE));
+  await intake.outside.query(
+    'UPDATE journey_return SET to_accept = NULL, to_accept_since = NULL, legs_since = NULL WHERE return_id = ANY ($1)',
+    [[ordinary.returnId, other.returnId]],
+  );
+  await checkedAt([ordinary, other], `${DAY}T10:00:00Z`);
+  expect((await depart(ordinary)).body).toMatchObject({ state: 'departed' });
+  expect(codes((await depart(other)).body)).toEqual(['receiver-not-accepted']);
+});
+
+test('nobody departs until a partner without an account was telephoned', async () => {
+  const file = await approved();
+  const partnerId = await withoutAccount(file);
+  const { journeyId, version } = (await book(file, legs(DAY))).body;
+  const call = (result: object) => intake.act('olga.officer', file, 'handover/calls', { journeyId, version, partnerId, ...result }, {});
+  await checkedAt(file, `${DAY}T10:00:00Z`);
+  await call({ result: 'not-reached' });
+  expect(await held(file, { journeyId })).toEqual([['partner-not-called'], ['partner-not-called']]);
+  await call({ result: 'passed-on', spokeTo: 'Duty desk' });
   expect((await depart(file)).body).toMatchObject({ state: 'departed' });
 });
 
@@ -75,7 +130,7 @@ test('another receiver with a reason holds the departure until the lead partner 
   expect(await intake.alert('AL-67', file)).toMatchObject({ audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }] });
   const handover = (await intake.get('carla.coordinator', `/api/returns/${file.caseRef}/handover`)).body;
   expect([handover.otherReceivers, handover.journeys[0].legs[0].contact]).toEqual([
-    [{ journeyId: first.journeyId, state: 'awaited' }],
+    [{ journeyId: first.journeyId, state: 'awaited', toAccept: ['receiver'] }],
     EXPLAINED,
   ]);
   const isAwaited = async () =>
@@ -106,13 +161,13 @@ test('another receiver with a reason holds the departure until the lead partner 
   expect((await depart(file)).body).toMatchObject({ state: 'departed' });
 });
 
-test('a partner without an account must be telephoned about each version of the journey', async () => {
+test('a partner without an account must be telephoned about each change of the legs', async () => {
   const file = await approved();
   const partnerId = await withoutAccount(file);
   expect((await travel(file)).toCall).toEqual([]);
   const booked = (await book(file, legs(DAY))).body;
-  const call = ({ journeyId, version }: typeof booked, said: object) =>
-    intake.act('olga.officer', file, 'handover/calls', { journeyId, version, partnerId, ...said }, {});
+  const call = ({ journeyId, version }: typeof booked, receiverAnswer: object) =>
+    intake.act('olga.officer', file, 'handover/calls', { journeyId, version, partnerId, ...receiverAnswer }, {});
   const DUE = [{ partnerId, name: 'Invented House', phone: '+1 555 0142', lead: true }];
   await call(booked, { result: 'not-reached' });
   expect((await call(booked, { result: 'passed-on' })).body.errors).toMatchObject([{ pointer: '#/spokeTo' }]);
@@ -127,13 +182,13 @@ test('a partner without an account must be telephoned about each version of the 
   expect(await travel(file)).toMatchObject({ toCall: [], journeys: [{ answer: 'accepted' }] });
 });
 
-test('no call is due without consent, and an officer cannot answer for a partner with an account', async () => {
+test('no call is due without consent, and an officer cannot reply on behalf of a partner with an account', async () => {
   const [silent, listed] = [await approved({}, false), await approved()];
   await withoutAccount(silent);
   await book(silent, legs(DAY));
   expect((await travel(silent)).toCall).toEqual([]);
   const { journeyId, version } = (await book(listed, metBy(EXPLAINED))).body;
-  const said = {
+  const receiverAnswer = {
     journeyId,
     version,
     partnerId: (await travel(listed)).lead.partnerId,
@@ -141,7 +196,9 @@ test('no call is due without consent, and an officer cannot answer for a partner
     spokeTo: 'Desk',
     receiver: 'accepted',
   };
-  expect((await intake.act('olga.officer', listed, 'handover/calls', said, {})).body.errors).toMatchObject([{ pointer: '#/partnerId' }]);
+  expect((await intake.act('olga.officer', listed, 'handover/calls', receiverAnswer, {})).body.errors).toMatchObject([
+    { pointer: '#/partnerId' },
+  ]);
 });
 
 describe('an evening flight west of Greenwich on the last day of the window', () => {
@@ -162,7 +219,7 @@ describe('an evening flight west of Greenwich on the last day of the window', ()
     expect((await book(file, evening(DAY))).body.warnings).toMatchObject([{ code: 'evidence-expires' }]);
   });
 
-  test('the window is over for the service and the database at noon UTC', async () => {
+  test('the service and the database both end the travel window at noon UTC on the next day', async () => {
     const file = await approved({ window: [DAY, DAY] });
     const judged = async (time: string) => {
       await intake.clock.moveTo(new Date(`${shifted(DAY, 1)}T${time}:00Z`));
@@ -183,10 +240,10 @@ test('the timeline says who did what, and expiry after the departure changes nei
   await depart(file);
   const report = (version: number) => ({ caseRef: file.caseRef, version, partnerId: randomUUID(), at: intake.clock.now().toISOString() });
   await intake.clock.advance({ hours: 8 });
-  await intake.partner.say(messageOf(ArrivalConfirmed, { ...report(1), condition: 'safe', handoverAccepted: true }));
+  await intake.partner.publish(messageOf(ArrivalConfirmed, { ...report(1), condition: 'safe', handoverAccepted: true }));
   await intake.clock.advance({ days: 60 });
   const visit = { followUpId: randomUUID(), month: 1, adverse: false, last: false, stopped: false };
-  await intake.partner.say(messageOf(FollowUpRecorded, { ...report(2), ...visit }));
+  await intake.partner.publish(messageOf(FollowUpRecorded, { ...report(2), ...visit }));
   await until(async () => (await intake.count('arrival_event', file)) === 2);
   await intake.outside.query('SELECT reevaluate_approvals(ARRAY[$1]::uuid[])', [file.returnId]);
 
@@ -208,7 +265,7 @@ test('the timeline says who did what, and expiry after the departure changes nei
   expect(entries.map(({ kind }: { kind: string }) => kind)).not.toContain('approval-suspended');
 });
 
-test('the earliest departure follows both objection periods', async () => {
+test('the earliest departure date is calculated for both the usual and the long objection period', async () => {
   const monday = new Date(Date.UTC(start.getUTCFullYear(), start.getUTCMonth(), start.getUTCDate() + 8 - start.getUTCDay(), 9));
   await intake.clock.moveTo(monday);
   const day = monday.toISOString().slice(0, 10);

@@ -4,10 +4,10 @@
  * Blind-index tokens depend on it: a change needs a data migration that queues everybody in `person_to_index`.
  */
 
-/** Particles and fixed middle names, which say almost nothing about who somebody is. */
+/** Particles and fixed middle names, which say almost nothing about a person's identity. */
 export const PARTICLES = 'thi van al/el/ul bin/ben/ibn bint abu/abou de da del dos das la di von der kaur kumar kumari bibi begum';
 
-/** Borne by roughly one in twenty people of a naming tradition, or more. */
+/** Names held by roughly one in twenty people of a naming tradition, or more. */
 export const VERY_COMMON_NAMES = `
   nguyen tran le pham hoang/huynh
   wang/wong li zhang liu chen/chan yang wei
@@ -15,7 +15,7 @@ export const VERY_COMMON_NAMES = `
   maria ana elena ion singh khan kim park jose
 `;
 
-/** Borne by roughly one in two hundred, or more. */
+/** Names borne by roughly one in two hundred people, or more. */
 export const COMMON_NAMES = `
   phan vu/vo dang bui do ho ngo duong ly dinh truong dao doan mai trinh lam luong
   anh lan huong hoa linh ngoc thu thuy trang hong hanh hang hien ha nga phuong thao yen minh thanh hung dung tuan nam son hai long

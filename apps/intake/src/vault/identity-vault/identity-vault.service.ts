@@ -6,11 +6,11 @@ import { Problem } from '@safeguard/platform';
 import { isUnreadable, KeyStore } from '../key-store/key-store.service.js';
 import type { PlainKey } from '../key-store/key-wrapper.js';
 import { RootSecret } from '../key-store/root-secret.service.js';
-import { CannotOpen, derivedKey, keyedDigest, openBytes, sealBytes, searchToken } from './case-cipher.js';
+import { CannotOpen, derivedKey, keyedDigest, decryptBytes, encryptBytes, searchToken } from './case-cipher.js';
 import { newCaseKeys, newOwnKey, readCaseKeys } from './case-keys.js';
 import type { CaseKeys } from './case-keys.js';
-import { base64 } from './case-seal.js';
-import type { CaseSeal, Place } from './case-seal.js';
+import { base64 } from './case-encryptor.js';
+import type { AssessmentLabel, CaseEncryptor, DecisionLabel, EncryptionLabel } from './case-encryptor.js';
 import type {
   ActText,
   FileSecret,
@@ -18,142 +18,159 @@ import type {
   Issuer,
   PersonName,
   PersonNumber,
-  SealedRequest,
-  SealedText,
+  EncryptedRequest,
+  EncryptedText,
+  EvidenceText,
   WaitingChange,
-} from './sealed-values.js';
+} from './encrypted-values.js';
 import { queryCompounds, searchCompounds } from './search-words.js';
 import type { SearchToken, StoredToken } from './search-words.js';
 
 const JOB_KEY_BYTES = 32;
-/** All disclosures together fit into one. */
+/** The padding block size. All disclosures together fit into one block. */
 const PADDED_BYTES = 64;
 
 const unreadable = (detail: string): Problem => new Problem('identity-unreadable', 503, detail);
 
-/** Of whom something else than this is sealed, somebody else's key opens it: of a person, of a draft until it is submitted. */
-const OWN = /^(?:person|identity|names|born|numbers|tokens|label|draft):(.*)$/;
+/** Labels that use a person's or a draft's own key instead of the case key. The captured group is the owner's id. */
+const OWN_KEY_LABEL = /^(?:person|identity|names|born|numbers|tokens|label|draft|assessment-child|decision-person):(.*)$/;
 
-/** Opens and seals what belongs to one case. The keys live as long as this object does. */
-export class CaseVault implements CaseSeal {
-  /** `own`: keys of persons and drafts, each by its id. `keys`: null where only those were asked for. */
+/** Encrypts and decrypts the data of one case. The keys remain in memory for the lifetime of this object. */
+export class CaseVault implements CaseEncryptor {
+  /**
+   * @param keys the case's keys, or null if only persons' keys were loaded
+   * @param own the keys of persons and drafts, by id
+   */
   constructor(
     private readonly keys: CaseKeys | null,
     private readonly own: ReadonlyMap<string, Buffer> = new Map(),
   ) {}
 
-  /** The same case with more persons. */
+  /** Returns a vault for the same case with additional persons' keys. */
   with(own: Iterable<readonly [string, Buffer]>): CaseVault {
     return new CaseVault(this.keys, new Map([...this.own, ...own]));
   }
 
-  /** Whether there is a key of this person: none where she or he was erased, or nothing was ever sealed. */
-  knows(personRef: string): boolean {
+  /** Whether this person has a key. They have none if they were erased, or nothing was ever encrypted for them. */
+  hasKeyOf(personRef: string): boolean {
     return this.own.has(personRef);
   }
 
-  seal(place: Place, value: unknown): Buffer {
+  encrypt(label: EncryptionLabel, value: unknown): Buffer {
     const json = Buffer.from(JSON.stringify(value));
-    // The database tells by the length of an act whether reasons were given.
-    return sealBytes(this.keyOf(place), place, place.startsWith('act:') ? json : padded(json));
+    // An action's text is not padded, because the database infers from its length whether reasons were given.
+    return encryptBytes(this.keyOf(label), label, label.startsWith('act:') ? json : padded(json));
   }
 
-  open(place: `person:${string}`, sealed: Buffer): Identity;
-  open(place: `names:${string}`, sealed: Buffer): PersonName[];
-  open(place: `numbers:${string}`, sealed: Buffer): PersonNumber[];
-  open(place: `tokens:${string}`, sealed: Buffer): StoredToken[];
-  open(place: `act:${string}`, sealed: Buffer): ActText;
-  open(place: `disclosure:${string}:${string}`, sealed: Buffer): Facts;
-  open(place: `changes:${string}`, sealed: Buffer): WaitingChange[];
-  open(place: `issuer:${string}`, sealed: Buffer): Issuer;
-  open(place: `draft:${string}` | `referral:${string}`, sealed: Buffer): object;
-  open(
-    place: `born:${string}` | `note:${string}` | `mission:${string}` | `plan:${string}` | `place-of-risk:${string}` | `label:${string}`,
-    sealed: Buffer,
+  decrypt(label: `person:${string}`, encrypted: Buffer): Identity;
+  decrypt(label: `names:${string}`, encrypted: Buffer): PersonName[];
+  decrypt(label: `numbers:${string}`, encrypted: Buffer): PersonNumber[];
+  decrypt(label: `tokens:${string}`, encrypted: Buffer): StoredToken[];
+  decrypt(label: `act:${string}`, encrypted: Buffer): ActText;
+  decrypt(label: `disclosure:${string}:${string}`, encrypted: Buffer): Facts;
+  decrypt(label: `changes:${string}`, encrypted: Buffer): WaitingChange[];
+  decrypt(label: `issuer:${string}`, encrypted: Buffer): Issuer;
+  decrypt(label: `evidence:${string}`, encrypted: Buffer): EvidenceText;
+  decrypt(label: `draft:${string}` | `referral:${string}` | AssessmentLabel | DecisionLabel, encrypted: Buffer): object;
+  decrypt(
+    label: `born:${string}` | `note:${string}` | `mission:${string}` | `plan:${string}` | `place-of-risk:${string}` | `label:${string}`,
+    encrypted: Buffer,
   ): string;
-  open(place: `file:${string}` | `report:${string}` | `copy:${string}` | `journey:${string}`, sealed: Buffer): FileSecret;
-  open(place: `request:${string}`, sealed: Buffer): SealedRequest;
-  open(place: Place, sealed: Buffer): unknown {
-    return opened(() => JSON.parse(openBytes(this.keyOf(place), place, sealed).toString()) as unknown);
+  decrypt(label: `file:${string}` | `report:${string}` | `copy:${string}` | `journey:${string}`, encrypted: Buffer): FileSecret;
+  decrypt(label: `request:${string}`, encrypted: Buffer): EncryptedRequest;
+  decrypt(label: EncryptionLabel, encrypted: Buffer): unknown {
+    return orUnreadableProblem(() => JSON.parse(decryptBytes(this.keyOf(label), label, encrypted).toString()) as unknown);
   }
 
   /**
-   * Stands for a value in the audit log: whoever may open the case can show what it was, nobody else can guess it, and once the key is
-   * destroyed nobody at all. The same value of another name or case has another one. An `identity:` goes with its person, and
-   * `disclosures` at the closing.
+   * Returns a keyed digest that represents a value in the audit log. Only a holder of the case's key can prove the value, and nobody can
+   * once the key is destroyed. It differs by name and by case. An `identity:` commitment is erased with its person, and `disclosures` at
+   * closing.
    */
   commitment(name: string, value: unknown): string {
     return keyedDigest(derivedKey(this.keyOf(name), 'commitments'), `${name}:${JSON.stringify(ordered(value))}`).slice(0, 32);
   }
 
-  private keyOf(place: string): Buffer {
-    const owner = OWN.exec(place)?.[1];
-    const key = owner === undefined ? this.keyOfCase(place) : this.own.get(owner);
+  private keyOf(label: string): Buffer {
+    const owner = OWN_KEY_LABEL.exec(label)?.[1];
+    const key = owner === undefined ? this.keyOfCase(label) : this.own.get(owner);
     if (key === undefined) throw unreadable('The key of this person is not in the key store.');
     return key;
   }
 
-  private keyOfCase(place: string): Buffer | undefined {
-    if (place === 'disclosures' || /^(?:disclosure|changes):/.test(place)) return this.keys?.disclosures;
-    return place.startsWith('report:') ? (this.keys?.reports ?? this.keys?.file) : this.keys?.file;
+  private keyOfCase(label: string): Buffer | undefined {
+    if (label === 'disclosures' || /^(?:disclosure|changes|assessment-disclosures|decision-disclosures):/.test(label))
+      return this.keys?.disclosures;
+    return /^(?:report|assessment-health|decision-health):/.test(label) ? (this.keys?.reports ?? this.keys?.file) : this.keys?.file;
   }
 }
 
-/** The length of a value from a small set says which it is. With spaces, which JSON passes over: every version opens it. */
+/**
+ * Pads the JSON, because its length could reveal a value from a small set. JSON ignores the trailing spaces, so every version can read it.
+ */
 function padded(json: Buffer): Buffer {
   const whole = Buffer.alloc(Math.ceil(json.length / PADDED_BYTES) * PADDED_BYTES, ' ');
   json.copy(whole);
   return whole;
 }
 
-/** Names in one order: what is stored comes back in another one than it went. */
+/** Sorts object keys, because stored JSON may come back in a different order. */
 function ordered(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(ordered);
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)).map(([name, part]) => [name, ordered(part)])); // prettier-ignore
 }
 
-function opened<T>(open: () => T): T {
+function orUnreadableProblem<T>(decrypt: () => T): T {
   try {
-    return open();
+    return decrypt();
   } catch (error) {
     if (error instanceof CannotOpen) throw unreadable('The sealed identity does not open with the key of its case.');
     throw error;
   }
 }
 
-/** undefined where it was sealed under a key that is lost: one such item keeps nobody from the rest. Whoever shows the rest says so. */
-export function unlessLost<T>(open: () => T): T | undefined {
+/**
+ * Returns undefined if the value's key is lost, so that one such item does not block the rest. The caller must show that something is
+ * missing.
+ */
+export function unlessLost<T>(decrypt: () => T): T | undefined {
   try {
-    return open();
+    return decrypt();
   } catch (error) {
     if (isUnreadable(error)) return undefined;
     throw error;
   }
 }
 
-/** A case that is being put on record: seal with `vault`, and `keep` the keys before the case commits. */
+/** A case that is being registered. Encrypt with `vault`, and call `storeKeys` before the case commits. */
 export interface NewCase {
   readonly vault: CaseVault;
   readonly keys: readonly PlainKey[];
 }
 
-/** What an act will open, and seal, under the lock of its cases. */
+/** The keys that an action will need while its cases are locked. */
 export interface NeededKeys {
-  /** Of cases and persons. */
+  /** The ids of cases and persons that already have keys. */
   readonly known: readonly string[];
-  /** Cases of which nothing was sealed so far: their keys are made, too. */
+  /** Cases that have no encrypted data yet. Their keys are created too. */
   readonly unsealed: readonly string[];
-  /** Persons who may be named for the first time. */
+  /** Persons whose identity may be entered for the first time. */
   readonly newcomers: readonly string[];
 }
 
-/** The only place where class A is opened. It leaves for the API of its own organisation and for nothing else. */
+/**
+ * The only place where identity data (class A) is decrypted. The data leaves the service only through the API, and only for the
+ * organisation that owns it.
+ */
 @Injectable()
 export class IdentityVault implements OnModuleInit {
   private readonly logger = new Logger('IdentityVault');
   private secret: Buffer | undefined;
-  /** Of the purposes that every registration asks for: there are as many as organisations, and deriving one costs more than using it. */
+  /**
+   * Caches the derived keys that every registration needs. There are about as many as organisations, and deriving one costs more than using
+   * it.
+   */
   private readonly known = new Map<string, Buffer>();
 
   constructor(
@@ -161,7 +178,10 @@ export class IdentityVault implements OnModuleInit {
     private readonly rootSecret: RootSecret,
   ) {}
 
-  /** Fails the start when the key store cannot be opened, or is another: better no service than identities that nobody can open again. */
+  /**
+   * Fails startup if the key store is unavailable or is the wrong one. Running anyway would create identities that could never be
+   * decrypted.
+   */
   async onModuleInit(): Promise<void> {
     this.secret = await this.rootSecret.open();
   }
@@ -179,29 +199,34 @@ export class IdentityVault implements OnModuleInit {
     return key;
   }
 
-  /** Needs no round trip: the keys are kept with those of all cases of a batch. `own`: persons and drafts of the case. */
+  /**
+   * Creates a case's keys without a round trip, so that a whole batch can be stored together. `own` lists the case's persons and drafts.
+   */
   createCase(returnId: string, own: readonly string[] = []): NewCase {
     const bytes = newCaseKeys();
-    return this.createOwn(new CaseVault(readCaseKeys(bytes)), own, [{ id: returnId, bytes }]);
+    return this.createOwnKeys(new CaseVault(readCaseKeys(bytes)), own, [{ id: returnId, bytes }]);
   }
 
-  /** Keys for new persons of a case whose own is there; an id that may have one already goes through `including`. */
-  createOwn(vault: CaseVault, ids: readonly string[], besides: readonly PlainKey[] = []): NewCase {
+  /** Creates keys for new persons of a case that has its key. For an id that may already have a key, use `including`. */
+  createOwnKeys(vault: CaseVault, ids: readonly string[], besides: readonly PlainKey[] = []): NewCase {
     const keys = ids.map((id) => ({ id, bytes: newOwnKey() }));
     return { vault: vault.with(keys.map(({ id, bytes }) => [id, bytes])), keys: [...besides, ...keys] };
   }
 
-  /** One round trip for all. A key whose case never commits belongs to nobody and is purged. */
-  keep(keys: readonly PlainKey[]): Promise<void> {
-    return this.store.keep(keys);
+  /** Stores all keys in one round trip. A key whose case never commits is purged later. */
+  storeKeys(keys: readonly PlainKey[]): Promise<void> {
+    return this.store.save(keys);
   }
 
-  /** Destroys the keys of drafts and files that are gone; a key that is left behind is purged after a week. */
-  async forget(ids: readonly string[]): Promise<void> {
+  /** Destroys the keys of deleted drafts and files. A key that is missed is purged after a week. */
+  async destroyKeys(ids: readonly string[]): Promise<void> {
     await this.store.destroy(ids);
   }
 
-  /** With the keys of these persons, or of its draft, by one round trip. `identity-unreadable` 503 where the case has no key. */
+  /**
+   * Loads a case's vault in one round trip, including the person or draft keys named in `own`. Throws `identity-unreadable` (503) if the
+   * case has no key.
+   */
   async openCase(returnId: string, own: readonly string[] = []): Promise<CaseVault> {
     const vault = (await this.openCases([returnId], () => own)).get(returnId);
     if (vault === undefined) throw unreadable('The key of this case is not in the key store.');
@@ -209,27 +234,26 @@ export class IdentityVault implements OnModuleInit {
   }
 
   /**
-   * Does `work`, for which the keys of cases and their persons are opened, and those of new ones made, before it locks anything, where a
-   * service elsewhere does both.
+   * Runs `work`. With a remote key service, it first loads or creates the keys that `work` needs, so that no lock is held while waiting.
    */
-  async openedAhead<T>(needed: () => Promise<NeededKeys>, work: () => Promise<T>): Promise<T> {
+  async withPreloadedKeys<T>(needed: () => Promise<NeededKeys>, work: () => Promise<T>): Promise<T> {
     if (!this.store.isRemote) return work();
     const { known, unsealed, newcomers } = await needed();
     const ofCases = unsealed.flatMap((returnId) => this.createCase(returnId).keys);
-    return this.store.openAhead(known, work, [...ofCases, ...newcomers.map((id) => ({ id, bytes: newOwnKey() }))]);
+    return this.store.withPreloaded(known, work, [...ofCases, ...newcomers.map((id) => ({ id, bytes: newOwnKey() }))]);
   }
 
-  /** Whether keys are opened by a service elsewhere, for which nobody should wait under a lock. */
+  /** Whether keys are unwrapped by a remote service, which must not be awaited while holding a lock. */
   get hasRemoteKeys(): boolean {
     return this.store.isRemote;
   }
 
-  /** Who persons are, of however many cases, by one round trip; nothing else of their cases opens. */
+  /** Loads the keys of these persons, from any number of cases, in one round trip. The vault decrypts nothing else of their cases. */
   async openPersons(personRefs: readonly string[]): Promise<CaseVault> {
     return new CaseVault(null, await this.store.open(personRefs));
   }
 
-  /** The same, without persons whose key is damaged or lost. A key store that is only unavailable still fails. */
+  /** Loads a vault with these persons' keys, omitting persons whose key is damaged or lost. Fails if the key store is unavailable. */
   async openReadablePersons(personRefs: readonly string[]): Promise<CaseVault> {
     const readable = (refs: readonly string[]): Promise<ReadonlyMap<string, Buffer> | undefined> =>
       this.store.open(refs).catch((error: unknown) => {
@@ -238,23 +262,25 @@ export class IdentityVault implements OnModuleInit {
       });
     const all = await readable(personRefs);
     if (all !== undefined) return new CaseVault(null, all);
-    // One damaged key fails the whole request, so each is opened alone.
+    // Loads each key separately, because one damaged key fails the whole batch request.
     const keys: [string, Buffer][] = [];
     for (const personRef of personRefs) keys.push(...((await readable([personRef])) ?? []));
     return new CaseVault(null, new Map(keys));
   }
 
-  /** The same vault with these persons; who has no key so far gets one. Whoever keeps it first decides what it is. */
+  /**
+   * Returns the vault extended by these persons, and creates any missing keys. If two are created concurrently, the first one stored wins.
+   */
   async including(vault: CaseVault, personRefs: readonly string[]): Promise<CaseVault> {
-    const unknown = personRefs.filter((personRef) => !vault.knows(personRef));
+    const unknown = personRefs.filter((personRef) => !vault.hasKeyOf(personRef));
     const known = vault.with(await this.store.open(unknown));
-    const missing = unknown.filter((personRef) => !known.knows(personRef));
+    const missing = unknown.filter((personRef) => !known.hasKeyOf(personRef));
     if (missing.length === 0) return known;
-    await this.keep(missing.map((id) => ({ id, bytes: newOwnKey() })));
+    await this.storeKeys(missing.map((id) => ({ id, bytes: newOwnKey() })));
     return known.with(await this.store.open(missing));
   }
 
-  /** The vaults of many cases by one round trip, each with the keys that `ownOf` names; cases without a key are left out. */
+  /** Loads the vaults of many cases in one round trip, each with the keys that `ownOf` names. Cases without a key are left out. */
   async openCases(
     returnIds: readonly string[],
     ownOf: (returnId: string) => readonly string[] = () => [],
@@ -269,47 +295,47 @@ export class IdentityVault implements OnModuleInit {
   }
 
   /**
-   * The vaults of all these cases; one of which nothing was sealed so far gets its key now. Whoever keeps a key first decides what it is:
-   * a transaction that is tried again finds the one it made before.
+   * Loads the vaults of all these cases, and creates any missing keys. The first key stored wins, so a retried transaction finds the key
+   * from its earlier attempt.
    */
   async vaultsOf(returnIds: readonly string[]): Promise<ReadonlyMap<string, CaseVault>> {
     const known = await this.openCases(returnIds);
     const missing = returnIds.filter((id) => !known.has(id));
     if (missing.length === 0) return known;
-    await this.keep(missing.flatMap((id) => this.createCase(id).keys));
+    await this.storeKeys(missing.flatMap((id) => this.createCase(id).keys));
     return new Map([...known, ...(await this.openCases(missing))]);
   }
 
-  /** The same for one. */
+  /** Loads one case's vault, and creates its key if it is missing. */
   async vaultOf(returnId: string): Promise<CaseVault> {
     const vault = (await this.vaultsOf([returnId])).get(returnId);
     if (vault === undefined) throw unreadable('The key of this case was destroyed a moment ago.');
     return vault;
   }
 
-  /** What stands in acts of one case, each by its id: one look into the key store, whatever their number. */
-  async openTexts(returnId: string, acts: readonly SealedText[]): Promise<ReadonlyMap<string, ActText>> {
-    const written = acts.flatMap(({ actId, sealed }) => (sealed === null ? [] : [{ actId, sealed }]));
+  /** Decrypts the texts of one case's actions, by action id, with a single key store lookup. */
+  async decryptTexts(returnId: string, acts: readonly EncryptedText[]): Promise<ReadonlyMap<string, ActText>> {
+    const written = acts.flatMap(({ actId, sealed: encrypted }) => (encrypted === null ? [] : [{ actId, sealed: encrypted }]));
     if (written.length === 0) return new Map();
     const vault = await this.openCase(returnId);
-    return new Map(written.map(({ actId, sealed }) => [actId, vault.open(`act:${actId}`, sealed)]));
+    return new Map(written.map(({ actId, sealed: encrypted }) => [actId, vault.decrypt(`act:${actId}`, encrypted)]));
   }
 
   /**
-   * For pages that are needed without them too: leaves out what cannot be opened now, or not any more. After a loss of keys the case has
-   * another one: what was written since opens.
+   * Decrypts action texts and omits any that cannot be decrypted, for pages that must load without them. After a key loss the case has a
+   * new key, so later texts remain readable.
    */
-  async openReadableTexts(returnId: string, acts: readonly SealedText[]): Promise<ReadonlyMap<string, ActText>> {
+  async decryptReadableTexts(returnId: string, acts: readonly EncryptedText[]): Promise<ReadonlyMap<string, ActText>> {
     const texts = new Map<string, ActText>();
-    const written = acts.flatMap(({ actId, sealed }) => (sealed === null ? [] : [{ actId, sealed }]));
+    const written = acts.flatMap(({ actId, sealed: encrypted }) => (encrypted === null ? [] : [{ actId, sealed: encrypted }]));
     if (written.length === 0) return texts;
     let failure: unknown;
     const vault = await this.openCase(returnId).catch((error: unknown) => {
       failure = error;
     });
-    for (const { actId, sealed } of written) {
+    for (const { actId, sealed: encrypted } of written) {
       try {
-        if (vault) texts.set(actId, vault.open(`act:${actId}`, sealed));
+        if (vault) texts.set(actId, vault.decrypt(`act:${actId}`, encrypted));
       } catch (error) {
         failure = error;
       }
@@ -319,10 +345,12 @@ export class IdentityVault implements OnModuleInit {
     return texts;
   }
 
-  /** Rows of a file wait sealed under a key of their job, which goes with them: a dump made meanwhile opens no longer than that. */
+  /**
+   * Creates the key that encrypts an import job's waiting rows. It is destroyed with them, which also makes any dump of them unreadable.
+   */
   async createJobKey(jobId: string): Promise<Buffer> {
     const bytes = randomBytes(JOB_KEY_BYTES);
-    await this.store.keep([{ id: jobId, bytes }]);
+    await this.store.save([{ id: jobId, bytes }]);
     return bytes;
   }
 
@@ -332,30 +360,33 @@ export class IdentityVault implements OnModuleInit {
     return key;
   }
 
-  sealRow(jobKey: Buffer, place: string, value: unknown): Buffer {
-    return sealBytes(jobKey, place, Buffer.from(JSON.stringify(value)));
+  encryptRow(jobKey: Buffer, label: string, value: unknown): Buffer {
+    return encryptBytes(jobKey, label, Buffer.from(JSON.stringify(value)));
   }
 
-  openRow(jobKey: Buffer, place: string, sealed: Buffer): unknown {
-    return opened(() => JSON.parse(openBytes(jobKey, place, sealed).toString()) as unknown);
+  decryptRow(jobKey: Buffer, label: string, encrypted: Buffer): unknown {
+    return orUnreadableProblem(() => JSON.parse(decryptBytes(jobKey, label, encrypted).toString()) as unknown);
   }
 
-  /** Of whoever works here: of no case, and no more to be read in a dump than one. */
-  sealAccountName(userId: string, name: string): Buffer {
-    return sealBytes(this.keyFor('accounts'), `account:${userId}`, Buffer.from(name));
+  /** Encrypts a staff member's name. It belongs to no case, but must be as unreadable in a dump as case data. */
+  encryptAccountName(userId: string, name: string): Buffer {
+    return encryptBytes(this.keyFor('accounts'), `account:${userId}`, Buffer.from(name));
   }
 
-  openAccountName(userId: string, sealed: Buffer): string {
-    return opened(() => openBytes(this.keyFor('accounts'), `account:${userId}`, sealed).toString());
+  decryptAccountName(userId: string, encrypted: Buffer): string {
+    return orUnreadableProblem(() => decryptBytes(this.keyFor('accounts'), `account:${userId}`, encrypted).toString());
   }
 
-  /** What is written in an order that is about no case, and may name somebody all the same. It needs no key store: who suspends has no time. */
-  sealOrder(place: string, text: string): string {
-    return base64(this.sealRow(this.keyFor('orders'), `order:${place}`, text));
+  /**
+   * Encrypts the text of a suspension order, which belongs to no case but may still name a person. It needs no key store lookup, because a
+   * suspension is urgent.
+   */
+  encryptOrder(label: string, text: string): string {
+    return base64(this.encryptRow(this.keyFor('orders'), `order:${label}`, text));
   }
 
-  openOrder(place: string, sealed: string): string {
-    return this.openRow(this.keyFor('orders'), `order:${place}`, Buffer.from(sealed, 'base64')) as string;
+  decryptOrder(label: string, encrypted: string): string {
+    return this.decryptRow(this.keyFor('orders'), `order:${label}`, Buffer.from(encrypted, 'base64')) as string;
   }
 
   searchTokens(identity: Identity, age: { readonly mayBeChild: boolean } = { mayBeChild: false }): SearchToken[] {
@@ -368,7 +399,10 @@ export class IdentityVault implements OnModuleInit {
     return queryCompounds(text).map((compound) => searchToken(key, compound));
   }
 
-  /** They say that something came before without saying what it was. `scope`: an organisation for the rows of its files, or a purpose. */
+  /**
+   * Returns a keyed digest function, which recognises a repeated value without revealing it. `scope` is an organisation (for the rows of
+   * its imports) or a purpose.
+   */
   keyedDigests(scope: string): (canonical: string) => string {
     const key = this.keyFor(`rows:${scope}`);
     return (canonical) => keyedDigest(key, canonical);

@@ -1,12 +1,12 @@
 import { transliterate } from 'transliteration';
 
 /**
- * Every two words of a name are kept to find its person by, so their number has an end. More are refused where they are entered: cut off
- * in silence, the family name behind many given ones would find nobody, and a refused person would have a way in again.
+ * The maximum number of words in a name, limited because every pair of words is indexed. Longer names are rejected on entry. Silent
+ * truncation could drop the family name, and let a refused person be registered again unnoticed.
  */
 export const MOST_NAME_WORDS = 12;
 
-/** Latin letters and digits, whatever script it was written in: `Ω 12-٣` becomes `o 12 3`. What nobody sees parts no word. */
+/** Transliterates any script to Latin letters and digits, so that `Ω 12-٣` becomes `o 12 3`. Invisible characters do not split a word. */
 export const inLatin = (text: string): string =>
   transliterate(text.normalize('NFKC').replace(/\p{Cf}+/gu, ''))
     .toLowerCase()
@@ -15,22 +15,22 @@ export const inLatin = (text: string): string =>
     .trim();
 
 /**
- * How a word of a name is compared: by its consonants, because scripts and offices differ in vowels (محمد, Mohammed, Muhammad; Юлія,
- * Yuliya, Iuliia). What has fewer than two keeps the places of its vowels, or every short name would be the same.
+ * Reduces a word of a name to its consonants, because scripts and offices differ in vowels (محمد, Mohammed, Muhammad; Юлія, Yuliya,
+ * Iuliia). A word with fewer than two consonants keeps its vowels' positions, or all short names would match.
  */
 export function soundOf(word: string): string {
   const plain = word
     .replaceAll('ph', 'f')
     .replace(/ck|[cq]/g, 'k')
     .replaceAll('x', 'ks');
-  const once = (text: string): string => text.replace(/(.)\1+/gu, '$1');
-  const consonants = once(plain.replace(/[aeiouyjw]/g, ''));
-  return consonants.length >= 2 ? consonants : once(plain.replace(/[aeiouyjw]+/g, 'a'));
+  const collapseRepeats = (text: string): string => text.replace(/(.)\1+/gu, '$1');
+  const consonants = collapseRepeats(plain.replace(/[aeiouyjw]/g, ''));
+  return consonants.length >= 2 ? consonants : collapseRepeats(plain.replace(/[aeiouyjw]+/g, 'a'));
 }
 
 /**
- * The same without what languages write differently in Latin letters: g or h with whatever leads to it (Olga, Olha; Rashid, Rachid), v or w
- * (Ivanova, Iwanowa), an h at the end (Fatima, Fatimah).
+ * Reduces a word to its consonants, and merges spellings that differ between languages. These are g, h and their digraphs (Olga, Olha;
+ * Rashid, Rachid), v and w (Ivanova, Iwanowa), and a final h (Fatima, Fatimah).
  */
 export const looseSoundOf = (word: string): string =>
   soundOf(
@@ -48,10 +48,10 @@ export interface Name {
 
 const textOf = ({ given, family, full }: Name): string => [given, family, full].join(' ').normalize('NFKC');
 
-/** A word of a script that `inLatin` does not know (Tifinagh, Adlam, N'Ko) keeps its own letters: left out, it would find nobody. */
+/** A word in a script that `inLatin` does not know (Tifinagh, Adlam, N'Ko) keeps its own letters. Otherwise it could not be found. */
 const lettersOf = (word: string): string => inLatin(word).replace(/\d+/g, '').trim() || word.replace(/[^\p{Ll}\p{Lo}]|\p{DI}/gu, '');
 
-/** Digits are no part of a name, nor a way to hide one. */
+/** Splits a name into words. Digits are ignored, so that they cannot be used to hide a name. */
 export const wordsIn = (name: Name): string[] =>
   textOf(name)
     .toLowerCase()
@@ -63,7 +63,7 @@ type Letters = Readonly<Record<string, string>>;
 
 const respelt = (text: string, letters: Letters): string => text.replace(/\p{L}/gu, (letter) => letters[letter] ?? letter);
 
-/** Where the passports of Russia, Ukraine, Bulgaria and Serbia write other consonants than `inLatin` (Kuznetsova, Olha, Jovanović). */
+/** The consonants that passports of Russia, Ukraine, Bulgaria and Serbia write differently from `inLatin` (Kuznetsova, Olha, Jovanović). */
 const IN_PASSPORTS: readonly Letters[] = [
   { х: 'kh', ц: 'ts' },
   { х: 'kh', ц: 'ts', г: 'h' },
@@ -71,7 +71,7 @@ const IN_PASSPORTS: readonly Letters[] = [
   { ћ: 'c', ч: 'c', ш: 's', ж: 'z', џ: 'dz' },
 ];
 
-/** A name, and how passports would write it. Its language is not on record, so each is tried. */
+/** Returns a name and its passport spellings. The name's language is not on record, so every country's rules are tried. */
 export function spellingsOf(name: Name): Name[] {
   const text = textOf(name).toLowerCase();
   if (!/\p{sc=Cyrillic}/u.test(text)) return [name];
@@ -86,26 +86,26 @@ const [CYRILLIC, LATIN] = ['АВЕКМНОРСТУХІЈЅаеорсухіјѕһ
 const AS_LATIN = { ...paired(CYRILLIC, LATIN), ...paired('ΑΒΕΖΗΙΚΜΝΟΡΤΥΧορνυχ', 'ABEZHIKMNOPTYXopvux') };
 const AS_CYRILLIC = paired(LATIN, CYRILLIC);
 
-/** The Latin letters that these look like: no eye tells a Cyrillic Р from a P, and `inLatin` makes it an R. */
-export const asSeen = (text: string): string => respelt(text.normalize('NFKC'), AS_LATIN);
+/** Replaces letters with their Latin lookalikes. A Cyrillic Р looks like a P, but `inLatin` turns it into an R. */
+export const withLatinLookalikes = (text: string): string => respelt(text.normalize('NFKC'), AS_LATIN);
 
-/** Every way in which a name is read: one that mixes scripts also as by somebody who takes all of it for one of them. */
+/** Returns every reading of a name. A name that mixes scripts is also read as if it were entirely in each of them. */
 export function readingsOf(name: Name): Name[] {
   const text = textOf(name);
   const isMixed = /\p{sc=Latin}/u.test(text) && /[\p{sc=Cyrillic}\p{sc=Greek}]/u.test(text);
-  return isMixed ? [name, { full: asSeen(text) }, ...spellingsOf({ full: respelt(text, AS_CYRILLIC) })] : spellingsOf(name);
+  return isMixed ? [name, { full: withLatinLookalikes(text) }, ...spellingsOf({ full: respelt(text, AS_CYRILLIC) })] : spellingsOf(name);
 }
 
-/** Abd al Rahman, de la Cruz. */
+/** The most words that may be written as one, as in "Abd al Rahman" or "de la Cruz". */
 export const MOST_JOINED = 3;
 
-/** A word of a name, or neighbours that are written as one elsewhere. */
+/** A word of a name, or adjacent words that are elsewhere written as one. */
 export interface Run {
   readonly from: number;
   readonly to: number;
   readonly letters: string;
   readonly sound: string;
-  /** The sound of each of its words. */
+  /** The phonetic key of each word in the run. */
   readonly parts: readonly string[];
 }
 
@@ -118,5 +118,5 @@ export const runsOf = (words: readonly string[]): Run[] =>
     }),
   );
 
-/** The words of a name as they are compared, each once. */
+/** Returns the distinct comparison forms of a name's words. */
 export const soundsOf = (name: Name): string[] => [...new Set(wordsIn(name).map(soundOf))];

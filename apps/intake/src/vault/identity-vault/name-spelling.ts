@@ -2,7 +2,7 @@ import { COMMON_NAMES, PARTICLES, VERY_COMMON_NAMES } from './common-names.js';
 
 export type Frequency = 'particle' | 'veryCommon' | 'common' | 'rare';
 
-/** What languages write differently for one sound. Capitals stand for sounds that have no single Latin letter. */
+/** Spellings that languages use for the same sound. Capitals represent sounds that have no single Latin letter. */
 const RESPELLINGS: readonly (readonly [RegExp, string])[] = [
   [/xh|dzh|dsch|dj/g, 'J'],
   [/shch|t?sch|t?ch|sh/g, 'S'],
@@ -36,13 +36,16 @@ const listed = (names: string, frequency: Frequency): [string, Listed][] =>
 /** A later entry replaces an earlier one, so the most frequent class wins. */
 const LISTED = new Map([...listed(COMMON_NAMES, 'common'), ...listed(VERY_COMMON_NAMES, 'veryCommon'), ...listed(PARTICLES, 'particle')]);
 
-/** A lower-case Latin word in a spelling that its transliterations share (Hoxha, Hodja; Osman, Uthman), and how common it is. */
+/**
+ * Returns the spelling that a lower-case Latin word shares with its other transliterations (Hoxha, Hodja; Osman, Uthman), and how common it
+ * is.
+ */
 export function standardSpelling(word: string): Listed {
   const spelling = respelt(word);
   return LISTED.get(spelling) ?? { spelling, frequency: 'rare' };
 }
 
-/** The consonants of a standard spelling, with similar ones merged. Strangers often share them. */
+/** Returns the consonants of a standard spelling, with similar ones merged. Unrelated names often share them. */
 export const consonantsOf = (spelling: string): string =>
   spelling
     .replaceAll('x', 'ks')

@@ -38,7 +38,7 @@ test.each([
   '1990-02-04',
   'zoe example 1991-02-03',
   '',
-])('%j does not', (query) => {
+])('%j does not find the person', (query) => {
   expect(finds(query)).toBe(false);
 });
 
@@ -58,11 +58,12 @@ test.each([
   expect(sounds(other)).toEqual(sounds(latin));
 });
 
-test('the same person is told by names with the year of birth, or by a number; never by names alone', () => {
+test('names with a birth year, or a number, identify a person, but names without either do not', () => {
   const identifying = (of: Parameters<typeof searchCompounds>[0]): string[] =>
     searchCompounds(of).flatMap((compound) => (compound.identifying ? [compound.text] : []));
   expect(identifying({ names: identity.names })).toEqual([]);
-  // Three pairs of words, two with a joined one, and the number; by the day, all of it as a single name, and the pairs more loosely.
+  // Three word pairs, two pairs with a joined word, and the number. The full birth date adds the whole name as one word and three loose
+  // pairs.
   expect(identifying(identity)).toHaveLength(10);
   expect(identifying({ ...identity, birthDate: '1990', numbers: [] })).toEqual(identifying({ ...identity, numbers: [] }).slice(0, -4));
   expect(identifying({ numbers: [{ kind: 'file', number: '17' }] })).toEqual([]);
@@ -95,7 +96,7 @@ test.each([
   ['Abdul Rahman Khan', 'Abdulrahman Malik', false],
   ['Abdul Rahman Khan', 'Abdulrahman', false],
   ['Abdul Rahman Khan', 'Abdulkarim Khan', false],
-])('joined, split or in other letters, %s is %s: %s', (one, other, isSame) => {
+])('with joined or split words, or in another script, %s matches %s: %s', (one, other, isSame) => {
   const of = (full: string) => searchCompounds({ names: [{ full }], birthDate: '1990-02-03' });
   const meets = of(one).some(({ text, identifying }) => identifying && of(other).some((each) => each.text === text));
   const isFound = (query: string, full: string) => of(full).some(({ text }) => queryCompounds(query).includes(text));
@@ -113,16 +114,16 @@ test.each([
   ['Amina Aminah', 'Aminah', true],
   ['Olga Petrova', 'Olena Petrova', false],
   ['Fatima Noor', 'Fatiha Noor', false],
-])('in the spelling of another language, %s is %s: %s; by the day of birth, never by the year', (one, other, isSame) => {
+])('in another language’s spelling, %s matches %s: %s, by full birth date but never by year alone', (one, other, isSame) => {
   const of = (full: string, birthDate: string) =>
     searchCompounds({ names: [{ full }], birthDate }).flatMap(({ text, identifying }) => (identifying ? [text] : []));
   const meets = (birthDate: string): boolean => of(one, '1990-02-03').some((text) => of(other, birthDate).includes(text));
   expect([meets('1990-02-03'), meets('1990-02-04'), meets('1990')]).toEqual([isSame, false, false]);
 });
 
-test('a single name is told by the day of birth, and finds whoever has no other; with a year alone it may be anybody’s of that year', () => {
+test('a single name identifies a person with the full birth date, and is tentative with only the birth year', () => {
   for (const full of ['Sukarno', 'Mohammed Muhammad']) {
-    // Two words are a single name when they are joined, too.
+    // Two words also count as a single name when they are joined.
     const each = (text: RegExp): unknown[] => full.split(' ').map(() => expect.stringMatching(text) as unknown);
     const of = (birthDate?: string) => searchCompounds({ names: [{ full }], ...(birthDate === undefined ? {} : { birthDate }) });
     const texts = (kind: 'identifying' | 'tentative', birthDate?: string) =>
@@ -137,15 +138,15 @@ test('a single name is told by the day of birth, and finds whoever has no other;
   }
 });
 
-test('a name without a year of birth may be anybody’s who bears it', () => {
+test('a name without a birth year tentatively matches everybody with that name', () => {
   const undated = (of: Parameters<typeof searchCompounds>[0]): string[] =>
     searchCompounds(of).flatMap((compound) => (compound.tentative && compound.text.startsWith('name:') ? [compound.text] : []));
-  const { birthDate: _, ...unborn } = identity;
+  const { birthDate: _, ...withoutBirthDate } = identity;
   expect(undated(identity)).toEqual([]);
-  expect(undated(unborn)).toEqual(found.filter((text) => text.startsWith('name:')));
+  expect(undated(withoutBirthDate)).toEqual(found.filter((text) => text.startsWith('name:')));
 });
 
-test('nothing written before a name pushes it out of the index: long names, other names, many numbers', () => {
+test('long names, other names or many numbers do not push a name out of the index', () => {
   const known = searchCompounds({ names: [{ given: 'Maria', family: 'Ferreira' }], birthDate: '1990' }).filter((one) => one.identifying);
   const padded = searchCompounds({
     names: [
@@ -163,11 +164,11 @@ test('nothing written before a name pushes it out of the index: long names, othe
   expect(searchCompounds({ names: [{ given: 'Maria', family: 'Ferreira2' }], birthDate: '1990' })).toEqual(expect.arrayContaining(known));
 });
 
-test.each(['KB 123456', 'KV123456'])('a number with a Cyrillic series is %s', (latin) => {
+test.each(['KB 123456', 'KV123456'])('a number with a Cyrillic series matches %s', (latin) => {
   const of = (number: string) => searchCompounds({ documents: [{ kind: 'passport', number }] });
   expect(of('КВ 123456')).toEqual(expect.arrayContaining(of(latin)));
 });
 
-test.each(['unknown', 'not known', '000000'])('%j in the place of a number makes nobody the same person', (number) => {
+test.each(['unknown', 'not known', '000000'])('%j in place of a number does not identify a person', (number) => {
   expect(searchCompounds({ numbers: [{ kind: 'national', number }] }).filter(({ identifying }) => identifying)).toEqual([]);
 });

@@ -1,10 +1,20 @@
-import { asSeen, inLatin, looseSoundOf, MOST_JOINED, MOST_NAME_WORDS, readingsOf, runsOf, soundOf, wordsIn } from './name-sounds.js';
+import {
+  withLatinLookalikes,
+  inLatin,
+  looseSoundOf,
+  MOST_JOINED,
+  MOST_NAME_WORDS,
+  readingsOf,
+  runsOf,
+  soundOf,
+  wordsIn,
+} from './name-sounds.js';
 import type { Name } from './name-sounds.js';
 import { consonantsOf, standardSpelling } from './name-spelling.js';
-import type { Identity } from './sealed-values.js';
+import type { Identity } from './encrypted-values.js';
 import { typedBirthDate } from './typed-birth-date.js';
 
-/** A compound of the blind index as it is stored. */
+/** A search compound as it is stored in the blind index. */
 export interface SearchToken extends Omit<Compound, 'text'> {
   readonly token: number;
 }
@@ -12,22 +22,22 @@ export interface SearchToken extends Omit<Compound, 'text'> {
 /** The encrypted token of a corrected value. Release 0.1.0 wrote `undated` for `tentative`. */
 export type StoredToken = Omit<SearchToken, 'tentative'> & { readonly tentative?: boolean; readonly undated?: boolean };
 
-/** What a person can be found by, as text that only its keyed digest leaves. */
+/** A text by which a person can be found. Only its keyed digest is stored. */
 export interface Compound {
   readonly text: string;
-  /** Enough to tell who somebody is: a number, or names with a birth year. Two people who both have it are compared. */
+  /** Whether the text is enough to identify a person: a number, or names with a birth year. Two people who share it are compared. */
   readonly identifying: boolean;
-  /** Too little to tell who somebody is. Its bearer is still compared with everybody who shares it. */
+  /** Whether the text is too weak to identify a person. The person is still compared with everybody who shares it. */
   readonly tentative: boolean;
 }
 
-/** Every two words in one order, so that given and family name may be swapped and a middle name left out. */
+/** Returns every pair of words, sorted, so that given and family names may be swapped and a middle name omitted. */
 const pairsOf = (sounds: readonly string[]): string[] =>
   sounds.flatMap((first, index) => sounds.slice(index + 1).map((second) => [first, second].sort().join(' ')));
 
 /**
- * What the name is found by where neighbours are written as one word (Abdul Rahman Al Masri, Abdulrahman Almasri). Of a long name at its
- * beginning and its end only, which shorter forms keep: all its words would give hundreds of keys.
+ * Returns the keys for adjacent words written as one (Abdul Rahman Al Masri, Abdulrahman Almasri). For a long name it uses only the
+ * beginning and end, which shorter forms keep. Using all words would give hundreds of keys.
  */
 function joinedKeys(all: readonly string[], sounds: readonly string[]): string[] {
   const words = all.length > 2 * MOST_JOINED ? [...all.slice(0, MOST_JOINED), ...all.slice(-MOST_JOINED)] : all;
@@ -40,7 +50,7 @@ function joinedKeys(all: readonly string[], sounds: readonly string[]): string[]
 
 const distinct = (sounds: readonly string[]): string[] => [...new Set(sounds)].slice(0, MOST_NAME_WORDS);
 
-/** What a name is found by: every two of its words, or the only one of somebody who has no other, or none that sounds different. */
+/** Returns every pair of a name's words, or the single word if the name has only one distinct sound. */
 const wordKeys = (sounds: readonly string[]): readonly string[] => (sounds.length === 1 ? sounds : pairsOf(sounds));
 
 function keysAsWritten(name: Name): string[] {
@@ -49,27 +59,27 @@ function keysAsWritten(name: Name): string[] {
   return [...wordKeys(sounds), ...joinedKeys(words, sounds)];
 }
 
-/** More strangers share these, so they count with the day of birth only. */
+/** Returns loose phonetic keys for the names. More unrelated people share these keys, so they count only with the full birth date. */
 const looseKeysOf = (names: readonly Name[]): string[] => [
   ...new Set(names.flatMap(readingsOf).flatMap((name) => wordKeys(distinct(wordsIn(name).map(looseSoundOf))))),
 ];
 
 const keysOf = (name: Name): string[] => [...new Set(readingsOf(name).flatMap(keysAsWritten))];
 
-/** The series of a passport is typed as it sounds or as it looks (КВ: KV, KB). */
+/** A passport's series may be typed as it sounds or as it looks (КВ: KV, KB). */
 const numberTexts = (number: string): string[] => [
-  ...new Set([number, asSeen(number)].map((each) => `number:${inLatin(each).replaceAll(' ', '')}`)),
+  ...new Set([number, withLatinLookalikes(number)].map((each) => `number:${inLatin(each).replaceAll(' ', '')}`)),
 ];
 
-/** "unknown" and "00000" in the place of a number would make one person of everybody who has them. */
+/** Excludes placeholders such as "unknown" and "00000", which would otherwise link everybody who has them. */
 const isIdentifying = (text: string): boolean => text.length >= 'number:'.length + 5 && /[1-9]/.test(text);
 
-/** The words of each way in which a person's names are read. */
+/** The words of each reading of a person's names. */
 type Words = readonly (readonly string[])[];
 
 const wordsOf = (names: readonly Name[] = []): Words => names.flatMap(readingsOf).map(wordsIn);
 
-/** How a word is looked up, whatever its transliteration. A word with hardly any consonants keeps its vowels. */
+/** Returns a word's lookup key, independent of its transliteration. A word with fewer than two consonants keeps its vowels. */
 function broadKey(word: string): string {
   const { spelling } = standardSpelling(word);
   const consonants = consonantsOf(spelling);
@@ -79,13 +89,16 @@ function broadKey(word: string): string {
 const isRare = (word: string): boolean => standardSpelling(word).frequency === 'rare';
 const isWidespread = (word: string): boolean => ['particle', 'veryCommon'].includes(standardSpelling(word).frequency);
 
-/** Pairs such as "Nguyen Thi" in a longer name. Comparing everybody who shares one would compare most of a country. */
+/**
+ * Returns very common word pairs, such as "Nguyen Thi", in a longer name. Comparing everybody who shares such a pair would compare most of
+ * a country.
+ */
 function widespreadPairs(readings: Words): string[] {
   const longer = readings.filter((words) => words.length > 2);
   return longer.flatMap((words) => pairsOf(words.filter(isWidespread).map(soundOf)));
 }
 
-/** Day and month in either order. */
+/** Sorts day and month, so that swapping them gives the same text. */
 const swappable = (day: string): string => [day.slice(0, 4), ...[day.slice(5, 7), day.slice(8)].sort()].join('-');
 
 const partText = (word: string, day: string): string => `part:${broadKey(word)}:${swappable(day)}`;
@@ -98,12 +111,15 @@ const compound = (text: string, kind?: 'identifying' | 'tentative'): Compound =>
   tentative: kind === 'tentative',
 });
 
-/** Each part of a name with the full birth date. It finds a family name in a search, and a duplicate whose other parts are misspelt. */
+/**
+ * Combines each part of a name with the full birth date. This finds a family name in a search, and a duplicate whose other parts are
+ * misspelt.
+ */
 function partCompounds(identity: Identity, readings: Words): Compound[] {
   const [day, names] = [dayOf(identity), identity.names ?? []];
   if (day === undefined) return [];
   const joinedFamily = names.map(({ family = '' }) => wordsIn({ family }).join(''));
-  // Too many people share these to compare them all.
+  // Whether too many people share this word and birth date to compare them all.
   const isCrowded = (word: string): boolean =>
     day.endsWith('-01-01') ? isWidespread(word) : standardSpelling(word).frequency === 'particle';
   return [...new Set([...readings.flat(), ...joinedFamily])]
@@ -112,8 +128,8 @@ function partCompounds(identity: Identity, readings: Words): Compound[] {
 }
 
 /**
- * The whole name with the birth year, so that the same full name and year always meet, however common the name is. A rare name with the
- * birthday finds a mistyped year. A possible child is compared with every bearer of the name: an age dispute changes the year.
+ * Combines the whole name with the birth year, so that the same name and year always match, however common the name. A rare name with the
+ * birthday finds a mistyped year. A possible child is compared with every bearer of the name, because an age dispute changes the year.
  */
 function wholeNameCompounds({ birthDate }: Identity, readings: Words, mayBeChild: boolean): Compound[] {
   const birthday = birthDate?.length === 10 && !birthDate.endsWith('-01-01') ? [birthDate.slice(5)] : [];
@@ -122,7 +138,7 @@ function wholeNameCompounds({ birthDate }: Identity, readings: Words, mayBeChild
     .flatMap((words) => {
       const text = `whole:${words.map(broadKey).sort().join(' ')}`;
       if (birthDate === undefined) return [compound(text, 'tentative')];
-      // Such a name has no identifying pair.
+      // A long name made only of very common words has no identifying pair, so the whole name counts as identifying.
       const kind = words.length > 2 && words.every(isWidespread) ? 'identifying' : 'tentative';
       return [
         compound(`${text}:${birthDate.slice(0, 4)}`, kind),
@@ -135,21 +151,21 @@ function wholeNameCompounds({ birthDate }: Identity, readings: Words, mayBeChild
 const numbersOf = ({ numbers = [], documents = [] }: Identity): string[] =>
   [...numbers, ...documents].flatMap(({ number }) => numberTexts(number));
 
-/** The numbers that can tell who somebody is, in the form in which they are compared. */
+/** Returns the numbers that can identify a person, in the form in which they are compared. */
 export const identifyingNumbers = (identity: Identity): string[] => numbersOf(identity).filter(isIdentifying);
 
-/** `widespread`: the pairs that lead to no comparison. */
+/** `widespread` lists the pairs that are too common to trigger a comparison. */
 function pairCompounds(identity: Identity, widespread: readonly string[], mayBeChild = false): Compound[] {
   const names = identity.names ?? [];
   const keys = [...new Set(names.flatMap(keysOf))];
   const single = keys.filter((key) => !key.includes(' '));
   const [year, day] = [identity.birthDate?.slice(0, 4), dayOf(identity)];
-  const isTelling = (key: string): boolean => !widespread.includes(key);
+  const isDistinctive = (key: string): boolean => !widespread.includes(key);
   const withYear = (key: string): Compound => {
     const text = `born:${key}:${year ?? ''}`;
-    if (!isTelling(key)) return compound(text);
+    if (!isDistinctive(key)) return compound(text);
     if (!single.includes(key)) return compound(text, 'identifying');
-    // So many people have a single name that the year is not enough.
+    // A single name with a birth year does not identify a person, because too many people share them.
     return compound(text, day === undefined ? 'tentative' : undefined);
   };
   return [
@@ -162,11 +178,14 @@ function pairCompounds(identity: Identity, widespread: readonly string[], mayBeC
           ...single.map((name) => compound(`born:${name}:${day}`, 'identifying')),
           ...looseKeysOf(names).map((key) => compound(`like:${key}:${day}`, 'identifying')),
         ]),
-    ...keys.map((key) => compound(`name:${key}`, (year === undefined || mayBeChild) && isTelling(key) ? 'tentative' : undefined)),
+    ...keys.map((key) => compound(`name:${key}`, (year === undefined || mayBeChild) && isDistinctive(key) ? 'tentative' : undefined)),
   ];
 }
 
-/** Everything that a person is found by. No compound is one part of a longer name alone: its frequency would expose the name. */
+/**
+ * Returns everything by which a person can be found. No compound is a single part of a longer name, because its frequency would reveal the
+ * name.
+ */
 export function searchCompounds(identity: Identity, { mayBeChild = false } = {}): Compound[] {
   const readings = wordsOf(identity.names);
   const all = [
@@ -175,7 +194,7 @@ export function searchCompounds(identity: Identity, { mayBeChild = false } = {})
     ...partCompounds(identity, readings),
   ];
   const isMarked = ({ identifying, tentative }: Compound): boolean => identifying || tentative;
-  // Of two compounds with one text, the later stays.
+  // If two compounds have the same text, the later one is kept.
   return [...new Map([...all.filter((each) => !isMarked(each)), ...all.filter(isMarked)].map((each) => [each.text, each])).values()];
 }
 
@@ -186,13 +205,13 @@ export function isFoundBy(identity: Identity, wanted: readonly string[]): boolea
 }
 
 /**
- * The compounds that a search is for, any of them: a number, a birth date, two words of a name, or one word with a birth date.
- * A person with a single name is found by that name.
+ * Returns the compounds of a search, of which any may match: a number, a birth date, two name words, or one word with a birth date. A
+ * person with a single name is found by that name.
  */
 export function queryCompounds(text: string): string[] {
   const { days, rest } = typedBirthDate(text);
   const keys = keysOf({ full: rest });
-  // Digits that read as a date may be a document number all the same.
+  // Digits that look like a date may also be a document number.
   const numbers = /\p{N}/u.test(text) ? numberTexts(text) : [];
   if (days.length === 0) return [...numbers, ...keys.map((key) => `name:${key}`)];
   const born = (day: string): string[] => [

@@ -1,6 +1,6 @@
 import { DATE_ORDERS, parseDate } from '@safeguard/values';
 
-/** "24 de octubre de 1989" */
+/** The longest form of a date has five words, as in "24 de octubre de 1989". */
 const MOST_DATE_WORDS = 5;
 
 function daysIn(text: string): string[] {

@@ -3,13 +3,16 @@ import { InjectDataSource } from '@nestjs/typeorm';
 import { HOUR_MS } from '@safeguard/contracts';
 import { DataSource } from 'typeorm';
 import { RetentionClock } from './retention-clock.service.js';
-import { keyIds, settleUnclaimed } from './key-store.queries.js';
+import { keyClaims, listKeys, markClaimed, purgeKeys } from './key-housekeeping.queries.js';
 import { KeyStore } from './key-store.service.js';
 
 const PAGE = 5_000;
-/** A key is kept before its case commits: for an hour nobody asks whose it is. */
+/** Housekeeping skips keys newer than this, because a key is stored before its record commits. */
 const SETTLED_AFTER_MS = HOUR_MS;
-/** Long enough to notice that the service was pointed at the wrong database, or at one restored from an old dump. */
+/**
+ * The delay before an unclaimed key is destroyed. It is long enough to notice that the service was pointed at the wrong database, or at one
+ * restored from an old dump.
+ */
 const PURGED_AFTER_MS = 7 * 24 * HOUR_MS;
 
 /** Keeps the key store in step with the cases and with the key-encryption keys. */
@@ -24,40 +27,39 @@ export class KeyHousekeepingService {
     private readonly clock: RetentionClock,
   ) {}
 
-  /** Destroys keys that no case, referral, person, draft or waiting file has claimed for a week: registrations that failed, drafts that are gone. Returns how many. */
+  /**
+   * Destroys a key a week after its record was erased, or after the transaction that would have created its record failed. A key whose
+   * record has vanished without proof of an erasure is kept. Returns the number destroyed.
+   */
   async purgeUnclaimed(): Promise<number> {
     const now = await this.clock.now();
     const [settled, until] = [new Date(now.getTime() - SETTLED_AFTER_MS), new Date(now.getTime() - PURGED_AFTER_MS)];
-    let purged = 0;
-    for (let after: string | undefined; ;) {
-      const page = await keyIds(this.store, settled, after, PAGE);
-      if (page.length === 0) return purged;
-      const claimed: { id: string }[] = await this.cases.query(
-        `SELECT return_id AS id FROM case_key WHERE return_id = ANY ($1::uuid[])
-         UNION ALL SELECT person_ref FROM person WHERE person_ref = ANY ($1::uuid[]) AND erased_at IS NULL
-         UNION ALL SELECT key_id FROM draft WHERE key_id = ANY ($1::uuid[])
-         UNION ALL SELECT referral_id FROM referral WHERE referral_id = ANY ($1::uuid[])
-         UNION ALL SELECT draft_id FROM referral_draft WHERE draft_id = ANY ($1::uuid[])
-         UNION ALL SELECT complaint_id FROM complaint WHERE complaint_id = ANY ($1::uuid[])
-         UNION ALL SELECT job_id FROM job WHERE job_id = ANY ($1::uuid[]) AND status IN ('reading', 'previewed', 'applying')`,
-        [page],
-      );
-      purged += await settleUnclaimed(
-        this.store,
-        page,
-        claimed.map(({ id }) => id),
-        now,
-        until,
-      );
-      after = page.at(-1);
+    let [purged, unexplained] = [0, 0];
+    let page = await listKeys(this.store, settled, undefined, PAGE);
+    while (page.length > 0) {
+      const ids = page.map(({ id }) => id);
+      const claims = await keyClaims(this.cases, ids);
+      const needed = ids.filter((id) => claims.get(id) === true);
+      const unneeded = page.filter(({ id, wasClaimed }) => !(claims.get(id) ?? wasClaimed)).map(({ id }) => id);
+      await markClaimed(this.store, needed, now);
+      purged += await purgeKeys(this.store, unneeded, now, until);
+      unexplained += ids.length - needed.length - unneeded.length;
+      page = await listKeys(this.store, settled, ids.at(-1), PAGE);
     }
+    if (unexplained > 0)
+      this.logger.warn({ keys: unexplained }, 'keys are kept whose records are missing: the case database may be older than the key store');
+    return purged;
   }
 
-  /** After a rotation: wraps everything with the new key, while the old one still opens what is left. Returns how many. */
+  /**
+   * Rewraps all keys with the new key-encryption key after a rotation, while the old one still unwraps the rest. Returns the number
+   * rewrapped.
+   */
   async rewrap(): Promise<number> {
     await this.keys.rewrapSecret('root');
     const { kek, done, unreadable } = await this.keys.rewrap();
-    // Never that another may go: a replica that is not restarted yet wraps back, and would say so of the new one.
+    // The log never says that the old key can be removed. A replica that has not yet restarted rewraps with the old key, and would wrongly
+    // report the new key as removable.
     if (unreadable > 0) this.logger.error({ kek, keys: done, unreadable }, 'some keys cannot be opened, and stay as they are wrapped');
     else if (done > 0) this.logger.log({ kek, keys: done }, 'keys are wrapped anew, by the current key-encryption key of this replica');
     return done;

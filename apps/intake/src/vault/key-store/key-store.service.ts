@@ -12,7 +12,7 @@ import {
   keysToRewrap,
   replaceKey,
   replaceSecret,
-  secretOf,
+  ensureSecret,
   selectKeys,
   selectSecret,
 } from './key-store.queries.js';
@@ -21,30 +21,33 @@ import { KeyLost } from './key-wrapper.js';
 import type { KeyWrapper, PlainKey, WrappedKey } from './key-wrapper.js';
 
 export const KEY_WRAPPER = Symbol('KeyWrapper');
-const REWRAPPED_AT_ONCE = 200;
-/** A look takes milliseconds. Whoever waits for one holds a connection to the cases, for which a stop waits ten seconds at most. */
+const REWRAP_BATCH_SIZE = 200;
+/**
+ * The time limit for a key lookup, which normally takes milliseconds. A waiting request holds a connection to the case database, and a stop
+ * waits at most ten seconds for a connection.
+ */
 const DEADLINE_MS = 5_000;
 
-/** What the wrapper has opened already, by how it is wrapped, or why it could not. */
-interface Ahead {
+/** The keys that were unwrapped in advance, by their wrapped form, or the error that prevented it. */
+interface PreloadedKeys {
   readonly keys: ReadonlyMap<string, Buffer>;
   readonly failure?: Error;
 }
 
-/** Nothing is wrong with a case: the database, or what opens the keys of persons, is away. The same work may succeed later. */
-export const isPassing = (error: unknown): boolean =>
+/** Whether the error is a temporary outage of the database or the key service, so that the same work may succeed later. */
+export const isTransient = (error: unknown): boolean =>
   isUnavailable(error) || (error instanceof Problem && error.slug === 'service-unavailable');
 
-/** A key is damaged or lost: waiting does not help. */
+/** Whether a key is damaged or lost, so that retrying does not help. */
 export const isUnreadable = (error: unknown): error is Problem => error instanceof Problem && error.slug === 'identity-unreadable';
 
 const wrappingOf = ({ id, kek, wrapped }: WrappedKey): string => `${id} ${kek} ${wrapped.toString('base64')}`;
 
-/** Where the keys of cases lie: a database of their own, each key wrapped by a key-encryption key that is in neither database. */
+/** Stores the keys of cases in a separate database. Each is wrapped by a key-encryption key that is in neither database. */
 @Injectable()
 export class KeyStore {
   private readonly logger = new Logger('KeyStore');
-  private readonly ahead = new AsyncLocalStorage<Ahead>();
+  private readonly preloaded = new AsyncLocalStorage<PreloadedKeys>();
   private overdue = 0;
 
   constructor(
@@ -53,14 +56,16 @@ export class KeyStore {
     private readonly clock: Clock,
   ) {}
 
-  /** Keeps new keys, all of them by one request to the wrapper and one statement. Do it before the cases commit: no case without its key. */
-  async keep(keys: readonly PlainKey[]): Promise<void> {
+  /**
+   * Stores new keys with one wrapper request and one statement. Call it before the cases commit, so that no case exists without its key.
+   */
+  async save(keys: readonly PlainKey[]): Promise<void> {
     if (keys.length === 0) return;
     const wrapped = await this.wrap(keys);
-    await this.inTime(() => insertKeys(this.store, wrapped, this.clock.now()));
+    await this.withDeadline(() => insertKeys(this.store, wrapped, this.clock.now()));
   }
 
-  /** The keys that are there. `identity-unreadable` 503 where one does not open; it says why, and names no key. */
+  /** Returns the keys that exist. Throws `identity-unreadable` (503) if one cannot be unwrapped, giving the reason but not the key's id. */
   async open(returnIds: readonly string[]): Promise<ReadonlyMap<string, Buffer>> {
     if (returnIds.length === 0) return new Map();
     const found = await this.find(returnIds);
@@ -69,14 +74,15 @@ export class KeyStore {
   }
 
   private find(ids: readonly string[]): Promise<StoredKey[]> {
-    return this.inTime(() => selectKeys(this.store, ids));
+    return this.withDeadline(() => selectKeys(this.store, ids));
   }
 
   /**
-   * For what acts wait for; a failure is never taken for one of their own transaction. After a missed deadline nobody waits, lest a queue
-   * do so in turns: until the answer comes, or for as long again, since one connection alone may be stuck.
+   * Runs a statement with a deadline. Failures are wrapped, so that callers do not mistake them for failures of their own transaction.
+   * After a missed deadline, calls fail at once, so that queued requests do not each wait. That lasts until the statement returns or
+   * another deadline passes, because the problem may be a single stuck connection.
    */
-  private async inTime<T>(statement: () => Promise<T>): Promise<T> {
+  private async withDeadline<T>(statement: () => Promise<T>): Promise<T> {
     if (this.overdue === 0) {
       const asked = Promise.allSettled([statement()]);
       const [answer] = (await within(DEADLINE_MS, asked)) ?? [];
@@ -88,32 +94,31 @@ export class KeyStore {
     throw new Unavailable('the key store does not answer in time');
   }
 
-  /** Rejects while their database, or the service that opens them, does not answer. */
-  async reach(): Promise<void> {
+  /** Rejects while the key database or the key service does not respond. */
+  async ping(): Promise<void> {
     await Promise.all([this.store.query('SELECT 1'), this.wrapper.current()]);
   }
 
-  /** Whether keys are opened by a service elsewhere, for which nobody should wait under a lock. */
+  /** Whether keys are unwrapped by a remote service, which must not be awaited while holding a lock. */
   get isRemote(): boolean {
     return this.wrapper.isRemote === true;
   }
 
   /**
-   * Opens keys now that `work` will need under a lock, and keeps those of `fresh` that are not there. They are looked up again there: one
-   * that was changed or destroyed meanwhile is wrapped otherwise, or gone, and is not believed. Where the wrapper does not answer now,
-   * `work` does not wait for it once more.
+   * Unwraps in advance the keys that `work` will need under a lock, and stores any missing keys from `fresh`. `work` still looks them up,
+   * so a key that was changed or destroyed meanwhile is not used. If the wrapper does not respond now, `work` does not wait for it again.
    */
-  async openAhead<T>(ids: readonly string[], work: () => Promise<T>, fresh: readonly PlainKey[] = []): Promise<T> {
-    return this.ahead.run(await this.opened(ids, fresh), work);
+  async withPreloaded<T>(ids: readonly string[], work: () => Promise<T>, fresh: readonly PlainKey[] = []): Promise<T> {
+    return this.preloaded.run(await this.opened(ids, fresh), work);
   }
 
-  private async opened(ids: readonly string[], fresh: readonly PlainKey[]): Promise<Ahead> {
+  private async opened(ids: readonly string[], fresh: readonly PlainKey[]): Promise<PreloadedKeys> {
     try {
-      const there = await this.find([...ids, ...fresh.map(({ id }) => id)]);
-      const missing = fresh.filter((key) => !there.some(({ id }) => id === key.id));
-      await this.keep(missing);
+      const existing = await this.find([...ids, ...fresh.map(({ id }) => id)]);
+      const missing = fresh.filter((key) => !existing.some(({ id }) => id === key.id));
+      await this.save(missing);
       const kept = missing.map(({ id }) => id);
-      const found = kept.length === 0 ? there : [...there, ...(await this.find(kept))];
+      const found = kept.length === 0 ? existing : [...existing, ...(await this.find(kept))];
       const keys = await this.unwrap(found);
       return { keys: new Map(found.map((key, index) => [wrappingOf(key), keys[index] as Buffer])) };
     } catch (failure) {
@@ -121,12 +126,12 @@ export class KeyStore {
     }
   }
 
-  /** Destroys keys for good: what they sealed is noise from now on, also in every dump. Returns how many there were. */
+  /** Destroys keys permanently, which makes their data unreadable in every dump too. Returns the number destroyed. */
   destroy(returnIds: readonly string[]): Promise<number> {
     return returnIds.length === 0 ? Promise.resolve(0) : deleteKeys(this.store, returnIds);
   }
 
-  /** Puts another key in the place of one, which is destroyed. Tried again where somebody wraps it anew at the same moment. */
+  /** Replaces a key and destroys the old one. Retries if the key is rewrapped concurrently. */
   async change(returnId: string, next: (before: Buffer) => Buffer): Promise<void> {
     for (;;) {
       const replace = await this.prepareChange(returnId, next);
@@ -134,7 +139,10 @@ export class KeyStore {
     }
   }
 
-  /** Asks the wrapper now, so that the change itself can be made under a lock. That says false where the key has changed meanwhile. */
+  /**
+   * Calls the wrapper now, and returns a function that applies the change under a lock. That function returns false if the key has changed
+   * meanwhile.
+   */
   async prepareChange(returnId: string, next: (before: Buffer) => Buffer): Promise<() => Promise<boolean>> {
     const [before] = await selectKeys(this.store, [returnId]);
     if (before === undefined) return () => Promise.resolve(true);
@@ -143,19 +151,22 @@ export class KeyStore {
     return () => replaceKey(this.store, before, after as WrappedKey);
   }
 
-  /** A secret of the whole store, made when it is first asked for. */
+  /** Returns a store-wide secret, and creates it on first use. */
   async secret(name: string): Promise<Buffer> {
     const stored = (await selectSecret(this.store, name)) ?? (await this.newSecret(name));
     const [bytes] = await this.unwrap([stored]);
     return bytes as Buffer;
   }
 
-  /** Wraps the keys of earlier key-encryption keys with the current one; says which that is, how many, and how many nothing opens. */
+  /**
+   * Rewraps keys from earlier key-encryption keys with the current key-encryption key. Returns that key's name, and the numbers of
+   * rewrapped and unreadable keys.
+   */
   async rewrap(): Promise<{ readonly kek: string; readonly done: number; readonly unreadable: number }> {
     const kek = await this.asked(() => this.wrapper.current());
     let [found, done] = [0, 0];
     for (let after: string | undefined; ;) {
-      const page = await keysToRewrap(this.store, kek, after, REWRAPPED_AT_ONCE);
+      const page = await keysToRewrap(this.store, kek, after, REWRAP_BATCH_SIZE);
       if (page.length === 0) return { kek, done, unreadable: found - done };
       found += page.length;
       done += await this.rewrapReadable(page);
@@ -163,10 +174,13 @@ export class KeyStore {
     }
   }
 
-  /** One damaged key must not leave all others under a key-encryption key that may have been stolen. */
+  /**
+   * Rewraps the keys and skips unreadable ones, so that one damaged key does not leave all others under a key-encryption key that may have
+   * been stolen.
+   */
   private async rewrapReadable(keys: readonly StoredKey[]): Promise<number> {
     try {
-      const fresh = await this.again(keys);
+      const fresh = await this.rewrapped(keys);
       for (const [index, before] of keys.entries()) await replaceKey(this.store, before, fresh[index] as WrappedKey);
       return keys.length;
     } catch (error) {
@@ -180,37 +194,37 @@ export class KeyStore {
   async rewrapSecret(name: string): Promise<void> {
     const before = await selectSecret(this.store, name);
     if (before === undefined || before.kek === (await this.asked(() => this.wrapper.current()))) return;
-    const [after] = await this.again([before]);
+    const [after] = await this.rewrapped([before]);
     await replaceSecret(this.store, before, after as WrappedKey);
   }
 
-  private async again(keys: readonly WrappedKey[]): Promise<WrappedKey[]> {
+  private async rewrapped(keys: readonly WrappedKey[]): Promise<WrappedKey[]> {
     const plain = await this.unwrap(keys);
     return this.wrap(keys.map(({ id }, index) => ({ id, bytes: plain[index] as Buffer })));
   }
 
   private async newSecret(name: string): Promise<WrappedKey> {
     const [fresh] = await this.wrap([{ id: name, bytes: randomBytes(32) }]);
-    return secretOf(this.store, fresh as WrappedKey);
+    return ensureSecret(this.store, fresh as WrappedKey);
   }
 
   private async wrap(keys: readonly PlainKey[]): Promise<WrappedKey[]> {
-    const failure = this.ahead.getStore()?.failure;
+    const failure = this.preloaded.getStore()?.failure;
     if (failure !== undefined) throw failure;
     return this.asked(() => this.wrapper.wrap(keys));
   }
 
   private async unwrap(keys: readonly WrappedKey[]): Promise<Buffer[]> {
-    const ahead = this.ahead.getStore();
-    const known = keys.map((key) => ahead?.keys.get(wrappingOf(key)));
+    const preloaded = this.preloaded.getStore();
+    const known = keys.map((key) => preloaded?.keys.get(wrappingOf(key)));
     const missing = keys.filter((_, index) => known[index] === undefined);
     if (missing.length === 0) return known as Buffer[];
-    if (ahead?.failure !== undefined) throw ahead.failure;
+    if (preloaded?.failure !== undefined) throw preloaded.failure;
     const asked = await this.asked(() => this.wrapper.unwrap(missing));
     return known.map((key) => key ?? (asked.shift() as Buffer));
   }
 
-  /** Tells what is gone for good from what is away for now: the first is `identity-unreadable`, the second `service-unavailable`. */
+  /** Maps a lost or damaged key to `identity-unreadable`, and a temporary outage to `service-unavailable`. */
   private async asked<T>(work: () => Promise<T>): Promise<T> {
     try {
       return await work();

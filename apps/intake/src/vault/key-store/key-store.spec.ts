@@ -22,20 +22,22 @@ let databases: TestDatabase[];
 let store: DataSource;
 let owner: DataSource;
 let cases: DataSource;
+let worker: DataSource;
 let transit: TransitServer;
 
 beforeAll(async () => {
   databases = await Promise.all([testDatabase('intake-keys', SCHEMA), testDatabase('intake', CASES)]);
   const [keys, intake] = databases as [TestDatabase, TestDatabase];
-  [store, owner, cases] = await Promise.all([
+  [store, owner, cases, worker] = await Promise.all([
     new DataSource({ type: 'postgres', url: keys.url('intake_keys_app') }).initialize(),
     new DataSource({ type: 'postgres', url: keys.ownerUrl }).initialize(),
     new DataSource({ type: 'postgres', url: intake.superUrl }).initialize(),
+    new DataSource({ type: 'postgres', url: intake.url('intake_worker') }).initialize(),
   ]);
   transit = await TransitServer.start();
 });
 afterAll(async () => {
-  await Promise.all([store.destroy(), owner.destroy(), cases.destroy(), transit.stop()]);
+  await Promise.all([store.destroy(), owner.destroy(), cases.destroy(), worker.destroy(), transit.stop()]);
   for (const database of databases) await database.drop();
 });
 beforeEach(() => store.query('DELETE FROM case_key'));
@@ -51,11 +53,11 @@ describe.each([
   ['keys of a file', () => new LocalWrapper(line())],
   ['a transit engine', () => transitWrapper()],
 ])('wrapped by %s', (_, wrapperOf) => {
-  test('keys are kept and opened in batches, hold nothing readable, and are gone when destroyed', async () => {
+  test('keys are stored and loaded in batches, are unreadable at rest, and are gone when destroyed', async () => {
     const keys = storeWith(wrapperOf());
     const made = Array.from({ length: 50 }, newKey);
-    await keys.keep(made);
-    await keys.keep(made.slice(0, 3)); // a transaction that was tried again
+    await keys.save(made);
+    await keys.save(made.slice(0, 3)); // Simulates a retried transaction.
     const opened = await keys.open(made.map(({ id }) => id));
     for (const { id, bytes } of made) expect(opened.get(id)).toEqual(bytes);
     const rows: { wrapped: Buffer }[] = await store.query('SELECT wrapped FROM case_key');
@@ -64,10 +66,10 @@ describe.each([
     expect((await keys.open(made.map(({ id }) => id))).size).toBe(49);
   });
 
-  test('a key put in the place of another does not open', async () => {
+  test('a key moved to another id cannot be unwrapped', async () => {
     const keys = storeWith(wrapperOf());
     const [one, other] = [newKey(), newKey()];
-    await keys.keep([one, other]);
+    await keys.save([one, other]);
     await store.query('UPDATE case_key SET wrapped = (SELECT wrapped FROM case_key WHERE return_id = $1) WHERE return_id = $2', [
       one.id,
       other.id,
@@ -75,7 +77,7 @@ describe.each([
     await expect(keys.open([other.id])).rejects.toMatchObject({ slug: 'identity-unreadable', status: 503 });
   });
 
-  test('the secret of the store is the same for whoever asks, also at once', async () => {
+  test('concurrent callers get the same store secret', async () => {
     await owner.query('DELETE FROM store_secret');
     const wrapper = wrapperOf();
     const secrets = await Promise.all([1, 2, 3].map(() => storeWith(wrapper).secret('root')));
@@ -83,23 +85,23 @@ describe.each([
     expect(secrets[2]).toEqual(secrets[0]);
   });
 
-  test('a key is changed for good, and one that is gone stays gone', async () => {
+  test('a key change is permanent, and a destroyed key is not recreated', async () => {
     const keys = storeWith(wrapperOf());
     const made = newKey();
-    await keys.keep([made]);
+    await keys.save([made]);
     await keys.change(made.id, (whole) => whole.subarray(0, 32));
     expect((await keys.open([made.id])).get(made.id)).toEqual(made.bytes.subarray(0, 32));
     await keys.change(randomUUID(), (whole) => whole);
   });
 });
 
-test('rotation without a stop: old and new open side by side, and afterwards the old key may go', async () => {
+test('during a rotation both key-encryption keys work, and afterwards the old key can be removed', async () => {
   const [old, fresh] = [line(), line()];
   const made = Array.from({ length: 5 }, newKey);
   await owner.query('DELETE FROM store_secret');
   const before = storeWith(new LocalWrapper(old));
   const secret = await before.secret('root');
-  await before.keep(made);
+  await before.save(made);
   const during = storeWith(new LocalWrapper(`${fresh}\n# the one before\n${old}`));
   expect((await during.open([made[0]!.id])).size).toBe(1);
   const housekeeping = new KeyHousekeepingService(during, store, cases, new RetentionClock(cases, clock));
@@ -118,39 +120,39 @@ test('rotation without a stop: old and new open side by side, and afterwards the
   });
 });
 
-test('a damaged key, and one whose wrapping key is lost, keep no other from being wrapped anew', async () => {
+test('a damaged key, or one whose wrapping key is lost, does not stop the others from being rewrapped', async () => {
   const [old, fresh] = [line(), line()];
   const made = Array.from({ length: 250 }, newKey).sort((one, other) => (one.id < other.id ? -1 : 1));
-  await storeWith(new LocalWrapper(old)).keep(made);
-  await storeWith(new LocalWrapper(line())).keep([newKey()]);
+  await storeWith(new LocalWrapper(old)).save(made);
+  await storeWith(new LocalWrapper(line())).save([newKey()]);
   await owner.query('UPDATE case_key SET wrapped = $2 WHERE return_id = $1', [made[0]!.id, randomBytes(92)]);
   expect(await storeWith(new LocalWrapper(`${fresh}\n${old}`)).rewrap()).toMatchObject({ done: 249, unreadable: 2 });
   expect((await storeWith(new LocalWrapper(fresh)).open(made.slice(1).map(({ id }) => id))).size).toBe(249);
 });
 
-test('a rotated transit key: everything is wrapped anew, earlier versions may be disallowed', async () => {
+test('after a transit key rotation everything is rewrapped, so earlier versions can be disallowed', async () => {
   const made = Array.from({ length: 5 }, newKey);
-  await storeWith(transitWrapper()).keep(made);
+  await storeWith(transitWrapper()).save(made);
   transit.rotate();
   const keys = storeWith(transitWrapper());
   expect(await keys.rewrap()).toMatchObject({ done: 5, unreadable: 0 });
   expect(await keys.rewrap()).toMatchObject({ done: 0, unreadable: 0 });
-  transit.forgetEarlier();
+  transit.disallowEarlierVersions();
   expect((await keys.open(made.map(({ id }) => id))).size).toBe(5);
 });
 
-test('a batch of two hundred costs the transit engine one request', async () => {
+test('a batch of two hundred keys needs one request to the transit engine', async () => {
   const before = transit.requests;
-  await storeWith(transitWrapper()).keep(Array.from({ length: 200 }, newKey));
+  await storeWith(transitWrapper()).save(Array.from({ length: 200 }, newKey));
   expect(transit.requests - before).toBe(1);
 });
 
-test('what was opened ahead is not asked for again, and a key that was changed or destroyed meanwhile is not believed', async () => {
+test('a preloaded key is not requested again, and is not used if it was changed or destroyed meanwhile', async () => {
   const keys = storeWith(transitWrapper());
   const [kept, changed, destroyed] = [newKey(), newKey(), newKey()] as const;
-  await keys.keep([kept, changed, destroyed]);
+  await keys.save([kept, changed, destroyed]);
   const ids = [kept.id, changed.id, destroyed.id];
-  await keys.openAhead(ids, async () => {
+  await keys.withPreloaded(ids, async () => {
     const before = transit.requests;
     expect((await keys.open(ids)).get(kept.id)).toEqual(kept.bytes);
     expect(transit.requests).toBe(before);
@@ -165,22 +167,22 @@ test('what was opened ahead is not asked for again, and a key that was changed o
     );
   });
   const refused = storeWith(transitWrapper('not the token'));
-  await refused.openAhead(ids, async () => {
+  await refused.withPreloaded(ids, async () => {
     const before = transit.requests;
     await expect(refused.open(ids)).rejects.toMatchObject({ slug: 'service-unavailable' });
     expect(transit.requests).toBe(before);
   });
 });
 
-test('a refused token is named without the token', async () => {
+test('the error for a refused token does not contain the token', async () => {
   const wrapper = transitWrapper('hvs.wrong');
   await expect(wrapper.wrap([newKey()])).rejects.toThrow(/^The transit engine answered 403 to POST encrypt\/persons\.$/);
-  await expect(storeWith(wrapper).keep([newKey()])).rejects.toMatchObject({ slug: 'service-unavailable', status: 503 });
+  await expect(storeWith(wrapper).save([newKey()])).rejects.toMatchObject({ slug: 'service-unavailable', status: 503 });
 });
 
-test('a key nobody claims is destroyed after a week, not before, and one of a case, a person, a draft or a file never', async () => {
+test('destroys a key a week after its registration failed or its record was erased, and no other key', async () => {
   const keys = storeWith(new LocalWrapper(line()));
-  const housekeeping = new KeyHousekeepingService(keys, store, cases, new RetentionClock(cases, clock));
+  const housekeeping = new KeyHousekeepingService(keys, store, worker, new RetentionClock(worker, clock));
   const [claimed, waiting, orphan, person, erased, draft] = [newKey(), newKey(), newKey(), newKey(), newKey(), newKey()];
   const start = new Date('2026-05-01T00:00:00Z');
   const after = async (hours: number): Promise<number> => {
@@ -188,7 +190,7 @@ test('a key nobody claims is destroyed after a week, not before, and one of a ca
     return housekeeping.purgeUnclaimed();
   };
   clock.set(start);
-  await keys.keep([claimed, waiting, orphan, person, erased, draft]);
+  await keys.save([claimed, waiting, orphan, person, erased, draft]);
   await cases.query(
     `INSERT INTO planned_return (return_id, case_ref, organisation, revision, state, state_as_of, state_since, registered_at)
      VALUES ($1, gen_random_uuid(), 'authority-north', 0, 'draft', now(), now(), now())`,
@@ -203,17 +205,23 @@ test('a key nobody claims is destroyed after a week, not before, and one of a ca
     claimed.id,
     draft.id,
   ]);
-  // Of a file whose rows wait to be registered.
+  // This is the key of an import whose rows wait to be registered.
   await cases.query(
     `INSERT INTO job (job_id, organisation, created_by, kind, status, options, created_at, changed_at)
      VALUES ($1, 'authority-north', 'olga', 'return-import', 'previewed', '{}', now(), now())`,
     [waiting.id],
   );
   expect([await after(0.5), await after(2), await after(160)]).toEqual([0, 0, 0]);
-  // That of somebody erased came back with an old copy of the key store.
+  // An erased person's key came back with an old copy of the key store.
   expect(await after(171)).toBe(2);
   const left = [claimed, waiting, person, draft].map(({ id }) => id);
   expect([...(await keys.open([...left, orphan.id, erased.id])).keys()].sort()).toEqual(left.sort());
+
+  // The draft is deleted. The job vanishes without a trace, as it would when an older dump is restored.
+  await cases.query('DELETE FROM draft');
+  await cases.query('SET LOCAL session_replication_role = replica; DELETE FROM job');
+  expect([await after(172), await after(341)]).toEqual([0, 1]);
+  expect([...(await keys.open([draft.id, waiting.id])).keys()]).toEqual([waiting.id]);
 });
 
 test.each([
@@ -224,6 +232,6 @@ test.each([
   [{ INTAKE_PERSON_KEYS: 'short' }, 'base64 lines of 32 random bytes'],
   [{ INTAKE_PERSON_KEYS: `${line()}x` }, 'base64 lines of 32 random bytes'],
   [{ INTAKE_PERSON_KEYS: '# nothing' }, 'there is no key that wraps'],
-])('settings that name no key stop the start: %#', (settings, message) => {
+])('invalid key settings fail startup: %#', (settings, message) => {
   expect(() => keyWrapperOf(settings)).toThrow(message);
 });

@@ -1,21 +1,34 @@
 import { Injectable } from '@nestjs/common';
-import { HOUR_MS } from '@safeguard/contracts';
-import { atMostEvery, DueTasks, ReadinessChecks } from '@safeguard/platform';
+import { DueTasks, ReadinessChecks } from '@safeguard/platform';
 import { KeyHousekeepingService } from './key-housekeeping.service.js';
 import { KeyStore } from './key-store.service.js';
 import { RestoredKeys } from './restored-keys.service.js';
 
-const EVERY_MS = 60_000;
-
 @Injectable()
 export class KeyStoreWorker extends DueTasks {
   constructor(housekeeping: KeyHousekeepingService, restored: RestoredKeys, keys: KeyStore, readiness: ReadinessChecks) {
-    super(EVERY_MS, [
-      { name: 'keys to wrap anew', run: atMostEvery(HOUR_MS, () => housekeeping.rewrap()) },
-      { name: 'keys without a case', run: atMostEvery(HOUR_MS, () => housekeeping.purgeUnclaimed()) },
-      { name: 'keys that came back', run: atMostEvery(HOUR_MS, () => restored.destroyAgain()) },
+    super('1m', [
+      {
+        id: 'keys to rewrap',
+        every: '1h',
+        description: 'Encrypts data keys with the current master key after a rotation.',
+        run: () => housekeeping.rewrap(),
+      },
+      {
+        id: 'keys without a case',
+        every: '1h',
+        description: 'Destroys the keys of registrations that never committed.',
+        run: () => housekeeping.purgeUnclaimed(),
+      },
+      {
+        id: 'keys that came back',
+        every: '1h',
+        description: 'Destroys erased keys again after a restore of the key store.',
+        run: () => restored.destroyAgain(),
+      },
     ]);
-    // A return can be stopped without them: no balancer may take intake away for their sake.
-    readiness.register('keys', () => keys.reach(), { isNeeded: false });
+    // Registers the key store as optional for readiness. A return can be stopped without the keys, so their outage must not make a load
+    // balancer remove intake.
+    readiness.register('keys', () => keys.ping(), { isNeeded: false });
   }
 }

@@ -17,7 +17,7 @@ function keyFile(path: string): string {
   }
 }
 
-/** The one source of key-encryption keys that is configured; a missing, a doubled or a malformed one stops the start. */
+/** Creates the wrapper for the configured source of key-encryption keys. A missing, duplicate or malformed source fails startup. */
 export function keyWrapperOf(settings: Settings): KeyWrapper {
   const { INTAKE_PERSON_KEY_FILE: file, INTAKE_PERSON_KEYS: keys, INTAKE_TRANSIT_URL: url } = settings;
   const { INTAKE_TRANSIT_KEY: key, INTAKE_TRANSIT_TOKEN_FILE: tokenFile } = settings;

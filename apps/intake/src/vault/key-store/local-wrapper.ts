@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { openBytes, sealBytes } from '../identity-vault/case-cipher.js';
+import { decryptBytes, encryptBytes } from '../identity-vault/case-cipher.js';
 import { KeyLost } from './key-wrapper.js';
 import type { KeyWrapper, PlainKey, WrappedKey } from './key-wrapper.js';
 
@@ -10,11 +10,11 @@ interface LocalKey {
   readonly bytes: Buffer;
 }
 
-/** A digest as name, so that a lost key is told apart from a wrong one. */
+/** Names a key by its digest, so that a lost key can be distinguished from a wrong one. */
 const nameOf = (bytes: Buffer): string =>
   `local:${createHash('sha256').update('safeguard-key-id').update(bytes).digest('hex').slice(0, 16)}`;
 
-/** Base64 lines of 32 bytes each; `#` begins a remark. */
+/** Parses base64 lines of 32 bytes each. A line that starts with `#` is a comment. */
 function readKeys(text: string): LocalKey[] {
   const lines = text.split(/[\r\n]+/).filter((line) => line.trim() !== '' && !line.startsWith('#'));
   return lines.map((line) => {
@@ -25,7 +25,7 @@ function readKeys(text: string): LocalKey[] {
   });
 }
 
-/** Key-encryption keys from a file or the environment: the first wraps, the others still open what they wrapped. */
+/** Uses key-encryption keys from a file or the environment. The first key wraps, and the others only unwrap. */
 export class LocalWrapper implements KeyWrapper {
   private readonly first: LocalKey;
   private readonly byName: ReadonlyMap<string, LocalKey>;
@@ -44,16 +44,16 @@ export class LocalWrapper implements KeyWrapper {
 
   wrap(keys: readonly PlainKey[]): Promise<WrappedKey[]> {
     return Promise.resolve(
-      keys.map(({ id, bytes }) => ({ id, kek: this.first.name, wrapped: sealBytes(this.first.bytes, `case-key:${id}`, bytes) })),
+      keys.map(({ id, bytes }) => ({ id, kek: this.first.name, wrapped: encryptBytes(this.first.bytes, `case-key:${id}`, bytes) })),
     );
   }
 
   async unwrap(keys: readonly WrappedKey[]): Promise<Buffer[]> {
-    await Promise.resolve(); // a wrong key is a rejection, as with a wrapper elsewhere
+    await Promise.resolve(); // A wrong key must reject the promise, as it does with a remote wrapper.
     return keys.map(({ id, kek, wrapped }) => {
       const key = this.byName.get(kek);
       if (key === undefined) throw new KeyLost(kek);
-      return openBytes(key.bytes, `case-key:${id}`, wrapped);
+      return decryptBytes(key.bytes, `case-key:${id}`, wrapped);
     });
   }
 }

@@ -10,7 +10,7 @@ export interface ErasedPart {
   readonly isKeyBack: boolean;
 }
 
-/** A page by id. The keys of an erased file are claimed by nobody, and purged whole. */
+/** Returns a page of partial erasures, in order of id. Erased files are not listed, because their unclaimed keys are purged as a whole. */
 export function erasedParts(tx: Tx, after: string | undefined, limit: number): Promise<ErasedPart[]> {
   return tx.query(
     `SELECT e.erasure_id AS "erasureId", e.return_id AS "returnId", p.case_ref AS "caseRef", p.organisation, e.part, e.commitment,
@@ -22,18 +22,18 @@ export function erasedParts(tx: Tx, after: string | undefined, limit: number): P
   );
 }
 
-export async function noteKeysBack(tx: Tx, parts: readonly ErasedPart[]): Promise<void> {
+export async function recordRestoredKeys(tx: Tx, parts: readonly ErasedPart[]): Promise<void> {
   await tx.query('SELECT record_restored_keys($1)', [parts.map(({ erasureId }) => erasureId)]);
 }
 
-/** False where something is sealed with the key, or somebody works on the case just now. */
+/** Locks an unused key. Returns false if data is encrypted with the key, or the case is currently locked. */
 export async function lockUnusedKey(tx: Tx, { returnId, part }: ErasedPart): Promise<boolean> {
   const rows = await tx.query<{ locked: boolean }[]>('SELECT lock_unused_key($1, $2) AS locked', [returnId, part]);
   return rows[0]?.locked === true;
 }
 
-/** False where somebody else has noted it. */
-export async function noteKeyGone(tx: Tx, erasureId: string, at: Date): Promise<boolean> {
+/** Records that the key was destroyed. Returns false if another process has already recorded this. */
+export async function recordKeyDestroyed(tx: Tx, erasureId: string, at: Date): Promise<boolean> {
   const [, count] = await tx.query<[unknown, number]>(
     'UPDATE erasure SET is_key_back = false, key_destroyed_at = $2 WHERE erasure_id = $1 AND is_key_back',
     [erasureId, at],

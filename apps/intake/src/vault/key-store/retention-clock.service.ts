@@ -3,35 +3,41 @@ import { InjectDataSource } from '@nestjs/typeorm';
 import { Clock, SystemClock, Unavailable } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 
-/** SQL. Nothing waits after a long weekend without service; a wrong year is believed after five days. */
+/**
+ * The most that the retention clock advances in one step, as an SQL interval. A long weekend of downtime causes no delay, while a wrong
+ * year is accepted only after five days.
+ */
 const STEP = `interval '3 days'`;
 
 /**
- * The time by which things are erased for their age. Nothing tells a host that was off for a year from one that starts with a wrong year,
- * and an erasure cannot be taken back: a gap is believed step by step, so that operators have time to look.
+ * The clock that decides when data is old enough to erase. It accepts a jump in time only in steps, so that operators have time to check. A
+ * year of downtime looks the same as a clock set to the wrong year, and erasure is irreversible.
  */
 @Injectable()
 export class RetentionClock {
-  private readonly hostsClock = new SystemClock();
+  private readonly hostClock = new SystemClock();
 
   constructor(
     @InjectDataSource('worker') private readonly cases: DataSource,
     private readonly clock: Clock,
   ) {}
 
-  /** Once an hour. Never back: a clock that was in 1970 for a while would stop retention for months. Returns 0: one step is all. */
+  /**
+   * Advances the clock by one step, once an hour. It never goes back, or a host briefly set to 1970 would stop retention for months.
+   * Returns 0, because no work remains.
+   */
   async step(): Promise<number> {
     await this.cases.query(`UPDATE retention_clock SET reached = least($1, reached + ${STEP}) WHERE reached IS NULL OR reached < $1`, [
-      this.hostsClock.now(),
+      this.hostClock.now(),
     ]);
     return 0;
   }
 
-  /** Throws `Unavailable` while the host's clock is more than a step ahead, which becomes AL-43. */
+  /** Throws `Unavailable` while the host's clock is more than one step ahead, which raises AL-43. */
   async now(): Promise<Date> {
-    const [now, ofHost] = [this.clock.now(), this.hostsClock.now()];
+    const [now, hostNow] = [this.clock.now(), this.hostClock.now()];
     const believed: unknown[] = await this.cases.query(`SELECT FROM retention_clock WHERE reached IS NULL OR reached + ${STEP} >= $1`, [
-      ofHost,
+      hostNow,
     ]);
     if (believed.length === 0) throw new Unavailable('The clock is days ahead of when intake last ran');
     return now;

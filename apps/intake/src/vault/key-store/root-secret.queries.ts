@@ -2,9 +2,9 @@ import type { DataSource } from 'typeorm';
 
 export interface KnownKeyStore {
   readonly mark: string | null;
-  /** The owner has said that a key store is gone for good, and nobody was named since. */
+  /** The database owner has declared a key store permanently lost, and no identity has been entered since. */
   readonly wasGivenUp: boolean;
-  /** While there is no mark: some of those on file. */
+  /** A sample of the persons on file, used to recognise the key store while no key store mark is recorded. */
   readonly personRefs: readonly string[];
 }
 
@@ -15,8 +15,8 @@ export async function knownKeyStore(cases: DataSource): Promise<KnownKeyStore> {
   return known;
 }
 
-/** Whether it is the mark on record; whoever comes first decides what that is. */
-export async function noteKeyStore(cases: DataSource, mark: string): Promise<boolean> {
+/** Records the key store's mark unless one exists, and returns whether it matches the recorded one. */
+export async function recordKeyStoreMark(cases: DataSource, mark: string): Promise<boolean> {
   const [{ fits }] = await cases.query<[{ fits: boolean }]>('SELECT note_key_store($1) AS fits', [mark]);
   return fits;
 }

@@ -4,12 +4,12 @@ import { CannotOpen } from '../identity-vault/case-cipher.js';
 import { KeyLost } from './key-wrapper.js';
 import type { KeyWrapper, PlainKey, WrappedKey } from './key-wrapper.js';
 
-/** Where the transit engine of a HashiCorp Vault, or of an OpenBao, is mounted, and the name of our key in it. */
+/** The mount point of a HashiCorp Vault or OpenBao transit engine, and the name of the key in it. */
 export interface TransitOptions {
-  /** `https://vault.example:8200/v1/transit` */
+  /** For example `https://vault.example:8200/v1/transit`. */
   readonly url: string;
   readonly key: string;
-  /** Read for every request: an agent renews the token in place. */
+  /** The file is read for every request, because an agent renews the token in place. */
   readonly tokenFile: string;
 }
 
@@ -24,18 +24,19 @@ interface TransitAnswer {
 }
 
 const DEADLINE_MS = 10_000;
-/** How long the newest version of the key is taken for the newest. */
-const VERSION_KEPT_MS = 60_000;
+/** How long the key's latest version is cached. */
+const VERSION_CACHE_MS = 60_000;
 const CIPHERTEXT = /^vault:(v\d+):/;
 
-/** The key management service did not do what was asked; says which answer it gave, never what was sent. */
+/** Thrown when the key management service refuses a request. The message gives the response, never what was sent. */
 export class TransitRefused extends Error {
   override readonly name = 'TransitRefused';
 }
 
 /**
- * Keys wrapped by a transit engine: the key-encryption key never leaves it. `associated_data` binds each to its case; it needs a key of
- * an AEAD type (`aes256-gcm96`, the default). The engine's own `rewrap` takes no associated data, so old versions are opened and wrapped anew.
+ * Wraps keys with a transit engine, which the key-encryption key never leaves. `associated_data` binds each key to its case, and needs an
+ * AEAD key type (`aes256-gcm96`, the default). The engine's own `rewrap` takes no associated data, so old versions are unwrapped and
+ * wrapped again.
  */
 export class TransitWrapper implements KeyWrapper {
   readonly isRemote = true;
@@ -48,14 +49,14 @@ export class TransitWrapper implements KeyWrapper {
     const { data } = await this.ask('GET', `keys/${this.options.key}`);
     if (data?.latest_version === undefined) throw new TransitRefused('The transit engine named no version of the key.');
     const name = this.nameOf(`v${String(data.latest_version)}`);
-    this.version = { name, until: performance.now() + VERSION_KEPT_MS };
+    this.version = { name, until: performance.now() + VERSION_CACHE_MS };
     return name;
   }
 
   async wrap(keys: readonly PlainKey[]): Promise<WrappedKey[]> {
     const results = await this.batch(
       'encrypt',
-      keys.map(({ id, bytes }) => ({ plaintext: bytes.toString('base64'), associated_data: place(id) })),
+      keys.map(({ id, bytes }) => ({ plaintext: bytes.toString('base64'), associated_data: associatedDataOf(id) })),
     );
     return results.map(({ ciphertext = '' }, index) => {
       const version = CIPHERTEXT.exec(ciphertext)?.[1];
@@ -70,7 +71,7 @@ export class TransitWrapper implements KeyWrapper {
     if (foreign !== undefined) throw new KeyLost(foreign.kek);
     const results = await this.batch(
       'decrypt',
-      keys.map(({ id, wrapped }) => ({ ciphertext: wrapped.toString(), associated_data: place(id) })),
+      keys.map(({ id, wrapped }) => ({ ciphertext: wrapped.toString(), associated_data: associatedDataOf(id) })),
     );
     return results.map(({ plaintext }, index) => {
       if (plaintext !== undefined && plaintext !== '') return Buffer.from(plaintext, 'base64');
@@ -82,7 +83,7 @@ export class TransitWrapper implements KeyWrapper {
     return `transit:${this.options.key}:${version}`;
   }
 
-  /** A batch answers 400 as soon as one entry fails, and still says for each how it went. */
+  /** A batch gets status 400 if any entry fails, but still reports the result of each. */
   private async batch(operation: 'encrypt' | 'decrypt', input: readonly object[]): Promise<readonly TransitResult[]> {
     if (input.length === 0) return [];
     const { data } = await this.ask('POST', `${operation}/${this.options.key}`, { batch_input: input });
@@ -98,10 +99,10 @@ export class TransitWrapper implements KeyWrapper {
       signal: AbortSignal.timeout(DEADLINE_MS),
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     });
-    const told = (await answer.json().catch(() => ({}))) as TransitAnswer;
-    if (statusCode === 200 || (statusCode === 400 && told.data?.batch_results !== undefined)) return told;
+    const parsed = (await answer.json().catch(() => ({}))) as TransitAnswer;
+    if (statusCode === 200 || (statusCode === 400 && parsed.data?.batch_results !== undefined)) return parsed;
     throw new TransitRefused(`The transit engine answered ${String(statusCode)} to ${method} ${path}.`);
   }
 }
 
-const place = (id: string): string => Buffer.from(`case-key:${id}`).toString('base64');
+const associatedDataOf = (id: string): string => Buffer.from(`case-key:${id}`).toString('base64');

@@ -3,7 +3,7 @@ CREATE POLICY account_ended ON account FOR UPDATE
   USING (
     (SELECT has_role('operator'))
     OR invited_organisation = (SELECT own_organisation())
-    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker', 'representative', 'guardian', 'counsellor']
+    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker', 'representative', 'guardian', 'counsellor', 'assessor']
     OR organisation = (SELECT own_organisation())
     AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker']
   );
@@ -11,7 +11,7 @@ CREATE POLICY account_seen ON account FOR SELECT
   USING (
     (SELECT has_role('operator'))
     OR invited_organisation = (SELECT own_organisation())
-    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker', 'representative', 'guardian', 'counsellor']
+    AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker', 'representative', 'guardian', 'counsellor', 'assessor']
     OR organisation = (SELECT own_organisation())
     AND roles <@ ARRAY['partner-coordinator', 'partner-caseworker']
   );

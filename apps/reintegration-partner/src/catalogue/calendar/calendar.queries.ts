@@ -1,8 +1,11 @@
 import type { OrganisationCalendarArranged } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 
-/** Keeps those that are newer than what is known. Partners are written too, unchanged: replicas then read them anew, with their calendar. */
-export async function keepCalendars(tx: Tx, calendars: readonly OrganisationCalendarArranged[]): Promise<void> {
+/**
+ * Stores the calendars that are newer than the stored ones. It also touches their partners' rows, so that replicas reload them with the new
+ * calendar.
+ */
+export async function storeCalendars(tx: Tx, calendars: readonly OrganisationCalendarArranged[]): Promise<void> {
   await tx.query(
     `WITH kept AS (
        INSERT INTO organisation_calendar AS c (organisation, version, time_zone, weekend, holidays)

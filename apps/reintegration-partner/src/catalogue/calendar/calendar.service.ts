@@ -1,14 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import type { OrganisationCalendarArranged } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { keepCalendars } from './calendar.queries.js';
+import { storeCalendars } from './calendar.queries.js';
 
-/** When partners work, as they arranged it in notification: the time they have to answer is counted in their working days. */
+/** Stores the working days that partners set in the notification service. A partner's reply deadline is counted in these days. */
 @Injectable()
 export class CalendarService {
-  /** The latest of each organisation, in whatever order they come. */
-  async keep(tx: Tx, arranged: readonly OrganisationCalendarArranged[]): Promise<void> {
+  /** Stores each organisation's latest calendar, whatever order the messages arrive in. */
+  async store(tx: Tx, arranged: readonly OrganisationCalendarArranged[]): Promise<void> {
     const inOrder = arranged.toSorted((a, b) => a.calendarVersion - b.calendarVersion);
-    await keepCalendars(tx, [...new Map(inOrder.map((calendar) => [calendar.organisation, calendar])).values()]);
+    await storeCalendars(tx, [...new Map(inOrder.map((calendar) => [calendar.organisation, calendar])).values()]);
   }
 }

@@ -11,7 +11,7 @@ test.each([
   ['2027-01-31T10:00:00Z', 1, '2027-02-28T10:00:00.000Z'],
   ['2027-11-30T10:00:00Z', 3, '2028-02-29T10:00:00.000Z'],
   ['2027-05-15T10:00:00Z', 12, '2028-05-15T10:00:00.000Z'],
-])('%s and %i months is %s', (from, months, expected) => {
+])('%s plus %i months is %s', (from, months, expected) => {
   expect(addMonths(new Date(from), months).toISOString()).toBe(expected);
 });
 

@@ -2,7 +2,9 @@ import { readyFrom } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { SupportNeed } from './support-need.js';
 
-/** Services that the whole window is too early for: partners may still say yes, but need more notice than they get. */
+/**
+ * Returns the services that cannot be ready within the travel window. Partners may still confirm them, but get less notice than they need.
+ */
 export function shortNotice(need: SupportNeed, today: string): { readonly code: ServiceCode; readonly readyFrom: string }[] {
   const { window } = need;
   if (window === null) return [];

@@ -1,4 +1,5 @@
 CREATE TRIGGER partner_fit BEFORE INSERT ON confirmation FOR EACH ROW EXECUTE FUNCTION refuse_unfit_partner();
+CREATE TRIGGER partner_kept_apart BEFORE INSERT ON confirmation FOR EACH ROW EXECUTE FUNCTION refuse_shared_partner();
 
 ALTER TABLE confirmation ENABLE ROW LEVEL SECURITY;
 CREATE POLICY confirmation_given ON confirmation FOR INSERT

@@ -1,5 +1,5 @@
 import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,11 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { CapacityView, CountedView, DaysQueryDto, FreePlacesDto } from './capacity.dto.js';
 import { CapacityService } from './capacity.service.js';
 
-@ApiTags('partners')
 @Controller('api/partners/:id')
 export class CapacityController {
   constructor(private readonly capacity: CapacityService) {}
 
-  /** Places of a service and how many are free, day by day. */
+  /** Returns a service's total and free places for each day. */
   @Get('services/:serviceId/free-places')
   @Allows('partner.read')
   @ApiOkResponse({ type: CapacityView })
@@ -26,7 +25,7 @@ export class CapacityController {
     return this.capacity.read(caller, id, serviceId, query);
   }
 
-  /** Says how many places are free, for any day or from now on: beds are used by others too. What is held stays held. */
+  /** Sets the number of free places, for given days or from now on, because others use the beds too. Reserved places stay reserved. */
   @Post('services/:serviceId/free-places')
   @HttpCode(200)
   @Allows('partner.write')
@@ -42,7 +41,7 @@ export class CapacityController {
     return this.capacity.setFree(caller, id, serviceId, dto);
   }
 
-  /** Says that all numbers are right as they stand; they are asked for again after 14 days. */
+  /** Confirms that all capacity figures are still correct. The partner is asked again after 14 days. */
   @Post('counted')
   @HttpCode(200)
   @Allows('partner.write')

@@ -3,17 +3,17 @@ import { IsDay } from '@safeguard/contracts';
 import { Type } from 'class-transformer';
 import { IsInt, IsOptional, Max, Min, ValidateIf } from 'class-validator';
 
-/** A day that is null is no day and not none: whether "from now on" is meant must be said by leaving it out. */
-const IfNamed = (day: 'from' | 'to') => ValidateIf((dto: FreePlacesDto) => dto[day] !== undefined);
+/** Validates a day unless it is absent. Null is refused, so that "from now on" can only be requested by omitting the day. */
+const IfPresent = (day: 'from' | 'to') => ValidateIf((dto: FreePlacesDto) => dto[day] !== undefined);
 
-/** What is free, whoever else uses the places: on the days named, or on every day from now on. */
+/** The number of free places after all other use, on the given days or on every day from now on. */
 export class FreePlacesDto {
   @ApiProperty({ minimum: 0 }) @IsInt() @Min(0) @Max(1_000_000) free!: number;
-  /** First day, of shelter the first night; absent = from now on. */
-  @ApiPropertyOptional({ format: 'date' }) @IfNamed('from') @IsDay() from?: string;
-  /** Last day; absent = only the first. */
-  @ApiPropertyOptional({ format: 'date' }) @IfNamed('to') @IsDay() to?: string;
-  /** How many were shown as free on the first day; 412 where that is so no more. */
+  /** The first day, or the first night for shelter. If absent, the number applies from now on. */
+  @ApiPropertyOptional({ format: 'date' }) @IfPresent('from') @IsDay() from?: string;
+  /** The last day. If absent, the number applies only to the first day. */
+  @ApiPropertyOptional({ format: 'date' }) @IfPresent('to') @IsDay() to?: string;
+  /** The number of free places that the client last read for the first day. The response is 412 if it has changed. */
   @ApiPropertyOptional({ minimum: 0 }) @IsOptional() @IsInt() @Min(0) seen?: number;
 }
 
@@ -26,16 +26,16 @@ export class DaysQueryDto {
 export class DayView {
   @ApiProperty({ format: 'date' }) day!: string;
   @ApiProperty() places!: number;
-  /** Reserved for people who are to come. */
+  /** Places reserved for expected arrivals. */
   @ApiProperty() held!: number;
   @ApiProperty() free!: number;
 }
 
 export class CapacityView {
   @ApiProperty({ format: 'uuid' }) serviceId!: string;
-  /** Usual number of a day. */
+  /** The usual number of places per day. */
   @ApiProperty() places!: number;
-  /** When the partner last said that the numbers are right. */
+  /** When the partner last confirmed the figures. */
   @ApiProperty({ format: 'date-time' }) countedAt!: Date;
   @ApiProperty({ isArray: true, type: DayView }) days!: readonly DayView[];
 }

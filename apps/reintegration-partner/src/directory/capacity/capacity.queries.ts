@@ -3,7 +3,7 @@ import type { Tx } from '@safeguard/persistence';
 import { monthsOf } from '../../matching/free-days.js';
 import type { MonthPart } from '../../matching/free-days.js';
 
-/** Places of a day: all, kept for people who are to come, and free. */
+/** The total, reserved and free places of one day. */
 export interface Day {
   readonly day: string;
   readonly places: number;
@@ -19,7 +19,7 @@ export interface CountedService {
   readonly countedAt: Date;
 }
 
-/** Locked, so that nobody confirms while its places are counted anew; those who confirm lock the same row first. */
+/** Locks the service, so that no partner confirms while its capacity is updated. Confirming locks the same row first. */
 export async function lockService(tx: Tx, partnerId: string, serviceId: string): Promise<CountedService | undefined> {
   const rows = await tx.query<CountedService[]>(`${SERVICE} FOR NO KEY UPDATE OF s`, [partnerId, serviceId]);
   return rows[0];
@@ -34,8 +34,8 @@ const SERVICE = `SELECT s.partner_service_id AS "serviceId", s.code, p.organisat
   FROM partner_service s JOIN partner p USING (partner_id) WHERE s.partner_id = $1 AND s.partner_service_id = $2`;
 
 /**
- * So many are free on every day from now on, besides those that are held, which stay held.
- * @param mayBeOld the number may be older than a promise or a count of single days, and frees nothing that they took
+ * Sets the free places for every day from `from` on. Reserved places come on top and stay reserved.
+ * @param mayBeOld whether the number may predate a confirmation or a count of single days. If so, it frees no places that those took.
  */
 export async function setFree(tx: Tx, serviceId: string, free: number, from: string, at: Date, mayBeOld: boolean): Promise<void> {
   await tx.query(
@@ -53,8 +53,8 @@ export async function setFree(tx: Tx, serviceId: string, free: number, from: str
 }
 
 /**
- * So many are free today, and as many more or fewer than before on every later day. Nights that are promised stay taken, and those that were
- * counted by hand are not opened; more than was counted by hand for today says nothing of other days.
+ * Sets today's free places, and shifts every later day by the same difference. Reserved nights stay reserved, and days counted by hand gain
+ * no places. Raising a number that was counted by hand for today changes only today.
  */
 export async function shiftFree(tx: Tx, { serviceId, places }: CountedService, free: number, from: string, at: Date): Promise<void> {
   const [today = { free: places, held: 0, told: false }] = await tx.query<{ free: number; held: number; told: boolean }[]>(
@@ -64,7 +64,8 @@ export async function shiftFree(tx: Tx, { serviceId, places }: CountedService, f
   );
   const by = free - today.free;
   if (today.told && by > 0) return setFreeDays(tx, serviceId, free, monthsOf(from, from), at);
-  // A full day had no place to lose when there were fewer: it gains none beyond all that there are today.
+  // Caps fully booked days at today's total capacity. They lost no place when capacity fell, so a later increase could otherwise exceed
+  // that total.
   await tx.query(
     `UPDATE capacity_month SET changed_in = pg_current_xact_id(), free = ARRAY(
        SELECT CASE WHEN month + d.n::integer - 1 < $3::date OR (d.told AND $2::int > 0) THEN d.free
@@ -79,7 +80,7 @@ export async function shiftFree(tx: Tx, { serviceId, places }: CountedService, f
   );
 }
 
-/** So many are free on some days. */
+/** Sets the free places for the given days. */
 export async function setFreeDays(tx: Tx, serviceId: string, free: number, days: readonly MonthPart[], at: Date): Promise<void> {
   for (const { month, first, last } of days) {
     await tx.query('SELECT create_capacity_months($1, $2, $2)', [serviceId, month]);
@@ -102,28 +103,28 @@ export function readDays(tx: Tx, service: CountedService, from: string, to: stri
   );
 }
 
-/** The partner says that all its numbers are right as they stand. */
+/** Records that the partner has confirmed all its capacity figures. */
 export async function markCounted(tx: Tx, partnerId: string, at: Date): Promise<void> {
   await tx.query('UPDATE partner_service SET capacity_confirmed_at = $2 WHERE partner_id = $1', [partnerId, at]);
 }
 
-export interface Counting {
+export interface PartnerRef {
   readonly partnerId: string;
   readonly organisation: string;
 }
 
-export interface Asked extends Counting {
+export interface AskedPartner extends PartnerRef {
   readonly byLiaison: boolean;
-  /** null: there is no address to write to. */
+  /** Null if the partner has no e-mail address. */
   readonly letterId: string | null;
 }
 
 /**
- * Partners that may be offered something, with places nobody has touched since `before`, and that were not asked since then either;
- * marks them asked, by a letter of its own each time.
+ * Returns the vetted partners that have neither updated their capacity nor been asked since `before`. Marks them as asked, with a new
+ * letter id each time.
  */
-export async function takeUncounted(tx: Tx, before: Date, at: Date, limit: number): Promise<Asked[]> {
-  return tx.query<Asked[]>(
+export async function askForStaleCapacity(tx: Tx, before: Date, at: Date, limit: number): Promise<AskedPartner[]> {
+  return tx.query<AskedPartner[]>(
     `WITH asked AS (
        INSERT INTO capacity_question (partner_id, asked_at)
        SELECT p.partner_id, $2 FROM partner p
@@ -137,9 +138,9 @@ export async function takeUncounted(tx: Tx, before: Date, at: Date, limit: numbe
   );
 }
 
-/** Of those that were asked: who has counted since, or may be offered nothing any more. */
-export async function takeCounted(tx: Tx, before: Date, limit: number): Promise<Counting[]> {
-  const [rows] = await tx.query<[Counting[], number]>(
+/** Deletes and returns the open capacity reminders of partners that have since updated their capacity, or are no longer vetted. */
+export async function closeAnsweredQuestions(tx: Tx, before: Date, limit: number): Promise<PartnerRef[]> {
+  const [rows] = await tx.query<[PartnerRef[], number]>(
     `DELETE FROM capacity_question q USING partner p
      WHERE p.partner_id = q.partner_id AND q.partner_id IN (
        SELECT o.partner_id FROM capacity_question o JOIN partner w ON w.partner_id = o.partner_id

@@ -6,7 +6,7 @@ import { afterCommit, changesBetween, recordAudit, SYSTEM, Transactions } from '
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, Problem } from '@safeguard/platform';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
-import { answersFor, attentionCleared, attentionRaised } from '../../support/support-request/support-messages.js';
+import { partnerAudience, attentionCleared, attentionRaised } from '../../support/support-request/support-messages.js';
 import type { CapacityView, CountedView, DaysQueryDto, FreePlacesDto } from './capacity.dto.js';
 import {
   lockService,
@@ -16,30 +16,30 @@ import {
   setFree,
   setFreeDays,
   shiftFree,
-  takeCounted,
-  takeUncounted,
+  closeAnsweredQuestions,
+  askForStaleCapacity,
 } from './capacity.queries.js';
 import type { CountedService } from './capacity.queries.js';
 import { monthsOf } from '../../matching/free-days.js';
 import { ReaffirmationService } from '../../support/support-request/reaffirmation.service.js';
 
-/** Days that are set at once. */
-const MOST_DAYS = 92;
-/** Places that nobody has touched for so long are asked for again. */
-const COUNTED_DAYS = 14;
+/** The most days that one request can set. */
+const MAX_DAYS = 92;
+/** A partner is asked again about capacity that has not been updated for this long. */
+const RECOUNT_AFTER_DAYS = 14;
 const DUE_BATCH = 100;
 
 const capacityKey = (partnerId: string): string => `AL-09:capacity:${partnerId}`;
 const notFound = (): Problem => new Problem('not-found', 404, 'The service was not found, or you do not have access to it.');
 
-/** What a partner has free, as its coordinator counts it: places are used by others too, of whom this system knows nothing. */
+/** Manages a partner's free places as its coordinator counts them. People unknown to this system use the places too. */
 @Injectable()
 export class CapacityService {
   constructor(
     private readonly transactions: Transactions,
     private readonly directory: PartnerDirectory,
     private readonly outbox: Outbox,
-    private readonly doubts: ReaffirmationService,
+    private readonly reaffirmations: ReaffirmationService,
     private readonly clock: Clock,
   ) {}
 
@@ -53,8 +53,8 @@ export class CapacityService {
   }
 
   /**
-   * Sets how many are free, from now on or for some days. What is held for people who are to come stays held.
-   * @param isOfToday today's number is all they were shown: then only the difference is carried on to later days
+   * Sets the free places, from now on or for given days. Reserved places stay reserved.
+   * @param isOfToday whether the user saw only today's number. If so, only the difference is applied to later days.
    */
   setFree(
     caller: Caller,
@@ -67,12 +67,13 @@ export class CapacityService {
       const at = this.clock.now();
       const today = dayOf(at);
       const service = await lockService(tx, partnerId, serviceId);
-      if (service === undefined || !keeps(caller, service)) throw notFound();
+      if (service === undefined || !mayUpdateCapacity(caller, service)) throw notFound();
       const { from, to = from, free } = dto;
       checkSpan(dto, today);
       const days = [from ?? today, to ?? addDays(today, 30)] as const;
       const before = await this.view(tx, service, ...days);
-      // Places that were promised since the number was shown would be free a second time.
+      // Refuses the update if the count has changed since the client read it. Otherwise places reserved in the meantime would become free
+      // again.
       if (typeof dto.seen === 'number' && dto.seen !== before.days[0]?.free)
         throw new Problem(
           'revision-changed',
@@ -80,11 +81,11 @@ export class CapacityService {
           'The number of free places has changed since you read it. Read it again before updating it.',
         );
       if (isOfToday) {
-        await this.doubts.askWhoIsShort(tx, service.serviceId, (before.days[0]?.free ?? free) - free, at);
+        await this.reaffirmations.askIfOverbooked(tx, service.serviceId, (before.days[0]?.free ?? free) - free, at);
         await shiftFree(tx, service, free, today, at);
       } else if (from === undefined || to === undefined) await setFree(tx, service.serviceId, free, today, at, caller.machine === true);
       else await setFreeDays(tx, service.serviceId, free, monthsOf(from, to), at);
-      // Matching is to know at once, and those who found nobody are to be looked at again.
+      // Updates matching at once, so that requests without a partner are matched again.
       afterCommit(tx, () => {
         this.directory.moved([{ serviceId: service.serviceId, units: -free }]);
       });
@@ -96,25 +97,28 @@ export class CapacityService {
     });
   }
 
-  /** "Everything is as it stands": one tap for a coordinator who was asked. */
+  /** Confirms all capacity figures unchanged, so that a coordinator can respond to the capacity reminder with one tap. */
   counted(caller: Caller, partnerId: string): Promise<CountedView> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const [partner] = await tx.query<{ organisation: string }[]>('SELECT organisation FROM partner WHERE partner_id = $1', [partnerId]);
-      if (partner === undefined || !keeps(caller, partner)) throw notFound();
+      if (partner === undefined || !mayUpdateCapacity(caller, partner)) throw notFound();
       await markCounted(tx, partnerId, at);
       await recordAudit(tx, { action: 'partner.count', caller, subject: partnerId, detail: { unchanged: true } }, at);
       return { countedAt: at };
     });
   }
 
-  /** Asks partners again whose places nobody has touched for 14 days, in the application and by letter. Returns how many of them. */
+  /**
+   * Asks partners whose capacity has not been updated for 14 days, in the application and by e-mail. Returns the number of partners
+   * handled.
+   */
   askAgain(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
-      const before = addDaysTo(at, -COUNTED_DAYS);
-      const counted = await takeCounted(tx, before, DUE_BATCH);
-      const asked = await takeUncounted(tx, before, at, DUE_BATCH);
+      const before = addDaysTo(at, -RECOUNT_AFTER_DAYS);
+      const counted = await closeAnsweredQuestions(tx, before, DUE_BATCH);
+      const asked = await askForStaleCapacity(tx, before, at, DUE_BATCH);
       await this.outbox.add(tx, [
         ...counted.map(({ partnerId }) => attentionCleared(capacityKey(partnerId), at)),
         ...asked.map(({ partnerId, organisation, byLiaison }) =>
@@ -125,7 +129,7 @@ export class CapacityService {
               dedupeKey: capacityKey(partnerId),
               caseRef: null,
               country: null,
-              audience: answersFor({ organisation, byLiaison }),
+              audience: partnerAudience({ organisation, byLiaison }),
               reasons: ['capacity', 'reminder'],
             },
             at,
@@ -157,10 +161,10 @@ function checkSpan({ from, to }: FreePlacesDto, today: string): void {
   const last = to ?? from;
   if (from < today) refuse('#/from', 'not-past', 'must not be in the past');
   if (last < from) refuse('#/to', 'after-from', 'must not be before `from`');
-  if (daysBetween(from, last) >= MOST_DAYS) refuse('#/to', 'most-days', `at most ${String(MOST_DAYS)} days at once`);
+  if (daysBetween(from, last) >= MAX_DAYS) refuse('#/to', 'most-days', `at most ${String(MAX_DAYS)} days at once`);
 }
 
-/** The operator counts for anybody, a coordinator for its own organisation. */
-function keeps(caller: Caller, { organisation }: { readonly organisation: string }): boolean {
+/** An operator may update any partner's capacity, and a coordinator only their own organisation's. */
+function mayUpdateCapacity(caller: Caller, { organisation }: { readonly organisation: string }): boolean {
   return caller.organisation === organisation || caller.roles.includes('operator');
 }

@@ -1,5 +1,5 @@
 import { AttentionCleared, AttentionRaised } from '@safeguard/contracts';
-import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, TODAY } from '../../../test/harness.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OPERATOR, OTHER, PartnerHarness, TODAY } from '../../../test/harness.js';
 
 let service: PartnerHarness;
 beforeAll(async () => {
@@ -12,10 +12,10 @@ beforeEach(async () => {
   await service.emptyDirectory();
 });
 
-const SHELTER = [...EIGHT, 'SV-03', 'SV-04'];
+const SHELTER = [...BASELINE_SERVICES, 'SV-03', 'SV-04'];
 const homeless = () => facts({ facts: { ...facts().facts, safeHousing: 'no' } });
 
-test('a coordinator says in one call how many beds of a night are free; what is held stays held, and the rest is not sold', async () => {
+test("a coordinator sets one night's free beds in one call; reservations stay, and nothing more is booked", async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { services: SHELTER, places: 3 });
   const path = `/api/partners/${partnerId}/services/${serviceIds['SV-03']!}/free-places`;
   const { requestId } = await service.requested(homeless());
@@ -25,14 +25,14 @@ test('a coordinator says in one call how many beds of a night are free; what is 
   const stale = await service.call(COORDINATOR, 'post', path, { free: 2, seen: 3, from: '2027-03-30' });
   expect(stale.body).toMatchObject({ status: 412, type: '/problems/revision-changed' });
 
-  // Others came in from the street: one night in the middle of everybody's stay is full.
+  // Walk-in clients have filled one night in the middle of every stay.
   const counted = await service.call(COORDINATOR, 'post', path, { free: 0, seen: 2, from: '2027-03-30' });
   expect(counted.status).toBe(200);
   expect(counted.body.days).toEqual([{ day: '2027-03-30', places: 1, held: 1, free: 0 }]);
   const refused = await service.confirm(COORDINATOR, second.requestId, { services: SHELTER });
   expect(refused.body).toMatchObject({ status: 409, left: expect.arrayContaining([{ service: 'SV-03', free: 0 }]) });
 
-  // More beds in general do not undo what was counted for that night.
+  // Raising the usual capacity does not undo the count for that night.
   const [{ version }] = (await service.rows<{ version: number }>('SELECT version FROM partner_service WHERE partner_service_id = $1', [
     serviceIds['SV-03'],
   ])) as [{ version: number }];
@@ -50,7 +50,7 @@ test('a coordinator says in one call how many beds of a night are free; what is 
   ]);
 });
 
-test('fewer places in general bound the nights that were counted by hand, and undercut no promise on them', async () => {
+test('lowering the usual capacity caps the nights counted by hand, but never below their reservations', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { services: SHELTER, places: 5 });
   const path = `/api/partners/${partnerId}/services/${serviceIds['SV-03']!}`;
   await service.call(COORDINATOR, 'post', `${path}/free-places`, { free: 4, from: TODAY, to: '2027-05-15' });
@@ -75,7 +75,7 @@ test.each([
   expect((await service.call(COORDINATOR, 'get', path)).body.days).toMatchObject([{ free: 1 }, { held: 0, free }]);
 });
 
-test('without days it is said for every day from now on; what is held stays held', async () => {
+test('an update without dates sets the free places for every day from now on and keeps reservations', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { places: 5 });
   const { requestId } = await service.requested(facts());
   expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
@@ -87,7 +87,7 @@ test('without days it is said for every day from now on; what is held stays held
   ]);
 });
 
-test('a system that names no days opens none that is promised or was closed, and closes any', async () => {
+test('a machine account’s update without dates can close any day, but cannot reopen reserved or closed days', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { places: 2 });
   await service.confirm(COORDINATOR, (await service.requested(facts())).requestId);
   const path = `/api/partners/${partnerId}/services/${serviceIds['SV-23']!}/free-places`;
@@ -103,7 +103,7 @@ test('a system that names no days opens none that is promised or was closed, and
   expect(await after(3)).toEqual([3, 0, 2]);
 });
 
-test('every service is counted for the days it is kept and no others: one place, taken in spring, free again in its time', async () => {
+test('reserves each service only for its own period, so that a single place becomes free again afterwards', async () => {
   await service.partner('ngo-harbour', { places: 1 });
   const first = await service.requested(facts());
   expect((await service.confirm(COORDINATOR, first.requestId)).status).toBe(201);
@@ -112,16 +112,17 @@ test('every service is counted for the days it is kept and no others: one place,
      FROM capacity_month c JOIN partner_service s USING (partner_service_id), unnest(c.held) WITH ORDINALITY AS d (held, n)
      WHERE d.held = 1 GROUP BY 1 ORDER BY 1`,
   );
-  // Covered until 28 March, and kept from there: a day, 14 days, three months, a year (docs/reference/generated/codes.md#services).
+  // The confirmation covers the period until 28 March. Places are reserved from then for a day, 14 days, three months or a year
+  // (docs/reference/generated/codes.md#services).
   const until = { 'SV-01': '2027-03-28', 'SV-02': '2027-03-28', 'SV-24': '2027-04-10', 'SV-26': '2028-03-26' };
-  expect(kept).toEqual(EIGHT.map((code) => ({ code, from: '2027-03-22', until: { ...until }[code] ?? '2027-06-25' })));
+  expect(kept).toEqual(BASELINE_SERVICES.map((code) => ({ code, from: '2027-03-22', until: { ...until }[code] ?? '2027-06-25' })));
 
   const later = { travelWindow: { earliest: '2027-07-05', latest: '2027-07-07' } };
   const second = await service.requested(facts(later));
-  const services = EIGHT.filter((code) => code !== 'SV-26');
+  const services = BASELINE_SERVICES.filter((code) => code !== 'SV-26');
   expect(await service.rows('SELECT services FROM offer WHERE support_request_id = $1', [second.requestId])).toEqual([{ services }]);
-  const yes = { services, coversFrom: '2027-07-05', coversTo: '2027-07-07' };
-  expect((await service.confirm(COORDINATOR, second.requestId, yes)).status).toBe(201);
+  const confirmation = { services, coversFrom: '2027-07-05', coversTo: '2027-07-07' };
+  expect((await service.confirm(COORDINATOR, second.requestId, confirmation)).status).toBe(201);
 });
 
 test.each([
@@ -139,7 +140,7 @@ test.each([
   expect(answer).toMatchObject({ status: 422, body: { errors: [{ pointer, rule }] } });
 });
 
-test('nobody counts the beds of others, but the operator', async () => {
+test("only an operator may update another partner's capacity", async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour');
   const path = `/api/partners/${partnerId}/services/${serviceIds['SV-23']!}/free-places`;
   expect((await service.call(OTHER, 'post', path, { free: 1 })).status).toBe(404);
@@ -147,10 +148,10 @@ test('nobody counts the beds of others, but the operator', async () => {
   expect((await service.call(OPERATOR, 'post', path, { free: 1 })).status).toBe(200);
 });
 
-test('places that nobody has touched for 14 days are asked for again, once, until the partner answers', async () => {
+test('sends one reminder about capacity figures that are 14 days old, which stays open until the partner responds', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const key = `AL-09:capacity:${partnerId}`;
-  const asked = () => service.left(AttentionRaised, ({ dedupeKey }) => dedupeKey === key);
+  const asked = () => service.published(AttentionRaised, ({ dedupeKey }) => dedupeKey === key);
   service.clock.advance({ days: 13 });
   await service.due();
   await service.settled();
@@ -163,10 +164,10 @@ test('places that nobody has touched for 14 days are asked for again, once, unti
     audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }],
     reasons: ['capacity', 'reminder'],
   };
-  expect(await service.expectLeft(AttentionRaised, ({ dedupeKey }) => dedupeKey === key)).toMatchObject(expected);
+  expect(await service.expectPublished(AttentionRaised, ({ dedupeKey }) => dedupeKey === key)).toMatchObject(expected);
   expect((await service.call(COORDINATOR, 'post', `/api/partners/${partnerId}/counted`)).status).toBe(200);
   await service.due();
-  await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === key);
+  await service.expectPublished(AttentionCleared, ({ dedupeKey }) => dedupeKey === key);
   await service.settled();
   expect(asked()).toHaveLength(1);
   service.clock.advance({ days: 14 });

@@ -6,7 +6,7 @@ import type { Tx } from '@safeguard/persistence';
 import { newId, Problem } from '@safeguard/platform';
 import { sampleSize } from '@safeguard/testing';
 import fc from 'fast-check';
-import { EIGHT, facts, PartnerHarness, TODAY } from '../../../test/harness.js';
+import { BASELINE_SERVICES, facts, PartnerHarness, TODAY } from '../../../test/harness.js';
 import { AnswerService } from '../../support/confirmation/answer.service.js';
 import { ConfirmationService } from '../../support/confirmation/confirmation.service.js';
 import { FreshnessCheckService } from '../../support/confirmation/freshness-check.service.js';
@@ -16,7 +16,7 @@ import { CapacityService } from './capacity.service.js';
 
 const HISTORIES = Number(process.env['TEST_HISTORIES'] ?? sampleSize(20, 500));
 const CASES = 4;
-const SERVICES: readonly ServiceCode[] = [...(EIGHT as ServiceCode[]), 'SV-03', 'SV-04'];
+const SERVICES: readonly ServiceCode[] = [...(BASELINE_SERVICES as ServiceCode[]), 'SV-03', 'SV-04'];
 const WINDOWS = [
   { earliest: '2027-03-22', latest: '2027-03-24' },
   { earliest: '2027-03-23', latest: '2027-03-23' },
@@ -30,7 +30,7 @@ type Act =
   | { readonly act: 'revise'; readonly of: number; readonly window: number }
   | { readonly act: 'approve' | 'refuse' | 'end'; readonly of: number }
   | { readonly act: 'count'; readonly by: number; readonly service: number; readonly free: number; readonly night: number }
-  /** Everybody else is done: then days pass, and what is due is done. */
+  /** After all other actions have finished, days pass and due work runs. */
   | { readonly act: 'wait'; readonly days: number };
 
 const of = fc.nat(CASES - 1);
@@ -62,7 +62,7 @@ const history = fc.array(
 let service: PartnerHarness;
 beforeAll(async () => {
   service = await PartnerHarness.start();
-  // What is said leaves with the commit that gives cause for it; here it is kept, to be looked at afterwards.
+  // Outbox messages are published on commit, so a trigger copies them for later inspection.
   await service.db.query(`
     CREATE TABLE said (type text NOT NULL, body jsonb NOT NULL);
     CREATE FUNCTION keep_said() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER AS $$
@@ -71,8 +71,10 @@ beforeAll(async () => {
 });
 afterAll(() => service.stop());
 
-/** What must hold whatever happened, read from outside. Counters within their places, and equal to what is reserved: nothing is oversold. */
-const LAWS: Readonly<Record<string, string>> = {
+/**
+ * Queries for violations of the invariants. Counters must stay within capacity and equal the reservations, so that nothing is overbooked.
+ */
+const INVARIANTS: Readonly<Record<string, string>> = {
   'a day on which more is held than there is': 'SELECT FROM capacity_month WHERE 0 > ANY (free) OR 0 > ANY (held)',
   'days that are not the sum of what is reserved': `SELECT FROM (
       SELECT partner_service_id, d::date AS day, sum(units) AS units FROM reservation, generate_series(held_from::timestamp, held_until, '1 day') AS d
@@ -95,7 +97,8 @@ const LAWS: Readonly<Record<string, string>> = {
     WHERE state IN ('open', 'silent') AND phase IN ('refused', 'withdrawn')`,
   'an offer that is not of the current request': `SELECT FROM offer o JOIN support_case c USING (case_ref)
     WHERE o.state IN ('open', 'silent', 'confirmed') AND o.support_request_id <> c.support_request_id`,
-  // Intake suspends on being told, and on a revision of its own; its database holds that (guard-approval.spec.ts).
+  // Intake suspends an approval when it is notified of lost support, and when it records a revision itself. Its database enforces that
+  // (guard-approval.spec.ts).
   'an approval that lost support of which nobody was told': `SELECT FROM relied_on a JOIN support_case c USING (case_ref)
       JOIN support_request r ON r.support_request_id = c.support_request_id
     WHERE c.revision = a.revision AND c.phase = 'approved'
@@ -105,18 +108,18 @@ const LAWS: Readonly<Record<string, string>> = {
         AND (body ->> 'confirmationId')::uuid = ANY (a.confirmations))`,
 };
 
-test('whatever partners, authorities and time do to each other, nothing is oversold, and no approval loses its support unsaid', async () => {
+test("no sequence of actions and delays overbooks a service or removes an approval's support without a message", async () => {
   await service.db.query('CREATE TABLE relied_on (case_ref uuid PRIMARY KEY, revision integer NOT NULL, confirmations uuid[] NOT NULL)');
   await fc.assert(
     fc.asyncProperty(history, async (what) => {
       const world = await World.create();
       const each = Array.from({ length: CASES }, (_, index) => index);
-      // Most cases begin approved, so that there is something to lose.
+      // Most cases start approved, so that there are approvals that can lose their support.
       await Promise.all(each.map((index) => world.carryOut({ act: 'confirm', of: index, by: index % 2, part: 0 })));
       await Promise.all(each.map((index) => world.carryOut({ act: 'approve', of: index })));
       for (const round of roundsOf(what)) await Promise.all(round.map((act) => world.carryOut(act)));
       const broken = await service.rows<{ law: string }>(
-        Object.entries(LAWS)
+        Object.entries(INVARIANTS)
           .map(([law, counterExample]) => `SELECT '${law}' AS law WHERE EXISTS (${counterExample})`)
           .join(' UNION ALL '),
       );
@@ -126,12 +129,12 @@ test('whatever partners, authorities and time do to each other, nothing is overs
     }),
     { numRuns: HISTORIES, endOnFailure: true },
   );
-  // The laws were not kept by nothing happening.
+  // Checks that the invariants did not hold merely because nothing happened.
   expect(approvals).toBeGreaterThan(HISTORIES);
   expect(confirmations).toBeGreaterThan(HISTORIES);
 }, 3_600_000);
 
-/** Acts of a round happen side by side; time stands still while others act. */
+/** The actions of one round run concurrently. Time passes only between rounds. */
 function roundsOf(what: readonly Act[]): Act[][] {
   const rounds: Act[][] = [[]];
   for (const act of what) {
@@ -191,7 +194,7 @@ class World {
     try {
       await this.attempt(act);
     } catch (error) {
-      // Refusals are answers; anything else is a fault.
+      // Refusals are expected. Any other error is a bug.
       if (!(error instanceof Problem) || error.status >= 500) throw error;
     }
   }
@@ -200,7 +203,7 @@ class World {
     const answers = service.app.get(AnswerService);
     switch (act.act) {
       case 'confirm': {
-        const required = act.of % 2 === 0 ? SERVICES.slice(0, EIGHT.length) : SERVICES;
+        const required = act.of % 2 === 0 ? SERVICES.slice(0, BASELINE_SERVICES.length) : SERVICES;
         const services = act.part % 3 < 2 ? required : required.filter((_, index) => (act.part & (1 << index)) !== 0);
         if (services.length === 0) return;
         const dto = { services: [...services], coversFrom: '2027-03-20', coversTo: '2027-03-28' };
@@ -244,14 +247,14 @@ class World {
     }
   }
 
-  /** As intake approves: every required service confirmed as far as it was told, and a live "still stands". */
+  /** Simulates an approval by intake, which needs a known confirmation for every required service and a successful live freshness check. */
   private async approve({ caseRef, revision, authority }: ReturnSubmitted): Promise<void> {
-    const standing = await service.rows<{ id: string }>(
+    const active = await service.rows<{ id: string }>(
       `SELECT confirmation_id AS id FROM confirmation WHERE case_ref = $1 AND state = 'standing'`,
       [caseRef],
     );
-    const confirmationIds = standing.map(({ id }) => id);
-    const question = messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds });
+    const confirmationIds = active.map(({ id }) => id);
+    const question = messageOf(SupportStandingQuestion, { heardConditions: [], departing: false, caseRef, revision, confirmationIds });
     if (!(await service.app.get(FreshnessCheckService).answer(question)).stands) return;
     await service.db.query(
       'INSERT INTO relied_on VALUES ($1, $2, $3) ON CONFLICT (case_ref) DO UPDATE SET revision = $2, confirmations = $3',
@@ -268,8 +271,8 @@ class World {
     const version = (this.versions.get(caseRef) ?? 0) + 1;
     this.versions.set(caseRef, version);
     const events = service.app.get(ReturnEventService);
-    const said = [{ caseRef, revision, version, authority }];
-    return this.asSystem((tx) => (phase === 'approved' ? events.followApproval(tx, said, phase) : events.follow(tx, said, phase)));
+    const updates = [{ caseRef, revision, version, authority }];
+    return this.asSystem((tx) => (phase === 'approved' ? events.followApproval(tx, updates, phase) : events.follow(tx, updates, phase)));
   }
 
   private asSystem(work: (tx: Tx) => Promise<void>): Promise<void> {

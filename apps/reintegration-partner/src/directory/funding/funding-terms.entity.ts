@@ -6,7 +6,7 @@ export class FundingTerms {
   @PrimaryColumn('text')
   authority!: string;
 
-  /** Empty for the terms that apply wherever the authority has no others. */
+  /** Empty for the authority's default terms, which apply to every country without specific terms. */
   @PrimaryColumn('text')
   country!: string;
 

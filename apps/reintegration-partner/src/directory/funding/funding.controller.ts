@@ -1,12 +1,11 @@
 import { Body, Controller, Get, HttpCode, Post } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { FundingTermsDto, FundingTermsList } from './funding.dto.js';
 import { FundingService } from './funding.service.js';
 
-@ApiTags('support requests')
 @Controller('api/funding-terms')
 export class FundingController {
   constructor(private readonly funding: FundingService) {}
@@ -19,7 +18,7 @@ export class FundingController {
     return this.funding.list(caller);
   }
 
-  /** Sets what offers of the caller's authority say from now on; those that were made keep their terms. */
+  /** Sets the terms for the future offers of the caller's authority. Existing offers keep their terms. */
   @Post()
   @HttpCode(200)
   @Allows('funding.write')

@@ -5,7 +5,7 @@ import { Clock } from '@safeguard/platform';
 import type { FundingTermsDto, FundingTermsList } from './funding.dto.js';
 import { FundingTerms } from './funding-terms.entity.js';
 
-/** What the caller's authority pays. Every offer carries the terms that hold when it is made. */
+/** Manages the funding terms of the caller's authority. Every offer carries the terms that applied when it was made. */
 @Injectable()
 export class FundingService {
   constructor(

@@ -12,7 +12,7 @@ import { dataFile } from '../../catalogue/catalogue.loader.js';
 import { ReintegrationPartnerConfig } from '../../reintegration-partner.config.js';
 import { insertPartner, insertPlaces, insertServices, listPartners, lockPartner, readPartner, updatePartner } from './partner.queries.js';
 import type { PartnerFields, PartnerRow } from './partner.queries.js';
-import { wentOutOrBack } from './partner.service.js';
+import { exclusionMessages } from './partner.service.js';
 
 interface DemonstrationPlace {
   readonly country: string;
@@ -28,9 +28,9 @@ interface DemonstrationPartner extends PartnerFields {
   readonly places: readonly DemonstrationPlace[];
 }
 
-/** How long invented registrations hold, so that a demonstration does not go stale on the shelf. */
+/** The validity of invented registrations, long enough that a stored demonstration does not expire. */
 const VALID_DAYS = 3_650;
-const DECLARED_ANEW_DAYS = 30;
+const RENEW_DECLARATION_DAYS = 30;
 
 /** Loads the invented partners of `embedded/demonstration-partners.yaml` in demonstration mode, and suspends them outside it. */
 @Injectable()
@@ -53,7 +53,9 @@ export class DemonstrationService implements OnApplicationBootstrap {
     this.logger.log({ partners: partners.length }, 'demonstration partners are there');
   }
 
-  /** As with any suspended partner, confirmations stop counting at once and the approvals that depend on them are suspended. */
+  /**
+   * Suspends the demonstration partners. Their confirmations stop counting at once, and the approvals that depend on them are suspended.
+   */
   private async suspend(invented: readonly DemonstrationPartner[]): Promise<void> {
     const organisations = await this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
@@ -63,7 +65,7 @@ export class DemonstrationService implements OnApplicationBootstrap {
         if (before === undefined || before.status === 'suspended') continue;
         const { partnerId, organisation, version } = before;
         await updatePartner(tx, partnerId, version, { status: 'suspended' }, at);
-        await this.outbox.add(tx, wentOutOrBack(before, { ...before, status: 'suspended' }, at));
+        await this.outbox.add(tx, exclusionMessages(before, { ...before, status: 'suspended' }, at));
         const detail = { changes: changesBetween({ status: before.status }, { status: 'suspended' }), demonstration: true };
         await recordAudit(tx, { action: 'partner.change', caller: SYSTEM, subject: partnerId, detail }, at);
         suspended.push(organisation);
@@ -78,7 +80,7 @@ export class DemonstrationService implements OnApplicationBootstrap {
     await this.transactions.run(SYSTEM, async (tx) => {
       const known = await partnerOf(tx, organisation);
       const at = this.clock.now();
-      if (known !== undefined) return declareAnew(tx, known, at);
+      if (known !== undefined) return renewDeclaration(tx, known, at);
       const today = dayOf(at);
       const until = addDays(today, VALID_DAYS);
       const partnerId = newId();
@@ -113,10 +115,13 @@ export class DemonstrationService implements OnApplicationBootstrap {
 }
 
 async function partnerOf(tx: Tx, organisation: string): Promise<PartnerRow | undefined> {
-  return (await listPartners(tx, { country: null, status: null, declaredBefore: null, organisation }, null, 1))[0];
+  return (await listPartners(tx, { country: null, status: null, among: null, declaredBefore: null, organisation }, null, 1))[0];
 }
 
-/** A real partner may use the same organisation id, but has its own name and registration number. */
+/**
+ * Locks and returns the stored partner if it is the invented one. A real partner may use the same organisation id, but has a different name
+ * and registration number.
+ */
 async function lockedIfInvented(tx: Tx, invented: DemonstrationPartner): Promise<PartnerRow | undefined> {
   const known = await partnerOf(tx, invented.organisation);
   if (known === undefined || (known.name !== invented.name && known.registrationNumber !== invented.registrationNumber)) return undefined;
@@ -124,10 +129,13 @@ async function lockedIfInvented(tx: Tx, invented: DemonstrationPartner): Promise
   return readPartner(tx, known.partnerId);
 }
 
-/** A declaration of interests holds for a year and cannot be dated ahead; an invented partner has nobody to renew it. */
-async function declareAnew(tx: Tx, { partnerId, version, conflictDeclaredOn }: PartnerRow, at: Date): Promise<void> {
+/**
+ * Renews an invented partner's conflict declaration. A declaration is valid for a year and cannot be dated ahead, and nobody else would
+ * renew it.
+ */
+async function renewDeclaration(tx: Tx, { partnerId, version, conflictDeclaredOn }: PartnerRow, at: Date): Promise<void> {
   const today = dayOf(at);
-  if (conflictDeclaredOn === null || today < addDays(conflictDeclaredOn, DECLARED_ANEW_DAYS)) return;
+  if (conflictDeclaredOn === null || today < addDays(conflictDeclaredOn, RENEW_DECLARATION_DAYS)) return;
   const declared = { conflictDeclaredOn: today };
   if ((await updatePartner(tx, partnerId, version, declared, at)) === null) return;
   await recordAudit(tx, { action: 'partner.change', caller: SYSTEM, subject: partnerId, detail: { ...declared, demonstration: true } }, at);

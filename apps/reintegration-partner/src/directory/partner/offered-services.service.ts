@@ -7,11 +7,11 @@ import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
 import { serviceView } from './partner-view.js';
 import type { ServiceShown } from './partner-view.js';
 import type { ServiceChangeDto, ServiceDto } from './partner.dto.js';
-import { followPlaces, insertServices, listServices, updateService } from './partner.queries.js';
+import { applyUsualCapacity, insertServices, listServices, updateService } from './partner.queries.js';
 import type { ServiceRow } from './partner.queries.js';
-import { changed, own, writable } from './partner-access.service.js';
+import { revisionChanged, requirePartner, requireEditablePartner } from './partner-access.service.js';
 
-/** What a partner offers, as its coordinator or the operator keeps it. */
+/** Manages a partner's services, for its coordinator or an operator. */
 @Injectable()
 export class OfferedServicesService {
   constructor(
@@ -21,7 +21,7 @@ export class OfferedServicesService {
 
   services(caller: Caller, partnerId: string): Promise<{ items: readonly ServiceShown<ServiceRow>[] }> {
     return this.transactions.run(caller, async (tx) => {
-      await own(tx, partnerId);
+      await requirePartner(tx, partnerId);
       return { items: (await listServices(tx, partnerId)).map(serviceView) };
     });
   }
@@ -29,7 +29,7 @@ export class OfferedServicesService {
   addService(caller: Caller, partnerId: string, dto: ServiceDto): Promise<ServiceShown<ServiceRow>> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      const partner = await writable(tx, caller, partnerId);
+      const partner = await requireEditablePartner(tx, caller, partnerId);
       const [only, ...others] = partner.places;
       const placeId = dto.placeId ?? (others.length === 0 ? only?.placeId : undefined);
       if (placeId === undefined || !partner.places.some((place) => place.placeId === placeId)) {
@@ -53,10 +53,10 @@ export class OfferedServicesService {
   ): Promise<ServiceShown<ServiceRow>> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      await writable(tx, caller, partnerId);
+      await requireEditablePartner(tx, caller, partnerId);
       const before = await service(tx, partnerId, serviceId);
-      if ((await updateService(tx, serviceId, version, dto, at)) === null) throw changed(before.version);
-      if (dto.places !== undefined) await followPlaces(tx, [serviceId], dto.places < before.places ? [serviceId] : [], dayOf(at));
+      if ((await updateService(tx, serviceId, version, dto, at)) === null) throw revisionChanged(before.version);
+      if (dto.places !== undefined) await applyUsualCapacity(tx, [serviceId], dto.places < before.places ? [serviceId] : [], dayOf(at));
       const after = await service(tx, partnerId, serviceId);
       const detail = { serviceId, changes: changesBetween(before, after) };
       await recordAudit(tx, { action: 'partner.change-service', caller, subject: partnerId, detail }, at);

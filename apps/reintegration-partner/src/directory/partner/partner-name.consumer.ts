@@ -4,7 +4,7 @@ import { PartnerNameQuestion } from '@safeguard/contracts';
 import type { PartnerNameAnswer } from '@safeguard/contracts';
 import { PartnerService } from './partner.service.js';
 
-/** For letters that intake writes: to the persons concerned, and to a partner that is asked for a record. */
+/** Supplies partner details for intake's letters to the persons concerned, and to a partner that is asked for an evidence record. */
 @Controller()
 export class PartnerNameConsumer {
   constructor(private readonly partners: PartnerService) {}

@@ -1,7 +1,7 @@
 import { addDays, SERVICES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import type { PartnerStanding } from '../../matching/candidate.js';
-import { DECLARATION_DAYS, partnerObstacles } from '../../matching/partner-eligibility.js';
+import type { PartnerVetting } from '../../matching/candidate.js';
+import { DECLARATION_DAYS, vettingBlockers } from '../../matching/partner-eligibility.js';
 
 export interface PartnerPlace {
   readonly placeId: string;
@@ -11,34 +11,38 @@ export interface PartnerPlace {
   readonly label: string;
 }
 
-export type Vetted<P> = Omit<P, 'places'> & {
-  /** What keeps it from being asked today: the open points of its vetting. Empty = it may be asked. */
+export type WithVettingStatus<P> = Omit<P, 'places'> & {
+  /** The open vetting points that prevent offers today. If it is empty, the partner may be asked. */
   readonly obstacles: readonly string[];
-  /** The first day on which one of its dates ends; null while there are obstacles. */
+  /** The earliest of the partner's expiry dates. It is null while `obstacles` is not empty. */
   readonly standsUntil: string | null;
   readonly places: readonly (Omit<PartnerPlace, 'premises'> & { readonly premises?: readonly string[] })[];
 };
 
 /**
- * A partner as it is shown: how far its vetting is, and towns where it receives people only to those who keep the entry
- * (docs/concepts/data-protection.md:
- * where a shelter is concerns nobody else).
+ * Builds a partner's view with its vetting status. Only users who may edit the entry see its premises, because a shelter's location is
+ * confidential (docs/concepts/data-protection.md).
  */
-export function partnerView<P extends PartnerStanding & { readonly places: readonly PartnerPlace[] }>(
+export function partnerView<P extends PartnerVetting & { readonly places: readonly PartnerPlace[] }>(
   partner: P,
   today: string,
   showsPremises: boolean,
-): Vetted<P> {
-  const obstacles = partnerObstacles(partner, today);
+): WithVettingStatus<P> {
+  const obstacles = vettingBlockers(partner, today);
   return {
     ...partner,
     obstacles,
-    standsUntil: obstacles.length > 0 ? null : firstEnd(partner),
+    standsUntil: obstacles.length > 0 ? null : earliestExpiry(partner),
     places: partner.places.map(({ premises, ...place }) => (showsPremises ? { ...place, premises } : place)),
   };
 }
 
-function firstEnd({ vettingExpiresOn, registrationExpiresOn, dataProtectionUntil, conflictDeclaredOn }: PartnerStanding): string | null {
+function earliestExpiry({
+  vettingExpiresOn,
+  registrationExpiresOn,
+  dataProtectionUntil,
+  conflictDeclaredOn,
+}: PartnerVetting): string | null {
   const declared = conflictDeclaredOn === null ? null : addDays(conflictDeclaredOn, DECLARATION_DAYS);
   const ends = [vettingExpiresOn, registrationExpiresOn, dataProtectionUntil, declared].filter((day) => day !== null);
   return ends.sort()[0] ?? null;
@@ -46,7 +50,7 @@ function firstEnd({ vettingExpiresOn, registrationExpiresOn, dataProtectionUntil
 
 export type ServiceShown<S> = S & { readonly title: string; readonly unit: string };
 
-/** A service with what its capacity is counted in (docs/reference/generated/codes.md#services). */
+/** Adds the service's title and capacity unit (docs/reference/generated/codes.md#services). */
 export const serviceView = <S extends { readonly code: ServiceCode }>(service: S): ServiceShown<S> => ({
   ...service,
   title: SERVICES[service.code].title,

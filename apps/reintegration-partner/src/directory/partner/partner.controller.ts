@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Param, Patch, Post, Query } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -15,16 +15,18 @@ import {
 import { ConflictDeclarationDto, PartnerChangeDto, PartnerDto, PartnerPageDto, ServiceChangeDto, ServiceDto } from './partner.dto.js';
 import { PartnerService } from './partner.service.js';
 import { OfferedServicesService } from './offered-services.service.js';
+import { ServingPartnerListDto } from './serving-partners.dto.js';
+import { ServingPartnersService } from './serving-partners.service.js';
 
-@ApiTags('partners')
 @Controller('api/partners')
 export class PartnerController {
   constructor(
     private readonly partners: PartnerService,
     private readonly offered: OfferedServicesService,
+    private readonly servingPartners: ServingPartnersService,
   ) {}
 
-  /** The directory; a partner sees itself. */
+  /** Lists the directory. A partner sees only itself. */
   @Get()
   @ApiOkResponse({ type: PartnerListDto })
   @Allows('partner.read')
@@ -33,7 +35,7 @@ export class PartnerController {
     return this.partners.list(caller, page);
   }
 
-  /** Takes a partner into the directory; it is offered nothing before it is vetted. */
+  /** Adds a partner to the directory. It receives no offers before it is vetted. */
   @Post()
   @ApiCreatedResponse({ type: PartnerViewDto })
   @Allows('partner.write')
@@ -43,13 +45,22 @@ export class PartnerController {
     return this.partners.create(caller, dto);
   }
 
-  /** Destinations where nobody suitable is there for planned returns, the most urgent first: whom to invite. */
+  /** Lists the destinations where planned returns lack a suitable partner, most urgent first. It shows where to invite partners. */
   @Get('wanted')
   @ApiOkResponse({ type: WantedPartnerListDto })
   @Allows('partner.read')
   @ApiProblems('forbidden')
   wanted(@CurrentCaller() caller: Caller): Promise<object> {
     return this.partners.wanted(caller);
+  }
+
+  /** Names the partners that can receive returns in a country today, with their regions. */
+  @Get('serving/:code')
+  @ApiOkResponse({ type: ServingPartnerListDto })
+  @Allows('partner.read-coverage')
+  @ApiProblems('not-found')
+  serving(@Param('code') code: string): Promise<ServingPartnerListDto> {
+    return this.servingPartners.of(code);
   }
 
   @Get(':id')
@@ -60,12 +71,12 @@ export class PartnerController {
     return this.partners.read(caller, id);
   }
 
-  /** Vets, suspends, corrects. `If-Match` names the version that was read. */
+  /** Vets, suspends or corrects a partner. Its coordinator may change only the contact details. `If-Match` names the version that was read. */
   @Patch(':id')
   @ApiOkResponse({ type: ChangedPartnerDto })
   @Allows('partner.write')
   @Idempotent()
-  @ApiProblems('not-found', 'forbidden', 'revision-changed', 'vetting-incomplete')
+  @ApiProblems('not-found', 'forbidden', 'revision-changed', 'vetting-incomplete', 'proposal-pending')
   change(
     @CurrentCaller() caller: Caller,
     @Param('id', UuidPipe) id: string,
@@ -75,7 +86,7 @@ export class PartnerController {
     return this.partners.change(caller, id, version, dto);
   }
 
-  /** The partner's yearly declaration of conflicts of interest; what it adds excludes it at once. */
+  /** Records the partner's yearly declaration of conflicts of interest. A new conflict excludes it at once. */
   @Post(':id/conflict-declaration')
   @ApiCreatedResponse({ type: PartnerViewDto })
   @Allows('partner.write')
@@ -97,7 +108,7 @@ export class PartnerController {
     return this.offered.services(caller, id);
   }
 
-  /** Offers a further service; the operator for any partner, a coordinator for its own. */
+  /** Adds a service to a partner. An operator may add to any partner, and a coordinator only to their own organisation. */
   @Post(':id/services')
   @ApiCreatedResponse({ type: ServiceViewDto })
   @Allows('partner.write')
@@ -107,7 +118,7 @@ export class PartnerController {
     return this.offered.addService(caller, id, dto);
   }
 
-  /** Changes places, genders or whether it is offered. Fewer places than are held are refused. */
+  /** Changes a service's capacity, genders or availability. A capacity below the reserved places is refused. */
   @Patch(':id/services/:serviceId')
   @ApiOkResponse({ type: ServiceViewDto })
   @Allows('partner.write')

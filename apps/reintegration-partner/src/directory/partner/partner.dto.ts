@@ -8,7 +8,7 @@ import {
   IsRegionCode,
   isRegionCode,
   SERVICE_CODES,
-  whyNoRegionOf,
+  regionMismatchReason,
 } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { PageQuery } from '@safeguard/platform';
@@ -44,7 +44,7 @@ export const SPECIALISATIONS = ['trafficking', 'children', 'health', 'disability
 const GENDERS = FACTS.gender.values;
 const LANGUAGE = /^[a-z]{2,3}(-[A-Za-z0-9]{2,8}){0,2}$/;
 
-/** null takes a date back. */
+/** An optional date, which null clears. */
 const OptionalDay = (): PropertyDecorator => (target, key) => {
   ApiPropertyOptional({ format: 'date', nullable: true, type: String })(target, key);
   ValidateIf((_: object, value: unknown) => value !== null && value !== undefined)(target, key);
@@ -58,7 +58,10 @@ const Codes =
     for (const rule of [IsOptional(), IsArray(), ArrayMaxSize(most), ArrayUnique(), IsIn(values, { each: true })]) rule(target, key);
   };
 
-/** A district of another country is near no place of risk: anybody would be housed there. */
+/**
+ * Requires districts to be in the place's country. A district of another country would match no place of risk, so anyone could be housed
+ * there.
+ */
 const LiesInItsCountry = (): PropertyDecorator =>
   ValidateBy(
     {
@@ -74,10 +77,10 @@ const LiesInItsCountry = (): PropertyDecorator =>
 
 function whyNotServed({ country, regions }: PlaceDto): string | undefined {
   const codes = Array.isArray(regions) ? regions.filter(isRegionCode) : [];
-  return codes.map((region) => whyNoRegionOf(country, region)).find((detail) => detail !== null);
+  return codes.map((region) => regionMismatchReason(country, region)).find((detail) => detail !== null);
 }
 
-/** A place that serves a region to which no return leads would be offered nobody, and nobody would see why. */
+/** Refuses a region that cannot be the destination of a return. The place would get no offers, and nobody would see why. */
 const AreRegionsOfReturns = (): PropertyDecorator =>
   ValidateBy({
     name: 'region',
@@ -89,7 +92,7 @@ const AreRegionsOfReturns = (): PropertyDecorator =>
 
 export class PlaceDto {
   @ApiProperty() @IsCountryCode() country!: string;
-  /** ISO 3166-2 regions served from there; empty or absent = the whole country. */
+  /** The ISO 3166-2 regions that this place serves. Empty or absent means the whole country. */
   @ApiPropertyOptional({ isArray: true, type: String })
   @IsOptional()
   @IsArray()
@@ -98,7 +101,7 @@ export class PlaceDto {
   @IsRegionCode({ each: true })
   @AreRegionsOfReturns()
   regions?: string[];
-  /** ISO 3166-2 districts where people are received: compared with places of risk, which have no other codes. */
+  /** The ISO 3166-2 districts where people are received. They are compared with places of risk, which use the same codes. */
   @ApiPropertyOptional({ isArray: true, type: String })
   @IsOptional()
   @IsArray()
@@ -107,21 +110,21 @@ export class PlaceDto {
   @IsRegionCode({ each: true })
   @LiesInItsCountry()
   premises?: string[];
-  /** What the partner calls it; never an address. */
+  /** The partner's name for the place. It is never an address. */
   @ApiProperty({ maxLength: 80 }) @IsString() @Length(1, 80) label!: string;
 }
 
 export class ServiceDto {
   @ApiProperty({ enum: SERVICE_CODES }) @IsIn(SERVICE_CODES) code!: ServiceCode;
-  /** Units of docs/reference/generated/codes.md#services that may be held on one day, of shelter in one night. */
+  /** The units that can be reserved per day, or per night for shelter (docs/reference/generated/codes.md#services). */
   @ApiProperty({ minimum: 0 }) @IsInt() @Min(0) @Max(10_000_000) places!: number;
-  /** Absent: the only place of the partner. */
+  /** May be omitted if the partner has only one place. */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() placeId?: string;
-  /** Genders it is open to; empty or absent = all. */
+  /** The genders that the service accepts. Empty or absent means all. */
   @Codes(GENDERS, 10) genders?: string[];
   /** Shelter shared by women and men. */
   @ApiPropertyOptional() @IsOptional() @IsBoolean() mixed?: boolean;
-  /** Groups it cannot take; empty or absent = it takes them. */
+  /** The groups that the service cannot accept. Empty or absent means that no group is excluded. */
   @Codes(EXCLUDABLE_GROUPS, 10) excludes?: string[];
   @ApiPropertyOptional({ default: true }) @IsOptional() @IsBoolean() active?: boolean;
 }
@@ -147,7 +150,7 @@ export class PartnerFields {
   @OptionalDay() registrationExpiresOn?: string | null;
   @OptionalDay() codeOfConductOn?: string | null;
   @OptionalDay() dataProtectionUntil?: string | null;
-  /** See docs/concepts/support.md; any of them excludes the partner. */
+  /** Conflicts of interest (docs/concepts/support.md). Any of them excludes the partner. */
   @Codes(PARTNER_CONFLICTS, 10) conflicts?: PartnerConflict[];
   @OptionalDay() conflictDeclaredOn?: string | null;
   @ApiPropertyOptional({ isArray: true, type: String })
@@ -169,19 +172,19 @@ export class PartnerFields {
   @ApiPropertyOptional({ minimum: 0, nullable: true, type: Number }) @IsOptional() @IsInt() @Min(0) @Max(10_000) answerHours?:
     | number
     | null;
-  /** null takes it back. */
+  /** Null clears the address. */
   @ApiPropertyOptional({ nullable: true, type: String }) @IsOptional() @IsMailAddress() contactEmail?: string | null;
-  /** null takes it back. */
+  /** Null clears the number. */
   @ApiPropertyOptional({ nullable: true, type: String })
   @IsOptional()
   @Matches(/^\+?[0-9 ()/-]{4,30}$/)
   contactPhone?: string | null;
-  /** Without an account a liaison answers for it. */
+  /** If the partner has no account, a liaison replies to requests on its behalf. */
   @ApiPropertyOptional({ default: true }) @IsOptional() @IsBoolean() hasAccount?: boolean;
 }
 
 export class PartnerDto extends PartnerFields {
-  /** Organisation id of its users. */
+  /** The organisation id of the partner's users. */
   @ApiProperty({ pattern: '^[a-z0-9][a-z0-9-]{0,62}$' }) @Matches(/^[a-z0-9][a-z0-9-]{0,62}$/) organisation!: string;
   @ApiProperty({ isArray: true, type: PlaceDto })
   @IsArray()
@@ -192,14 +195,17 @@ export class PartnerDto extends PartnerFields {
   places!: PlaceDto[];
 }
 
-/** A further place or, with `placeId`, one on record as it is from now on; its country stays, and so do `premises` that are not sent. */
+/**
+ * A new place or, with `placeId`, the new state of an existing place. Its country cannot change. If `premises` is omitted, the premises
+ * stay unchanged.
+ */
 export class PlaceChangeDto extends PlaceDto {
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() placeId?: string;
-  /** People are housed at another address from now on, also within a district: promises of housing given there lapse. */
+  /** People are housed at another address from now on, even if in the same district. Housing confirmations for the old address lapse. */
   @ApiPropertyOptional() @IsOptional() @IsBoolean() moved?: boolean;
 }
 
-/** What an operator may change; places stay, services are changed one by one. */
+/** The fields that an operator may change. Places are never removed, and services are changed one by one. */
 export class PartnerChangeDto extends PartialType(PartnerFields) {
   @ApiPropertyOptional({ isArray: true, type: PlaceChangeDto })
   @IsOptional()
@@ -208,7 +214,7 @@ export class PartnerChangeDto extends PartialType(PartnerFields) {
   @ValidateNested({ each: true })
   @Type(() => PlaceChangeDto)
   places?: PlaceChangeDto[];
-  /** null takes back what waits for a second operator. */
+  /** Null withdraws the proposal that waits for a second operator. */
   @ApiPropertyOptional({ nullable: true, type: String })
   @ValidateIf((_, value) => value !== undefined)
   @Equals(null)
@@ -218,13 +224,21 @@ export class PartnerChangeDto extends PartialType(PartnerFields) {
 export class PartnerPageDto extends PageQuery {
   @ApiPropertyOptional() @IsOptional() @IsCountryCode() country?: string;
   @ApiPropertyOptional({ enum: PARTNER_STATUSES }) @IsOptional() @IsIn(PARTNER_STATUSES) status?: string;
-  /** Only those whose yearly declaration of conflicts is missing or too old. */
+  /** Lists only partners whose yearly declaration of conflicts is missing or too old. */
   @ApiPropertyOptional() @IsOptional() @Transform(({ value }) => value === 'true' || value === true) @IsBoolean() undeclared?: boolean;
+  /** Lists only these organisations. Repeat the parameter for each. */
+  @ApiPropertyOptional({ type: [String], maxItems: 20 })
+  @IsOptional()
+  @Transform(({ value }: { readonly value: unknown }) => [value].flat())
+  @IsArray()
+  @ArrayMaxSize(20)
+  @Matches(/^[\x21-\x7e]{1,64}$/, { each: true })
+  organisation?: string[];
 }
 
-/** See docs/concepts/support.md, declared yearly by the partner itself. */
+/** The partner's own yearly declaration of conflicts of interest (docs/concepts/support.md). */
 export class ConflictDeclarationDto {
-  /** Everything that applies; empty = nothing does. */
+  /** All conflicts that apply. An empty list declares none. */
   @ApiProperty({ enum: PARTNER_CONFLICTS, isArray: true })
   @IsArray()
   @ArrayUnique()

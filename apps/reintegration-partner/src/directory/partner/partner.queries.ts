@@ -1,12 +1,12 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Signer } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { MUST_LET_GO } from '../../support/support-request/partner-exclusion.js';
-import type { PartnerStanding } from '../../matching/candidate.js';
+import { IS_PARTNER_EXCLUDED } from '../../support/support-request/partner-exclusion.js';
+import type { PartnerVetting } from '../../matching/candidate.js';
 import type { PartnerPlace } from './partner-view.js';
 import type { Proposed } from './four-eyes.js';
 
-/** Columns an operator sets, by the field that sets them. */
+/** Maps the fields that an operator sets to their columns. */
 const FIELDS = {
   name: 'name',
   status: 'status',
@@ -43,21 +43,21 @@ function assignments(fields: PartnerFields): { columns: string[]; values: unknow
 
 export async function insertPartner(tx: Tx, partnerId: string, organisation: string, fields: PartnerFields, at: Date): Promise<void> {
   const { columns, values } = assignments({ ...fields, status: fields.status ?? 'invited' });
-  const marks = columns.map((_, index) => `$${String(index + 4)}`);
+  const placeholders = columns.map((_, index) => `$${String(index + 4)}`);
   await tx.query(
-    `INSERT INTO partner (partner_id, organisation, created_at, updated_at, ${columns.join(', ')}) VALUES ($1, $2, $3, $3, ${marks.join(', ')})`,
+    `INSERT INTO partner (partner_id, organisation, created_at, updated_at, ${columns.join(', ')}) VALUES ($1, $2, $3, $3, ${placeholders.join(', ')})`,
     [partnerId, organisation, at, ...values],
   );
 }
 
-/** As the system: a partner itself changes no wish of an operator. */
-export async function dropWishedConflicts(tx: Tx, partnerId: string): Promise<void> {
+/** Removes the conflicts from a pending proposal. Must run as the system, because a partner may not change an operator's proposal. */
+export async function dropProposedConflicts(tx: Tx, partnerId: string): Promise<void> {
   await tx.query(`UPDATE partner SET proposed = nullif(proposed - 'conflicts', '{}') WHERE partner_id = $1 AND proposed ? 'conflicts'`, [
     partnerId,
   ]);
 }
 
-/** Before any of its places, by whoever changes both. */
+/** A caller that changes both a partner and its places must lock the partner first. */
 export async function lockPartner(tx: Tx, partnerId: string): Promise<{ wasVetted: boolean }> {
   const rows = await tx.query<{ wasVetted: boolean }[]>(
     `SELECT was_vetted OR status = 'vetted' AS "wasVetted" FROM partner WHERE partner_id = $1 FOR NO KEY UPDATE`,
@@ -66,7 +66,7 @@ export async function lockPartner(tx: Tx, partnerId: string): Promise<{ wasVette
   return rows[0] ?? { wasVetted: false };
 }
 
-/** Changes the version that was read; answers the new one, or null when it is not the current one. */
+/** Updates the partner if `version` is current. Returns the new version, or null if `version` is stale. */
 export async function updatePartner(tx: Tx, partnerId: string, version: number, fields: PartnerFields, at: Date): Promise<number | null> {
   const { columns, values } = assignments(fields);
   const sets = columns.map((column, index) => `, ${column} = $${String(index + 4)}`).join('');
@@ -87,11 +87,11 @@ export async function insertPlaces(tx: Tx, partnerId: string, places: readonly P
   );
 }
 
-/** `premises` null: as they are. */
-type PlaceAnew = Omit<PartnerPlace, 'premises'> & { readonly premises: readonly string[] | null; readonly moved: boolean };
+/** If `premises` is null, the stored premises stay unchanged. */
+type PlaceUpdate = Omit<PartnerPlace, 'premises'> & { readonly premises: readonly string[] | null; readonly moved: boolean };
 
-/** Says anew what is known of places; answers how many of them are this partner's, in the country they are in. */
-export async function updatePlaces(tx: Tx, partnerId: string, places: readonly PlaceAnew[]): Promise<number> {
+/** Updates existing places. Returns how many of them belong to this partner and are in the given country. */
+export async function updatePlaces(tx: Tx, partnerId: string, places: readonly PlaceUpdate[]): Promise<number> {
   const [, changed] = await tx.query<[unknown, number]>(
     `UPDATE partner_place p SET regions = r.regions, premises = coalesce(r.premises, p.premises), label = r.label,
        site_id = CASE WHEN r.moved THEN gen_random_uuid() ELSE p.site_id END
@@ -119,7 +119,7 @@ const PARTNER = `SELECT p.partner_id AS "partnerId", p.organisation, p.name, p.s
      FROM partner_place pl WHERE pl.partner_id = p.partner_id) AS places
   FROM partner p`;
 
-export interface PartnerRow extends PartnerStanding {
+export interface PartnerRow extends PartnerVetting {
   readonly partnerId: string;
   readonly organisation: string;
   readonly name: string;
@@ -136,25 +136,26 @@ export interface PartnerRow extends PartnerStanding {
   readonly contactEmail: string | null;
   readonly contactPhone: string | null;
   readonly hasAccount: boolean;
-  /** What its entry lacks besides the vetting. With any of these it matches no request. */
+  /** What the partner's entry lacks besides vetting. A partner with any gap matches no request. */
   readonly gaps: readonly string[];
-  /** By one operator; it counts after the second. */
+  /** Whether one operator has vetted the partner. The vetting takes effect after a second operator confirms it. */
   readonly vettedOnce: boolean;
-  /** What one operator wants changed of one that is or was vetted; it counts after the second. */
+  /** One operator's proposed change to a partner that is or was vetted. It applies after a second confirms it. */
   readonly proposed: Proposed | null;
   readonly firstWordIsYours: boolean;
   readonly version: number;
   readonly places: readonly PartnerPlace[];
 }
 
-/** Partners the caller may see, by name. */
+/** Lists the partners that the caller may see, sorted by name. */
 export function listPartners(
   tx: Tx,
   filter: {
     readonly country: string | null;
     readonly status: string | null;
     readonly organisation: string | null;
-    /** Only those that declared their conflicts before this day, or never. */
+    readonly among: readonly string[] | null;
+    /** Lists only partners that last declared their conflicts before this day, or never did. */
     readonly declaredBefore: string | null;
   },
   after: { readonly name: string; readonly id: string } | null,
@@ -165,8 +166,18 @@ export function listPartners(
        AND ($2::text IS NULL OR p.status = $2) AND ($3::text IS NULL OR p.organisation = $3)
        AND ($4::text IS NULL OR (p.name, p.partner_id) > ($4, $5::uuid))
        AND ($7::date IS NULL OR p.conflict_declared_on IS NULL OR p.conflict_declared_on < $7)
+       AND ($8::text[] IS NULL OR p.organisation = ANY ($8))
      ORDER BY p.name, p.partner_id LIMIT $6`,
-    [filter.country, filter.status, filter.organisation, after?.name ?? null, after?.id ?? null, limit, filter.declaredBefore],
+    [
+      filter.country,
+      filter.status,
+      filter.organisation,
+      after?.name ?? null,
+      after?.id ?? null,
+      limit,
+      filter.declaredBefore,
+      filter.among,
+    ],
   );
 }
 
@@ -175,8 +186,8 @@ export async function readPartner(tx: Tx, partnerId: string): Promise<PartnerRow
   return rows[0];
 }
 
-/** The operator whose word on this version of a partner waits for a second one: that it is vetted, or what is to change of it. */
-export async function firstWordOn(tx: Tx, partnerId: string, version: number): Promise<Signer | undefined> {
+/** Returns the operator whose vetting or proposal for this version waits for a second operator. */
+export async function firstOperatorOf(tx: Tx, partnerId: string, version: number): Promise<Signer | undefined> {
   const rows = await tx.query<Signer[]>(
     `SELECT checked_by AS "userId", checked_person AS person FROM partner
      WHERE partner_id = $1 AND version = $2 AND checked_by IS NOT NULL AND (status <> 'vetted' OR proposed IS NOT NULL)`,
@@ -230,7 +241,7 @@ export async function insertServices(tx: Tx, partnerId: string, services: readon
   );
 }
 
-/** Changes a service and says its capacity is as of now. */
+/** Updates a service and marks its capacity as confirmed now. */
 export async function updateService(
   tx: Tx,
   serviceId: string,
@@ -257,10 +268,10 @@ export async function updateService(
 }
 
 /**
- * Days that nobody counted by hand follow the usual number of places; fewer than are held on one of them are refused by
- * `capacity_month_capacity`. Where the number was `lowered`, it bounds those counted by hand too: it is the later word.
+ * Applies the usual capacity to the days that were not counted by hand. `capacity_month_capacity` refuses a number below a day's
+ * reservations. A `lowered` capacity also caps the days counted by hand, because it is the later statement.
  */
-export async function followPlaces(tx: Tx, serviceIds: readonly string[], lowered: readonly string[], from: string): Promise<void> {
+export async function applyUsualCapacity(tx: Tx, serviceIds: readonly string[], lowered: readonly string[], from: string): Promise<void> {
   await tx.query(
     `UPDATE capacity_month c SET changed_in = pg_current_xact_id(), free = ARRAY(
        SELECT CASE WHEN c.month + d.n::integer - 1 < $2::date THEN d.free WHEN NOT d.told THEN s.places - d.held
@@ -272,10 +283,10 @@ export async function followPlaces(tx: Tx, serviceIds: readonly string[], lowere
   );
 }
 
-/** Not where there is no such partner. */
-export async function mayComeNear(tx: Tx, partnerId: string, caseRef: string): Promise<boolean> {
+/** Whether the partner may be contacted about the case. Returns false for an unknown partner. */
+export async function mayBeAskedAboutCase(tx: Tx, partnerId: string, caseRef: string): Promise<boolean> {
   const rows = await tx.query<unknown[]>(
-    `SELECT FROM (SELECT partner_id, $2::uuid AS case_ref FROM partner WHERE partner_id = $1) a WHERE NOT ${MUST_LET_GO}`,
+    `SELECT FROM (SELECT partner_id, $2::uuid AS case_ref FROM partner WHERE partner_id = $1) a WHERE NOT ${IS_PARTNER_EXCLUDED}`,
     [partnerId, caseRef],
   );
   return rows.length > 0;

@@ -4,40 +4,49 @@ import type { Caller } from '@safeguard/identity';
 import { Commitments } from '@safeguard/audit';
 import { addDays, dayOf, isUuid, messageOf, PartnerKeptAway, PartnerOut } from '@safeguard/contracts';
 import type { PartnerNameAnswer, PartnerNameQuestion } from '@safeguard/contracts';
-import { OtherEyes, Outbox } from '@safeguard/messaging';
+import { SecondPersonCheck, Outbox } from '@safeguard/messaging';
 import { asSystem, badCursor, changesBetween, decodeCursor, encodeCursor, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Changes, Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem } from '@safeguard/platform';
-import type { PartnerStanding } from '../../matching/candidate.js';
-import { DECLARATION_DAYS, mustKeepAway, partnerObstacles } from '../../matching/partner-eligibility.js';
-import { changed, keeps, notFound, own, requireOperator, seesAll } from './partner-access.service.js';
+import type { PartnerVetting } from '../../matching/candidate.js';
+import { DECLARATION_DAYS, isExcludedPartner, vettingBlockers } from '../../matching/partner-eligibility.js';
+import {
+  isContactChangeByPartner,
+  refuseReplacingProposal,
+  revisionChanged,
+  mayEditPartner,
+  notFound,
+  requirePartner,
+  requireOperator,
+  seesAllPartners,
+} from './partner-access.service.js';
 import { partnerView } from './partner-view.js';
-import type { PartnerPlace, Vetted } from './partner-view.js';
+import type { PartnerPlace, WithVettingStatus } from './partner-view.js';
 import type { ConflictDeclarationDto, PartnerChangeDto, PartnerDto, PartnerPageDto } from './partner.dto.js';
 import {
-  dropWishedConflicts,
-  firstWordOn,
+  dropProposedConflicts,
+  firstOperatorOf,
   insertPartner,
   insertPlaces,
   listPartners,
   lockPartner,
   readPartner,
-  mayComeNear,
+  mayBeAskedAboutCase,
   updatePartner,
   updatePlaces,
 } from './partner.queries.js';
 import type { PartnerFields, PartnerRow } from './partner.queries.js';
 import { NewAddressService } from '../../support/support-request/new-address.service.js';
-import { agreedChange, inTwoParts, inTwoPartsUnvetted, joined, notOvertaken } from './four-eyes.js';
+import { agreedChange, splitVettedChange, splitUnvettedChange, mergeProposals, remainingProposal } from './four-eyes.js';
 import type { PartnerChange, StatedPlace } from './four-eyes.js';
 import { wantedPartners } from './coverage-gap.queries.js';
 import type { WantedPartner } from './coverage-gap.queries.js';
-import { everOut } from './excluded-partners.queries.js';
+import { possiblyExcludedPartners } from './excluded-partners.queries.js';
 import { secondOperatorAlert } from './second-operator-alert.js';
 
 const PAGE = 50;
-const MOST_WANTED = 1_000;
-const NEW_PARTNER: PartnerStanding = {
+const MAX_COVERAGE_GAPS = 1_000;
+const NEW_PARTNER: PartnerVetting = {
   status: 'invited',
   vettingExpiresOn: null,
   registrationExpiresOn: null,
@@ -47,21 +56,21 @@ const NEW_PARTNER: PartnerStanding = {
   conflictDeclaredOn: null,
 };
 
-type PartnerShown = Vetted<PartnerRow>;
+type PartnerShown = WithVettingStatus<PartnerRow>;
 interface NotTaken {
   readonly notTaken?: readonly string[];
 }
-type Stated = Omit<PartnerChangeDto, 'places'> & Pick<PartnerChange, 'places'>;
-type Said = PartnerFields & Pick<PartnerChange, 'places'> & NotTaken;
+type RequestedChange = Omit<PartnerChangeDto, 'places'> & Pick<PartnerChange, 'places'>;
+type AppliedChange = PartnerFields & Pick<PartnerChange, 'places'> & NotTaken;
 
-/** The directory as its keepers see it. Every transaction runs for the caller: row-level security shows a partner itself only. */
+/** Manages the partner directory. Every transaction runs as the caller, so row-level security shows a partner only itself. */
 @Injectable()
 export class PartnerService {
   constructor(
     private readonly transactions: Transactions,
     private readonly clock: Clock,
     private readonly commitments: Commitments,
-    private readonly eyes: OtherEyes,
+    private readonly secondPersonCheck: SecondPersonCheck,
     private readonly newAddress: NewAddressService,
     private readonly outbox: Outbox,
   ) {}
@@ -73,7 +82,8 @@ export class PartnerService {
     const filter = {
       country: page.country ?? null,
       status: page.status ?? null,
-      organisation: seesAll(caller) ? null : caller.organisation,
+      organisation: seesAllPartners(caller) ? null : caller.organisation,
+      among: page.organisation ?? null,
       declaredBefore: page.undeclared === true ? addDays(dayOf(this.clock.now()), -DECLARATION_DAYS) : null,
     };
     const after = name === undefined || id === undefined ? null : { name, id };
@@ -83,38 +93,41 @@ export class PartnerService {
     return last === undefined ? { items } : { items, nextCursor: encodeCursor([last.name, last.partnerId]) };
   }
 
-  /** Where a partner is wanted: for an authority its own returns, for the operator and the monitor all of them, without cases. */
+  /**
+   * Lists the destinations that lack a partner, without naming cases. An authority sees only the destinations of its own returns; operators
+   * and monitors see all.
+   */
   async wanted(caller: Caller): Promise<{ items: readonly WantedPartner[] }> {
-    if (!seesAll(caller)) throw new Problem('forbidden', 403, 'Your role cannot view gaps in partner coverage.');
+    if (!seesAllPartners(caller)) throw new Problem('forbidden', 403, 'Your role cannot view gaps in partner coverage.');
     const today = dayOf(this.clock.now());
-    return { items: await this.transactions.run(caller, (tx) => wantedPartners(tx, today, MOST_WANTED)) };
+    return { items: await this.transactions.run(caller, (tx) => wantedPartners(tx, today, MAX_COVERAGE_GAPS)) };
   }
 
   read(caller: Caller, partnerId: string): Promise<PartnerShown> {
-    return this.transactions.run(caller, async (tx) => this.shown(caller, await own(tx, partnerId)));
+    return this.transactions.run(caller, async (tx) => this.shown(caller, await requirePartner(tx, partnerId)));
   }
 
-  /** Its name and number, and whether it may be sent a link about a case. */
+  /** Returns the partner's name and phone number, and whether it may be sent a link about the case. */
   forLetter({ partnerId, caseRef }: PartnerNameQuestion): Promise<PartnerNameAnswer> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const partner = await readPartner(tx, partnerId);
       const contact = { name: partner?.name ?? null, phone: partner?.contactPhone ?? null };
-      return caseRef === undefined ? contact : { ...contact, mayBeAsked: await mayComeNear(tx, partnerId, caseRef) };
+      return caseRef === undefined ? contact : { ...contact, mayBeAsked: await mayBeAskedAboutCase(tx, partnerId, caseRef) };
     });
   }
 
-  /** Takes in a candidate. One that is vetted at once needs the whole of its vetting, and then a second operator. */
+  /** Adds a candidate partner. Creating it as vetted needs a complete checklist, and then a second operator. */
   create(caller: Caller, dto: PartnerDto): Promise<PartnerShown> {
     requireOperator(caller);
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const partnerId = newId();
       const { organisation, places, ...fields } = dto;
-      if (dto.status === 'vetted') refuseOpenVetting({ ...NEW_PARTNER, ...given(fields) }, dayOf(at));
-      const word = dto.status === 'vetted' ? firstWord(caller, 'invited') : {};
-      await insertPartner(tx, partnerId, organisation, { ...fields, ...word }, at);
+      if (dto.status === 'vetted') refuseOpenVetting({ ...NEW_PARTNER, ...sentFields(fields) }, dayOf(at));
+      const firstApproval = dto.status === 'vetted' ? firstOperatorFields(caller, 'invited') : {};
+      await insertPartner(tx, partnerId, organisation, { ...fields, ...firstApproval }, at);
       await insertPlaces(tx, partnerId, places.map(placeOf));
-      const made = await own(tx, partnerId);
+      const made = await requirePartner(tx, partnerId);
       await this.outbox.add(tx, secondOperatorAlert(null, made, caller, at));
       const detail = { organisation, changes: this.changes({}, made) };
       await recordAudit(tx, { action: 'partner.create', caller, subject: partnerId, detail }, at);
@@ -123,56 +136,68 @@ export class PartnerService {
   }
 
   /**
-   * `vetted`, and what widens the trust in a vetted partner, is said by two operators, the second of whom changes nothing along with
-   * it: people are handed to whoever it is said of.
+   * Updates a partner. Vetting it, or extending trust in a vetted partner, needs two operators, because people are handed over to partners.
+   * The second operator may change nothing else in the same request. A coordinator may propose their own partner's contact details, which
+   * an operator then confirms.
    */
   async change(caller: Caller, partnerId: string, version: number, dto: PartnerChangeDto): Promise<PartnerShown & NotTaken> {
-    requireOperator(caller);
-    const isSecond = isVettedOnly(dto) && (await this.isSecond(caller, partnerId, version));
+    const isOwnContact = isContactChangeByPartner(caller, sentFields(dto));
+    if (!isOwnContact) requireOperator(caller);
+    const isSecondOperator = isVettedOnly(dto) && (await this.isSecondOperator(caller, partnerId, version));
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
       const { wasVetted } = await lockPartner(tx, partnerId);
-      const before = await own(tx, partnerId);
+      const before = await requirePartner(tx, partnerId);
+      if (isOwnContact) refuseReplacingProposal(before);
       refuseDatedAhead(dto, before, dayOf(at));
-      const agreesToWish = isSecond && before.proposed !== null;
-      if (dto.status === 'vetted' && before.status !== 'vetted' && !agreesToWish)
-        refuseOpenVetting({ ...before, ...given(dto) }, dayOf(at));
-      const { added, stated } = furtherPlaces(dto.places ?? []);
+      const confirmsProposal = isSecondOperator && before.proposed !== null;
+      if (dto.status === 'vetted' && before.status !== 'vetted' && !confirmsProposal)
+        refuseOpenVetting({ ...before, ...sentFields(dto) }, dayOf(at));
+      const { added, stated } = splitNewPlaces(dto.places ?? []);
       const {
         places = [],
         notTaken,
         ...fields
-      } = said({ ...before, wasVetted, places: [...before.places, ...added] }, { ...given(dto), places: stated }, isSecond, caller);
-      // The database holds places against the partner as it finds it: with the wish that is agreed to, or vetted no longer.
-      if (isSecond) await this.settle(tx, partnerId, places);
-      if ((await updatePartner(tx, partnerId, version, fields, at)) === null) throw changed(before.version);
-      if (!isSecond) await this.settleWithFurther(tx, partnerId, places, added);
-      const after = await own(tx, partnerId);
+      } = resolveChange(
+        { ...before, wasVetted, places: [...before.places, ...added] },
+        { ...sentFields(dto), places: stated },
+        isSecondOperator,
+        caller,
+      );
+      // The order matters: the database checks place changes against the stored partner, which must still have the proposal or no longer be
+      // vetted.
+      if (isSecondOperator) await this.updateExistingPlaces(tx, partnerId, places);
+      if ((await updatePartner(tx, partnerId, version, fields, at)) === null) throw revisionChanged(before.version);
+      if (!isSecondOperator) await this.updateAndAddPlaces(tx, partnerId, places, added);
+      const after = await requirePartner(tx, partnerId);
       if (after.contactEmail !== before.contactEmail) await this.newAddress.write(tx, partnerId, at);
-      await this.outbox.add(tx, [...wentOutOrBack(before, after, at), ...secondOperatorAlert(before, after, caller, at)]);
-      // A stated move changes nothing that is shown, and ends promises all the same.
+      await this.outbox.add(tx, [...exclusionMessages(before, after, at), ...secondOperatorAlert(before, after, caller, at)]);
+      // A declared move changes no visible field but ends confirmations, so it is audited explicitly.
       const detail = { changes: this.changes(before, after), ...(places.some(({ moved }) => moved === true) ? { moved: true } : {}) };
       await recordAudit(tx, { action: 'partner.change', caller, subject: partnerId, detail }, at);
       return { ...this.shown(caller, after), ...(notTaken && { notTaken }) };
     });
   }
 
-  /** Asked before: no partner stays locked while others think. */
-  private async isSecond(caller: Caller, partnerId: string, version: number): Promise<boolean> {
-    const first = await this.transactions.run(caller, (tx) => firstWordOn(tx, partnerId, version));
-    return first !== undefined && (await this.eyes.areTwo(first, caller));
+  /**
+   * Whether the caller is a different person from the first operator. Runs before the transaction, so that the partner is not locked during
+   * the call to another service.
+   */
+  private async isSecondOperator(caller: Caller, partnerId: string, version: number): Promise<boolean> {
+    const first = await this.transactions.run(caller, (tx) => firstOperatorOf(tx, partnerId, version));
+    return first !== undefined && (await this.secondPersonCheck.areDifferentPeople(first, caller));
   }
 
-  /** Those on record first: a further place may take the label that one of them gives up. */
-  private async settleWithFurther(tx: Tx, partnerId: string, places: readonly StatedPlace[], added: PartnerPlace[]): Promise<void> {
+  /** Updates existing places first, because a new place may take a label that one of them gives up. */
+  private async updateAndAddPlaces(tx: Tx, partnerId: string, places: readonly StatedPlace[], added: PartnerPlace[]): Promise<void> {
     const further = places.filter(({ placeId }) => added.some((place) => place.placeId === placeId));
     const known = places.filter((place) => !further.includes(place));
-    await this.settle(tx, partnerId, known);
+    await this.updateExistingPlaces(tx, partnerId, known);
     await insertPlaces(tx, partnerId, added);
-    await this.settle(tx, partnerId, further);
+    await this.updateExistingPlaces(tx, partnerId, further);
   }
 
-  private async settle(tx: Tx, partnerId: string, places: NonNullable<PartnerChange['places']>): Promise<void> {
+  private async updateExistingPlaces(tx: Tx, partnerId: string, places: NonNullable<PartnerChange['places']>): Promise<void> {
     const known = places.flatMap(({ placeId, premises = null, moved, ...place }) =>
       placeId === undefined ? [] : [{ ...placeOf(place), placeId, premises, moved: moved === true }],
     );
@@ -181,106 +206,123 @@ export class PartnerService {
   }
 
   /**
-   * The yearly declaration of docs/concepts/support.md. A partner may add conflicts to those on record and take none back: an inquiry
-   * is not over because it says so.
+   * Records the yearly declaration (docs/concepts/support.md). A partner may add conflicts but not remove any, because its own statement
+   * cannot end an inquiry.
    */
   declareConflicts(caller: Caller, partnerId: string, dto: ConflictDeclarationDto): Promise<PartnerShown> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
-      const before = await own(tx, partnerId);
-      if (!keeps(caller, before)) throw notFound();
+      const before = await requirePartner(tx, partnerId);
+      if (!mayEditPartner(caller, before)) throw notFound();
       const conflicts = [...new Set([...before.conflicts, ...dto.conflicts])].sort();
       const fields = { conflicts, conflictDeclaredOn: dayOf(at) };
-      if ((await updatePartner(tx, partnerId, before.version, fields, at)) === null) throw changed(before.version);
-      // Declared again it may be a new inquiry, of which whoever wished the first one ended knew nothing.
-      if (dto.conflicts.length > 0) await asSystem(tx, () => dropWishedConflicts(tx, partnerId));
-      const after = await own(tx, partnerId);
-      await this.outbox.add(tx, [...wentOutOrBack(before, after, at), ...secondOperatorAlert(before, after, caller, at)]);
+      if ((await updatePartner(tx, partnerId, before.version, fields, at)) === null) throw revisionChanged(before.version);
+      // Drops a pending proposal to end conflicts. A conflict that is declared again may be a new inquiry, unknown to the operator who made
+      // the proposal.
+      if (dto.conflicts.length > 0) await asSystem(tx, () => dropProposedConflicts(tx, partnerId));
+      const after = await requirePartner(tx, partnerId);
+      await this.outbox.add(tx, [...exclusionMessages(before, after, at), ...secondOperatorAlert(before, after, caller, at)]);
       const detail = { conflicts: dto.conflicts, changes: changesBetween({ conflicts: before.conflicts }, { conflicts }) };
       await recordAudit(tx, { action: 'partner.declare-conflicts', caller, subject: partnerId, detail }, at);
       return this.shown(caller, after);
     });
   }
 
-  /** Word that was lost must leave no partner told of cases, or untold, for good. Returns 0: one round says all. */
-  sayWhoKeepsAway(): Promise<number> {
+  /**
+   * Publishes all partner exclusions again, so that a lost message cannot leave a partner wrongly notified or unnotified for good. Returns
+   * 0, because one round publishes them all.
+   */
+  publishExclusions(): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
-      const said = (await everOut(tx)).map((each) => messageOf(PartnerKeptAway, { ...each, at: each.at.toISOString() }));
-      await this.outbox.add(tx, said);
+      const resolveChange = (await possiblyExcludedPartners(tx)).map((each) =>
+        messageOf(PartnerKeptAway, { ...each, at: each.at.toISOString() }),
+      );
+      await this.outbox.add(tx, resolveChange);
       return 0;
     });
   }
 
-  /** Whoever reads the log learns neither whom to call nor where people are received. */
+  /** Returns the changes for the audit log, with contact details and premises replaced by cryptographic commitments to hide them. */
   private changes(before: Partial<PartnerRow>, after: PartnerRow): Changes {
-    const told = (partner: Partial<PartnerRow>): object =>
-      this.commitments.inPlaceOf(partner, 'contactEmail', 'contactPhone', 'places', 'proposed');
-    return changesBetween(told(before), told(after));
+    const auditView = (partner: Partial<PartnerRow>): object =>
+      this.commitments.replaceFields(partner, 'contactEmail', 'contactPhone', 'places', 'proposed');
+    return changesBetween(auditView(before), auditView(after));
   }
 
   private shown(caller: Caller, partner: PartnerRow): PartnerShown {
-    const isKeeper = keeps(caller, partner);
-    return partnerView(isKeeper ? partner : { ...partner, proposed: null }, dayOf(this.clock.now()), isKeeper);
+    const mayEdit = mayEditPartner(caller, partner);
+    return partnerView(mayEdit ? partner : { ...partner, proposed: null }, dayOf(this.clock.now()), mayEdit);
   }
 }
 
-/** Intake may have sent it a link, or hold a paper of it, in a case of which nothing here says so. */
-export function wentOutOrBack(before: PartnerRow, after: PartnerRow, at: Date): object[] {
-  if (mustKeepAway(before) === mustKeepAway(after)) return [];
+/**
+ * Returns the messages to publish when a partner is excluded or readmitted. Intake may have sent the partner a link, or hold its evidence,
+ * in cases unknown to this service.
+ */
+export function exclusionMessages(before: PartnerRow, after: PartnerRow, at: Date): object[] {
+  if (isExcludedPartner(before) === isExcludedPartner(after)) return [];
   const byCountry = [...new Set(after.places.map(({ country }) => country))].map((country) =>
-    messageOf(PartnerOut, { country, partnerId: after.partnerId, admitted: !mustKeepAway(after), at: at.toISOString() }),
+    messageOf(PartnerOut, { country, partnerId: after.partnerId, admitted: !isExcludedPartner(after), at: at.toISOString() }),
   );
-  return [...byCountry, messageOf(PartnerKeptAway, { organisation: after.organisation, isOut: mustKeepAway(after), at: at.toISOString() })];
+  return [
+    ...byCountry,
+    messageOf(PartnerKeptAway, { organisation: after.organisation, isOut: isExcludedPartner(after), at: at.toISOString() }),
+  ];
 }
 
-/** What one operator alone can say: it stays as it is until a second one agrees. No script says it: who runs it would agree with himself. */
-function firstWord(caller: Caller, status: PartnerStanding['status']): PartnerFields {
+/**
+ * Records the first operator's decision, and keeps the status until a second agrees. Machine accounts are refused, because their operator
+ * could then confirm their own change.
+ */
+function firstOperatorFields(caller: Caller, status: PartnerVetting['status']): PartnerFields {
   refuseUnlessPerson(caller);
   return { status, checkedBy: caller.userId, checkedPerson: caller.person ?? null };
 }
 
-/** What becomes true of a partner by this request: all of it, its part that one operator says alone, or what the first one proposed. */
-function said(
+/** Returns the fields that this request changes: all of them, the part that one operator may apply, or the first operator's proposal. */
+function resolveChange(
   before: PartnerRow & { readonly wasVetted: boolean },
-  { status: wanted, ...dto }: Stated,
-  isSecond: boolean,
+  { status: wanted, ...dto }: RequestedChange,
+  isSecondOperator: boolean,
   caller: Caller,
-): Said {
-  if (isSecond) return before.proposed === null ? { status: 'vetted' } : { ...agreedChange(before, before.proposed), proposed: null };
+): AppliedChange {
+  if (isSecondOperator)
+    return before.proposed === null ? { status: 'vetted' } : { ...agreedChange(before, before.proposed), proposed: null };
   const vets = wanted === 'vetted' && before.status !== 'vetted';
-  // A suspension ends by a vetting.
-  const takesTwo = vets || (before.wasVetted && before.status === 'suspended' && wanted === 'invited');
-  const status = takesTwo ? before.status : (wanted ?? before.status);
-  const alone: Said = before.wasVetted ? saidAlone(before, dto, status, caller) : { ...dto, status };
-  if (!takesTwo) return alone;
-  // A second operator agrees to a wish and to a vetting in the same words, so only one of them waits at a time.
-  if (vets && before.proposed === null && alone.proposed == null) return { ...alone, ...firstWord(caller, status) };
+  // Only a new vetting ends a suspension.
+  const needsTwoOperators = vets || (before.wasVetted && before.status === 'suspended' && wanted === 'invited');
+  const status = needsTwoOperators ? before.status : (wanted ?? before.status);
+  const alone: AppliedChange = before.wasVetted ? singleOperatorChange(before, dto, status, caller) : { ...dto, status };
+  if (!needsTwoOperators) return alone;
+  // A second operator confirms a proposal and a vetting with the same request, so only one of the two may be pending at a time.
+  if (vets && before.proposed === null && alone.proposed == null) return { ...alone, ...firstOperatorFields(caller, status) };
   return { ...alone, notTaken: ['status', ...(alone.notTaken ?? [])] };
 }
 
-/** Of a partner that is or was vetted, and has `status` afterwards. */
-function saidAlone(before: PartnerRow, dto: PartnerChange, status: PartnerRow['status'], caller: Caller): Said {
-  const { now, waits } = status === 'vetted' ? inTwoParts(before, dto) : inTwoPartsUnvetted(before, dto);
-  const earlier = notOvertaken(before, before.proposed, now);
-  const atOnce = { status, proposed: earlier, ...given(now) };
+/** Returns what a single operator may change for a partner that is or was vetted. `status` is the partner's status after the change. */
+function singleOperatorChange(before: PartnerRow, dto: PartnerChange, status: PartnerRow['status'], caller: Caller): AppliedChange {
+  const { now, waits } = status === 'vetted' ? splitVettedChange(before, dto) : splitUnvettedChange(before, dto);
+  const earlier = remainingProposal(before, before.proposed, now);
+  const atOnce = { status, proposed: earlier, ...sentFields(now) };
   if (Object.keys(waits).length === 0) return atOnce;
-  const saysMore = Object.keys(now).some((name) => name !== 'places' || now.places?.length !== 0);
-  // No wish outlasts a change of status, and a script may utter none. A refusal would lose a suspension or a new conflict along with it.
-  if (status !== before.status || (!isPerson(caller) && saysMore)) return { ...atOnce, notTaken: Object.keys(waits) };
-  return { ...now, ...firstWord(caller, status), proposed: joined(before.firstWordIsYours ? earlier : null, waits) };
+  const changesMore = Object.keys(now).some((name) => name !== 'places' || now.places?.length !== 0);
+  // Applies only the immediate part, because a status change discards proposals and a machine account cannot make any. Refusing the whole
+  // request would also lose a suspension or a new conflict.
+  if (status !== before.status || (!isPerson(caller) && changesMore)) return { ...atOnce, notTaken: Object.keys(waits) };
+  return { ...now, ...firstOperatorFields(caller, status), proposed: mergeProposals(before.firstWordIsYours ? earlier : null, waits) };
 }
 
-const isVettedOnly = (dto: PartnerChangeDto): boolean => dto.status === 'vetted' && Object.keys(given(dto)).length === 1;
+const isVettedOnly = (dto: PartnerChangeDto): boolean => dto.status === 'vetted' && Object.keys(sentFields(dto)).length === 1;
 
-/** Nobody is vetted while a point of the vetting is open (docs/concepts/support.md#matching). */
-function refuseOpenVetting(partner: PartnerStanding, today: string): void {
-  const obstacles = partnerObstacles({ ...partner, status: 'vetted' }, today);
+/** Refuses to vet a partner while a point of the checklist is open (docs/concepts/support.md#matching). */
+function refuseOpenVetting(partner: PartnerVetting, today: string): void {
+  const obstacles = vettingBlockers({ ...partner, status: 'vetted' }, today);
   if (obstacles.length > 0)
     throw new Problem('vetting-incomplete', 409, 'The vetting checklist is incomplete. `obstacles` lists what is missing.', { obstacles });
 }
 
-/** Such a paper would count as lacking until its day, and so end every promise of the partner. */
-function refuseDatedAhead(dto: PartnerChangeDto, before: PartnerStanding, today: string): void {
+/** Refuses a document dated in the future. It would count as missing until that date, which would end all the partner's confirmations. */
+function refuseDatedAhead(dto: PartnerChangeDto, before: PartnerVetting, today: string): void {
   const ahead = (['codeOfConductOn', 'conflictDeclaredOn'] as const).filter(
     (name) => dto[name] !== before[name] && (dto[name] ?? '') > today,
   );
@@ -294,8 +336,8 @@ function placeOf(place: StatedPlace): PartnerPlace {
   return { placeId: newId(), country: place.country, regions: place.regions ?? [], premises: place.premises ?? [], label: place.label };
 }
 
-/** A further place goes on record without districts, and is given them like any other. */
-function furtherPlaces(places: readonly StatedPlace[]): { added: PartnerPlace[]; stated: StatedPlace[] } {
+/** Separates out the new places. Each is stored without districts, which are then added under the same rules as for existing places. */
+function splitNewPlaces(places: readonly StatedPlace[]): { added: PartnerPlace[]; stated: StatedPlace[] } {
   const further = places.filter(({ placeId }) => placeId === undefined).map(placeOf);
   return {
     added: further.map((place) => ({ ...place, premises: [] })),
@@ -303,8 +345,8 @@ function furtherPlaces(places: readonly StatedPlace[]): { added: PartnerPlace[];
   };
 }
 
-/** A DTO has every field of its class; those that were sent are not undefined. */
-function given<T extends object>(dto: T): Partial<{ [K in keyof T]: Exclude<T[K], undefined> }> {
+/** Drops the fields that were not sent. A DTO has every field of its class, and unsent fields are undefined. */
+function sentFields<T extends object>(dto: T): Partial<{ [K in keyof T]: Exclude<T[K], undefined> }> {
   return Object.fromEntries(Object.entries(dto).filter(([, value]) => value !== undefined)) as Partial<{
     [K in keyof T]: Exclude<T[K], undefined>;
   }>;

@@ -1,10 +1,10 @@
 import { AttentionCleared, AttentionRaised } from '@safeguard/contracts';
-import { OtherEyes } from '@safeguard/messaging';
+import { SecondPersonCheck } from '@safeguard/messaging';
 import { newId } from '@safeguard/platform';
 import { until, untilWaitingForLock } from '@safeguard/testing';
 import { Transactions } from '@safeguard/persistence';
 import pg from 'pg';
-import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, WINDOW } from '../../../test/harness.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OPERATOR, OTHER, PartnerHarness, WINDOW } from '../../../test/harness.js';
 import { PARTNER_CONFLICTS } from '../../matching/partner-eligibility.js';
 
 let service: PartnerHarness;
@@ -12,7 +12,7 @@ let service: PartnerHarness;
 const COMMITMENT: unknown = expect.stringMatching(/^[0-9a-f]{32}$/);
 
 const SECOND = 'odile.operator';
-/** What intake says of any two accounts. */
+/** Intake's answer to whether two accounts belong to the same person. */
 let people: { same: boolean };
 
 beforeAll(async () => {
@@ -20,14 +20,14 @@ beforeAll(async () => {
   await service.watch(AttentionRaised, AttentionCleared);
   people = await service.probe.answerFor('intake', { same: false });
   const [one, other] = [{ userId: 'one' }, { userId: 'other', authenticatedAt: 1 }];
-  await until(() => service.app.get(OtherEyes).areTwo(one, other).catch(() => false), undefined, 'a way to ask intake'); // prettier-ignore
+  await until(() => service.app.get(SecondPersonCheck).areDifferentPeople(one, other).catch(() => false), undefined, 'a way to ask intake'); // prettier-ignore
 });
 afterAll(() => service.stop());
 beforeEach(() => service.emptyDirectory());
 
 const NEW = { organisation: 'ngo-harbour', name: 'Harbour', places: [{ country: 'MD', label: 'House' }] };
 
-test('an operator takes a partner in; it is offered nothing before it is vetted', async () => {
+test('an operator adds a partner, which gets no offers before it is vetted', async () => {
   const created = await service.call(OPERATOR, 'post', '/api/partners', NEW);
   expect([created.status, created.body.status, created.body.version]).toEqual([201, 'invited', 1]);
   const { partnerId } = created.body as { partnerId: string };
@@ -52,7 +52,10 @@ test('an operator takes a partner in; it is offered nothing before it is vetted'
   expect([vetted.status, vetted.body.version, vetted.body.status, vetted.body.vettedOnce]).toEqual([200, 2, 'invited', true]);
   await service.requested(facts());
   expect(await service.rows('SELECT FROM offer')).toEqual([]);
+  const serving = async (country: string) => (await service.call('ana.analyst', 'get', `/api/partners/serving/${country}`)).body;
+  expect(await serving('MD')).toEqual({ items: [] });
   const second = await service.call(SECOND, 'patch', `/api/partners/${partnerId}`, { status: 'vetted' }, { 'if-match': '"2"' });
+  expect([await serving('MD'), await serving('RO')]).toEqual([{ items: [{ name: 'Harbour', regions: [] }] }, { items: [] }]);
   expect([second.status, second.body.status, second.body.vettedOnce]).toEqual([200, 'vetted', false]);
   await service.requested(facts());
   expect(await service.rows('SELECT services FROM offer')).toEqual([{ services: ['SV-01'] }]);
@@ -67,23 +70,23 @@ const WHOLE = {
   conflictDeclaredOn: '2027-01-01',
 };
 
-test('a vetting alerts the operators until the second has agreed; a partner without languages or services has gaps', async () => {
+test('a vetting alerts operators until a second operator agrees; a partner without languages or services has gaps', async () => {
   const { partnerId, gaps } = (await service.call(OPERATOR, 'post', '/api/partners', { ...NEW, ...WHOLE })).body;
   const [path, isOurs] = [`/api/partners/${partnerId}`, ({ dedupeKey }) => dedupeKey === `AL-86:partner:${partnerId}`];
   expect(gaps).toEqual(['no-language', 'no-service']);
   await service.settled();
-  expect(service.left(AttentionRaised, isOurs)).toMatchObject([
-    { audience: [{ role: 'operator' }, { account: service.markOf(OPERATOR) }] },
+  expect(service.published(AttentionRaised, isOurs)).toMatchObject([
+    { audience: [{ role: 'operator' }, { account: service.pseudonymOf(OPERATOR) }] },
   ]);
-  expect(service.left(AttentionCleared, isOurs)).toEqual([]);
+  expect(service.published(AttentionCleared, isOurs)).toEqual([]);
   await service.call(SECOND, 'patch', path, { status: 'vetted' }, { 'if-match': '"1"' });
   await service.call(OPERATOR, 'post', `${path}/services`, { code: 'SV-01', places: 3 });
   await service.settled();
-  expect(service.left(AttentionCleared, isOurs)).toHaveLength(1);
+  expect(service.published(AttentionCleared, isOurs)).toHaveLength(1);
   expect((await service.call(OPERATOR, 'get', path)).body).toMatchObject({ obstacles: [], gaps: ['no-language'] });
 });
 
-test('a partner without a request address is asked through its coordinators, until it has answered', async () => {
+test('a partner without an address for requests is asked through its coordinators, until it has replied', async () => {
   await service.partner('ngo-harbour');
   await service.partner('ngo-lighthouse', { partner: { contactEmail: 'desk@lighthouse.example' } });
   const { requestId } = await service.requested(facts());
@@ -91,17 +94,21 @@ test('a partner without a request address is asked through its coordinators, unt
   const keys = (await service.rows('SELECT offer_id FROM offer')).map(({ offer_id: id }) => `AL-84:${id}`);
   const isOurs = ({ dedupeKey }) => keys.includes(dedupeKey);
   expect(keys).toHaveLength(2);
-  expect(service.left(AttentionRaised, isOurs)).toMatchObject([
-    { caseRef: null, audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }] },
+  expect(service.published(AttentionRaised, isOurs)).toMatchObject([
+    {
+      caseRef: null,
+      audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }],
+      reasons: [expect.stringMatching(/^SR-\d{6}$/), requestId, expect.any(String)],
+    },
   ]);
   await service.confirm(COORDINATOR, requestId);
   await service.settled();
-  expect(service.left(AttentionCleared, isOurs)).toHaveLength(1);
+  expect(service.published(AttentionCleared, isOurs)).toHaveLength(1);
 });
 
-test('a destination that has nobody: who is wanted is said, a candidate is invited, vetted point by point, and asked at once', async () => {
+test('lists a destination without a partner, and asks an invited candidate as soon as it is fully vetted', async () => {
   await service.requested(facts({ destinationCountry: 'GE', destinationRegion: 'GE-TB' }));
-  const wanted = { country: 'GE', region: 'GE-TB', services: EIGHT, waiting: 1, earliest: WINDOW.earliest };
+  const wanted = { country: 'GE', region: 'GE-TB', services: BASELINE_SERVICES, waiting: 1, earliest: WINDOW.earliest };
   for (const user of [OPERATOR, 'olga.officer'] as const) {
     expect((await service.call(user, 'get', '/api/partners/wanted')).body).toEqual({ items: [wanted] });
   }
@@ -121,7 +128,7 @@ test('a destination that has nobody: who is wanted is said, a candidate is invit
     'no-data-protection-agreement',
     'conflict-not-declared',
   ]);
-  for (const code of EIGHT) await service.call(COORDINATOR, 'post', `/api/partners/${partnerId}/services`, { code, places: 3 });
+  for (const code of BASELINE_SERVICES) await service.call(COORDINATOR, 'post', `/api/partners/${partnerId}/services`, { code, places: 3 });
   await service.due();
   expect(await service.rows('SELECT FROM offer')).toEqual([]);
 
@@ -138,15 +145,15 @@ test('a destination that has nobody: who is wanted is said, a candidate is invit
   const second = await service.call(SECOND, 'patch', `/api/partners/${partnerId}`, { status: 'vetted' }, { 'if-match': '2' });
   expect(second.body).toMatchObject({ status: 'vetted', obstacles: [], standsUntil: '2027-09-01' });
   await service.due();
-  expect(await service.rows('SELECT services, state FROM offer')).toEqual([{ services: EIGHT, state: 'open' }]);
+  expect(await service.rows('SELECT services, state FROM offer')).toEqual([{ services: BASELINE_SERVICES, state: 'open' }]);
   expect((await service.call(OPERATOR, 'get', '/api/partners/wanted')).body).toEqual({ items: [] });
 });
 
-test('one operator alone vets nobody: not twice, not with another account, not by a change after the first word, not in the database', async () => {
+test('one operator cannot complete a vetting by repeating it, switching accounts, editing later or writing to the DB', async () => {
   const made = await service.call(OPERATOR, 'post', '/api/partners', { ...NEW, ...WHOLE });
   expect(made.body).toMatchObject({ status: 'invited', vettedOnce: true });
   const { partnerId } = made.body as { partnerId: string };
-  const say = async (user: typeof OPERATOR | typeof SECOND, version: number, fields: object = {}) => {
+  const patch = async (user: typeof OPERATOR | typeof SECOND, version: number, fields: object = {}) => {
     const answer = await service.call(
       user,
       'patch',
@@ -156,15 +163,15 @@ test('one operator alone vets nobody: not twice, not with another account, not b
     );
     return answer.body.status as unknown;
   };
-  expect(await say(OPERATOR, 1)).toBe('invited');
+  expect(await patch(OPERATOR, 1)).toBe('invited');
   people.same = true; // as the operators linked their accounts
-  expect(await say(SECOND, 2)).toBe('invited');
+  expect(await patch(SECOND, 2)).toBe('invited');
   people.same = false;
-  // What the second one changes along with it, the first one never saw.
-  expect(await say(OPERATOR, 3, { contactEmail: 'a@accomplice.example' })).toBe('invited');
-  expect(await say(SECOND, 4, { contactPhone: '+373 22 000000' })).toBe('invited');
+  // The vetting stays pending, because the first operator never saw the changes that the second makes in the same request.
+  expect(await patch(OPERATOR, 3, { contactEmail: 'a@accomplice.example' })).toBe('invited');
+  expect(await patch(SECOND, 4, { contactPhone: '+373 22 000000' })).toBe('invited');
   await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { contactEmail: 'b@accomplice.example' }, { 'if-match': '5' });
-  expect(await say(OPERATOR, 6)).toBe('invited');
+  expect(await patch(OPERATOR, 6)).toBe('invited');
   const app = new pg.Client({ connectionString: service.database.url('reintegration_partner_app') });
   await app.connect();
   try {
@@ -179,49 +186,49 @@ test('one operator alone vets nobody: not twice, not with another account, not b
   } finally {
     await app.end();
   }
-  expect(await say(SECOND, 7)).toBe('vetted');
-  // Whoever is suspended comes back by two as well.
+  expect(await patch(SECOND, 7)).toBe('vetted');
+  // Readmitting a suspended partner also needs two operators.
   await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'suspended' }, { 'if-match': '8' });
-  expect(await say(SECOND, 9)).toBe('suspended');
-  expect(await say(OPERATOR, 10)).toBe('vetted');
+  expect(await patch(SECOND, 9)).toBe('suspended');
+  expect(await patch(OPERATOR, 10)).toBe('vetted');
 });
 
-test('trust in a vetted partner is widened by two operators; what narrows it counts at once', async () => {
+test('extending trust in a vetted partner needs two operators, while reducing it applies at once', async () => {
   const { partnerId } = await service.partner('ngo-harbour', { partner: { contactEmail: 'a@harbour.example' } });
   const path = `/api/partners/${partnerId}`;
-  const say = (user: typeof OPERATOR | typeof SECOND, version: number, body: object) =>
+  const patch = (user: typeof OPERATOR | typeof SECOND, version: number, body: object) =>
     service.call(user, 'patch', path, body, { 'if-match': String(version) });
-  const wish = { contactEmail: 'b@accomplice.example', vettingExpiresOn: '2031-01-01' };
-  const asked = await say(OPERATOR, 1, { ...wish, languages: ['sq'], registrationExpiresOn: '2028-01-01' });
+  const proposal = { contactEmail: 'b@accomplice.example', vettingExpiresOn: '2031-01-01' };
+  const asked = await patch(OPERATOR, 1, { ...proposal, languages: ['sq'], registrationExpiresOn: '2028-01-01' });
   expect(asked.body).toMatchObject({
     contactEmail: 'a@harbour.example',
     vettingExpiresOn: '2030-01-01',
     languages: ['sq'],
     registrationExpiresOn: '2028-01-01',
-    proposed: wish,
+    proposed: proposal,
     firstWordIsYours: true,
   });
-  // Again, or with another account, it is still one person's word.
-  expect((await say(OPERATOR, 2, { status: 'vetted' })).body).toMatchObject({ contactEmail: 'a@harbour.example', proposed: wish });
+  // An operator who repeats the request, or uses another account, still counts as one person.
+  expect((await patch(OPERATOR, 2, { status: 'vetted' })).body).toMatchObject({ contactEmail: 'a@harbour.example', proposed: proposal });
   people.same = true;
-  expect((await say(SECOND, 3, { status: 'vetted' })).body).toMatchObject({ contactEmail: 'a@harbour.example', proposed: wish });
+  expect((await patch(SECOND, 3, { status: 'vetted' })).body).toMatchObject({ contactEmail: 'a@harbour.example', proposed: proposal });
   people.same = false;
-  // The partner itself sees that somebody wants its letters elsewhere; others do not.
-  expect((await service.call(COORDINATOR, 'get', path)).body.proposed).toEqual(wish);
+  // The partner sees the proposed change to its e-mail address. Other organisations do not.
+  expect((await service.call(COORDINATOR, 'get', path)).body.proposed).toEqual(proposal);
   expect((await service.call('olga.officer', 'get', path)).body.proposed).toBeNull();
-  const joined = await say(OPERATOR, 4, { contactPhone: '+373 22 000000' });
-  expect(joined.body.proposed).toEqual({ ...wish, contactPhone: '+373 22 000000' });
-  expect((await say(SECOND, 4, { status: 'vetted' })).status).toBe(412);
-  const agreed = await say(SECOND, 5, { status: 'vetted' });
-  expect(agreed.body).toMatchObject({ ...wish, contactPhone: '+373 22 000000', proposed: null, status: 'vetted' });
-  // What another operator wants takes the place of what waited; anybody may take it back.
-  await say(OPERATOR, 6, { contactEmail: 'c@accomplice.example' });
-  expect((await say(SECOND, 7, { childLicensed: true })).body).toMatchObject({ proposed: { childLicensed: true }, childLicensed: false });
-  expect((await say(OPERATOR, 8, { proposed: null })).body).toMatchObject({ proposed: null, childLicensed: false });
-  expect((await say(OPERATOR, 9, { proposed: { childLicensed: true } })).status).toBe(422);
+  const joined = await patch(OPERATOR, 4, { contactPhone: '+373 22 000000' });
+  expect(joined.body.proposed).toEqual({ ...proposal, contactPhone: '+373 22 000000' });
+  expect((await patch(SECOND, 4, { status: 'vetted' })).status).toBe(412);
+  const agreed = await patch(SECOND, 5, { status: 'vetted' });
+  expect(agreed.body).toMatchObject({ ...proposal, contactPhone: '+373 22 000000', proposed: null, status: 'vetted' });
+  // Another operator's proposal replaces the pending proposal, and any operator may withdraw a proposal.
+  await patch(OPERATOR, 6, { contactEmail: 'c@accomplice.example' });
+  expect((await patch(SECOND, 7, { childLicensed: true })).body).toMatchObject({ proposed: { childLicensed: true }, childLicensed: false });
+  expect((await patch(OPERATOR, 8, { proposed: null })).body).toMatchObject({ proposed: null, childLicensed: false });
+  expect((await patch(OPERATOR, 9, { proposed: { childLicensed: true } })).status).toBe(422);
 });
 
-describe('a partner that is vetted no longer', () => {
+describe('a partner that is no longer vetted', () => {
   const [own, other] = [{ contactEmail: 'a@harbour.example' }, { contactEmail: 'b@accomplice.example' }];
   const out = { status: 'suspended', conflicts: [PARTNER_CONFLICTS[0]] };
   const vetted = { status: 'vetted' };
@@ -232,42 +239,42 @@ describe('a partner that is vetted no longer', () => {
       (await service.call(user, 'patch', path, body, { 'if-match': String((version += 1)) })).body;
   }
 
-  test('gets another address by two', async () => {
-    const say = await harbour();
-    expect(await say(OPERATOR, { status: 'invited', ...other })).toMatchObject({ status: 'invited', ...own, notTaken: ['contactEmail'] });
-    expect(await say(OPERATOR, other)).toMatchObject({ ...own, proposed: other, vettedOnce: false });
-    expect(await say(OPERATOR, vetted)).toMatchObject({ ...own, proposed: other });
-    expect(await say(SECOND, vetted)).toMatchObject({ status: 'invited', ...other, proposed: null, vettedOnce: false });
+  test('needs two operators to change its address', async () => {
+    const patch = await harbour();
+    expect(await patch(OPERATOR, { status: 'invited', ...other })).toMatchObject({ status: 'invited', ...own, notTaken: ['contactEmail'] });
+    expect(await patch(OPERATOR, other)).toMatchObject({ ...own, proposed: other, vettedOnce: false });
+    expect(await patch(OPERATOR, vetted)).toMatchObject({ ...own, proposed: other });
+    expect(await patch(SECOND, vetted)).toMatchObject({ status: 'invited', ...other, proposed: null, vettedOnce: false });
   });
 
-  test('is let in again by two', async () => {
-    const say = await harbour();
-    await say(OPERATOR, out);
-    expect(await say(OPERATOR, { status: 'invited', conflicts: [] })).toMatchObject({ ...out, notTaken: ['status'] });
-    expect(await say(SECOND, vetted)).toMatchObject({ status: 'suspended', conflicts: [] });
-    await say(SECOND, { ...vetted, vettingExpiresOn: '2031-01-01' });
-    expect(await say(OPERATOR, vetted)).toMatchObject({ ...vetted, vettingExpiresOn: '2031-01-01' });
+  test('needs two operators to be readmitted', async () => {
+    const patch = await harbour();
+    await patch(OPERATOR, out);
+    expect(await patch(OPERATOR, { status: 'invited', conflicts: [] })).toMatchObject({ ...out, notTaken: ['status'] });
+    expect(await patch(SECOND, vetted)).toMatchObject({ status: 'suspended', conflicts: [] });
+    await patch(SECOND, { ...vetted, vettingExpiresOn: '2031-01-01' });
+    expect(await patch(OPERATOR, vetted)).toMatchObject({ ...vetted, vettingExpiresOn: '2031-01-01' });
   });
 
-  test('is not vetted by a wish, and no wish passes for that of another', async () => {
-    const say = await harbour();
-    await say(OPERATOR, { status: 'suspended' });
-    await say(OPERATOR, other);
-    expect(await say(OPERATOR, { proposed: null })).toMatchObject({ proposed: null, vettedOnce: false });
-    await say(OPERATOR, other);
+  test("is not vetted by confirming a proposal, and no proposal passes as another operator's", async () => {
+    const patch = await harbour();
+    await patch(OPERATOR, { status: 'suspended' });
+    await patch(OPERATOR, other);
+    expect(await patch(OPERATOR, { proposed: null })).toMatchObject({ proposed: null, vettedOnce: false });
+    await patch(OPERATOR, other);
     const waiting = { ...own, proposed: other, vettedOnce: false, notTaken: ['status'] };
-    expect(await say(SECOND, { ...vetted, name: 'Renamed House' })).toMatchObject({ ...waiting, name: 'Renamed House' });
-    expect(await say(OPERATOR, vetted)).toMatchObject({ ...waiting, firstWordIsYours: true });
-    expect(await say(SECOND, { ...vetted, proposed: null })).toMatchObject({ ...waiting, proposed: null });
-    expect(await say(SECOND, vetted)).toMatchObject({ status: 'suspended', vettedOnce: true });
-    expect(await say(SECOND, { ...vetted, ...other })).toMatchObject(waiting);
+    expect(await patch(SECOND, { ...vetted, name: 'Renamed House' })).toMatchObject({ ...waiting, name: 'Renamed House' });
+    expect(await patch(OPERATOR, vetted)).toMatchObject({ ...waiting, firstWordIsYours: true });
+    expect(await patch(SECOND, { ...vetted, proposed: null })).toMatchObject({ ...waiting, proposed: null });
+    expect(await patch(SECOND, vetted)).toMatchObject({ status: 'suspended', vettedOnce: true });
+    expect(await patch(SECOND, { ...vetted, ...other })).toMatchObject(waiting);
   });
 
-  test('keeps a wish, and whose it is, while others write', async () => {
-    const say = await harbour();
-    const path = `/api/partners/${String((await say(OPERATOR, { status: 'invited' })).partnerId)}`;
-    await say(OPERATOR, other);
-    expect(await say(SECOND, { vettingExpiresOn: '2031-01-01' })).toMatchObject({ proposed: other, firstWordIsYours: false });
+  test('keeps a proposal and its author while others edit the entry', async () => {
+    const patch = await harbour();
+    const path = `/api/partners/${String((await patch(OPERATOR, { status: 'invited' })).partnerId)}`;
+    await patch(OPERATOR, other);
+    expect(await patch(SECOND, { vettingExpiresOn: '2031-01-01' })).toMatchObject({ proposed: other, firstWordIsYours: false });
     await service.call(COORDINATOR, 'post', `${path}/conflict-declaration`, { conflicts: [] });
     expect((await service.call(OPERATOR, 'get', path)).body).toMatchObject({ version: 5, proposed: other, firstWordIsYours: true });
     const forger = { userId: 'forger', organisation: 'operations', roles: ['operator'] };
@@ -275,9 +282,9 @@ describe('a partner that is vetted no longer', () => {
     expect(await service.rows('SELECT proposed, checked_by FROM partner')).toEqual([{ proposed: null, checked_by: null }]);
   });
 
-  test('is guarded by the database too', async () => {
-    const say = await harbour();
-    await say(OPERATOR, out);
+  test('is also protected by the database against changes by a single operator', async () => {
+    const patch = await harbour();
+    await patch(OPERATOR, out);
     const operator = { userId: 'alone', organisation: 'operations', roles: ['operator'] };
     for (const change of [`status = 'invited'`, `conflicts = '{}'`, `was_vetted = false, contact_email = 'b@accomplice.example'`])
       await expect(service.app.get(Transactions).run(operator, (tx) => tx.query(`UPDATE partner SET ${change}`))).rejects.toThrow(
@@ -286,7 +293,7 @@ describe('a partner that is vetted no longer', () => {
   });
 });
 
-test.each(PARTNER_CONFLICTS.slice(0, 2))('a wish that waits does not wipe out a conflict that was declared after it: %s', async (later) => {
+test.each(PARTNER_CONFLICTS.slice(0, 2))('a waiting proposal does not remove a conflict that was declared later: %s', async (later) => {
   const { partnerId } = await service.partner('ngo-harbour');
   const path = `/api/partners/${partnerId}`;
   const [first] = PARTNER_CONFLICTS;
@@ -298,47 +305,53 @@ test.each(PARTNER_CONFLICTS.slice(0, 2))('a wish that waits does not wipe out a 
   expect(agreed.body).toMatchObject({ conflicts: [...new Set([first, later])].sort(), contactPhone: '+373 22 000000' });
 });
 
-test('nor what was stated again after it; a new conflict does not wait for the end of an old one', async () => {
+test('a waiting proposal does not override a field that was set later, and a new conflict applies at once', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const [first, later] = PARTNER_CONFLICTS;
-  const say = async (version: number, body: object) =>
+  const patch = async (version: number, body: object) =>
     (await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, body, { 'if-match': String(version) })).body;
-  expect((await say(1, { conflicts: [first], childLicensed: true })).proposed).toEqual({ childLicensed: true });
-  const { conflicts, proposed } = await say(2, { conflicts: [later], childLicensed: false });
+  expect((await patch(1, { conflicts: [first], childLicensed: true })).proposed).toEqual({ childLicensed: true });
+  const { conflicts, proposed } = await patch(2, { conflicts: [later], childLicensed: false });
   expect([conflicts, proposed]).toEqual([[first, later], { conflicts: [later] }]);
 });
 
-test('nor a district that was entered after it', async () => {
+test('a waiting proposal does not remove a district that was added later', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const path = `/api/partners/${partnerId}`;
   const [place] = (await service.call(OPERATOR, 'get', path)).body.places as [object];
-  const say = async (user: typeof OPERATOR | typeof SECOND, version: number, body: object) =>
+  const patch = async (user: typeof OPERATOR | typeof SECOND, version: number, body: object) =>
     (await service.call(user, 'patch', path, body, { 'if-match': String(version) })).body;
   const at = (premises: string[]) => ({ places: [{ ...place, premises }] });
-  await say(OPERATOR, 1, at(['MD-CU']));
-  expect((await say(SECOND, 2, at(['MD-BA', 'MD-CU']))).proposed).toMatchObject({ places: [{ premises: ['MD-CU'] }] });
-  await say(OPERATOR, 3, at(['MD-BA', 'MD-CU', 'MD-OR']));
-  expect(await say(SECOND, 4, { status: 'vetted' })).toMatchObject({ proposed: null, places: [{ premises: ['MD-BA', 'MD-CU', 'MD-OR'] }] });
+  await patch(OPERATOR, 1, at(['MD-CU']));
+  expect((await patch(SECOND, 2, at(['MD-BA', 'MD-CU']))).proposed).toMatchObject({ places: [{ premises: ['MD-CU'] }] });
+  await patch(OPERATOR, 3, at(['MD-BA', 'MD-CU', 'MD-OR']));
+  expect(await patch(SECOND, 4, { status: 'vetted' })).toMatchObject({
+    proposed: null,
+    places: [{ premises: ['MD-BA', 'MD-CU', 'MD-OR'] }],
+  });
 });
 
-test.each([{ claims: { machine: true } }, { without: ['auth_time'] }])('a script is neither of two operators: %j', async (forgery) => {
-  const path = `/api/partners/${(await service.partner('ngo-harbour')).partnerId}`;
-  const authorization = `Bearer ${await service.issuer.forgedToken(SECOND, forgery)}`;
-  const script = async (version: string, body: object) =>
-    (await service.call(SECOND, 'patch', path, body, { authorization, 'if-match': version })).body;
-  expect((await script('1', { childLicensed: true })).type).toBe('/problems/human-decision');
-  await service.call(OPERATOR, 'patch', path, { childLicensed: true }, { 'if-match': '1' });
-  expect((await script('2', { status: 'vetted' })).type).toBe('/problems/human-decision');
-  const conflicts = [PARTNER_CONFLICTS[0]];
-  const mixed = await script('2', { conflicts, contactEmail: 'b@accomplice.example' });
-  expect(mixed).toMatchObject({ conflicts, notTaken: ['contactEmail'], proposed: { childLicensed: true }, firstWordIsYours: false });
-  expect(JSON.stringify(mixed)).not.toContain('accomplice');
-  const both = PARTNER_CONFLICTS.slice(0, 2);
-  expect(await script('3', { conflicts: both.slice(1) })).toMatchObject({ conflicts: both, notTaken: ['conflicts'] });
-  expect(await script('4', { status: 'suspended' })).toMatchObject({ status: 'suspended', childLicensed: false });
-});
+test.each([{ claims: { machine: true } }, { without: ['auth_time'] }])(
+  'a machine account cannot be either of the two operators: %j',
+  async (forgery) => {
+    const path = `/api/partners/${(await service.partner('ngo-harbour')).partnerId}`;
+    const authorization = `Bearer ${await service.issuer.forgedToken(SECOND, forgery)}`;
+    const script = async (version: string, body: object) =>
+      (await service.call(SECOND, 'patch', path, body, { authorization, 'if-match': version })).body;
+    expect((await script('1', { childLicensed: true })).type).toBe('/problems/human-decision');
+    await service.call(OPERATOR, 'patch', path, { childLicensed: true }, { 'if-match': '1' });
+    expect((await script('2', { status: 'vetted' })).type).toBe('/problems/human-decision');
+    const conflicts = [PARTNER_CONFLICTS[0]];
+    const mixed = await script('2', { conflicts, contactEmail: 'b@accomplice.example' });
+    expect(mixed).toMatchObject({ conflicts, notTaken: ['contactEmail'], proposed: { childLicensed: true }, firstWordIsYours: false });
+    expect(JSON.stringify(mixed)).not.toContain('accomplice');
+    const both = PARTNER_CONFLICTS.slice(0, 2);
+    expect(await script('3', { conflicts: both.slice(1) })).toMatchObject({ conflicts: both, notTaken: ['conflicts'] });
+    expect(await script('4', { status: 'suspended' })).toMatchObject({ status: 'suspended', childLicensed: false });
+  },
+);
 
-test('a further place takes the label that another gives up; whoever agrees holds no place while waiting for the partner', async () => {
+test('a new place can reuse a label that another place gives up; confirming locks the partner before any place', async () => {
   const path = `/api/partners/${(await service.partner('ngo-harbour')).partnerId}`;
   const [house] = (await service.call(OPERATOR, 'get', path)).body.places as [{ label: string }];
   const places = [
@@ -359,19 +372,19 @@ test('a further place takes the label that another gives up; whoever agrees hold
   }
 });
 
-test('the first districts of a place, also of a further one, wait for a second operator, and hold up no suspension', async () => {
+test('the first districts of an existing or new place wait for a second operator, without delaying a suspension', async () => {
   const path = `/api/partners/${(await service.partner('ngo-harbour', { place: { premises: [] } })).partnerId}`;
   const [house] = (await service.call(OPERATOR, 'get', path)).body.places as [object];
-  const say = async (user: typeof OPERATOR | typeof SECOND, version: string, body: object) =>
+  const patch = async (user: typeof OPERATOR | typeof SECOND, version: string, body: object) =>
     (await service.call(user, 'patch', path, body, { 'if-match': version })).body;
   const further = { country: 'MD', label: 'Other house', premises: ['MD-OR'] };
   const places = [{ ...house, premises: ['MD-CU'] }, further];
-  expect((await say(OPERATOR, '1', { places })).places).toMatchObject([{ premises: [] }, { premises: [] }]);
-  expect(await say(SECOND, '2', { status: 'vetted' })).toMatchObject({ places, proposed: null });
-  expect((await say(OPERATOR, '3', { status: 'suspended', places: [{ ...further, label: 'Third' }] })).status).toBe('suspended');
+  expect((await patch(OPERATOR, '1', { places })).places).toMatchObject([{ premises: [] }, { premises: [] }]);
+  expect(await patch(SECOND, '2', { status: 'vetted' })).toMatchObject({ places, proposed: null });
+  expect((await patch(OPERATOR, '3', { status: 'suspended', places: [{ ...further, label: 'Third' }] })).status).toBe('suspended');
 });
 
-test('the database itself lets no operator alone send letters elsewhere, or say that a shelter has left a district', async () => {
+test("the database does not let one operator redirect mail or remove a shelter's district", async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const app = new pg.Client({ connectionString: service.database.url('reintegration_partner_app') });
   await app.connect();
@@ -403,7 +416,7 @@ test('the database itself lets no operator alone send letters elsewhere, or say 
 });
 
 test.each(['codeOfConductOn', 'conflictDeclaredOn'])(
-  '%s is not renewed for tomorrow, which would end every promise today',
+  'refuses to date %s tomorrow, which would end every confirmation today',
   async (name) => {
     const { partnerId } = await service.partner('ngo-harbour');
     const renew = (day: string) => service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { [name]: day }, { 'if-match': '"1"' });
@@ -412,7 +425,7 @@ test.each(['codeOfConductOn', 'conflictDeclaredOn'])(
   },
 );
 
-test('conflicts of interest are declared by the partner itself; what it adds excludes it, and it takes none back', async () => {
+test('a partner can declare conflicts of interest, is excluded by a new conflict, and cannot remove any', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const declare = (user: typeof COORDINATOR, conflicts: string[]) =>
     service.call(user, 'post', `/api/partners/${partnerId}/conflict-declaration`, { conflicts });
@@ -425,7 +438,25 @@ test('conflicts of interest are declared by the partner itself; what it adds exc
   expect(await service.rows('SELECT FROM offer')).toEqual([]);
 });
 
-test('towns where a partner receives people are shown to the operator and itself, to nobody else', async () => {
+test('a coordinator proposes new contact details, which apply once an operator confirms them', async () => {
+  const { partnerId } = await service.partner('ngo-harbour');
+  const patch = (user, version, body) => service.call(user, 'patch', `/api/partners/${partnerId}`, body, { 'if-match': String(version) });
+  const contact = { contactEmail: 'requests@harbour.example', contactPhone: '+373 22 000000' };
+  expect((await patch(OTHER, 1, contact)).status).toBe(404);
+  expect((await patch(COORDINATOR, 1, { ...contact, childLicensed: true })).status).toBe(403);
+  const { body } = await patch(COORDINATOR, 1, contact);
+  expect([body.proposed, body.contactEmail === contact.contactEmail]).toEqual([contact, false]);
+  expect((await patch(COORDINATOR, 2, { status: 'vetted' })).status).toBe(403);
+  const coordinator = { userId: 'own', organisation: 'ngo-harbour', roles: ['partner-coordinator'] };
+  const confirmInSql = `UPDATE partner SET contact_email = proposed ->> 'contactEmail', proposed = NULL`;
+  await expect(service.app.get(Transactions).run(coordinator, (tx) => tx.query(confirmInSql))).rejects.toThrow('and no more');
+  expect((await patch(OPERATOR, 2, { status: 'vetted' })).body).toMatchObject({ ...contact, proposed: null });
+
+  await patch(OPERATOR, 3, { vettingExpiresOn: '2031-01-01' });
+  expect((await patch(COORDINATOR, 4, { contactPhone: '+373 22 111111' })).body.type).toBe('/problems/proposal-pending');
+});
+
+test("shows a partner's premises only to operators and the partner itself", async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   for (const [user, shown] of [
     [OPERATOR, true],
@@ -441,13 +472,13 @@ test('towns where a partner receives people are shown to the operator and itself
   }
 });
 
-test('a place that moves or serves other regions is said anew; its country stays, and nobody says it of another’s', async () => {
+test('a place’s premises and regions can be updated, but not its country or another partner’s place', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const path = `/api/partners/${partnerId}`;
   const [before] = (await service.call(OPERATOR, 'get', path)).body.places as [{ placeId: string; country: string }];
   const change = (version: number, place: object) =>
     service.call(OPERATOR, 'patch', path, { places: [{ ...before, label: 'New house', ...place }] }, { 'if-match': String(version) });
-  // Until a second operator agrees it receives people in both districts: nobody is sent near a place of risk on one word.
+  // Until a second operator agrees, both districts count, so that one operator cannot send anyone near a place of risk.
   const after = await change(1, { regions: ['MD-BA'], premises: ['MD-CU'] });
   expect(after.body.places).toEqual([{ ...before, label: 'New house', regions: ['MD-BA'], premises: ['MD-BA', 'MD-CU'] }]);
   const agreed = await service.call(SECOND, 'patch', path, { status: 'vetted' }, { 'if-match': '2' });
@@ -458,14 +489,14 @@ test('a place that moves or serves other regions is said anew; its country stays
   const other = await service.partner('ngo-lighthouse');
   const stolen = { places: [{ ...before, label: 'Mine' }] };
   expect((await service.call(OPERATOR, 'patch', `/api/partners/${other.partnerId}`, stolen, { 'if-match': '1' })).status).toBe(422);
-  // Where somebody is received is compared with places of risk: a code of another kind would never be one.
+  // Premises are compared with places of risk, so a code of another scheme would never match.
   expect((await change(3, { premises: ['geonames:618426'] })).status).toBe(422);
   expect((await change(3, { premises: ['MD-CU', 'ME-01'] })).body.errors).toMatchObject([
     { pointer: '#/places/0/premises', rule: 'region' },
   ]);
 });
 
-test('a shelter in Kosovo is no place in Serbia: who is housed there would be reviewed by another profile', async () => {
+test('refuses a shelter in Kosovo as a place in Serbia, whose country profile would be the wrong one', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const add = (country: string) =>
     service.call(
@@ -483,14 +514,14 @@ test.each([
   ['RS', 'RS-KM', 'the country XK'],
   ['XK', 'RS-28', 'the country XK'],
   ['RS', 'GE-TB', 'no region of that country'],
-])('a place in %s does not serve %s: no return leads there', async (country, region, why) => {
+])('a place in %s cannot serve %s, because no return leads there', async (country, region, why) => {
   const { partnerId } = await service.partner('ngo-harbour');
   const places = [{ country, label: 'House', regions: [region] }];
   const { body } = await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { places }, { 'if-match': '1' });
   expect(body.errors).toEqual([{ pointer: '#/places/0/regions', rule: 'region', detail: expect.stringContaining(why) }]);
 });
 
-test('whoever has not declared its conflicts for a year is found, and an address is taken back', async () => {
+test('lists partners with no conflict declaration in the last year, and clears a contact address', async () => {
   const { partnerId } = await service.partner('ngo-harbour', { partner: { contactEmail: 'night@harbour.example' } });
   await service.partner('ngo-lighthouse');
   const path = `/api/partners/${partnerId}`;
@@ -502,7 +533,7 @@ test('whoever has not declared its conflicts for a year is found, and an address
   expect((body.items as { organisation: string }[]).map(({ organisation }) => organisation)).toEqual(['ngo-harbour']);
 });
 
-test('an update names the version it read; a stale one changes nothing', async () => {
+test('an update must send the version that it read, and an update with a stale version changes nothing', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const path = `/api/partners/${partnerId}`;
   expect((await service.call(OPERATOR, 'patch', path, { name: 'New' })).status).toBe(428);
@@ -511,7 +542,7 @@ test('an update names the version it read; a stale one changes nothing', async (
   expect(answers.map((answer) => answer.status).sort()).toEqual([200, 412]);
 });
 
-test('the audit log says what was changed, before and after; whom to call and where people are received it only commits to', async () => {
+test('audits values before and after a change, with only commitments for contacts and premises', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour');
   const path = `/api/partners/${partnerId}`;
   await service.call(OPERATOR, 'patch', path, { answerHours: 12, contactEmail: 'night@harbour.example' }, { 'if-match': '1' });
@@ -531,7 +562,7 @@ test('the audit log says what was changed, before and after; whom to call and wh
   ]);
 });
 
-test('a coordinator keeps its own services and nobody else’s; whether it may work is for the operator', async () => {
+test('a coordinator manages only their own partner’s services, and only an operator changes its status', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour');
   const own = `/api/partners/${partnerId}/services`;
   expect((await service.call(COORDINATOR, 'post', own, { code: 'SV-21', places: 2, genders: ['feminine'] })).status).toBe(201);
@@ -549,7 +580,7 @@ test('a coordinator keeps its own services and nobody else’s; whether it may w
   expect((await service.call('olga.officer', 'get', '/api/partners?country=MD')).body.items).toHaveLength(1);
 });
 
-test('fewer places than are held are refused', async () => {
+test('refuses a capacity below the reserved places', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour');
   const { requestId } = await service.requested(facts());
   expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
@@ -558,7 +589,7 @@ test('fewer places than are held are refused', async () => {
   expect([answer.status, answer.body.type]).toEqual([409, '/problems/capacity-below-held']);
 });
 
-test('a change of capacity is seen by the next request', async () => {
+test('the next support request uses a changed capacity', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { services: ['SV-01'], places: 0 });
   await service.requested(facts());
   expect(await service.rows('SELECT FROM offer')).toEqual([]);
@@ -573,7 +604,7 @@ test('a change of capacity is seen by the next request', async () => {
   expect(await service.rows('SELECT FROM offer')).toHaveLength(1);
 });
 
-test('names that are taken are refused: organisation, place, service', async () => {
+test('refuses a duplicate organisation, place or service', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   expect((await service.call(OPERATOR, 'post', '/api/partners', NEW)).body.type).toBe('/problems/organisation-taken');
   const again = { places: [{ country: 'MD', label: 'House' }] };
@@ -601,7 +632,7 @@ test.each([
   expect(await service.rows('SELECT FROM partner')).toEqual([]);
 });
 
-test('the list goes on after the longest name, in any script', async () => {
+test('pagination continues after the longest name, in any script', async () => {
   await service.call(OPERATOR, 'post', '/api/partners', { ...NEW, name: '𞤀'.repeat(160) });
   const { nextCursor } = (await service.call(OPERATOR, 'get', '/api/partners?limit=1')).body;
   expect((await service.call(OPERATOR, 'get', `/api/partners?cursor=${nextCursor as string}`)).body).toEqual({ items: [] });
@@ -613,7 +644,7 @@ test('bad ids and cursors get 4xx', async () => {
   expect((await service.call(OPERATOR, 'get', '/api/partners?cursor=WyJhIiwiYiJd')).status).toBe(400);
 });
 
-test('a coordinator who sees every partner as a liaison changes no other, and offers nothing at its place', async () => {
+test('a coordinator who sees all partners as a liaison cannot edit another partner or add a service at its place', async () => {
   const both = { sub: 'lara.liaison', organisation: 'ngo-lighthouse', roles: ['partner-coordinator', 'partner-liaison'] };
   const [{ partnerId, serviceIds }, own] = [await service.partner('ngo-harbour'), await service.partner('ngo-lighthouse')];
   const [path, offered] = [`/api/partners/${partnerId}`, `services/${serviceIds['SV-01']!}`];
@@ -630,7 +661,7 @@ test('a coordinator who sees every partner as a liaison changes no other, and of
   expect(added.body.errors).toMatchObject([{ pointer: '#/placeId', rule: 'place' }]);
 });
 
-test('a service is not changed by who has not read its last change', async () => {
+test('refuses a service change that is based on a stale version', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { services: ['SV-03'] });
   const path = `/api/partners/${partnerId}/services/${serviceIds['SV-03']!}`;
   const change = async (mixed: boolean) => (await service.call(COORDINATOR, 'patch', path, { mixed }, { 'if-match': '1' })).status;
@@ -638,7 +669,7 @@ test('a service is not changed by who has not read its last change', async () =>
   expect(await service.rows('SELECT mixed FROM partner_service')).toEqual([{ mixed: true }]);
 });
 
-describe('row-level security, whatever the code asks', () => {
+describe('row-level security, regardless of application checks', () => {
   const as = async <T extends object>(context: { organisation: string; roles: string }, sql: string): Promise<T[]> => {
     const client = new pg.Client({ connectionString: service.database.url('reintegration_partner_app') });
     await client.connect();
@@ -659,12 +690,12 @@ describe('row-level security, whatever the code asks', () => {
     const erase = `SELECT reduce_support(ARRAY[gen_random_uuid()], 'nothing')`;
     for (const who of [ASKED, { organisation: 'operations', roles: 'operator' }, { organisation: '', roles: '' }])
       await expect(as(who, erase)).rejects.toThrow('only the service itself');
-    // Where no context was ever set the setting is null, not empty.
+    // If no access context was ever set, the database setting is null, not empty.
     await expect(service.db.query(erase)).rejects.toThrow('only the service itself');
   });
 
-  test('a partner sees only requests offered to it, and never the case, its confirmations by others, or what they hold', async () => {
-    await service.partner('ngo-harbour', { services: EIGHT });
+  test('a partner sees only requests offered to it, never the case or other partners’ confirmations and reservations', async () => {
+    await service.partner('ngo-harbour', { services: BASELINE_SERVICES });
     const { requestId } = await service.requested(facts());
     expect(await as(ASKED, 'SELECT support_request_id AS id FROM support_request')).toEqual([{ id: requestId }]);
     for (const table of ['support_request', 'offer', 'confirmation', 'support_case', 'reservation', 'partner', 'arrival', 'follow_up']) {
@@ -688,7 +719,7 @@ describe('row-level security, whatever the code asks', () => {
     ['has no data-protection agreement any more', `data_protection_until = '2027-02-28'`],
     ['has a conflict of interest', `conflicts = '{paid-per-removal}'`],
     ['declared its interests too long ago', `conflict_declared_on = '2026-02-27'`],
-  ])('no offer and no confirmation of a partner that %s, whatever writes it', async (_, state) => {
+  ])('the database refuses offers and confirmations for a partner that %s', async (_, state) => {
     const { partnerId } = await service.partner('ngo-harbour');
     const { requestId } = await service.requested(facts());
     await service.confirm(COORDINATOR, requestId);
@@ -704,7 +735,7 @@ describe('row-level security, whatever the code asks', () => {
     await expect(service.rows(`UPDATE offer SET state = 'open'`)).rejects.toMatchObject({ constraint: 'partner_fit' });
   });
 
-  test('a coordinator writes services of its own partner only, and never its vetting; an officer writes nothing', async () => {
+  test('a coordinator can write only their own partner’s services, never its vetting; an officer can write nothing', async () => {
     await service.partner('ngo-harbour', { services: ['SV-01'] });
     await service.partner('ngo-lighthouse', { services: ['SV-01'] });
     await as(ASKED, 'UPDATE partner_service SET places = 1');
@@ -722,7 +753,7 @@ describe('row-level security, whatever the code asks', () => {
     ]);
   });
 
-  test('without a context there is nothing, and nobody writes for others', async () => {
+  test('shows no rows without an access context, and lets nobody write for others', async () => {
     await service.partner('ngo-harbour');
     await service.requested(facts());
     for (const table of ['support_request', 'offer', 'partner', 'support_case']) {
@@ -735,7 +766,7 @@ describe('row-level security, whatever the code asks', () => {
     });
   });
 
-  test('each act is written by those who may do it and by nobody else, also when the code forgets to ask', async () => {
+  test('only permitted roles can write each action, even without an application check', async () => {
     const { partnerId } = await service.partner('ngo-harbour', { partner: { conflicts: [] } });
     const message = facts();
     const { requestId } = await service.requested(message);
@@ -758,7 +789,7 @@ describe('row-level security, whatever the code asks', () => {
       `INSERT INTO concern (concern_id, case_ref, safety, retrafficking, recorded_by, recorded_at) VALUES (gen_random_uuid(), $1, 'no', 'no', 'x', now())`,
       [message.caseRef],
     );
-    /** The same row once more, as `who` of the row would write it. */
+    /** Builds a statement that inserts a copy of an existing row, as `who` would write it. */
     const again = async (table: string, changes: object): Promise<string> => {
       const [{ row } = { row: {} }] = await service.rows<{ row: object }>(`SELECT to_jsonb(t) AS row FROM ${table} t LIMIT 1`);
       const literal = JSON.stringify({ ...row, ...changes }).replaceAll("'", "''");
@@ -788,8 +819,8 @@ describe('row-level security, whatever the code asks', () => {
       ...['authority-north', 'authority-south'].map((organisation) => ({ organisation, roles: 'officer,senior-officer' })),
       ...['partner-liaison', 'operator', 'monitor', 'representative', ''].map((roles) => ({ organisation: 'elsewhere', roles })),
     ];
-    /** Who of them touches a row; nothing of it stays. */
-    const able = async (sql: string): Promise<string[]> => {
+    /** Returns the users who can change a row with this statement. Nothing is committed. */
+    const allowedUsers = async (sql: string): Promise<string[]> => {
       const client = new pg.Client({ connectionString: service.database.url('reintegration_partner_app') });
       await client.connect();
       const found: string[] = [];
@@ -810,7 +841,7 @@ describe('row-level security, whatever the code asks', () => {
       return found;
     };
     const everybody = async (): Promise<Record<string, string[]>> =>
-      Object.fromEntries(await Promise.all(Object.entries(acts).map(async ([act, sql]) => [act, await able(sql)] as const)));
+      Object.fromEntries(await Promise.all(Object.entries(acts).map(async ([act, sql]) => [act, await allowedUsers(sql)] as const)));
     const coordinator = 'partner-coordinator of ngo-harbour';
     const partner = [coordinator, 'partner-caseworker of ngo-harbour'];
     const expected = {

@@ -1,4 +1,4 @@
-import { accountMark, ALERTS } from '@safeguard/contracts';
+import { accountPseudonym, ALERTS } from '@safeguard/contracts';
 import { attentionCleared, attentionRaised } from '../../support/support-request/support-messages.js';
 import type { Proposed } from './four-eyes.js';
 
@@ -12,12 +12,15 @@ interface Entry {
 
 const isWaiting = (partner: Entry | null): boolean => partner !== null && (partner.vettedOnce || partner.proposed !== null);
 
-/** Raises AL-86 when `by` starts a vetting or proposes a change, and closes it when nothing waits any more. */
+/**
+ * Raises the second-operator alert (AL-86) when `by` starts a vetting or proposes a change. Clears it when no vetting or proposal is
+ * pending.
+ */
 export function secondOperatorAlert(before: Entry | null, after: Entry, by: { readonly userId: string }, at: Date): object[] {
   if (isWaiting(before) === isWaiting(after)) return [];
   const dedupeKey = `${CODE}:partner:${after.partnerId}`;
   if (!isWaiting(after)) return [attentionCleared(dedupeKey, at)];
-  const audience = [{ role: 'operator' }, { role: 'operator', account: accountMark(by) }];
+  const audience = [{ role: 'operator' }, { role: 'operator', account: accountPseudonym(by) }];
   const reasons = ['partner-waiting', after.partnerId];
   return [attentionRaised({ code: CODE, severity: ALERTS[CODE].severity, dedupeKey, caseRef: null, country: null, audience, reasons }, at)];
 }

@@ -6,7 +6,10 @@ import { ReturnEventService } from '../../support/return-event/return-event.serv
 import type { ReturnEvent } from '../../support/return-event/return-event.service.js';
 import { StatisticsService } from '../statistics/statistics.service.js';
 
-/** Support of erased persons goes, unless enough others are like them; what it counts for in the figures is kept first. */
+/**
+ * Deletes the support records of erased persons, unless enough other cases resemble theirs. Their contribution to the statistics is stored
+ * first.
+ */
 @Injectable()
 export class ErasureService {
   constructor(
@@ -18,13 +21,13 @@ export class ErasureService {
   reduceDue(portions: Portions): Promise<number> {
     return this.erased.reduceDue(portions, async (tx, caseRefs, left) => {
       if (left === 'facts') await this.endRunning(tx, caseRefs);
-      else await this.statistics.keep(tx, caseRefs);
+      else await this.statistics.storeQuartersOf(tx, caseRefs);
       await tx.query('UPDATE offer_note SET on_behalf = NULL WHERE case_ref = ANY ($1)', [caseRefs]);
       await tx.query('SELECT reduce_support($1, $2)', [caseRefs, left]);
     });
   }
 
-  /** Only what is closed is erased, but word of the closing may have been overtaken or lost: no bed is held and no visit due for nobody. */
+  /** Ends any reservations and visits that are still running. Only closed cases are erased, but the closing message may be late or lost. */
   private async endRunning(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     const running = await tx.query<ReturnEvent[]>(
       `SELECT case_ref AS "caseRef", authority, revision, event_version + 1 AS version FROM support_case WHERE case_ref = ANY ($1) AND phase <> 'withdrawn'`,

@@ -1,7 +1,7 @@
 import { messageOf, ReturnErased, ReturnRelated, SupportRequested } from '@safeguard/contracts';
 import type { LeftOfCase } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
-import { COORDINATOR, EIGHT, facts, PartnerHarness, TODAY } from '../../../test/harness.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, PartnerHarness, TODAY } from '../../../test/harness.js';
 
 let harness: PartnerHarness;
 beforeAll(async () => {
@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => harness.stop());
 
-async function told(caseRef: string, left: LeftOfCase): Promise<void> {
+async function erase(caseRef: string, left: LeftOfCase): Promise<void> {
   const message = messageOf(ReturnErased, { caseRef, left, at: `${TODAY}T09:00:00.000Z` });
   await harness.send(message);
   await harness.send(message);
@@ -22,7 +22,7 @@ async function later(days = 1): Promise<void> {
   harness.clock.set(new Date(harness.clock.now().getTime() + days * 86_400_000));
   await harness.due();
 }
-/** Without sent messages: one that leaves during the erasure is kept until it expires. */
+/** Ignores `sent_message`, because a message that is sent during the erasure is kept until it expires. */
 async function tablesNaming(caseRef: string): Promise<string[]> {
   const tables = await harness.rows<{ name: string }>(
     `SELECT table_name AS name FROM information_schema.columns WHERE table_schema = 'public' AND column_name = 'case_ref'
@@ -37,18 +37,18 @@ const logOf = async (caseRef: string) => JSON.stringify(await harness.rows('SELE
 const held = async () =>
   (await harness.rows<{ n: number }>('SELECT coalesce(sum(units), 0)::int AS n FROM reservation WHERE NOT released'))[0]!.n;
 
-test('an erasure that overtakes the closing ends what was promised, also where the facts may stay', async () => {
+test('an erasure that arrives before the case is closed ends the confirmations, even if the facts may be kept', async () => {
   const message = facts();
   const { requestId } = await harness.requested(message);
   const before = await held();
   expect((await harness.confirm(COORDINATOR, requestId)).status).toBe(201);
-  await told(message.caseRef, 'facts');
+  await erase(message.caseRef, 'facts');
   await later();
   expect(await harness.rows('SELECT phase FROM support_case WHERE case_ref = $1', [message.caseRef])).toEqual([{ phase: 'withdrawn' }]);
   expect(await held()).toBe(before);
 });
 
-test('support of an erased person goes, gives its places back, and still counts in the figures of its quarter', async () => {
+test("deletes an erased person's support and frees its places, but still counts it in its quarter", async () => {
   const [message, common] = [facts(), facts()];
   for (const one of [message, common]) {
     const { requestId } = await harness.requested(one);
@@ -61,13 +61,13 @@ test('support of an erased person goes, gives its places back, and still counts 
     [[message.caseRef, common.caseRef]],
   );
   const before = await held();
-  expect(before).toBeGreaterThanOrEqual(2 * EIGHT.length);
+  expect(before).toBeGreaterThanOrEqual(2 * BASELINE_SERVICES.length);
   await later(40); // the quarter is over
   const figures = () => harness.call('mona.monitor', 'get', '/api/statistics/reintegration-partner?quarter=2027-Q1');
   const counted = await figures();
   expect(counted.status).toBe(200);
-  await told(message.caseRef, 'codes');
-  await told(common.caseRef, 'facts');
+  await erase(message.caseRef, 'codes');
+  await erase(common.caseRef, 'facts');
   await later();
   expect(await tablesNaming(message.caseRef)).toEqual(['erased_case']);
   expect(await tablesNaming(common.caseRef)).toContain('support_request');
@@ -80,34 +80,34 @@ test('support of an erased person goes, gives its places back, and still counts 
   expect(await harness.rows(`SELECT detail FROM audit_entry WHERE action = 'case.reduce' AND subject = $1`, [message.caseRef])).toEqual([
     { detail: { left: 'codes' } },
   ]);
-  // Danger is still heard, and not who told of it.
+  // A concern is still recorded, but without its reporter.
   const concern = { safety: 'harmed', told: { saidBy: 'Canary Voltolini', channel: 'phone' } };
   expect((await harness.call(COORDINATOR, 'post', `/api/returns/${common.caseRef}/concern`, concern)).status).toBe(201);
   expect(await harness.rows('SELECT recorded_for FROM concern')).toEqual([{ recorded_for: null }]);
   expect(await logOf(common.caseRef)).not.toMatch(/harmed|ngo-harbour/);
 });
 
-test('facts that come after the erasure of their person ask nobody for support', async () => {
+test("facts that arrive after the person's erasure trigger no support request", async () => {
   const [message, other] = [facts(), facts()];
-  await told(message.caseRef, 'nothing');
+  await erase(message.caseRef, 'nothing');
   await harness.send(message);
   await harness.requested(other);
   await harness.settled();
   expect(await tablesNaming(message.caseRef)).toEqual(['erased_case']);
-  expect(harness.left(SupportRequested, ({ caseRef }) => caseRef === message.caseRef)).toEqual([]);
+  expect(harness.published(SupportRequested, ({ caseRef }) => caseRef === message.caseRef)).toEqual([]);
   await later(1);
   await later(366);
   expect(await tablesNaming(message.caseRef)).toEqual([]);
 });
 
-test('a bar that was given up on its way reaches her child after her own case has gone', async () => {
+test("a dead-lettered bar still reaches the child's case after the parent's case is erased", async () => {
   const [{ caseRef }, child] = [facts(), facts()];
   const { partnerId } = (await harness.rows<{ partnerId: string }>('SELECT partner_id AS "partnerId" FROM partner'))[0]!;
   await harness.rows(`INSERT INTO support_case (case_ref, authority, admitted_partners) VALUES ($1, '', $2)`, [child.caseRef, [partnerId]]);
   const bar = messageOf(ReturnRelated, { caseRef, partnerId, related: [child.caseRef] });
   await harness.probe.sendEvent(bar, { exchange: '', key: 'reintegration-partner.dead' });
   await until(async () => (await harness.rows('SELECT FROM dead_letter WHERE alert_key IS NOT NULL'))[0]);
-  await told(caseRef, 'codes');
+  await erase(caseRef, 'codes');
   await later();
   const all = { type: ReturnRelated.type, why: 'what it failed by is mended' };
   expect((await harness.call('otto.operator', 'post', '/api/dead-letters/reintegration-partner/replays', all)).body).toEqual({
@@ -118,12 +118,12 @@ test('a bar that was given up on its way reaches her child after her own case ha
   expect(await tablesNaming(caseRef)).toEqual(['erased_case']);
 });
 
-test('who spoke for a partner is on record until the erasure, and like days and services never in the audit log', async () => {
+test('stores who replied for a partner until erasure, and keeps that name, dates and services out of the audit log', async () => {
   harness.clock.set(`${TODAY}T09:00:00.000Z`);
   await harness.probe.answerFor('intake', { same: false });
   const { partnerId } = await harness.partner('ngo-village', { partner: { hasAccount: false } });
-  const said = { saidBy: 'Canary Voltolini', channel: 'phone' };
-  const onBehalf = { partnerId, ...said };
+  const source = { saidBy: 'Canary Voltolini', channel: 'phone' };
+  const onBehalf = { partnerId, ...source };
   const second = { sub: 'lena.liaison', organisation: 'operations', roles: ['partner-liaison'] };
   for (const left of ['codes', 'facts'] as const) {
     const message = facts();
@@ -131,14 +131,14 @@ test('who spoke for a partner is on record until the erasure, and like days and 
     const post = async (path: string, body: object) =>
       expect((await harness.call(second, 'post', `/api/support-requests/${requestId}/${path}`, body)).status).toBeLessThan(300);
     await post('counter-offers', { coversFrom: '2027-04-05', coversTo: '2027-04-11', persons: 1, onBehalf });
-    await post('decline', { reason: 'capacity', services: EIGHT.slice(-1), onBehalf });
-    const { body } = await harness.confirm('leo.liaison', requestId, { onBehalf, services: EIGHT.slice(0, -1) });
+    await post('decline', { reason: 'capacity', services: BASELINE_SERVICES.slice(-1), onBehalf });
+    const { body } = await harness.confirm('leo.liaison', requestId, { onBehalf, services: BASELINE_SERVICES.slice(0, -1) });
     await post(`confirmations/${String(body.confirmationId)}/call-back`, {});
-    await post(`confirmations/${String(body.confirmationId)}/reaffirmation`, said);
+    await post(`confirmations/${String(body.confirmationId)}/reaffirmation`, source);
     expect(await logOf(message.caseRef)).not.toMatch(/Canary|SV-|2027-04-/);
     const words = () => harness.rows(`SELECT said #>> '{told,saidBy}' AS name FROM partner_word WHERE case_ref = $1`, [message.caseRef]);
-    expect(await words()).toEqual([{ name: said.saidBy }, { name: said.saidBy }]);
-    await told(message.caseRef, left);
+    expect(await words()).toEqual([{ name: source.saidBy }, { name: source.saidBy }]);
+    await erase(message.caseRef, left);
     await later();
     expect(await words()).toEqual([]);
   }

@@ -3,14 +3,14 @@ import { addDaysTo } from '@safeguard/contracts';
 import { queryWholeTables, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 
-/** Promises a partner must have had the time to keep before they say something about it. */
-const LEAST_PROMISES = 20;
+/** The number of completed commitments that a partner needs before its figures count. */
+const MIN_COMMITMENTS = 20;
 const DAYS = 730;
 
 /**
- * What became of a partner's promises in two years, for the ranking (docs/concepts/support.md#matching, "past outcomes", "waiting time"):
- * people met in time, follow-ups reported in time, services delivered as confirmed. Not how people fared: who takes the hard cases must not
- * sink for it.
+ * Computes a partner's track record over two years for the ranking (docs/concepts/support.md#matching). It counts people met in time,
+ * follow-ups reported in time and services delivered as confirmed. How people fared does not count, so that taking hard cases does not
+ * lower a partner's rank.
  */
 @Injectable()
 export class QualityService {
@@ -19,10 +19,13 @@ export class QualityService {
     private readonly clock: Clock,
   ) {}
 
-  /** Sets the figures that have changed; others, and what an operator entered for new partners, stay. Returns 0: one round does it all. */
-  async follow(): Promise<number> {
+  /**
+   * Updates the figures that have changed. Figures that an operator entered for new partners are kept. Returns 0, because one round does
+   * all the work.
+   */
+  async updateScores(): Promise<number> {
     const since = addDaysTo(this.clock.now(), -DAYS);
-    await this.transactions.run(SYSTEM, (tx) => queryWholeTables(tx, FIGURES, [since, LEAST_PROMISES]));
+    await this.transactions.run(SYSTEM, (tx) => queryWholeTables(tx, FIGURES, [since, MIN_COMMITMENTS]));
     return 0;
   }
 }

@@ -2,11 +2,11 @@ import { ApiProperty } from '@nestjs/swagger';
 import { Matches } from 'class-validator';
 
 export class StatisticsQueryDto {
-  /** A quarter that is over: its figures do not move, and no two answers overlap. */
+  /** A completed quarter. Its figures never change, and no two responses overlap. */
   @ApiProperty({ example: '2027-Q1' }) @Matches(/^20\d\d-Q[1-4]$/) quarter!: string;
 }
 
-/** null: too few to say (1 to 4), or a rate of fewer than 20. */
+/** A count and a total. A count of 1 to 4 is null, and so is a rate based on a total below 20. */
 class ShareDto {
   @ApiProperty({ nullable: true, type: Number }) total!: number | null;
   @ApiProperty({ nullable: true, type: Number }) count!: number | null;
@@ -15,13 +15,13 @@ class ShareDto {
 
 export class DestinationStatisticsDto {
   @ApiProperty() country!: string;
-  /** Cases support was asked for, and those in which a partner confirmed some (M-10). */
+  /** Cases with a support request, and those in which a partner confirmed some support (M-10). */
   @ApiProperty({ type: ShareDto }) served!: ShareDto;
-  /** People who travelled, and those whose arrival was confirmed within T-10 (M-11). */
+  /** People who travelled, and those whose arrival was confirmed within the time limit T-10 (M-11). */
   @ApiProperty({ type: ShareDto }) metInTime!: ShareDto;
-  /** Follow-ups, and those reported within T-12 (M-12). */
+  /** Follow-ups, and those reported within the grace period T-12 (M-12). */
   @ApiProperty({ type: ShareDto }) followedInTime!: ShareDto;
-  /** Follow-ups, made or not, and those at or before which harm or signs of re-trafficking were told (M-13): the least there was. */
+  /** All due follow-ups, and those at or before which harm or signs of re-trafficking were reported (M-13). This is a lower bound. */
   @ApiProperty({ type: ShareDto }) adverse!: ShareDto;
 }
 

@@ -10,23 +10,28 @@ export interface DestinationCounts {
   readonly followUps: number;
   readonly followedInTime: number;
   readonly adverse: number;
-  /** Whose follow-ups these are; not known of quarters that an earlier version kept. */
+  /** The number of distinct people behind the follow-ups. It is missing for quarters that an earlier version stored. */
   readonly people?: Readonly<Record<'all' | 'inTime' | 'late' | 'adverse' | 'notAdverse', number>> | null;
 }
 
-/** A case counts when it first names a country: the quarter of its registration may be counted for good by then. */
+/**
+ * A case is counted in the quarter in which it first names a country, because the quarter of its registration may already be final by then.
+ */
 const FIRST_WITH_COUNTRY = `r.country IS NOT NULL AND r.host IS NULL
   AND NOT EXISTS (SELECT FROM support_request b WHERE b.case_ref = r.case_ref AND b.revision < r.revision AND b.country IS NOT NULL)`;
 const IN_TIME = '(f.reported_at <= f.overdue_at) IS TRUE';
-/** As `tellsOfHarm`: that nobody knows is no finding; what others say of somebody who cannot be reached is. */
+/** The SQL equivalent of `indicatesHarm`. "Unknown" does not count as harm, but a report by others about an unreachable person does. */
 const harm = (safety: string, signs: string): string => `(${safety} NOT IN ('safe', 'unknown') OR ${signs} IN ('suspected', 'confirmed'))`;
-/** Harm that is told between visits counts for the next: with a total of its own, the difference of two totals would tell of one person. */
+/**
+ * Harm reported between visits counts for the next visit. With a separate total, the difference between two totals could identify one
+ * person.
+ */
 const AFTER_HARM = `SELECT DISTINCT ON (c.concern_id) n.follow_up_id FROM concern c JOIN follow_up n USING (case_ref)
   WHERE ${harm('c.safety', 'c.retrafficking')} AND n.state <> 'stopped' AND n.overdue_at >= c.recorded_at ORDER BY c.concern_id, n.overdue_at`;
 const ADVERSE = `(${harm(`f.report ->> 'safety'`, `f.report ->> 'retrafficking'`)} OR f.follow_up_id IN (TABLE after_harm)) IS TRUE`;
 const peopleWith = (condition: string): string => `count(DISTINCT f.case_ref) FILTER (WHERE ${condition})`;
 
-/** What became of support, arrivals and follow-ups of a period, by destination (M-10 to M-13). */
+/** Counts the outcomes of support, arrivals and follow-ups in a period, by destination (M-10 to M-13). */
 export function destinationCounts(tx: Tx, from: string, before: string): Promise<DestinationCounts[]> {
   return queryWholeTables<DestinationCounts[]>(
     tx,
@@ -51,13 +56,13 @@ export function destinationCounts(tx: Tx, from: string, before: string): Promise
   );
 }
 
-/** What was counted before cases of the quarter were erased; undefined where all of them are still there. */
-export async function keptCounts(tx: Tx, from: Date): Promise<DestinationCounts[] | undefined> {
+/** Returns the quarter's stored counts, or undefined if there are none. The counts are kept after the cases are erased. */
+export async function storedCounts(tx: Tx, from: Date): Promise<DestinationCounts[] | undefined> {
   const rows = await tx.query<{ counts: DestinationCounts[] }[]>('SELECT counts FROM kept_quarter WHERE quarter_from = $1', [from]);
   return rows[0]?.counts;
 }
 
-/** First days of the quarters that count any of these cases, are over and are not kept yet. */
+/** Returns the first day of each completed quarter that includes any of these cases and is not stored yet. */
 export async function quartersOf(tx: Tx, caseRefs: readonly string[], now: Date): Promise<Date[]> {
   const rows = await tx.query<{ from: Date }[]>(
     `SELECT DISTINCT date_trunc('quarter', at, 'UTC') AS "from" FROM (
@@ -71,7 +76,7 @@ export async function quartersOf(tx: Tx, caseRefs: readonly string[], now: Date)
   return rows.map(({ from }) => from);
 }
 
-export async function keepCounts(tx: Tx, from: Date, counts: readonly DestinationCounts[], at: Date): Promise<void> {
+export async function storeCounts(tx: Tx, from: Date, counts: readonly DestinationCounts[], at: Date): Promise<void> {
   await tx.query('INSERT INTO kept_quarter (quarter_from, counts, kept_at) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING', [
     from,
     JSON.stringify(counts),

@@ -4,22 +4,25 @@ import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, isSmall, shareOf } from '@safeguard/platform';
 import type { Share } from '@safeguard/platform';
 import type { DestinationStatisticsList } from './statistics.dto.js';
-import { destinationCounts, keepCounts, keptCounts, quartersOf } from './statistics.queries.js';
+import { destinationCounts, storeCounts, storedCounts, quartersOf } from './statistics.queries.js';
 import type { DestinationCounts } from './statistics.queries.js';
 
-/** Of one person in a quarter (T-11): after a week, and after one, two and three months. */
-const MOST_PLANNED = 4;
+/** The maximum number of visits for one person in a quarter (T-11): after a week, and after one, two and three months. */
+const MAX_VISITS_PER_QUARTER = 4;
 
-/** Six follow-ups may be those of two people: what is small is told by the people, or by the fewest that it could have been. */
+/**
+ * Suppresses small figures by the number of people, not visits, because six follow-ups may concern only two people. If that number is
+ * unknown, it uses the lowest possible number.
+ */
 function shareOfVisits(count: number, total: number, people: readonly (number | undefined)[]): Share {
   const [isAllFew, ...arePartsFew] = [total, count, total - count].map((visits, at) =>
-    isSmall(people[at] ?? Math.ceil(visits / MOST_PLANNED)),
+    isSmall(people[at] ?? Math.ceil(visits / MAX_VISITS_PER_QUARTER)),
   );
   if (isAllFew === true) return { total: null, count: null, rate: null };
   return arePartsFew.includes(true) ? { total, count: null, rate: null } : shareOf(count, total);
 }
 
-/** Figures on destinations, the same for everybody who may read them: two readers together know no more than one. */
+/** Provides destination statistics. All readers get the same figures, so that two readers learn nothing more by comparing them. */
 @Injectable()
 export class StatisticsService {
   constructor(
@@ -33,7 +36,7 @@ export class StatisticsService {
     if (before > this.clock.now()) {
       throw new FieldProblems([{ pointer: '?quarter', rule: 'is-over', detail: 'must be a quarter that is over' }]);
     }
-    const counts = await this.transactions.run(SYSTEM, (tx) => this.counted(tx, from));
+    const counts = await this.transactions.run(SYSTEM, (tx) => this.finalCounts(tx, from));
     const items = counts.map(({ people, ...each }) => ({
       country: each.country,
       served: shareOf(each.served, each.requests),
@@ -44,17 +47,20 @@ export class StatisticsService {
     return { quarter, items };
   }
 
-  /** Counts the quarters that are over for good, before these cases go. */
-  async keep(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    for (const from of await quartersOf(tx, caseRefs, this.clock.now())) await this.counted(tx, from);
+  /** Stores the final counts of the completed quarters before these cases are deleted. */
+  async storeQuartersOf(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    for (const from of await quartersOf(tx, caseRefs, this.clock.now())) await this.finalCounts(tx, from);
   }
 
-  /** Once: were a late report to move a figure by one, two answers together would tell of one person. */
-  private async counted(tx: Tx, from: Date): Promise<DestinationCounts[]> {
-    const kept = await keptCounts(tx, from);
-    if (kept !== undefined) return kept;
+  /**
+   * Computes a quarter's counts once and then reuses them. If a late report changed a figure by one, comparing two responses would identify
+   * a person.
+   */
+  private async finalCounts(tx: Tx, from: Date): Promise<DestinationCounts[]> {
+    const stored = await storedCounts(tx, from);
+    if (stored !== undefined) return stored;
     const before = new Date(Date.UTC(from.getUTCFullYear(), from.getUTCMonth() + 3, 1));
-    await keepCounts(tx, from, await destinationCounts(tx, from.toISOString(), before.toISOString()), this.clock.now());
-    return (await keptCounts(tx, from)) ?? [];
+    await storeCounts(tx, from, await destinationCounts(tx, from.toISOString(), before.toISOString()), this.clock.now());
+    return (await storedCounts(tx, from)) ?? [];
   }
 }

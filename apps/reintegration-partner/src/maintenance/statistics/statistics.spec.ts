@@ -10,7 +10,9 @@ beforeAll(async () => {
 afterAll(() => service.stop());
 beforeEach(() => service.emptyDirectory());
 
-/** People whom a partner met in January: so many in time, so many late; each with one follow-up, reported in time, safe or not. */
+/**
+ * Creates people whom a partner met in January, in time or late. Each has one follow-up that was reported in time, as safe or as harmed.
+ */
 async function outcomes(partnerId: string, country: string, inTime: number, late: number, adverse: number): Promise<void> {
   const total = inTime + late;
   const cases = Array.from({ length: total }, (_, index) => ({
@@ -42,7 +44,7 @@ async function outcomes(partnerId: string, country: string, inTime: number, late
 
 const quarter = (name: string) => service.call('mona.monitor', 'get', `/api/statistics/reintegration-partner?quarter=${name}`);
 
-test('destinations are counted by quarters that are over, and nobody can be found in them', async () => {
+test('counts destinations by completed quarter, without identifying anyone', async () => {
   service.clock.set('2027-04-02T09:00:00.000Z');
   const { partnerId } = await service.partner('ngo-harbour');
   await outcomes(partnerId, 'MD', 24, 6, 3);
@@ -63,7 +65,7 @@ test('destinations are counted by quarters that are over, and nobody can be foun
       },
     ],
   });
-  // A late report moves nothing: the difference of two answers would be one person.
+  // A late report changes nothing, because the difference between two responses would identify one person.
   await outcomes(partnerId, 'MD', 1, 0, 1);
   expect((await quarter('2027-Q1')).body).toEqual(body);
   expect((await quarter('2027-Q2')).body.errors).toMatchObject([{ pointer: '?quarter', rule: 'is-over' }]);
@@ -71,10 +73,10 @@ test('destinations are counted by quarters that are over, and nobody can be foun
   expect((await service.call(COORDINATOR, 'get', '/api/statistics/reintegration-partner?quarter=2027-Q1')).status).toBe(403);
 });
 
-test('two people who were visited often are not told of, and harm counts whoever told of it', async () => {
+test('suppresses two people with many visits, and counts harm regardless of who reported it', async () => {
   service.clock.set('2027-05-01T09:00:00.000Z');
   const { partnerId } = await service.partner('ngo-harbour');
-  // Of messages that come together only the newest is read.
+  // Of the messages in one batch, only the newest is read.
   for (let each = 0; each < 5; each += 1) await service.requested(messageOf(ReturnRevised, { ...facts(), revision: 2 }));
   await outcomes(partnerId, 'UA', 2, 0, 2);
   await outcomes(partnerId, 'RO', 12, 0, 2);
@@ -99,7 +101,7 @@ test('two people who were visited often are not told of, and harm counts whoever
   ]);
 });
 
-test('harm that is told between visits counts, and that nobody knows does not', async () => {
+test('counts harm reported between visits, but not an unknown safety status', async () => {
   service.clock.set('2027-10-02T09:00:00.000Z');
   const { partnerId } = await service.partner('ngo-harbour');
   await outcomes(partnerId, 'MD', 20, 0, 14);
@@ -113,7 +115,7 @@ test('harm that is told between visits counts, and that nobody knows does not', 
   expect((await quarter('2027-Q3')).body.items).toMatchObject([{ adverse: { total: 20, count: 6 } }]);
 });
 
-test('a case whose country is named later counts once, in the quarter in which it was', async () => {
+test('counts a case only once, in the quarter in which its destination country was first named', async () => {
   service.clock.set('2027-12-20T09:00:00.000Z');
   const cases = Array.from({ length: 5 }, () => facts({ destinationCountry: null, destinationRegion: null }));
   await Promise.all(cases.map((message) => service.requested(message)));
@@ -125,16 +127,17 @@ test('a case whose country is named later counts once, in the quarter in which i
   expect((await quarter('2028-Q1')).body.items).toMatchObject([{ country: 'MD', served: { total: 5 } }]);
 });
 
-test('promises kept move a partner in the ranking, once there are enough of them', async () => {
+test("kept commitments change a partner's ranking once there are enough of them", async () => {
   service.clock.set('2027-04-02T09:00:00.000Z');
   const { partnerId } = await service.partner('ngo-harbour', { partner: { outcomeScore: 0.5 } });
   const score = async () => (await service.rows<{ score: number }>('SELECT outcome_score AS score FROM partner'))[0]!.score;
   await outcomes(partnerId, 'MD', 5, 0, 0);
-  await service.app.get(QualityService).follow();
+  await service.app.get(QualityService).updateScores();
   expect(await score()).toBe(0.5);
   await outcomes(partnerId, 'MD', 5, 10, 15);
-  await service.app.get(QualityService).follow();
-  // 10 of 20 met in time, 20 of 20 followed up in time, every service delivered in part. That people were not safe counts for nothing.
+  await service.app.get(QualityService).updateScores();
+  // 10 of 20 people were met in time, all 20 were followed up in time, and every service was partly delivered. The score ignores that
+  // people were not safe.
   expect(await score()).toBe(0.67);
   await service.requested(facts());
 });

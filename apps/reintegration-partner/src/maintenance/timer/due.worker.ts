@@ -1,26 +1,24 @@
 import { Injectable } from '@nestjs/common';
 import { InjectDataSource } from '@nestjs/typeorm';
-import { HOUR_MS } from '@safeguard/contracts';
 import { QueueDepth } from '@safeguard/messaging';
-import { forgetAnswers } from '@safeguard/persistence';
-import { atMostEvery, DueTasks } from '@safeguard/platform';
+import { purgeAnswersTask } from '@safeguard/persistence';
+import { DueTasks } from '@safeguard/platform';
+import type { Interval } from '@safeguard/platform';
 import { DataSource } from 'typeorm';
 import { ArrivalService } from '../../support/arrival/arrival.service.js';
 import { CapacityService } from '../../directory/capacity/capacity.service.js';
-import { AuthorityConditionsService } from '../../support/confirmation/authority-conditions.service.js';
 import { ErasureService } from '../erasure/erasure.service.js';
 import { FollowUpService } from '../../support/follow-up/follow-up.service.js';
 import { PartnerService } from '../../directory/partner/partner.service.js';
 import { ReintegrationPartnerConfig } from '../../reintegration-partner.config.js';
-import { NoteService } from '../../support/thread/note.service.js';
+import { NoteService } from '../../support/notes/note.service.js';
 import { QualityService } from '../statistics/quality.service.js';
 import { DirectoryChangeService } from '../../support/support-request/directory-change.service.js';
 import { DueSupportService } from '../../support/support-request/due-support.service.js';
-import { EarlierFundingService } from '../../support/support-request/earlier-funding.service.js';
 import { HostRequestService } from '../../support/support-request/host-request.service.js';
 import { SendingService } from '../../support/support-request/sending.service.js';
 
-/** Deadlines of offers, confirmations, arrivals and follow-ups, and changes of the directory that cases have to hear of. */
+/** Handles the deadlines of offers, confirmations, arrivals and follow-ups, and applies directory changes to cases. */
 @Injectable()
 export class DueWorker extends DueTasks {
   constructor(
@@ -34,35 +32,84 @@ export class DueWorker extends DueTasks {
     notes: NoteService,
     quality: QualityService,
     erasures: ErasureService,
-    conditions: AuthorityConditionsService,
-    earlierFunding: EarlierFundingService,
     partners: PartnerService,
     queues: QueueDepth,
     { REINTEGRATION_PARTNER_DUE_POLL_MS }: ReintegrationPartnerConfig,
     @InjectDataSource() dataSource: DataSource,
   ) {
+    // Sets the interval to 0 when timers are disabled, so that every explicitly requested round also runs these tasks.
+    const paced = (every: Interval): Interval => (REINTEGRATION_PARTNER_DUE_POLL_MS === 0 ? 0 : every);
     super(REINTEGRATION_PARTNER_DUE_POLL_MS, [
-      { name: 'provisional requests', run: queues.unhurried((portions) => sending.sendRested(portions)) },
-      { name: 'amendments', run: queues.unhurried((portions) => sending.announceDue(portions)) },
-      { name: 'host requests', run: (portions) => hostRequests.endExpired(portions) },
-      { name: 'silence', run: queues.unhurried((portions) => support.passOnSilence(portions)) },
-      { name: 'lapse', run: queues.unhurried((portions) => support.lapse(portions)) },
-      { name: 'counter-offers', run: (portions) => notes.honour(portions) },
-      { name: 'arrival', run: (portions) => arrivals.raiseDue(portions) },
-      { name: 'follow-up', run: (portions) => followUps.raiseDue(portions) },
-      { name: 'capacity', run: atMostEvery(REINTEGRATION_PARTNER_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => capacity.askAgain()) },
-      { name: 'quality', run: atMostEvery(24 * HOUR_MS, () => quality.follow()) },
-      { name: 'erased persons', run: (portions) => erasures.reduceDue(portions) },
-      { name: 'partners without ground', run: queues.unhurried((portions) => changes.endIneligible(portions)) },
-      { name: 'outgrown promises', run: queues.unhurried((portions) => changes.endOutgrown(portions)) },
-      { name: 'new partners', run: queues.unhurried((portions) => changes.askNewPartners(portions)) },
-      { name: 'untold conditions', run: queues.unhurried(() => conditions.tellUntold()) },
-      { name: 'untold funding terms', run: queues.unhurried(() => earlierFunding.tell()) },
       {
-        name: 'partners kept away',
-        run: atMostEvery(REINTEGRATION_PARTNER_DUE_POLL_MS === 0 ? 0 : HOUR_MS, () => partners.sayWhoKeepsAway()),
+        id: 'provisional requests',
+        description: 'Sends provisional support requests once the case has stopped changing.',
+        run: queues.throttled((portions) => sending.sendDueProvisional(portions)),
       },
-      forgetAnswers(dataSource),
+      {
+        id: 'amendments',
+        description: 'Notifies partners of changes to a request.',
+        run: queues.throttled((portions) => sending.announceDue(portions)),
+      },
+      {
+        id: 'host requests',
+        description: 'Ends host requests whose last day has passed.',
+        run: (portions) => hostRequests.endExpired(portions),
+      },
+      {
+        id: 'silence',
+        description: 'Handles offers that a partner has not answered in time.',
+        run: queues.throttled((portions) => support.handleUnansweredOffers(portions)),
+      },
+      {
+        id: 'lapse',
+        description: 'Ends support confirmations that have expired.',
+        run: queues.throttled((portions) => support.lapse(portions)),
+      },
+      {
+        id: 'counter-offers',
+        description: 'Turns accepted counter-offers into confirmations, or lets them lapse.',
+        run: (portions) => notes.honour(portions),
+      },
+      { id: 'arrival', description: 'Raises alerts for unconfirmed arrivals.', run: (portions) => arrivals.raiseDue(portions) },
+      {
+        id: 'follow-up',
+        description: 'Raises alerts for due and overdue follow-up visits.',
+        run: (portions) => followUps.raiseDue(portions),
+      },
+      {
+        id: 'capacity',
+        every: paced('1h'),
+        description: 'Asks partners to update a capacity that is 14 days old.',
+        run: () => capacity.askAgain(),
+      },
+      { id: 'quality', every: '24h', description: 'Updates the partners’ reliability figures.', run: () => quality.updateScores() },
+      {
+        id: 'erased persons',
+        description: 'Deletes what the service holds about erased cases.',
+        run: (portions) => erasures.reduceDue(portions),
+      },
+      {
+        id: 'partners without ground',
+        description: 'Ends the offers and confirmations of partners that are no longer eligible.',
+        run: queues.throttled((portions) => changes.endIneligible(portions)),
+      },
+      {
+        id: 'outgrown promises',
+        description: 'Ends confirmations that a partner’s new restrictions exclude.',
+        run: queues.throttled((portions) => changes.endOutgrown(portions)),
+      },
+      {
+        id: 'new partners',
+        description: 'Matches unserved requests with newly available partners.',
+        run: queues.throttled((portions) => changes.askNewPartners(portions)),
+      },
+      {
+        id: 'partners kept away',
+        every: paced('1h'),
+        description: 'Publishes all partner exclusions again, in case a message was lost.',
+        run: () => partners.publishExclusions(),
+      },
+      purgeAnswersTask(dataSource),
     ]);
   }
 }

@@ -9,11 +9,11 @@ import { ArrivalTimeService } from './arrival-time.service.js';
 export class ArrivalTimeConsumer {
   constructor(
     private readonly inbox: Inbox,
-    private readonly hours: ArrivalTimeService,
+    private readonly arrivalTimes: ArrivalTimeService,
   ) {}
 
   @EventPattern<string>(ReturnHourChanged.type)
   async onChanged(@Payload() batch: Received<ReturnHourChanged>[]): Promise<void> {
-    await this.inbox.batch(batch, (tx, fresh) => this.hours.ask(tx, fresh));
+    await this.inbox.batch(batch, (tx, fresh) => this.arrivalTimes.ask(tx, fresh));
   }
 }

@@ -4,35 +4,43 @@ import { IsInstant } from '@safeguard/platform';
 import { Type } from 'class-transformer';
 import { ArrayMaxSize, IsArray, IsIn, IsOptional, IsUUID, ValidateNested } from 'class-validator';
 import { OnBehalfDto } from '../confirmation/confirmation.dto.js';
-import { HOUR_CONDITIONS, HOUR_STATES } from './arrival-time.js';
-import type { HourState } from './arrival-time.js';
+import { ARRIVAL_TIME_CONDITIONS, ARRIVAL_TIME_STATES } from './arrival-time.js';
+import type { ArrivalTimeState } from './arrival-time.js';
 
-/** The word of the partner that leads on an hour of arrival (docs/concepts/follow-up.md). */
+export class HourCallBackDto {
+  /** The arrival time that the liaison read and asked about. The response is 412 if another time is planned now. */
+  @ApiPropertyOptional({ format: 'date-time' }) @IsOptional() @IsInstant() arrivesAt?: string;
+}
+
+/** The lead partner's acceptance or refusal of an arrival time (docs/concepts/follow-up.md). */
 export class HourAnswerDto {
-  /** The hour it is about, as the partner read it: another one that was planned meanwhile is another question. */
+  /** The arrival time as the partner read it. A time that was planned since then needs a separate reply. */
   @ApiProperty({ format: 'date-time' })
   @IsInstant()
   arrivesAt!: string;
   @ApiProperty({ enum: ['accepted', 'refused'] }) @IsIn(['accepted', 'refused']) answer!: 'accepted' | 'refused';
-  /** As the partner read them: a yes does not count for one that came meanwhile. */
-  @ApiPropertyOptional({ enum: HOUR_CONDITIONS, isArray: true })
+  /** The other partners' conditions as this partner read them. An acceptance does not cover a condition that was added since. */
+  @ApiPropertyOptional({ enum: ARRIVAL_TIME_CONDITIONS, isArray: true })
   @IsOptional()
   @IsArray()
-  @ArrayMaxSize(HOUR_CONDITIONS.length)
-  @IsIn(HOUR_CONDITIONS, { each: true })
+  @ArrayMaxSize(ARRIVAL_TIME_CONDITIONS.length)
+  @IsIn(ARRIVAL_TIME_CONDITIONS, { each: true })
   othersConditions?: SupportCondition[];
-  /** The no that a yes takes back, as the partner read it; 412 where one stands that is not named. */
+  /**
+   * The id of the refusal that this acceptance retracts, as the partner read it. The response is 412 if there is an active refusal and this
+   * field does not name it.
+   */
   @ApiPropertyOptional({ format: 'uuid', nullable: true, type: String }) @IsOptional() @IsUUID() refusalId?: string | null;
   @ApiPropertyOptional({ type: OnBehalfDto }) @IsOptional() @ValidateNested() @Type(() => OnBehalfDto) onBehalf?: OnBehalfDto;
 }
 
 export class ArrivalHourView {
   @ApiProperty({ format: 'date-time' }) arrivesAt!: string;
-  /** In a request: that of the place of arrival, in which the hour is to be shown; null where it is not known. */
+  /** In a request view: the time zone of the place of arrival, in which to show the time. Null if it is unknown. */
   @ApiPropertyOptional({ nullable: true, type: String, example: 'Asia/Tbilisi' }) timeZone?: string | null;
-  @ApiProperty({ enum: HOUR_STATES }) state!: HourState;
-  /** In a request, while the hour is refused: to be sent back with a yes. */
+  @ApiProperty({ enum: ARRIVAL_TIME_STATES }) state!: ArrivalTimeState;
+  /** In a request view, while the time is refused: the id to send back with an acceptance. */
   @ApiPropertyOptional({ format: 'uuid', nullable: true, type: String }) refusalId?: string | null;
-  /** In a request: what other promises for this return depend on, as far as it is about the hour. */
-  @ApiPropertyOptional({ enum: HOUR_CONDITIONS, isArray: true }) othersConditions?: readonly SupportCondition[];
+  /** In a request view: the conditions about the arrival time on which other partners' confirmations depend. */
+  @ApiPropertyOptional({ enum: ARRIVAL_TIME_CONDITIONS, isArray: true }) othersConditions?: readonly SupportCondition[];
 }

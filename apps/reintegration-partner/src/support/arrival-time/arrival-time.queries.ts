@@ -3,24 +3,24 @@ import type { ReturnHourChanged } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { IS_LIVE } from '../support-request/support-case.js';
-import { HOUR_CONDITIONS, IS_HOUR_ASKED, isOutsideDates } from './arrival-time.js';
+import { ARRIVAL_TIME_CONDITIONS, IS_ARRIVAL_TIME_ASKED, isOutsideDates } from './arrival-time.js';
 
-/** The hour of arrival that is planned now. */
-export interface PlannedHour {
+/** The currently planned arrival time. */
+export interface PlannedArrivalTime {
   readonly arrivesAt: Date;
-  /** No other was ever planned. */
+  /** Whether this is the only arrival time that was ever planned. */
   readonly first: boolean;
-  /** Who was told that it is accepted, while a second person has not called back. */
+  /** The liaison who relayed an acceptance, while the second liaison's call-back is pending. */
   readonly toldTo: string | null;
   readonly toldPerson: string | null;
-  /** The promise of the partner that said it. */
+  /** The confirmation of the partner that replied. */
   readonly confirmationId: string | null;
-  /** null: what it said last is not a no. */
+  /** Null unless the partner's last reply was a refusal. */
   readonly refusalId: string | null;
 }
 
-/** Makes room for cases that were not heard of yet: their facts come later. Of an erased person nothing is kept. */
-export async function meetCases(tx: Tx, changes: readonly ReturnHourChanged[]): Promise<void> {
+/** Creates rows for cases that are not known yet, whose facts arrive later. It skips erased cases. */
+export async function ensureCasesForArrivalTimes(tx: Tx, changes: readonly ReturnHourChanged[]): Promise<void> {
   await tx.query(
     `INSERT INTO support_case (case_ref, authority)
      SELECT r."caseRef", r.authority FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text)
@@ -29,20 +29,23 @@ export async function meetCases(tx: Tx, changes: readonly ReturnHourChanged[]): 
   );
 }
 
-export interface NotedHour {
+export interface StoredArrivalTime {
   readonly caseRef: string;
-  /** null: there is no journey any more. */
+  /** Null if the journey was cancelled. */
   readonly arrivesAt: Date | null;
-  /** null: this is the first that is heard of, or the first after there was no journey. */
+  /** The previous arrival time. Null for the first known time, or the first after a cancellation. */
   readonly before: Date | null;
 }
 
 const localDayOf = ({ arrivesAt, timeZone }: ReturnHourChanged): string | null =>
   timeZone != null && isTimeZone(timeZone) ? localTime(new Date(arrivesAt), timeZone).day : null;
 
-/** Under the lock of the cases: keeps the newest hour of each, in whatever order they come; answers those that were kept. */
-export function noteHours(tx: Tx, changes: readonly ReturnHourChanged[]): Promise<NotedHour[]> {
-  return tx.query<NotedHour[]>(
+/**
+ * Stores the newest arrival time of each case, whatever order the messages arrive in, and returns those that were stored. The cases must be
+ * locked.
+ */
+export function storeArrivalTimes(tx: Tx, changes: readonly ReturnHourChanged[]): Promise<StoredArrivalTime[]> {
+  return tx.query<StoredArrivalTime[]>(
     `WITH r AS (SELECT r."caseRef", CASE WHEN r.cancelled THEN NULL ELSE r."arrivesAt" END AS "arrivesAt", r.at, h.arrives_at AS before,
            coalesce(r.first, false) AS first, r."timeZone", r."arrivesOn"
          FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, "arrivesAt" timestamptz, cancelled boolean, first boolean, at timestamptz,
@@ -62,8 +65,8 @@ export function noteHours(tx: Tx, changes: readonly ReturnHourChanged[]): Promis
   );
 }
 
-export async function readHour(tx: Tx, caseRef: string): Promise<PlannedHour | undefined> {
-  const rows = await tx.query<PlannedHour[]>(
+export async function readArrivalTime(tx: Tx, caseRef: string): Promise<PlannedArrivalTime | undefined> {
+  const rows = await tx.query<PlannedArrivalTime[]>(
     `SELECT arrives_at AS "arrivesAt", is_first AS first, CASE WHEN called_back_by IS NULL THEN told_to END AS "toldTo", told_person AS "toldPerson",
        confirmation_id AS "confirmationId", CASE WHEN refused THEN answer_id END AS "refusalId"
      FROM arrival_hour WHERE case_ref = $1 AND arrives_at IS NOT NULL`,
@@ -72,8 +75,8 @@ export async function readHour(tx: Tx, caseRef: string): Promise<PlannedHour | u
   return rows[0];
 }
 
-/** Of these cases, those whose planned hour is still to come. */
-export async function withHourAhead(tx: Tx, caseRefs: readonly string[], at: Date): Promise<string[]> {
+/** Filters the given cases to those whose planned arrival time is in the future. */
+export async function casesWithFutureArrival(tx: Tx, caseRefs: readonly string[], at: Date): Promise<string[]> {
   const rows = await tx.query<{ caseRef: string }[]>(
     'SELECT case_ref AS "caseRef" FROM arrival_hour WHERE case_ref = ANY ($1) AND arrives_at > $2',
     [caseRefs, at],
@@ -81,63 +84,70 @@ export async function withHourAhead(tx: Tx, caseRefs: readonly string[], at: Dat
   return rows.map(({ caseRef }) => caseRef);
 }
 
-export interface UnansweredHour {
+export interface UnansweredArrivalTime {
   readonly caseRef: string;
   readonly arrivesAt: Date;
-  /** false: a partner before had refused it, and whoever leads now has no conditions. */
+  /** False if an earlier partner had refused the time and the current lead has no conditions. */
   readonly isAsked: boolean;
 }
 
 /**
- * Of these cases, those that wait for the word of whoever leads now on the hour that is planned now. Each table is told which cases: a list
- * is not carried across a join, and every confirmation read all that were ever given.
+ * Returns the given cases that await the current lead partner's reply about the current arrival time. The case filter is repeated for each
+ * table, because the query planner does not propagate a list filter across a join.
  */
-export function hoursToAsk(tx: Tx, caseRefs: readonly string[]): Promise<UnansweredHour[]> {
-  return tx.query<UnansweredHour[]>(
-    `SELECT h.case_ref AS "caseRef", h.arrives_at AS "arrivesAt", ${IS_HOUR_ASKED} AS "isAsked"
+export function arrivalTimesToAsk(tx: Tx, caseRefs: readonly string[]): Promise<UnansweredArrivalTime[]> {
+  return tx.query<UnansweredArrivalTime[]>(
+    `SELECT h.case_ref AS "caseRef", h.arrives_at AS "arrivesAt", ${IS_ARRIVAL_TIME_ASKED} AS "isAsked"
      FROM arrival_hour h JOIN support_case c USING (case_ref) JOIN confirmation k USING (case_ref)
-     WHERE h.case_ref = ANY ($1) AND c.case_ref = ANY ($1) AND k.case_ref = ANY ($1) AND (${IS_HOUR_ASKED} OR h.refused)
+     WHERE h.case_ref = ANY ($1) AND c.case_ref = ANY ($1) AND k.case_ref = ANY ($1) AND (${IS_ARRIVAL_TIME_ASKED} OR h.refused)
        AND h.arrives_at IS NOT NULL AND c.phase <> 'departed' AND k.lead AND k.state = 'standing' AND k.accepted_arrival_at IS DISTINCT FROM h.arrives_at
-       AND NOT (${IS_HOUR_ASKED} AND (c.phase = 'suspended' OR ${isOutsideDates('c.support_request_id')}))
+       AND NOT (${IS_ARRIVAL_TIME_ASKED} AND (c.phase = 'suspended' OR ${isOutsideDates('c.support_request_id')}))
        AND (h.confirmation_id IS DISTINCT FROM k.confirmation_id OR NOT (h.refused OR (h.told_to IS NOT NULL AND h.called_back_by IS NULL)))`,
     [caseRefs],
   );
 }
 
-/** Of these cases, those before departure in which whoever leads may have to hear of the conditions of others, or that they are over. */
+/**
+ * Filters the given cases to those not yet departed whose lead partner may need to learn that other partners' conditions began or ended.
+ */
 export async function withConditionsOfOthers(tx: Tx, caseRefs: readonly string[]): Promise<string[]> {
   const rows = await tx.query<{ caseRef: string }[]>(
     `SELECT DISTINCT k.case_ref AS "caseRef" FROM confirmation k JOIN support_case c USING (case_ref)
      WHERE k.case_ref = ANY ($1) AND c.case_ref = ANY ($1) AND c.phase <> 'departed' AND k.state = 'standing'
        AND CASE WHEN k.lead THEN k.others_conditions <> '{}' ELSE k.conditions && $2::text[] END`,
-    [caseRefs, HOUR_CONDITIONS],
+    [caseRefs, ARRIVAL_TIME_CONDITIONS],
   );
   return rows.map(({ caseRef }) => caseRef);
 }
 
-/** Of these cases, the arrival times that a lead partner was asked for and has not accepted. */
-export function unacceptedHours(tx: Tx, caseRefs: readonly string[]): Promise<{ confirmationId: string; arrivesAt: Date }[]> {
+/** Returns these cases' arrival times that a lead partner was asked to accept and has not accepted. */
+export function unacceptedArrivalTimes(tx: Tx, caseRefs: readonly string[]): Promise<{ confirmationId: string; arrivesAt: Date }[]> {
   return tx.query(
     `SELECT k.confirmation_id AS "confirmationId", h.arrives_at AS "arrivesAt" FROM arrival_hour h JOIN confirmation k USING (case_ref)
-     WHERE h.case_ref = ANY ($1) AND k.case_ref = ANY ($1) AND k.lead AND k.${IS_LIVE} AND ${IS_HOUR_ASKED}
+     WHERE h.case_ref = ANY ($1) AND k.case_ref = ANY ($1) AND k.lead AND k.${IS_LIVE} AND ${IS_ARRIVAL_TIME_ASKED}
        AND h.arrives_at IS NOT NULL AND k.accepted_arrival_at IS DISTINCT FROM h.arrives_at`,
     [caseRefs],
   );
 }
 
-export async function noteConditionsOfOthers(tx: Tx, confirmationId: string, conditions: readonly string[]): Promise<void> {
+export async function storeConditionsOfOthers(tx: Tx, confirmationId: string, conditions: readonly string[]): Promise<void> {
   await changeOne(tx, 'UPDATE confirmation SET others_conditions = $2 WHERE confirmation_id = $1', [confirmationId, conditions]);
 }
 
 const UNANSWERED = 'refused = false, told_to = NULL, told_person = NULL, called_back_by = NULL';
 
-/** A no, or a yes that waits for its call-back, was an answer to another question. */
-export async function forgetAnswer(tx: Tx, caseRef: string): Promise<void> {
+/**
+ * Clears a refusal, or an acceptance that awaits its call-back, because the reply no longer matches what the partner is asked to accept.
+ */
+export async function clearArrivalTimeAnswer(tx: Tx, caseRef: string): Promise<void> {
   await tx.query(`UPDATE arrival_hour SET ${UNANSWERED} WHERE case_ref = $1`, [caseRef]);
 }
 
-/** Of these cases, the first hours that were asked and not accepted. What was said is forgotten: for somebody who comes back it is asked anew. */
-export function forgetFirstHours(
+/**
+ * Returns these cases' first planned arrival times that the lead partner was asked to accept but has not, and clears the replies. If the
+ * person comes back, the lead is asked again.
+ */
+export function clearFirstArrivalTimeAnswers(
   tx: Tx,
   caseRefs: readonly string[],
 ): Promise<{ readonly caseRef: string; readonly confirmationId: string; readonly arrivesAt: Date }[]> {
@@ -145,33 +155,33 @@ export function forgetFirstHours(
     `WITH forgotten AS (
        UPDATE arrival_hour h SET ${UNANSWERED} FROM confirmation k
        WHERE h.case_ref = ANY ($1) AND k.case_ref = ANY ($1) AND k.case_ref = h.case_ref AND k.lead AND k.${IS_LIVE}
-         AND h.is_first AND ${IS_HOUR_ASKED} AND h.arrives_at IS NOT NULL AND k.accepted_arrival_at IS DISTINCT FROM h.arrives_at
+         AND h.is_first AND ${IS_ARRIVAL_TIME_ASKED} AND h.arrives_at IS NOT NULL AND k.accepted_arrival_at IS DISTINCT FROM h.arrives_at
        RETURNING h.case_ref AS "caseRef", k.confirmation_id AS "confirmationId", h.arrives_at AS "arrivesAt")
      SELECT * FROM forgotten`,
     [caseRefs],
   );
 }
 
-/** What a partner said of the hour, and whom it told where it has no account. */
-export async function noteAnswer(
+/** Stores a partner's reply about the arrival time and, if the partner has no account, the liaison who relayed it. */
+export async function storeArrivalTimeAnswer(
   tx: Tx,
   caseRef: string,
-  said: Pick<PlannedHour, 'toldTo' | 'toldPerson'> & { readonly confirmationId: string; readonly refused: boolean },
+  answer: Pick<PlannedArrivalTime, 'toldTo' | 'toldPerson'> & { readonly confirmationId: string; readonly refused: boolean },
 ): Promise<void> {
   await changeOne(
     tx,
     `UPDATE arrival_hour SET refused = $2, told_to = $3, told_person = $4, confirmation_id = $5, called_back_by = NULL, answer_id = DEFAULT
      WHERE case_ref = $1`,
-    [caseRef, said.refused, said.toldTo, said.toldPerson, said.confirmationId],
+    [caseRef, answer.refused, answer.toldTo, answer.toldPerson, answer.confirmationId],
   );
 }
 
-export async function noteCallBack(tx: Tx, caseRef: string, by: string): Promise<void> {
+export async function storeArrivalTimeCallBack(tx: Tx, caseRef: string, by: string): Promise<void> {
   await changeOne(tx, 'UPDATE arrival_hour SET called_back_by = $2 WHERE case_ref = $1', [caseRef, by]);
 }
 
-/** The hour for which a promise stands; null: for none, or without conditions for the first that was planned. */
-export async function acceptHour(tx: Tx, confirmationId: string, arrivesAt: Date | null): Promise<void> {
+/** Sets the arrival time that a confirmation covers. Null means none or, for an unconditional confirmation, the first planned time. */
+export async function setAcceptedArrivalTime(tx: Tx, confirmationId: string, arrivesAt: Date | null): Promise<void> {
   await changeOne(tx, 'UPDATE confirmation SET accepted_arrival_at = $2, version = version + 1 WHERE confirmation_id = $1', [
     confirmationId,
     arrivesAt,

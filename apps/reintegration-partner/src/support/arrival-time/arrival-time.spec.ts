@@ -14,8 +14,8 @@ import {
 } from '@safeguard/contracts';
 import { RabbitMqClient } from '@safeguard/messaging';
 import { until } from '@safeguard/testing';
-import { COORDINATOR, EIGHT, facts, OTHER, PartnerHarness, TODAY } from '../../../test/harness.js';
-import { callBackKey, hourAskedKey, hourRefusedKey, hourToldOf } from '../support-request/support-messages.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OTHER, PartnerHarness, TODAY } from '../../../test/harness.js';
+import { callBackKey, arrivalTimeAskedKey, arrivalTimeRefusedKey, arrivalTimeCallBackId } from '../support-request/support-messages.js';
 import { about, duringCallBack, event, service, useConfirmationFixture } from '../../../test/confirmation-fixture.js';
 
 useConfirmationFixture();
@@ -29,21 +29,23 @@ describe('the arrival time', () => {
   const stateOf = async (path: string, user: Parameters<PartnerHarness['call']>[0] = COORDINATOR): Promise<string | undefined> =>
     ((await service.call(user, 'get', path)).body.arrivalHour as { state: string } | null)?.state;
   const acceptedFor = (caseRef: string, hour: string | null) =>
-    service.expectLeft(SupportConfirmed, (each) => each.caseRef === caseRef && each.version > 1 && each.acceptedArrivalAt === hour);
+    service.expectPublished(SupportConfirmed, (each) => each.caseRef === caseRef && each.version > 1 && each.acceptedArrivalAt === hour);
 
-  test('is accepted or refused by the lead partner, for that time only', async () => {
+  test('is accepted or refused by the lead partner, whose reply applies only to that time', async () => {
     await service.partner('ngo-harbour');
     const message = facts();
     const { caseRef } = message;
     const { requestId } = await service.requested(message);
     const path = `/api/support-requests/${requestId}`;
-    const say = (arrivesAt: string, answer: string, user = COORDINATOR, read = {}) =>
+    const answerTime = (arrivesAt: string, answer: string, user = COORDINATOR, read = {}) =>
       service.call(user, 'post', `${path}/arrival-hour`, { arrivesAt, answer, ...read });
     await service.confirm(COORDINATOR, requestId);
-    expect(await stateOf(path)).toBeUndefined();
+    const officer = { sub: 'any.officer', organisation: 'authority-north', roles: ['officer'] };
+    const shownToOfficer = async () => (await service.call(officer, 'get', `/api/support-requests?caseRef=${caseRef}`)).body.arrivalTime;
+    expect([await stateOf(path), await shownToOfficer()]).toEqual([undefined, null]);
     await changed(caseRef, NIGHT, '2027-03-01T10:00:00.000Z');
-    const asked = await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-27' && each.caseRef === caseRef);
-    // With the authority: whoever is above its officers hears of a silence, and nobody else's.
+    const asked = await service.expectPublished(AttentionRaised, (each) => each.code === 'AL-27' && each.caseRef === caseRef);
+    // The audience includes the authority, so that a missing reply escalates only to that authority's senior officers.
     expect([asked.audience, asked.reasons]).toEqual([
       [
         { role: 'partner-coordinator', organisation: 'ngo-harbour' },
@@ -51,40 +53,45 @@ describe('the arrival time', () => {
       ],
       ['new-hour'],
     ]);
-    expect(await stateOf(path)).toBe('asked');
+    expect([await stateOf(path), await shownToOfficer()]).toEqual(['asked', 'asked']);
 
-    expect((await say(NIGHT, 'accepted', OTHER)).status).toBe(404);
-    expect((await say(NOON, 'accepted')).body.errors).toMatchObject([{ pointer: '#/arrivesAt', rule: 'hour-planned' }]);
-    expect((await say(NIGHT, 'refused')).body).toEqual({ arrivesAt: NIGHT, state: 'refused' });
-    const refused = await service.expectLeft(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('hour-refused'));
+    expect((await answerTime(NIGHT, 'accepted', OTHER)).status).toBe(404);
+    expect((await answerTime(NOON, 'accepted')).body.errors).toMatchObject([{ pointer: '#/arrivesAt', rule: 'hour-planned' }]);
+    expect((await answerTime(NIGHT, 'refused')).body).toEqual({ arrivesAt: NIGHT, state: 'refused' });
+    expect(await shownToOfficer()).toBe('refused');
+    const refused = await service.expectPublished(
+      AttentionRaised,
+      (each) => each.caseRef === caseRef && each.reasons.includes('hour-refused'),
+    );
     expect(refused.audience).toEqual([{ role: 'officer', organisation: 'authority-north' }]);
-    expect((await say(NIGHT, 'accepted', COORDINATOR, await refusalOf(path))).body).toEqual({ arrivesAt: NIGHT, state: 'accepted' });
+    expect((await answerTime(NIGHT, 'accepted', COORDINATOR, await refusalOf(path))).body).toEqual({ arrivesAt: NIGHT, state: 'accepted' });
     await acceptedFor(caseRef, NIGHT);
-    for (const { dedupeKey } of [asked, refused]) await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+    for (const { dedupeKey } of [asked, refused]) await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
 
     await changed(caseRef, NOON, '2027-03-01T11:00:00.000Z');
     await acceptedFor(caseRef, null);
     expect(await stateOf(path)).toBe('asked');
-    // An older change that comes late is over.
+    // An older change that arrives late is ignored.
     await changed(caseRef, NIGHT, '2027-03-01T10:30:00.000Z');
     await service.settled();
-    expect((await say(NOON, 'accepted')).body.state).toBe('accepted');
+    expect((await answerTime(NOON, 'accepted')).body.state).toBe('accepted');
 
-    // Whoever leads after it has said nothing yet.
-    await say(NOON, 'refused');
+    // The next lead partner has not replied yet.
+    await answerTime(NOON, 'refused');
     await service.partner('ngo-lighthouse');
     await service.call(COORDINATOR, 'post', `${path}/withdrawal`, { reason: 'capacity' });
     expect((await service.confirm(OTHER, requestId)).status).toBe(201);
     expect(await stateOf(path, OTHER)).toBe('asked');
-    // Every question is told: none under the key of one that stands. What is asked of nobody any more is over.
-    const questions = () => service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour'));
+    // Every request to accept a time raises an alert with a key that is not already open. Alerts for requests that no longer apply are
+    // cleared.
+    const questions = () => service.published(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour'));
     await until(() => questions().length === 3);
     expect(new Set(questions().map(({ dedupeKey }) => dedupeKey)).size).toBe(3);
     await service.call(OTHER, 'post', `${path}/withdrawal`, { reason: 'capacity' });
     const last = questions().find(({ audience }) => audience.some(({ organisation }) => organisation === 'ngo-lighthouse'));
-    await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === last?.dedupeKey);
-    // A refusal is over with the case, also where nobody leads.
-    const refusals = () => service.left(AttentionCleared, (each) => each.dedupeKey === refused.dedupeKey).length;
+    await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === last?.dedupeKey);
+    // A refusal's alert is cleared when the case ends, even without a lead partner.
+    const refusals = () => service.published(AttentionCleared, (each) => each.dedupeKey === refused.dedupeKey).length;
     await service.settled();
     const before = refusals();
     await service.send(messageOf(ReturnWithdrawn, { ...event(message, 9), by: 'authority' as const }));
@@ -107,11 +114,12 @@ describe('the arrival time', () => {
     expect(await shown()).toMatchObject({ timeZone: null });
   });
 
-  test('is put to a partner that confirms or reaffirms after it was planned', async () => {
+  test('is sent for acceptance to a partner that confirms or reaffirms after the time was planned', async () => {
     await service.partner('ngo-harbour');
     const message = facts();
     const { caseRef } = message;
-    const questions = () => service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour')).length;
+    const questions = () =>
+      service.published(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour')).length;
     const { requestId } = await service.requested(message);
     await changed(caseRef, NIGHT, '2027-03-01T10:00:00.000Z');
     await service.settled();
@@ -119,15 +127,17 @@ describe('the arrival time', () => {
     const { confirmationId } = (await service.confirm(COORDINATOR, requestId)).body as { confirmationId: string };
     await until(() => questions() === 1);
 
-    // It is in nobody's way until somebody is about to leave.
-    const question = messageOf(SupportStandingQuestion, { caseRef, revision: 1, confirmationIds: [confirmationId] });
-    const stands = () => service.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 5_000 });
-    expect(await stands()).toMatchObject({ stands: true });
+    // An unaccepted arrival time blocks nothing until the person is about to depart.
+    const question = (departing: boolean) =>
+      messageOf(SupportStandingQuestion, { heardConditions: [], departing, caseRef, revision: 1, confirmationIds: [confirmationId] });
+    const checkFreshness = (departing = true) =>
+      service.app.get(RabbitMqClient).ask(question(departing), StandingAnswer, { timeoutMs: 5_000 });
+    expect(await checkFreshness(false)).toMatchObject({ stands: true });
     await service.send(messageOf(ReturnApproved, { ...event(message, 4), outcomeDigest: 'a'.repeat(64), level: 'standard' as const }));
     await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'approved'`)).length === 1);
-    expect(await stands()).toMatchObject({ stands: false, reasons: ['arrival-hour'] });
+    expect(await checkFreshness()).toMatchObject({ stands: false, reasons: ['arrival-hour'] });
     await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/arrival-hour`, { arrivesAt: NIGHT, answer: 'accepted' });
-    expect(await stands()).toMatchObject({ stands: true });
+    expect(await checkFreshness()).toMatchObject({ stands: true });
 
     const travelWindow = { earliest: '2027-04-26', latest: '2027-04-28' };
     const moved = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
@@ -137,23 +147,23 @@ describe('the arrival time', () => {
     expect((await service.call(COORDINATOR, 'post', `/api/support-requests/${moved.requestId}/reaffirmation`)).status).toBe(200);
     await until(() => questions() === 2);
     await service.send(messageOf(ReturnWithdrawn, { ...event(message, 9), by: 'authority' as const }));
-    for (const { dedupeKey } of service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour')))
-      await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+    for (const { dedupeKey } of service.published(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour')))
+      await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   });
 
-  test('is dropped with the journey and asked again for the next', async () => {
+  test('is cleared when the journey is cancelled, and sent for acceptance again for the next journey', async () => {
     await service.partner('ngo-harbour');
     const message = facts();
     const { caseRef } = message;
     const { requestId } = await service.requested(message);
     const path = `/api/support-requests/${requestId}`;
-    const questions = () => service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour'));
+    const questions = () => service.published(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour'));
     await service.confirm(COORDINATOR, requestId);
     await changed(caseRef, NIGHT, '2027-03-01T10:00:00.000Z');
     await until(() => questions().length === 1);
     const about = { caseRef, authority: 'authority-north', arrivesAt: NIGHT };
     await service.send(messageOf(ReturnHourChanged, { ...about, cancelled: true, at: '2027-03-01T11:00:00.000Z' }));
-    await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === questions()[0]?.dedupeKey);
+    await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === questions()[0]?.dedupeKey);
     expect(await stateOf(path)).toBeUndefined();
     expect((await service.call(COORDINATOR, 'post', `${path}/arrival-hour`, { arrivesAt: NIGHT, answer: 'accepted' })).status).toBe(422);
     await changed(caseRef, NIGHT, '2027-03-01T12:00:00.000Z');
@@ -200,53 +210,63 @@ describe('the arrival time', () => {
           await until(async () => (await service.rows('SELECT FROM arrival')).length === 1);
         },
         inTheWay: async (confirmationId: string, more = {}) => {
-          const question = messageOf(SupportStandingQuestion, { caseRef, revision: 1, confirmationIds: [confirmationId], ...more });
+          const question = messageOf(SupportStandingQuestion, {
+            heardConditions: [],
+            departing: true,
+            caseRef,
+            revision: 1,
+            confirmationIds: [confirmationId],
+            ...more,
+          });
           return (await service.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 5_000 })).reasons;
         },
         say: (answer: string, read = {}) =>
           service.call(COORDINATOR, 'post', `${path}/arrival-hour`, { arrivesAt: NIGHT, answer, ...read }),
-        questions: () => service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour')).length,
+        questions: () => service.published(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('new-hour')).length,
       };
     }
 
-    test('is put to a conditional lead, which blocks departure meanwhile', async () => {
-      const { caseRef, requestId, path, planned, approved, inTheWay, say, questions } = await given();
+    test('must be accepted by a lead partner that set conditions, and blocks departure until then', async () => {
+      const { caseRef, requestId, path, planned, approved, inTheWay: blockingReasons, say: answerTime, questions } = await given();
       const { confirmationId } = (await service.confirm(COORDINATOR, requestId, BY_DAY)).body as { confirmationId: string };
-      expect(await service.expectLeft(SupportConfirmed, about(caseRef))).toMatchObject({ conditional: true });
+      expect(await service.expectPublished(SupportConfirmed, about(caseRef))).toMatchObject({ conditional: true });
       await approved();
-      expect(await inTheWay(confirmationId)).toEqual(['arrival-hour']);
+      expect(await blockingReasons(confirmationId)).toEqual(['arrival-hour']);
       await planned();
       await planned();
-      expect([questions(), await stateOf(path), await inTheWay(confirmationId)]).toEqual([1, 'asked', ['arrival-hour']]);
-      await say('accepted');
+      expect([questions(), await stateOf(path), await blockingReasons(confirmationId)]).toEqual([1, 'asked', ['arrival-hour']]);
+      await answerTime('accepted');
       expect(await acceptedFor(caseRef, NIGHT)).toMatchObject({ conditional: true });
-      expect(await inTheWay(confirmationId)).toEqual([]);
+      expect(await blockingReasons(confirmationId)).toEqual([]);
     });
 
     test('blocks departure once its acceptance is retracted', async () => {
-      const { requestId, planned, inTheWay, say } = await given();
+      const { requestId, planned, inTheWay: blockingReasons, say: answerTime } = await given();
       const { confirmationId } = (await service.confirm(COORDINATOR, requestId, BY_DAY)).body as { confirmationId: string };
       await planned();
-      await say('accepted');
-      expect(await inTheWay(confirmationId, { departing: true })).toEqual([]);
-      await say('refused');
-      expect([await inTheWay(confirmationId), await inTheWay(confirmationId, { departing: true })]).toEqual([[], ['arrival-hour']]);
+      await answerTime('accepted');
+      expect(await blockingReasons(confirmationId, { departing: true })).toEqual([]);
+      await answerTime('refused');
+      expect([await blockingReasons(confirmationId, { departing: false }), await blockingReasons(confirmationId)]).toEqual([
+        [],
+        ['arrival-hour'],
+      ]);
     });
 
     test('stays refused when an earlier acceptance is resent', async () => {
-      const { requestId, path, planned, say } = await given();
+      const { requestId, path, planned, say: answerTime } = await given();
       await service.confirm(COORDINATOR, requestId, BY_DAY);
       await planned();
-      await say('refused');
+      await answerTime('refused');
       const first = await refusalOf(path);
-      expect((await say('accepted', first)).status).toBe(200);
-      await say('refused');
-      for (const read of [{}, first]) expect((await say('accepted', read)).status).toBe(412);
+      expect((await answerTime('accepted', first)).status).toBe(200);
+      await answerTime('refused');
+      for (const read of [{}, first]) expect((await answerTime('accepted', read)).status).toBe(412);
       expect(await stateOf(path)).toBe('refused');
     });
 
-    test('is listed as open for the lead partner only', async () => {
-      const { requestId, path, planned, say } = await given();
+    test('is listed as an open request only for the lead partner', async () => {
+      const { requestId, path, planned, say: answerTime } = await given();
       const waiting = async (user = COORDINATOR) =>
         (await service.call(user, 'get', '/api/support-requests?open=true')).body.items.length as number;
       await service.confirm(COORDINATOR, requestId, BY_DAY);
@@ -254,7 +274,7 @@ describe('the arrival time', () => {
       await planned();
       expect([await waiting(), await waiting(OTHER)]).toEqual([1, 0]);
       for (const answer of ['refused', 'accepted']) {
-        expect((await say(answer, await refusalOf(path))).body.state).toBe(answer);
+        expect((await answerTime(answer, await refusalOf(path))).body.state).toBe(answer);
         expect(await waiting()).toBe(0);
       }
     });
@@ -274,16 +294,16 @@ describe('the arrival time', () => {
       expect(await acceptedFor(caseRef, null)).toMatchObject({ lead: true, conditional: true });
     });
 
-    test('is put to a later conditional lead; an unconditional one ends a refusal', async () => {
-      const { caseRef, requestId, path, planned, say, questions } = await given();
+    test('is sent for acceptance to a later lead with conditions; a lead without conditions clears an earlier refusal', async () => {
+      const { caseRef, requestId, path, planned, say: answerTime, questions } = await given();
       await planned();
       await service.confirm(COORDINATOR, requestId, BY_DAY);
       await until(() => questions() === 1);
-      await say('refused');
+      await answerTime('refused');
       await service.partner('ngo-lighthouse');
       await service.call(COORDINATOR, 'post', `${path}/withdrawal`, { reason: 'capacity' });
       await service.settled();
-      const cleared = () => service.left(AttentionCleared, (each) => each.dedupeKey === `AL-27:hour-refused:${caseRef}`).length;
+      const cleared = () => service.published(AttentionCleared, (each) => each.dedupeKey === `AL-27:hour-refused:${caseRef}`).length;
       const before = cleared();
       await service.confirm(OTHER, requestId);
       await until(() => cleared() > before);
@@ -295,39 +315,39 @@ describe('the arrival time', () => {
       async function split() {
         await service.partner('ngo-lighthouse');
         const all = await given();
-        const led = await service.confirm(COORDINATOR, all.requestId, { services: EIGHT.filter((code) => code !== 'SV-01') });
-        const otherSays = async (conditions: string[]) => {
+        const led = await service.confirm(COORDINATOR, all.requestId, { services: BASELINE_SERVICES.filter((code) => code !== 'SV-01') });
+        const otherConfirms = async (conditions: string[]) => {
           const { status, body } = await service.confirm(OTHER, all.requestId, { services: ['SV-01'], conditions });
           expect(status).toBe(201);
           return body.confirmationId as string;
         };
         const isHeld = async () => (await all.inTheWay(led.body.confirmationId as string)).includes('arrival-hour');
-        return { ...all, otherSays, isHeld };
+        return { ...all, otherSays: otherConfirms, isHeld };
       }
 
-      test('is put to the lead, who sees only the conditions about the time', async () => {
-        const { caseRef, path, planned, approved, otherSays, isHeld, say, questions } = await split();
+      test('is sent for acceptance to the lead partner, which sees only the conditions about the arrival time', async () => {
+        const { caseRef, path, planned, approved, otherSays: otherConfirms, isHeld, say: answerTime, questions } = await split();
         await planned();
-        await otherSays(['medicine-for-30-days', 'arrival-by-day', 'escort-to-arrival-point']);
+        await otherConfirms(['medicine-for-30-days', 'arrival-by-day', 'escort-to-arrival-point']);
         await approved();
         expect((await service.call(COORDINATOR, 'get', path)).body.arrivalHour).toMatchObject({ state: 'asked', ...READ });
         expect([await stateOf(path, OTHER), await isHeld()]).toEqual([undefined, true]);
         await until(() => questions() === 1);
         expect(await acceptedFor(caseRef, null)).toMatchObject({ lead: true, conditional: true });
-        expect((await say('accepted')).body.errors).toMatchObject([{ rule: 'conditions-read' }]);
-        await say('accepted', READ);
+        expect((await answerTime('accepted')).body.errors).toMatchObject([{ rule: 'conditions-read' }]);
+        await answerTime('accepted', READ);
         expect(await isHeld()).toBe(false);
       });
 
       test('a new condition voids an acceptance', async () => {
-        const { caseRef, path, approved, otherSays, isHeld, say } = await split();
+        const { caseRef, path, approved, otherSays: otherConfirms, isHeld, say: answerTime } = await split();
         await changed(caseRef, NIGHT, AT);
         await until(async () => (await stateOf(path)) === 'asked');
-        await say('accepted');
-        await otherSays(['arrival-by-day']);
+        await answerTime('accepted');
+        await otherConfirms(['arrival-by-day']);
         await approved();
         expect([await stateOf(path), await isHeld()]).toEqual(['asked', true]);
-        await say('accepted', READ);
+        await answerTime('accepted', READ);
         await service.db.query('UPDATE confirmation SET others_conditions = NULL');
         expect(await isHeld()).toBe(true);
         // The journey is saved once more.
@@ -335,33 +355,37 @@ describe('the arrival time', () => {
         await until(async () => (await stateOf(path)) === 'asked');
       });
 
-      test('a refused time is asked again when the condition ends', async () => {
-        const { requestId, path, planned, otherSays, say } = await split();
-        await otherSays(['arrival-by-day']);
+      test('the lead is asked again to accept a refused time when the condition ends', async () => {
+        const { requestId, path, planned, otherSays: otherConfirms, say: answerTime } = await split();
+        await otherConfirms(['arrival-by-day']);
         await planned();
-        await say('refused');
+        await answerTime('refused');
         await service.call(OTHER, 'post', `${path}/withdrawal`, { reason: 'capacity' });
         expect((await service.confirm(COORDINATOR, requestId, { services: ['SV-01'] })).status).toBe(201);
         expect((await service.call(COORDINATOR, 'get', path)).body.arrivalHour).toMatchObject({ state: 'asked', othersConditions: [] });
       });
     });
 
-    test('is not asked after departure, even if it arrives late', async () => {
-      const { requestId, path, planned, departed, say, questions } = await given();
+    test('is not sent for acceptance after departure, even if its message is delivered late', async () => {
+      const { requestId, path, planned, departed, say: answerTime, questions } = await given();
       await service.confirm(COORDINATOR, requestId, BY_DAY);
       await departed();
       await planned();
-      expect([questions(), await stateOf(path), (await say('refused')).status]).toEqual([0, undefined, 422]);
+      expect([questions(), await stateOf(path), (await answerTime('refused')).status]).toEqual([0, undefined, 422]);
     });
 
-    test('leaves no alert or answer behind after a removal without clearance', async () => {
-      const { caseRef, requestId, planned, departed, say } = await given();
+    test('leaves no alert or reply behind after a removal without clearance', async () => {
+      const { caseRef, requestId, planned, departed, say: answerTime } = await given();
       const { confirmationId } = (await service.confirm(COORDINATOR, requestId, BY_DAY)).body as { confirmationId: string };
       await planned();
-      await say('refused');
+      await answerTime('refused');
       await service.settled();
-      const keys = [hourAskedKey(confirmationId, new Date(NIGHT)), hourRefusedKey(caseRef), callBackKey(hourToldOf(confirmationId))];
-      const cleared = () => keys.map((key) => service.left(AttentionCleared, ({ dedupeKey }) => dedupeKey === key).length);
+      const keys = [
+        arrivalTimeAskedKey(confirmationId, new Date(NIGHT)),
+        arrivalTimeRefusedKey(caseRef),
+        callBackKey(arrivalTimeCallBackId(confirmationId)),
+      ];
+      const cleared = () => keys.map((key) => service.published(AttentionCleared, ({ dedupeKey }) => dedupeKey === key).length);
       const before = cleared();
       service.clock.set(`${TODAY}T10:00:00.000Z`);
       await departed(true);
@@ -370,13 +394,13 @@ describe('the arrival time', () => {
     });
 
     test.each([
-      ['is asked anew', `${TODAY}T11:00:00.000Z`, 2],
-      ['is not asked anew once it is past', NIGHT, 1],
+      ['is requested again', `${TODAY}T11:00:00.000Z`, 2],
+      ['is not requested again once it has passed', NIGHT, 1],
     ])('%s when a person removed without clearance is back', async (_, now, expected) => {
-      const { requestId, planned, departed, back, approved, say, questions } = await given();
+      const { requestId, planned, departed, back, approved, say: answerTime, questions } = await given();
       await service.confirm(COORDINATOR, requestId, BY_DAY);
       await planned();
-      await say('refused');
+      await answerTime('refused');
       await departed(true);
       service.clock.set(now);
       await back();
@@ -385,14 +409,14 @@ describe('the arrival time', () => {
       expect(questions()).toBe(expected);
     });
 
-    test('is not put to an unconditional lead until the journey has moved', async () => {
-      const { caseRef, requestId, path, planned, approved, inTheWay, say, questions } = await given();
+    test('is not sent for acceptance to a lead partner without conditions until the journey is rescheduled', async () => {
+      const { caseRef, requestId, path, planned, approved, inTheWay: blockingReasons, say: answerTime, questions } = await given();
       const { confirmationId } = (await service.confirm(COORDINATOR, requestId)).body as { confirmationId: string };
       await approved();
       await planned();
-      expect([questions(), await stateOf(path), await inTheWay(confirmationId)]).toEqual([0, undefined, []]);
-      expect((await say('refused')).status).toBe(422);
-      // The move itself is overtaken, and the clock has not gone on.
+      expect([questions(), await stateOf(path), await blockingReasons(confirmationId)]).toEqual([0, undefined, []]);
+      expect((await answerTime('refused')).status).toBe(422);
+      // The message about the changed time arrives out of order, and both messages have the same timestamp.
       await changed(caseRef, NIGHT, AT);
       await until(() => questions() === 1);
       await planned();
@@ -400,7 +424,7 @@ describe('the arrival time', () => {
     });
   });
 
-  test('accepted by telephone, counts after a second person’s call-back', async () => {
+  test('an acceptance given by telephone counts after a second person’s call-back', async () => {
     const LIAISON = 'leo.liaison';
     const SECOND = { sub: 'lena.liaison', organisation: 'operations', roles: ['partner-liaison'] };
     const { partnerId } = await service.partner('ngo-village', { partner: { hasAccount: false } });
@@ -413,15 +437,16 @@ describe('the arrival time', () => {
     await changed(message.caseRef, NIGHT, '2027-03-01T10:00:00.000Z');
     await until(async () => (await stateOf(path, LIAISON)) === 'asked');
     expect((await service.call(SECOND, 'post', `${path}/arrival-hour/call-back`, {})).body.type).toBe('/problems/not-awaiting-call-back');
-    const told = await service.call(LIAISON, 'post', `${path}/arrival-hour`, { arrivesAt: NIGHT, answer: 'accepted', onBehalf });
-    expect(told.body.state).toBe('awaiting-call-back');
+    const response = await service.call(LIAISON, 'post', `${path}/arrival-hour`, { arrivesAt: NIGHT, answer: 'accepted', onBehalf });
+    expect(response.body.state).toBe('awaiting-call-back');
     const waiting = await service.call(SECOND, 'get', '/api/support-requests?open=true');
     expect(waiting.body.items).toMatchObject([{ arrivalHour: { state: 'awaiting-call-back' } }]);
+    expect((await service.call(SECOND, 'post', `${path}/arrival-hour/call-back`, { arrivesAt: NOON })).status).toBe(412);
     await expect(service.db.query('UPDATE arrival_hour SET called_back_by = told_to')).rejects.toThrow('arrival_hour_second_person');
     expect((await service.call(LIAISON, 'post', `${path}/arrival-hour/call-back`, {})).body.type).toBe('/problems/second-person');
     await service.settled();
     const isAccepted = (each: SupportConfirmed): boolean => each.caseRef === message.caseRef && each.acceptedArrivalAt === NIGHT;
-    expect(service.left(SupportConfirmed, isAccepted)).toEqual([]);
+    expect(service.published(SupportConfirmed, isAccepted)).toEqual([]);
     expect((await service.call(SECOND, 'post', `${path}/arrival-hour/call-back`, {})).body.state).toBe('accepted');
     await acceptedFor(message.caseRef, NIGHT);
     const logged = JSON.stringify(await service.rows('SELECT detail FROM audit_entry WHERE subject = $1', [message.caseRef]));
@@ -431,15 +456,15 @@ describe('the arrival time', () => {
       { said: { arrivesAt: NIGHT } },
     ]);
 
-    // A call-back is for the hour, the liaison and the promise with which it began.
-    const tell = async (user: typeof LIAISON | typeof SECOND, arrivesAt: string, at: string) => {
+    // A call-back applies only to the time, liaison and confirmation with which it began.
+    const relay = async (user: typeof LIAISON | typeof SECOND, arrivesAt: string, at: string) => {
       await changed(message.caseRef, arrivesAt, `${TODAY}T${at}:00.000Z`);
       await service.settled();
       await service.call(user, 'post', `${path}/arrival-hour`, { arrivesAt, answer: 'accepted', onBehalf });
     };
-    await tell(LIAISON, NOON, '11:00');
+    await relay(LIAISON, NOON, '11:00');
     for (const user of [LIAISON, SECOND] as const) {
-      duringCallBack(() => tell(user, NIGHT, '12:00'));
+      duringCallBack(() => relay(user, NIGHT, '12:00'));
       expect((await service.call(SECOND, 'post', `${path}/arrival-hour/call-back`, {})).body.type).toBe('/problems/second-person');
     }
     const next = await service.partner('ngo-hamlet', { partner: { hasAccount: false } });

@@ -8,14 +8,16 @@ export interface SharedArrival {
   readonly country: string | null;
   readonly organisation: string;
   readonly byLiaison: boolean;
-  /** null: the partner may no longer know a time, or none is booked. */
+  /** Null if the partner may no longer know the time, or none is booked. */
   readonly arrivesAt: Date | null;
   readonly before: Date | null;
   /** The person has not left, and the return has not ended. */
   readonly isAhead: boolean;
 }
 
-/** Under the lock of the cases: copies the booked time to the partners that may know it, and takes it from all others. Returns what changed. */
+/**
+ * Copies the booked time to the partners that may know it, removes it from all others, and returns the changes. The cases must be locked.
+ */
 export async function shareArrivals(tx: Tx, caseRefs: readonly string[]): Promise<SharedArrival[]> {
   const [rows] = await tx.query<[SharedArrival[], number]>(
     `WITH now AS (

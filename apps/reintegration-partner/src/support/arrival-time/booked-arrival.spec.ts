@@ -10,8 +10,8 @@ import {
   ReturnSuspended,
 } from '@safeguard/contracts';
 import request from 'supertest';
-import { COORDINATOR, EIGHT, facts, OTHER, PartnerHarness, TODAY } from '../../../test/harness.js';
-import { TEXTS } from '../../links/all-texts.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OTHER, PartnerHarness, TODAY } from '../../../test/harness.js';
+import { TEXTS } from '../../links/texts.js';
 import { LetterService } from '../../links/letter.service.js';
 
 let service: PartnerHarness;
@@ -35,11 +35,11 @@ async function newMails(): Promise<Record<string, string>> {
   return Object.fromEntries(letters.map(({ address, text }) => [address?.split('@')[0], text]));
 }
 
-/** Harbour leads, and Lighthouse gives `ofLighthouse`. */
+/** The partner Harbour leads, and Lighthouse provides the service `ofLighthouse`. */
 async function confirmedCase(ofLighthouse: string) {
   service.clock.set(`${TODAY}T09:00:00.000Z`);
   await service.emptyDirectory();
-  const rest = EIGHT.filter((code) => code !== ofLighthouse);
+  const rest = BASELINE_SERVICES.filter((code) => code !== ofLighthouse);
   const partner = (name: string) => ({ contactEmail: `${name}@example.org`, languages: ['en'], interpreterPaid: true });
   await service.partner('ngo-harbour', { partner: partner('harbour'), services: rest });
   await service.partner('ngo-lighthouse', { partner: partner('lighthouse'), services: [ofLighthouse] });
@@ -69,7 +69,7 @@ async function confirmedCase(ofLighthouse: string) {
     move: (earliest: string, latest: string) =>
       service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow: { earliest, latest } })),
     read: async () => (await service.call(COORDINATOR, 'get', `/api/support-requests/${requestId}`)).body,
-    questions: () => service.left(AttentionRaised, (alert) => alert.caseRef === caseRef && alert.reasons.includes('new-hour')),
+    questions: () => service.published(AttentionRaised, (alert) => alert.caseRef === caseRef && alert.reasons.includes('new-hour')),
     remove: () => send((of) => messageOf(ReturnDeparted, { ...of, ...about(), ...removal })),
   };
 }
@@ -85,12 +85,12 @@ test('the lead and the receiving partner learn each booked time, but only after 
 
   await share(true);
   const mails = await newMails();
-  const noon = expect.stringMatching(/March 23, 2027.*12:00 \(Europe\/Chisinau\)/);
+  const noon = expect.stringMatching(/23 March 2027.*12:00 \(Europe\/Chisinau\)/);
   expect(mails).toEqual({ harbour: noon, lighthouse: noon });
   const link = /\{application\}(\S+)/.exec(mails['lighthouse']!)![1]!;
   expect((await request(service.app.getHttpServer()).get(link)).text).toEqual(noon);
   expect(await booked()).toEqual([{ arrivesAt: NOON, timeZone: 'Europe/Chisinau' }]);
-  expect(service.left(AttentionRaised, (alert) => alert.caseRef === caseRef && alert.code === 'AL-66')).toHaveLength(2);
+  expect(service.published(AttentionRaised, (alert) => alert.caseRef === caseRef && alert.code === 'AL-66')).toHaveLength(2);
   await share(true);
   expect(await newMails()).toEqual({});
 
@@ -101,7 +101,7 @@ test('the lead and the receiving partner learn each booked time, but only after 
   expect(await booked()).toEqual([]);
 });
 
-test('a partner that neither leads nor receives learns no time, and a pause or a removal takes it back', async () => {
+test('a partner that neither leads nor receives learns no time, and a pause or a removal hides it again', async () => {
   const { book, share, remove } = await confirmedCase('SV-16');
   await share(true);
   await book(NOON, { first: true });
@@ -116,14 +116,14 @@ test('a partner that neither leads nor receives learns no time, and a pause or a
 
 const awaitingResponse = async () => (await service.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items.length;
 
-test('no arrival time is asked for while the approval is suspended, and a removal still reaches the partner', async () => {
+test('no acceptance of an arrival time is requested during a suspension, and a removal still reaches the partner', async () => {
   const { book, suspend, approve, remove, read, questions } = await confirmedCase('SV-16');
   await book(NOON);
   await approve();
   expect([questions().length, await awaitingResponse()]).toEqual([1, 1]);
 
   await suspend();
-  await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === questions()[0]!.dedupeKey);
+  await service.expectPublished(AttentionCleared, ({ dedupeKey }) => dedupeKey === questions()[0]!.dedupeKey);
   await book(EVENING);
   expect(await read()).toMatchObject({ travelSuspended: true, arrivalHour: null });
   expect([questions().length, await awaitingResponse()]).toEqual([1, 0]);
@@ -139,7 +139,7 @@ test('no arrival time is asked for while the approval is suspended, and a remova
   expect(await newMails()).toHaveProperty('harbour');
 });
 
-test('a booking outside the current dates is neither shown nor asked for, by its local day', async () => {
+test('a booking whose local day is outside the current travel dates is neither shown nor sent for acceptance', async () => {
   const { book, share, suspend, approve, move, read, questions } = await confirmedCase('SV-16');
   await share(true);
   await book(EVENING);

@@ -1,6 +1,6 @@
-import { ALERTS, OF_THE_AUTHORITY } from '@safeguard/contracts';
+import { ALERTS, AUTHORITY_AUDIENCES } from '@safeguard/contracts';
 import type { AttentionRaised, Audience } from '@safeguard/contracts';
-import { answersFor, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
+import { authorityAudience, partnerAudience, attentionCleared, attentionRaised } from '../support-request/support-messages.js';
 import { arrivalKeys } from './arrival-due.js';
 
 interface Awaited {
@@ -11,19 +11,19 @@ interface Awaited {
   readonly byLiaison: boolean;
 }
 
-/** `officer` of the authority (AL-17) or the competent authority (AL-19), with monitors and the partner's coordinator. */
+/** Returns the partner's coordinator and the monitors, with the authority's officers (AL-17) or the identifiers (AL-19). */
 function audienceOf(
   { authority, organisation, byLiaison }: Pick<Awaited, 'authority' | 'organisation' | 'byLiaison'>,
   who: 'officer' | 'identifier',
 ): Audience[] {
   return [
-    ...(organisation === null ? [] : answersFor({ organisation, byLiaison })),
+    ...(organisation === null ? [] : partnerAudience({ organisation, byLiaison })),
     ...(who === 'officer' ? [{ role: 'officer', organisation: authority }] : [{ role: 'identifier' }]),
     { role: 'monitor' },
   ];
 }
 
-/** AL-17. */
+/** Builds the alert that an arrival was not confirmed or the person was not met (AL-17). */
 export function missedAlarm(
   arrival: Awaited,
   which: keyof ReturnType<typeof arrivalKeys>,
@@ -40,14 +40,15 @@ export function missedAlarm(
   );
 }
 
-export function missedNoMore(caseRef: string, at: Date, isStillNotMet = false): object[] {
+export function clearMissedAlarms(caseRef: string, at: Date, isStillNotMet = false): object[] {
   const { high, critical, ...reported } = arrivalKeys(caseRef);
   return [high, critical, ...(isStillNotMet ? [] : Object.values(reported))].map((key) => attentionCleared(key, at));
 }
 
 /**
- * AL-17: she is said to have been met before an hour at which nobody had come. The arrival counts, so that visits are planned; but one
- * report is wrong, and the partner's word does not settle which. Nothing clears this: an officer or a monitor takes it on.
+ * Builds the alert (AL-17) for an arrival dated before a time at which the person was reported as not met. The arrival still counts, so
+ * that visits are planned. One report is wrong, and the partner cannot settle which. Nothing clears the alert; an officer or monitor must
+ * acknowledge it.
  */
 export function contradictionAlarm(arrival: Awaited, report: number, at: Date, { callsAgain = false } = {}): object {
   const { caseRef, authority, country } = arrival;
@@ -56,19 +57,21 @@ export function contradictionAlarm(arrival: Awaited, report: number, at: Date, {
   return attentionRaised({ ...about, code: 'AL-17', severity: 'critical', dedupeKey, callsAgain }, at);
 }
 
-/** AL-19, of each `report` by itself: whoever took on the first has not heard of the next. */
-export function worryAlarm(arrival: Awaited, report: number, at: Date, somebodyMissing = false): object {
+/** Builds a separate concern alert (AL-19) for each `report`, because the user who acknowledged the first has not seen the next. */
+export function concernAlarm(arrival: Awaited, report: number, at: Date, somebodyMissing = false): object {
   const { caseRef, authority, country } = arrival;
-  // The search along the journey is the officers'.
-  const audience = [...audienceOf(arrival, 'identifier'), ...(somebodyMissing ? [{ role: 'officer', organisation: authority }] : [])];
+  const audience = [...audienceOf(arrival, 'identifier'), ...authorityAudience(authority)];
   const about = { caseRef, authority, country, audience, reasons: ['arrival-concern', ...(somebodyMissing ? ['somebody-missing'] : [])] };
   return attentionRaised({ ...about, code: 'AL-19', severity: 'critical', dedupeKey: `AL-19:${caseRef}:arrival:${String(report)}` }, at);
 }
 
-/** AL-16: the authority says that she came back or never left, and the partner has met her. Officers too, who have the record to put right. */
-export function metAfterAll({ caseRef, authority, country }: Awaited, departedAt: Date, at: Date): object {
+/**
+ * Builds the alert (AL-16) that the partner met a person whom the authority records as returned or never departed. Officers get it too,
+ * because they must correct the record.
+ */
+export function unexpectedArrivalAlarm({ caseRef, authority, country }: Awaited, departedAt: Date, at: Date): object {
   const audience = [...ALERTS['AL-16'].audience, 'officer'].map((role) =>
-    OF_THE_AUTHORITY.includes(role) ? { role, organisation: authority } : { role },
+    AUTHORITY_AUDIENCES.includes(role) ? { role, organisation: authority } : { role },
   );
   const about = { caseRef, authority, country, audience, reasons: ['arrived-without-departure'] };
   return attentionRaised(

@@ -1,6 +1,7 @@
 import {
   ArrivalConfirmed,
   ArrivalMissed,
+  ArrivalRetracted,
   AttentionCleared,
   AttentionRaised,
   ConcernRaised,
@@ -13,22 +14,24 @@ import {
 import { newId, Portions } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
 import { whileBroken } from '../../../test/broken-case.js';
-import { COORDINATOR, EIGHT, facts, OTHER } from '../../../test/harness.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OTHER } from '../../../test/harness.js';
 import type { PartnerView } from '../support-request/offer-view.js';
 import { ArrivalService } from './arrival.service.js';
 import {
   about,
   alarm,
   arrive,
+  arrived,
   CASEWORKER,
   departed,
   DEPARTED,
   followUps,
   LANDS,
   lastDanger,
-  liveAnswer,
+  freshnessAnswer,
   onTheWay,
-  said,
+  report,
+  returnEvent,
   service,
   useArrivalFixture,
 } from '../../../test/arrival-fixture.js';
@@ -48,7 +51,7 @@ test('an unreadable departure alerts the authority until it is resolved (AL-33)'
   await service.call('otto.operator', 'post', `${path}/${deadLetterId}/discard`, {
     why: 'The authority has told the partner by telephone.',
   });
-  await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey.startsWith('AL-33:') && dedupeKey.includes(message.caseRef));
+  await service.expectPublished(AttentionCleared, ({ dedupeKey }) => dedupeKey.startsWith('AL-33:') && dedupeKey.includes(message.caseRef));
 });
 
 test('a lost message about a bar alerts the case’s authority (AL-33)', async () => {
@@ -56,7 +59,7 @@ test('a lost message about a bar alerts the case’s authority (AL-33)', async (
   const lost = (message: object) => service.probe.sendEvent(message, { exchange: '', key: 'reintegration-partner.dead' });
   await lost(messageOf(ReturnRelated, { caseRef, partnerId: newId(), related: [newId()] }));
   expect((await alarm(caseRef, 'AL-33')).audience).toEqual([{ role: 'operator' }, { role: 'officer', organisation: 'authority-north' }]);
-  // What is lost may be the very word that another authority has the case.
+  // The lost message may itself report that another authority now has the case.
   await lost(departed(caseRef, { authority: 'authority-south' }));
   expect((await alarm(caseRef, 'AL-33', 'critical')).audience).toContainEqual({ role: 'officer', organisation: 'authority-south' });
 });
@@ -68,15 +71,15 @@ test('a broken case does not delay other missed-arrival alerts', async () => {
   await alarm(other, 'AL-17', 'high');
 });
 
-test('an unconfirmed arrival is high after 12 hours and critical after 24 (T-10)', async () => {
+test('an unconfirmed arrival raises a high alert after 12 hours and a critical alert after 24 (T-10)', async () => {
   const caseRef = await onTheWay();
   service.clock.set('2027-03-24T01:59:00.000Z');
   await service.due();
   await service.settled();
-  expect(service.left(ArrivalMissed, about(caseRef))).toEqual([]);
+  expect(service.published(ArrivalMissed, about(caseRef))).toEqual([]);
   service.clock.set('2027-03-24T02:00:00.000Z');
   await service.due();
-  expect(await service.expectLeft(ArrivalMissed, about(caseRef))).toMatchObject({ cause: 'no-answer', version: 1 });
+  expect(await service.expectPublished(ArrivalMissed, about(caseRef))).toMatchObject({ cause: 'no-answer', version: 1 });
   expect(await alarm(caseRef, 'AL-17', 'high')).toMatchObject({
     audience: [
       { role: 'partner-coordinator', organisation: 'ngo-harbour' },
@@ -89,8 +92,8 @@ test('an unconfirmed arrival is high after 12 hours and critical after 24 (T-10)
   await service.due();
   const critical = await alarm(caseRef, 'AL-17', 'critical');
   expect((await arrive(caseRef, { condition: 'safe', at: '2027-03-24T13:00:00Z' })).status).toBe(201);
-  await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === critical.dedupeKey);
-  expect(service.left(ArrivalMissed, about(caseRef))).toHaveLength(1);
+  await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === critical.dedupeKey);
+  expect(service.published(ArrivalMissed, about(caseRef))).toHaveLength(1);
 });
 
 test('alerts the authority that took over during the journey', async () => {
@@ -134,7 +137,7 @@ test('alerts an authority that takes over while the person is missing', async ()
   const { dedupeKey } = await alarm(caseRef, 'AL-17', 'critical');
   await service.requested(messageOf(ReturnRevised, { ...facts(), caseRef, revision: 2, authority: 'authority-south' }));
   await service.due();
-  await service.expectLeft(AttentionRaised, (each) => each.dedupeKey === dedupeKey && each.authority === 'authority-south');
+  await service.expectPublished(AttentionRaised, (each) => each.dedupeKey === dedupeKey && each.authority === 'authority-south');
 });
 
 test('raises the critical alert at once after downtime', async () => {
@@ -161,7 +164,9 @@ test.each([
     service.clock.set(`2027-${day}T14:00:00.000Z`);
     await service.due();
     await service.settled();
-    calls.push(service.left(AttentionRaised, (each) => each.dedupeKey === `AL-17:${caseRef}:critical` && each.callsAgain === true).length);
+    calls.push(
+      service.published(AttentionRaised, (each) => each.dedupeKey === `AL-17:${caseRef}:critical` && each.callsAgain === true).length,
+    );
   }
   expect(calls).toEqual(expected);
 });
@@ -171,14 +176,14 @@ test('a not-met report alerts at once, and a later arrival is accepted', async (
   service.clock.set('2027-03-23T16:00:00.000Z');
   const answer = await arrive(caseRef, { condition: 'not-met', at: '2027-03-23T15:30:00Z' });
   expect([answer.status, answer.body.state]).toEqual([201, 'not-met']);
-  expect(await service.expectLeft(ArrivalMissed, about(caseRef))).toMatchObject({ cause: 'not-met' });
+  expect(await service.expectPublished(ArrivalMissed, about(caseRef))).toMatchObject({ cause: 'not-met' });
   expect(await alarm(caseRef, 'AL-17', 'critical')).toMatchObject({ reasons: ['not-met'] });
   service.clock.set('2027-03-24T14:00:00.000Z');
   await service.due();
   await service.settled();
-  expect(service.left(AttentionRaised, about(caseRef)).map(({ reasons }) => reasons)).toEqual([['not-met'], ['T-10']]);
+  expect(service.published(AttentionRaised, about(caseRef)).map(({ reasons }) => reasons)).toEqual([['not-met'], ['T-10']]);
   expect((await arrive(caseRef, { condition: 'concern', at: '2027-03-24T13:00:00Z' })).status).toBe(201);
-  expect(await service.expectLeft(ArrivalConfirmed, about(caseRef))).toMatchObject({ condition: 'concern', version: 2 });
+  expect(await service.expectPublished(ArrivalConfirmed, about(caseRef))).toMatchObject({ condition: 'concern', version: 2 });
   expect(await alarm(caseRef, 'AL-19')).toMatchObject({ severity: 'critical', reasons: ['arrival-concern'] });
 });
 
@@ -189,13 +194,13 @@ test('a not-met report and a refused handover each raise their own alert', async
   const silence = await alarm(missing, 'AL-17', 'critical');
   expect((await arrive(missing, { condition: 'not-met', at: '2027-03-24T14:30:00Z' })).status).toBe(201);
   const left = await arrive(refused, { condition: 'safe', at: '2027-03-24T14:30:00Z', handoverAccepted: false });
-  await service.expectLeft<ArrivalMissed>(ArrivalMissed, ({ caseRef, cause }) => caseRef === refused && cause === 'handover-refused');
+  await service.expectPublished<ArrivalMissed>(ArrivalMissed, ({ caseRef, cause }) => caseRef === refused && cause === 'handover-refused');
   expect([left.status, left.body.state, left.body.followUps]).toEqual([201, 'not-met', []]);
   await service.settled();
-  const [, gone] = service.left(AttentionRaised, about(missing));
+  const [, gone] = service.published(AttentionRaised, about(missing));
   expect(gone).toMatchObject({ severity: 'critical', reasons: ['not-met'] });
   expect(gone?.dedupeKey).not.toBe(silence.dedupeKey);
-  expect(service.left(AttentionRaised, about(refused)).at(-1)).toMatchObject({ severity: 'critical', reasons: ['handover-refused'] });
+  expect(service.published(AttentionRaised, about(refused)).at(-1)).toMatchObject({ severity: 'critical', reasons: ['handover-refused'] });
 });
 
 test.each([
@@ -210,7 +215,7 @@ test.each([
   const { reasons, audience } = await alarm(caseRef, 'AL-19', 'critical');
   expect(reasons).toContain('somebody-missing');
   expect(audience).toContainEqual({ role: 'officer', organisation: 'authority-north' });
-  expect(await service.expectLeft<{ caseRef: string }>(message, about(caseRef))).toMatchObject({ somebodyMissing: true });
+  expect(await service.expectPublished<{ caseRef: string }>(message, about(caseRef))).toMatchObject({ somebodyMissing: true });
   expect(await followUps(caseRef)).toHaveLength(visits);
 });
 
@@ -218,13 +223,13 @@ test('after a refused handover, only an accepted handover confirms the arrival',
   const caseRef = await onTheWay();
   service.clock.set(LANDS);
   const states: unknown[] = [];
-  for (const said of [{ handoverAccepted: false }, {}, { condition: 'safe', somebodyMissing: true }, { handoverAccepted: true }])
-    states.push((await arrive(caseRef, { condition: 'concern', at: LANDS, ...said })).body.state);
+  for (const report of [{ handoverAccepted: false }, {}, { condition: 'safe', somebodyMissing: true }, { handoverAccepted: true }])
+    states.push((await arrive(caseRef, { condition: 'concern', at: LANDS, ...report })).body.state);
   expect(states).toEqual(['not-met', 'not-met', 'not-met', 'confirmed']);
 });
 
 test('tells the receiving partner that a child goes to a guardian', async () => {
-  await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-13'] });
+  await service.partner('ngo-harbour', { services: [...BASELINE_SERVICES, 'SV-13'] });
   const [adult, child] = [await onTheWay(), await onTheWay({ child: true }, { addedServices: ['SV-13'] })];
   const items = (await service.call(CASEWORKER, 'get', '/api/support-requests')).body.items as PartnerView[];
   expect([adult, child].map((each) => items.find(({ caseRef }) => caseRef === each)?.toGuardian)).toEqual([false, true]);
@@ -236,7 +241,7 @@ test('each concern at a refused handover raises a new alert', async () => {
   await arrive(caseRef, { condition: 'concern', at: LANDS, handoverAccepted: false });
   const first = await alarm(caseRef, 'AL-19');
   await arrive(caseRef, { condition: 'concern', at: '2027-03-23T15:30:00Z' });
-  await service.expectLeft(
+  await service.expectPublished(
     AttentionRaised,
     (each) => each.caseRef === caseRef && each.code === 'AL-19' && each.dedupeKey !== first.dedupeKey,
   );
@@ -258,18 +263,18 @@ describe('arrival alerts are not lost', () => {
   test('a later report alerts again, but a retry does not', async () => {
     const caseRef = await notMet();
     const at = '2027-03-23T15:30:00Z';
-    for (const said of [{ condition: 'not-met' }, { condition: 'not-met' }, { condition: 'safe', handoverAccepted: false }])
-      await arrive(caseRef, { ...said, at });
+    for (const report of [{ condition: 'not-met' }, { condition: 'not-met' }, { condition: 'safe', handoverAccepted: false }])
+      await arrive(caseRef, { ...report, at });
     await arrive(caseRef, { condition: 'safe', at });
     await service.settled();
-    const raised = service.left<AttentionRaised>(AttentionRaised, about(caseRef));
+    const raised = service.published<AttentionRaised>(AttentionRaised, about(caseRef));
     expect(raised.map(({ dedupeKey, callsAgain }) => [dedupeKey.split(':')[2], callsAgain])).toEqual([
       ['not-met', undefined],
       ['not-met', true],
       ['not-met', undefined],
       ['handover-refused', undefined],
     ]);
-    for (const { dedupeKey } of raised) await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+    for (const { dedupeKey } of raised) await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   });
 
   test.each([
@@ -277,18 +282,20 @@ describe('arrival alerts are not lost', () => {
     ['14:30', 'after', 1],
     ['15:00', 'before', 0],
     ['15:30', 'after', 0],
-  ])('arrival at %s, not met at 15:00, reported %s it: %i alerts stay open', async (hour, heard, left) => {
+  ])('arrival at %s, not met at 15:00, reported %s it: %i alerts stay open', async (hour, reportTiming, left) => {
     const caseRef = await onTheWay();
     service.clock.set('2027-03-23T16:00:00.000Z');
     const missed = ['2027-03-23T15:00:20Z', LANDS].map((at) => ({ condition: 'not-met', at }));
     const met = { condition: 'safe', at: `2027-03-23T${hour}:00Z` };
-    for (const report of heard === 'before' ? [...missed, met] : [met, ...missed]) await arrive(caseRef, report);
+    for (const report of reportTiming === 'before' ? [...missed, met] : [met, ...missed]) await arrive(caseRef, report);
     expect(await stateOf(caseRef)).toBe('confirmed');
-    const standing = service
-      .left<AttentionRaised>(AttentionRaised, about(caseRef))
-      .filter(({ dedupeKey }) => service.left(AttentionCleared, (each) => each.dedupeKey === dedupeKey).length === 0);
+    const openAlerts = service
+      .published<AttentionRaised>(AttentionRaised, about(caseRef))
+      .filter(({ dedupeKey }) => service.published(AttentionCleared, (each) => each.dedupeKey === dedupeKey).length === 0);
     const audience = expect.arrayContaining([{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]);
-    expect(standing).toMatchObject(Array(left).fill({ code: 'AL-17', severity: 'critical', reasons: ['arrival-contradicted'], audience }));
+    expect(openAlerts).toMatchObject(
+      Array(left).fill({ code: 'AL-17', severity: 'critical', reasons: ['arrival-contradicted'], audience }),
+    );
   });
 
   test('a later contradiction of the arrival alerts again, a repeated one does not', async () => {
@@ -297,7 +304,7 @@ describe('arrival alerts are not lost', () => {
     await arrive(caseRef, { condition: 'safe', at: LANDS });
     for (const hour of [15, 15, 17]) await arrive(caseRef, { condition: 'not-met', at: `2027-03-23T${String(hour)}:00:00Z` });
     await service.settled();
-    expect(service.left<AttentionRaised>(AttentionRaised, about(caseRef)).filter(({ callsAgain }) => callsAgain)).toHaveLength(1);
+    expect(service.published<AttentionRaised>(AttentionRaised, about(caseRef)).filter(({ callsAgain }) => callsAgain)).toHaveLength(1);
   });
 
   test('a concern dated before the removal does not confirm the arrival', async () => {
@@ -314,12 +321,12 @@ describe('arrival alerts are not lost', () => {
     expect((await arrive(caseRef, { condition: 'concern', at: DEPARTED })).body.state).toBe('not-met');
     await alarm(caseRef, 'AL-19');
     expect(await alarm(caseRef, 'AL-17', 'critical')).toMatchObject({ reasons: ['met-too-early'] });
-    expect((await liveAnswer(caseRef)).arrivals).toMatchObject([{ version: 1, confirmed: false }]);
+    expect((await freshnessAnswer(caseRef)).arrivals).toMatchObject([{ version: 1, confirmed: false }]);
     service.clock.set(LANDS);
     expect((await arrive(caseRef, { condition: 'safe', at: '2027-03-23T13:00:00Z' })).body.state).toBe('confirmed');
     expect([await lastDanger(caseRef), await lastDanger(removed)]).toEqual([1, undefined]);
-    const { version, at } = await service.expectLeft(ArrivalConfirmed, about(caseRef));
-    expect((await liveAnswer(caseRef)).arrivals).toEqual([{ caseRef, version, confirmed: true, at }]);
+    const { version, at } = await service.expectPublished(ArrivalConfirmed, about(caseRef));
+    expect((await freshnessAnswer(caseRef)).arrivals).toEqual([{ caseRef, version, confirmed: true, at }]);
   });
 
   test('a report dated before a refused handover does not confirm the arrival', async () => {
@@ -337,18 +344,18 @@ describe('arrival alerts are not lost', () => {
     const caseRef = await onTheWay();
     service.clock.set(LANDS);
     await arrive(caseRef, { condition: 'concern', at: LANDS, handoverAccepted: false });
-    expect(await service.expectLeft(ArrivalMissed, about(caseRef))).toMatchObject({ condition: 'concern' });
+    expect(await service.expectPublished(ArrivalMissed, about(caseRef))).toMatchObject({ condition: 'concern' });
   });
 
   test('a diversion to a time already past keeps the not-met state', async () => {
     const caseRef = await notMet();
-    await service.send(departed(caseRef, { ...said(caseRef, 8), scheduledArrivalAt: '2027-03-23T14:30:00.000Z' }));
+    await service.send(departed(caseRef, { ...returnEvent(caseRef, 8), scheduledArrivalAt: '2027-03-23T14:30:00.000Z' }));
     expect(await stateOf(caseRef)).toBe('not-met');
   });
 
-  test('accepts an arrival from a fast clock after a cancellation', async () => {
+  test('accepts an arrival reported by a device with a fast clock after a cancellation', async () => {
     const caseRef = await notMet();
-    await service.send(messageOf(ReturnClosed, said(caseRef, 8)));
+    await service.send(messageOf(ReturnClosed, returnEvent(caseRef, 8)));
     expect(await stateOf(caseRef)).toBe('called-off');
     expect((await arrive(caseRef, { condition: 'safe', at: '2027-03-23T18:00:00Z' })).status).toBe(201);
     await alarm(caseRef, 'AL-16');
@@ -356,17 +363,17 @@ describe('arrival alerts are not lost', () => {
 
   test('retracting a recorded death restores the not-met alert', async () => {
     const caseRef = await notMet();
-    await service.send(messageOf(ReturnClosed, said(caseRef, 8)));
+    await service.send(messageOf(ReturnClosed, returnEvent(caseRef, 8)));
     expect(await stateOf(caseRef)).toBe('called-off');
     service.clock.advance({ hours: 1 });
-    await service.send(departed(caseRef, said(caseRef, 9)));
+    await service.send(departed(caseRef, returnEvent(caseRef, 9)));
     expect(await stateOf(caseRef)).toBe('not-met');
-    expect(service.left<AttentionRaised>(AttentionRaised, about(caseRef)).filter(({ code }) => code === 'AL-17')).toHaveLength(2);
-    await service.send(messageOf(ReturnClosed, said(caseRef, 10)));
+    expect(service.published<AttentionRaised>(AttentionRaised, about(caseRef)).filter(({ code }) => code === 'AL-17')).toHaveLength(2);
+    await service.send(messageOf(ReturnClosed, returnEvent(caseRef, 10)));
     expect(await stateOf(caseRef)).toBe('called-off');
-    await service.send(departed(caseRef, said(caseRef, 11)));
+    await service.send(departed(caseRef, returnEvent(caseRef, 11)));
     expect(await stateOf(caseRef)).toBe('not-met');
-    expect((await liveAnswer(caseRef)).arrivals).toMatchObject([{ version: 1, confirmed: false }]);
+    expect((await freshnessAnswer(caseRef)).arrivals).toMatchObject([{ version: 1, confirmed: false }]);
   });
 
   test.each(['safe', 'concern'])('alerts when a partner meets a person recorded as not departed: %s', async (condition) => {
@@ -374,32 +381,32 @@ describe('arrival alerts are not lost', () => {
     const requests = async (): Promise<unknown> =>
       (await service.call(COORDINATOR, 'get', `/api/support-requests?caseRef=${caseRef}`)).body.items;
     expect(await requests()).not.toMatchObject([{ arrivalCalledOff: true }]);
-    await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
+    await service.send(messageOf(ReturnReopened, returnEvent(caseRef, 8)));
     expect(await stateOf(caseRef)).toBe('called-off');
     const key = { 'idempotency-key': newId() };
-    const say = () => service.call(CASEWORKER, 'post', `/api/returns/${caseRef}/arrival`, { condition, at: LANDS }, key);
-    const answers = [await say(), await say()];
+    const reportArrival = () => service.call(CASEWORKER, 'post', `/api/returns/${caseRef}/arrival`, { condition, at: LANDS }, key);
+    const answers = [await reportArrival(), await reportArrival()];
     expect(await lastDanger(caseRef)).toBe(2);
     for (const answer of answers) expect(answer).toMatchObject({ status: 201, body: { state: 'called-off', followUps: [] } });
     const { reasons, audience, authority } = await alarm(caseRef, 'AL-16', 'critical');
     expect(reasons).toEqual(['arrived-without-departure']);
     expect(audience).toContainEqual({ role: 'officer', organisation: authority });
     expect(await requests()).toMatchObject([{ arrivalCalledOff: true }]);
-    const told = await service.expectLeft<ArrivalMissed>(
+    const missedMessage = await service.expectPublished<ArrivalMissed>(
       ArrivalMissed,
       (each) => each.caseRef === caseRef && each.cause === 'met-unawaited',
     );
-    expect([told.version, told.condition ?? 'safe']).toEqual([2, condition]);
+    expect([missedMessage.version, missedMessage.condition ?? 'safe']).toEqual([2, condition]);
     if (condition === 'concern') await alarm(caseRef, 'AL-19');
   });
 
   test('a concern after a confirmed arrival or from an earlier journey is recorded', async () => {
     const caseRef = await onTheWay();
     service.clock.set(LANDS);
-    const heard = { status: 201, body: { state: 'concern-raised' } };
-    expect(await arrive(caseRef, { condition: 'safe', handoverAccepted: false, at: '2027-03-20T14:00:00Z' })).toMatchObject(heard);
+    const reportTiming = { status: 201, body: { state: 'concern-raised' } };
+    expect(await arrive(caseRef, { condition: 'safe', handoverAccepted: false, at: '2027-03-20T14:00:00Z' })).toMatchObject(reportTiming);
     await arrive(caseRef, { condition: 'safe', at: LANDS });
-    expect(await arrive(caseRef, { condition: 'concern', at: LANDS })).toMatchObject(heard);
+    expect(await arrive(caseRef, { condition: 'concern', at: LANDS })).toMatchObject(reportTiming);
     expect((await arrive(caseRef, { condition: 'concern', at: LANDS }, OTHER)).status).toBe(404);
     expect(await lastDanger(caseRef)).toBe(3);
     await alarm(caseRef, 'AL-19', 'critical');
@@ -421,16 +428,16 @@ describe('arrival alerts are not lost', () => {
     const message = facts();
     const { caseRef } = message;
     await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
-    const say = async (user: typeof COORDINATOR) =>
+    const reportArrival = async (user: typeof COORDINATOR) =>
       (await service.call(user, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed' })).status;
-    expect(await say(COORDINATOR)).toBe(404);
+    expect(await reportArrival(COORDINATOR)).toBe(404);
     service.clock.set(LANDS);
-    expect([await say(OTHER), await stateOf(caseRef), await say(COORDINATOR)]).toEqual([404, undefined, 201]);
+    expect([await reportArrival(OTHER), await stateOf(caseRef), await reportArrival(COORDINATOR)]).toEqual([404, undefined, 201]);
     await alarm(caseRef, 'AL-19', 'critical');
     await service.send(departed(caseRef));
     expect(await stateOf(caseRef)).toBe('expected');
     await arrive(caseRef, { condition: 'safe', at: LANDS });
-    expect(await service.expectLeft(ArrivalConfirmed, about(caseRef))).toMatchObject({ version: 2 });
+    expect(await service.expectPublished(ArrivalConfirmed, about(caseRef))).toMatchObject({ version: 2 });
     expect(await lastDanger(caseRef)).toBe(1);
   });
 });
@@ -497,7 +504,7 @@ test('an aborted journey ends the wait until a new departure', async () => {
       at: '2027-03-24T03:00:00.000Z',
     }),
   );
-  await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === first.dedupeKey);
+  await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === first.dedupeKey);
   expect((await arrive(caseRef, { condition: 'not-met', at: '2027-03-24T02:00:00Z' })).body.type).toBe('/problems/arrival-called-off');
   await service.send(departed(caseRef, { version: 9, departedAt: '2027-03-25T08:00:00.000Z', scheduledArrivalAt: null }));
   await until(
@@ -517,16 +524,16 @@ test('the alert names the missing lead partner after a removal without clearance
   expect(await alarm(message.caseRef, 'AL-17', 'high')).toMatchObject({ reasons: ['no-lead-partner'] });
 });
 
-test('a diversion clears earlier alerts, so that a new silence alerts again', async () => {
+test('a diversion clears earlier alerts, so that a new unconfirmed arrival alerts again', async () => {
   const caseRef = await onTheWay();
   service.clock.set('2027-03-24T15:00:00.000Z');
   await service.due();
   const { dedupeKey } = await alarm(caseRef, 'AL-17', 'critical');
   await service.send(departed(caseRef, { version: 8, scheduledArrivalAt: '2027-03-24T20:00:00.000Z' }));
-  await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+  await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   service.clock.set('2027-03-25T21:00:00.000Z');
   await service.due();
-  await service.expectLeft(AttentionRaised, (each) => each.dedupeKey === dedupeKey && each.at === '2027-03-25T21:00:00.000Z');
+  await service.expectPublished(AttentionRaised, (each) => each.dedupeKey === dedupeKey && each.at === '2027-03-25T21:00:00.000Z');
 });
 
 test.each([
@@ -543,7 +550,7 @@ test.each([
   expect(await service.rows('SELECT state, due_at FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([
     { state, due_at: new Date(state === 'not-met' ? '2027-03-24T17:30:00Z' : '2027-03-24T05:30:00Z') },
   ]);
-  expect(service.left(AttentionCleared, (each) => each.dedupeKey === dedupeKey)).toHaveLength(state === 'not-met' ? 0 : 1);
+  expect(service.published(AttentionCleared, (each) => each.dedupeKey === dedupeKey)).toHaveLength(state === 'not-met' ? 0 : 1);
 });
 
 test('the missed-arrival timer skips a locked case until its next round', async () => {
@@ -554,7 +561,7 @@ test('the missed-arrival timer skips a locked case until its next round', async 
   expect([meanwhile, await raiseDue()]).toEqual([0, 1]);
 });
 
-test('a lost-support alert is dated after the lock it waited for', async () => {
+test('a lost-support alert that waited for a lock is dated after the lock was acquired', async () => {
   const known = facts();
   await service.partner('ngo-harbour');
   const { requestId } = await service.requested(known);
@@ -566,7 +573,7 @@ test('a lost-support alert is dated after the lock it waited for', async () => {
   expect((await alarm(known.caseRef, 'AL-10')).at).toBe(service.clock.now().toISOString());
 });
 
-test('a timer’s alert is dated after the lock it waited for', async () => {
+test('a timer’s alert that waited for a lock is dated after the lock was acquired', async () => {
   const caseRef = await onTheWay();
   service.clock.advance({ days: 1 });
   await service.race(
@@ -577,18 +584,61 @@ test('a timer’s alert is dated after the lock it waited for', async () => {
 });
 
 test.each([
-  ['she was met', (caseRef: string) => arrive(caseRef, { condition: 'safe', at: LANDS })],
-  ['she did not leave', (caseRef: string) => service.asSystem((tx) => service.app.get(ArrivalService).callOff(tx, [caseRef]))],
-])('a report that %s clears an alert raised while it waited', async (_, tell) => {
+  ['the person was met', (caseRef: string) => arrive(caseRef, { condition: 'safe', at: LANDS })],
+  ['the person did not leave', (caseRef: string) => service.asSystem((tx) => service.app.get(ArrivalService).callOff(tx, [caseRef]))],
+])('a report that %s clears an alert raised while it waited', async (_, sendReport) => {
   const caseRef = await onTheWay();
   service.clock.set(LANDS);
   await service.race(
     (tx) => tx.query(`UPDATE arrival SET state = 'missed', warned = 1`),
-    () => tell(caseRef),
+    () => sendReport(caseRef),
   );
-  const { at } = await service.expectLeft(
+  const { at } = await service.expectPublished(
     AttentionCleared,
     ({ dedupeKey }) => dedupeKey.startsWith('AL-17') && dedupeKey.includes(caseRef),
   );
   expect(at).toBe(service.clock.now().toISOString());
+});
+
+describe('an arrival confirmed by mistake', () => {
+  const retract = (caseRef: string, user: Parameters<typeof service.call>[0] = CASEWORKER) =>
+    service.call(user, 'post', `/api/returns/${caseRef}/arrival/retraction`);
+  const planned = async (caseRef: string) => (await followUps(caseRef)).filter(({ state }) => state === 'planned');
+
+  test('is retracted by the lead partner, which cancels the visits and reopens the deadline', async () => {
+    const caseRef = await onTheWay();
+    service.clock.set(LANDS);
+    await arrive(caseRef, { condition: 'safe', at: LANDS });
+    expect((await service.call(COORDINATOR, 'get', '/api/support-requests')).body.items).toMatchObject([{ arrivalRetractable: true }]);
+    expect((await retract(caseRef, OTHER)).status).toBe(404);
+    expect((await retract(caseRef)).body).toEqual({ caseRef, state: 'expected' });
+    expect(await service.expectPublished(ArrivalRetracted, about(caseRef))).toMatchObject({ version: 2, arrivedAt: LANDS });
+    expect([await planned(caseRef), (await retract(caseRef)).status]).toEqual([[], 409]);
+    service.clock.advance({ hours: 13 });
+    await service.due();
+    await alarm(caseRef, 'AL-17', 'high');
+    expect((await arrive(caseRef, { condition: 'safe', at: service.clock.now().toISOString() })).status).toBe(201);
+    expect(await planned(caseRef)).toHaveLength(4);
+  });
+
+  test('no longer hides an earlier report that the person was not met', async () => {
+    const caseRef = await onTheWay();
+    service.clock.set(LANDS);
+    await arrive(caseRef, { condition: 'not-met', at: LANDS });
+    service.clock.advance({ hours: 1 });
+    await arrive(caseRef, { condition: 'safe', at: service.clock.now().toISOString() });
+    service.clock.advance({ hours: 1 });
+    expect((await retract(caseRef)).body.state).toBe('not-met');
+    const at = service.clock.now().toISOString();
+    expect(await service.expectPublished(AttentionRaised, (each) => each.caseRef === caseRef && each.at === at)).toMatchObject({
+      code: 'AL-17',
+      severity: 'critical',
+    });
+  });
+
+  test('cannot be retracted once the person was reached at a visit', async () => {
+    const caseRef = await arrived();
+    await report((await followUps(caseRef))[0]!.id);
+    expect((await retract(caseRef)).body.type).toBe('/problems/arrival-not-retractable');
+  });
 });

@@ -1,7 +1,7 @@
-import { addDaysTo, addHours, HOUR_MS, LATEST_ARRIVAL_HOURS, SOUGHT_DAYS } from '@safeguard/contracts';
+import { addDaysTo, addHours, HOUR_MS, LATEST_ARRIVAL_HOURS, SEARCH_PERIOD_DAYS } from '@safeguard/contracts';
 import type { Timers } from '../../catalogue/service-catalogue.js';
 
-/** T-10 counts from the scheduled arrival; where none is known, from the departure. */
+/** The time to confirm an arrival (T-10) counts from the scheduled arrival, or from the departure if none is known. */
 export function arrivalDue(
   departure: { readonly departedAt: Date; readonly scheduledArrivalAt: Date | null },
   warned: 0 | 1,
@@ -14,13 +14,19 @@ export function arrivalDue(
 
 const AGAIN_DAYS = 7;
 
-/** When the critical alarm calls again: without an arrival no visit is planned, and nothing else would ask after her. null: no more. */
+/**
+ * Returns when the critical alarm repeats, or null if it does not. Without an arrival no visit is planned, so nothing else would ask about
+ * the person.
+ */
 export function dueAgain({ departedAt }: { readonly departedAt: Date }, at: Date): Date | null {
   const next = addDaysTo(at, AGAIN_DAYS);
-  return next < addDaysTo(departedAt, SOUGHT_DAYS) ? next : null;
+  return next < addDaysTo(departedAt, SEARCH_PERIOD_DAYS) ? next : null;
 }
 
-/** Alerts of an arrival: each is one of its own, or it would change nothing while the first is open, or taken on. */
+/**
+ * The dedupe keys of an arrival's alerts. Each alert has its own key, because a later alert would otherwise be ignored while the first is
+ * open or acknowledged.
+ */
 export const arrivalKeys = (caseRef: string) => ({
   high: `AL-17:${caseRef}`,
   critical: `AL-17:${caseRef}:critical`,
@@ -29,23 +35,26 @@ export const arrivalKeys = (caseRef: string) => ({
   'met-too-early': `AL-17:${caseRef}:met-too-early`,
 });
 
-/** A flight lands early by minutes, and she is met after the border. */
+/** A flight lands early only by minutes, and the person is met after border control. */
 const EARLY_MS = HOUR_MS;
 
 /**
- * A confirmed arrival ends the watch over somebody on the way (AL-17, AL-36) and cannot be taken back, and a departure may be recorded
- * half a day before take-off. The hour of a removal outside clearance is hearsay.
+ * Whether a reported arrival is too early to be true. Confirming it would end the monitoring of the journey (AL-17, AL-36),
+ * and a departure may be recorded half a day before take-off. Removals without clearance are exempt, because their time is hearsay.
  */
 export const isTooEarly = (
   { outside, scheduledArrivalAt }: { readonly outside: boolean; readonly scheduledArrivalAt: Date | null },
   at: Date,
 ): boolean => !outside && scheduledArrivalAt !== null && at.getTime() < scheduledArrivalAt.getTime() - EARLY_MS;
 
-/** That somebody was not met is undone only by a later word that she arrives later; not where it is not known which was first. */
+/**
+ * Whether a not-met report still applies. Only a later message that announces a later arrival cancels it. If the order is unknown, the
+ * report still applies.
+ */
 export function isStillNotMet(
   { reportedAt }: { readonly reportedAt: Date | null },
-  said: { readonly at: string; readonly scheduledArrivalAt: string | null } | undefined,
+  departure: { readonly at: string; readonly scheduledArrivalAt: string | null } | undefined,
 ): boolean {
-  if (reportedAt === null || said === undefined) return true;
-  return reportedAt >= new Date(said.at) || reportedAt >= new Date(said.scheduledArrivalAt ?? said.at);
+  if (reportedAt === null || departure === undefined) return true;
+  return reportedAt >= new Date(departure.at) || reportedAt >= new Date(departure.scheduledArrivalAt ?? departure.at);
 }

@@ -4,19 +4,27 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, NotYours, Problem } from '@safeguard/platform';
+import { Clock, FieldProblems, NotFoundOrDenied, Problem } from '@safeguard/platform';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { ConcernService } from '../follow-up/concern.service.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
-import { contradictionAlarm, metAfterAll, missedAlarm, missedNoMore, worryAlarm } from './arrival-alarms.js';
+import { checkSafetyMeasures } from '../safety-measures/safety-measures.service.js';
+import { contradictionAlarm, unexpectedArrivalAlarm, missedAlarm, clearMissedAlarms, concernAlarm } from './arrival-alarms.js';
 import { arrivalDue, dueAgain, isTooEarly } from './arrival-due.js';
 import type { ArrivalDto, ArrivalView } from './arrival.dto.js';
-import { holdCase, isLetGo, lockArrival, recordArrival, recordNobodyCame, recordRefusedHandover } from './arrival.queries.js';
+import {
+  lockCaseKey,
+  isArrivalPartnerExcluded,
+  lockArrival,
+  recordArrival,
+  recordNobodyCame,
+  recordRefusedHandover,
+} from './arrival.queries.js';
 import type { ArrivalRow } from './arrival.queries.js';
-import { isOfPartner, looksAfter } from './reporting-rights.js';
+import { isPartnerStaff, mayReportFor } from './reporting-rights.js';
 import { datedForRecord, isContradicted, isInFuture } from './report-time.js';
 
-/** Takes the partner's word that somebody came, or did not. */
+/** Records a partner's report that a person arrived, or did not. */
 @Injectable()
 export class ArrivalReportService {
   constructor(
@@ -29,30 +37,36 @@ export class ArrivalReportService {
   ) {}
 
   /**
-   * What the leading partner saw at arrival. 404 when the caller does not lead; `arrival-too-early`, `arrival-called-off`,
-   * `arrival-confirmed` 409.
+   * Records what the lead partner saw at the arrival. Throws 404 if the caller is not the lead partner, or `arrival-too-early`,
+   * `arrival-called-off` or `arrival-confirmed` (409).
    */
   record(caller: Caller, caseRef: string, sent: ArrivalDto): Promise<ArrivalView> {
-    const said = withWorry(sent);
+    const normalised = concernIfSomebodyMissing(sent);
     return this.transactions.answer(caller, async (tx) => {
-      await asSystem(tx, () => holdCase(tx, caseRef));
+      await asSystem(tx, () => lockCaseKey(tx, caseRef));
       const arrival = await lockArrival(tx, caseRef.toLowerCase());
       const now = this.clock.now();
       const partnerId = arrival?.partnerId ?? null;
-      const isOut = arrival?.state === 'called-off' && (await asSystem(tx, () => isLetGo(tx, arrival.caseRef)));
-      if (arrival === undefined || partnerId === null || isOut || !looksAfter(caller, arrival)) {
-        return this.hearWorry(tx, caller, caseRef, said, new NotYours('Your organisation is not expecting an arrival for this case.'));
+      const isExcluded = arrival?.state === 'called-off' && (await asSystem(tx, () => isArrivalPartnerExcluded(tx, arrival.caseRef)));
+      if (arrival === undefined || partnerId === null || isExcluded || !mayReportFor(caller, arrival)) {
+        return this.recordConcernOrRefuse(
+          tx,
+          caller,
+          caseRef,
+          normalised,
+          new NotFoundOrDenied('Your organisation is not expecting an arrival for this case.'),
+        );
       }
-      const dto = withHandover(arrival, datedForRecord(arrival, said, now));
+      const dto = withHandover(arrival, datedForRecord(arrival, normalised, now));
       if (dto.condition === 'not-met' && isContradicted(arrival.arrivedAt, new Date(dto.at)))
         return this.contradict(tx, caller, arrival, dto, now);
       const refusal = arrivalRefusal(arrival, caller, dto, now);
-      if (refusal !== null) return this.hearWorry(tx, caller, caseRef, dto, refusal);
-      if (arrival.state === 'called-off') return this.recordUnawaited(tx, caller, { ...arrival, partnerId }, dto, now);
-      // Met and not taken over: nobody looks after the person either.
+      if (refusal !== null) return this.recordConcernOrRefuse(tx, caller, caseRef, dto, refusal);
+      if (arrival.state === 'called-off') return this.recordUnexpected(tx, caller, { ...arrival, partnerId }, dto, now);
+      // The person is also without care if they were met but the handover was refused.
       const isAlone = dto.condition === 'not-met' || dto.handoverAccepted === false;
       const isEarly = isTooEarly(arrival, new Date(dto.at));
-      // A worry that is too early confirms nothing.
+      // A concern that is dated too early is recorded, but does not confirm the arrival.
       if (isEarly && !isAlone && dto.condition === 'safe')
         throw new Problem('arrival-too-early', 409, 'The recorded journey has not arrived yet. Check the arrival time.');
       return isAlone || isEarly
@@ -61,8 +75,11 @@ export class ArrivalReportService {
     });
   }
 
-  /** A worry is never refused: it may have waited for a network while a colleague confirmed, or another partner took over. */
-  private async hearWorry(tx: Tx, caller: Caller, caseRef: string, dto: ArrivalDto, refusal: Error): Promise<ArrivalView> {
+  /**
+   * Records the report if it is a concern, and otherwise throws `refusal`. A concern may have been queued offline while a colleague
+   * confirmed the arrival, or another partner took over.
+   */
+  private async recordConcernOrRefuse(tx: Tx, caller: Caller, caseRef: string, dto: ArrivalDto, refusal: Error): Promise<ArrivalView> {
     const { condition, handoverAccepted, told } = dto;
     const isLeftAlone = condition === 'safe' && handoverAccepted === false;
     if (condition !== 'concern' && !isLeftAlone) throw refusal;
@@ -85,13 +102,15 @@ export class ArrivalReportService {
     const planned = await asSystem(tx, () => this.followUps.plan(tx, { ...arrival, arrivedAt: new Date(dto.at) }));
     const version = await this.followUps.countEvent(tx, caseRef, { isDanger: dto.condition === 'concern' });
     const condition = dto.condition === 'concern' ? 'concern' : 'safe';
-    const found = { condition, handoverAccepted: true, ...missingIn(dto) } as const;
+    const { reported, alerts } = await checkSafetyMeasures(tx, arrival, dto, version, now);
+    const found = { condition, handoverAccepted: true, ...missingIn(dto), ...reported } as const;
     const messages: object[] = [
       messageOf(ArrivalConfirmed, { caseRef, version, partnerId, at: new Date(dto.at).toISOString(), ...found }),
-      ...(arrival.warned > 0 || arrival.state === 'not-met' ? missedNoMore(caseRef, now) : []),
+      ...(arrival.warned > 0 || arrival.state === 'not-met' ? clearMissedAlarms(caseRef, now) : []),
+      ...alerts,
     ];
     if (isContradicted(new Date(dto.at), arrival.notMetAt)) messages.push(contradictionAlarm(arrival, version, now));
-    if (condition === 'concern') messages.push(worryAlarm(arrival, version, now, dto.somebodyMissing));
+    if (condition === 'concern') messages.push(concernAlarm(arrival, version, now, dto.somebodyMissing));
     await this.outbox.add(tx, messages);
     await this.audit(tx, caller, caseRef, dto, now);
     return {
@@ -103,7 +122,10 @@ export class ArrivalReportService {
     };
   }
 
-  /** Nobody came, or nobody took the person over: AL-17 at once and critical, whoever took on the silence before. It may still be confirmed later. */
+  /**
+   * Records that nobody came or the handover was refused. Raises a critical AL-17 at once, even if an earlier alert was acknowledged. The
+   * arrival may still be confirmed later.
+   */
   private async recordNotMet(tx: Tx, caller: Caller, arrival: WithPartner, dto: ArrivalDto, now: Date): Promise<ArrivalView> {
     const { caseRef } = arrival;
     const criticalAt = arrivalDue(arrival, 1, this.catalogues.catalogue.timers.arrival);
@@ -111,7 +133,7 @@ export class ArrivalReportService {
     const recordedFor = dto.told ?? null;
     const ifMet = dto.handoverAccepted === false ? 'handover-refused' : 'met-too-early';
     const reason = dto.condition === 'not-met' ? 'not-met' : ifMet;
-    // A report that is sent once more tells of an hour before it was first heard.
+    // A resent report does not count as newer, because its time is before the time at which it was first received.
     const isNewer = arrival.reportedAt !== null && arrival.reportedAt < new Date(dto.at);
     await recordArrival(tx, caseRef, {
       state: 'not-met',
@@ -126,14 +148,14 @@ export class ArrivalReportService {
     if (reason === 'not-met') await recordNobodyCame(tx, caseRef, new Date(dto.at), now);
     if (reason === 'handover-refused') await recordRefusedHandover(tx, caseRef, new Date(dto.at), now);
     await this.outbox.add(tx, [
-      ...(await this.unconfirmed(tx, arrival, reason === 'handover-refused' ? reason : 'not-met', dto, now)),
+      ...(await this.unconfirmedMessages(tx, arrival, reason === 'handover-refused' ? reason : 'not-met', dto, now)),
       missedAlarm(arrival, reason, [reason], now, { callsAgain: isNewer }),
     ]);
     await this.audit(tx, caller, caseRef, dto, now);
     return { caseRef, state: 'not-met', condition: 'not-met', at: dto.at, followUps: [] };
   }
 
-  /** The alarm must not hang on which of two reports found a network first. */
+  /** Handles a report that contradicts the confirmed arrival. The alarm must not depend on which of the two reports was received first. */
   private async contradict(tx: Tx, caller: Caller, arrival: ArrivalRow, dto: ArrivalDto, now: Date): Promise<ArrivalView> {
     const { caseRef, version, notMetAt } = arrival;
     const at = new Date(dto.at);
@@ -143,10 +165,16 @@ export class ArrivalReportService {
     return { caseRef, state: 'confirmed', condition: dto.condition, at: dto.at, followUps: [] };
   }
 
-  /** Authority or partner is wrong about where she is. No arrival goes on record; she and her family are halted until it is known which. */
-  private async recordUnawaited(tx: Tx, caller: Caller, arrival: WithPartner, dto: ArrivalDto, now: Date): Promise<ArrivalView> {
+  /**
+   * Handles an unexpected meeting: either the authority or the partner is wrong about where the person is. No arrival is recorded, and the
+   * returns of the person and their family are held until this is resolved.
+   */
+  private async recordUnexpected(tx: Tx, caller: Caller, arrival: WithPartner, dto: ArrivalDto, now: Date): Promise<ArrivalView> {
     const { caseRef, departedAt } = arrival;
-    await this.outbox.add(tx, [...(await this.unconfirmed(tx, arrival, 'met-unawaited', dto, now)), metAfterAll(arrival, departedAt, now)]);
+    await this.outbox.add(tx, [
+      ...(await this.unconfirmedMessages(tx, arrival, 'met-unawaited', dto, now)),
+      unexpectedArrivalAlarm(arrival, departedAt, now),
+    ]);
     await recordAudit(
       tx,
       { action: 'arrival.record', caller, subject: caseRef, detail: { condition: dto.condition, outcome: 'arrival-called-off' } },
@@ -155,14 +183,20 @@ export class ArrivalReportService {
     return { caseRef, state: 'called-off', condition: dto.condition, at: dto.at, followUps: [] };
   }
 
-  /** Counts a report that confirms no arrival; answers its message for the file, and the alarm for a worry in it. */
-  private async unconfirmed(tx: Tx, arrival: WithPartner, cause: ArrivalMissed['cause'], dto: ArrivalDto, now: Date): Promise<object[]> {
+  /** Counts a report that confirms no arrival. Returns its message for the case history, and an alarm if it contains a concern. */
+  private async unconfirmedMessages(
+    tx: Tx,
+    arrival: WithPartner,
+    cause: ArrivalMissed['cause'],
+    dto: ArrivalDto,
+    now: Date,
+  ): Promise<object[]> {
     const { condition, at } = dto;
     const { caseRef, partnerId } = arrival;
     const version = await this.followUps.countEvent(tx, caseRef, { isDanger: condition === 'concern' || cause === 'met-unawaited' });
     const report = { caseRef, version, partnerId, at: new Date(at).toISOString(), cause };
     return condition === 'concern'
-      ? [messageOf(ArrivalMissed, { ...report, condition, ...missingIn(dto) }), worryAlarm(arrival, version, now, dto.somebodyMissing)]
+      ? [messageOf(ArrivalMissed, { ...report, condition, ...missingIn(dto) }), concernAlarm(arrival, version, now, dto.somebodyMissing)]
       : [messageOf(ArrivalMissed, report)];
   }
 
@@ -173,13 +207,13 @@ export class ArrivalReportService {
 
 type WithPartner = ArrivalRow & { readonly partnerId: string };
 
-/** However well those are who came, an arrival without one of them is not safe. */
-const withWorry = ({ condition, ...rest }: ArrivalDto): ArrivalDto => ({
+/** An arrival with someone missing is a concern, however well the others are. */
+const concernIfSomebodyMissing = ({ condition, ...rest }: ArrivalDto): ArrivalDto => ({
   ...rest,
   condition: condition === 'safe' && rest.somebodyMissing === true ? 'concern' : condition,
 });
 
-/** A worry that says nothing of the handover leaves a refused one as it is. */
+/** Keeps a refused handover marked as refused when a concern does not mention the handover. */
 function withHandover({ handoverRefusedAt, departedAt }: ArrivalRow, dto: ArrivalDto): ArrivalDto {
   const { handoverAccepted, ...rest } = dto;
   const wasRefused = handoverRefusedAt !== null && handoverRefusedAt >= departedAt && handoverRefusedAt <= new Date(dto.at);
@@ -188,15 +222,19 @@ function withHandover({ handoverRefusedAt, departedAt }: ArrivalRow, dto: Arriva
 
 const missingIn = ({ somebodyMissing }: ArrivalDto) => (somebodyMissing === true ? { somebodyMissing } : {});
 
-/** Why this cannot be a report about the arrival on record; null: it can. */
+/** Returns why the report cannot apply to the recorded arrival, or null if it can. */
 function arrivalRefusal(arrival: ArrivalRow, caller: Caller, dto: ArrivalDto, now: Date): Error | null {
   if (arrival.state === 'confirmed')
-    return new Problem('arrival-confirmed', 409, 'This arrival is already confirmed. Report a concern if something is wrong.');
+    return new Problem(
+      'arrival-confirmed',
+      409,
+      'This arrival is already confirmed. Retract it, or report a concern if something is wrong.',
+    );
   const at = new Date(dto.at);
   if (isInFuture(at, now)) return new FieldProblems([{ pointer: '#/at', rule: 'not-in-future', detail: 'must not be in the future' }]);
   if (at < arrival.departedAt)
     return new FieldProblems([{ pointer: '#/at', rule: 'after-departure', detail: 'must not be before the departure' }]);
-  if (arrival.byLiaison && !isOfPartner(caller, arrival) && dto.told === undefined)
+  if (arrival.byLiaison && !isPartnerStaff(caller, arrival) && dto.told === undefined)
     return new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'must say who at the partner reported it, and how' }]);
   if (arrival.state === 'called-off' && dto.condition === 'not-met')
     return new Problem('arrival-called-off', 409, 'The journey was cancelled, so no arrival is expected.');

@@ -1,11 +1,13 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsInstant } from '@safeguard/platform';
+import { ChecksOwnDates, IsInstant } from '@safeguard/platform';
 import { Type } from 'class-transformer';
 import { IsBoolean, IsIn, IsOptional, IsString, Length, Matches, ValidateNested } from 'class-validator';
+import { CheckedMeasures } from '../safety-measures/safety-measures.dto.js';
+import type { CheckedMeasureDto } from '../safety-measures/safety-measures.dto.js';
 import { ARRIVAL_CONDITIONS } from './arrival-condition.js';
 import type { ArrivalCondition } from './arrival-condition.js';
 
-/** Who of a partner without an account told it to the liaison, and how (docs/concepts/support.md). */
+/** For a partner without an account: who reported to the liaison, and how (docs/concepts/support.md). */
 export class ToldDto {
   @ApiProperty({ maxLength: 120 }) @IsString() @Length(1, 120) saidBy!: string;
   @ApiProperty({ enum: ['phone', 'paper', 'in-person'] }) @IsIn(['phone', 'paper', 'in-person']) channel!: string;
@@ -13,28 +15,39 @@ export class ToldDto {
   @ApiPropertyOptional({ maxLength: 120 }) @IsOptional() @IsString() @Length(1, 120) document?: string;
 }
 
+@ChecksOwnDates()
 export class ArrivalDto {
   @ApiProperty({ enum: ARRIVAL_CONDITIONS }) @IsIn(ARRIVAL_CONDITIONS) condition!: ArrivalCondition;
-  /** When the caseworker met the person, or stopped waiting. With offset. */
+  /** When the caseworker met the person, or stopped waiting. The time must include a UTC offset. */
   @ApiProperty({ format: 'date-time' })
   @IsInstant()
   at!: string;
   /**
-   * The partner took over the case; yes unless said otherwise, except for a `concern` after a refused handover. Where it did not, nobody
-   * looks after the person: as `not-met`.
+   * Whether the partner took over the case. The default is true, except for a `concern` after a refused handover. False is treated like
+   * `not-met`, because nobody looks after the person.
    */
   @ApiPropertyOptional() @IsOptional() @IsBoolean() handoverAccepted?: boolean;
-  /** Of several on the return, not all came. It makes `safe` a `concern`; visits are planned for who is there. */
+  /** Not everyone on the return arrived. This turns `safe` into `concern`. Visits are planned for those who arrived. */
   @ApiPropertyOptional({ default: false }) @IsOptional() @IsBoolean() somebodyMissing?: boolean;
+  @CheckedMeasures() measures?: CheckedMeasureDto[];
   @ApiPropertyOptional({ type: ToldDto }) @IsOptional() @ValidateNested() @Type(() => ToldDto) told?: ToldDto;
 }
 
 export class ArrivalView {
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
-  /** `called-off`: by the authority's record she is not there. `concern-raised`: the worry fits no awaited arrival. Both have raised the alarm. */
+  /**
+   * `called-off`: the authority's record says that the person is not there. `concern-raised`: the concern matches no expected arrival. Both
+   * have raised an alert.
+   */
   @ApiProperty({ enum: ['confirmed', 'not-met', 'called-off', 'concern-raised'] }) state!: string;
   @ApiProperty({ enum: ARRIVAL_CONDITIONS }) condition!: ArrivalCondition;
   @ApiProperty({ format: 'date-time' }) at!: string;
   /** Due days of the follow-ups that are planned. */
   @ApiProperty({ isArray: true, type: String }) followUps!: readonly string[];
+}
+
+export class ArrivalRetractionView {
+  @ApiProperty({ format: 'uuid' }) caseRef!: string;
+  /** `not-met`: an earlier report that the person was not met applies again, and has raised an alert. */
+  @ApiProperty({ enum: ['expected', 'not-met'] }) state!: string;
 }

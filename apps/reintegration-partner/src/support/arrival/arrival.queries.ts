@@ -2,9 +2,9 @@ import { changeOne } from '@safeguard/persistence';
 import type { FollowedCase } from '../follow-up/followed-case.js';
 import type { Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
-import type { HandedOver, Led } from '../support-request/case-effects.js';
-import { IS_LET_GO, MUST_LET_GO } from '../support-request/partner-exclusion.js';
-import { BY_LIAISON } from '../support-request/support-case.js';
+import type { LeadChange, LeadAssignment } from '../support-request/case-effects.js';
+import { IS_CALLED_OFF_AND_EXCLUDED, IS_PARTNER_EXCLUDED } from '../support-request/partner-exclusion.js';
+import { BY_LIAISON, IS_ARRIVAL_RETRACTABLE } from '../support-request/support-case.js';
 
 export interface ArrivalRow {
   readonly caseRef: string;
@@ -32,7 +32,7 @@ const COLUMNS = `case_ref AS "caseRef", version, authority, country, partner_id 
   monitoring_declined AS "monitoringDeclined", outside, state, warned, reported_at AS "reportedAt",
   handover_refused_at AS "handoverRefusedAt", not_met_at AS "notMetAt", arrived_at AS "arrivedAt"`;
 
-export interface Expected extends FollowedCase {
+export interface ExpectedArrival extends FollowedCase {
   readonly departedAt: string;
   readonly scheduledArrivalAt: string | null;
   readonly outside: boolean;
@@ -42,15 +42,15 @@ export interface Expected extends FollowedCase {
 
 export type ArrivalBefore = ArrivalRow & { readonly arrivedAt: Date | null };
 
-/** What was on record before these departures; locked in one order. */
+/** Reads the arrivals as recorded before these departures, and locks them in a fixed order. */
 export function arrivalsBefore(tx: Tx, caseRefs: readonly string[]): Promise<ArrivalBefore[]> {
   return tx.query(`SELECT ${COLUMNS}, arrived_at AS "arrivedAt" FROM arrival WHERE case_ref = ANY ($1) ORDER BY case_ref FOR UPDATE`, [
     caseRefs,
   ]);
 }
 
-/** Somebody is on the way, and awaited anew. */
-export async function expectArrivals(tx: Tx, rows: readonly Expected[]): Promise<void> {
+/** Marks the arrivals as expected, and resets any earlier report. */
+export async function expectArrivals(tx: Tx, rows: readonly ExpectedArrival[]): Promise<void> {
   if (rows.length === 0) return;
   await tx.query(
     `INSERT INTO arrival AS a (case_ref, authority, country, partner_id, organisation, by_liaison, departed_at, scheduled_arrival_at,
@@ -62,19 +62,21 @@ export async function expectArrivals(tx: Tx, rows: readonly Expected[]): Promise
        "dueAt" timestamptz)
      ON CONFLICT (case_ref) DO UPDATE SET authority = excluded.authority, country = excluded.country, partner_id = excluded.partner_id,
        organisation = excluded.organisation, by_liaison = excluded.by_liaison, departed_at = excluded.departed_at,
-       scheduled_arrival_at = excluded.scheduled_arrival_at, outside = excluded.outside, more_follow_ups = excluded.more_follow_ups,
+       scheduled_arrival_at = excluded.scheduled_arrival_at, outside = excluded.outside, more_follow_ups = a.more_follow_ups OR excluded.more_follow_ups,
        state = 'expected', due_at = excluded.due_at, warned = 0,
        condition = NULL, arrived_at = NULL, recorded_by = NULL, recorded_for = NULL, reported_at = NULL`,
     [JSON.stringify(rows)],
   );
 }
 
-/** The journey was another than was known when the person was reported as not met: the report stands, the last alarm counts from the new hour. */
-export async function keepNotMet(tx: Tx, rows: readonly (Expected & { readonly reportedAt?: Date })[]): Promise<void> {
+/**
+ * Updates the journey of persons who were reported as not met. The report stays, and the critical alarm counts from the new arrival time.
+ */
+export async function keepNotMet(tx: Tx, rows: readonly (ExpectedArrival & { readonly reportedAt?: Date })[]): Promise<void> {
   if (rows.length === 0) return;
   await tx.query(
     `UPDATE arrival a SET authority = r.authority, country = r.country, departed_at = r."departedAt", outside = r.outside,
-       scheduled_arrival_at = r."scheduledArrivalAt", more_follow_ups = r."moreFollowUps", due_at = r."dueAt", warned = 1,
+       scheduled_arrival_at = r."scheduledArrivalAt", more_follow_ups = a.more_follow_ups OR r."moreFollowUps", due_at = r."dueAt", warned = 1,
        state = 'not-met', reported_at = coalesce(r."reportedAt", a.reported_at)
      FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, country text, "departedAt" timestamptz, outside boolean,
        "scheduledArrivalAt" timestamptz, "moreFollowUps" boolean, "dueAt" timestamptz, "reportedAt" timestamptz)
@@ -83,7 +85,7 @@ export async function keepNotMet(tx: Tx, rows: readonly (Expected & { readonly r
   );
 }
 
-/** The person turned back or never left: nobody is awaited. Answers those that had been warned of. */
+/** Cancels the expected arrivals of persons who turned back or never left. Returns those that had raised an alert. */
 export async function callOffArrivals(tx: Tx, caseRefs: readonly string[]): Promise<{ caseRef: string }[]> {
   if (caseRefs.length === 0) return [];
   const [rows] = await tx.query<[{ caseRef: string; warned: number }[], number]>(
@@ -95,26 +97,26 @@ export async function callOffArrivals(tx: Tx, caseRefs: readonly string[]): Prom
 }
 
 /**
- * Whoever leads now awaits the person, and makes the visits that are still to come. Whoever does no more sees nothing of them any longer,
- * not even of the visits it made. Where nobody leads, the partner that did goes on until another one does: somebody must be there.
- * Answers whose partner changed; under the lock of the cases.
+ * Reassigns the arrival and the remaining visits to the current lead partner. The former lead loses all access, even to its own visits. If
+ * there is no lead, the former lead continues until there is one, so that the person keeps support, unless `endsAccess` is set. Returns the
+ * cases whose partner changed. The cases must be locked.
  */
-export async function handOver(tx: Tx, led: readonly Led[]): Promise<HandedOver[]> {
+export async function reassignLead(tx: Tx, led: readonly LeadAssignment[], { endsAccess = false } = {}): Promise<LeadChange[]> {
   if (led.length === 0) return [];
-  // By itself: a statement that has waited for a report does not see the visits which that one wrote.
-  const changing = await tx.query<Led[]>(
+  // Locks in a separate statement, because a statement that waited for a report's lock cannot read the visits that the report wrote.
+  const changing = await tx.query<LeadAssignment[]>(
     `SELECT r.* FROM arrival a, jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, "partnerId" uuid, organisation text)
      WHERE a.case_ref = ANY ($2) AND a.case_ref = r."caseRef" AND a.state <> 'called-off' AND a.partner_id IS DISTINCT FROM r."partnerId"
-       AND (r."partnerId" IS NOT NULL OR ${MUST_LET_GO}) ORDER BY a.case_ref FOR NO KEY UPDATE OF a`,
-    [JSON.stringify(led), led.map(({ caseRef }) => caseRef)],
+       AND (r."partnerId" IS NOT NULL OR $3 OR ${IS_PARTNER_EXCLUDED}) ORDER BY a.case_ref FOR NO KEY UPDATE OF a`,
+    [JSON.stringify(led), led.map(({ caseRef }) => caseRef), endsAccess],
   );
   if (changing.length === 0) return [];
-  return tx.query<HandedOver[]>(
+  return tx.query<LeadChange[]>(
     `WITH r AS (SELECT * FROM jsonb_to_recordset($1::jsonb)
          AS r ("caseRef" uuid, "partnerId" uuid, organisation text)),
        changed AS (UPDATE arrival a SET partner_id = r."partnerId", organisation = r.organisation, by_liaison = ${BY_LIAISON}
          FROM r JOIN arrival b ON b.case_ref = r."caseRef"
-         -- Named once more: a record set is taken for a hundred rows, for which reading all arrivals looks cheaper.
+         -- The case references are repeated because the planner assumes 100 rows for a record set and would scan all arrivals.
          WHERE a.case_ref = ANY ($2) AND a.case_ref = r."caseRef" RETURNING r.*, a.by_liaison, b.partner_id AS before),
        visits AS (UPDATE follow_up f SET
            partner_id = CASE WHEN f.state = 'recorded' THEN f.partner_id ELSE r."partnerId" END,
@@ -126,8 +128,11 @@ export async function handOver(tx: Tx, led: readonly Led[]): Promise<HandedOver[
   );
 }
 
-/** As the system, before the arrival: a second change of that locks its case by the foreign key, against the order of everybody else. */
-export async function holdCase(tx: Tx, caseRef: string): Promise<void> {
+/**
+ * Locks the case before the arrival, as the system. A second update of the arrival would otherwise lock the case through the foreign key,
+ * against the common lock order.
+ */
+export async function lockCaseKey(tx: Tx, caseRef: string): Promise<void> {
   await tx.query('SELECT FROM support_case WHERE case_ref = $1 FOR KEY SHARE', [caseRef]);
 }
 
@@ -136,13 +141,33 @@ export async function lockArrival(tx: Tx, caseRef: string): Promise<ArrivalRow |
   return rows[0];
 }
 
-/** As the system: a partner does not see who is barred. */
-export async function isLetGo(tx: Tx, caseRef: string): Promise<boolean> {
-  const rows = await tx.query<object[]>(`SELECT FROM arrival a WHERE a.case_ref = $1 AND ${IS_LET_GO}`, [caseRef]);
+/** Whether the arrival was called off and its partner is excluded. Must run as the system, because a partner cannot see bars. */
+export async function isArrivalPartnerExcluded(tx: Tx, caseRef: string): Promise<boolean> {
+  const rows = await tx.query<object[]>(`SELECT FROM arrival a WHERE a.case_ref = $1 AND ${IS_CALLED_OFF_AND_EXCLUDED}`, [caseRef]);
   return rows.length > 0;
 }
 
-export interface Recorded {
+/** Whether the arrival can be retracted. Must run as the system, because a partner cannot see its predecessor's visits. */
+export async function isArrivalRetractable(tx: Tx, caseRef: string): Promise<boolean> {
+  const rows = await tx.query<object[]>(`SELECT FROM arrival c WHERE c.case_ref = $1 AND ${IS_ARRIVAL_RETRACTABLE}`, [caseRef]);
+  return rows.length > 0;
+}
+
+/** Reopens a confirmed arrival. `reportedAt` is the time of an earlier report that the person was not met, if there is one. */
+export async function reopenArrival(
+  tx: Tx,
+  caseRef: string,
+  { reportedAt, dueAt }: Pick<ArrivalRow, 'reportedAt'> & { readonly dueAt: Date },
+): Promise<void> {
+  await changeOne(
+    tx,
+    `UPDATE arrival SET state = coalesce($2, 'expected'), condition = $2, warned = $3, reported_at = $4, due_at = $5, arrived_at = NULL,
+       recorded_by = NULL, recorded_for = NULL WHERE case_ref = $1`,
+    [caseRef, reportedAt === null ? null : 'not-met', reportedAt === null ? 0 : 1, reportedAt, dueAt],
+  );
+}
+
+export interface ArrivalReport {
   readonly state: 'confirmed' | 'not-met';
   readonly condition: string;
   readonly arrivedAt: string | null;
@@ -153,7 +178,7 @@ export interface Recorded {
   readonly warned: number;
 }
 
-export async function recordArrival(tx: Tx, caseRef: string, recorded: Recorded): Promise<void> {
+export async function recordArrival(tx: Tx, caseRef: string, recorded: ArrivalReport): Promise<void> {
   await changeOne(
     tx,
     `UPDATE arrival SET state = $2, condition = $3, arrived_at = $4, recorded_by = $5, recorded_for = $6, due_at = $7, warned = $8,
@@ -172,7 +197,10 @@ export async function recordArrival(tx: Tx, caseRef: string, recorded: Recorded)
   );
 }
 
-/** The latest hour stands, in whatever order reports come; none ahead of `now`, which would keep a true handover from being told. */
+/**
+ * Records when a handover was refused, and keeps the latest time whatever order reports arrive in. The time is capped at `now`, because a
+ * future time would block the report of a real handover.
+ */
 export async function recordRefusedHandover(tx: Tx, caseRef: string, at: Date, now: Date): Promise<void> {
   await changeOne(tx, 'UPDATE arrival SET handover_refused_at = greatest(handover_refused_at, $2) WHERE case_ref = $1', [
     caseRef,
@@ -180,16 +208,16 @@ export async function recordRefusedHandover(tx: Tx, caseRef: string, at: Date, n
   ]);
 }
 
-/** As of a refused handover: the latest hour stands, and none ahead of `now`. */
+/** Records when the person was not met. Keeps the latest reported time, capped at `now`. */
 export async function recordNobodyCame(tx: Tx, caseRef: string, at: Date, now: Date): Promise<void> {
   await changeOne(tx, 'UPDATE arrival SET not_met_at = greatest(not_met_at, $2) WHERE case_ref = $1', [caseRef, at < now ? at : now]);
 }
 
-/** Arrivals whose T-10 has passed; locked, some at a time, others left to other replicas. */
+/** Locks a batch of arrivals whose confirmation deadline (T-10) has passed. Rows that other replicas hold are skipped. */
 export function takeDueArrivals(tx: Tx, at: Date, { limit, except }: Portion): Promise<ArrivalRow[]> {
   return tx.query<ArrivalRow[]>(
     `SELECT ${COLUMNS} FROM arrival a WHERE due_at <= $1 AND case_ref <> ALL ($3)
-       AND EXISTS (SELECT FROM support_case c WHERE c.case_ref = a.case_ref FOR KEY SHARE SKIP LOCKED) -- see holdCase
+       AND EXISTS (SELECT FROM support_case c WHERE c.case_ref = a.case_ref FOR KEY SHARE SKIP LOCKED) -- See lockCaseKey.
      ORDER BY due_at LIMIT $2 FOR UPDATE SKIP LOCKED`,
     [at, limit, except],
   );

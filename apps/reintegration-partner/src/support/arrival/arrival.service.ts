@@ -8,19 +8,27 @@ import { Clock } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
-import type { HandedOver, Led } from '../support-request/case-effects.js';
-import { aloneAlarm } from '../support-request/no-lead-alert.js';
+import type { LeadChange, LeadAssignment } from '../support-request/case-effects.js';
+import { noLeadAlarm } from '../support-request/no-lead-alert.js';
 import { isLeading } from '../support-request/support-case.js';
 import type { SupportCase } from '../support-request/support-case.js';
-import { aloneKey, attentionCleared } from '../support-request/support-messages.js';
-import { missedAlarm, missedNoMore } from './arrival-alarms.js';
+import { noLeadKey, attentionCleared } from '../support-request/support-messages.js';
+import { missedAlarm, clearMissedAlarms } from './arrival-alarms.js';
 import { arrivalDue, dueAgain, isStillNotMet } from './arrival-due.js';
-import { arrivalsBefore, callOffArrivals, expectArrivals, handOver, keepNotMet, markWarned, takeDueArrivals } from './arrival.queries.js';
-import type { ArrivalBefore, Expected } from './arrival.queries.js';
+import {
+  arrivalsBefore,
+  callOffArrivals,
+  expectArrivals,
+  reassignLead,
+  keepNotMet,
+  markWarned,
+  takeDueArrivals,
+} from './arrival.queries.js';
+import type { ArrivalBefore, ExpectedArrival } from './arrival.queries.js';
 
 const DUE_BATCH = 100;
 
-/** Waits for people on their way, and raises the alarm when nobody speaks (T-10). */
+/** Tracks expected arrivals, and raises an alarm if none is reported in time (T-10). */
 @Injectable()
 export class ArrivalService {
   constructor(
@@ -31,12 +39,15 @@ export class ArrivalService {
     private readonly clock: Clock,
   ) {}
 
-  /** Starts T-10 for each departure; the leading partner is who holds SV-23, if anybody does. A confirmed arrival stays, unless the person left after it. */
+  /**
+   * Starts the arrival deadline (T-10) for each departure. The lead partner is the provider of case management (SV-23), if there is one. A
+   * confirmed arrival is kept, unless the person departed again after it.
+   */
   async expect(tx: Tx, departures: readonly ReturnDeparted[], cases: ReadonlyMap<string, SupportCase>): Promise<void> {
-    const said = new Map(departures.map((departure) => [departure.caseRef.toLowerCase(), departure]));
-    const before = await arrivalsBefore(tx, [...said.keys()]);
+    const departureOf = new Map(departures.map((departure) => [departure.caseRef.toLowerCase(), departure]));
+    const before = await arrivalsBefore(tx, [...departureOf.keys()]);
     const notMet = before.flatMap((each) =>
-      each.state === 'not-met' && isStillNotMet(each, said.get(each.caseRef)) ? [each.caseRef] : [],
+      each.state === 'not-met' && isStillNotMet(each, departureOf.get(each.caseRef)) ? [each.caseRef] : [],
     );
     const awaited = new Map(
       before.filter(({ state }) => state !== 'confirmed' && state !== 'called-off').map((each) => [each.caseRef, each]),
@@ -46,13 +57,14 @@ export class ArrivalService {
       const each = cases.get(caseRef);
       const lead = each?.confirmations.find(isLeading);
       const offer = each?.offers.find((asked) => asked.partnerId === lead?.partnerId);
-      // Whoever stays until another leads does so after a diversion too: somebody must be there.
+      // An interim lead remains responsible after a diversion, so that the person is not left without support.
       const staying = lead === undefined ? awaited.get(caseRef) : undefined;
       const departedAt = new Date(departure.departedAt);
       const scheduled = departure.scheduledArrivalAt;
       return {
         caseRef,
-        // A hand-over is a revision, and may have overtaken this message.
+        // Uses the case's authority if the case has a later revision. A transfer to another authority is a revision, and may have arrived
+        // before this message.
         authority: each !== undefined && each.revision > departure.revision ? each.authority : departure.authority,
         country: departure.destinationCountry ?? each?.need.country ?? null,
         partnerId: lead?.partnerId ?? staying?.partnerId ?? null,
@@ -61,7 +73,7 @@ export class ArrivalService {
         departedAt: departure.departedAt,
         scheduledArrivalAt: scheduled ?? null,
         outside: departure.outside,
-        // What is not known about the level asks for more visits, not fewer.
+        // An unknown risk level means more visits, not fewer.
         moreFollowUps: departure.child || departure.level === null || ['high', 'critical'].includes(departure.level),
         dueAt: arrivalDue(
           { departedAt, scheduledArrivalAt: scheduled === null ? null : new Date(scheduled) },
@@ -72,46 +84,48 @@ export class ArrivalService {
     });
     const left = new Map(rows.map(({ caseRef, departedAt }) => [caseRef, new Date(departedAt)]));
     const arrived = before.filter(({ state }) => state === 'confirmed');
-    const there = arrived.flatMap(({ caseRef, arrivedAt }) =>
+    const stillArrived = arrived.flatMap(({ caseRef, arrivedAt }) =>
       arrivedAt !== null && arrivedAt >= (left.get(caseRef) ?? arrivedAt) ? [caseRef] : [],
     );
-    await this.followUps.goOn(tx, there);
+    await this.followUps.resumeStopped(tx, stillArrived);
     await this.followUps.setAside(
       tx,
-      arrived.map(({ caseRef }) => caseRef).filter((caseRef) => !there.includes(caseRef)),
+      arrived.map(({ caseRef }) => caseRef).filter((caseRef) => !stillArrived.includes(caseRef)),
     );
     await expectArrivals(
       tx,
-      rows.filter(({ caseRef }) => !there.includes(caseRef) && !notMet.includes(caseRef)),
+      rows.filter(({ caseRef }) => !stillArrived.includes(caseRef) && !notMet.includes(caseRef)),
     );
     await keepNotMet(
       tx,
       rows.filter(({ caseRef }) => notMet.includes(caseRef)),
     );
-    // After a diversion T-10 begins anew: an alarm that somebody took on would swallow the next one, and nothing else would close it.
+    // Clears the earlier alerts, because a diversion restarts the deadline (T-10). An acknowledged alert would suppress the next alert, and
+    // nothing else would clear it.
     const warned = before.filter(({ state }) => state === 'missed' || state === 'not-met');
     await this.outbox.add(
       tx,
-      warned.flatMap(({ caseRef }) => missedNoMore(caseRef, this.clock.now(), notMet.includes(caseRef))),
+      warned.flatMap(({ caseRef }) => clearMissedAlarms(caseRef, this.clock.now(), notMet.includes(caseRef))),
     );
-    await this.missAgain(tx, before, rows);
-    // What was kept of the record names the partner of before: while no departure stood, another may have taken the lead, or it had to let go.
+    await this.restoreNotMet(tx, before, rows);
+    // Updates the lead, because the kept record names the earlier partner. While no departure was active, another partner may have become
+    // the lead, or the earlier partner may have been excluded.
     const partnerBefore = new Map(before.map(({ caseRef, partnerId }) => [caseRef, partnerId]));
-    await handOver(
+    await reassignLead(
       tx,
       rows.filter(({ caseRef, partnerId }) => partnerId !== null && partnerBefore.has(caseRef)),
     );
     const alone = rows.filter(
-      ({ caseRef, partnerId }) => partnerId === null && partnerBefore.get(caseRef) === null && there.includes(caseRef),
+      ({ caseRef, partnerId }) => partnerId === null && partnerBefore.get(caseRef) === null && stillArrived.includes(caseRef),
     );
     await this.outbox.add(
       tx,
-      alone.map((row) => aloneAlarm(row, this.clock.now())),
+      alone.map((row) => noLeadAlarm(row, this.clock.now())),
     );
   }
 
-  /** She had not been met when the wait was called off, for a death or an abort, and had been on the way after all. */
-  private async missAgain(tx: Tx, before: readonly ArrivalBefore[], rows: readonly Expected[]): Promise<void> {
+  /** Restores the not-met alarm if the wait was cancelled for a death or an abort, but the person had been on the way after all. */
+  private async restoreNotMet(tx: Tx, before: readonly ArrivalBefore[], rows: readonly ExpectedArrival[]): Promise<void> {
     const reported = new Map(before.filter(({ state }) => state === 'called-off').map((each) => [each.caseRef, each.reportedAt]));
     const missed = rows.flatMap((row) => {
       const reportedAt = reported.get(row.caseRef) ?? null;
@@ -124,29 +138,33 @@ export class ArrivalService {
     );
   }
 
-  /** Whoever leads the cases now meets and visits their people; nobody else sees anything of them any longer. */
-  handOver(tx: Tx, led: readonly Led[]): Promise<HandedOver[]> {
-    return handOver(tx, led);
+  /** Reassigns arrivals and visits to the current lead partners. Former lead partners lose all access to them. */
+  reassignLead(tx: Tx, led: readonly LeadAssignment[], options?: { readonly endsAccess: boolean }): Promise<LeadChange[]> {
+    return reassignLead(tx, led, options);
   }
 
   async callOff(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length === 0) return;
-    // For their locks: an alarm that is being raised has to be seen, and to be older than its end.
+    // Called only to lock the arrivals. An alarm that is being raised concurrently must be visible here, and older than the message that
+    // clears it.
     await arrivalsBefore(tx, caseRefs);
     const at = this.clock.now();
     const warned = await callOffArrivals(tx, caseRefs);
     await this.followUps.stop(tx, caseRefs);
     await this.outbox.add(tx, [
-      ...warned.flatMap(({ caseRef }) => missedNoMore(caseRef, at)),
-      ...caseRefs.map((caseRef) => attentionCleared(aloneKey(caseRef), at)),
+      ...warned.flatMap(({ caseRef }) => clearMissedAlarms(caseRef, at)),
+      ...caseRefs.map((caseRef) => attentionCleared(noLeadKey(caseRef), at)),
     ]);
   }
 
-  /** T-10: nobody has spoken. High after the first, critical after the second time and then weekly; returns how many were due. */
+  /**
+   * Raises alerts for unreported arrivals (T-10): high at the first deadline, critical at the second, and then weekly. Returns how many
+   * were due.
+   */
   async raiseDue(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const due = await portions.take(DUE_BATCH, (portion) => takeDueArrivals(tx, this.clock.now(), portion));
-      // Under their locks: an alarm that is dated before the end of the last one is dropped.
+      // Reads the time after taking the locks, because a new alert is dropped if it is dated before the previous alert was cleared.
       const at = this.clock.now();
       const messages: object[] = [];
       for (const arrival of due) {

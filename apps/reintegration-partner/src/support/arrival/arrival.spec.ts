@@ -12,7 +12,7 @@ import {
 } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { until, untilWaitingForLock } from '@safeguard/testing';
-import { COORDINATOR, EIGHT, facts, OTHER, PartnerHarness } from '../../../test/harness.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OTHER, PartnerHarness } from '../../../test/harness.js';
 import type { PartnerView } from '../support-request/offer-view.js';
 import { RestoreService } from './restore.service.js';
 import {
@@ -28,7 +28,7 @@ import {
   lastDanger,
   onTheWay,
   report,
-  said,
+  returnEvent,
   service,
   useArrivalFixture,
 } from '../../../test/arrival-fixture.js';
@@ -41,7 +41,7 @@ test('report versions jump ahead after a restore, but not after a restart', asyn
     service.clock.set(LANDS);
     await service.app.get(RestoreService).onModuleInit();
     await arrive(caseRef, { condition: 'concern', at: LANDS });
-    const { version } = await service.expectLeft(ArrivalConfirmed, about(caseRef));
+    const { version } = await service.expectPublished(ArrivalConfirmed, about(caseRef));
     expect(await lastDanger(caseRef)).toBe(version);
     return version;
   };
@@ -64,7 +64,7 @@ test('a liaison cannot report for a partner that has an account', async () => {
   expect((await report(id)).status).toBe(201);
 });
 
-test('lists as open only the arrivals that await the partner’s answer', async () => {
+test('lists as open only the arrivals that await the partner’s reply', async () => {
   const [caseRef] = [await onTheWay(), await onTheWay()];
   await service.send(messageOf(ReturnHourChanged, { caseRef, authority: 'authority-north', arrivesAt: LANDS, at: DEPARTED }));
   await service.settled();
@@ -75,12 +75,12 @@ const phaseOf = async (caseRef: string) =>
   (await service.rows<{ phase: string }>('SELECT phase FROM support_case WHERE case_ref = $1', [caseRef]))[0]?.phase;
 const EVENTS = {
   departed: (caseRef: string, version: number) => departed(caseRef, { version }),
-  withdrawn: (caseRef: string, version: number) => messageOf(ReturnClosed, said(caseRef, version)),
-  refused: (caseRef: string, version: number) => messageOf(ReturnRefused, said(caseRef, version)),
-  open: (caseRef: string, version: number) => messageOf(ReturnReopened, said(caseRef, version)),
-  suspended: (caseRef: string, version: number) => messageOf(ReturnSuspended, { ...said(caseRef, version), causes: ['G-08'] }),
+  withdrawn: (caseRef: string, version: number) => messageOf(ReturnClosed, returnEvent(caseRef, version)),
+  refused: (caseRef: string, version: number) => messageOf(ReturnRefused, returnEvent(caseRef, version)),
+  open: (caseRef: string, version: number) => messageOf(ReturnReopened, returnEvent(caseRef, version)),
+  suspended: (caseRef: string, version: number) => messageOf(ReturnSuspended, { ...returnEvent(caseRef, version), causes: ['G-08'] }),
   approved: (caseRef: string, version: number) =>
-    messageOf(ReturnApproved, { ...said(caseRef, version), outcomeDigest: 'a'.repeat(64), level: 'standard' as const }),
+    messageOf(ReturnApproved, { ...returnEvent(caseRef, version), outcomeDigest: 'a'.repeat(64), level: 'standard' as const }),
 };
 
 test('keeps awaiting the arrival when a restored intake approves again', async () => {
@@ -115,7 +115,7 @@ test('the lead partner confirms the arrival, which plans the follow-ups (T-11)',
   service.clock.set('2027-03-23T15:00:00.000Z');
   const answer = await arrive(caseRef, { condition: 'safe', at: '2027-03-23T16:40:00+02:00' });
   expect([answer.status, answer.body.followUps]).toEqual([201, ['2027-04-23', '2027-06-23', '2027-09-23', '2028-03-23']]);
-  expect(await service.expectLeft(ArrivalConfirmed, about(caseRef))).toMatchObject({
+  expect(await service.expectPublished(ArrivalConfirmed, about(caseRef))).toMatchObject({
     version: 1,
     condition: 'safe',
     handoverAccepted: true,
@@ -124,7 +124,7 @@ test('the lead partner confirms the arrival, which plans the follow-ups (T-11)',
   service.clock.set('2027-03-25T15:00:00.000Z');
   await service.due();
   await service.settled();
-  expect(service.left(AttentionRaised, about(caseRef))).toEqual([]);
+  expect(service.published(AttentionRaised, about(caseRef))).toEqual([]);
 });
 
 test.each([
@@ -144,7 +144,7 @@ test('plans no follow-ups when monitoring is declined', async () => {
   expect((await arrive(caseRef, { condition: 'safe', at: LANDS })).body.followUps).toEqual([]);
 });
 
-test('plans no follow-ups when declined monitoring is learned after the departure', async () => {
+test('plans no follow-ups when the refusal of monitoring becomes known only after departure', async () => {
   await service.partner('ngo-harbour');
   const message = facts({ facts: { ...facts().facts, monitoringChoice: 'declined' } });
   const { caseRef } = message;
@@ -188,7 +188,7 @@ describe('a shelter without an account that is not the lead partner', () => {
   const [liaison, second] = ['leo.liaison', { sub: 'lena.liaison', organisation: 'operations', roles: ['partner-liaison'] }] as const;
   const told = { saidBy: 'Head of house', channel: 'phone' };
   async function leftFor(hasAccount: boolean): Promise<{ caseRef: string; requestId: string; lead: string; shelter: string }> {
-    const [housing, rest] = [['SV-02'], EIGHT.filter((code) => code !== 'SV-02')];
+    const [housing, rest] = [['SV-02'], BASELINE_SERVICES.filter((code) => code !== 'SV-02')];
     const { partnerId: lead } = await service.partner('ngo-harbour', { services: rest, partner: { hasAccount } });
     const { partnerId: shelter } = await service.partner('ngo-village', { services: housing, partner: { hasAccount: false } });
     const message = facts();
@@ -211,36 +211,41 @@ describe('a shelter without an account that is not the lead partner', () => {
     ['has none either', false],
   ])('reports danger through a liaison, without alerting a lead that %s', async (_, hasAccount) => {
     const { caseRef, shelter } = await leftFor(hasAccount);
-    const say = (body: object) => service.call(liaison, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed', ...body });
-    expect((await say({ partnerId: shelter })).body.errors).toMatchObject([{ pointer: '#/told', rule: 'on-behalf' }]);
-    expect((await say({ partnerId: newId(), told })).status).toBe(404);
-    expect((await say({ partnerId: shelter.toUpperCase(), told })).status).toBe(201);
+    const reportConcern = (body: object) => service.call(liaison, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed', ...body });
+    expect((await reportConcern({ partnerId: shelter })).body.errors).toMatchObject([{ pointer: '#/told', rule: 'on-behalf' }]);
+    expect((await reportConcern({ partnerId: newId(), told })).status).toBe(404);
+    expect((await reportConcern({ partnerId: shelter.toUpperCase(), told })).status).toBe(201);
     const { audience, reasons } = await alarm(caseRef, 'AL-19', 'critical');
     expect(audience.filter(({ role }) => role.startsWith('partner'))).toEqual([
       { role: 'partner-coordinator', organisation: 'ngo-village' },
       { role: 'partner-liaison' },
     ]);
     expect(reasons).toEqual(['not-safe']);
-    expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({ partnerId: shelter, organisation: 'ngo-village' });
-    // Danger is not refused for want of saying whose word it is.
-    expect((await say({ told })).status).toBe(201);
+    expect(await service.expectPublished(ConcernRaised, about(caseRef))).toMatchObject({ partnerId: shelter, organisation: 'ngo-village' });
+    // A report of danger is not refused for omitting which partner made it.
+    expect((await reportConcern({ told })).status).toBe(201);
   });
 
-  test('is not reported for once suspended, nor is a lead with an account', async () => {
+  test('a liaison cannot report a concern for the shelter once it is suspended, or for a lead with an account', async () => {
     const { caseRef, lead, shelter } = await leftFor(true);
-    const say = (partnerId: string) =>
+    const reportConcern = (partnerId: string) =>
       service.call(liaison, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed', partnerId, told });
     await service.db.query(`UPDATE partner SET status = 'suspended' WHERE partner_id = $1`, [shelter]);
-    expect([(await say(lead)).status, (await say(shelter)).status]).toEqual([404, 404]);
+    expect([(await reportConcern(lead)).status, (await reportConcern(shelter)).status]).toEqual([404, 404]);
   });
 
   test('can report danger late after its suspension, and is not alerted', async () => {
     const { caseRef, shelter } = await leftFor(false);
     await service.db.query(`UPDATE partner SET status = 'suspended' WHERE partner_id = $1`, [shelter]);
-    const said = await service.call(liaison, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed', partnerId: shelter, told });
-    expect(said.status).toBe(201);
-    expect((await alarm(caseRef, 'AL-19', 'critical')).audience.map(({ role }) => role)).toEqual(['monitor', 'identifier', 'officer']);
-    expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({
+    const response = await service.call(liaison, 'post', `/api/returns/${caseRef}/concern`, { safety: 'harmed', partnerId: shelter, told });
+    expect(response.status).toBe(201);
+    expect((await alarm(caseRef, 'AL-19', 'critical')).audience.map(({ role }) => role)).toEqual([
+      'monitor',
+      'identifier',
+      'officer',
+      'senior-officer',
+    ]);
+    expect(await service.expectPublished(ConcernRaised, about(caseRef))).toMatchObject({
       organisation: 'ngo-village',
       safety: 'harmed',
       harm: true,
@@ -280,21 +285,21 @@ test('only the lead partner confirms an arrival, and only once', async () => {
   const answers = await Promise.all([arrive(caseRef, body), arrive(caseRef, body, COORDINATOR)]);
   expect(answers.map((answer) => answer.status).sort()).toEqual([201, 409]);
   await service.settled();
-  expect(service.left(ArrivalConfirmed, about(caseRef))).toHaveLength(1);
+  expect(service.published(ArrivalConfirmed, about(caseRef))).toHaveLength(1);
   expect(await followUps(caseRef)).toHaveLength(4);
 });
 
 test('every concern raises a critical alert, at any time', async () => {
   const caseRef = await onTheWay();
-  const say = (user: Parameters<PartnerHarness['call']>[0], body: object) =>
+  const reportConcern = (user: Parameters<PartnerHarness['call']>[0], body: object) =>
     service.call(user, 'post', `/api/returns/${caseRef}/concern`, body);
-  expect((await say(OTHER, { safety: 'threatened' })).status).toBe(404);
-  expect((await say(CASEWORKER, { safety: 'safe' })).status).toBe(422);
-  expect((await say(CASEWORKER, { safety: 'threatened' })).status).toBe(201);
-  expect((await say(CASEWORKER, { safety: 'contacted-by-traffickers', retrafficking: 'suspected' })).status).toBe(201);
+  expect((await reportConcern(OTHER, { safety: 'threatened' })).status).toBe(404);
+  expect((await reportConcern(CASEWORKER, { safety: 'safe' })).status).toBe(422);
+  expect((await reportConcern(CASEWORKER, { safety: 'threatened' })).status).toBe(201);
+  expect((await reportConcern(CASEWORKER, { safety: 'contacted-by-traffickers', retrafficking: 'suspected' })).status).toBe(201);
   expect(await alarm(caseRef, 'AL-19', 'critical')).toMatchObject({ reasons: ['not-safe'] });
   await service.settled();
-  expect(service.left(AttentionRaised, about(caseRef))).toHaveLength(2);
+  expect(service.published(AttentionRaised, about(caseRef))).toHaveLength(2);
 });
 
 test('a shelter reports danger without alerting the lead partner', async () => {
@@ -305,13 +310,14 @@ test('a shelter reports danger without alerting the lead partner', async () => {
      FROM confirmation c, partner p WHERE c.case_ref = $1 AND p.organisation = 'ngo-lighthouse')`,
     [caseRef],
   );
-  const said = await service.call(OTHER, 'post', `/api/returns/${caseRef}/concern`, { safety: 'contacted-by-traffickers' });
-  expect(said.status).toBe(201);
+  const response = await service.call(OTHER, 'post', `/api/returns/${caseRef}/concern`, { safety: 'contacted-by-traffickers' });
+  expect(response.status).toBe(201);
   expect((await alarm(caseRef, 'AL-19', 'critical')).audience).toEqual([
     { role: 'partner-coordinator', organisation: 'ngo-lighthouse' },
     { role: 'monitor' },
     { role: 'identifier' },
     { role: 'officer', organisation: 'authority-north' },
+    { role: 'senior-officer', organisation: 'authority-north' },
   ]);
   await service.emptyDirectory();
 });
@@ -327,8 +333,8 @@ test('lists arrivals by arrival time across pages', async () => {
   expect([...first.items, ...second.items].map(({ caseRef }) => caseRef)).toEqual([inTheAfternoon, atNight]);
 });
 
-test.each(['arrival', 'no'])('a report (%s) locks the case before the arrival', async (word) => {
-  const { caseRef, id } = word === 'no' ? await firstVisit() : { caseRef: await onTheWay(), id: null };
+test.each(['arrival', 'no'])('a report (%s) locks the case before the arrival', async (reportKind) => {
+  const { caseRef, id } = reportKind === 'no' ? await firstVisit() : { caseRef: await onTheWay(), id: null };
   service.clock.set(LANDS);
   const { answer } = await service.asSystem(async (tx) => {
     await tx.query('SELECT FROM support_case FOR UPDATE');

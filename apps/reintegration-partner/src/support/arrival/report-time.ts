@@ -14,26 +14,30 @@ interface AwaitedArrival {
   readonly handoverRefusedAt: Date | null;
 }
 
-/** Clocks of two organisations differ; a report from the future beyond this is a mistake. */
+/** Two organisations' clocks may differ by this much. A report dated further ahead is a mistake. */
 const CLOCK_TOLERANCE_MS = 5 * MINUTE_MS;
 
 export const isInFuture = (at: Date, now: Date): boolean => at.getTime() > now.getTime() + CLOCK_TOLERANCE_MS;
 
-/** An alarm counts as of now where its hour cannot be: a phone's clock may be wrong, and a removal be dated when it became known. */
-export function datedForRecord<Said extends Report>(
+/** Dates an alarm now if its stated time is impossible. A phone's clock may be wrong, and a removal may be dated when it became known. */
+export function datedForRecord<R extends Report>(
   { state, outside, departedAt, handoverRefusedAt }: AwaitedArrival,
-  said: Said,
+  report: R,
   now: Date,
-): Said {
-  const at = new Date(said.at);
-  // As of now it would undo a refusal that came after it.
-  if (said.condition === 'concern' && said.handoverAccepted === true && handoverRefusedAt !== null && at < handoverRefusedAt) return said;
-  const isAlarm = said.condition !== 'safe' || said.handoverAccepted === false;
-  // After a call-off a safe meeting is an alarm too, unless it may be that of an earlier journey.
-  const isOfNow = isInFuture(at, now) ? isAlarm || state === 'called-off' : isAlarm && outside && at < departedAt;
-  return isOfNow ? { ...said, at: now.toISOString() } : said;
+): R {
+  const at = new Date(report.at);
+  // Keeps the report's date, because dating it now would undo a handover refusal that came after it.
+  if (report.condition === 'concern' && report.handoverAccepted === true && handoverRefusedAt !== null && at < handoverRefusedAt)
+    return report;
+  const isAlarm = report.condition !== 'safe' || report.handoverAccepted === false;
+  // After a cancellation, a safe meeting is an alarm too, unless it may belong to an earlier journey.
+  const isDatedNow = isInFuture(at, now) ? isAlarm || state === 'called-off' : isAlarm && outside && at < departedAt;
+  return isDatedNow ? { ...report, at: now.toISOString() } : report;
 }
 
-/** Whether nobody had come at an hour when she is said to have been there. A typed hour has no seconds. */
+/**
+ * Whether the person was reported as not met at a time after their reported arrival. Differences under a minute are ignored, because typed
+ * times have no seconds.
+ */
 export const isContradicted = (arrivedAt: Date | null, notMetAt: Date | null): boolean =>
   arrivedAt !== null && notMetAt !== null && notMetAt.getTime() - arrivedAt.getTime() >= MINUTE_MS;

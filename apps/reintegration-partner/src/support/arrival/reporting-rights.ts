@@ -1,4 +1,4 @@
-interface Who {
+interface ReportingUser {
   readonly organisation: string;
   readonly roles: readonly string[];
 }
@@ -7,10 +7,10 @@ interface Led {
   readonly byLiaison: boolean;
 }
 
-/** Of the partner itself, as one of its people: a liaison speaks for others, also one whom a partner employs. */
-export const isOfPartner = ({ organisation, roles }: Who, led: Led): boolean =>
+/** Whether the user is a member of the partner's own staff. A liaison speaks for others, even if the partner employs them. */
+export const isPartnerStaff = ({ organisation, roles }: ReportingUser, led: Led): boolean =>
   led.organisation === organisation && (roles.includes('partner-coordinator') || roles.includes('partner-caseworker'));
 
-/** Who says what became of somebody: the people of the partner that leads, or a liaison where it has no account. */
-export const looksAfter = (who: Who, led: Led): boolean =>
-  isOfPartner(who, led) || (led.byLiaison && who.roles.includes('partner-liaison'));
+/** Whether the user may report on the person: the lead partner's staff, or a liaison if that partner has no account. */
+export const mayReportFor = (user: ReportingUser, led: Led): boolean =>
+  isPartnerStaff(user, led) || (led.byLiaison && user.roles.includes('partner-liaison'));

@@ -2,9 +2,9 @@ import { Injectable } from '@nestjs/common';
 import type { OnModuleInit } from '@nestjs/common';
 import { SYSTEM, Transactions, versionAfterRestore } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { noteCopy } from './restore.queries.js';
+import { recordDatabaseCopy } from './restore.queries.js';
 
-/** Intake keeps one report for each version of a case, also those that a backup of this database does not have. */
+/** Advances report versions after a restore. Intake keeps one report per version of a case, including those that the backup lacks. */
 @Injectable()
 export class RestoreService implements OnModuleInit {
   constructor(
@@ -12,8 +12,8 @@ export class RestoreService implements OnModuleInit {
     private readonly clock: Clock,
   ) {}
 
-  /** Before timers, messages and requests. Once is enough: a service starts anew when its database is replaced under it. */
+  /** Runs before timers, messages and requests. Once is enough, because a service restarts when its database is replaced. */
   onModuleInit(): Promise<void> {
-    return this.transactions.run(SYSTEM, (tx) => noteCopy(tx, versionAfterRestore(this.clock.now())));
+    return this.transactions.run(SYSTEM, (tx) => recordDatabaseCopy(tx, versionAfterRestore(this.clock.now())));
   }
 }

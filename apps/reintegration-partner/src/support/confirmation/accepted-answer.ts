@@ -1,6 +1,6 @@
 import type { ConfirmationRow, OfferRow } from '../support-request/support-case.js';
 import type { Reserved } from './reserve.js';
-import type { Desk, Taken } from './take-answer.js';
+import type { BatchCase, AcceptedServices } from './take-answer.js';
 import type { Answer } from './confirmation-checks.js';
 
 /** A confirmation as it is stored. */
@@ -39,7 +39,7 @@ export interface ConfirmationWrite {
 
 export type ReservationWrite = Reserved & { readonly reservationId: string; readonly confirmationId: string; readonly caseRef: string };
 
-/** What the answer says besides services and days. */
+/** The details of a partner's reply besides its services and days. */
 export interface AnswerDetails extends Answer {
   readonly caseworker: string | null;
   readonly alternate: string | null;
@@ -52,21 +52,24 @@ export interface AnswerDetails extends Answer {
   } | null;
 }
 
-/** An answer given by phone or on paper counts after the call-back of a second person (docs/concepts/support.md). */
+/**
+ * Builds a confirmation from a partner's reply. A reply given by phone or on paper counts after the call-back of a second person
+ * (docs/concepts/support.md).
+ */
 export function confirmationOf(
   answer: AnswerDetails,
   offer: OfferRow & Pick<ConfirmationWrite, 'siteId'>,
-  desk: Desk,
-  taken: Taken,
+  batchCase: BatchCase,
+  taken: AcceptedServices,
   by: { readonly userId: string; readonly person?: string | undefined; readonly channel: string; readonly confirmationId: string },
 ): ConfirmationWrite {
-  const { country, region, heads } = desk.need;
+  const { country, region, heads } = batchCase.need;
   const { onBehalf } = answer;
   return {
     confirmationId: by.confirmationId,
-    caseRef: desk.caseRef,
-    requestId: desk.requestId,
-    revision: desk.revision,
+    caseRef: batchCase.caseRef,
+    requestId: batchCase.requestId,
+    revision: batchCase.revision,
     partnerId: offer.partnerId,
     organisation: offer.organisation,
     byLiaison: offer.byLiaison,
@@ -96,7 +99,7 @@ export function confirmationOf(
   };
 }
 
-/** The same as the case sees it. */
+/** Returns the new confirmation in the form in which the case holds it. */
 export function liveOf(write: ConfirmationWrite, adults: number, premises: readonly string[], at: Date): ConfirmationRow {
   return {
     ...write,

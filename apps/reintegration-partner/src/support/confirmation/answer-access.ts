@@ -2,15 +2,18 @@ import type { OfferRow } from '../support-request/support-case.js';
 
 export interface Answering {
   readonly organisation: string;
-  /** For which partner a liaison answers; null: the caller answers for its own organisation. */
+  /** The partner for which a liaison replies, or null if the caller replies for their own organisation. */
   readonly onBehalfOf: string | null;
-  /** Heard once from whoever was asked, also where the offer is over: else that partner may be asked again, or for her child. */
+  /**
+   * Whether the reply declares a conflict of interest. This is accepted once from any partner that was asked, even after its offer ended.
+   * Otherwise the partner might be asked again, for the person or their child.
+   */
   readonly statesConflict?: boolean;
 }
 
 /**
- * The offer this caller may answer: its own organisation's, or, for a liaison, that of a partner without an account. Null: there is
- * nothing here that the caller may see.
+ * Returns the offer that the caller may reply to: their own organisation's offer or, for a liaison, the offer of a partner without an
+ * account. Returns null if the caller may see no such offer.
  */
 export function answerableOffer<O extends OfferRow>(
   offers: readonly O[],

@@ -5,7 +5,7 @@ import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import type { ToldDto } from '../arrival/arrival.dto.js';
 import type { SupportCase } from '../support-request/support-case.js';
-import { insertWord } from './confirmation.queries.js';
+import { insertPartnerStatement } from './confirmation.queries.js';
 
 interface Answered {
   readonly reason?: DeclineReason;
@@ -17,11 +17,22 @@ interface Answered {
   readonly services?: readonly string[];
 }
 
-/** The audit log outlasts an erasure: who spoke, the hour and what she needs go into a row that does not, and the entry names that. */
+/**
+ * Audits a partner's reply. The audit log survives erasure, so the speaker, arrival time and services go into an erasable row that the
+ * entry refers to.
+ */
 export async function recordAnswer(tx: Tx, caller: Caller, action: string, each: SupportCase, answered: Answered, at: Date): Promise<void> {
   const { told, arrivesAt, services, reason, answer, confirmationId, confirmations } = answered;
-  const wordId = (told ?? arrivesAt ?? services) === undefined ? undefined : newId();
-  if (wordId !== undefined) await asSystem(tx, () => insertWord(tx, wordId, each.caseRef, action, answered));
-  const detail = { supportRequestId: each.requestId, reason, answer, confirmationId, confirmations, channel: told?.channel, wordId };
+  const statementId = (told ?? arrivesAt ?? services) === undefined ? undefined : newId();
+  if (statementId !== undefined) await asSystem(tx, () => insertPartnerStatement(tx, statementId, each.caseRef, action, answered));
+  const detail = {
+    supportRequestId: each.requestId,
+    reason,
+    answer,
+    confirmationId,
+    confirmations,
+    channel: told?.channel,
+    wordId: statementId,
+  };
   await recordAudit(tx, { action, caller, subject: each.caseRef, detail }, at);
 }

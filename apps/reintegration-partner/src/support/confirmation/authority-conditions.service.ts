@@ -8,11 +8,12 @@ import { isAnyNew } from '../arrival-time/arrival-time.js';
 import type { SupportCase } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { supportConfirmed } from '../support-request/support-messages.js';
-import { casesWithUntoldConditions, markConditionsTold, promisesOnConditions, raiseVersions } from './authority-conditions.queries.js';
+import { conditionalConfirmations, raiseVersions } from './authority-conditions.queries.js';
 
-const AT_ONCE = 100;
-
-/** Intake holds a departure for what the authority has to meet (G-11), but only for what it has heard of. */
+/**
+ * Makes sure that intake knows the conditions that the authority must meet. Its pre-departure check (G-11) covers only those that it has
+ * received.
+ */
 @Injectable()
 export class AuthorityConditionsService {
   constructor(
@@ -21,37 +22,25 @@ export class AuthorityConditionsService {
     private readonly outbox: Outbox,
   ) {}
 
-  /** Whether a promise has a condition that the question does not know of. It is told again, so that the next attempt finds it. */
-  async tellUnheard({ caseRef: asked, heardConditions }: SupportStandingQuestion): Promise<boolean> {
-    if (heardConditions?.length === 0) return false;
-    // An intake of an earlier version checks none, and asks of what is approved when somebody is about to leave.
-    const known = heardConditions ?? [{ caseRef: asked, conditions: [] }];
-    const heard = new Map(known.map(({ caseRef, conditions }) => [caseRef.toLowerCase(), conditions]));
+  /**
+   * Returns whether a confirmation has a condition that intake's freshness check does not list. If so, the confirmation is published again
+   * for the next attempt.
+   */
+  async republishUnknown({ heardConditions }: SupportStandingQuestion): Promise<boolean> {
+    if (heardConditions.length === 0) return false;
+    const knownByCase = new Map(heardConditions.map(({ caseRef, conditions }) => [caseRef.toLowerCase(), conditions]));
     return this.transactions.run(SYSTEM, async (tx) => {
-      const unheard = (await promisesOnConditions(tx, [...heard.keys()]))
-        .filter(({ isApproved }) => heardConditions !== undefined || isApproved)
-        .filter(({ caseRef, conditions }) => isAnyNew(authorityConditionsAmong(conditions), heard.get(caseRef)))
+      const unknownToIntake = (await conditionalConfirmations(tx, [...knownByCase.keys()]))
+        .filter(({ caseRef, conditions }) => isAnyNew(authorityConditionsAmong(conditions), knownByCase.get(caseRef)))
         .map(({ caseRef }) => caseRef);
-      if (unheard.length === 0) return false;
-      await this.tell(tx, [...(await this.cases.lock(tx, [...new Set(unheard)])).values()]);
+      if (unknownToIntake.length === 0) return false;
+      await this.publish(tx, [...(await this.cases.lock(tx, [...new Set(unknownToIntake)])).values()]);
       return true;
     });
   }
 
-  /** Promises that an earlier version took: the officer is to see their conditions before the gate. Returns how many cases were due. */
-  tellUntold(): Promise<number> {
-    return this.transactions.run(SYSTEM, async (tx) => {
-      const caseRefs = await casesWithUntoldConditions(tx, AT_ONCE);
-      if (caseRefs.length === 0) return 0;
-      const waiting = [...(await this.cases.lock(tx, caseRefs)).values()].filter(({ phase }) => phase !== 'departed');
-      await markConditionsTold(tx, caseRefs);
-      await this.tell(tx, waiting);
-      return caseRefs.length;
-    });
-  }
-
-  /** Under the lock of the cases. */
-  private async tell(tx: Tx, cases: readonly SupportCase[]): Promise<void> {
+  /** The cases must be locked. */
+  async publish(tx: Tx, cases: readonly SupportCase[]): Promise<void> {
     const messages = cases.flatMap(({ caseRef, confirmations }) =>
       confirmations
         .filter(({ state, conditions }) => state === 'standing' && authorityConditionsAmong(conditions).length > 0)

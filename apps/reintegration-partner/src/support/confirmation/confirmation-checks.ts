@@ -1,14 +1,14 @@
 import type { ServiceCode } from '@safeguard/contracts';
 import { daysShown } from '../../catalogue/need/support-need.js';
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
-import type { Left } from './reserve.js';
+import type { RemainingPlaces } from './reserve.js';
 
-/** A yes, or a part of one, as a partner gives it. */
+/** A partner's confirmation of all or some services. */
 export interface Answer {
   readonly services: readonly ServiceCode[];
   readonly coversFrom: string;
   readonly coversTo: string;
-  /** Anything of docs/concepts/support.md; confirming without it declares that nothing of it applies. */
+  /** Whether any conflict of interest applies (docs/concepts/support.md). Confirming without it declares that none does. */
   readonly conflictOfInterest: boolean;
 }
 
@@ -22,11 +22,14 @@ export interface AnswerContext {
   readonly taken: ReadonlySet<ServiceCode>;
   /** Why the partner may not be offered anything today. */
   readonly partnerObstacles: readonly string[];
-  /** null: it has enough places on the days that it names. */
-  readonly left: readonly Left[] | null;
+  /** The remaining places if they are too few on the named days, otherwise null. */
+  readonly left: readonly RemainingPlaces[] | null;
 }
 
-/** A refusal of the domain: what the caller is told, never more than a partner may know at an offer (docs/concepts/support.md). */
+/**
+ * The error returned to the caller when a confirmation is rejected. It never reveals more than an offer may reveal
+ * (docs/concepts/support.md).
+ */
 export interface Refusal {
   readonly slug: string;
   readonly status: 409;
@@ -34,7 +37,7 @@ export interface Refusal {
   readonly members?: Readonly<Record<string, unknown>>;
 }
 
-/** The first reason why this answer cannot be taken; null = it can. */
+/** Returns the first reason why the partner's confirmation cannot be accepted, or null if it can. */
 export function confirmationRefusal(answer: Answer, context: AnswerContext): Refusal | null {
   const { need, today, offered, taken } = context;
   if (context.closed) return { slug: 'request-closed', status: 409, detail: 'The return is no longer planned, so the request is closed.' };
@@ -70,7 +73,8 @@ export function confirmationRefusal(answer: Answer, context: AnswerContext): Ref
       members: { services: answer.services },
     };
   }
-  // Before the days: else a partner that says it is full could try days one by one, at no risk of a promise.
+  // Capacity is checked before the dates. Otherwise a partner that reports being full could probe dates one by one without risking a
+  // confirmation.
   if (context.left !== null) {
     return {
       slug: 'capacity-exhausted',

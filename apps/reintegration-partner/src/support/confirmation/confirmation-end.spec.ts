@@ -16,16 +16,16 @@ import {
   SupportRequested,
 } from '@safeguard/contracts';
 import { until } from '@safeguard/testing';
-import { COORDINATOR, EIGHT, facts, OTHER } from '../../../test/harness.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OTHER } from '../../../test/harness.js';
 import { about, event, held, service, useConfirmationFixture } from '../../../test/confirmation-fixture.js';
 
 useConfirmationFixture();
 
-test('the answer period counts the partner’s working days (T-04)', async () => {
+test('the reply period is counted in the partner’s working days (T-04)', async () => {
   const calendar = { organisation: 'ngo-harbour', timeZone: 'UTC', weekend: [6, 7], holidays: ['2027-03-02', '2027-03-08'] };
   const arranged = (calendarVersion: number, more: object = {}) =>
     messageOf(OrganisationCalendarArranged, { ...calendar, calendarVersion, ...more });
-  // The latest counts, in whatever order they come.
+  // The latest calendar version applies, whatever order the messages arrive in.
   for (const message of [arranged(2), arranged(1, { holidays: [] })]) await service.send(message);
   await service.settled();
   for (const organisation of ['ngo-harbour', 'ngo-lighthouse']) await service.partner(organisation);
@@ -37,7 +37,7 @@ test('the answer period counts the partner’s working days (T-04)', async () =>
     { organisation: 'ngo-harbour', remindAt: at('05'), answerDueAt: at('10') },
     { organisation: 'ngo-lighthouse', remindAt: at('04'), answerDueAt: at('08') },
   ]);
-  // What it arranges later counts for whoever asks later.
+  // A later calendar applies to later requests.
   await service.send(arranged(3, { weekend: [1, 2, 3, 4, 5], holidays: [] }));
   await service.settled();
   await service.requested(facts());
@@ -45,22 +45,26 @@ test('the answer period counts the partner’s working days (T-04)', async () =>
   await service.db.query('TRUNCATE organisation_calendar');
 });
 
-test('a silent partner is reminded, then passed over, and may still confirm late', async () => {
+test('a partner that does not reply is reminded, then skipped, and may still confirm late', async () => {
   await service.partner('ngo-harbour');
   const message = facts();
   const { requestId } = await service.requested(message);
   await service.partner('ngo-lighthouse');
   service.clock.set('2027-03-04T10:00:00Z');
   await service.due();
-  expect(await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-09' && each.reasons.includes('reminder'))).toMatchObject({
+  expect(
+    await service.expectPublished(AttentionRaised, (each) => each.code === 'AL-09' && each.reasons.includes('reminder')),
+  ).toMatchObject({
     caseRef: null,
   });
   service.clock.set('2027-03-08T10:00:00Z');
   await service.due();
   await service.due();
-  expect(await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-09' && each.caseRef === message.caseRef)).toMatchObject({
-    audience: [{ role: 'officer', organisation: 'authority-north' }],
-  });
+  expect(await service.expectPublished(AttentionRaised, (each) => each.code === 'AL-09' && each.caseRef === message.caseRef)).toMatchObject(
+    {
+      audience: [{ role: 'officer', organisation: 'authority-north' }],
+    },
+  );
   expect(await service.rows('SELECT organisation, state FROM offer ORDER BY organisation')).toEqual([
     { organisation: 'ngo-harbour', state: 'silent' },
     { organisation: 'ngo-lighthouse', state: 'open' },
@@ -75,28 +79,28 @@ test('a confirmation lapses after the travel window, also after downtime', async
   await service.confirm(COORDINATOR, requestId);
   service.clock.set('2027-03-27T23:00:00Z');
   await service.due();
-  expect(service.left(SupportLapsed, about(message.caseRef))).toEqual([]);
+  expect(service.published(SupportLapsed, about(message.caseRef))).toEqual([]);
   service.clock.set('2027-03-28T00:00:00Z');
   await service.due();
-  expect(await service.expectLeft(SupportLapsed, about(message.caseRef))).toMatchObject({ version: 2 });
+  expect(await service.expectPublished(SupportLapsed, about(message.caseRef))).toMatchObject({ version: 2 });
   expect(await held('SV-01')).toBe(0);
 });
 
 test('an early confirmation lapses on day 30 unless reaffirmed', async () => {
   await service.partner('ngo-harbour');
   const ahead = { travelWindow: { earliest: '2027-04-20', latest: '2027-04-22' } };
-  const yes = { coversFrom: '2027-04-19', coversTo: '2027-04-25' };
+  const covered = { coversFrom: '2027-04-19', coversTo: '2027-04-25' };
   const [kept, lost] = [facts(ahead), facts(ahead)];
   const [one, two] = [await service.requested(kept), await service.requested(lost)];
-  expect((await service.confirm(COORDINATOR, one.requestId, yes)).body.reaffirmBy).toBe('2027-03-31T23:59:59.000Z');
-  await service.confirm(COORDINATOR, two.requestId, yes);
+  expect((await service.confirm(COORDINATOR, one.requestId, covered)).body.reaffirmBy).toBe('2027-03-31T23:59:59.000Z');
+  await service.confirm(COORDINATOR, two.requestId, covered);
   service.clock.set('2027-03-30T09:00:00Z');
   expect((await service.call(COORDINATOR, 'post', `/api/support-requests/${one.requestId}/reaffirmation`, {})).status).toBe(200);
   service.clock.set('2027-04-01T09:00:00Z');
   await service.due();
-  expect(await service.expectLeft(SupportLapsed, about(lost.caseRef))).toMatchObject({ services: EIGHT });
+  expect(await service.expectPublished(SupportLapsed, about(lost.caseRef))).toMatchObject({ services: BASELINE_SERVICES });
   await service.settled();
-  expect(service.left(SupportLapsed, about(kept.caseRef))).toEqual([]);
+  expect(service.published(SupportLapsed, about(kept.caseRef))).toEqual([]);
 });
 
 test('a reaffirmation before the reminder restarts the 30 days', async () => {
@@ -115,7 +119,7 @@ test('a reaffirmation before the reminder restarts the 30 days', async () => {
 });
 
 describe('travel dates that move within an old confirmation', () => {
-  async function promisedFor(earliest: string, coversTo: string) {
+  async function confirmedFor(earliest: string, coversTo: string) {
     await service.partner('ngo-harbour');
     const message = facts({ travelWindow: { earliest, latest: earliest } });
     const { requestId } = await service.requested(message);
@@ -131,55 +135,55 @@ describe('travel dates that move within an old confirmation', () => {
     return { caseRef: message.caseRef, requestId, move };
   }
 
-  test('need no further reaffirmation after that of day 30', async () => {
-    const { requestId, move } = await promisedFor('2027-05-20', '2027-05-26');
+  test('need no further reaffirmation after the day-30 reaffirmation', async () => {
+    const { requestId, move } = await confirmedFor('2027-05-20', '2027-05-26');
     service.clock.set('2027-03-30T09:00:00Z');
     await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/reaffirmation`, {});
     expect(await move('2027-05-15', '2027-05-21')).toEqual([{ state: 'standing', by: null }]);
   });
 
   test('make the reaffirmation due by the eve of travel', async () => {
-    const { move } = await promisedFor('2027-03-31', '2027-04-06');
+    const { move } = await confirmedFor('2027-03-31', '2027-04-06');
     expect(await move('2027-04-02', '2027-04-03')).toEqual([{ state: 'standing', by: new Date('2027-04-02T23:59:59Z') }]);
   });
 
-  test('also when only the first day moves', async () => {
-    const { move } = await promisedFor('2027-03-31', '2027-04-06');
+  test('make the reaffirmation due by the eve of travel even when only the first day changes', async () => {
+    const { move } = await confirmedFor('2027-03-31', '2027-04-06');
     await move('2027-04-01', '2027-04-06');
     expect(await move('2027-04-01', '2027-04-03', '2027-04-06')).toEqual([{ state: 'standing', by: new Date('2027-04-02T23:59:59Z') }]);
   });
 
   test.each(['2027-04-05', '2027-04-06'])('need no reaffirmation once back within 30 days (until %s)', async (latest) => {
-    const { move } = await promisedFor('2027-03-31', '2027-04-06');
+    const { move } = await confirmedFor('2027-03-31', '2027-04-06');
     expect(await move('2027-03-29', '2027-04-05')).toEqual([{ state: 'standing', by: expect.any(Date) }]);
     expect(await move('2027-03-30', '2027-03-31', latest)).toEqual([{ state: 'standing', by: null }]);
-    const [promise] = await service.rows<{ id: string }>('SELECT confirmation_id AS id FROM confirmation');
-    await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === `AL-09:reaffirm:${promise!.id}`);
+    const [confirmationRows] = await service.rows<{ id: string }>('SELECT confirmation_id AS id FROM confirmation');
+    await service.expectPublished(AttentionCleared, ({ dedupeKey }) => dedupeKey === `AL-09:reaffirm:${confirmationRows!.id}`);
   });
 
   test.each([false, true])('put it in doubt when they move to today (asked before: %s)', async (wasAsked) => {
-    const { move } = await promisedFor('2027-03-31', '2027-04-06');
+    const { move } = await confirmedFor('2027-03-31', '2027-04-06');
     if (wasAsked) await move('2027-04-01', '2027-04-04');
     await move('2027-04-02', '2027-04-02', '2027-04-04');
-    const promise = () => service.rows('SELECT state, in_doubt, reaffirm_by IS NOT NULL AS awaited FROM confirmation');
-    expect(await promise()).toEqual([{ state: 'standing', in_doubt: true, awaited: true }]);
+    const confirmationRows = () => service.rows('SELECT state, in_doubt, reaffirm_by IS NOT NULL AS awaited FROM confirmation');
+    expect(await confirmationRows()).toEqual([{ state: 'standing', in_doubt: true, awaited: true }]);
     const [{ supportRequestId }] = (await service.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items;
     const path = `/api/support-requests/${String(supportRequestId)}`;
     const { seen } = (await service.call(COORDINATOR, 'get', path)).body.confirmation.doubt;
     await service.call(COORDINATOR, 'post', `${path}/reaffirmation`, { seen });
     await move('2027-04-02', '2027-04-02');
-    expect(await promise()).toEqual([{ state: 'standing', in_doubt: false, awaited: false }]);
+    expect(await confirmationRows()).toEqual([{ state: 'standing', in_doubt: false, awaited: false }]);
   });
 
   test('give three days after a reminder, which no later move extends', async () => {
-    const { caseRef, move } = await promisedFor('2027-03-31', '2027-04-06');
+    const { caseRef, move } = await confirmedFor('2027-03-31', '2027-04-06');
     const awaited = [{ state: 'standing', by: new Date('2027-04-04T23:59:59Z') }];
     expect(await move('2027-04-01', '2027-04-05')).toEqual(awaited);
-    await service.expectLeft(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('reaffirmation'));
+    await service.expectPublished(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('reaffirmation'));
     expect(await move('2027-04-03', '2027-04-06')).toEqual(awaited);
     service.clock.set('2027-04-05T00:00:00Z');
     await service.due();
-    await service.expectLeft(SupportLapsed, about(caseRef));
+    await service.expectPublished(SupportLapsed, about(caseRef));
   });
 });
 
@@ -190,7 +194,7 @@ test('reminds the partner three days before a reaffirmation is due', async () =>
   await service.confirm(COORDINATOR, requestId, { coversFrom: '2027-04-19', coversTo: '2027-04-25' });
   service.clock.set('2027-03-29T09:00:00Z');
   await service.due();
-  const reminder = await service.expectLeft(
+  const reminder = await service.expectPublished(
     AttentionRaised,
     (each) => each.caseRef === message.caseRef && each.reasons.includes('reaffirmation'),
   );
@@ -225,11 +229,11 @@ test.each(['refused', 'withdrawn'] as const)('a %s return releases its support a
       ? messageOf(ReturnRefused, event(message, 3))
       : messageOf(ReturnWithdrawn, { ...event(message, 3), by: 'authority' as const }),
   );
-  await service.expectLeft(SupportLapsed, about(message.caseRef));
+  await service.expectPublished(SupportLapsed, about(message.caseRef));
   expect(await held('SV-23')).toBe(0);
   expect((await service.confirm(COORDINATOR, requestId)).status).toBe(404);
   await service.settled();
-  expect(service.left(AttentionRaised, about(message.caseRef))).toEqual([]);
+  expect(service.published(AttentionRaised, about(message.caseRef))).toEqual([]);
   const next = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2 }));
   expect((await service.confirm(COORDINATOR, next.requestId)).status).toBe(end === 'refused' ? 201 : 404);
 });
@@ -256,7 +260,7 @@ test('asks no partner when the withdrawal arrives before the facts', async () =>
   await service.send(messageOf(ReturnWithdrawn, { ...event(message, 2), by: 'person' as const }));
   await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'withdrawn'`)).length === 1);
   await service.requested(message);
-  expect(await service.expectLeft(SupportRequested, about(message.caseRef))).toMatchObject({ partnersAsked: 0 });
+  expect(await service.expectPublished(SupportRequested, about(message.caseRef))).toMatchObject({ partnersAsked: 0 });
   expect(await service.rows('SELECT FROM offer')).toHaveLength(0);
 });
 
@@ -272,17 +276,18 @@ test('ignores an older event after a newer one', async () => {
 });
 
 describe('ending family tracing', () => {
-  const NINE = [...EIGHT, 'SV-15'];
-  const stop = (caseRef: string) => service.expectLeft(AttentionRaised, (alert) => alert.caseRef === caseRef && alert.code === 'AL-15');
+  const NINE = [...BASELINE_SERVICES, 'SV-15'];
+  const stop = (caseRef: string) =>
+    service.expectPublished(AttentionRaised, (alert) => alert.caseRef === caseRef && alert.code === 'AL-15');
   const without = (message: ReturnSubmitted) => service.requested(messageOf(ReturnRevised, { ...message, revision: 2, addedServices: [] }));
-  const promises = () => service.rows('SELECT state, services FROM confirmation ORDER BY organisation');
+  const confirmationRows = () => service.rows('SELECT state, services FROM confirmation ORDER BY organisation');
 
-  async function promised({ isApart = false, isAbroad = false } = {}) {
-    await service.partner('ngo-harbour', { services: isApart ? EIGHT : NINE });
+  async function confirmedCase({ isApart = false, isAbroad = false } = {}) {
+    await service.partner('ngo-harbour', { services: isApart ? BASELINE_SERVICES : NINE });
     if (isApart) await service.partner('ngo-lighthouse', { services: ['SV-15'] });
     const message = facts({ addedServices: ['SV-15'] });
     const { requestId } = await service.requested(message);
-    const { body } = await service.confirm(COORDINATOR, requestId, { services: isApart ? EIGHT : NINE });
+    const { body } = await service.confirm(COORDINATOR, requestId, { services: isApart ? BASELINE_SERVICES : NINE });
     if (isApart) expect((await service.confirm(OTHER, requestId, { services: ['SV-15'] })).status).toBe(201);
     if (isAbroad) {
       const at = '2027-03-22T09:00:00.000Z';
@@ -303,15 +308,18 @@ describe('ending family tracing', () => {
   }
 
   test.each([false, true])('orders the partner to stop and keeps its other services (abroad: %s)', async (isAbroad) => {
-    const { message, caseRef, lead } = await promised({ isAbroad });
+    const { message, caseRef, lead } = await confirmedCase({ isAbroad });
     const { requestId } = await without(message);
     expect(await stop(caseRef)).toMatchObject({
       reasons: ['tracing-over'],
       country: null,
       audience: [{ role: 'officer' }, { role: 'partner-coordinator', organisation: 'ngo-harbour' }],
     });
-    const told = await service.expectLeft(SupportConfirmed, ({ confirmationId, version }) => confirmationId === lead && version === 2);
-    expect(told).toMatchObject({ services: EIGHT, lead: true });
+    const published = await service.expectPublished(
+      SupportConfirmed,
+      ({ confirmationId, version }) => confirmationId === lead && version === 2,
+    );
+    expect(published).toMatchObject({ services: BASELINE_SERVICES, lead: true });
     const { body } = await service.call(COORDINATOR, 'get', `/api/support-requests/${requestId}`);
     expect(body.confirmation).toMatchObject({ state: 'standing', lead: true });
     expect(JSON.stringify({ ...body, changes: null })).not.toContain('SV-15');
@@ -320,24 +328,24 @@ describe('ending family tracing', () => {
   });
 
   test.each([false, true])('releases a partner with no other service through its liaison (abroad: %s)', async (isAbroad) => {
-    const { message, caseRef } = await promised({ isApart: true, isAbroad });
+    const { message, caseRef } = await confirmedCase({ isApart: true, isAbroad });
     await service.db.query(`UPDATE offer SET by_liaison = true WHERE organisation = 'ngo-lighthouse'`);
     const { requestId } = await without(message);
     expect((await stop(caseRef)).audience).toContainEqual({ role: 'partner-liaison' });
-    expect(await service.expectLeft(SupportLapsed, about(caseRef))).toMatchObject({ services: ['SV-15'] });
-    expect(await promises()).toMatchObject([{ state: 'standing', services: EIGHT }, { state: 'released' }]);
+    expect(await service.expectPublished(SupportLapsed, about(caseRef))).toMatchObject({ services: ['SV-15'] });
+    expect(await confirmationRows()).toMatchObject([{ state: 'standing', services: BASELINE_SERVICES }, { state: 'released' }]);
     expect((await service.call(OTHER, 'get', `/api/support-requests/${requestId}`)).status).toBe(404);
     expect(await service.rows('SELECT FROM support_case WHERE case_ref = $1 AND support_lost', [caseRef])).toEqual([]);
   });
 
-  test('a new tracing confirmation ends the order to stop', async () => {
-    const { message, caseRef } = await promised();
+  test('a new tracing confirmation lifts the order to stop family tracing', async () => {
+    const { message, caseRef } = await confirmedCase();
     await without(message);
     const order = await stop(caseRef);
     service.clock.advance({ minutes: 1 });
     const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 3 }));
     expect((await service.confirm(COORDINATOR, requestId, { services: ['SV-15'] })).status).toBe(201);
-    await service.expectLeft(AttentionCleared, ({ dedupeKey, at }) => dedupeKey === order.dedupeKey && at > order.at);
+    await service.expectPublished(AttentionCleared, ({ dedupeKey, at }) => dedupeKey === order.dedupeKey && at > order.at);
   });
 
   test.each([
@@ -348,7 +356,7 @@ describe('ending family tracing', () => {
       ['officer', 'partner-liaison'],
     ],
   ])('notifies others when the partner %s', async (_, since, roles) => {
-    const { message, caseRef } = await promised();
+    const { message, caseRef } = await confirmedCase();
     await service.db.query(since);
     await without(message);
     expect((await stop(caseRef)).audience.map(({ role }) => role)).toEqual(roles);
@@ -356,13 +364,13 @@ describe('ending family tracing', () => {
 
   const orders = async (caseRef: string) => {
     await service.settled();
-    return service.left(AttentionRaised, (alert) => alert.caseRef === caseRef && alert.code === 'AL-15');
+    return service.published(AttentionRaised, (alert) => alert.caseRef === caseRef && alert.code === 'AL-15');
   };
 
   test.each([
     ['by the rule', [], 0],
-    ['by a wish that is taken back', ['SV-15' as const], 1],
-  ])('a supportive family sought %s (%j) is found: %i orders to stop', async (_, addedServices, count) => {
+    ['on a request that was later withdrawn', ['SV-15' as const], 1],
+  ])('when a supportive family sought %s (%j) is found, raises %i orders to stop', async (_, addedServices, count) => {
     const services = [...NINE, 'SV-14'];
     await service.partner('ngo-harbour', { services, partner: { childLicensed: true, childPolicy: true, childStaffVetted: true } });
     const child = { ...facts().facts, isChild: 'yes', childSituation: 'with-parent', familySupport: 'supportive' };
@@ -374,8 +382,8 @@ describe('ending family tracing', () => {
     expect([await held('SV-15'), (await orders(message.caseRef)).length]).toEqual([0, count]);
   });
 
-  test('stops the earlier search when the destination country changes', async () => {
-    const { message, caseRef } = await promised();
+  test('stops the earlier family search when the destination country changes', async () => {
+    const { message, caseRef } = await confirmedCase();
     await service.requested(messageOf(ReturnRevised, { ...message, revision: 2 }));
     expect(await orders(caseRef)).toEqual([]);
     await service.requested(messageOf(ReturnRevised, { ...message, revision: 3, destinationCountry: 'AL', destinationRegion: null }));
@@ -384,14 +392,14 @@ describe('ending family tracing', () => {
     ]);
   });
 
-  test('closing a case abroad raises no order to stop', async () => {
-    const { message, caseRef } = await promised({ isAbroad: true });
+  test('closing a case abroad raises no order to stop family tracing', async () => {
+    const { message, caseRef } = await confirmedCase({ isAbroad: true });
     await service.send(messageOf(ReturnClosed, event(message, 8)));
     expect(await orders(caseRef)).toEqual([]);
   });
 
-  test('refusing the return also orders the search to stop', async () => {
-    const { message, caseRef } = await promised();
+  test('refusing the return also tells the partner to stop the family search', async () => {
+    const { message, caseRef } = await confirmedCase();
     await service.send(messageOf(ReturnRefused, event(message, 3)));
     expect(await stop(caseRef)).toMatchObject({ reasons: ['tracing-over'] });
   });

@@ -1,5 +1,5 @@
 import { Body, Controller, HttpCode, Param, Post } from '@nestjs/common';
-import { ApiBody, ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiBody, ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -8,7 +8,6 @@ import { AnswerService } from './answer.service.js';
 import { ConfirmationDto, ConfirmationView, DeclineDto, SeenDto, ToldAgainDto, WithdrawalDto } from './confirmation.dto.js';
 import { ConfirmationService } from './confirmation.service.js';
 
-@ApiTags('support requests')
 @Controller('api/support-requests/:id')
 export class ConfirmationController {
   constructor(
@@ -16,7 +15,7 @@ export class ConfirmationController {
     private readonly answers: AnswerService,
   ) {}
 
-  /** Keeps services open for a request; the places are reserved with the answer. */
+  /** Confirms services for a request, and reserves their places at once. */
   @Post('confirmation')
   @Allows('support-request.answer')
   @Idempotent()
@@ -48,7 +47,7 @@ export class ConfirmationController {
     return this.confirmations.confirm(caller, id, dto);
   }
 
-  /** Says no to all or some of what was asked, with a reason from a list. */
+  /** Declines all or some of the requested services, with a reason from a list. */
   @Post('decline')
   @HttpCode(200)
   @Allows('support-request.answer')
@@ -59,7 +58,7 @@ export class ConfirmationController {
     return this.answers.decline(caller, id, dto);
   }
 
-  /** Takes back what was confirmed; an approval that relied on it is suspended. */
+  /** Withdraws a confirmation. An approval that relied on it is suspended. */
   @Post('withdrawal')
   @HttpCode(200)
   @Allows('support-request.answer')
@@ -70,7 +69,7 @@ export class ConfirmationController {
     return this.answers.withdraw(caller, id, dto);
   }
 
-  /** Says that what was confirmed far ahead is still there. */
+  /** Reaffirms a confirmation that was given far ahead. */
   @Post('reaffirmation')
   @HttpCode(200)
   @Allows('support-request.answer')
@@ -82,7 +81,7 @@ export class ConfirmationController {
     return this.answers.reaffirm(caller, id, dto?.seen);
   }
 
-  /** A liaison was told by a partner without an account that what it confirmed far ahead is still there. */
+  /** Records a reaffirmation that a partner without an account gave to a liaison. */
   @Post('confirmations/:confirmationId/reaffirmation')
   @HttpCode(200)
   @Allows('support-request.call-back')
@@ -98,7 +97,7 @@ export class ConfirmationController {
     return this.answers.reaffirmFor(caller, id, confirmationId, told);
   }
 
-  /** A second liaison has called back; the answer given by phone or on paper counts from now on. */
+  /** Records a second liaison's call-back, after which a reply given by phone or on paper counts. */
   @Post('confirmations/:confirmationId/call-back')
   @HttpCode(200)
   @Allows('support-request.call-back')

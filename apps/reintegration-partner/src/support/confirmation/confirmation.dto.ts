@@ -20,10 +20,10 @@ import { ToldDto } from '../arrival/arrival.dto.js';
 
 export const ON_BEHALF_CHANNELS = ['phone', 'paper', 'in-person'] as const;
 
-/** A partner without an account answers through a liaison (docs/concepts/support.md). */
+/** A partner without an account replies through a liaison (docs/concepts/support.md). */
 export class OnBehalfDto {
   @ApiProperty({ format: 'uuid' }) @IsUUID() partnerId!: string;
-  /** Who of the partner said it. */
+  /** The member of the partner's staff who gave the reply. */
   @ApiProperty({ maxLength: 120 }) @IsString() @Length(1, 120) saidBy!: string;
   @ApiProperty({ enum: ON_BEHALF_CHANNELS }) @IsIn(ON_BEHALF_CHANNELS) channel!: (typeof ON_BEHALF_CHANNELS)[number];
   @ApiPropertyOptional({ example: '+373 00 000000' }) @IsOptional() @Matches(/^\+?[0-9 ()/-]{4,30}$/) numberCalled?: string;
@@ -31,7 +31,7 @@ export class OnBehalfDto {
   @ApiPropertyOptional({ maxLength: 120 }) @IsOptional() @IsString() @Length(1, 120) document?: string;
 }
 
-/** Confirming declares that nothing of the conflicts of interest (docs/concepts/support.md) applies in this case. */
+/** By confirming, the partner declares that it has no conflict of interest in this case (docs/concepts/support.md). */
 export class ConfirmationDto {
   @ApiProperty({ enum: SERVICE_CODES, isArray: true })
   @IsArray()
@@ -40,7 +40,7 @@ export class ConfirmationDto {
   @ArrayUnique()
   @IsIn(SERVICE_CODES, { each: true })
   services!: ServiceCode[];
-  /** First and last day of arrival that are covered; at least the planned weeks' window. */
+  /** The first and last arrival day that are covered. They must include the whole travel window. */
   @ApiProperty({ format: 'date' }) @IsDay() coversFrom!: string;
   @ApiProperty({ format: 'date' }) @IsDay() coversTo!: string;
   /** Named caseworker and alternate of the partner, reachable from now until 14 days after arrival. */
@@ -59,7 +59,7 @@ export class ConfirmationDto {
 
 export class DeclineDto {
   @ApiProperty({ enum: DECLINE_REASONS }) @IsIn(DECLINE_REASONS) reason!: DeclineReason;
-  /** Absent: all that was asked for. */
+  /** If absent, this applies to all requested services. */
   @ApiPropertyOptional({ enum: SERVICE_CODES, isArray: true })
   @IsOptional()
   @IsArray()
@@ -77,13 +77,13 @@ export class WithdrawalDto {
 }
 
 export class SeenDto {
-  /** `confirmation.doubt.seen` of the request as it was read; needed only for a promise in doubt. */
+  /** The `confirmation.doubt.seen` of the request as it was read. It is needed only for a confirmation in doubt. */
   @ApiPropertyOptional({ maxLength: 64 }) @IsOptional() @Matches(/^\w{1,64}$/) seen?: string;
 }
 
 export class ToldAgainDto extends IntersectionType(ToldDto, SeenDto) {}
 
-/** What a partner is told of its own confirmation. */
+/** A confirmation as shown to the partner that gave it. */
 export class ConfirmationView {
   @ApiProperty({ format: 'uuid' }) confirmationId!: string;
   @ApiProperty({ format: 'uuid' }) supportRequestId!: string;
@@ -92,9 +92,9 @@ export class ConfirmationView {
   @ApiProperty({ enum: SERVICE_CODES, isArray: true }) services!: readonly ServiceCode[];
   @ApiProperty({ format: 'date' }) coversFrom!: string;
   @ApiProperty({ format: 'date' }) coversTo!: string;
-  /** Holds case management and leads. */
+  /** Whether the partner provides case management, and so is the lead partner. */
   @ApiProperty() lead!: boolean;
   @ApiProperty({ format: 'date-time' }) validUntil!: string;
-  /** Lapses then unless it is re-affirmed. */
+  /** The time at which the confirmation lapses unless it is reaffirmed. */
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) reaffirmBy!: string | null;
 }

@@ -24,7 +24,7 @@ interface CapacityRow {
   readonly places: number;
 }
 
-/** Locks the services at these places, in one order for all, and reads what is free on these days; by place and service. */
+/** Locks the services at these places in a fixed order. Returns their free places on these days, by place and service. */
 export async function lockCapacities(
   tx: Tx,
   placeIds: readonly string[],
@@ -37,7 +37,7 @@ export async function lockCapacities(
     [placeIds, codes],
   );
   const byPlace = new Map<string, Map<ServiceCode, CapacityOnRecord>>();
-  // The service rows are locked: nobody else counts their days meanwhile.
+  // The service rows are locked, so their daily counts cannot change meanwhile.
   const free = await readFree(
     tx,
     rows.map((row) => row.serviceId),
@@ -69,7 +69,7 @@ async function readFree(
   return byService;
 }
 
-/** In the context of whoever confirms: the database asks once more whether this partner was asked. */
+/** Inserts confirmations as the confirming user, so that the database checks again that the partner was asked. */
 export async function insertConfirmations(tx: Tx, confirmations: readonly ConfirmationWrite[], at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO confirmation (confirmation_id, version, case_ref, support_request_id, revision, partner_id, organisation,
@@ -87,7 +87,7 @@ export async function insertConfirmations(tx: Tx, confirmations: readonly Confir
   );
 }
 
-/** What confirmations hold. The database counts it day by day and refuses more than there is, whatever was read before. */
+/** Inserts the reservations of confirmations. The database counts them day by day and refuses overbooking, whatever was read before. */
 export async function reserveFor(tx: Tx, reservations: readonly ReservationWrite[], at: Date): Promise<void> {
   await tx.query(
     `WITH r AS (
@@ -100,8 +100,8 @@ export async function reserveFor(tx: Tx, reservations: readonly ReservationWrite
   );
 }
 
-/** Ends the links of letters about promises; answers the offers that had one which was still good. */
-export async function endPromiseLinks(tx: Tx, offerIds: readonly string[], at: Date): Promise<string[]> {
+/** Revokes the links in confirmation letters. Returns the offers that still had a valid link. */
+export async function revokeConfirmationLinks(tx: Tx, offerIds: readonly string[], at: Date): Promise<string[]> {
   if (offerIds.length === 0) return [];
   const [rows] = await tx.query<[{ offerId: string }[], number]>(
     `UPDATE letter SET expires_at = offered_at WHERE offer_id = ANY ($1) AND kind = 'kept' AND used_at IS NULL AND expires_at > $2
@@ -111,7 +111,7 @@ export async function endPromiseLinks(tx: Tx, offerIds: readonly string[], at: D
   return rows.map(({ offerId }) => offerId);
 }
 
-/** Who recorded it, as an account and as the person behind it. */
+/** Returns the account that recorded the confirmation, and the person behind it. */
 export async function recorderOf(
   tx: Tx,
   confirmationId: string,
@@ -124,25 +124,25 @@ export async function recorderOf(
 }
 
 /**
- * Locks an offer in the context of whoever answers it; false: the database does not let them. A partner sees nothing of an offer that is
- * over, so that what ends it is written by the service afterwards.
+ * Locks an offer as the replying user, and returns false if the database does not allow it. A partner cannot see an ended offer, so the
+ * service itself ends the offer afterwards.
  */
 export async function claimOffer(tx: Tx, offerId: string): Promise<boolean> {
   return (await tx.query<object[]>('SELECT FROM offer WHERE offer_id = $1 FOR UPDATE', [offerId])).length === 1;
 }
 
-interface Told {
+interface RelayedAnswer {
   readonly saidBy: string;
   readonly channel: string;
   readonly numberCalled?: string;
   readonly document?: string;
 }
 
-/** What a liaison was told of one that was moved: a promise for other days, which waits for the call-back as the first one did. */
-export async function markTold(
+/** Stores a relayed reaffirmation of a confirmation whose dates have moved. It covers other dates, so it needs a new call-back. */
+export async function markRelayed(
   tx: Tx,
   confirmationId: string,
-  { saidBy, numberCalled, channel, document }: Told,
+  { saidBy, numberCalled, channel, document }: RelayedAnswer,
   { userId, person }: Caller,
   at: Date,
 ): Promise<void> {
@@ -156,15 +156,15 @@ export async function markTold(
 }
 
 /**
- * It stands, as a partner has just said; one that was moved, or waited for its call-back, counts from now on. `heardBy`: to whom it was said,
- * where that was a second person (for a promise that was told at first, the partner's own word is one).
+ * Stores a partner's reaffirmation. A confirmation that was moved or awaited its call-back counts from now on. For a relayed confirmation,
+ * `receivedBy` is stored as the second person; the partner's own reaffirmation also counts as that second check.
  */
 export async function markAffirmed(
   tx: Tx,
   { confirmationId, version, state }: Pick<ConfirmationRow, 'confirmationId' | 'version' | 'state'>,
   { validUntil, reaffirmBy, dueAt }: Validity,
   at: Date,
-  heardBy: string,
+  receivedBy: string,
 ): Promise<void> {
   await changeOne(
     tx,
@@ -172,7 +172,7 @@ export async function markAffirmed(
        in_doubt = false, short_of = '{}',
        called_back_by = CASE WHEN said_by IS NOT NULL AND $2 = 'standing' THEN coalesce(called_back_by, $8) ELSE called_back_by END
      WHERE confirmation_id = $1`,
-    [confirmationId, state, version, at, validUntil, reaffirmBy, dueAt, heardBy],
+    [confirmationId, state, version, at, validUntil, reaffirmBy, dueAt, receivedBy],
   );
 }
 
@@ -181,7 +181,13 @@ export async function isDoubtSeen(tx: Tx, caseRef: string, partnerId: string, se
   return (await tx.query<object[]>(sql, [caseRef, partnerId, seen ?? null])).length > 0;
 }
 
-export async function insertWord(tx: Tx, wordId: string, caseRef: string, action: string, said: object): Promise<void> {
-  const word = [wordId, caseRef, action, JSON.stringify(said)];
-  await tx.query('INSERT INTO partner_word (partner_word_id, case_ref, action, said) VALUES ($1, $2, $3, $4)', word);
+export async function insertPartnerStatement(
+  tx: Tx,
+  statementId: string,
+  caseRef: string,
+  action: string,
+  statement: object,
+): Promise<void> {
+  const values = [statementId, caseRef, action, JSON.stringify(statement)];
+  await tx.query('INSERT INTO partner_word (partner_word_id, case_ref, action, said) VALUES ($1, $2, $3, $4)', values);
 }

@@ -5,11 +5,11 @@ import type { Caller } from '@safeguard/identity';
 import { runWithCauses } from '@safeguard/messaging';
 import { afterCommit, answerKey, asSystem, Batches, recordAudit, rememberAnswers, Transactions } from '@safeguard/persistence';
 import type { AnswerKey, Outcome, Traced, Tx } from '@safeguard/persistence';
-import { Clock, newId, NotYours, Problem } from '@safeguard/platform';
+import { Clock, newId, NotFoundOrDenied, Problem } from '@safeguard/platform';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import type { Candidate } from '../../matching/candidate.js';
-import { lastingObstacles } from '../../matching/continued-eligibility.js';
-import { partnerObstacles } from '../../matching/partner-eligibility.js';
+import { continuedSuitabilityBlockers } from '../../matching/continued-eligibility.js';
+import { vettingBlockers } from '../../matching/partner-eligibility.js';
 import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
 import { isSameNeed } from '../../catalogue/need/support-need.js';
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
@@ -23,13 +23,13 @@ import { confirmationOf, liveOf } from './accepted-answer.js';
 import type { ConfirmationWrite, ReservationWrite } from './accepted-answer.js';
 import { answerableOffer } from './answer-access.js';
 import type { ConfirmationDto, ConfirmationView } from './confirmation.dto.js';
-import { caseOfRequests, endPromiseLinks, insertConfirmations, lockCapacities, reserveFor } from './confirmation.queries.js';
+import { caseOfRequests, revokeConfirmationLinks, insertConfirmations, lockCapacities, reserveFor } from './confirmation.queries.js';
 import { answering, answerOf, checkDays, daysProblem, withinHostRequest } from './on-behalf.service.js';
 import type { CapacityOnRecord } from './reserve.js';
-import { takeAnswer } from './take-answer.js';
-import type { AnswerTerms, Desk } from './take-answer.js';
+import { acceptAnswer } from './take-answer.js';
+import type { AnswerTerms, BatchCase } from './take-answer.js';
 
-interface Yes {
+interface ConfirmationRequest {
   readonly caller: Caller;
   readonly requestId: string;
   readonly dto: ConfirmationDto;
@@ -37,33 +37,33 @@ interface Yes {
   readonly key: AnswerKey | undefined;
 }
 
-type Entry = Traced<Yes>;
+type Entry = Traced<ConfirmationRequest>;
 
-/** An answer that was taken, with what it writes. */
+/** A partner's accepted reply, with the rows to write for it. */
 interface Accepted {
   readonly entry: Entry;
   readonly write: ConfirmationWrite;
   readonly reservations: readonly ReservationWrite[];
   readonly view: ConfirmationView;
-  readonly desk: Desk;
+  readonly desk: BatchCase;
   readonly offer: OfferRow;
   readonly capacities: ReadonlyMap<ServiceCode, CapacityOnRecord>;
 }
 
 /**
- * Takes confirmations. Those that arrive together share a transaction: the counters of a sought-after partner are locked once a
- * batch, and the last place is taken once because it is counted under that lock, and by a constraint besides.
+ * Records confirmations. Confirmations that arrive together share a transaction, so a busy partner's counters are locked once per batch.
+ * That lock and a constraint both ensure that the last place is taken only once.
  */
 @Injectable()
 export class ConfirmationService {
-  private readonly batches = new Batches<Yes, ConfirmationView>((entries) => this.handle(entries));
+  private readonly batches = new Batches<ConfirmationRequest, ConfirmationView>((entries) => this.handle(entries));
 
   constructor(
     private readonly transactions: Transactions,
     private readonly cases: SupportCaseService,
     private readonly directory: PartnerDirectory,
     private readonly catalogues: CatalogueService,
-    private readonly hours: ArrivalTimeService,
+    private readonly arrivalTimes: ArrivalTimeService,
     private readonly clock: Clock,
   ) {}
 
@@ -78,7 +78,7 @@ export class ConfirmationService {
     return this.batches.add({ caller, requestId: requestId.toLowerCase(), dto, channel, key: answerKey() });
   }
 
-  /** Of one caller, in whose context the answers are written. */
+  /** Handles one caller's batch, and writes it in that caller's context. */
   private async handle(entries: readonly Entry[]): Promise<readonly Outcome<ConfirmationView>[]> {
     const [first] = entries;
     if (first === undefined) return [];
@@ -93,54 +93,54 @@ export class ConfirmationService {
     });
   }
 
-  /** Locks and reads what the answers are judged by: all of each case, and the places of its partners. */
+  /** Locks and reads everything needed to validate the replies: each case, and its partners' capacity. */
   private async gather(tx: Tx, entries: readonly Entry[]): Promise<Gathered> {
     const cases = await this.cases.lockFor(
       tx,
       entries.map((entry) => entry.requestId),
     );
-    const desks = await this.desksOf(tx, entries, cases);
+    const batchCases = await this.batchCasesOf(tx, entries, cases);
     const found: (Found | { readonly error: Problem })[] = [];
-    for (const entry of entries) found.push(await this.find(tx, entry, desks.get(entry.requestId)));
+    for (const entry of entries) found.push(await this.find(tx, entry, batchCases.get(entry.requestId)));
     return { cases, found, capacities: await this.lockCapacities(tx, found) };
   }
 
-  /** The desk of each request that was answered; requests that are superseded lead to the desk of their case. */
-  private async desksOf(tx: Tx, entries: readonly Entry[], cases: ReadonlyMap<string, SupportCase>): Promise<Map<string, Desk>> {
-    const desks = new Map([...cases].map(([caseRef, each]) => [caseRef, deskOf(each)]));
-    const byRequest = new Map([...desks.values()].map((desk) => [desk.requestId, desk]));
+  /** Returns the case's working state for each request in the batch of replies. A superseded request also maps to its case. */
+  private async batchCasesOf(tx: Tx, entries: readonly Entry[], cases: ReadonlyMap<string, SupportCase>): Promise<Map<string, BatchCase>> {
+    const batchCases = new Map([...cases].map(([caseRef, each]) => [caseRef, batchCaseOf(each)]));
+    const byRequest = new Map([...batchCases.values()].map((batchCase) => [batchCase.requestId, batchCase]));
     const older = entries.map((entry) => entry.requestId).filter((id) => !byRequest.has(id));
     const caseOf = older.length === 0 ? new Map<string, string>() : await caseOfRequests(tx, older);
     for (const [requestId, caseRef] of caseOf) {
-      const desk = desks.get(caseRef);
-      if (desk !== undefined) byRequest.set(requestId, desk);
+      const batchCase = batchCases.get(caseRef);
+      if (batchCase !== undefined) byRequest.set(requestId, batchCase);
     }
     return byRequest;
   }
 
-  /** The desk and the offer an entry is about, or why it is not answered. */
-  private async find(tx: Tx, entry: Entry, desk: Desk | undefined): Promise<Found | { readonly error: Problem }> {
+  /** Returns the case and offer that an entry refers to, or why it is refused. */
+  private async find(tx: Tx, entry: Entry, batchCase: BatchCase | undefined): Promise<Found | { readonly error: Problem }> {
     const { caller, requestId, dto } = entry;
-    const offer = desk === undefined ? null : answerableOffer(desk.offers, answering(caller, dto.onBehalf));
-    if (desk === undefined || offer === null)
-      return { error: new NotYours('The support request was not found, or your organisation is not being asked for it.') };
+    const offer = batchCase === undefined ? null : answerableOffer(batchCase.offers, answering(caller, dto.onBehalf));
+    if (batchCase === undefined || offer === null)
+      return { error: new NotFoundOrDenied('The support request was not found, or your organisation is not being asked for it.') };
     if (offer.pause !== null) return { error: requestPaused() };
-    const tooLong = desk.need.host === undefined ? daysProblem(dto) : undefined;
+    const tooLong = batchCase.need.host === undefined ? daysProblem(dto) : undefined;
     if (tooLong !== undefined) return { error: tooLong };
-    if (desk.requestId !== requestId) {
+    if (batchCase.requestId !== requestId) {
       const asked = await this.cases.needOf(tx, requestId);
-      if (asked === null || !isSameNeed(asked, desk.need)) {
+      if (asked === null || !isSameNeed(asked, batchCase.need)) {
         return {
           error: new Problem(
             'request-superseded',
             412,
             'The request has been amended. Read the amendment named in `current`, and answer that.',
-            { current: desk.requestId },
+            { current: batchCase.requestId },
           ),
         };
       }
     }
-    return { entry, desk, offer };
+    return { entry, desk: batchCase, offer };
   }
 
   private lockCapacities(
@@ -157,44 +157,44 @@ export class ConfirmationService {
   }
 
   private take(
-    { entry, desk, offer }: Found,
+    { entry, desk: batchCase, offer }: Found,
     capacities: Map<string, Map<ServiceCode, CapacityOnRecord>>,
     at: Date,
   ): Accepted | { error: Problem } {
     const { dto } = entry;
     const today = dayOf(at);
     const place = this.directory.place(offer.placeId);
-    const need = this.cases.neededNow(desk, at);
+    const need = this.cases.neededNow(batchCase, at);
     const there = capacities.get(offer.placeId) ?? new Map<ServiceCode, CapacityOnRecord>();
     const terms: AnswerTerms = {
       today,
       partnerObstacles:
         place === undefined
           ? ['not-vetted']
-          : [...partnerObstacles(place, today, need.window?.latest), ...outgrown(place, need, dto.services)],
+          : [...vettingBlockers(place, today, need.window?.latest), ...newBlockers(place, need, dto.services)],
       capacities: there,
       terms: (code) => this.catalogues.termsFor(code, need),
       validity: () => validityOf(need.window ?? { earliest: today, latest: today }, at, this.catalogues.catalogue.confirmation),
     };
     const answer = withinHostRequest(answerOf(dto), need);
-    const taken = takeAnswer(answer, offer, { ...desk, need }, terms);
+    const taken = acceptAnswer(answer, offer, { ...batchCase, need }, terms);
     if ('slug' in taken) return { error: new Problem(taken.slug, taken.status, taken.detail, taken.members) };
-    const write = confirmationOf(answer, { ...offer, siteId: place?.siteId ?? null }, desk, taken, {
+    const write = confirmationOf(answer, { ...offer, siteId: place?.siteId ?? null }, batchCase, taken, {
       userId: entry.caller.userId,
       person: entry.caller.person,
       channel: entry.channel,
       confirmationId: newId(),
     });
-    desk.confirmations.push(liveOf(write, need.heads.adults, place?.premises ?? [], at));
-    // By id: another answer of this batch may have replaced the row that was found.
-    const index = desk.offers.findIndex((each) => each.offerId === offer.offerId);
-    // Its partner reads its offer from now on as what it has to give.
-    const others = desk.confirmations.filter(({ partnerId }) => partnerId !== offer.partnerId).flatMap(({ services }) => services);
-    const answered = { ...offer, services: offer.services.filter((code) => !others.includes(code)) };
-    desk.offers.splice(index, 1, { ...answered, state: 'confirmed' });
+    batchCase.confirmations.push(liveOf(write, need.heads.adults, place?.premises ?? [], at));
+    // Searches by id, because another reply in this batch may have replaced the row that was found.
+    const index = batchCase.offers.findIndex((each) => each.offerId === offer.offerId);
+    // From now on the offer lists only the services that this partner has to provide.
+    const others = batchCase.confirmations.filter(({ partnerId }) => partnerId !== offer.partnerId).flatMap(({ services }) => services);
+    const answered = { ...offer, services: [...new Set([...offer.services, ...taken.services])].filter((code) => !others.includes(code)) };
+    batchCase.offers.splice(index, 1, { ...answered, state: 'confirmed' });
     const { confirmationId, caseRef } = write;
     const reservations = taken.reserved.map((each) => ({ ...each, reservationId: newId(), confirmationId, caseRef }));
-    return { entry, desk, offer: answered, write, reservations, capacities: there, view: viewOf(write) };
+    return { entry, desk: batchCase, offer: answered, write, reservations, capacities: there, view: viewOf(write) };
   }
 
   private async write(tx: Tx, accepted: readonly Accepted[], cases: ReadonlyMap<string, SupportCase>, at: Date): Promise<void> {
@@ -203,7 +203,7 @@ export class ConfirmationService {
       accepted.map((each) => each.write),
       at,
     );
-    await asSystem(tx, () => this.follow(tx, accepted, cases, at));
+    await asSystem(tx, () => this.applyEffects(tx, accepted, cases, at));
     await recordAudit(
       tx,
       accepted.map(({ entry, write }) => ({
@@ -219,27 +219,27 @@ export class ConfirmationService {
       accepted.flatMap(({ entry, view }) => (entry.key === undefined ? [] : [{ key: entry.key, answer: view }])),
     );
     afterCommit(tx, () => {
-      this.directory.took(leftAfter(accepted), at);
+      this.directory.recordReserved(leftAfter(accepted), at);
     });
   }
 
-  /** What a yes brings with it: places are held, whoever else was asked hears that it is settled, and the case is told. */
-  private async follow(tx: Tx, accepted: readonly Accepted[], cases: ReadonlyMap<string, SupportCase>, at: Date): Promise<void> {
+  /** Applies the effects of confirmations: reserves places, releases other partners' offers and notifies the case. */
+  private async applyEffects(tx: Tx, accepted: readonly Accepted[], cases: ReadonlyMap<string, SupportCase>, at: Date): Promise<void> {
     await reserveFor(
       tx,
       accepted.flatMap((each) => each.reservations),
       at,
     );
-    const messages = accepted.map(({ write, desk }) =>
+    const messages = accepted.map(({ write, desk: batchCase }) =>
       write.state === 'standing'
         ? supportConfirmed({ ...write, version: 1, othersConditions: null, validUntil: new Date(write.validUntil) })
-        : callBackAwaited(write, write.country, at, desk.need.host === undefined ? undefined : HOST_AUTHORITY),
+        : callBackAwaited(write, write.country, at, batchCase.need.host === undefined ? undefined : HOST_AUTHORITY),
     );
-    // Who promises to trace her family is no longer to stop that.
+    // A partner that confirms family tracing again is no longer ordered to stop it.
     const tracing = accepted.filter(({ write }) => write.services.includes(FAMILY_TRACING));
-    const confirmed = [...new Set(accepted.map((each) => each.desk))].flatMap((desk) => {
-      const before = cases.get(desk.caseRef);
-      return before === undefined ? [] : [{ before, confirmations: desk.confirmations, offers: desk.offers }];
+    const confirmed = [...new Set(accepted.map((each) => each.desk))].flatMap((batchCase) => {
+      const before = cases.get(batchCase.caseRef);
+      return before === undefined ? [] : [{ before, confirmations: batchCase.confirmations, offers: batchCase.offers }];
     });
     await this.cases.confirmed(
       tx,
@@ -248,31 +248,32 @@ export class ConfirmationService {
       at,
       [...messages, ...tracing.map(({ write }) => attentionCleared(tracingKey(write), at))],
     );
-    const counting = accepted.filter(({ write }) => write.state === 'standing').map(({ write }) => write.caseRef);
-    if (counting.length > 0) await this.hours.askLeads(tx, counting, at);
+    const activeCaseRefs = accepted.filter(({ write }) => write.state === 'standing').map(({ write }) => write.caseRef);
+    if (activeCaseRefs.length > 0) await this.arrivalTimes.askLeads(tx, activeCaseRefs, at);
     await this.writeLetters(tx, accepted, cases, at);
   }
 
   private async writeLetters(tx: Tx, accepted: readonly Accepted[], cases: ReadonlyMap<string, SupportCase>, at: Date): Promise<void> {
-    // Links of promises that are over would come to life with this one. New ones replace them: abroad they carry the alarm.
-    const anew = accepted.filter(
-      ({ offer, desk }) =>
-        offer.version > 0 && cases.get(desk.caseRef)?.confirmations.every(({ partnerId }) => partnerId !== offer.partnerId),
+    // Replaces the links of ended confirmations, which would work again with the new confirmation. Revoking them is not enough, because
+    // after the departure the partner needs a link to raise alarms.
+    const reconfirmed = accepted.filter(
+      ({ offer, desk: batchCase }) =>
+        offer.version > 0 && cases.get(batchCase.caseRef)?.confirmations.every(({ partnerId }) => partnerId !== offer.partnerId),
     );
-    const replaced = await endPromiseLinks(
+    const replaced = await revokeConfirmationLinks(
       tx,
-      anew.map(({ offer }) => offer.offerId),
+      reconfirmed.map(({ offer }) => offer.offerId),
       at,
     );
-    // Who answers without an account changes its mind without one, and sees what was recorded for it.
-    const byOtherWays = accepted.filter(({ write }) => write.channel !== 'account').map(({ offer }) => offer.offerId);
-    await this.cases.write(tx, [...replaced, ...byOtherWays], 'kept', at);
+    // A partner that replied without an account gets a link, to see what was recorded and to withdraw.
+    const withoutAccount = accepted.filter(({ write }) => write.channel !== 'account').map(({ offer }) => offer.offerId);
+    await this.cases.sendLetters(tx, [...replaced, ...withoutAccount], 'kept', at);
   }
 }
 
 interface Found {
   readonly entry: Entry;
-  readonly desk: Desk;
+  readonly desk: BatchCase;
   readonly offer: OfferRow;
 }
 
@@ -282,7 +283,7 @@ interface Gathered {
   readonly capacities: Map<string, Map<ServiceCode, CapacityOnRecord>>;
 }
 
-/** What partners have left after all answers of a batch, which moved these counters in place. */
+/** Returns the places that partners have left after a batch. The batch's confirmations have already updated these counters in place. */
 function leftAfter(accepted: readonly Accepted[]): TakenPlaces[] {
   const partners = new Map(accepted.map(({ capacities, write }) => [capacities, write.partnerId]));
   return [...partners].flatMap(([capacities, partnerId]) =>
@@ -290,7 +291,7 @@ function leftAfter(accepted: readonly Accepted[]): TakenPlaces[] {
   );
 }
 
-function deskOf(each: SupportCase): Desk {
+function batchCaseOf(each: SupportCase): BatchCase {
   const { caseRef, requestId, revision, phase, need, arrivesBy } = each;
   return { caseRef, requestId, revision, phase, need, arrivesBy, confirmations: [...each.confirmations], offers: [...each.offers] };
 }
@@ -301,9 +302,11 @@ function viewOf(write: ConfirmationWrite): ConfirmationView {
 }
 
 /**
- * What has changed since it was asked: the partner moved, lost its licence, takes others than these people. It is never told that a place
- * is one of risk to somebody (docs/concepts/support.md).
+ * Returns why the partner has become unsuitable since it was asked, such as a move, a lost licence or new restrictions. The partner is
+ * never told that a location is a place of risk (docs/concepts/support.md).
  */
-function outgrown(place: Candidate, need: SupportNeed, services: readonly ServiceCode[]): string[] {
-  return [...new Set(lastingObstacles(place, need, services).map((obstacle) => (obstacle === 'place-excluded' ? 'place' : obstacle)))];
+function newBlockers(place: Candidate, need: SupportNeed, services: readonly ServiceCode[]): string[] {
+  return [
+    ...new Set(continuedSuitabilityBlockers(place, need, services).map((obstacle) => (obstacle === 'place-excluded' ? 'place' : obstacle))),
+  ];
 }

@@ -16,9 +16,9 @@ import { RabbitMqClient } from '@safeguard/messaging';
 import { newId } from '@safeguard/platform';
 import { until, untilWaitingForLock } from '@safeguard/testing';
 import pg from 'pg';
-import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, person } from '../../../test/harness.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OPERATOR, OTHER, person } from '../../../test/harness.js';
 import { about, held, service, useConfirmationFixture } from '../../../test/confirmation-fixture.js';
-import { EarlierFundingService } from '../support-request/earlier-funding.service.js';
+import { EarlierFundingService } from '../../upgrades/earlier-funding.service.js';
 
 useConfirmationFixture();
 
@@ -36,11 +36,11 @@ test('a full confirmation holds capacity, releases other offers and notifies int
   expect(answer.body).toMatchObject({
     state: 'standing',
     lead: true,
-    services: EIGHT,
+    services: BASELINE_SERVICES,
     validUntil: '2027-03-27T23:59:59.000Z',
     reaffirmBy: null,
   });
-  const confirmed = await service.expectLeft(SupportConfirmed, about(message.caseRef));
+  const confirmed = await service.expectPublished(SupportConfirmed, about(message.caseRef));
   expect(confirmed).toMatchObject({
     confirmationId: answer.body.confirmationId,
     version: 1,
@@ -57,29 +57,29 @@ test('a full confirmation holds capacity, releases other offers and notifies int
   expect((await service.call(OTHER, 'get', `/api/support-requests/${requestId}`)).status).toBe(404);
 });
 
-test('a confirmation carries the funding terms of its offer, and one of an earlier release is repeated once with them', async () => {
+test('a confirmation carries its offer’s funding terms, and one from an earlier release is republished once with them', async () => {
   const funding = { payer: 'Fund North', currency: 'EUR', most: 2000, months: 6, paidWithinDays: 30 };
   await service.call('sara.senior', 'post', '/api/funding-terms', funding);
   await service.partner('ngo-harbour');
   const message = facts();
   await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
-  const confirmed = await service.expectLeft(SupportConfirmed, about(message.caseRef));
+  const confirmed = await service.expectPublished(SupportConfirmed, about(message.caseRef));
   expect(confirmed.funding).toEqual(funding);
 
   const earlier = service.app.get(EarlierFundingService);
-  expect(await earlier.tell()).toBe(0);
+  expect(await earlier.publishMissing()).toBe(0);
   await service.db.query('UPDATE confirmation SET funding_told = false');
-  expect([await earlier.tell(), await earlier.tell()]).toEqual([1, 0]);
+  expect([await earlier.publishMissing(), await earlier.publishMissing()]).toEqual([1, 0]);
   await service.drain();
-  await until(() => service.left(SupportConfirmed, about(message.caseRef)).length === 2);
-  expect(service.left(SupportConfirmed, about(message.caseRef))).toEqual([confirmed, confirmed]);
+  await until(() => service.published(SupportConfirmed, about(message.caseRef)).length === 2);
+  expect(service.published(SupportConfirmed, about(message.caseRef))).toEqual([confirmed, confirmed]);
   await service.db.query('DELETE FROM funding_terms');
 });
 
 test('200 concurrent confirmations take exactly 50 places', async () => {
-  await service.partner('ngo-harbour', { places: 50, services: EIGHT });
+  await service.partner('ngo-harbour', { places: 50, services: BASELINE_SERVICES });
   const requests = await Promise.all(Array.from({ length: 50 }, () => service.requested(facts())));
-  // The others were asked while there were places: the last place is decided at the confirmation.
+  // Raises capacity so that the remaining requests also get offers. Who gets the last place is decided only on confirmation.
   await service.db.query(`UPDATE partner_service SET places = 200`);
   const more = await Promise.all(Array.from({ length: 150 }, () => service.requested(facts())));
   await service.db.query(`UPDATE partner_service SET places = 50`);
@@ -94,7 +94,7 @@ test('200 concurrent confirmations take exactly 50 places', async () => {
       left: expect.arrayContaining([{ service: 'SV-23', free: 0 }]),
     });
   }
-  expect(await Promise.all(EIGHT.map(held))).toEqual(EIGHT.map(() => 50));
+  expect(await Promise.all(BASELINE_SERVICES.map(held))).toEqual(BASELINE_SERVICES.map(() => 50));
   expect(await service.rows(`SELECT count(*)::int AS count FROM confirmation WHERE state = 'standing'`)).toEqual([{ count: 50 }]);
   await service.settled();
 });
@@ -117,7 +117,7 @@ test('each concurrent confirmation keeps its own trace', async () => {
   }
 });
 
-test('a confirmation does not wait for another partner’s', async () => {
+test('a confirmation is not blocked by another partner’s confirmation', async () => {
   await service.partner('ngo-harbour');
   await service.partner('ngo-lighthouse');
   const [one, two] = [await service.requested(facts()), await service.requested(facts())];
@@ -139,7 +139,7 @@ test('a confirmation does not wait for another partner’s', async () => {
 
 test('the last bed of a night is taken only once', async () => {
   const shelter = { facts: { ...facts().facts, safeHousing: 'no' as const } };
-  await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-03', 'SV-04'], places: 100 });
+  await service.partner('ngo-harbour', { services: [...BASELINE_SERVICES, 'SV-03', 'SV-04'], places: 100 });
   await service.db.query(`UPDATE partner_service SET places = 5 WHERE code = 'SV-03'`);
   const cases = [];
   for (let index = 0; index < 12; index += 1) {
@@ -149,7 +149,7 @@ test('the last bed of a night is taken only once', async () => {
   const answers = await Promise.all(
     cases.map(({ requestId }, index) =>
       service.confirm(COORDINATOR, requestId, {
-        services: [...EIGHT, 'SV-03', 'SV-04'],
+        services: [...BASELINE_SERVICES, 'SV-03', 'SV-04'],
         coversFrom: index % 2 === 0 ? '2027-03-20' : '2027-03-22',
         coversTo: index % 2 === 0 ? '2027-03-24' : '2027-03-30',
       }),
@@ -181,7 +181,7 @@ test('the database rejects overbooking and direct writes of held places', async 
 });
 
 test('counts units per person: a mother with three children', async () => {
-  const services = [...EIGHT, 'SV-03', 'SV-04', 'SV-14'];
+  const services = [...BASELINE_SERVICES, 'SV-03', 'SV-04', 'SV-14'];
   await service.partner('ngo-harbour', {
     services,
     partner: { childLicensed: true, childPolicy: true, childStaffVetted: true },
@@ -213,7 +213,7 @@ test('a refusal for lack of places reveals neither days nor group size', async (
   }
 });
 
-test('an Idempotency-Key repeats the answer and rejects a different body', async () => {
+test('a repeated Idempotency-Key returns the same response, and is rejected with a different body', async () => {
   await service.partner('ngo-harbour');
   const { requestId } = await service.requested(facts());
   const headers = { 'idempotency-key': newId() };
@@ -237,15 +237,15 @@ test('two partners share a case, with one lead and no service twice', async () =
   const offers = await service.rows<{ organisation: string; services: string[] }>(
     'SELECT organisation, services FROM offer ORDER BY organisation',
   );
-  expect(offers.flatMap((offer) => offer.services).sort()).toEqual([...EIGHT].sort());
+  expect(offers.flatMap((offer) => offer.services).sort()).toEqual([...BASELINE_SERVICES].sort());
   for (const [user, offer] of [
     [COORDINATOR, offers[0]],
     [OTHER, offers[1]],
   ] as const) {
     expect((await service.confirm(user, requestId, { services: offer?.services })).status).toBe(201);
   }
-  await until(() => service.left(SupportConfirmed, about(message.caseRef)).length === 2);
-  expect(service.left(SupportConfirmed, about(message.caseRef)).filter((each) => each.lead)).toHaveLength(1);
+  await until(() => service.published(SupportConfirmed, about(message.caseRef)).length === 2);
+  expect(service.published(SupportConfirmed, about(message.caseRef)).filter((each) => each.lead)).toHaveLength(1);
 });
 
 test('a partial confirmation leaves the rest to other partners', async () => {
@@ -255,12 +255,34 @@ test('a partial confirmation leaves the rest to other partners', async () => {
   expect((await service.confirm(COORDINATOR, requestId, { services: ['SV-01', 'SV-23'] })).status).toBe(201);
   const again = await service.confirm(OTHER, requestId, { services: ['SV-01', 'SV-23'] });
   expect([again.status, again.body.type, again.body.services]).toEqual([409, '/problems/already-covered', ['SV-01', 'SV-23']]);
-  const rest = EIGHT.filter((code) => code !== 'SV-01' && code !== 'SV-23');
-  // One tap says yes to all that was asked.
+  const rest = BASELINE_SERVICES.filter((code) => code !== 'SV-01' && code !== 'SV-23');
+  // One tap confirms everything that was requested.
   const answer = await service.confirm(OTHER, requestId);
   expect([answer.status, answer.body.lead, answer.body.services, await held('SV-01')]).toEqual([201, false, rest, 1]);
   const { body } = await service.call(OTHER, 'get', `/api/support-requests/${requestId}`);
   expect(body.services.map(({ code }: { code: string }) => code).sort()).toEqual(rest);
+});
+
+test('a partial answer is shown as given, the next partner is asked only for the rest, and the first can still complete it', async () => {
+  await service.partner('ngo-harbour');
+  await service.partner('ngo-lighthouse');
+  const { requestId } = await service.requested(facts());
+  const path = `/api/support-requests/${requestId}`;
+  const officer = { sub: 'any.officer', organisation: 'authority-north', roles: ['officer'] };
+  const [last, ...rest] = BASELINE_SERVICES;
+  const read = async (caller, below = '') => (await service.call(caller, 'get', path + below)).body;
+  const answer = async () => (await read(officer, '/matching')).partners.find(({ organisation }) => organisation === 'ngo-harbour').asked;
+  expect((await service.confirm(COORDINATOR, requestId, { services: rest })).status).toBe(201);
+  expect(await answer()).toMatchObject({ state: 'confirmed', services: rest, notProvided: [last], reason: null });
+  expect((await read(OTHER)).services.map(({ code }) => code)).toEqual([last]);
+  expect(await read(COORDINATOR)).toMatchObject({ confirmedServices: rest, remainingServices: [last] });
+
+  expect((await service.call(COORDINATOR, 'post', `${path}/decline`, { services: [last], reason: 'funding' })).status).toBeLessThan(300);
+  expect(await answer()).toMatchObject({ state: 'confirmed', services: rest, notProvided: [last], reason: 'funding' });
+  expect((await read(COORDINATOR)).remainingServices).toEqual([last]);
+
+  expect((await service.confirm(COORDINATOR, requestId, { services: [last] })).status).toBe(201);
+  expect([(await answer()).notProvided, (await read(COORDINATOR)).remainingServices]).toEqual([[], []]);
 });
 
 test.each([
@@ -315,10 +337,13 @@ test('a suspended partner cannot confirm and loses its confirmations', async () 
   const refused = await service.confirm(COORDINATOR, two.requestId);
   expect([refused.status, refused.body.type, refused.body.reasons]).toEqual([409, '/problems/partner-not-eligible', ['suspended']]);
   await service.due();
-  expect(await service.expectLeft(SupportLapsed, about(first.caseRef))).toMatchObject({ services: EIGHT, partnerOut: true });
-  // For the cases in which it has promised nothing.
-  await service.expectLeft(PartnerOut, ({ country }) => country === 'MD');
-  expect(await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === first.caseRef)).toMatchObject({
+  expect(await service.expectPublished(SupportLapsed, about(first.caseRef))).toMatchObject({
+    services: BASELINE_SERVICES,
+    partnerOut: true,
+  });
+  // This message covers the cases in which the partner has confirmed nothing.
+  await service.expectPublished(PartnerOut, ({ country }) => country === 'MD');
+  expect(await service.expectPublished(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === first.caseRef)).toMatchObject({
     severity: 'high',
     audience: [{ role: 'officer' }],
   });
@@ -326,7 +351,7 @@ test('a suspended partner cannot confirm and loses its confirmations', async () 
   expect(await service.rows(`SELECT DISTINCT state FROM offer`)).toEqual([{ state: 'released' }]);
 });
 
-test('a partner that moves near a place of risk loses the affected cases', async () => {
+test('a partner that moves its premises near a place of risk is removed from the affected cases', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const inDanger = { excludedPlaces: ['MD-CU'] };
   const [first, second, unconcerned] = [facts(inDanger), facts(inDanger), facts()];
@@ -339,26 +364,34 @@ test('a partner that moves near a place of risk loses the affected cases', async
   const refused = await service.confirm(COORDINATOR, two.requestId);
   expect([refused.status, refused.body.type, refused.body.reasons]).toEqual([409, '/problems/partner-not-eligible', ['place']]);
   await service.due();
-  await service.expectLeft(SupportLapsed, about(first.caseRef));
-  await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === first.caseRef);
+  await service.expectPublished(SupportLapsed, about(first.caseRef));
+  await service.expectPublished(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === first.caseRef);
   expect(await service.rows(`SELECT case_ref AS "caseRef" FROM confirmation WHERE state = 'standing'`)).toEqual([
     { caseRef: unconcerned.caseRef },
   ]);
 });
 
 describe('a shelter whose premises change', () => {
-  const HOUSED = [...EIGHT, 'SV-03', 'SV-04'];
+  const HOUSED = [...BASELINE_SERVICES, 'SV-03', 'SV-04'];
   const move = (premises: string[]) => service.db.query('UPDATE partner_place SET premises = $1', [premises]);
-  const stands = ({ caseRef, confirmationId }: SupportConfirmed) =>
-    service.app
-      .get(RabbitMqClient)
-      .ask(messageOf(SupportStandingQuestion, { caseRef, revision: 1, confirmationIds: [confirmationId] }), StandingAnswer, {
+  const checkFreshness = ({ caseRef, confirmationId }: SupportConfirmed) =>
+    service.app.get(RabbitMqClient).ask(
+      messageOf(SupportStandingQuestion, {
+        heardConditions: [],
+        departing: false,
+        caseRef,
+        revision: 1,
+        confirmationIds: [confirmationId],
+      }),
+      StandingAnswer,
+      {
         timeoutMs: 5_000,
-      });
+      },
+    );
   const confirm = async (requestId: string, services = HOUSED) => {
     const { status, body } = await service.confirm(COORDINATOR, requestId, { services });
     expect(status).toBe(201);
-    return service.expectLeft(SupportConfirmed, ({ confirmationId }) => confirmationId === body.confirmationId);
+    return service.expectPublished(SupportConfirmed, ({ confirmationId }) => confirmationId === body.confirmationId);
   };
   const housed = async (premises = ['MD-BA', 'MD-OR'], excludedPlaces: string[] = []) => {
     await service.partner('ngo-harbour', { services: HOUSED, place: { premises } });
@@ -368,17 +401,17 @@ describe('a shelter whose premises change', () => {
 
   test('loses only its bed confirmations, and is asked again', async () => {
     const before = await housed();
-    const atHome = await confirm((await service.requested(facts())).requestId, EIGHT);
+    const atHome = await confirm((await service.requested(facts())).requestId, BASELINE_SERVICES);
     await service.due();
     await move(['MD-BA', 'MD-OR', 'MD-SO']);
     await service.due();
-    await service.expectLeft(SupportLapsed, about(before.caseRef));
-    await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === before.caseRef);
-    expect([atHome.siteId, (await stands(atHome)).stands]).toEqual([null, true]);
+    await service.expectPublished(SupportLapsed, about(before.caseRef));
+    await service.expectPublished(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === before.caseRef);
+    expect([atHome.siteId, (await checkFreshness(atHome)).stands]).toEqual([null, true]);
     const after = await confirm(before.supportRequestId);
     expect([before.siteId, after.siteId]).toEqual([expect.any(String), expect.any(String)]);
     expect(after.siteId).not.toBe(before.siteId);
-    expect(await stands(after)).toMatchObject({ stands: true });
+    expect(await checkFreshness(after)).toMatchObject({ stands: true });
   });
 
   test.each([
@@ -387,43 +420,43 @@ describe('a shelter whose premises change', () => {
     [['MD-OR', 'MD-BA'], true],
     [['MD-OR'], true],
   ])('premises %j, before the worker runs: valid %s (G-10)', async (premises, expected) => {
-    const promise = await housed();
+    const confirmation = await housed();
     await move(premises);
-    expect(await stands(promise)).toMatchObject({ stands: expected });
+    expect(await checkFreshness(confirmation)).toMatchObject({ stands: expected });
   });
 
   test('stating districts for the first time is not a move', async () => {
-    const promise = await housed([]);
+    const confirmation = await housed([]);
     await move(['MD-BA']);
-    expect(await stands(promise)).toMatchObject({ stands: true });
+    expect(await checkFreshness(confirmation)).toMatchObject({ stands: true });
   });
 
   test.each([
     ['a move within its district', ['MD-BA'], { premises: ['MD-BA'], moved: true }, false],
     ['nothing of its districts', ['MD-BA'], {}, true],
-  ])('the operator states %s', async (_, premises, said, expected) => {
-    const promise = await housed(premises);
-    const path = `/api/partners/${promise.partnerId}`;
+  ])('the operator states %s', async (_, premises, stated, expected) => {
+    const confirmation = await housed(premises);
+    const path = `/api/partners/${confirmation.partnerId}`;
     const { version, places } = (await service.call(OPERATOR, 'get', path)).body;
-    const place = { placeId: places[0].placeId, country: 'MD', label: 'House', ...said };
+    const place = { placeId: places[0].placeId, country: 'MD', label: 'House', ...stated };
     const { body } = await service.call(OPERATOR, 'patch', path, { places: [place] }, { 'if-match': String(version) });
     expect(body).toMatchObject({ proposed: null, places: [{ premises: ['MD-BA'] }] });
-    expect(await stands(promise)).toMatchObject({ stands: expected });
-    const logged = await service.rows(`SELECT FROM audit_entry WHERE subject = $1 AND detail ? 'moved'`, [promise.partnerId]);
+    expect(await checkFreshness(confirmation)).toMatchObject({ stands: expected });
+    const logged = await service.rows(`SELECT FROM audit_entry WHERE subject = $1 AND detail ? 'moved'`, [confirmation.partnerId]);
     expect(logged).toHaveLength(expected ? 0 : 1);
   });
 
-  test('a move shortly before the journey raises its own alert with the reason', async () => {
+  test('a move shortly before the journey raises a separate alert that states the reason', async () => {
     const { caseRef, supportRequestId } = await housed();
     service.clock.set('2027-03-20T09:00:00Z');
     await move(['MD-SO']);
     await service.due();
     const dedupeKey = `AL-10:${caseRef}`;
-    const alert = await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === caseRef);
+    const alert = await service.expectPublished(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === caseRef);
     expect(alert).toMatchObject({ dedupeKey, severity: 'critical', reasons: expect.arrayContaining(['site-changed', 'SV-03']) });
     expect(alert.audience).toContainEqual({ role: 'partner-coordinator', organisation: 'ngo-harbour' });
     await confirm(supportRequestId);
-    await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+    await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   });
 
   test('a move near a place of risk after departure alerts officers and monitors', async () => {
@@ -431,7 +464,7 @@ describe('a shelter whose premises change', () => {
     await service.db.query(`UPDATE support_case SET phase = 'departed' WHERE case_ref = $1`, [caseRef]);
     await move(['MD-CU']);
     await service.due();
-    const alert = await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === caseRef);
+    const alert = await service.expectPublished(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === caseRef);
     expect(alert.severity).toBe('critical');
     expect(alert.audience).toEqual(expect.arrayContaining([{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]));
   });
@@ -464,26 +497,30 @@ test.each([
   expect((await service.call(COORDINATOR, 'get', `/api/support-requests/${requestId}`)).status).toBe(404);
 });
 
-test('a decline passes the request to the next partner', async () => {
-  await service.partner('ngo-harbour', { services: EIGHT });
+test('after a partner declines, the request is offered to the next partner', async () => {
+  await service.partner('ngo-harbour', { services: BASELINE_SERVICES });
   const message = facts();
   const { requestId } = await service.requested(message);
   await service.partner('ngo-lighthouse');
   const answer = await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/decline`, { reason: 'capacity' });
-  expect([answer.status, answer.body.declined]).toEqual([200, EIGHT]);
-  expect(await service.expectLeft(SupportDeclined, about(message.caseRef))).toMatchObject({
+  expect([answer.status, answer.body.declined]).toEqual([200, BASELINE_SERVICES]);
+  expect(await service.expectPublished(SupportDeclined, about(message.caseRef))).toMatchObject({
     version: 1,
     reason: 'capacity',
-    services: EIGHT,
+    services: BASELINE_SERVICES,
   });
   expect(await service.rows('SELECT organisation, state FROM offer ORDER BY organisation')).toEqual([
     { organisation: 'ngo-harbour', state: 'declined' },
     { organisation: 'ngo-lighthouse', state: 'open' },
   ]);
   await service.call(OTHER, 'post', `/api/support-requests/${requestId}/decline`, { reason: 'funding' });
-  expect(await service.expectLeft(SupportRequested, (each) => each.caseRef === message.caseRef && each.partnersAsked === 0)).toMatchObject({
+  expect(
+    await service.expectPublished(SupportRequested, (each) => each.caseRef === message.caseRef && each.partnersAsked === 0),
+  ).toMatchObject({
     version: 2,
   });
+  const alert = await service.expectPublished(AttentionRaised, (each) => each.dedupeKey === `AL-09:declined:${message.caseRef}`);
+  expect(alert).toMatchObject({ caseRef: message.caseRef, audience: [{ role: 'officer', organisation: 'authority-north' }] });
   expect((await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/decline`, { reason: 'why not' })).status).toBe(422);
 });
 
@@ -495,9 +532,9 @@ test('a withdrawal frees places, notifies and asks other partners', async () => 
   await service.partner('ngo-lighthouse');
   service.clock.set('2027-03-20T09:00:00Z');
   const answer = await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'safety' });
-  expect([answer.status, answer.body.withdrawn]).toEqual([200, EIGHT]);
-  expect(await service.expectLeft(SupportWithdrawn, about(message.caseRef))).toMatchObject({ version: 2, reason: 'safety' });
-  const alert = await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === message.caseRef);
+  expect([answer.status, answer.body.withdrawn]).toEqual([200, BASELINE_SERVICES]);
+  expect(await service.expectPublished(SupportWithdrawn, about(message.caseRef))).toMatchObject({ version: 2, reason: 'safety' });
+  const alert = await service.expectPublished(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === message.caseRef);
   expect(alert).toMatchObject({
     severity: 'critical',
     audience: expect.arrayContaining([{ role: 'officer', organisation: 'authority-north' }]),
@@ -507,7 +544,8 @@ test('a withdrawal frees places, notifies and asks other partners', async () => 
     { organisation: 'ngo-lighthouse', state: 'open' },
   ]);
   expect(await held('SV-23')).toBe(0);
-  // As if it had said no at first: with a conflict of interest it is never asked again, whatever becomes of the need.
+  // The withdrawal reason is stored as a decline reason, so a partner with a conflict of interest is never asked again, even if the needs
+  // change.
   expect(
     await service.rows('SELECT state, decline_reason FROM offer WHERE support_request_id = $1 AND state = $2', [requestId, 'withdrawn']),
   ).toEqual([{ state: 'withdrawn', decline_reason: 'safety' }]);
@@ -524,7 +562,7 @@ test('confirming the planned dates ends the partner’s counter-offer', async ()
   const other = { coversFrom: '2027-04-05', coversTo: '2027-04-11', persons: 1 };
   const { noteId } = (await service.call(COORDINATOR, 'post', `${path}/counter-offers`, other)).body as { noteId: string };
   expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
-  await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === `AL-09:note:${noteId}`);
+  await service.expectPublished(AttentionCleared, ({ dedupeKey }) => dedupeKey === `AL-09:note:${noteId}`);
   expect((await service.call('olga.officer', 'get', `${path}/notes`)).body.items).toMatchObject([{ noteId, state: 'lapsed' }]);
   const accepted = await service.call('olga.officer', 'post', `${path}/notes/${noteId}/answer`, { answer: 'accepted' });
   expect(accepted.body.type).toBe('/problems/already-answered');
@@ -560,7 +598,7 @@ test('a partner declines only offers, withdraws only confirmations and asks at m
   expect(await question()).toBe('/problems/already-covered');
 });
 
-test('officers, caseworkers and strangers cannot answer', async () => {
+test('officers, caseworkers and unrelated users cannot reply to a request', async () => {
   await service.partner('ngo-harbour');
   const { requestId } = await service.requested(facts());
   for (const user of ['olga.officer', 'casper.caseworker', 'mona.monitor', 'otto.operator'] as const) {

@@ -6,10 +6,10 @@ import { FreshnessCheckService } from './freshness-check.service.js';
 
 @Controller()
 export class FreshnessCheckConsumer {
-  constructor(private readonly standing: FreshnessCheckService) {}
+  constructor(private readonly freshness: FreshnessCheckService) {}
 
   @MessagePattern<string>(SupportStandingQuestion.type)
   answer(@Payload() question: SupportStandingQuestion): Promise<SupportStandingAnswer> {
-    return this.standing.answer(question);
+    return this.freshness.answer(question);
   }
 }

@@ -1,13 +1,13 @@
 import type { SupportStandingAnswer, SupportStandingQuestion } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { MUST_LET_GO } from '../support-request/partner-exclusion.js';
+import { IS_PARTNER_EXCLUDED } from '../support-request/partner-exclusion.js';
 
 /**
- * Of all who were merely asked only those that said they have a conflict: to be offered a case is not to have written about the person.
- * A promise in a `related` case counts as one in this: its papers are filed again on her next file.
- * A paper that names no partner of the directory may be of any in `country` (ADR 0042).
+ * Returns the excluded partners whose evidence may be in the case. A partner that was only asked counts only if it declared a conflict,
+ * since an offer produces no evidence. A confirmation in a `related` case counts too, because evidence is filed again in the person's next
+ * case. Evidence that names no known partner may come from any partner in `country` (ADR 0042).
  */
-export async function partnersOut(
+export async function excludedPartnersOf(
   tx: Tx,
   question: SupportStandingQuestion,
   country: string | null,
@@ -23,14 +23,14 @@ export async function partnersOut(
              UNION SELECT $1, unnest($3::uuid[])
              UNION SELECT $1, partner_id FROM partner_place WHERE country = $5
                       AND NOT ($4 AND $3 <@ ARRAY(SELECT known.partner_id FROM partner known WHERE known.partner_id = ANY ($3)))) a
-      WHERE ${MUST_LET_GO} ORDER BY "outAt" DESC NULLS LAST`,
+      WHERE ${IS_PARTNER_EXCLUDED} ORDER BY "outAt" DESC NULLS LAST`,
     [caseRef, [caseRef, ...related], issuerIds, issuersNamed, country],
   );
   const last = rows[0]?.outAt;
   return { partnersOut: rows.map(({ partnerId }) => partnerId), ...(last && { lastOutAt: last.toISOString() }) };
 }
 
-/** What intake has to know before anybody signs or leaves, whatever became of its message. */
+/** Returns the arrival and danger reports that intake must know before a signature or departure, even if their messages were lost. */
 export async function reportsFromAbroad(
   tx: Tx,
   { caseRef, related = [] }: SupportStandingQuestion,

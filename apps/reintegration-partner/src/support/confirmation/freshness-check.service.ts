@@ -5,42 +5,49 @@ import { SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
 import { ArrivalTimeService } from '../arrival-time/arrival-time.service.js';
 import { BarredPartnerService } from '../partner-search/barred-partner.service.js';
-import { promiseObstacles } from '../../matching/continued-eligibility.js';
-import { partnerObstacles } from '../../matching/partner-eligibility.js';
+import { confirmationBlockers } from '../../matching/continued-eligibility.js';
+import { vettingBlockers } from '../../matching/partner-eligibility.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
-import { housesElsewhere } from '../support-request/support-case.js';
+import { hasHousingMoved } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import { AuthorityConditionsService } from './authority-conditions.service.js';
-import { partnersOut, reportsFromAbroad } from './freshness-check.queries.js';
-import { standingReasons } from './freshness-check.js';
+import { excludedPartnersOf, reportsFromAbroad } from './freshness-check.queries.js';
+import { freshnessFailures } from './freshness-check.js';
 
-/** Answers from what is committed now; what commits after the answer is told by a message and suspends. */
+/**
+ * Replies to intake's freshness check from the committed state. A change that commits after the reply sends its own message, which suspends
+ * the approval.
+ */
 @Injectable()
 export class FreshnessCheckService {
   constructor(
     private readonly transactions: Transactions,
     private readonly cases: SupportCaseService,
     private readonly directory: PartnerDirectory,
-    private readonly hours: ArrivalTimeService,
+    private readonly arrivalTimes: ArrivalTimeService,
     private readonly barring: BarredPartnerService,
     private readonly conditions: AuthorityConditionsService,
     private readonly clock: Clock,
   ) {}
 
   async answer(question: SupportStandingQuestion): Promise<SupportStandingAnswer> {
-    // Also where only another of the family loses a promise by it: intake must hear of that before anybody leaves without her.
-    if (await this.isBarredAnew(question))
+    // Fails the check on a new bar, even if only a relative loses a confirmation through it. Intake must learn of that before anyone
+    // departs without the relative.
+    if (await this.isNewlyBarred(question))
       return Object.assign(new SupportStandingAnswer(), { stands: false, reasons: ['partner-barred'] });
-    const answer = await this.look(question);
-    // Where a promise cannot be kept any more others are asked, instead of a no that nothing follows from.
+    const answer = await this.check(question);
+    // If a confirmation can no longer be honoured, other partners are asked, so that the failed check has a consequence.
     if (!answer.stands) await this.askOthers(question.caseRef.toLowerCase());
-    if (!(await this.conditions.tellUnheard(question))) return answer;
+    if (!(await this.conditions.republishUnknown(question))) return answer;
     return Object.assign(answer, { stands: false, reasons: ['conditions-not-heard', ...answer.reasons].slice(0, 50) });
   }
 
-  /** The last net: for files that were found to be one person's by the database alone. */
-  private async isBarredAnew(question: SupportStandingQuestion): Promise<boolean> {
-    return (question.related ?? []).length > 0 && this.transactions.run(SYSTEM, (tx) => this.barring.passOn(tx, [question]));
+  /**
+   * Propagates bars to related cases, and returns whether any is new. This is a last safety net for cases that only the database has found
+   * to belong to one person.
+   */
+  private async isNewlyBarred(question: SupportStandingQuestion): Promise<boolean> {
+    return (question.related ?? []).length > 0 && this.transactions.run(SYSTEM, (tx) => this.barring.propagateBars(tx, [question]));
   }
 
   private askOthers(caseRef: string): Promise<void> {
@@ -50,31 +57,29 @@ export class FreshnessCheckService {
     });
   }
 
-  private look(question: SupportStandingQuestion): Promise<SupportStandingAnswer> {
+  private check(question: SupportStandingQuestion): Promise<SupportStandingAnswer> {
     return this.transactions.byKey.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
       const caseRef = question.caseRef.toLowerCase();
-      // Without a lock: an answer never makes others wait, and whatever it misses is told by its own message.
+      // Reads without a lock, so that a check never blocks others. Any change that it misses sends its own message.
       const each = (await this.cases.read(tx, [caseRef])).get(caseRef);
       await this.directory.refresh(tx, []);
-      const reasons = standingReasons(question, each, at, (promise) => {
-        const { placeId, services } = promise;
+      const reasons = freshnessFailures(question, each, at, (confirmation) => {
+        const { placeId, services } = confirmation;
         const place = this.directory.place(placeId);
         if (place === undefined || each === undefined) return ['not-vetted'];
         const hasLeft = each.phase === 'departed';
-        const against = promiseObstacles(place, { need: each.need, hasLeft }, services, dayOf(at));
-        if (housesElsewhere(promise, each)) against.push('place');
-        if (this.cases.keepsTooFew(promise, each.need)) against.push('units');
-        // Before the journey the partner's papers are among these.
-        return hasLeft ? [...partnerObstacles(place, dayOf(at)), ...against] : against;
+        const against = confirmationBlockers(place, { need: each.need, hasLeft }, services, dayOf(at));
+        if (hasHousingMoved(confirmation, each)) against.push('place');
+        if (this.cases.reservesTooFew(confirmation, each.need)) against.push('units');
+        // Adds the vetting blockers only after the departure, because before the journey `against` already includes them.
+        return hasLeft ? [...vettingBlockers(place, dayOf(at)), ...against] : against;
       });
-      // The approval may not have been heard of yet. An older intake does not say why it asks: of what is approved, it is to leave.
-      const isLeaving = question.departing === true || each?.phase === 'approved';
-      if (each !== undefined && isLeaving && (await this.hours.isOpen(tx, each))) reasons.push('arrival-hour');
+      if (each !== undefined && question.departing && (await this.arrivalTimes.isOpen(tx, each))) reasons.push('arrival-hour');
       return Object.assign(new SupportStandingAnswer(), {
         stands: reasons.length === 0,
         reasons,
-        ...(await partnersOut(tx, question, each?.need.country ?? null)),
+        ...(await excludedPartnersOf(tx, question, each?.need.country ?? null)),
         ...(await reportsFromAbroad(tx, question)),
       });
     });

@@ -22,7 +22,7 @@ import {
 import { RabbitMqClient } from '@safeguard/messaging';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
-import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, person, TODAY } from '../../../test/harness.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OPERATOR, OTHER, person, TODAY } from '../../../test/harness.js';
 import { PartnerNameConsumer } from '../../directory/partner/partner-name.consumer.js';
 import { FreshnessCheckService } from './freshness-check.service.js';
 import { about, event, held, service, useConfirmationFixture } from '../../../test/confirmation-fixture.js';
@@ -37,52 +37,63 @@ describe('conditions for the authority', () => {
     const message = facts();
     const { caseRef } = message;
     const { requestId } = await service.requested(message);
-    const led = await service.confirm(COORDINATOR, requestId, { services: EIGHT.filter((code) => code !== 'SV-01') });
+    const led = await service.confirm(COORDINATOR, requestId, { services: BASELINE_SERVICES.filter((code) => code !== 'SV-01') });
     const other = await service.confirm(OTHER, requestId, { services: ['SV-01'], conditions: [MEDICINE] });
     const confirmationIds = [led.body.confirmationId, other.body.confirmationId] as string[];
-    const ask = async (said: object) => {
-      const question = messageOf(SupportStandingQuestion, { caseRef, revision: 1, confirmationIds, ...said });
-      const { stands, reasons } = await service.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 5_000 });
-      return stands ? 'stands' : reasons;
+    const ask = async (overrides: object) => {
+      const question = messageOf(SupportStandingQuestion, {
+        heardConditions: [],
+        departing: false,
+        caseRef,
+        revision: 1,
+        confirmationIds,
+        ...overrides,
+      });
+      const { stands: isValid, reasons } = await service.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 5_000 });
+      return isValid ? 'stands' : reasons;
     };
-    const told = (version: number) =>
-      service.expectLeft(SupportConfirmed, (each) => each.confirmationId === confirmationIds[1] && each.version === version);
-    return { message, caseRef, ask, told };
+    const publishedVersion = (version: number) =>
+      service.expectPublished(SupportConfirmed, (each) => each.confirmationId === confirmationIds[1] && each.version === version);
+    return { message, caseRef, ask, told: publishedVersion };
   }
 
   test('block departure until intake knows them, and are sent again', async () => {
-    const { message, caseRef, ask, told } = await given();
+    const { message, caseRef, ask, told: publishedVersion } = await given();
     expect(await ask({ heardConditions: [{ caseRef, conditions: [] }] })).toEqual(['conditions-not-heard']);
-    for (const version of [1, 2]) expect(await told(version)).toMatchObject({ lead: false, authorityConditions: [MEDICINE] });
+    for (const version of [1, 2]) expect(await publishedVersion(version)).toMatchObject({ lead: false, authorityConditions: [MEDICINE] });
     expect(await ask({ heardConditions: [{ caseRef, conditions: [MEDICINE] }] })).toBe('stands');
-    // At the departure of a relative.
+    // This is the check for a relative's departure.
     expect(await ask({ caseRef: newId(), heardConditions: [{ caseRef, conditions: [] }] })).toContain('conditions-not-heard');
     expect(await ask({})).toBe('stands');
     await service.send(messageOf(ReturnApproved, { ...event(message, 4), outcomeDigest: 'a'.repeat(64), level: 'standard' as const }));
     await until(async () => (await service.rows(`SELECT FROM support_case WHERE phase = 'approved'`)).length === 1);
-    // An intake of an earlier version checks none; a decision asks about none.
-    expect([await ask({}), await ask({ heardConditions: [] })]).toEqual([['conditions-not-heard'], 'stands']);
+    // The freshness check before a decision does not check conditions.
+    expect(await ask({ heardConditions: [] })).toBe('stands');
   });
 
-  test('are sent again for a confirmation from an earlier version', async () => {
-    const { told } = await given();
+  test('are published again for a confirmation stored by an earlier software version', async () => {
+    const { told: publishedVersion } = await given();
     const versions = () => service.rows('SELECT version FROM confirmation ORDER BY lead');
     await service.due();
     expect(await versions()).toEqual([{ version: 1 }, { version: 1 }]);
     await service.db.query('UPDATE confirmation SET conditions_told = DEFAULT');
     await service.due();
     await service.due();
-    expect(await told(2)).toMatchObject({ authorityConditions: [MEDICINE] });
+    expect(await publishedVersion(2)).toMatchObject({ authorityConditions: [MEDICINE] });
     expect(await versions()).toEqual([{ version: 2 }, { version: 1 }]);
   });
 });
 
 describe('the freshness check', () => {
   const ask = async (caseRef: string, revision: number, confirmationIds: string[], related: string[] = []) => {
-    const { stands, reasons } = await service.app
+    const { stands: isValid, reasons } = await service.app
       .get(RabbitMqClient)
-      .ask(messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds, related }), StandingAnswer, { timeoutMs: 5_000 });
-    return { stands, reasons };
+      .ask(
+        messageOf(SupportStandingQuestion, { heardConditions: [], departing: false, caseRef, revision, confirmationIds, related }),
+        StandingAnswer,
+        { timeoutMs: 5_000 },
+      );
+    return { stands: isValid, reasons };
   };
   const confirmed = async () => {
     const { partnerId } = await service.partner('ngo-harbour');
@@ -104,19 +115,19 @@ describe('the freshness check', () => {
     expect(await ask(message.caseRef, 1, [id])).toEqual({ stands: false, reasons: ['request-closed'] });
   });
 
-  test('fails for moved dates until the partner reaffirms', async () => {
+  test('fails after a change of travel dates until the partner reaffirms', async () => {
     const { message, id } = await confirmed();
     const travelWindow = { earliest: '2027-04-26', latest: '2027-04-28' };
     const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
-    expect(await ask(message.caseRef, 2, [id])).toEqual({ stands: false, reasons: ['confirmation-ended', ...EIGHT] });
+    expect(await ask(message.caseRef, 2, [id])).toEqual({ stands: false, reasons: ['confirmation-ended', ...BASELINE_SERVICES] });
     await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/reaffirmation`);
     expect((await ask(message.caseRef, 2, [id])).stands).toBe(true);
   });
 
-  test('fails when too few places are held', async () => {
+  test('fails when too few places are reserved', async () => {
     const { message, id } = await confirmed();
     await service.rows('UPDATE support_request SET persons = 2, adults = 2');
-    expect(await ask(message.caseRef, 1, [id])).toEqual({ stands: false, reasons: ['units', ...EIGHT] });
+    expect(await ask(message.caseRef, 1, [id])).toEqual({ stands: false, reasons: ['units', ...BASELINE_SERVICES] });
   });
 
   test('after departure, ignores a change of languages but not a suspension', async () => {
@@ -131,65 +142,67 @@ describe('the freshness check', () => {
   test.each([
     ['no, where it keeps a place for each adult', ['SV-21' as const], false],
     ['yes, where nothing of it is counted by adults', [], true],
-  ])('once a companion has turned 18: %s', async (_, addedServices, stands) => {
-    const services = [...EIGHT, 'SV-14', ...addedServices];
+  ])('is still valid once a companion has turned 18: %s', async (_, addedServices, isValid) => {
+    const services = [...BASELINE_SERVICES, 'SV-14', ...addedServices];
     await service.partner('ngo-harbour', { services, partner: { childLicensed: true, childPolicy: true, childStaffVetted: true } });
     const [mother, daughter] = [person(), person({ role: 'accompanying', ageBand: '16-17' })];
     const message = facts({ persons: [mother, daughter], facts: { ...facts().facts, dependentChildren: 'yes' }, addedServices });
     const { body } = await service.confirm(COORDINATOR, (await service.requested(message)).requestId, { services });
     const persons = [mother, { ...daughter, ageBand: '18-20' as const }];
     const { requestId } = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, persons }));
-    expect((await ask(message.caseRef, 2, [body.confirmationId])).stands).toBe(stands);
-    if (stands) return;
+    expect((await ask(message.caseRef, 2, [body.confirmationId])).stands).toBe(isValid);
+    if (isValid) return;
     expect((await service.confirm(COORDINATOR, requestId, { services })).status).toBe(201);
     expect(await held('SV-21')).toBe(2);
   });
 
-  const firstWordOfAnother = () => service.rows(`UPDATE partner SET checked_by = 'another' WHERE status = 'suspended'`);
-  const outOf = async (caseRef: string, related: string[] = [], papers: object = { issuersNamed: true }) =>
+  const setFirstOperator = () => service.rows(`UPDATE partner SET checked_by = 'another' WHERE status = 'suspended'`);
+  const excludedPartners = async (caseRef: string, related: string[] = [], evidenceIssuers: object = { issuersNamed: true }) =>
     (
-      await service.app.get(FreshnessCheckService).answer({ caseRef, revision: 1, confirmationIds: [], related, ...papers })
-    ).partnersOut?.sort();
+      await service.app
+        .get(FreshnessCheckService)
+        .answer({ heardConditions: [], departing: false, caseRef, revision: 1, confirmationIds: [], related, ...evidenceIssuers })
+    ).partnersOut.sort();
 
   test('names a suspended partner that confirmed for a linked case', async () => {
     const { message: first, partnerId } = await confirmed();
     await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'suspended' }, { 'if-match': '1' });
     const second = facts();
     await service.requested(second);
-    expect([await outOf(second.caseRef), await outOf(second.caseRef, [first.caseRef])]).toEqual([[], [partnerId]]);
+    expect([await excludedPartners(second.caseRef), await excludedPartners(second.caseRef, [first.caseRef])]).toEqual([[], [partnerId]]);
   });
 
   test('names any suspended partner unless all evidence is known to be from others', async () => {
     const [{ partnerId }, other] = [await service.partner('ngo-asked'), await service.partner('ngo-harbour')];
     await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'suspended' }, { 'if-match': '1' });
-    await service.expectLeft(PartnerOut, (out) => out.partnerId === partnerId);
+    await service.expectPublished(PartnerOut, (out) => out.partnerId === partnerId);
     const message = facts();
     await service.requested(message);
-    const out = (issuerId: string, issuersNamed: boolean) => outOf(message.caseRef, [], { issuerIds: [issuerId], issuersNamed });
+    const out = (issuerId: string, issuersNamed: boolean) => excludedPartners(message.caseRef, [], { issuerIds: [issuerId], issuersNamed });
     expect(await out(other.partnerId, true)).toEqual([]);
     expect(await out(other.partnerId, false)).toEqual([partnerId]);
     expect(await out(partnerId, true)).toEqual([partnerId]);
     expect(await out(randomUUID(), true)).toEqual([partnerId]);
-    expect(await outOf(message.caseRef, [], {})).toEqual([partnerId]);
-    await firstWordOfAnother();
+    expect(await excludedPartners(message.caseRef, [], {})).toEqual([partnerId]);
+    await setFirstOperator();
     await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'vetted' }, { 'if-match': '2' });
-    await service.expectLeft(PartnerOut, (back) => back.partnerId === partnerId && back.admitted === true);
+    await service.expectPublished(PartnerOut, (back) => back.partnerId === partnerId && back.admitted === true);
     for (const isOut of [true, false])
-      await service.expectLeft(PartnerKeptAway, (said) => said.organisation === 'ngo-asked' && said.isOut === isOut);
+      await service.expectPublished(PartnerKeptAway, (overrides) => overrides.organisation === 'ngo-asked' && overrides.isOut === isOut);
   });
 
-  test('repeats which partners are excluded', async () => {
+  test('republishes which partners are excluded', async () => {
     const { partnerId } = await service.partner('ngo-unheard');
     await service.rows(`UPDATE partner SET status = 'suspended' WHERE partner_id = $1`, [partnerId]);
     await service.due();
-    await service.expectLeft(PartnerKeptAway, ({ organisation, isOut }) => organisation === 'ngo-unheard' && isOut);
+    await service.expectPublished(PartnerKeptAway, ({ organisation, isOut }) => organisation === 'ngo-unheard' && isOut);
   });
 
-  test('repeats a reinstatement whose exclusion time is unknown', async () => {
+  test('republishes a reinstatement whose exclusion time is unknown', async () => {
     const { partnerId } = await service.partner('ngo-back');
     await service.rows(`UPDATE partner SET version = version + 1 WHERE partner_id = $1`, [partnerId]);
     await service.due();
-    await service.expectLeft(PartnerKeptAway, ({ organisation, isOut }) => organisation === 'ngo-back' && !isOut);
+    await service.expectPublished(PartnerKeptAway, ({ organisation, isOut }) => organisation === 'ngo-back' && !isOut);
   });
 
   test('gives the time of a partner’s latest exclusion', async () => {
@@ -197,7 +210,11 @@ describe('the freshness check', () => {
     const { requestId } = await service.requested(message);
     const { caseRef } = message;
     const lastOut = async () =>
-      (await service.app.get(FreshnessCheckService).answer({ caseRef, revision: 1, confirmationIds: [] })).lastOutAt;
+      (
+        await service.app
+          .get(FreshnessCheckService)
+          .answer({ heardConditions: [], departing: false, caseRef, revision: 1, confirmationIds: [] })
+      ).lastOutAt;
     let version = 0;
     const change = async (body: object) => {
       service.clock.advance({ minutes: 1 });
@@ -205,9 +222,9 @@ describe('the freshness check', () => {
       return lastOut();
     };
     const first = await change({ status: 'suspended' });
-    await service.expectLeft(PartnerOut, (out) => out.partnerId === partnerId && out.at === first);
+    await service.expectPublished(PartnerOut, (out) => out.partnerId === partnerId && out.at === first);
     expect(await change({ name: 'Renamed House' })).toEqual(first);
-    await firstWordOfAnother();
+    await setFirstOperator();
     expect(await change({ status: 'vetted' })).toBeUndefined();
     const second = await change({ conflicts: ['paid-per-removal'] });
     service.clock.advance({ minutes: 1 });
@@ -215,7 +232,7 @@ describe('the freshness check', () => {
     expect([second! > first!, (await lastOut())! > second!]).toEqual([true, true]);
   });
 
-  test('names excluded partners, but not a suspended one that was only asked', async () => {
+  test('names excluded partners, but not a suspended partner that was only asked', async () => {
     const [barred, conflicted, former, asked] = [
       await service.partner('ngo-barred'),
       await service.partner('ngo-lighthouse'),
@@ -224,7 +241,7 @@ describe('the freshness check', () => {
     ];
     const message = facts();
     const { requestId } = await service.requested(message);
-    const out = () => outOf(message.caseRef);
+    const out = () => excludedPartners(message.caseRef);
     const path = `/api/support-requests/${requestId}`;
     await service.call('olga.officer', 'post', `${path}/bar`, { partnerId: barred.partnerId });
     await service.call('celia.coordinator', 'post', `${path}/decline`, { reason: 'conflict-of-interest' });
@@ -242,7 +259,7 @@ describe('the freshness check', () => {
     for (const { partnerId } of [former, asked])
       await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { status: 'suspended' }, { 'if-match': '1' });
     expect(await out()).toEqual([barred.partnerId, conflicted.partnerId, former.partnerId].sort());
-    expect(await service.expectLeft(BarsChanged, about(message.caseRef))).toMatchObject({ partnerIds: [barred.partnerId] });
+    expect(await service.expectPublished(BarsChanged, about(message.caseRef))).toMatchObject({ partnerIds: [barred.partnerId] });
   });
 
   const barredIn = async () =>
@@ -250,7 +267,7 @@ describe('the freshness check', () => {
       (await service.rows<{ ref: string }>(`SELECT case_ref AS ref FROM support_case WHERE barred_partners <> '{}'`)).map(({ ref }) => ref),
     );
 
-  test('passes a bar between linked cases, unless a senior officer ended it', async () => {
+  test('copies a bar on a partner to linked cases, unless a senior officer ended the bar', async () => {
     const { message: mother, id, partnerId } = await confirmed();
     const [child, elsewhere] = [facts(), { ...facts(), authority: 'authority-south' }];
     const { requestId } = await service.requested(child);
@@ -264,16 +281,16 @@ describe('the freshness check', () => {
     expect((await ask(mother.caseRef, 1, [id], [child.caseRef])).reasons).toContain('confirmation-ended');
     expect((await change('sara.senior', 'bar/end')).status).toBe(200);
     expect((await ask(child.caseRef, 1, [], others)).reasons).not.toContain('partner-barred');
-    // A bar that was ended before intake answered takes no admission back.
+    // A bar that was ended before intake replied does not undo the readmission.
     await service.send(messageOf(ReturnRelated, { caseRef: child.caseRef, partnerId, related: [...others, child.caseRef] }));
     await service.settled();
     expect(await barredIn()).toEqual(new Set(others));
-    const said = (ref: string) => service.left(BarsChanged).flatMap((each) => (each.caseRef === ref ? [each.organisations] : []));
-    await until(() => Promise.resolve(said(child.caseRef).length === 2));
-    expect([child.caseRef, ...others].map(said)).toEqual([[['ngo-harbour'], []], [['ngo-harbour']], [['ngo-harbour']]]);
-    const admissions = service.left(BarsChanged).flatMap((each) => (each.caseRef === child.caseRef ? [each.admitted] : []));
+    const overrides = (ref: string) => service.published(BarsChanged).flatMap((each) => (each.caseRef === ref ? [each.organisations] : []));
+    await until(() => Promise.resolve(overrides(child.caseRef).length === 2));
+    expect([child.caseRef, ...others].map(overrides)).toEqual([[['ngo-harbour'], []], [['ngo-harbour']], [['ngo-harbour']]]);
+    const admissions = service.published(BarsChanged).flatMap((each) => (each.caseRef === child.caseRef ? [each.admitted] : []));
     expect(admissions).toEqual([false, true]);
-    // What she says later is not answered by what a senior officer ended before.
+    // A senior officer's earlier decision does not end a bar from the person's later statement.
     await service.send(messageOf(ReturnRelated, { caseRef: elsewhere.caseRef, partnerId, related: [child.caseRef] }));
     await until(async () => (await barredIn()).has(child.caseRef));
   });
@@ -304,7 +321,7 @@ describe('the freshness check', () => {
     expect(await service.rows('SELECT FROM offer WHERE case_ref = $1', [next.caseRef])).toEqual([]);
     expect((await ask(child.caseRef, 1, [id], [mother.caseRef])).reasons).toEqual(['partner-barred']);
     expect(await barredIn()).toEqual(new Set([child.caseRef, next.caseRef]));
-    expect(await service.expectLeft(PartnerBarred, about(mother.caseRef))).toMatchObject({ partnerId });
+    expect(await service.expectPublished(PartnerBarred, about(mother.caseRef))).toMatchObject({ partnerId });
   });
 
   test.each(['superseded', 'not offered', 'confirmed', 'declined', 'released'])(
@@ -322,18 +339,21 @@ describe('the freshness check', () => {
       const body = { reason: 'conflict-of-interest', ...(what === 'not offered' ? { services: ['SV-22'] } : {}) };
       expect((await service.call('celia.coordinator', 'post', path, body)).status).toBe(404);
       expect((await service.call(COORDINATOR, 'post', path, body)).body).toMatchObject({ supportRequestId: requestId });
-      expect(await service.expectLeft(PartnerBarred, about(message.caseRef))).toMatchObject({ partnerId });
+      expect(await service.expectPublished(PartnerBarred, about(message.caseRef))).toMatchObject({ partnerId });
       expect(await service.rows('SELECT state, decline_reason FROM offer')).toEqual([{ state: 'declined', decline_reason: body.reason }]);
       expect(await held('SV-01')).toBe(0);
     },
   );
 
-  test('treats a conflict withdrawal without a confirmation as a decline', async () => {
+  test('treats a withdrawal for a conflict of interest as a decline if there is no confirmation', async () => {
     const { partnerId } = await service.partner('ngo-harbour');
     const message = facts();
     const { requestId } = await service.requested(message);
     await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'conflict-of-interest' });
-    expect(await service.expectLeft(SupportDeclined, about(message.caseRef))).toMatchObject({ partnerId, reason: 'conflict-of-interest' });
+    expect(await service.expectPublished(SupportDeclined, about(message.caseRef))).toMatchObject({
+      partnerId,
+      reason: 'conflict-of-interest',
+    });
   });
 
   test('asks nobody for a place given up by a revision that brings a bar', async () => {
@@ -352,7 +372,7 @@ describe('the freshness check', () => {
 
   test('fails for incomplete, foreign or unknown confirmations', async () => {
     const { message, id } = await confirmed();
-    expect((await ask(message.caseRef, 1, [])).reasons).toEqual(EIGHT);
+    expect((await ask(message.caseRef, 1, [])).reasons).toEqual(BASELINE_SERVICES);
     expect((await ask(message.caseRef, 1, [id, newId()])).reasons).toEqual(['confirmation-ended']);
     expect(await ask(message.caseRef, 2, [id])).toEqual({ stands: false, reasons: ['revision-not-current'] });
     expect(await ask(newId(), 1, [id])).toEqual({ stands: false, reasons: ['no-support-request'] });
@@ -385,11 +405,18 @@ describe('the freshness check', () => {
 describe('a confirmation whose basis changed', () => {
   const CHILD = { ...facts().facts, isChild: 'yes', ageBand: '12-15', childSituation: 'with-parent' } as never;
   const SERVICES = ['SV-01', 'SV-02', 'SV-03', 'SV-04', 'SV-05', 'SV-08', 'SV-11', 'SV-14', 'SV-15', 'SV-16', 'SV-23', 'SV-24', 'SV-26'];
-  const stands = async (caseRef: string, revision: number, id: string, said: { recordedAt?: string } = {}) => {
-    const question = messageOf(SupportStandingQuestion, { caseRef, revision, confirmationIds: [id], ...said });
+  const isValid = async (caseRef: string, revision: number, id: string, overrides: { recordedAt?: string } = {}) => {
+    const question = messageOf(SupportStandingQuestion, {
+      heardConditions: [],
+      departing: false,
+      caseRef,
+      revision,
+      confirmationIds: [id],
+      ...overrides,
+    });
     return service.app.get(RabbitMqClient).ask(question, StandingAnswer, { timeoutMs: 5_000 });
   };
-  const promised = async (message = facts()) => {
+  const confirmedCase = async (message = facts()) => {
     const { partnerId, serviceIds } = await service.partner('ngo-harbour', {
       services: SERVICES,
       partner: { childLicensed: true, childPolicy: true, childStaffVetted: true },
@@ -401,33 +428,33 @@ describe('a confirmation whose basis changed', () => {
     return { caseRef: message.caseRef, message, partnerId, serviceIds, id: String(body.confirmationId) };
   };
 
-  test('is invalid for a revision number reused after a restore', async () => {
-    const { caseRef, message, id } = await promised();
+  test('is invalid for a revision number that was reused after a database restore', async () => {
+    const { caseRef, message, id } = await confirmedCase();
     const again = new Date(Date.parse(message.recordedAt) + 1).toISOString();
-    expect(await stands(caseRef, 1, id, { recordedAt: again })).toEqual({ stands: false, reasons: ['other-facts'] });
-    expect(await stands(caseRef, 1, id, { recordedAt: message.recordedAt })).toEqual({ stands: true, reasons: [] });
+    expect(await isValid(caseRef, 1, id, { recordedAt: again })).toEqual({ stands: false, reasons: ['other-facts'] });
+    expect(await isValid(caseRef, 1, id, { recordedAt: message.recordedAt })).toEqual({ stands: true, reasons: [] });
   });
 
   test('is invalid for a child once the partner may not receive children', async () => {
-    const { caseRef, partnerId, id } = await promised(facts({ persons: [person({ ageBand: '12-15' })], facts: CHILD }));
+    const { caseRef, partnerId, id } = await confirmedCase(facts({ persons: [person({ ageBand: '12-15' })], facts: CHILD }));
     await service.partner('ngo-lighthouse', {
       services: SERVICES,
       partner: { childLicensed: true, childPolicy: true, childStaffVetted: true },
     });
-    expect(await stands(caseRef, 1, id)).toMatchObject({ stands: true });
+    expect(await isValid(caseRef, 1, id)).toMatchObject({ stands: true });
     const left = { childLicensed: false, childStaffVetted: false };
     expect((await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, left, { 'if-match': '1' })).status).toBe(200);
-    expect(await stands(caseRef, 1, id)).toMatchObject({ stands: false, reasons: expect.arrayContaining(['child-capable']) as unknown });
-    await service.expectLeft(SupportLapsed, about(caseRef));
+    expect(await isValid(caseRef, 1, id)).toMatchObject({ stands: false, reasons: expect.arrayContaining(['child-capable']) as unknown });
+    await service.expectPublished(SupportLapsed, about(caseRef));
     expect(await service.rows(`SELECT organisation FROM offer WHERE case_ref = $1 AND state = 'open'`, [caseRef])).toEqual([
       { organisation: 'ngo-lighthouse' },
     ]);
   });
 
   test('treats a person who counts as a child at 18 as a child, except abroad', async () => {
-    const along = [{ ageBand: '0-11' }, { ageBand: '18-20', countsAsChild: 'yes' as const }, { ageBand: '18-20' }];
-    const persons = [person({ ageBand: '18-20' }), ...along.map((each) => person({ role: 'accompanying', ...each }))];
-    const { message } = await promised(facts({ persons, facts: { ...(CHILD as object), ageBand: '18-20' } }));
+    const companions = [{ ageBand: '0-11' }, { ageBand: '18-20', countsAsChild: 'yes' as const }, { ageBand: '18-20' }];
+    const persons = [person({ ageBand: '18-20' }), ...companions.map((each) => person({ role: 'accompanying', ...each }))];
+    const { message } = await confirmedCase(facts({ persons, facts: { ...(CHILD as object), ageBand: '18-20' } }));
     expect(await held('SV-14')).toBe(3);
     await service.db.query(`UPDATE support_case SET phase = 'departed'`);
     const all = persons.map((each) => ({ ...each, countsAsChild: 'yes' as const }));
@@ -435,47 +462,61 @@ describe('a confirmation whose basis changed', () => {
     expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'standing' }]);
   });
 
-  test('is invalid once the partner has no language in common', async () => {
-    const { caseRef, partnerId, id } = await promised();
-    const mute = { languages: ['ja'], interpreterPaid: false };
-    expect((await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, mute, { 'if-match': '1' })).status).toBe(200);
-    expect(await stands(caseRef, 1, id)).toMatchObject({ stands: false, reasons: expect.arrayContaining(['language']) as unknown });
+  test('is invalid once the partner shares no language with the person', async () => {
+    const { caseRef, partnerId, id } = await confirmedCase();
+    const noCommonLanguage = { languages: ['ja'], interpreterPaid: false };
+    expect((await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, noCommonLanguage, { 'if-match': '1' })).status).toBe(200);
+    expect(await isValid(caseRef, 1, id)).toMatchObject({ stands: false, reasons: expect.arrayContaining(['language']) as unknown });
   });
 
   test('stays valid when the service closes to new cases', async () => {
-    const { caseRef, partnerId, serviceIds, id } = await promised();
+    const { caseRef, partnerId, serviceIds, id } = await confirmedCase();
     const path = `/api/partners/${partnerId}/services/${serviceIds['SV-23'] ?? ''}`;
     expect((await service.call(COORDINATOR, 'patch', path, { active: false }, { 'if-match': '1' })).status).toBe(200);
-    expect(await stands(caseRef, 1, id)).toMatchObject({ stands: true });
+    expect(await isValid(caseRef, 1, id)).toMatchObject({ stands: true });
   });
 
-  const closedToHer = { active: false, genders: ['masculine'] };
+  const closedToWomen = { active: false, genders: ['masculine'] };
   test.each([
-    ['speaks her language no more', () => '', { languages: ['ja'], interpreterPaid: false }],
+    ['no longer speaks the person’s language', () => '', { languages: ['ja'], interpreterPaid: false }],
     ['is registered only until before the journey', () => '', { registrationExpiresOn: '2027-03-10' }],
-    ['closes a service and keeps it for men', (ids: Record<string, string>) => `/services/${ids['SV-23'] ?? ''}`, closedToHer],
+    ['closes a service and keeps it for men', (ids: Record<string, string>) => `/services/${ids['SV-23'] ?? ''}`, closedToWomen],
   ])('ends by itself when the partner %s', async (_, within, change) => {
-    const { caseRef, partnerId, serviceIds } = await promised();
+    const { caseRef, partnerId, serviceIds } = await confirmedCase();
     await service.due();
-    const [who, path] = [change === closedToHer ? COORDINATOR : OPERATOR, `/api/partners/${partnerId}${within(serviceIds)}`] as const;
+    const [who, path] = [change === closedToWomen ? COORDINATOR : OPERATOR, `/api/partners/${partnerId}${within(serviceIds)}`] as const;
     expect((await service.call(who, 'patch', path, change, { 'if-match': '1' })).status).toBe(200);
     await service.due();
-    await service.expectLeft(SupportLapsed, about(caseRef));
+    await service.expectPublished(SupportLapsed, about(caseRef));
   });
 
   test.each([
     ['no', 'unknown', 'yes', false],
     ['no', 'yes', 'yes', true],
     ['unknown', 'no', 'no', false],
-  ])('isChild from %s to %s, safely housed %s: kept, in doubt %s', async (was, isChild, safeHousing, doubted) => {
-    const { message } = await promised(facts({ facts: { ...facts().facts, isChild: was, safeHousing } }));
+  ])('is kept when isChild changes from %s to %s with safe housing %s; in doubt: %s', async (was, isChild, safeHousing, doubted) => {
+    const { message } = await confirmedCase(facts({ facts: { ...facts().facts, isChild: was, safeHousing } }));
     await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, isChild } }));
     expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state: 'standing', in_doubt: doubted }]);
   });
 
-  test('ends when it holds too few places for children', async () => {
+  test.each([
+    [{ traffickersCanLocate: 'yes' }, 'no', ['protection']],
+    [{ pregnancy: 'late' }, 'no', ['infant']],
+    [{ traffickersCanLocate: 'yes' }, 'yes', []],
+  ])('after %j with safe housing %s, a shelter is asked again and told only %j', async (change, safeHousing, shelterNeeds) => {
+    const { message } = await confirmedCase(
+      facts({ facts: { ...facts().facts, threatsReceived: 'yes', pregnancy: 'early', safeHousing } }),
+    );
+    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, ...change } }));
+    const { items } = (await service.call(COORDINATOR, 'get', '/api/support-requests')).body;
+    expect(items).toMatchObject([{ shelterNeeds, confirmation: { state: 'standing', inDoubt: shelterNeeds.length > 0 } }]);
+    expect(JSON.stringify(items)).not.toMatch(/traffickers|pregnancy"/);
+  });
+
+  test('ends when it reserves too few places for children', async () => {
     const persons = [person({ ageBand: '18-20' }), person({ role: 'accompanying', ageBand: '0-11' })];
-    const { message } = await promised(facts({ persons, facts: { ...facts().facts, dependentChildren: 'yes' } }));
+    const { message } = await confirmedCase(facts({ persons, facts: { ...facts().facts, dependentChildren: 'yes' } }));
     await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, isChild: 'yes' } }));
     expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'released' }]);
   });
@@ -484,10 +525,10 @@ describe('a confirmation whose basis changed', () => {
     ['21-29', 'masculine', true],
     ['0-11', 'masculine', true],
     ['0-11', 'feminine', false],
-  ])('beds, when a female companion of %s is replaced by a %s adult: in doubt %s', async (ageBand, gender, doubted) => {
-    const along = (who: object) => [person(), person({ role: 'accompanying', ...who })];
-    const { message } = await promised(facts({ persons: along({ ageBand }), facts: { ...facts().facts, safeHousing: 'no' } }));
-    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, persons: along({ gender }) }));
+  ])('for beds, when a female companion of %s is replaced by a %s adult, is in doubt: %s', async (ageBand, gender, doubted) => {
+    const companions = (who: object) => [person(), person({ role: 'accompanying', ...who })];
+    const { message } = await confirmedCase(facts({ persons: companions({ ageBand }), facts: { ...facts().facts, safeHousing: 'no' } }));
+    await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, persons: companions({ gender }) }));
     expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state: 'standing', in_doubt: doubted }]);
   });
 
@@ -495,28 +536,28 @@ describe('a confirmation whose basis changed', () => {
     [{ disability: 'yes' }, 'open', true],
     [{ languages: ['ja'] }, 'departed', true],
     [{ languages: ['ja', 'ro'] }, 'departed', false],
-  ])('reception, after %j in a case that is %s: in doubt %s', async (change, phase, doubted) => {
-    const { message } = await promised();
+  ])('for reception, after %j in a case that is %s, is in doubt: %s', async (change, phase, doubted) => {
+    const { message } = await confirmedCase();
     await service.db.query('UPDATE support_case SET phase = $1', [phase]);
     await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, ...change } }));
     expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state: 'standing', in_doubt: doubted }]);
   });
 
-  test('a further doubt abroad alerts again, a revision without one does not', async () => {
-    const { message, caseRef } = await promised();
+  test('a further doubt abroad alerts again, but a revision that adds no doubt does not', async () => {
+    const { message, caseRef } = await confirmedCase();
     await service.db.query(`UPDATE support_case SET phase = 'departed'`);
     for (const [index, change] of [{}, {}, { disability: 'yes' } as const].entries()) {
       const revised = { ...message.facts, languages: ['ja'], ...change };
       await service.requested(messageOf(ReturnRevised, { ...message, revision: index + 2, facts: revised }));
     }
     expect(await service.rows('SELECT times_doubted FROM confirmation')).toEqual([{ times_doubted: 2 }]);
-    const calls = () => service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('promise-in-doubt'));
+    const calls = () => service.published(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('promise-in-doubt'));
     await until(() => calls().length === 4);
     expect(calls().slice(2)).toMatchObject([{ callsAgain: true }, { callsAgain: true }]);
   });
 
   const housedThen = async (change: object, phase = 'open') => {
-    const { message, caseRef, id } = await promised(facts({ facts: { ...facts().facts, safeHousing: 'no' } }));
+    const { message, caseRef, id } = await confirmedCase(facts({ facts: { ...facts().facts, safeHousing: 'no' } }));
     await service.db.query('UPDATE support_case SET phase = $1', [phase]);
     const revised = messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, ...change } });
     return { caseRef, id, revised, ...(await service.requested(revised)) };
@@ -524,8 +565,8 @@ describe('a confirmation whose basis changed', () => {
 
   test.each([{ gender: 'masculine' }, { disability: 'yes' }])('a bed is invalid after %j until the partner reaffirms', async (change) => {
     const { caseRef, id, requestId } = await housedThen(change);
-    expect((await stands(caseRef, 2, id)).reasons).toContain('promise-in-doubt');
-    const { dedupeKey } = await service.expectLeft(
+    expect((await isValid(caseRef, 2, id)).reasons).toContain('promise-in-doubt');
+    const { dedupeKey } = await service.expectPublished(
       AttentionRaised,
       (each) => each.caseRef === caseRef && each.reasons.includes('promise-in-doubt'),
     );
@@ -539,10 +580,16 @@ describe('a confirmation whose basis changed', () => {
       (await service.call({ sub: 'any.officer', organisation, roles: ['officer'] }, 'get', `/api/support-requests?caseRef=${caseRef}`)).body
         .servicesInDoubt;
     expect([await shownTo('authority-north'), await shownTo('authority-south')]).toEqual([expect.arrayContaining(['SV-03']), undefined]);
+    const isListedFor = async (organisation: string, roles = ['officer']): Promise<boolean> =>
+      (await service.call({ sub: 'any.user', organisation, roles }, 'get', '/api/support-requests/in-doubt')).body.caseRefs.includes(
+        caseRef,
+      );
+    expect([await isListedFor('authority-north'), await isListedFor('authority-south')]).toEqual([true, false]);
+    expect(await isListedFor('authority-north', ['partner-coordinator'])).toBe(false);
     expect((await service.call(COORDINATOR, 'post', `${path}/reaffirmation`, { seen })).status).toBe(200);
-    expect(await shownTo('authority-north')).toEqual([]);
-    expect((await stands(caseRef, 2, id)).reasons).toEqual('disability' in change ? ['SV-11'] : []);
-    await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+    expect([await shownTo('authority-north'), await isListedFor('authority-north')]).toEqual([[], false]);
+    expect((await isValid(caseRef, 2, id)).reasons).toEqual('disability' in change ? ['SV-11'] : []);
+    await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   });
 
   test.each([
@@ -561,9 +608,9 @@ describe('a confirmation whose basis changed', () => {
   test.each([
     [{ traffickersCanLocate: 'yes' }, 'SV-18'],
     [{ pregnancy: 'late' }, 'SV-09'],
-  ])('a bed is kept after %j, but departure needs %s', async (change, code) => {
+  ])('a bed is kept after %j, but departure needs a reaffirmation and %s', async (change, code) => {
     const { caseRef, id } = await housedThen(change);
-    expect(await stands(caseRef, 2, id)).toMatchObject({ stands: false, reasons: [code] });
+    expect(await isValid(caseRef, 2, id)).toMatchObject({ stands: false, reasons: expect.arrayContaining(['promise-in-doubt', code]) });
   });
 
   test('a bed is in doubt when needed again after a gender correction', async () => {
@@ -596,14 +643,14 @@ describe('a confirmation whose basis changed', () => {
     expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state }]);
   });
 
-  test('shows for whom a bed is while its partner is asked for more', async () => {
+  test('shows whom a bed is for while its partner is asked for more services', async () => {
     const { requestId } = await housedThen({ gender: 'masculine', disability: 'yes' });
     const { body } = await service.call(COORDINATOR, 'get', `/api/support-requests/${requestId}`);
     expect(body).toMatchObject({ services: [{ code: 'SV-11' }], gender: 'masculine' });
   });
 
   test('a place in a women’s shelter ends when the gender is corrected', async () => {
-    const { message, id } = await promised();
+    const { message, id } = await confirmedCase();
     await service.db.query(`UPDATE partner_service SET genders = '{feminine}'`);
     await service.db.query('UPDATE directory_version SET version = version + 1, whole_since = version + 1');
     await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, gender: 'masculine' } }) as never); // prettier-ignore

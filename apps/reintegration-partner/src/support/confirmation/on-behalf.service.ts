@@ -23,14 +23,16 @@ export function checkDays(days: Days, most?: number): void {
   if (problem !== undefined) throw problem;
 }
 
-/** A host request reserves only the days that remain of it, and the conditions of a journey do not apply. */
+/** Limits a partner's reply to the remaining days of a host-country request, and drops the conditions, which apply only to journeys. */
 export function withinHostRequest(answer: AnswerDetails, { host, window }: SupportNeed): AnswerDetails {
   if (host === undefined || window === null) return answer;
   const isCovered = answer.coversFrom <= window.earliest && answer.coversTo >= window.latest;
   return { ...answer, conditions: [], ...(isCovered ? { coversFrom: window.earliest, coversTo: window.latest } : {}) };
 }
 
-/** Whose answer it is: a liaison says for whom, nobody else may (docs/concepts/support.md). */
+/**
+ * Returns the partner on whose behalf the caller replies. A liaison must name the partner, and nobody else may (docs/concepts/support.md).
+ */
 export function answering(caller: Caller, onBehalf: { readonly partnerId: string } | undefined): Answering {
   const isLiaison = caller.roles.includes('partner-liaison') && !caller.roles.includes('partner-coordinator');
   if (isLiaison && onBehalf === undefined) {
@@ -42,7 +44,7 @@ export function answering(caller: Caller, onBehalf: { readonly partnerId: string
   return { organisation: caller.organisation, onBehalfOf: onBehalf?.partnerId.toLowerCase() ?? null };
 }
 
-/** What is said with it; for whom, and how that was heard. */
+/** Extracts the reply's details, including who relayed it and how. */
 export function answerOf(dto: ConfirmationDto): AnswerDetails {
   const { services, coversFrom, coversTo, caseworker, alternate, conditions, onBehalf } = dto;
   return {

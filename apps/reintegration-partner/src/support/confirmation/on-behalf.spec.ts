@@ -1,5 +1,5 @@
 import { AttentionCleared, AttentionRaised, messageOf, ReturnRevised, SupportConfirmed, SupportLapsed } from '@safeguard/contracts';
-import { COORDINATOR, EIGHT, facts } from '../../../test/harness.js';
+import { COORDINATOR, BASELINE_SERVICES, facts } from '../../../test/harness.js';
 import { CapacityService } from '../../directory/capacity/capacity.service.js';
 import { about, duringCallBack, intake, service, useConfirmationFixture } from '../../../test/confirmation-fixture.js';
 
@@ -15,33 +15,35 @@ describe('answers on behalf of a partner without an account', () => {
     return { message, requestId, onBehalf: { partnerId, saidBy: 'Head of house', channel: 'phone', numberCalled: '+373 22 000000' } };
   };
 
-  test('an answer counts after a second person has called back', async () => {
+  test('a relayed reply counts after a second person has called back', async () => {
     const { message, requestId, onBehalf } = await asked();
     expect((await service.call(LIAISON, 'get', '/api/support-requests?open=true')).body.items).toHaveLength(1);
     const answer = await service.confirm(LIAISON, requestId, { onBehalf });
     expect([answer.status, answer.body.state]).toEqual([201, 'awaiting-call-back']);
     const waits = (each: { readonly dedupeKey: string }): boolean => each.dedupeKey === `AL-32:${String(answer.body.confirmationId)}`;
-    expect(await service.expectLeft(AttentionRaised, waits)).toMatchObject({ caseRef: null, audience: [{ role: 'partner-liaison' }] });
-    expect((await service.call(SECOND, 'get', '/api/support-requests?open=true')).body.items).toHaveLength(1);
+    expect(await service.expectPublished(AttentionRaised, waits)).toMatchObject({ caseRef: null, audience: [{ role: 'partner-liaison' }] });
+    expect((await service.call(SECOND, 'get', '/api/support-requests?open=true')).body.items).toMatchObject([
+      { confirmation: { saidBy: 'Head of house' } },
+    ]);
     const path = `/api/support-requests/${requestId}/confirmations/${String(answer.body.confirmationId)}/call-back`;
     expect((await service.call(LIAISON, 'post', path, {})).body.type).toBe('/problems/second-person');
     await service.settled();
-    expect(service.left(SupportConfirmed, about(message.caseRef))).toEqual([]);
+    expect(service.published(SupportConfirmed, about(message.caseRef))).toEqual([]);
     intake.same = true;
     expect((await service.call(SECOND, 'post', path, {})).body.type).toBe('/problems/second-person');
     intake.same = false;
     expect((await service.call(SECOND, 'post', path, {})).status).toBe(200);
-    expect(await service.expectLeft(SupportConfirmed, about(message.caseRef))).toMatchObject({
+    expect(await service.expectPublished(SupportConfirmed, about(message.caseRef))).toMatchObject({
       organisation: 'ngo-village',
       lead: true,
       byLiaison: true,
     });
-    await service.expectLeft(AttentionCleared, waits);
+    await service.expectPublished(AttentionCleared, waits);
     expect((await service.call(SECOND, 'get', '/api/support-requests?open=true')).body.items).toEqual([]);
     expect((await service.call(SECOND, 'post', path, {})).body.type).toBe('/problems/not-awaiting-call-back');
   });
 
-  test('whoever records the answer again during their call-back is no second person', async () => {
+  test('a liaison who records the reply again during the call-back is not a second person', async () => {
     const { requestId, onBehalf } = await asked();
     const { body } = await service.confirm(LIAISON, requestId, { onBehalf });
     const path = `/api/support-requests/${requestId}/confirmations/${String(body.confirmationId)}`;
@@ -57,7 +59,7 @@ describe('answers on behalf of a partner without an account', () => {
     await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
     await service.settled();
     expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'awaiting-call-back' }]);
-    expect(service.left(SupportConfirmed, about(message.caseRef))).toEqual([]);
+    expect(service.published(SupportConfirmed, about(message.caseRef))).toEqual([]);
   });
 
   test('a call-back is checked against the current needs', async () => {
@@ -72,7 +74,7 @@ describe('answers on behalf of a partner without an account', () => {
     expect((await callBack(now.requestId)).status).toBe(200);
   });
 
-  test('a call-back or telephone answer does not end a newer doubt', async () => {
+  test('a call-back or a reply by telephone does not resolve a newer doubt', async () => {
     const { partnerId, serviceIds } = await service.partner('ngo-village', { partner: { hasAccount: false } });
     const { requestId } = await service.requested(facts());
     const [path, told] = [`/api/support-requests/${requestId}`, { saidBy: 'Head of house', channel: 'phone' }];
@@ -82,13 +84,15 @@ describe('answers on behalf of a partner without an account', () => {
       await service.app.get(CapacityService).setFree(caller, partnerId, serviceIds[code]!, { free: 0 }, { isOfToday: true });
       return { seen: (await service.call(SECOND, 'get', path)).body.confirmation.doubt.seen as string };
     };
-    const say = async (act: string, word: object) =>
-      (await service.call(SECOND, 'post', `${path}/confirmations/${String(body.confirmationId)}/${act}`, word)).status;
+    const postAction = async (act: string, statement: object) =>
+      (await service.call(SECOND, 'post', `${path}/confirmations/${String(body.confirmationId)}/${act}`, statement)).status;
     const [first, second] = [await afterLosing('SV-05'), await afterLosing('SV-08')];
-    expect([await say('call-back', {}), await say('call-back', first), await say('call-back', second)]).toEqual([412, 412, 200]);
+    expect([await postAction('call-back', {}), await postAction('call-back', first), await postAction('call-back', second)]).toEqual([
+      412, 412, 200,
+    ]);
     const third = await afterLosing('SV-23');
-    for (const old of [{}, first, second]) expect(await say('reaffirmation', { ...told, ...old })).toBe(412);
-    expect(await say('reaffirmation', { ...told, ...third })).toBe(200);
+    for (const old of [{}, first, second]) expect(await postAction('reaffirmation', { ...told, ...old })).toBe(412);
+    expect(await postAction('reaffirmation', { ...told, ...third })).toBe(200);
     expect((await service.call(SECOND, 'get', path)).body.confirmation).toMatchObject({ inDoubt: false, doubt: null });
   });
 
@@ -110,7 +114,7 @@ describe('answers on behalf of a partner without an account', () => {
   test('a second confirmation is shown while it awaits its call-back', async () => {
     const { message, requestId, onBehalf } = await asked();
     const path = `/api/support-requests/${requestId}`;
-    for (const services of [EIGHT.slice(1), EIGHT.slice(0, 1)]) {
+    for (const services of [BASELINE_SERVICES.slice(1), BASELINE_SERVICES.slice(0, 1)]) {
       const { confirmationId } = (await service.confirm(LIAISON, requestId, { onBehalf, services })).body as { confirmationId: string };
       const { body } = await service.call(SECOND, 'get', path);
       expect(body.confirmation).toMatchObject({ confirmationId, state: 'awaiting-call-back' });
@@ -119,7 +123,7 @@ describe('answers on behalf of a partner without an account', () => {
     }
   });
 
-  test('only those who know the case find a request by its reference', async () => {
+  test('only users who know the case can find a request by the case reference', async () => {
     await service.partner('ngo-harbour');
     const { message, requestId, onBehalf } = await asked();
     await service.confirm(COORDINATOR, (await service.requested(facts())).requestId);
@@ -136,15 +140,18 @@ describe('answers on behalf of a partner without an account', () => {
     const { message, requestId, onBehalf } = await asked();
     await service.confirm(COORDINATOR, requestId);
     await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'capacity' });
-    const { dedupeKey } = await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-10' && each.caseRef === message.caseRef);
+    const { dedupeKey } = await service.expectPublished(
+      AttentionRaised,
+      (each) => each.code === 'AL-10' && each.caseRef === message.caseRef,
+    );
     const isOver = (each: AttentionCleared): boolean => each.dedupeKey === dedupeKey;
-    const promise = await service.confirm(LIAISON, requestId, { onBehalf });
-    expect([promise.status, promise.body.state]).toEqual([201, 'awaiting-call-back']);
+    const confirmation = await service.confirm(LIAISON, requestId, { onBehalf });
+    expect([confirmation.status, confirmation.body.state]).toEqual([201, 'awaiting-call-back']);
     await service.settled();
-    expect(service.left(AttentionCleared, isOver)).toEqual([]);
-    const path = `/api/support-requests/${requestId}/confirmations/${String(promise.body.confirmationId)}/call-back`;
+    expect(service.published(AttentionCleared, isOver)).toEqual([]);
+    const path = `/api/support-requests/${requestId}/confirmations/${String(confirmation.body.confirmationId)}/call-back`;
     expect((await service.call(SECOND, 'post', path, {})).status).toBe(200);
-    await service.expectLeft(AttentionCleared, isOver);
+    await service.expectPublished(AttentionCleared, isOver);
   });
 
   test('a counter-offer by telephone needs a named source and a call-back', async () => {
@@ -165,10 +172,13 @@ describe('answers on behalf of a partner without an account', () => {
     for (const each of cases) await service.requested(messageOf(ReturnRevised, { ...each.message, revision: 2, travelWindow }));
     await service.due();
     await service.settled();
-    expect(service.left(SupportConfirmed, ({ caseRef }) => cases.some((each) => each.message.caseRef === caseRef))).toEqual([]);
-    const said = 'SELECT case_ref AS "caseRef", state, said_by AS "saidBy", number_called AS "numberCalled", channel FROM confirmation';
+    expect(service.published(SupportConfirmed, ({ caseRef }) => cases.some((each) => each.message.caseRef === caseRef))).toEqual([]);
+    const sourceSql =
+      'SELECT case_ref AS "caseRef", state, said_by AS "saidBy", number_called AS "numberCalled", channel FROM confirmation';
     const { saidBy, numberCalled, channel } = onBehalf;
-    expect(await service.rows(said)).toEqual([{ caseRef: message.caseRef, state: 'awaiting-call-back', saidBy, numberCalled, channel }]);
+    expect(await service.rows(sourceSql)).toEqual([
+      { caseRef: message.caseRef, state: 'awaiting-call-back', saidBy, numberCalled, channel },
+    ]);
     expect(await service.rows('SELECT state FROM offer WHERE case_ref = $1', [unknown.caseRef])).toEqual([{ state: 'open' }]);
   });
 
@@ -204,18 +214,19 @@ describe('answers on behalf of a partner without an account', () => {
     const travelWindow = { earliest: '2027-04-26', latest: '2027-04-28' };
     const moved = await service.requested(messageOf(ReturnRevised, { ...message, revision: 2, travelWindow }));
     const path = `/api/support-requests/${moved.requestId}/confirmations/${confirmationId}`;
-    await service.expectLeft(SupportLapsed, about(message.caseRef));
-    // The alert that asks for its word names the case.
+    await service.expectPublished(SupportLapsed, about(message.caseRef));
+    // The alert that asks for the reaffirmation names the case.
     expect((await service.call(LIAISON, 'get', `/api/support-requests?caseRef=${message.caseRef}`)).body.items).toHaveLength(1);
     const told = { saidBy: 'Head of house', channel: 'phone' };
     expect((await service.call(SECOND, 'post', `${path}/reaffirmation`, told)).body.state).toBe('awaiting-call-back');
     expect((await service.call(SECOND, 'post', `${path}/call-back`, {})).body.type).toBe('/problems/second-person');
     await service.settled();
-    const anew = (each: SupportConfirmed): boolean => each.caseRef === message.caseRef && each.coversFrom === travelWindow.earliest;
-    expect(service.left(SupportConfirmed, anew)).toEqual([]);
+    const isReconfirmed = (each: SupportConfirmed): boolean =>
+      each.caseRef === message.caseRef && each.coversFrom === travelWindow.earliest;
+    expect(service.published(SupportConfirmed, isReconfirmed)).toEqual([]);
     expect((await service.call(LIAISON, 'post', `${path}/call-back`, {})).status).toBe(200);
-    const [lapsed] = service.left(SupportLapsed, about(message.caseRef));
-    expect((await service.expectLeft(SupportConfirmed, anew)).version).toBeGreaterThan(lapsed?.version ?? Infinity);
+    const [lapsed] = service.published(SupportLapsed, about(message.caseRef));
+    expect((await service.expectPublished(SupportConfirmed, isReconfirmed)).version).toBeGreaterThan(lapsed?.version ?? Infinity);
   });
 
   test('a moved confirmation lapses without a timely call-back', async () => {
@@ -229,10 +240,10 @@ describe('answers on behalf of a partner without an account', () => {
     service.clock.advance({ days: 8 });
     await service.due();
     expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'lapsed' }]);
-    await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === `AL-32:${confirmationId}`);
+    await service.expectPublished(AttentionCleared, ({ dedupeKey }) => dedupeKey === `AL-32:${confirmationId}`);
   });
 
-  test('a liaison employed by a partner cannot answer for that partner', async () => {
+  test('a liaison employed by a partner cannot reply for that partner', async () => {
     const own = { sub: 'lara.liaison', organisation: 'ngo-harbour', roles: ['partner-liaison'] };
     await service.partner('ngo-harbour');
     const { requestId } = await service.requested(facts());
@@ -247,12 +258,12 @@ describe('answers on behalf of a partner without an account', () => {
     ];
     expect(await answers()).toEqual([404, 404]);
     expect((await service.call(COORDINATOR, 'get', path)).status).toBe(200);
-    // Where it has no account the liaison sees it, and says who told what.
+    // If the partner has no account, the liaison sees the request and must name the source of the partner's reply.
     await service.rows('UPDATE offer SET by_liaison = true');
     expect(await answers()).toEqual([200, 404]);
   });
 
-  test('the database counts no such answer without a call-back', async () => {
+  test('the database refuses to activate a relayed confirmation without a call-back', async () => {
     const { requestId, onBehalf } = await asked();
     await service.confirm(LIAISON, requestId, { onBehalf });
     await expect(service.db.query(`UPDATE confirmation SET state = 'standing'`)).rejects.toMatchObject({

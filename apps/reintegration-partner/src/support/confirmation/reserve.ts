@@ -22,17 +22,20 @@ export interface Reserved extends WantedUnits {
   readonly serviceId: string;
 }
 
-/** What is left of a service for the wanted period, said with a refusal. */
-export interface Left {
+/** The remaining places of a service in the wanted period, as reported with a refusal. */
+export interface RemainingPlaces {
   readonly service: ServiceCode;
   readonly free: number;
 }
 
 /**
- * What is left of every wanted service where one of them has too little; null: there is enough. Which one it is, and by how much, would
- * tell how many travel (docs/concepts/support.md).
+ * Returns the remaining places of every wanted service if any has too few, otherwise null. Naming the service and the shortfall would
+ * reveal how many people travel (docs/concepts/support.md).
  */
-export function tooLittle(capacities: ReadonlyMap<ServiceCode, CapacityOnRecord>, wanted: readonly WantedUnits[]): Left[] | null {
+export function remainingIfInsufficient(
+  capacities: ReadonlyMap<ServiceCode, CapacityOnRecord>,
+  wanted: readonly WantedUnits[],
+): RemainingPlaces[] | null {
   const counted = wanted.map(({ code, units, from, until }) => {
     const capacity = capacities.get(code);
     return { code, units, free: capacity?.active === true ? leastFree(capacity.free, capacity.places, monthsOf(from, until)) : 0 };
@@ -42,7 +45,7 @@ export function tooLittle(capacities: ReadonlyMap<ServiceCode, CapacityOnRecord>
     : null;
 }
 
-/** Takes units of which there are enough. The counters are moved in place, so that the next answer of the same batch sees what this one took. */
+/** Reserves units that are known to be free. Updates the counters in place, so that the next reply in the batch uses the updated counts. */
 export function reserve(capacities: ReadonlyMap<ServiceCode, CapacityOnRecord>, wanted: readonly WantedUnits[]): Reserved[] {
   return wanted.map((each) => {
     const capacity = capacities.get(each.code);

@@ -8,11 +8,11 @@ import type { CasePhase, ConfirmationRow, OfferRow } from '../support-request/su
 import type { Validity } from '../support-request/validity.js';
 import { confirmationRefusal } from './confirmation-checks.js';
 import type { Answer, Refusal } from './confirmation-checks.js';
-import { reserve, tooLittle } from './reserve.js';
+import { reserve, remainingIfInsufficient } from './reserve.js';
 import type { CapacityOnRecord, Reserved } from './reserve.js';
 
-/** A case as the answers of a batch see it: what one of them confirms is taken for the next. */
-export interface Desk {
+/** A case's working state during a batch of partner replies. Each reply is checked against what the earlier replies confirmed. */
+export interface BatchCase {
   readonly caseRef: string;
   readonly requestId: string;
   readonly revision: number;
@@ -31,8 +31,8 @@ export interface AnswerTerms {
   validity(): Validity;
 }
 
-export interface Taken {
-  /** Of those it said yes to, what nobody had promised yet. */
+export interface AcceptedServices {
+  /** The confirmed services that no other partner had confirmed yet. */
   readonly services: readonly ServiceCode[];
   readonly reserved: readonly Reserved[];
   readonly lead: boolean;
@@ -40,24 +40,24 @@ export interface Taken {
 }
 
 /**
- * Takes a yes: every rule first, then the units of all its services or of none. A partner is not told what others have promised since it
- * was asked, so its yes is one to the rest. Moves the counters when it succeeds.
+ * Accepts a confirmation. It checks every rule first, then reserves all its services or none. A partner does not know what others have
+ * confirmed since it was asked, so its reply applies to the remaining services. On success it updates the counters.
  */
-export function takeAnswer(answer: Answer, offer: OfferRow, desk: Desk, terms: AnswerTerms): Taken | Refusal {
-  const taken = new Set(desk.confirmations.flatMap((confirmation) => confirmation.services));
+export function acceptAnswer(answer: Answer, offer: OfferRow, batchCase: BatchCase, terms: AnswerTerms): AcceptedServices | Refusal {
+  const taken = new Set(batchCase.confirmations.flatMap((confirmation) => confirmation.services));
   const services = answer.services.filter((code) => !taken.has(code));
   const wanted = services.map((code) => {
     const { units, keptDays } = terms.terms(code);
     return { code, units, from: answer.coversFrom, until: addDays(answer.coversTo, keptDays - 1) };
   });
   const refusal = confirmationRefusal(answer, {
-    closed: isClosed(desk.phase),
-    need: desk.need,
+    closed: isClosed(batchCase.phase),
+    need: batchCase.need,
     today: terms.today,
-    offered: offer.services,
+    offered: [...offer.services, ...(offer.declined ?? [])],
     taken,
     partnerObstacles: terms.partnerObstacles,
-    left: tooLittle(terms.capacities, wanted),
+    left: remainingIfInsufficient(terms.capacities, wanted),
   });
   if (refusal !== null) return refusal;
   return { services, reserved: reserve(terms.capacities, wanted), lead: services.includes(LEAD_SERVICE), validity: terms.validity() };

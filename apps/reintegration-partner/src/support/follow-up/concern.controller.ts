@@ -1,5 +1,5 @@
 import { Body, Controller, Param, Post } from '@nestjs/common';
-import { ApiCreatedResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,11 @@ import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { ConcernDto, ConcernView } from './concern.dto.js';
 import { ConcernService } from './concern.service.js';
 
-@ApiTags('arrival and follow-up')
 @Controller('api/returns/:caseRef/concern')
 export class ConcernController {
   constructor(private readonly concerns: ConcernService) {}
 
-  /** The person is not safe, on the way or afterwards: a critical alert leaves at once. */
+  /** Reports that the person is not safe, during or after the journey. A critical alert is raised at once. */
   @Post()
   @Allows('concern.raise')
   @Idempotent()

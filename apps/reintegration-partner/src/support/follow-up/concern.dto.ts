@@ -4,7 +4,7 @@ import { Type } from 'class-transformer';
 import { IsIn, IsOptional, IsUUID, ValidateNested } from 'class-validator';
 import { ToldDto } from '../arrival/arrival.dto.js';
 
-/** Something is wrong now. Coded, as everywhere: what it is about is told to people, by telephone. */
+/** A report of current danger. It contains only codes; details are given by telephone. */
 export class ConcernDto {
   @ApiProperty({ enum: DANGERS }) @IsIn(DANGERS) safety!: (typeof DANGERS)[number];
   @ApiPropertyOptional({ enum: TRAFFICKING_SIGNS, default: 'unknown' })
@@ -12,7 +12,10 @@ export class ConcernDto {
   @IsIn(TRAFFICKING_SIGNS)
   retrafficking?: (typeof TRAFFICKING_SIGNS)[number];
   @ApiPropertyOptional({ type: ToldDto }) @IsOptional() @ValidateNested() @Type(() => ToldDto) told?: ToldDto;
-  /** A liaison says whose word it is. Left out: of the partner that leads where that has no account, else of another that has none. */
+  /**
+   * The partner for which a liaison reports. The default is the lead partner if it has no account, otherwise another partner without an
+   * account.
+   */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() partnerId?: string;
 }
 

@@ -4,18 +4,18 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
-import { isOfPartner, looksAfter } from '../arrival/reporting-rights.js';
-import { answersFor, attentionRaised } from '../support-request/support-messages.js';
+import { Clock, FieldProblems, newId, NotFoundOrDenied } from '@safeguard/platform';
+import { isPartnerStaff, mayReportFor } from '../arrival/reporting-rights.js';
+import { authorityAudience, partnerAudience, attentionRaised } from '../support-request/support-messages.js';
 import type { ConcernDto, ConcernView } from './concern.dto.js';
-import { followUnawaited, followedCase, knowsCountry, whoPromised } from './concern.queries.js';
+import { followUnrecordedDeparture, followedCase, knowsCountry, confirmingPartners } from './concern.queries.js';
 import type { Reporter } from './concern.queries.js';
-import { tellsOfHarm } from './follow-up-findings.js';
+import { indicatesHarm } from './follow-up-findings.js';
 import { nextEventVersion } from './follow-up.queries.js';
 import type { FollowedCase } from './followed-case.js';
 import { Concern } from './concern.entity.js';
 
-/** "Not safe": does not wait for the next follow-up, and never for a form to be complete. */
+/** Records reports that a person is not safe. A report needs neither a scheduled follow-up nor a complete form. */
 @Injectable()
 export class ConcernService {
   constructor(
@@ -25,8 +25,8 @@ export class ConcernService {
   ) {}
 
   /**
-   * Raises AL-19 in the commit that records it; every concern is an alert of its own. From the partner that leads the case and from every
-   * other that promised something for it, whose word the leading one is not told: it may be about them. 404 for anybody else.
+   * Records a concern and raises its own AL-19 alert in the same commit. The lead partner and every other partner with a confirmation may
+   * report; anyone else gets 404. The lead is not told of others' concerns, which may be about the lead itself.
    */
   raise(caller: Caller, caseRef: string, dto: ConcernDto): Promise<ConcernView> {
     return this.transactions.answer(caller, async (tx) => {
@@ -35,7 +35,7 @@ export class ConcernService {
     });
   }
 
-  /** The same inside a transaction that does more; says whose word it is, too. */
+  /** Records a concern inside a larger transaction, and also returns the reporting partner. */
   async raiseWithin(
     tx: Tx,
     caller: Caller,
@@ -45,11 +45,11 @@ export class ConcernService {
   ): Promise<ConcernView & Pick<Reporter, 'partnerId'>> {
     const at = this.clock.now();
     const left = await asSystem(tx, () => followedCase(tx, caseRef.toLowerCase()));
-    const whose = await asSystem(tx, () => whoseWord(tx, caller, { caseRef, ...left }, partnerId?.toLowerCase()));
-    const followed = left ?? (whose && (await asSystem(tx, () => followUnawaited(tx, caseRef, whose.partnerId, at))));
-    if (followed === undefined || whose === undefined)
-      throw new NotYours('The case was not found, or your organisation does not support it.');
-    if (!isOfPartner(caller, whose) && told === undefined) {
+    const reporter = await asSystem(tx, () => findReporter(tx, caller, { caseRef, ...left }, partnerId?.toLowerCase()));
+    const followed = left ?? (reporter && (await asSystem(tx, () => followUnrecordedDeparture(tx, caseRef, reporter.partnerId, at))));
+    if (followed === undefined || reporter === undefined)
+      throw new NotFoundOrDenied('The case was not found, or your organisation does not support it.');
+    if (!isPartnerStaff(caller, reporter) && told === undefined) {
       throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'must say who at the partner reported it, and how' }]);
     }
     const concernId = newId();
@@ -62,14 +62,14 @@ export class ConcernService {
       recordedFor: told ?? null,
       recordedAt: at,
     });
-    const partner = whose.isOut ? [] : answersFor(whose);
-    // No former partner is told a country, also where it is the same: the gap would say that it has changed.
-    const isCountryKnown = await asSystem(tx, () => knowsCountry(tx, followed, whose.partnerId));
+    const partner = reporter.isOut ? [] : partnerAudience(reporter);
+    // A former partner is never told the country, even if it is unchanged. Otherwise a missing country would reveal that it had changed.
+    const isCountryKnown = await asSystem(tx, () => knowsCountry(tx, followed, reporter.partnerId));
     const version = await asSystem(tx, () => nextEventVersion(tx, followed.caseRef, { isDanger: true }));
     const about = { caseRef: followed.caseRef, version, at: at.toISOString() };
-    const found = { safety, retrafficking, harm: tellsOfHarm({ safety, retrafficking }), ...besides };
+    const found = { safety, retrafficking, harm: indicatesHarm({ safety, retrafficking }), ...besides };
     await this.outbox.add(tx, [
-      messageOf(ConcernRaised, { ...about, partnerId: whose.partnerId, organisation: whose.organisation, ...found }),
+      messageOf(ConcernRaised, { ...about, partnerId: reporter.partnerId, organisation: reporter.organisation, ...found }),
       attentionRaised(
         {
           code: 'AL-19',
@@ -78,25 +78,25 @@ export class ConcernService {
           caseRef: followed.caseRef,
           authority: followed.authority,
           country: isCountryKnown ? followed.country : null,
-          audience: [...partner, { role: 'monitor' }, { role: 'identifier' }, { role: 'officer', organisation: followed.authority }],
-          // Which danger is for whoever may open the case.
+          audience: [...partner, { role: 'monitor' }, { role: 'identifier' }, ...authorityAudience(followed.authority)],
+          // Only users who may open the case learn which danger it is.
           reasons: ['not-safe', ...(besides.somebodyMissing === true ? ['somebody-missing'] : [])],
         },
         at,
       ),
     ]);
     await recordAudit(tx, { action: 'concern.raise', caller, subject: followed.caseRef, detail: { concernId } }, at);
-    return { concernId, partnerId: whose.partnerId };
+    return { concernId, partnerId: reporter.partnerId };
   }
 
-  /** The partner whose word the caller's would be; undefined: of none that is heard about this case. */
-  heardAs(tx: Tx, caller: Caller, caseRef: string): Promise<Reporter | undefined> {
-    return asSystem(tx, async () => whoseWord(tx, caller, { caseRef, ...(await followedCase(tx, caseRef)) }, undefined));
+  /** Returns the partner for which the caller would report, or undefined if it may not report on this case. */
+  reporterFor(tx: Tx, caller: Caller, caseRef: string): Promise<Reporter | undefined> {
+    return asSystem(tx, async () => findReporter(tx, caller, { caseRef, ...(await followedCase(tx, caseRef)) }, undefined));
   }
 }
 
-/** Of which partner the caller is, or for which they speak; undefined: of none that may say anything about this case. */
-async function whoseWord(
+/** Returns the partner that the caller belongs to or speaks for, or undefined if none may report on this case. */
+async function findReporter(
   tx: Tx,
   caller: Caller,
   followed: Partial<FollowedCase> & Pick<FollowedCase, 'caseRef'>,
@@ -104,12 +104,12 @@ async function whoseWord(
 ): Promise<Reporter | undefined> {
   const { partnerId = null, organisation = null, byLiaison = false } = followed;
   const lead = partnerId === null || organisation === null ? [] : [{ partnerId, organisation, byLiaison, isOut: false }];
-  const all = [...lead, ...(await whoPromised(tx, followed.caseRef))];
-  const own = all.filter((each) => !each.isOut && looksAfter(caller, each));
+  const all = [...lead, ...(await confirmingPartners(tx, followed.caseRef))];
+  const own = all.filter((each) => !each.isOut && mayReportFor(caller, each));
   if (own.length === 0) return undefined;
-  // What a liaison wrote down may have waited for a network while another partner took over: it is heard, and stays the word of who said it.
+  // A liaison's report may have waited offline while another partner took over. It is accepted, and attributed to the partner that made it.
   return (
-    all.find((each) => each.partnerId === named && looksAfter(caller, each)) ??
-    (named === undefined ? own[0] : own.find((each) => isOfPartner(caller, each)))
+    all.find((each) => each.partnerId === named && mayReportFor(caller, each)) ??
+    (named === undefined ? own[0] : own.find((each) => isPartnerStaff(caller, each)))
   );
 }

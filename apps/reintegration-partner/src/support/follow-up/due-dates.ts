@@ -3,16 +3,16 @@ import type { Timers } from '../../catalogue/service-catalogue.js';
 
 export interface PlannedFollowUp {
   readonly position: number;
-  /** Months after arrival; 0 for the extra ones. */
+  /** Months after arrival, or 0 for an extra visit. */
   readonly month: number;
   readonly dueAt: Date;
-  /** T-12: afterwards it is overdue. */
+  /** The end of the grace period (T-12), after which the visit is overdue. */
   readonly overdueAt: Date;
 }
 
 /**
- * The follow-up plan of T-11: 1, 3, 6, 12 months after arrival; 7 days and 2 months besides for `high`,
- * `critical` and children (`more`).
+ * Plans visits 1, 3, 6 and 12 months after arrival (T-11). With `more`, for children and the levels `high` and `critical`, it adds visits
+ * after 7 days and 2 months.
  */
 export function followUpPlan(arrivedAt: Date, more: boolean, timers: Pick<Timers, 'followUps' | 'overdue'>): PlannedFollowUp[] {
   const { months, extraDays, extraMonths } = timers.followUps;
@@ -32,15 +32,16 @@ export function followUpPlan(arrivedAt: Date, more: boolean, timers: Pick<Timers
 }
 
 /**
- * From when a visit may be reported: ten days early for each month after arrival, a month at most, and the extra ones three days (ours).
- * "All is well" on the day of arrival says nothing of the first month, the most dangerous one, and nobody would be missed in it.
+ * Returns the earliest time at which a visit may be reported. By project policy that is ten days early per month after arrival, at most a
+ * month, and three days for extra visits. A report on arrival day would say nothing about the first, most dangerous month, and a
+ * disappearance would go unnoticed.
  */
 export function reportableFrom({ month, dueAt }: Pick<PlannedFollowUp, 'month' | 'dueAt'>): Date {
   const daysEarly = month === 0 ? 3 : Math.min(10 * month, 32);
   return new Date(dueAt.getTime() - daysEarly * DAY_MS);
 }
 
-/** T-12. */
+/** Returns the end of a visit's grace period (T-12). */
 export function overdueFrom(dueAt: Date, timers: Pick<Timers, 'overdue'>): Date {
   return new Date(dueAt.getTime() + timers.overdue.graceDays * DAY_MS);
 }

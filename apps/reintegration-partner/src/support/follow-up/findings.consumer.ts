@@ -5,7 +5,7 @@ import type { FindingsAnswer } from '@safeguard/contracts';
 import { SupportRequestService } from '../support-request/support-request.service.js';
 import { FollowUpService } from './follow-up.service.js';
 
-/** For the export of everything that is known of a person, which intake makes. */
+/** Supplies this service's part of intake's export of all data about a person. */
 @Controller()
 export class FindingsConsumer {
   constructor(
@@ -14,7 +14,7 @@ export class FindingsConsumer {
   ) {}
 
   @MessagePattern<string>(FindingsQuestion.type)
-  async answer(@Payload() { caseRef, skip = 0 }: FindingsQuestion): Promise<FindingsAnswer> {
+  async answer(@Payload() { caseRef, skip }: FindingsQuestion): Promise<FindingsAnswer> {
     const of = caseRef.toLowerCase();
     return { findings: await this.followUps.findings(of, skip), support: await this.requests.onRecord(of, skip) };
   }

@@ -1,6 +1,6 @@
 import { FollowUpOverdue, messageOf } from '@safeguard/contracts';
 import type { Audience } from '@safeguard/contracts';
-import { answersFor, attentionRaised } from '../support-request/support-messages.js';
+import { authorityAudience, partnerAudience, attentionRaised } from '../support-request/support-messages.js';
 import type { Findings } from './follow-up-findings.js';
 import type { FollowedCase } from './followed-case.js';
 
@@ -10,26 +10,36 @@ interface Visit extends FollowedCase {
 }
 
 export const overdueKey = (followUpId: string): string => `AL-18:${followUpId}`;
-/** Of each by itself: whoever took on the first silence has not heard of the next. */
+/**
+ * Returns the dedupe key of a missed visit's alert. Each missed visit has its own key, because the user who acknowledged the first alert
+ * has not seen the next.
+ */
 export const missedKey = (followUpId: string): string => `AL-19:${followUpId}:missed`;
 
-export const adverseAlarm = (of: Visit, at: Date): object => criticalAlarm(of, `AL-19:${of.followUpId}`, ['adverse-follow-up'], at);
+export const adverseAlarm = (of: Visit, at: Date): object =>
+  criticalAlarm(of, `AL-19:${of.followUpId}`, ['adverse-follow-up'], at, authorityAudience(of.authority));
 export const twoMissedAlarm = (of: Visit, at: Date): object => criticalAlarm(of, missedKey(of.followUpId), ['two-missed', 'T-12'], at);
 
-/** AL-44. Whoever wants her forgotten says that she wants no visits. It is followed all the same; nothing clears it, a monitor takes it on. */
+/**
+ * Builds the alert that follow-up ended early (AL-44). Someone who wants the person forgotten could falsely report a refusal of visits. The
+ * refusal is honoured anyway. Nothing clears the alert; a monitor must acknowledge it.
+ */
 export function visitsEndedAlarm(of: Pick<FollowedCase, 'caseRef' | 'authority' | 'country'>, at: Date): object {
   const dedupeKey = `AL-44:${of.caseRef}:${at.getTime().toString(36)}`;
   return attentionRaised({ ...of, code: 'AL-44', severity: 'high', dedupeKey, audience: [{ role: 'monitor' }], reasons: ['CN-05'] }, at);
 }
 
-/** AL-45, also beside an AL-19, which is not for officers. No later visit clears it: the officer takes it on. */
+/**
+ * Builds the alert that the partner asks for a case conference or more support (AL-45). It is raised even alongside AL-19.
+ * No later visit clears it; an officer must acknowledge it.
+ */
 export function askedAlerts({ followUpId, caseRef, authority, country }: Visit, { action }: Findings, at: Date): object[] {
   if (action !== 'case-conference' && action !== 'more-support') return [];
   const about = { caseRef, authority, country, audience: [{ role: 'officer', organisation: authority }], reasons: [action] };
   return [attentionRaised({ ...about, code: 'AL-45', severity: 'warning', dedupeKey: `AL-45:${followUpId}` }, at)];
 }
 
-/** T-12: word for the file, AL-18, and AL-19 for the second in a row. */
+/** Returns the messages for an overdue visit (T-12): an event for the case history, alert AL-18, and AL-19 for the second in a row. */
 export function overdueMessages(overdue: Visit & { readonly missedBefore: boolean }, version: number, at: Date): object[] {
   const { caseRef, followUpId, partnerId, authority, country, dueAt } = overdue;
   const missed = { caseRef, version, at: at.toISOString(), followUpId, dueAt: dueAt.toISOString(), secondInARow: overdue.missedBefore };
@@ -54,10 +64,10 @@ export function overdueMessages(overdue: Visit & { readonly missedBefore: boolea
 }
 
 const answersIfAny = ({ organisation, byLiaison }: Visit): Audience[] =>
-  organisation === null ? [] : answersFor({ organisation, byLiaison });
+  organisation === null ? [] : partnerAudience({ organisation, byLiaison });
 
-function criticalAlarm(of: Visit, dedupeKey: string, reasons: readonly string[], at: Date): object {
+function criticalAlarm(of: Visit, dedupeKey: string, reasons: readonly string[], at: Date, others: readonly Audience[] = []): object {
   const { caseRef, authority, country } = of;
-  const audience = [...answersIfAny(of), { role: 'monitor' }, { role: 'identifier' }];
+  const audience = [...answersIfAny(of), { role: 'monitor' }, { role: 'identifier' }, ...others];
   return attentionRaised({ code: 'AL-19', severity: 'critical', dedupeKey, caseRef, authority, country, audience, reasons }, at);
 }

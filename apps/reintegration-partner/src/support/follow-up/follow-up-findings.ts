@@ -15,32 +15,37 @@ export interface Findings {
   readonly action?: (typeof FOLLOW_UP_ACTIONS)[number];
 }
 
-/** Whoever has to be moved to a protected place is in danger, however safe she is today. */
+/** A person who must be moved to a protected place is in danger, however safe they are today. */
 const needsProtection = ({ action }: Findings): boolean => action === 'protection-transfer';
 
-/** "Safety other than safe, or signs other than none: AL-19 at once." Silence is never recorded as well. */
+/**
+ * Whether the report raises AL-19 at once: any safety but `safe`, any trafficking signs but `none`, or a protection transfer. Failing to
+ * reach the person never counts as safe.
+ */
 export function isAdverse(findings: Findings): boolean {
   return findings.safety !== 'safe' || findings.retrafficking !== 'none' || needsProtection(findings);
 }
 
-/** Nobody spoke to the person: counts as missed when two come in a row. */
+/** Whether the contact attempt failed to reach the person. Two such visits in a row count as missed. */
 export const wasNotReached = (findings: Pick<Findings, 'contact'>): boolean => findings.contact === 'not-reached';
 
-/** Nobody can call somebody safe whom nobody has reached; refuses such a report at entry, naming both. */
+/** Returns why a report contradicts itself, naming both fields, or null. A person who was not reached cannot be reported as safe. */
 export function contradiction(findings: Findings): string | null {
   if (findings.contact === 'not-reached' && findings.safety === 'safe') return 'contact not-reached does not go with safety safe';
   if (findings.contact === 'not-reached' && findings.wish !== undefined) return 'contact not-reached does not go with a wish of the person';
   return null;
 }
 
-/** More than that nobody answered: others may say what became of somebody who cannot be reached. */
-export function tellsOfDanger(findings: Findings): boolean {
+/**
+ * Whether the report shows danger beyond a failure to reach the person. Others may know what happened to a person who cannot be reached.
+ */
+export function indicatesDanger(findings: Findings): boolean {
   const { safety, retrafficking } = findings;
   const isSilence = wasNotReached(findings) && safety === 'unknown' && (retrafficking === 'none' || retrafficking === 'unknown');
   return needsProtection(findings) || (isAdverse(findings) && !isSilence);
 }
 
-/** Something was found. That nobody knows how she is raises the alarm too, but says nothing of the destination. */
-export function tellsOfHarm({ safety, retrafficking }: Pick<Findings, 'safety' | 'retrafficking'>): boolean {
+/** Whether harm was actually found. An unknown condition raises the alarm too, but says nothing about the destination. */
+export function indicatesHarm({ safety, retrafficking }: Pick<Findings, 'safety' | 'retrafficking'>): boolean {
   return (safety !== 'safe' && safety !== 'unknown') || retrafficking === 'suspected' || retrafficking === 'confirmed';
 }

@@ -1,6 +1,6 @@
 import type { ReturnDeparted } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import type { WordsOnVisits } from './choice-of-visits.js';
+import type { VisitConsentHistory } from './choice-of-visits.js';
 import type { PlannedFollowUp } from './due-dates.js';
 import type { FollowedCase } from './followed-case.js';
 
@@ -20,10 +20,10 @@ export async function insertPlan(
   );
 }
 
-/** Alarms about whoever has left are for the authority that has the case now. */
+/** Redirects the alerts about departed persons to the authority that has the case now. */
 export async function moveToAuthority(tx: Tx, cases: readonly { readonly caseRef: string; readonly authority: string }[]): Promise<void> {
   const rows = JSON.stringify(cases);
-  // The critical alarm about somebody who has not arrived is raised at once: the new authority must not wait a week, or for good.
+  // Raises the critical missed-arrival alert again at once. Otherwise the new authority would get it after a week, or never.
   await tx.query(
     `UPDATE arrival a SET due_at = a.departed_at FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text)
      WHERE a.case_ref = r."caseRef" AND a.authority <> r.authority AND a.state IN ('missed', 'not-met') AND a.warned = 2`,
@@ -37,7 +37,7 @@ export async function moveToAuthority(tx: Tx, cases: readonly { readonly caseRef
     );
 }
 
-/** A country that is known stays: alarms would tell another one to a partner of before. */
+/** Sets the country only where it is missing. If a known country were changed, alerts would reveal the new country to a former partner. */
 export async function fillCountries(tx: Tx, cases: readonly Pick<FollowedCase, 'caseRef' | 'country'>[]): Promise<void> {
   for (const table of ['arrival', 'follow_up'])
     await tx.query(
@@ -47,8 +47,8 @@ export async function fillCountries(tx: Tx, cases: readonly Pick<FollowedCase, '
     );
 }
 
-/** It is later than any yes that was heard before it, whatever the clock of intake says. */
-export async function noteStop(tx: Tx, caseRef: string, at: Date): Promise<void> {
+/** Records a refusal of visits, dated after any consent that was received before it, whatever intake's clock says. */
+export async function recordVisitRefusal(tx: Tx, caseRef: string, at: Date): Promise<void> {
   await tx.query(
     `UPDATE arrival a SET stopped_at = greatest(a.stopped_at, $2, CASE WHEN NOT c.choice_declined THEN c.choice_at + interval '1 ms' END)
      FROM support_case c WHERE a.case_ref = $1 AND c.case_ref = $1`,
@@ -56,8 +56,8 @@ export async function noteStop(tx: Tx, caseRef: string, at: Date): Promise<void>
   );
 }
 
-/** Under the lock of the cases. */
-export async function noteDepartures(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
+/** The cases must be locked. */
+export async function recordDepartures(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
   await tx.query(
     `UPDATE support_case c SET departures = c.departures || r.heard
      FROM (SELECT ref, jsonb_agg(jsonb_build_object('departedAt', at, 'revision', revision)) AS heard
@@ -67,7 +67,7 @@ export async function noteDepartures(tx: Tx, departures: readonly ReturnDeparted
   );
 }
 
-export interface Visited extends FollowedCase, WordsOnVisits {
+export interface VisitedCase extends FollowedCase, VisitConsentHistory {
   readonly isAbroad: boolean;
   readonly wasDeclined: boolean;
   readonly hadLastVisit: boolean;
@@ -75,8 +75,11 @@ export interface Visited extends FollowedCase, WordsOnVisits {
   readonly moreFollowUps: boolean;
 }
 
-/** The caller holds the cases or the arrivals: after a wait here, only the arrival would be read anew. */
-export function lockWordsOnVisits(tx: Tx, caseRefs: readonly string[]): Promise<Visited[]> {
+/**
+ * Locks and reads these cases' consent to visits. The caller must already hold the locks of the cases or the arrivals, because after a lock
+ * wait here only the arrival would be read again.
+ */
+export function lockVisitConsent(tx: Tx, caseRefs: readonly string[]): Promise<VisitedCase[]> {
   return tx.query(
     `SELECT case_ref AS "caseRef", a.authority, a.country, a.partner_id AS "partnerId", a.organisation, a.by_liaison AS "byLiaison",
        a.arrived_at AS "arrivedAt", a.more_follow_ups AS "moreFollowUps", a.monitoring_declined AS "wasDeclined",
@@ -89,11 +92,31 @@ export function lockWordsOnVisits(tx: Tx, caseRefs: readonly string[]): Promise<
   );
 }
 
+/** Marks these arrivals for extra visits, and returns the arrivals that were not marked before. */
+export async function markMoreVisits(
+  tx: Tx,
+  caseRefs: readonly string[],
+): Promise<(FollowedCase & Pick<VisitedCase, 'arrivedAt' | 'wasDeclined'>)[]> {
+  const [rows] = await tx.query<[VisitedCase[], number]>(
+    `UPDATE arrival SET more_follow_ups = true WHERE case_ref = ANY ($1::uuid[]) AND NOT more_follow_ups
+     RETURNING case_ref AS "caseRef", authority, country, partner_id AS "partnerId", organisation, by_liaison AS "byLiaison",
+       arrived_at AS "arrivedAt", monitoring_declined AS "wasDeclined"`,
+    [caseRefs],
+  );
+  return rows;
+}
+
+/** Moves the monthly visits to their positions in a longer plan. The last visit is moved first, because positions are unique. */
+export async function renumberPlan(tx: Tx, caseRef: string, plan: readonly PlannedFollowUp[]): Promise<void> {
+  for (const { month, position } of plan.filter((visit) => visit.month > 0).toReversed())
+    await tx.query('UPDATE follow_up SET position = $3 WHERE case_ref = $1 AND month = $2 AND position > 0', [caseRef, month, position]);
+}
+
 export async function setDeclined(tx: Tx, caseRef: string, isDeclined: boolean): Promise<void> {
   await tx.query('UPDATE arrival SET monitoring_declined = $2 WHERE case_ref = $1', [caseRef, isDeclined]);
 }
 
-/** No more visits; answers the reports that somebody still waited for. */
+/** Stops all remaining visits, and returns the ids of the overdue ones. */
 export async function stopPlans(tx: Tx, caseRefs: readonly string[]): Promise<string[]> {
   const overdue = await tx.query<{ id: string }[]>(
     `SELECT follow_up_id AS id FROM follow_up WHERE case_ref = ANY ($1::uuid[]) AND state = 'overdue' FOR UPDATE`,
@@ -106,7 +129,7 @@ export async function stopPlans(tx: Tx, caseRefs: readonly string[]): Promise<st
   return overdue.map(({ id }) => id);
 }
 
-/** Plans anew what was stopped and is still ahead, and the last one that has fallen due, for whoever has not declined it. */
+/** Resumes the stopped future visits and the most recent visit that fell due, unless the person has declined visits. */
 export async function resumePlans(tx: Tx, caseRefs: readonly string[], at: Date, graceUntil: Date | null = null): Promise<void> {
   await tx.query(
     `UPDATE follow_up f SET state = 'planned', overdue_at = greatest(f.overdue_at, $3), wake_at = greatest(f.overdue_at, $3) FROM arrival a
@@ -117,7 +140,7 @@ export async function resumePlans(tx: Tx, caseRefs: readonly string[], at: Date,
   );
 }
 
-/** Visits after an earlier journey stay on record, in their order, before the first position of a plan. */
+/** Renumbers the visits of an earlier journey so that they precede the visits of a new plan and keep their order. */
 export async function setPlansAside(tx: Tx, caseRefs: readonly string[]): Promise<void> {
   await tx.query(
     `UPDATE follow_up f SET position = f.position - p.span
@@ -127,7 +150,7 @@ export async function setPlansAside(tx: Tx, caseRefs: readonly string[]): Promis
   );
 }
 
-/** A position that no plan has or will have: before all that there are. */
+/** Returns a position before all existing ones, which no plan will ever use. */
 export async function positionBesidePlan(tx: Tx, caseRef: string): Promise<number> {
   const rows = await tx.query<{ position: number }[]>('SELECT least(min(position), 1) - 1 AS position FROM follow_up WHERE case_ref = $1', [
     caseRef,
@@ -135,7 +158,7 @@ export async function positionBesidePlan(tx: Tx, caseRef: string): Promise<numbe
   return rows[0]?.position ?? 0;
 }
 
-export async function remaining(tx: Tx, caseRef: string): Promise<number> {
+export async function countRemainingVisits(tx: Tx, caseRef: string): Promise<number> {
   const rows = await tx.query<{ count: number }[]>(
     `SELECT count(*)::integer AS count FROM follow_up WHERE case_ref = $1 AND state IN ('planned', 'overdue')`,
     [caseRef],

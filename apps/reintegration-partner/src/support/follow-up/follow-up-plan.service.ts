@@ -11,20 +11,22 @@ import { overdueKey, visitsEndedAlarm } from './follow-up-alarms.js';
 import {
   fillCountries,
   insertPlan,
-  lockWordsOnVisits,
+  lockVisitConsent,
+  markMoreVisits,
   moveToAuthority,
-  noteDepartures,
-  noteStop,
+  recordDepartures,
+  recordVisitRefusal,
+  renumberPlan,
   resumePlans,
   setDeclined,
   setPlansAside,
   stopPlans,
 } from './follow-up-plan.queries.js';
-import type { Visited } from './follow-up-plan.queries.js';
+import type { VisitedCase } from './follow-up-plan.queries.js';
 import { nextEventVersion } from './follow-up.queries.js';
 import type { FollowedCase } from './followed-case.js';
 
-/** Which visits and calls are to be made after an arrival (T-11), as journey and consent change. */
+/** Maintains the plan of visits and calls after an arrival (T-11) as the journey and consent change. */
 @Injectable()
 export class FollowUpPlanService {
   constructor(
@@ -33,7 +35,7 @@ export class FollowUpPlanService {
     private readonly clock: Clock,
   ) {}
 
-  /** Plans the follow-ups of an arrival, none where monitoring was declined; returns when they are due. */
+  /** Plans the follow-ups for an arrival and returns their due dates. Plans none if the person declined monitoring. */
   async plan(
     tx: Tx,
     arrival: FollowedCase & { readonly arrivedAt: Date; readonly moreFollowUps: boolean; readonly monitoringDeclined: boolean },
@@ -48,13 +50,32 @@ export class FollowUpPlanService {
     return plan.map((each) => each.dueAt);
   }
 
-  /** The one place where visits end or begin again on her word (CN-05). What was alarming before stays so. As the system. */
-  async followChoices(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+  /** Adds the extra visits that are still ahead for persons who are found to be children after the departure. It must run as the system. */
+  async addVisitsForChildren(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length === 0) return;
-    for (const each of await lockWordsOnVisits(tx, caseRefs)) {
+    for (const arrival of await markMoreVisits(tx, caseRefs)) {
+      if (arrival.arrivedAt === null) continue;
+      const plan = followUpPlan(arrival.arrivedAt, true, this.catalogues.catalogue.timers);
+      await renumberPlan(tx, arrival.caseRef, plan);
+      const ahead = plan.filter(({ month, dueAt }) => month === 0 && dueAt > this.clock.now() && !arrival.wasDeclined);
+      await insertPlan(
+        tx,
+        arrival,
+        ahead.map((each) => ({ ...each, followUpId: newId() })),
+      );
+    }
+  }
+
+  /**
+   * Ends or resumes visits according to the person's consent (CN-05). No other code does this. Earlier alarms stay open. It must run as the
+   * system.
+   */
+  async applyVisitConsent(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    if (caseRefs.length === 0) return;
+    for (const each of await lockVisitConsent(tx, caseRefs)) {
       const choice = choiceOfVisits(each);
       const isDeclined = choice !== 'visited';
-      // While no departure stands, all but her no to a partner waits for the next one.
+      // While no departure is active, only a refusal given to a partner applies. Everything else waits for the next departure.
       const isDue = each.isAbroad || (isDeclined && each.stoppedAt !== null);
       if (!isDue || isDeclined === each.wasDeclined) continue;
       await setDeclined(tx, each.caseRef, isDeclined);
@@ -65,22 +86,27 @@ export class FollowUpPlanService {
     }
   }
 
-  /** Also of those that were overtaken: only the first of a journey says with which facts she left. */
+  /**
+   * Records departures and applies the consent to visits. Superseded departures are recorded too, because only a journey's first message
+   * says which facts applied when the person left.
+   */
   async followDepartures(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
-    await noteDepartures(tx, departures);
-    await this.followChoices(
+    await recordDepartures(tx, departures);
+    await this.applyVisitConsent(
       tx,
       departures.map(({ caseRef }) => caseRef),
     );
   }
 
-  /** She told a partner. No revision has that yet, so only its hour tells an older yes from a new one. */
-  async declineHere(tx: Tx, caseRef: string, at: Date): Promise<void> {
-    await noteStop(tx, caseRef, at);
-    await this.followChoices(tx, [caseRef]);
+  /**
+   * Records a refusal that the person gave to a partner. It has no revision yet, so only its time distinguishes older consent from newer.
+   */
+  async recordRefusal(tx: Tx, caseRef: string, at: Date): Promise<void> {
+    await recordVisitRefusal(tx, caseRef, at);
+    await this.applyVisitConsent(tx, [caseRef]);
   }
 
-  /** Nobody is there to be visited: the departure was taken back, or the person has died. */
+  /** Stops the visits because the departure was retracted or the person has died. */
   async stop(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length === 0) return;
     const at = this.clock.now();
@@ -91,31 +117,34 @@ export class FollowUpPlanService {
     );
   }
 
-  /** They are there after all: the visit that is due is made, and those that are ahead. */
-  async goOn(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+  /** Resumes the due and future visits of persons who turn out to be at the destination after all. */
+  async resumeStopped(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length > 0) await resumePlans(tx, caseRefs, this.clock.now());
   }
 
-  /** They travel anew: the next arrival has a plan of its own. */
+  /** Sets the plans aside for persons who travel again, because the next arrival gets its own plan. */
   async setAside(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     if (caseRefs.length === 0) return;
     await this.stop(tx, caseRefs);
     await setPlansAside(tx, caseRefs);
   }
 
-  /** Whoever has left is awaited and visited on behalf of the authority that has the case now, and in a country once one is known. */
+  /** Moves arrivals and visits to the authority that has the case now, and fills in the country once it is known. */
   async followRevisions(tx: Tx, cases: readonly Pick<FollowedCase, 'caseRef' | 'authority' | 'country'>[]): Promise<void> {
     await moveToAuthority(tx, cases);
     await fillCountries(tx, cases);
   }
 
-  /** CN-05 given again: the visits go on, with the one that is due. Else a false no would cost her half a year, or the last visit. */
-  private async resume(tx: Tx, arrival: Visited): Promise<void> {
+  /**
+   * Resumes the visits after renewed consent (CN-05), including the visit that is currently due. Otherwise a false refusal could leave the
+   * person without a visit for half a year, or without the last visit.
+   */
+  private async resume(tx: Tx, arrival: VisitedCase): Promise<void> {
     const { caseRef, arrivedAt, moreFollowUps } = arrival;
     if (arrivedAt === null) return;
     const [at, { timers }] = [this.clock.now(), this.catalogues.catalogue];
     await resumePlans(tx, [caseRef], at, overdueFrom(at, timers));
-    // There may never have been a plan.
+    // Creates the future visits, because there may never have been a plan.
     const plan = followUpPlan(arrivedAt, moreFollowUps, timers).filter(({ dueAt }) => dueAt > at);
     await insertPlan(
       tx,
@@ -124,7 +153,7 @@ export class FollowUpPlanService {
     );
   }
 
-  /** The version of the next event of a case abroad: arrival, visits and concerns are counted together. */
+  /** Returns the version for the case's next event after departure. Arrivals, visits and concerns share one counter. */
   countEvent(tx: Tx, caseRef: string, event: { readonly isDanger: boolean }): Promise<number> {
     return nextEventVersion(tx, caseRef, event);
   }

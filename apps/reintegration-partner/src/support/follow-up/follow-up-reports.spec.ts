@@ -25,7 +25,7 @@ import {
   lastDanger,
   onTheWay,
   report,
-  said,
+  returnEvent,
   service,
   states,
   useArrivalFixture,
@@ -43,7 +43,7 @@ test('rejects a safe report before the follow-up is due', async () => {
   expect((await report(first?.id ?? '')).status).toBe(201);
 });
 
-test('lists follow-ups for their partner only and records each in turn', async () => {
+test('lists follow-ups only to the assigned partner and records them in order', async () => {
   const caseRef = await arrived();
   expect((await service.call(CASEWORKER, 'get', '/api/follow-ups?limit=3')).body.items).toMatchObject([
     { caseRef, month: 1, services: expect.arrayContaining(['SV-01', 'SV-23']) as unknown },
@@ -63,10 +63,10 @@ test('lists follow-ups for their partner only and records each in turn', async (
     expect((await report(each.id, full)).body).toMatchObject({ adverse: false, last: index === 3, stopped: false });
   }
   expect((await report(plan[0]?.id ?? '')).body.type).toBe('/problems/already-reported');
-  await until(() => service.left(FollowUpRecorded, about(caseRef)).length === 4);
+  await until(() => service.published(FollowUpRecorded, about(caseRef)).length === 4);
   expect(
     service
-      .left<FollowUpRecorded>(FollowUpRecorded, about(caseRef))
+      .published<FollowUpRecorded>(FollowUpRecorded, about(caseRef))
       .map(({ month, version }) => [month, version])
       .sort(),
   ).toEqual([
@@ -82,15 +82,21 @@ test.each([
   ['of unknown safety', { safety: 'unknown' }],
   ['with signs of re-trafficking', { retrafficking: 'suspected' }],
   ['of whom nobody could say whether they are exploited again', { retrafficking: 'unknown' }],
-])('raises AL-19 at once for somebody %s', async (_, body) => {
+])('raises AL-19 at once for a person %s', async (_, body) => {
   const caseRef = await arrived();
   const [first] = await followUps(caseRef);
   expect((await report(first?.id ?? '', body)).body.adverse).toBe(true);
   expect(await alarm(caseRef, 'AL-19')).toMatchObject({
     severity: 'critical',
-    audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }, { role: 'monitor' }, { role: 'identifier' }],
+    audience: [
+      { role: 'partner-coordinator', organisation: 'ngo-harbour' },
+      { role: 'monitor' },
+      { role: 'identifier' },
+      { role: 'officer' },
+      { role: 'senior-officer' },
+    ],
   });
-  expect(await service.expectLeft(FollowUpRecorded, about(caseRef))).toMatchObject({
+  expect(await service.expectPublished(FollowUpRecorded, about(caseRef))).toMatchObject({
     adverse: true,
     harm: !Object.values(body).includes('unknown'),
     ...body,
@@ -105,7 +111,7 @@ test.each([
   const caseRef = await arrived();
   expect((await report((await followUps(caseRef))[0]?.id ?? '', body)).status).toBe(201);
   await service.settled();
-  const raised = service.left<AttentionRaised>(AttentionRaised, about(caseRef));
+  const raised = service.published<AttentionRaised>(AttentionRaised, about(caseRef));
   expect(raised.map(({ code }) => code).sort()).toEqual(codes);
   const audience = [{ role: 'officer', organisation: 'authority-north' }];
   for (const each of raised.filter(({ code }) => code === 'AL-45'))
@@ -115,13 +121,13 @@ test.each([
 test('a protection transfer counts as danger; a case conference is only recorded', async () => {
   const [moved, discussed] = [await arrived(), await arrived()];
   await report((await followUps(discussed))[0]?.id ?? '', { action: 'case-conference' });
-  expect(await service.expectLeft(FollowUpRecorded, about(discussed))).toMatchObject({ adverse: false, action: 'case-conference' });
+  expect(await service.expectPublished(FollowUpRecorded, about(discussed))).toMatchObject({ adverse: false, action: 'case-conference' });
   const [id, action] = [(await followUps(moved))[0]?.id ?? '', 'protection-transfer'];
   await report(id, { action, wish: 'stop' });
-  expect(await service.expectLeft(FollowUpRecorded, about(moved))).toMatchObject({ adverse: true, harm: false, action });
+  expect(await service.expectPublished(FollowUpRecorded, about(moved))).toMatchObject({ adverse: true, harm: false, action });
   await alarm(moved, 'AL-19');
   await report(id, { action });
-  expect(await service.expectLeft(ConcernRaised, about(moved))).toMatchObject({ retrafficking: 'none', action });
+  expect(await service.expectPublished(ConcernRaised, about(moved))).toMatchObject({ retrafficking: 'none', action });
 });
 
 test('accepts suspected re-trafficking on any visit, even without contact', async () => {
@@ -129,7 +135,11 @@ test('accepts suspected re-trafficking on any visit, even without contact', asyn
   const taken = { contact: 'not-reached', safety: 'unknown', retrafficking: 'suspected' };
   expect((await report((await followUps(caseRef))[3]?.id ?? '', taken)).body.adverse).toBe(true);
   await alarm(caseRef, 'AL-19');
-  expect(await service.expectLeft(FollowUpRecorded, about(caseRef))).toMatchObject({ notReached: true, signsOfDanger: true, harm: true });
+  expect(await service.expectPublished(FollowUpRecorded, about(caseRef))).toMatchObject({
+    notReached: true,
+    signsOfDanger: true,
+    harm: true,
+  });
 });
 
 test('an early danger report does not use up a visit', async () => {
@@ -142,14 +152,14 @@ test('an early danger report does not use up a visit', async () => {
   service.clock.set('2027-05-03T14:00:00.000Z');
   await service.due();
   await alarm(caseRef, 'AL-18');
-  const alarms = service.left<AttentionRaised>(AttentionRaised, (each) => each.caseRef === caseRef && each.code === 'AL-19');
+  const alarms = service.published<AttentionRaised>(AttentionRaised, (each) => each.caseRef === caseRef && each.code === 'AL-19');
   expect(new Set(alarms.map(({ dedupeKey }) => dedupeKey)).size).toBe(2);
   expect(await lastDanger(caseRef)).toBe(3);
 });
 
 const twoMissed = async (caseRef: string) => {
   await service.settled();
-  return service.left<AttentionRaised>(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('two-missed'));
+  return service.published<AttentionRaised>(AttentionRaised, (each) => each.caseRef === caseRef && each.reasons.includes('two-missed'));
 };
 
 test('an extra visit without contact counts towards two missed in a row', async () => {
@@ -160,7 +170,7 @@ test('an extra visit without contact counts towards two missed in a row', async 
   const taken = { contact: 'not-reached', safety: 'unknown', retrafficking: 'suspected' };
   for (const caseRef of [seen, unseen]) await report((await followUps(caseRef))[1]?.id ?? '', taken);
   expect([(await twoMissed(seen)).length, (await twoMissed(unseen)).length]).toEqual([0, 1]);
-  expect([seen, unseen].map((each) => service.left<FollowUpRecorded>(FollowUpRecorded, about(each)).at(-1)?.secondInARow)).toEqual([
+  expect([seen, unseen].map((each) => service.published<FollowUpRecorded>(FollowUpRecorded, about(each)).at(-1)?.secondInARow)).toEqual([
     false,
     true,
   ]);
@@ -192,7 +202,7 @@ test.each([
   ['was another partner’s', true],
   ['has left the list', true],
   ['lies before an extra one', true],
-])('where the twelfth month %s, a late safe report clears all missed visits: %s', async (twelfth, endsAll) => {
+])('when the twelfth-month visit %s, a late safe report clears all missed visits: %s', async (twelfth, endsAll) => {
   const caseRef = await arrived();
   const ids = (await followUps(caseRef)).map(({ id }) => id);
   const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' };
@@ -238,7 +248,7 @@ describe('a report with a contact time', () => {
     expect((await report(week)).status).toBe(201);
   });
 
-  test('the last visit stays open until a contact after every missed one', async () => {
+  test('the last visit remains open until a contact is reported that is later than every missed visit', async () => {
     const caseRef = await arrived();
     const ids = (await followUps(caseRef)).map(({ id }) => id);
     service.clock.set('2028-03-25T09:00:00.000Z');
@@ -277,7 +287,7 @@ test('counts two missed visits across a change of partner', async () => {
   const [first, second] = await followUps(caseRef);
   const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' };
   await report(first?.id ?? '', silence);
-  // As a hand-over leaves it: shown to neither.
+  // This is the state after a change of lead partner, in which neither partner sees the visit.
   await service.db.query('UPDATE follow_up SET organisation = NULL WHERE follow_up_id = $1', [first?.id]);
   service.clock.set('2027-06-23T09:00:00.000Z');
   await report(second?.id ?? '', silence);
@@ -292,16 +302,16 @@ test('ending visits early alerts monitors once and keeps the missed-visit alert'
   for (const visit of [first, twelfth]) expect((await report(visit?.id ?? '', { wish: 'stop' })).status).toBe(201);
   await report(first?.id ?? '', { wish: 'stop', safety: 'threatened' });
   await service.settled();
-  const told = [early, last]
-    .flatMap((each) => service.left<AttentionRaised>(AttentionRaised, about(each)))
+  const raisedAlerts = [early, last]
+    .flatMap((each) => service.published<AttentionRaised>(AttentionRaised, about(each)))
     .filter(({ code }) => code === 'AL-44');
-  expect(told).toMatchObject([{ caseRef: early, audience: [{ role: 'monitor' }] }]);
+  expect(raisedAlerts).toMatchObject([{ caseRef: early, audience: [{ role: 'monitor' }] }]);
   expect(await twoMissed(early)).not.toEqual([]);
   const keys = (await followUps(early)).map(({ id }) => `AL-19:${id}:missed`);
-  expect(service.left<AttentionCleared>(AttentionCleared, ({ dedupeKey }) => keys.includes(dedupeKey))).toEqual([]);
+  expect(service.published<AttentionCleared>(AttentionCleared, ({ dedupeKey }) => keys.includes(dedupeKey))).toEqual([]);
 });
 
-test('accepts danger and a withdrawal on a visit that is already reported', async () => {
+test('accepts a danger report and a withdrawal of consent on a visit that is already reported', async () => {
   const caseRef = await arrived();
   const id = (await followUps(caseRef))[0]?.id ?? '';
   await report(id);
@@ -312,23 +322,23 @@ test('accepts danger and a withdrawal on a visit that is already reported', asyn
   expect((await report(id, { wish: 'stop' })).body).toMatchObject({ stopped: true, last: true });
 });
 
-test('accepts delayed danger and a withdrawal from the former partner', async () => {
+test('accepts a delayed danger report and a withdrawal of consent from the former partner', async () => {
   const caseRef = await arrived();
   const id = (await followUps(caseRef))[0]?.id ?? '';
   await service.db.query(`UPDATE follow_up SET organisation = 'ngo-lighthouse' WHERE case_ref = $1`, [caseRef]);
   expect((await report(id)).status).toBe(404);
   expect((await report(id, { safety: 'harmed' })).body).toMatchObject({ adverse: true, concernId: expect.any(String) as unknown });
-  expect(await service.expectLeft(ConcernRaised, about(caseRef))).toMatchObject({ organisation: 'ngo-harbour', safety: 'harmed' });
+  expect(await service.expectPublished(ConcernRaised, about(caseRef))).toMatchObject({ organisation: 'ngo-harbour', safety: 'harmed' });
   expect(await states(caseRef)).toBe('planned,planned,planned,planned');
 
-  // With it her no: a visit of whoever comes now may be what endangers her. Intake hears it each time.
+  // The refusal of visits is accepted too, because a visit by the new partner may itself endanger the person. Intake is notified each time.
   const no = { safety: 'threatened', wish: 'stop' };
   for (const user of [CASEWORKER, COORDINATOR] as const) expect((await report(id, no, user)).body).toMatchObject({ stopped: true });
   expect(await states(caseRef)).toBe('stopped,stopped,stopped,stopped');
-  expect(service.left(FollowUpRecorded, about(caseRef))).toMatchObject([{ stopped: true, adverse: true }, { stopped: true }]);
+  expect(service.published(FollowUpRecorded, about(caseRef))).toMatchObject([{ stopped: true, adverse: true }, { stopped: true }]);
 });
 
-test('records a person found after a missed visit once, and not after a withdrawal', async () => {
+test('records only once that a person was found after a missed visit, and not after consent was withdrawn', async () => {
   const caseRef = await arrived();
   const ids = (await followUps(caseRef)).map(({ id }) => id);
   const silence = { contact: 'not-reached', safety: 'unknown', retrafficking: 'unknown' };
@@ -347,7 +357,7 @@ test('records a person found after a missed visit once, and not after a withdraw
   expect((await report(ids[3]!, silence)).status).toBe(409);
   expect((await report(ids[3]!)).status).toBe(201);
   expect(await listed()).toEqual([]);
-  const found = await service.expectLeft<FollowUpRecorded>(
+  const found = await service.expectPublished<FollowUpRecorded>(
     FollowUpRecorded,
     (each) => each.caseRef === caseRef && each.notReached === false,
   );
@@ -384,16 +394,16 @@ test('a recorded death stops visits, and its retraction resumes them', async () 
   service.clock.set('2027-05-04T09:00:00.000Z');
   await service.due();
   const { dedupeKey } = await alarm(caseRef, 'AL-18');
-  await service.send(messageOf(ReturnClosed, said(caseRef, 8)));
+  await service.send(messageOf(ReturnClosed, returnEvent(caseRef, 8)));
   expect(await states(caseRef)).toBe('stopped,stopped,stopped,stopped');
-  await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+  await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   expect(await service.rows('SELECT FROM reservation WHERE case_ref = $1 AND NOT released', [caseRef])).toEqual([]);
   await service.send(departed(caseRef, { version: 9 }));
   expect(await states(caseRef)).toBe('planned,planned,planned,planned');
   expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toHaveLength(4);
   const [asked] = (await service.call(COORDINATOR, 'get', '/api/support-requests?open=true')).body.items as PartnerView[];
   expect(asked?.plannedWeeks?.from).toBe('2027-05-03');
-  await service.due(); // no mistake of the authority puts the alarm off
+  await service.due(); // the authority's mistake does not postpone the alarm
   expect(await states(caseRef)).toBe('overdue,planned,planned,planned');
 });
 
@@ -404,7 +414,7 @@ test.each([
   const caseRef = await arrived();
   await report((await followUps(caseRef))[0]?.id ?? '');
   if (isInOrder) {
-    await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
+    await service.send(messageOf(ReturnReopened, returnEvent(caseRef, 8)));
     expect(await states(caseRef)).toBe('recorded,stopped,stopped,stopped');
   }
   const again = { version: 9, departedAt: '2027-04-24T08:00:00.000Z', scheduledArrivalAt: null, outside: true };
@@ -423,29 +433,29 @@ test('overdue visits raise AL-18, two in a row AL-19, and a late report clears t
   service.clock.set('2027-05-03T13:59:00.000Z');
   await service.due();
   await service.settled();
-  expect(service.left(FollowUpOverdue, about(caseRef))).toEqual([]);
+  expect(service.published(FollowUpOverdue, about(caseRef))).toEqual([]);
   service.clock.set('2027-05-03T14:00:00.000Z');
   await service.due();
-  expect(await service.expectLeft(FollowUpOverdue, about(caseRef))).toMatchObject({ followUpId: plan[0]?.id, secondInARow: false });
+  expect(await service.expectPublished(FollowUpOverdue, about(caseRef))).toMatchObject({ followUpId: plan[0]?.id, secondInARow: false });
   const overdue = await alarm(caseRef, 'AL-18');
   expect(overdue).toMatchObject({ severity: 'warning', audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }] });
   service.clock.set('2027-07-04T14:00:00.000Z');
   await service.due();
   expect(
-    await service.expectLeft<FollowUpOverdue>(FollowUpOverdue, (each) => each.caseRef === caseRef && each.secondInARow === true),
+    await service.expectPublished<FollowUpOverdue>(FollowUpOverdue, (each) => each.caseRef === caseRef && each.secondInARow === true),
   ).toMatchObject({
     followUpId: plan[1]?.id,
   });
   const missed = await alarm(caseRef, 'AL-19');
   service.clock.set('2027-10-04T14:00:00.000Z');
   await service.due();
-  const again = await service.expectLeft(AttentionRaised, (each) => each.code === 'AL-19' && each.dedupeKey !== missed.dedupeKey && each.caseRef === caseRef); // prettier-ignore
+  const again = await service.expectPublished(AttentionRaised, (each) => each.code === 'AL-19' && each.dedupeKey !== missed.dedupeKey && each.caseRef === caseRef); // prettier-ignore
   expect((await report(plan[1]?.id ?? '')).status).toBe(201);
   expect([await isCleared(missed), await isCleared(again)]).toEqual([true, false]);
   expect((await report(plan[2]?.id ?? '')).status).toBe(201);
   expect(await isCleared(again)).toBe(true);
   expect((await report(plan[0]?.id ?? '')).status).toBe(201);
-  await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === overdue.dedupeKey);
+  await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === overdue.dedupeKey);
 });
 
 test.each([

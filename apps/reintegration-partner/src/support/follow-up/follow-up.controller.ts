@@ -1,5 +1,5 @@
 import { Body, Controller, Get, Param, Post, Query } from '@nestjs/common';
-import { ApiCreatedResponse, ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
@@ -7,12 +7,11 @@ import { ApiProblems, PageQuery, UuidPipe } from '@safeguard/platform';
 import { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
 import { FollowUpService } from './follow-up.service.js';
 
-@ApiTags('arrival and follow-up')
 @Controller('api/follow-ups')
 export class FollowUpController {
   constructor(private readonly followUps: FollowUpService) {}
 
-  /** Visits and calls the caller's organisation is to make, by due date. */
+  /** Lists the visits and calls that the caller's organisation has to make, by due date. */
   @Get()
   @Allows('follow-up.record')
   @ApiOkResponse({ type: FollowUpPage })
@@ -21,7 +20,7 @@ export class FollowUpController {
     return this.followUps.list(caller, page);
   }
 
-  /** How the person fares. Safety other than `safe`, or signs of re-trafficking, raise an alert at once. */
+  /** Records how the person is doing. Any safety but `safe`, or signs of re-trafficking, raise an alert at once. */
   @Post(':id/report')
   @Allows('follow-up.record')
   @Idempotent()

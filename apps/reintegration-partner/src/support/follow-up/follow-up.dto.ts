@@ -1,10 +1,12 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { FOLLOW_UP_ACTIONS, SAFETIES, SERVICE_CODES, TRAFFICKING_SIGNS } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { IsInstant } from '@safeguard/platform';
+import { ChecksOwnDates, IsInstant } from '@safeguard/platform';
 import { Type } from 'class-transformer';
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsInt, IsOptional, Max, Min, ValidateNested } from 'class-validator';
 import { ToldDto } from '../arrival/arrival.dto.js';
+import { CheckedMeasures } from '../safety-measures/safety-measures.dto.js';
+import type { CheckedMeasureDto } from '../safety-measures/safety-measures.dto.js';
 import { CONDITIONS_OF_LIFE, CONTACTS, DELIVERIES, LEGAL_STATES, WISHES } from './follow-up-findings.js';
 
 type ConditionOfLife = (typeof CONDITIONS_OF_LIFE)[number];
@@ -15,7 +17,8 @@ export class DeliveredDto {
   @ApiProperty({ enum: DELIVERIES }) @IsIn(DELIVERIES) delivered!: (typeof DELIVERIES)[number];
 }
 
-/** What is recorded at each follow-up (docs/concepts/follow-up.md). Coded throughout. */
+/** The report of a follow-up (docs/concepts/follow-up.md). All fields are coded. */
+@ChecksOwnDates()
 export class FollowUpReportDto {
   @ApiProperty({ enum: CONTACTS }) @IsIn(CONTACTS) contact!: (typeof CONTACTS)[number];
   @ApiProperty({ enum: SAFETIES }) @IsIn(SAFETIES) safety!: (typeof SAFETIES)[number];
@@ -36,12 +39,13 @@ export class FollowUpReportDto {
   @ValidateNested({ each: true })
   @Type(() => DeliveredDto)
   services?: DeliveredDto[];
+  @CheckedMeasures() measures?: CheckedMeasureDto[];
   /** The person's own rating, 1 to 5. */
   @ApiPropertyOptional({ minimum: 1, maximum: 5 }) @IsOptional() @IsInt() @Min(1) @Max(5) rating?: number;
   /** `stop` ends monitoring (CN-05). */
   @ApiPropertyOptional({ enum: WISHES }) @IsOptional() @IsIn(WISHES) wish?: (typeof WISHES)[number];
   @ApiPropertyOptional({ enum: FOLLOW_UP_ACTIONS }) @IsOptional() @IsIn(FOLLOW_UP_ACTIONS) action?: (typeof FOLLOW_UP_ACTIONS)[number];
-  /** When the person was reached, with offset; left out: now. A report says nothing of a silence after this hour. */
+  /** When the person was reached, with an offset; the default is now. A report does not clear a failed contact after this time. */
   @ApiPropertyOptional({ format: 'date-time' }) @IsOptional() @IsInstant() happenedAt?: string;
   @ApiPropertyOptional({ type: ToldDto }) @IsOptional() @ValidateNested() @Type(() => ToldDto) told?: ToldDto;
 }
@@ -55,25 +59,30 @@ class FollowedPersonDto {
 export class FollowUpView {
   @ApiProperty({ format: 'uuid' }) followUpId!: string;
   @ApiProperty({ format: 'uuid' }) caseRef!: string;
-  /** Where the partner finds whom it looks after, and how to reach them; null: it is not shown the request any more. */
+  /** The request that shows who the person is and how to reach them. Null if the partner can no longer see it. */
   @ApiProperty({ format: 'uuid', nullable: true, type: String }) supportRequestId!: string | null;
   @ApiProperty({ example: 'SR-000123', nullable: true, type: String }) number!: string | null;
-  /** For whom a liaison reports. */
+  /** The partner for which a liaison reports. */
   @ApiProperty({ format: 'uuid', nullable: true, type: String }) partnerId!: string | null;
-  /** Months after arrival, 0 for the extra ones. */
+  /** Months after arrival, or 0 for an extra visit. */
   @ApiProperty() month!: number;
   @ApiProperty({ format: 'date-time' }) dueAt!: Date;
-  /** Before it only danger and the wish for no more visits are taken. */
+  /** Before this time, only danger and a request to stop the visits are accepted. */
   @ApiProperty({ format: 'date-time' }) reportableFrom!: Date;
-  /** `not-reached`: to say that the person was found after all; until a later one is reported or overdue, the last for 90 days. */
+  /**
+   * A `not-reached` visit stays listed so that the partner can report finding the person. It stays until a later visit is reported or
+   * overdue, or for 90 days if it is the last.
+   */
   @ApiProperty({ enum: ['planned', 'overdue', 'not-reached'] }) state!: string;
-  /** What the partner has promised: whether it was given is asked too. */
+  /** The services that the partner confirmed. The report also asks whether they were delivered. */
   @ApiProperty({ enum: SERVICE_CODES, isArray: true }) services!: readonly ServiceCode[];
+  /** The safety plan's services that the report asks about. Empty once a visit has answered. */
+  @ApiProperty({ enum: SERVICE_CODES, enumName: 'ServiceCode', isArray: true }) safetyMeasures!: readonly ServiceCode[];
   @ApiProperty({ nullable: true, type: String }) country!: string | null;
-  /** As in the request; null if the partner is no longer shown it. */
+  /** The person as shown in the support request. Null if the partner can no longer see that request. */
   @ApiProperty({ nullable: true, type: FollowedPersonDto }) person!: FollowedPersonDto | null;
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) arrivedAt!: Date | null;
-  /** As named in the partner's confirmation. */
+  /** The caseworker named in the partner's confirmation. */
   @ApiProperty({ nullable: true, type: String }) caseworker!: string | null;
 }
 
@@ -85,9 +94,9 @@ export class FollowUpPage {
 export class FollowUpReportView {
   @ApiProperty({ format: 'uuid' }) followUpId!: string;
   @ApiProperty() adverse!: boolean;
-  /** Nothing more is planned. */
+  /** Whether no further visit is planned. */
   @ApiProperty() last!: boolean;
   @ApiProperty() stopped!: boolean;
-  /** No visit was left for the caller to report: the danger alone is on record, as this concern. */
+  /** Set if the caller had no visit left to report. Only the danger was recorded, as this concern. */
   @ApiPropertyOptional({ format: 'uuid' }) concernId?: string;
 }

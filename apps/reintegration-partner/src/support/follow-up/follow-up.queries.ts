@@ -1,4 +1,4 @@
-import { MOST_ON_RECORD, NIL_UUID } from '@safeguard/contracts';
+import { MAX_EXPORT_ENTRIES, NIL_UUID } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { changeOne } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
@@ -17,8 +17,11 @@ export interface FollowUpRow extends FollowedCase {
 const COLUMNS = `follow_up_id AS "followUpId", case_ref AS "caseRef", authority, country, partner_id AS "partnerId", organisation,
   by_liaison AS "byLiaison", position, month, due_at AS "dueAt", state`;
 
-/** Locks go case, arrival, follow-up. Else a second change of the arrival would lock the case last, by its foreign key. */
-export async function holdCasesOf(tx: Tx, visits: readonly { readonly followUpId: string }[]): Promise<string[]> {
+/**
+ * Locks the cases of these visits, because the lock order is case, arrival, follow-up. Otherwise a second update of the arrival would lock
+ * the case last, through its foreign key.
+ */
+export async function lockCaseKeysOf(tx: Tx, visits: readonly { readonly followUpId: string }[]): Promise<string[]> {
   if (visits.length === 0) return [];
   const rows = await tx.query<{ caseRef: string }[]>(
     `SELECT case_ref AS "caseRef" FROM support_case
@@ -30,7 +33,10 @@ export async function holdCasesOf(tx: Tx, visits: readonly { readonly followUpId
 
 const NEXT_VERSION = 'greatest(version, (SELECT counts_from FROM database_copy WHERE only_row)) + 1';
 
-/** Locks the case's arrival, which counts its events, and raises its version. The last that told of danger is named by the live answer. */
+/**
+ * Locks the case's arrival, which numbers its events, and raises its version. The version of the last danger report is kept for the
+ * freshness check.
+ */
 export async function nextEventVersion(tx: Tx, caseRef: string, { isDanger = false } = {}): Promise<number> {
   const [rows] = await tx.query<[{ version: number }[], number]>(
     `UPDATE arrival SET version = ${NEXT_VERSION}, danger_version = CASE WHEN $2 THEN ${NEXT_VERSION} ELSE danger_version END
@@ -73,7 +79,7 @@ export async function recordReport(
   );
 }
 
-/** Where this account has reported the very same of the case before. */
+/** Returns the case and partner if this account has already filed an identical report for the case. */
 export async function sameReport(
   tx: Tx,
   caseRef: string,
@@ -88,7 +94,7 @@ export async function sameReport(
   return rows[0];
 }
 
-/** Cases with a follow-up past its grace; some at a time. */
+/** Returns a batch of follow-ups whose grace period has ended. */
 export function dueFollowUps(tx: Tx, at: Date, { limit, except }: Portion): Promise<{ followUpId: string; caseRef: string }[]> {
   return tx.query<{ followUpId: string; caseRef: string }[]>(
     `SELECT follow_up_id AS "followUpId", case_ref AS "caseRef" FROM follow_up WHERE wake_at <= $1 AND case_ref <> ALL ($3) ORDER BY wake_at, follow_up_id LIMIT $2`,
@@ -96,14 +102,17 @@ export function dueFollowUps(tx: Tx, at: Date, { limit, except }: Portion): Prom
   );
 }
 
-/** When it was reported or missed, whichever came first: by position an extra one would stand before all the others. */
+/**
+ * An SQL sort key: when the visit was reported or missed, whichever came first. Sorting by position would put an extra visit before all
+ * others.
+ */
 const turnOf = (row: string): string => `least(${row}.reported_at, ${row}.overdue_at)`;
-/** The follow-up before `f` was missed: overdue, or nobody was reached. */
+/** An SQL condition: the follow-up before `f` was missed, because it is overdue or the person was not reached. */
 const MISSED_BEFORE = `coalesce((SELECT p.state = 'overdue' OR p.not_reached FROM follow_up p
   WHERE p.case_ref = f.case_ref AND p.state <> 'stopped' AND (${turnOf('p')}, p.position) < (${turnOf('f')}, f.position)
   ORDER BY ${turnOf('p')} DESC, p.position DESC LIMIT 1), false)`;
 
-/** Makes it overdue if it still is; says whether the one before it was missed too. */
+/** Marks the follow-up as overdue if it is still due, and returns whether the previous one was missed too. */
 export async function markOverdue(
   tx: Tx,
   followUpId: string,
@@ -125,14 +134,14 @@ export async function missedBefore(tx: Tx, followUpId: string): Promise<boolean>
   return rows[0]?.missed ?? false;
 }
 
-/** Nobody was reached at the visit `f` of the plan, it was not made up for, and visits have not been ended since. */
+/** An SQL condition: nobody was reached at the planned visit `f`, it was not made up for, and visits have not ended since. */
 const CAN_BE_MADE_UP = `f.not_reached AND f.position > 0
   AND (SELECT a.state = 'confirmed' AND NOT a.monitoring_declined FROM arrival a WHERE a.case_ref = f.case_ref)
   AND NOT EXISTS (SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND (l.position > f.position AND l.state = 'stopped'
     OR l.month = f.month AND NOT l.not_reached AND l.reported_at >= f.reported_at AND (l.due_at = f.due_at OR l.due_at >= f.reported_at)))`;
 
-/** Since when it is on record that nobody was reached at this visit; null: there is nothing to make up for. */
-export async function silenceToMakeUp(tx: Tx, followUpId: string): Promise<Date | null> {
+/** Returns when it was recorded that nobody was reached at this visit, or null if there is nothing to make up for. */
+export async function notReachedSince(tx: Tx, followUpId: string): Promise<Date | null> {
   const rows = await tx.query<{ since: Date }[]>(
     `SELECT reported_at AS since FROM follow_up f WHERE f.follow_up_id = $1 AND ${CAN_BE_MADE_UP}`,
     [followUpId],
@@ -140,8 +149,8 @@ export async function silenceToMakeUp(tx: Tx, followUpId: string): Promise<Date 
   return rows[0]?.since ?? null;
 }
 
-/** When it was last reported that nobody reached her, at whichever visit. */
-export async function lastSilence(tx: Tx, caseRef: string): Promise<Date | null> {
+/** Returns when it was last reported, at any visit, that the person was not reached. */
+export async function lastNotReachedAt(tx: Tx, caseRef: string): Promise<Date | null> {
   const [{ at }] = await tx.query<[{ at: Date | null }]>(
     'SELECT max(reported_at) AS at FROM follow_up WHERE case_ref = $1 AND not_reached',
     [caseRef],
@@ -149,23 +158,24 @@ export async function lastSilence(tx: Tx, caseRef: string): Promise<Date | null>
   return at;
 }
 
-/** A later visit of the plan than `f` is reported or overdue. */
-const IS_OVERTAKEN = `EXISTS (SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND l.position > 0 AND l.due_at > f.due_at
+/** An SQL condition: a planned visit after `f` is reported or overdue. */
+const HAS_LATER_VISIT = `EXISTS (SELECT FROM follow_up l WHERE l.case_ref = f.case_ref AND l.position > 0 AND l.due_at > f.due_at
   AND l.state IN ('recorded', 'overdue'))`;
 
-export async function isOvertaken(tx: Tx, followUpId: string): Promise<boolean> {
-  const rows = await tx.query<object[]>(`SELECT FROM follow_up f WHERE f.follow_up_id = $1 AND ${IS_OVERTAKEN}`, [followUpId]);
+export async function hasLaterVisit(tx: Tx, followUpId: string): Promise<boolean> {
+  const rows = await tx.query<object[]>(`SELECT FROM follow_up f WHERE f.follow_up_id = $1 AND ${HAS_LATER_VISIT}`, [followUpId]);
   return rows.length > 0;
 }
 
 /**
- * The latest visit stays on the list if nobody was reached at it, to say that she was found: the next may be months away, though never
- * nine, which keeps old ones from being read at all. The twelfth month's stays while she is looked for (T-14).
+ * An SQL condition that keeps the latest visit listed if the person was not reached, so that the partner can report finding them. Visits
+ * are always less than nine months apart, so older visits are not read at all. The twelfth-month visit stays listed during the search
+ * (T-14).
  */
 const staysListed = (now: string): string => `f.reported_at > ${now}::timestamptz - interval '9 months' AND ${CAN_BE_MADE_UP}
-  AND CASE WHEN f.month >= 12 THEN f.reported_at > ${now}::timestamptz - interval '90 days' ELSE NOT ${IS_OVERTAKEN} END`;
+  AND CASE WHEN f.month >= 12 THEN f.reported_at > ${now}::timestamptz - interval '90 days' ELSE NOT ${HAS_LATER_VISIT} END`;
 
-/** Whether whoever visits now has a later visit of the plan on its list. What a partner before it recorded is shown to nobody. */
+/** Whether the current partner has a later planned visit on its list. Visits that an earlier partner recorded are shown to nobody. */
 export async function isLaterOneListed(tx: Tx, { caseRef, position }: FollowUpRow, now: Date): Promise<boolean> {
   const rows = await tx.query<object[]>(
     `SELECT FROM follow_up f WHERE f.case_ref = $1 AND f.position > greatest($2, 0)
@@ -175,8 +185,8 @@ export async function isLaterOneListed(tx: Tx, { caseRef, position }: FollowUpRo
   return rows.length > 0;
 }
 
-/** Follow-ups of a case, due no later than `dueBy` if given, that were missed before she was reached; a handful. */
-export async function missedOnes(tx: Tx, caseRef: string, dueBy: Date | null, reachedAt: Date): Promise<string[]> {
+/** Returns the few follow-ups of a case that were missed before the person was reached, and due by `dueBy` if that is given. */
+export async function missedFollowUpIds(tx: Tx, caseRef: string, dueBy: Date | null, reachedAt: Date): Promise<string[]> {
   const rows = await tx.query<{ id: string }[]>(
     `SELECT follow_up_id AS id FROM follow_up WHERE case_ref = $1 AND (state = 'overdue' OR not_reached) AND due_at <= $2
        AND coalesce(reported_at, due_at) <= $3 ORDER BY position`,
@@ -187,6 +197,7 @@ export async function missedOnes(tx: Tx, caseRef: string, dueBy: Date | null, re
 
 /** A follow-up to be made, and the request under which its partner knows the person. */
 type OpenFollowUp = FollowUpRow & {
+  readonly safetyMeasures: readonly ServiceCode[];
   readonly services: readonly ServiceCode[];
   readonly supportRequestId: string | null;
   readonly requestNumber: string | null;
@@ -195,7 +206,7 @@ type OpenFollowUp = FollowUpRow & {
   readonly caseworker: string | null;
 };
 
-/** Follow-ups the caller is to make, by due date; row-level security shows no others. */
+/** Returns the follow-ups that the caller has to make, by due date. Row-level security hides all others. */
 export function openFollowUps(
   tx: Tx,
   organisation: string | null,
@@ -203,7 +214,7 @@ export function openFollowUps(
   limit: number,
   now: Date,
 ): Promise<OpenFollowUp[]> {
-  // Each kind by an index of its own.
+  // Each kind of listed follow-up is read through its own index.
   const pageOf = (kind: string): string => `(SELECT * FROM follow_up f
     WHERE ${organisation === null ? 'by_liaison AND $1::text IS NULL' : 'organisation = $1'} AND ${kind}
       AND (due_at, follow_up_id) > ($2::timestamptz, $3::uuid) ORDER BY due_at, follow_up_id LIMIT $4)`;
@@ -211,7 +222,9 @@ export function openFollowUps(
     `SELECT ${COLUMNS}, "supportRequestId", "requestNumber", person, (SELECT a.arrived_at FROM arrival a WHERE a.case_ref = f.case_ref) AS "arrivedAt",
        (SELECT k.caseworker FROM confirmation k WHERE k.case_ref = f.case_ref AND k.partner_id = f.partner_id AND k.lead AND k.${IS_LIVE} LIMIT 1) AS caseworker,
        ARRAY (SELECT unnest(k.services) FROM confirmation k WHERE k.case_ref = f.case_ref AND k.partner_id = f.partner_id
-       AND k.${IS_LIVE} ORDER BY 1) AS services
+       AND k.${IS_LIVE} ORDER BY 1) AS services,
+       CASE WHEN EXISTS (SELECT FROM follow_up e WHERE e.case_ref = f.case_ref AND e.report -> 'measures' -> 0 IS NOT NULL) THEN '{}'
+            ELSE safety_measures(f.case_ref, 'onFollowUp') END AS "safetyMeasures"
      FROM (${pageOf("state IN ('planned', 'overdue')")} UNION ALL ${pageOf(staysListed('$5'))}) f
      LEFT JOIN LATERAL (SELECT r.support_request_id AS "supportRequestId", ${REQUEST_NUMBER} AS "requestNumber",
          jsonb_build_object('ageBand', r.age_band, 'region', r.region, 'dependants', r.persons - 1) AS person
@@ -221,7 +234,10 @@ export function openFollowUps(
   );
 }
 
-/** What was found about the person after the return, of very much the newest after `skip`; without who recorded it. */
+/**
+ * Returns the findings about the person after the return, without who recorded them. If there are too many, it returns the newest after
+ * `skip`.
+ */
 export async function findingsOf(tx: Tx, caseRef: string, skip: number): Promise<Record<string, unknown>[]> {
   const rows = await tx.query<{ finding: Record<string, unknown> }[]>(
     `SELECT finding FROM (
@@ -232,7 +248,7 @@ export async function findingsOf(tx: Tx, caseRef: string, skip: number): Promise
        UNION ALL SELECT recorded_at, jsonb_build_object('what', 'concern', 'at', recorded_at, 'safety', safety, 'retrafficking', retrafficking)
          FROM concern WHERE case_ref = $1) f
      ORDER BY at DESC, finding DESC LIMIT $2 OFFSET $3`,
-    [caseRef, MOST_ON_RECORD, skip],
+    [caseRef, MAX_EXPORT_ENTRIES, skip],
   );
   return rows.map(({ finding }) => finding).reverse();
 }

@@ -4,39 +4,40 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, newId, NotYours } from '@safeguard/platform';
+import { Clock, FieldProblems, newId, NotFoundOrDenied } from '@safeguard/platform';
 import type { PageQuery, Portions } from '@safeguard/platform';
-import { isOfPartner, looksAfter } from '../arrival/reporting-rights.js';
+import { isPartnerStaff, mayReportFor } from '../arrival/reporting-rights.js';
 import { numberOf } from '../support-request/offer-view.js';
 import { attentionCleared } from '../support-request/support-messages.js';
+import { checkSafetyMeasures } from '../safety-measures/safety-measures.service.js';
 import { ConcernService } from './concern.service.js';
 import { reportableFrom } from './due-dates.js';
 import { adverseAlarm, askedAlerts, missedKey, overdueKey, overdueMessages, twoMissedAlarm } from './follow-up-alarms.js';
-import { contradiction, isAdverse, tellsOfDanger, tellsOfHarm, wasNotReached } from './follow-up-findings.js';
-import { insertPlan, positionBesidePlan, remaining } from './follow-up-plan.queries.js';
+import { contradiction, isAdverse, indicatesDanger, indicatesHarm, wasNotReached } from './follow-up-findings.js';
+import { insertPlan, positionBesidePlan, countRemainingVisits } from './follow-up-plan.queries.js';
 import { FollowUpPlanService } from './follow-up-plan.service.js';
 import type { FollowUpPage, FollowUpReportDto, FollowUpReportView } from './follow-up.dto.js';
 import {
   dueFollowUps,
   findingsOf,
-  holdCasesOf,
+  lockCaseKeysOf,
   isLaterOneListed,
-  isOvertaken,
+  hasLaterVisit,
   markOverdue,
   missedBefore,
-  missedOnes,
+  missedFollowUpIds,
   nextEventVersion,
   openFollowUps,
   readFollowUp,
   recordReport,
 } from './follow-up.queries.js';
 import type { FollowUpRow } from './follow-up.queries.js';
-import { outOfTurn, reachedAtOf, refuseRepeat, silencesAt } from './missed-visits.service.js';
+import { outOfTurn, reachedAtOf, refuseRepeat, failedContactsAt } from './missed-visits.service.js';
 
 const DUE_BATCH = 100;
 const PAGE = 50;
 
-/** Takes the reports of visits and calls after arrival, and notices silence. */
+/** Records the reports of visits and calls after arrival, and detects overdue ones. */
 @Injectable()
 export class FollowUpService {
   constructor(
@@ -47,7 +48,7 @@ export class FollowUpService {
     private readonly clock: Clock,
   ) {}
 
-  /** What was found after the return, for whoever it is about: of very much the newest after `skip`. */
+  /** Returns the findings after the return, for the person's own data export. If there are too many, it returns the newest after `skip`. */
   findings(caseRef: string, skip: number): Promise<Record<string, unknown>[]> {
     return this.transactions.run(SYSTEM, (tx) => findingsOf(tx, caseRef, skip));
   }
@@ -74,6 +75,7 @@ export class FollowUpService {
         reportableFrom: reportableFrom({ month, dueAt }),
         state: state === 'recorded' ? 'not-reached' : state,
         services,
+        safetyMeasures: row.safetyMeasures,
         country: row.country,
         person: row.person,
         arrivedAt: row.arrivedAt,
@@ -84,59 +86,65 @@ export class FollowUpService {
     return last === undefined ? { items } : { items, nextCursor: encodeCursor([last.dueAt.toISOString(), last.followUpId]) };
   }
 
-  /** Records a follow-up; what is adverse raises AL-19 in the same commit. 404 when it is not the caller's. Danger for which no visit is left is a concern. */
+  /**
+   * Records a follow-up report. An adverse report raises AL-19 in the same commit. Throws 404 if the follow-up is not assigned to the
+   * caller. Danger that is reported when no visit remains is recorded as a concern.
+   */
   async report(caller: Caller, followUpId: string, dto: FollowUpReportDto): Promise<FollowUpReportView> {
     const against = contradiction(dto);
     if (against !== null) throw new FieldProblems([{ pointer: '#/contact', rule: 'contradiction', detail: against }]);
     return this.transactions.answer(caller, async (tx) => {
-      const [caseRef] = await asSystem(tx, () => holdCasesOf(tx, [{ followUpId }]));
-      const notFound = new NotYours('The follow-up was not found, or it is not assigned to your organisation.');
+      const [caseRef] = await asSystem(tx, () => lockCaseKeysOf(tx, [{ followUpId }]));
+      const notFound = new NotFoundOrDenied('The follow-up was not found, or it is not assigned to your organisation.');
       if (caseRef === undefined) throw notFound;
-      const version = await nextEventVersion(tx, caseRef, { isDanger: tellsOfDanger(dto) });
+      const version = await nextEventVersion(tx, caseRef, { isDanger: indicatesDanger(dto) });
       const at = this.clock.now();
       await asSystem(tx, () => refuseRepeat(tx, caseRef, caller.userId, dto));
       const planned = await readFollowUp(tx, followUpId);
       const partnerId = planned?.partnerId ?? null;
-      if (planned === undefined || partnerId === null || !looksAfter(caller, planned)) {
-        // It may have waited for a network while another partner took over.
-        if (tellsOfDanger(dto)) return this.asConcern(tx, caller, { caseRef, followUpId }, dto);
-        const former = dto.wish === 'stop' ? await this.concerns.heardAs(tx, caller, caseRef) : undefined;
+      if (planned === undefined || partnerId === null || !mayReportFor(caller, planned)) {
+        // The report may have waited offline while another partner took over.
+        if (indicatesDanger(dto)) return this.recordAsConcern(tx, caller, { caseRef, followUpId }, dto);
+        const former = dto.wish === 'stop' ? await this.concerns.reporterFor(tx, caller, caseRef) : undefined;
         if (former === undefined) throw notFound;
-        checkTold(caller, former, dto);
-        return this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId: former.partnerId, adverse: false });
+        requireSource(caller, former, dto);
+        return this.endAllVisits(tx, caller, { caseRef, followUpId, partnerId: former.partnerId, adverse: false });
       }
-      const isAnyLeft = (await remaining(tx, caseRef)) > 0;
-      if (!isAnyLeft && tellsOfDanger(dto)) return this.asConcern(tx, caller, { caseRef, followUpId, partnerId }, dto);
-      // Danger and a no are always heard.
-      const isUrgent = tellsOfDanger(dto) || dto.wish === 'stop';
-      const silences = await asSystem(tx, () => silencesAt(tx, planned, at));
-      const refusal = outOfTurn(planned, dto, silences, at);
+      const isAnyLeft = (await countRemainingVisits(tx, caseRef)) > 0;
+      if (!isAnyLeft && indicatesDanger(dto)) return this.recordAsConcern(tx, caller, { caseRef, followUpId, partnerId }, dto);
+      // Danger and a refusal of visits are always accepted.
+      const isUrgent = indicatesDanger(dto) || dto.wish === 'stop';
+      const failedContacts = await asSystem(tx, () => failedContactsAt(tx, planned, at));
+      const refusal = outOfTurn(planned, dto, failedContacts, at);
       if (refusal !== null && !isUrgent) throw refusal;
-      checkTold(caller, planned, dto);
+      requireSource(caller, planned, dto);
       if (refusal !== null && !isAnyLeft) {
         await this.outbox.add(tx, askedAlerts(planned, dto, at));
-        return this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId, adverse: false });
+        return this.endAllVisits(tx, caller, { caseRef, followUpId, partnerId, adverse: false });
       }
       const reachedAt = reachedAtOf(dto, at);
-      // Found after all, it counts for its month: without the twelfth, follow-up is never complete.
+      // A report that the person was found later counts for the missed visit's month, because follow-up is never complete without the
+      // twelfth month.
       const followUp =
-        refusal === null && silences.own === null
+        refusal === null && failedContacts.own === null
           ? planned
-          : await asSystem(tx, () => extraBeside(tx, planned, refusal === null ? planned.month : 0, dto, reachedAt));
+          : await asSystem(tx, () => insertExtraVisit(tx, planned, refusal === null ? planned.month : 0, dto, reachedAt));
       const { told, ...report } = dto;
       const adverse = isAdverse(dto);
       const notReached = wasNotReached(dto);
       await recordReport(tx, followUp.followUpId, { report, adverse, notReached, by: caller.userId, told: told ?? null }, at);
       const stopped = dto.wish === 'stop';
-      // Known here at once: the authority may say in one breath that the person wanted no visits, and wants them again.
-      if (stopped) await asSystem(tx, () => this.plans.declineHere(tx, caseRef, at));
-      const last = (await remaining(tx, caseRef)) === 0;
-      // A partner does not see the visits of the one before it.
+      // Records the refusal here at once. Intake's revisions with the refusal and with renewed consent may arrive in one batch.
+      if (stopped) await asSystem(tx, () => this.plans.recordRefusal(tx, caseRef, at));
+      const last = (await countRemainingVisits(tx, caseRef)) === 0;
+      // Runs as the system, because a partner cannot see its predecessor's visits.
       const secondInARow = notReached && (await asSystem(tx, () => missedBefore(tx, followUp.followUpId)));
       const found = { adverse, notReached, secondInARow, stopped, reachedAt };
-      const messages = await asSystem(tx, () => this.saidBy(tx, planned, followUp, found, at));
+      const messages = await asSystem(tx, () => this.alertMessages(tx, planned, followUp, found, at));
       const { month } = followUp;
+      const checked = await checkSafetyMeasures(tx, followUp, dto, version, at);
       messages.push(
+        ...checked.alerts,
         ...askedAlerts(followUp, dto, at),
         messageOf(FollowUpRecorded, {
           caseRef,
@@ -147,11 +155,12 @@ export class FollowUpService {
           month,
           adverse,
           notReached,
-          // Of whoever was reached, `adverse` says it all.
-          ...(notReached ? { signsOfDanger: tellsOfDanger(dto), secondInARow } : {}),
-          harm: tellsOfHarm(dto),
-          ...(tellsOfDanger(dto) && { safety: dto.safety, retrafficking: dto.retrafficking }),
+          // These details are added only if the person was not reached. Otherwise `adverse` is enough.
+          ...(notReached ? { signsOfDanger: indicatesDanger(dto), secondInARow } : {}),
+          harm: indicatesHarm(dto),
+          ...(indicatesDanger(dto) && { safety: dto.safety, retrafficking: dto.retrafficking }),
           ...(dto.action !== undefined && { action: dto.action }),
+          ...checked.reported,
           last,
           stopped,
         }),
@@ -166,8 +175,8 @@ export class FollowUpService {
     });
   }
 
-  /** Only the danger is kept, and her no: whoever has ended the visits (CN-05) has not agreed that more is. */
-  private async asConcern(
+  /** Stores only the danger and any refusal of visits. A person who has ended the visits (CN-05) has not agreed to more being stored. */
+  private async recordAsConcern(
     tx: Tx,
     caller: Caller,
     { caseRef, followUpId, ...whose }: { readonly caseRef: string; readonly followUpId: string; readonly partnerId?: string },
@@ -182,31 +191,31 @@ export class FollowUpService {
     const besides = action === 'protection-transfer' ? { action } : {};
     const { concernId, partnerId } = await this.concerns.raiseWithin(tx, caller, caseRef, concern, besides);
     const stopped = wish === 'stop';
-    if (stopped) await this.endVisitsOfAll(tx, caller, { caseRef, followUpId, partnerId, adverse: true });
+    if (stopped) await this.endAllVisits(tx, caller, { caseRef, followUpId, partnerId, adverse: true });
     return { concernId, followUpId, adverse: true, last: true, stopped };
   }
 
   /**
-   * Her no holds for whoever visits now, and counts also while nobody does: a yes may be on its way. Intake has to hear it too: else its next
-   * revision would say that she wants visits.
+   * Ends all visits. A refusal applies to the current partner, and also while there is no partner, because consent may be in transit.
+   * Intake is notified too, or its next revision would say that the person wants visits.
    */
-  private async endVisitsOfAll(
+  private async endAllVisits(
     tx: Tx,
     caller: Caller,
     about: Pick<FollowUpRecorded, 'caseRef' | 'followUpId' | 'partnerId' | 'adverse'>,
   ): Promise<FollowUpReportView> {
     const { caseRef, followUpId, adverse } = about;
     const at = this.clock.now();
-    // First, for its lock.
+    // Must run first, because it takes a lock.
     const version = await asSystem(tx, () => nextEventVersion(tx, caseRef));
-    await asSystem(tx, () => this.plans.declineHere(tx, caseRef, at));
+    await asSystem(tx, () => this.plans.recordRefusal(tx, caseRef, at));
     const found = { adverse, stopped: true };
     await this.outbox.add(tx, [messageOf(FollowUpRecorded, { ...about, ...found, month: 0, version, at: at.toISOString(), last: true })]);
     await recordAudit(tx, { action: 'follow-up.record', caller, subject: caseRef, detail: { followUpId, ...found } }, at);
     return { followUpId, ...found, last: true };
   }
 
-  private async saidBy(
+  private async alertMessages(
     tx: Tx,
     planned: FollowUpRow,
     followUp: FollowUpRow,
@@ -217,25 +226,26 @@ export class FollowUpService {
     const messages: object[] = [];
     if (followUp.state === 'overdue') messages.push(attentionCleared(overdueKey(followUpId), at));
     if (found.adverse) messages.push(adverseAlarm(followUp, at));
-    // One word does not end both the alarm of her silence and every visit that could bear it out.
+    // One report must not both clear the missed-visit alarm and end every visit that could verify it.
     if (found.stopped) return messages;
     if (!found.notReached) {
-      // A report may have waited for weeks, and need not be dated: it says nothing of a silence after its visit.
+      // A report may be weeks old and undated, so it clears no missed visit later than the visit that it is about.
       const dueBy = followUp.dueAt > planned.dueAt ? followUp.dueAt : planned.dueAt;
-      // But where no later visit is left, this is the only way to say that she was found.
-      const isLastWord = !(await isLaterOneListed(tx, planned, at));
-      const silent = [followUpId, ...(await missedOnes(tx, caseRef, isLastWord ? null : dueBy, found.reachedAt))];
+      // If no later visit remains, the report clears later missed visits too, because it is the only way to report that the person was
+      // found.
+      const isLastChance = !(await isLaterOneListed(tx, planned, at));
+      const silent = [followUpId, ...(await missedFollowUpIds(tx, caseRef, isLastChance ? null : dueBy, found.reachedAt))];
       messages.push(...silent.map((each) => attentionCleared(missedKey(each), at)));
     } else if (found.secondInARow) messages.push(twoMissedAlarm(followUp, at));
     return messages;
   }
 
-  /** T-12: nobody reported. AL-18, and AL-19 when it is the second in a row; returns how many were due. */
+  /** Raises AL-18 for visits not reported within the grace period (T-12), and AL-19 for the second in a row. Returns how many were due. */
   async raiseDue(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const at = this.clock.now();
       const due = await portions.take(DUE_BATCH, (portion) => dueFollowUps(tx, at, portion));
-      await holdCasesOf(tx, due);
+      await lockCaseKeysOf(tx, due);
       const messages: object[] = [];
       for (const { followUpId, caseRef } of due.toSorted((a, b) => (a.caseRef < b.caseRef ? -1 : a.caseRef > b.caseRef ? 1 : 0))) {
         const version = await nextEventVersion(tx, caseRef);
@@ -248,15 +258,18 @@ export class FollowUpService {
   }
 }
 
-function checkTold(caller: Caller, partner: Parameters<typeof isOfPartner>[1], { told }: FollowUpReportDto): void {
-  if (isOfPartner(caller, partner) || told !== undefined) return;
+function requireSource(caller: Caller, partner: Parameters<typeof isPartnerStaff>[1], { told }: FollowUpReportDto): void {
+  if (isPartnerStaff(caller, partner) || told !== undefined) return;
   throw new FieldProblems([{ pointer: '#/told', rule: 'on-behalf', detail: 'must say who at the partner reported it, and how' }]);
 }
 
-/** What is told out of its turn is an extra visit: else whoever is in danger would lose the one that was planned, and nobody would miss her. */
-async function extraBeside(tx: Tx, planned: FollowUpRow, month: number, dto: FollowUpReportDto, at: Date): Promise<FollowUpRow> {
-  // That she was reached for an earlier visit is no news of today, and breaks no row of later silences.
-  const dueAt = !wasNotReached(dto) && (await isOvertaken(tx, planned.followUpId)) ? planned.dueAt : at;
+/**
+ * Records an out-of-turn report as an extra visit. Otherwise a person in danger would lose the planned visit, and a disappearance would go
+ * unnoticed.
+ */
+async function insertExtraVisit(tx: Tx, planned: FollowUpRow, month: number, dto: FollowUpReportDto, at: Date): Promise<FollowUpRow> {
+  // Contact reported for an earlier visit says nothing about today, and does not interrupt a later series of missed visits.
+  const dueAt = !wasNotReached(dto) && (await hasLaterVisit(tx, planned.followUpId)) ? planned.dueAt : at;
   const extra = { followUpId: newId(), position: await positionBesidePlan(tx, planned.caseRef), month, dueAt };
   await insertPlan(tx, planned, [{ ...extra, overdueAt: dueAt }]);
   return { ...planned, ...extra, state: 'planned' };

@@ -3,52 +3,63 @@ import type { Tx } from '@safeguard/persistence';
 import { FieldProblems, Problem } from '@safeguard/platform';
 import { isInFuture } from '../arrival/report-time.js';
 import { reportableFrom } from './due-dates.js';
-import { tellsOfDanger, wasNotReached } from './follow-up-findings.js';
+import { indicatesDanger, wasNotReached } from './follow-up-findings.js';
 import type { FollowUpReportDto } from './follow-up.dto.js';
-import { isLaterOneListed, lastSilence, sameReport, silenceToMakeUp } from './follow-up.queries.js';
+import { isLaterOneListed, lastNotReachedAt, sameReport, notReachedSince } from './follow-up.queries.js';
 import type { FollowUpRow } from './follow-up.queries.js';
 
-/** When she was reached, at the latest: an hour is typed to the minute. That nobody was reached counts as of now. */
+/**
+ * Returns the latest time at which the person can have been reached, since times are typed to the minute. A failed contact counts as of
+ * now.
+ */
 export function reachedAtOf(dto: FollowUpReportDto, now: Date): Date {
   if (typeof dto.happenedAt !== 'string' || wasNotReached(dto)) return now;
   return new Date(Math.min(Date.parse(dto.happenedAt) + MINUTE_MS, now.getTime()));
 }
 
-/** Since when it is on record that nobody reached her; null: it is not. */
-interface Silences {
-  /** At this visit, which finding her afterwards makes up for. */
+/** The times at which failed attempts to reach the person were recorded. A field is null if there is no such record. */
+interface FailedContacts {
+  /** The failed contact at this visit. Reaching the person afterwards supersedes it. */
   readonly own: Date | null;
-  /** At any, where this visit is the last on which it can be said that she was found: older news must not use it up. */
+  /**
+   * The last failed contact at any visit, set if this visit is the last on which finding the person can be reported. An older contact must
+   * not use up this visit.
+   */
   readonly last: Date | null;
 }
 
-/** As the system: a partner does not see the visits of the one before it. */
-export async function silencesAt(tx: Tx, followUp: FollowUpRow, now: Date): Promise<Silences> {
+/**
+ * Returns the failed contacts that affect a report on this visit. Must run as the system, because a partner cannot see its predecessor's
+ * visits.
+ */
+export async function failedContactsAt(tx: Tx, followUp: FollowUpRow, now: Date): Promise<FailedContacts> {
   return {
-    own: followUp.state === 'recorded' ? await silenceToMakeUp(tx, followUp.followUpId) : null,
-    last: (await isLaterOneListed(tx, followUp, now)) ? null : await lastSilence(tx, followUp.caseRef),
+    own: followUp.state === 'recorded' ? await notReachedSince(tx, followUp.followUpId) : null,
+    last: (await isLaterOneListed(tx, followUp, now)) ? null : await lastNotReachedAt(tx, followUp.caseRef),
   };
 }
 
 /**
- * Danger and a no are heard out of turn, but once: an old no would end the visits that she has wanted again since. Only the hour at which
- * she was reached tells a repeat from news. As the system: another partner may have taken over.
+ * Refuses a repeated report. Danger reports and refusals of visits are accepted out of turn, but only once, because a resent refusal would
+ * end visits that the person has since asked for again. A repeat can be recognised only by its contact time. It must run as the system,
+ * because another partner may have taken over.
  */
 export async function refuseRepeat(tx: Tx, caseRef: string, by: string, dto: FollowUpReportDto): Promise<void> {
-  if (typeof dto.happenedAt !== 'string' || wasNotReached(dto) || !(tellsOfDanger(dto) || dto.wish === 'stop')) return;
+  if (typeof dto.happenedAt !== 'string' || wasNotReached(dto) || !(indicatesDanger(dto) || dto.wish === 'stop')) return;
   const about = await sameReport(tx, caseRef, by, dto);
   if (about !== undefined)
     throw new Problem('already-reported', 409, 'The same report is already recorded for this time. Report only new information.', about);
 }
 
-/** Why a report does not count for this visit; null: it does. */
-export function outOfTurn(followUp: FollowUpRow, dto: FollowUpReportDto, { own, last }: Silences, now: Date): Error | null {
+/** Returns why a report does not count for this visit, or null if it does. */
+export function outOfTurn(followUp: FollowUpRow, dto: FollowUpReportDto, { own, last }: FailedContacts, now: Date): Error | null {
   if (own !== null && !wasNotReached(dto)) return misdated(dto, last ?? own, now);
   const { caseRef, partnerId, state } = followUp;
-  const unheard = `This report raised no alert. Report danger with POST /api/returns/${caseRef}/concern.`;
+  const noAlertHint = `This report raised no alert. Report danger with POST /api/returns/${caseRef}/concern.`;
   const about = { caseRef, partnerId };
-  if (state === 'recorded') return new Problem('already-reported', 409, `This follow-up has already been reported. ${unheard}`, about);
-  if (state === 'stopped') return new Problem('monitoring-stopped', 409, `Follow-up visits for this person have ended. ${unheard}`, about);
+  if (state === 'recorded') return new Problem('already-reported', 409, `This follow-up has already been reported. ${noAlertHint}`, about);
+  if (state === 'stopped')
+    return new Problem('monitoring-stopped', 409, `Follow-up visits for this person have ended. ${noAlertHint}`, about);
   const from = reportableFrom(followUp);
   if (now < from)
     return new Problem(

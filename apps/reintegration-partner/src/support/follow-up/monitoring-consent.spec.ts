@@ -24,7 +24,7 @@ import {
   LANDS,
   onTheWay,
   report,
-  said,
+  returnEvent,
   service,
   states,
   useArrivalFixture,
@@ -39,11 +39,11 @@ test('stops visits at the person’s request (CN-05)', async () => {
   expect((await followUps(caseRef)).map((each) => each.state)).toEqual(['recorded', 'stopped', 'stopped', 'stopped']);
   for (const [at, slug] of ['already-reported', 'monitoring-stopped'].entries())
     expect((await report(plan[at]?.id ?? '')).body).toMatchObject({ type: `/problems/${slug}`, caseRef });
-  // Danger is heard all the same, and nothing else is kept of how she lives.
+  // Danger is still accepted, but nothing else about the person's life is stored.
   for (const [at, danger] of [{ safety: 'harmed' }, { retrafficking: 'suspected' }].entries())
     expect((await report(plan[at]?.id ?? '', { ...danger, housing: 'fragile' })).body).toMatchObject({ adverse: true, last: true });
   await service.settled();
-  expect(service.left<AttentionRaised>(AttentionRaised, about(caseRef)).filter(({ code }) => code === 'AL-19')).toHaveLength(2);
+  expect(service.published<AttentionRaised>(AttentionRaised, about(caseRef)).filter(({ code }) => code === 'AL-19')).toHaveLength(2);
   expect(await service.rows('SELECT safety, retrafficking FROM concern WHERE case_ref = $1 ORDER BY 1', [caseRef])).toEqual([
     { safety: 'harmed', retrafficking: 'none' },
     { safety: 'unknown', retrafficking: 'suspected' },
@@ -51,7 +51,7 @@ test('stops visits at the person’s request (CN-05)', async () => {
   expect((await followUps(caseRef)).map((each) => each.state)).toEqual(['recorded', 'stopped', 'stopped', 'stopped']);
 });
 
-test('accepts a withdrawal from the former partner, unless it is barred', async () => {
+test('accepts a withdrawal of consent from the former partner, unless that partner is barred', async () => {
   const caseRef = await arrived();
   const id = (await followUps(caseRef))[0]?.id ?? '';
   expect((await report(id, { wish: 'stop' }, OTHER)).status).toBe(404);
@@ -61,8 +61,8 @@ test('accepts a withdrawal from the former partner, unless it is barred', async 
   await service.db.query(`UPDATE support_case SET barred_partners = '{}'`);
   expect((await report(id, { wish: 'stop' })).body).toEqual({ followUpId: id, adverse: false, last: true, stopped: true });
   expect(await states(caseRef)).toBe('stopped,stopped,stopped,stopped');
-  expect(service.left(FollowUpRecorded, about(caseRef))).toMatchObject([{ stopped: true, adverse: false }]);
-  expect(service.left(ConcernRaised, about(caseRef))).toEqual([]);
+  expect(service.published(FollowUpRecorded, about(caseRef))).toMatchObject([{ stopped: true, adverse: false }]);
+  expect(service.published(ConcernRaised, about(caseRef))).toEqual([]);
 });
 
 test('withdrawing CN-05 at the authority stops visits and reminders', async () => {
@@ -76,7 +76,7 @@ test('withdrawing CN-05 at the authority stops visits and reminders', async () =
   const overdue = await alarm(caseRef, 'AL-18');
   await service.send(declined(caseRef));
   await until(async () => (await followUps(caseRef)).every(({ state }) => state === 'stopped'));
-  await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === overdue.dedupeKey);
+  await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === overdue.dedupeKey);
 
   const travelling = await onTheWay();
   await service.send(declined(travelling));
@@ -88,23 +88,23 @@ test('withdrawing CN-05 at the authority stops visits and reminders', async () =
 });
 
 test('renewed CN-05 consent resumes due and future visits', async () => {
-  const says = (caseRef: string, revision: number, monitoringChoice: string) => {
+  const revisionWith = (caseRef: string, revision: number, monitoringChoice: string) => {
     const { facts: known, ...more } = facts({ recordedAt: service.clock.now().toISOString() });
     return messageOf(ReturnRevised, { ...more, caseRef, revision, facts: { ...known, monitoringChoice } });
   };
   const states = async (caseRef: string) => (await followUps(caseRef)).map(({ state }) => state);
   const caseRef = await arrived();
-  await service.send(says(caseRef, 2, 'declined'));
+  await service.send(revisionWith(caseRef, 2, 'declined'));
   await until(async () => (await states(caseRef)).every((state) => state === 'stopped'));
   const travelling = await onTheWay({}, { facts: { ...facts().facts, monitoringChoice: 'declined' } });
   service.clock.set('2027-03-23T15:00:00.000Z');
   expect((await arrive(travelling, { condition: 'safe', at: LANDS })).body.followUps).toEqual([]);
 
   service.clock.set('2027-05-10T14:00:00.000Z'); // the first visit would have been in April
-  await service.send(says(caseRef, 3, 'accepted'));
-  await service.send(says(travelling, 2, 'accepted'));
+  await service.send(revisionWith(caseRef, 3, 'accepted'));
+  await service.send(revisionWith(travelling, 2, 'accepted'));
   await until(async () => (await states(caseRef)).includes('planned') && (await states(travelling)).length > 0);
-  await service.due(); // nobody was to make it, so it is not overdue
+  await service.due(); // nobody had to make it, so it is not overdue
   expect(await states(caseRef)).toEqual(['planned', 'planned', 'planned', 'planned']);
   expect(await alarm(caseRef, 'AL-44')).toMatchObject({ audience: [{ role: 'monitor' }] });
   expect(await states(travelling)).toEqual(['planned', 'planned', 'planned']);
@@ -112,12 +112,12 @@ test('renewed CN-05 consent resumes due and future visits', async () => {
   service.clock.set('2027-06-20T09:00:00.000Z');
   expect((await report(second?.id ?? '')).status).toBe(201);
 
-  // Who told the partner is told of by the authority, and heard again in the same way.
+  // A refusal given to the partner comes back in the authority's revision, and renewed consent arrives the same way.
   const [, , third] = await followUps(caseRef);
   expect((await report(third?.id ?? '', { wish: 'stop' })).body).toMatchObject({ stopped: true });
-  await service.send(says(caseRef, 4, 'declined'));
+  await service.send(revisionWith(caseRef, 4, 'declined'));
   await until(async () => (await service.rows('SELECT FROM arrival WHERE case_ref = $1 AND monitoring_declined', [caseRef])).length === 1);
-  await service.send(says(caseRef, 5, 'accepted'));
+  await service.send(revisionWith(caseRef, 5, 'accepted'));
   await until(async () => (await states(caseRef)).at(-1) === 'planned');
 });
 
@@ -126,7 +126,7 @@ test('renewed consent resumes visits that were stopped through the partner', asy
   const [first] = await followUps(caseRef);
   expect((await report(first?.id ?? '', { wish: 'stop' })).body).toMatchObject({ stopped: true });
   const { facts: known, ...more } = facts({ recordedAt: service.clock.now().toISOString() });
-  // Of messages that come together the newest is read: nobody hears that the person had declined.
+  // Only the newest message of a batch is read, so the revision with the refusal is never seen.
   await service.send(messageOf(ReturnRevised, { ...more, caseRef, revision: 3, facts: { ...known, monitoringChoice: 'accepted' } }));
   await until(async () => (await followUps(caseRef)).at(-1)?.state === 'planned');
 });
@@ -138,7 +138,7 @@ test.each([
   const caseRef = await onTheWay({}, { facts: { ...facts().facts, monitoringChoice: first } });
   service.clock.set('2027-04-24T09:00:00.000Z');
   await arrive(caseRef, { condition: 'safe', at: LANDS });
-  await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
+  await service.send(messageOf(ReturnReopened, returnEvent(caseRef, 8)));
   await service.settled();
   await service.send(messageOf(ReturnRevised, { ...facts({ facts: { ...facts().facts, monitoringChoice: last } }), caseRef, revision: 2 }));
   await service.settled();
@@ -154,22 +154,22 @@ test.each([
   [[[3, 4], [2]], false],
 ])('the last choice counts: declined (2), accepted (3), unknown (4) in batches %j', async (batches, declined) => {
   const caseRef = await onTheWay();
-  const says = (revision: number) =>
+  const revisionWith = (revision: number) =>
     facts({ caseRef, revision, facts: { ...facts().facts, monitoringChoice: ['declined', 'accepted'][revision - 2] ?? 'unknown' } });
-  for (const batch of batches) await service.asSystem((tx) => service.app.get(IntakeFactsService).ask(tx, batch.map(says)));
+  for (const batch of batches) await service.asSystem((tx) => service.app.get(IntakeFactsService).ask(tx, batch.map(revisionWith)));
   expect(await service.rows('SELECT monitoring_declined AS declined FROM arrival')).toEqual([{ declined }]);
   if (declined) await alarm(caseRef, 'AL-44');
 });
 
 const declinedVisits = () => service.rows('SELECT monitoring_declined AS declined FROM arrival');
 
-/** Each word is a revision with what it says of visits, or a departure with the revision that it names. */
-async function hear(caseRef: string, story: string, recordedAt = DEPARTED): Promise<void> {
-  for (const word of story.split(' ')) {
-    const [monitoringChoice, revision] = [word.slice(0, -2), Number(word.at(-1))];
+/** Replays a list of events. Each is a revision with its choice about visits, or a departure with the revision that it names. */
+async function replay(caseRef: string, sequence: string, recordedAt = DEPARTED): Promise<void> {
+  for (const step of sequence.split(' ')) {
+    const [monitoringChoice, revision] = [step.slice(0, -2), Number(step.at(-1))];
     const revised = facts({ caseRef, revision, recordedAt, facts: { ...facts().facts, monitoringChoice } });
     await service.asSystem((tx) =>
-      word.startsWith('left')
+      step.startsWith('left')
         ? service.app.get(ReturnEventService).depart(tx, [departed(caseRef, { revision, version: 7 + revision })])
         : service.app.get(IntakeFactsService).ask(tx, [revised]),
     );
@@ -183,9 +183,9 @@ test.each([
   ['left-3 unknown-3 declined-2', false],
   ['declined-2 unknown-3 left-3', false],
   ['declined-2 unknown-4 accepted-3 left-1', false],
-])('a refusal holds until consent, unless removed before departure: %s', async (story, declined) => {
+])('a refusal holds until consent, unless removed before departure: %s', async (sequence, declined) => {
   const caseRef = newId();
-  await hear(caseRef, `accepted-1 ${story}`);
+  await replay(caseRef, `accepted-1 ${sequence}`);
   expect(await declinedVisits()).toEqual([{ declined }]);
   if (declined) await alarm(caseRef, 'AL-44');
 });
@@ -193,8 +193,8 @@ test.each([
 test.each([
   ['left-1 unknown-3 left-3 declined-2', true],
   ['left-1 declined-2 unknown-4 left-4 accepted-3', false],
-])('a choice made abroad counts even if it arrives after a diversion: %s', async (story, declined) => {
-  await hear(newId(), `accepted-1 ${story}`, LANDS);
+])('a choice made abroad counts even if it arrives after a diversion: %s', async (sequence, declined) => {
+  await replay(newId(), `accepted-1 ${sequence}`, LANDS);
   expect(await declinedVisits()).toEqual([{ declined }]);
 });
 
@@ -203,33 +203,33 @@ test.each([
   ['another', '2027-03-23T09:00:00.000Z', false],
 ])('a choice removed from the facts, when %s follows a cancelled one', async (_, departedAt, declined) => {
   const caseRef = newId();
-  await hear(caseRef, 'accepted-1 left-1 declined-2 unknown-3');
+  await replay(caseRef, 'accepted-1 left-1 declined-2 unknown-3');
   const events = service.app.get(ReturnEventService);
-  await service.asSystem((tx) => events.follow(tx, [said(caseRef, 9)], 'open'));
+  await service.asSystem((tx) => events.follow(tx, [returnEvent(caseRef, 9)], 'open'));
   await service.asSystem((tx) => events.depart(tx, [departed(caseRef, { revision: 3, version: 10, departedAt })]));
   expect(await declinedVisits()).toEqual([{ declined }]);
 });
 
-const orders = (words: string[]): string[][] =>
-  words.length === 0 ? [[]] : words.flatMap((word, at) => orders(words.toSpliced(at, 1)).map((rest) => [word, ...rest]));
+const orders = (steps: string[]): string[][] =>
+  steps.length === 0 ? [[]] : steps.flatMap((step, at) => orders(steps.toSpliced(at, 1)).map((rest) => [step, ...rest]));
 
 test.each([
   ['declined-2 unknown-3 left-3', false],
   ['declined-1 left-1 unknown-2 left-2', true],
   ['left-1 declined-2 accepted-3', false],
-])('message order and repetition do not change the choice: %s', async (story, declined) => {
-  const told = orders(story.split(' ')).map((order) => ({ caseRef: newId(), order: [...order, order[0]].join(' ') }));
-  for (const { caseRef, order } of told) await hear(caseRef, order);
+])('message order and repetition do not change the choice: %s', async (sequence, declined) => {
+  const permutations = orders(sequence.split(' ')).map((order) => ({ caseRef: newId(), order: [...order, order[0]].join(' ') }));
+  for (const { caseRef, order } of permutations) await replay(caseRef, order);
   const right = await service.rows<{ ref: string }>('SELECT case_ref AS ref FROM arrival WHERE monitoring_declined = $1', [declined]);
-  expect(told.filter(({ caseRef }) => !right.some(({ ref }) => ref === caseRef))).toEqual([]);
+  expect(permutations.filter(({ caseRef }) => !right.some(({ ref }) => ref === caseRef))).toEqual([]);
 });
 
-test('alerts monitors to a refusal from abroad, not to one before departure', async () => {
+test('alerts monitors to a refusal of visits made abroad, but not to a refusal before departure', async () => {
   const [abroad, before] = [newId(), newId()];
-  await hear(before, 'left-1 declined-1');
-  await hear(abroad, 'accepted-1 declined-2 left-1');
+  await replay(before, 'left-1 declined-1');
+  await replay(abroad, 'accepted-1 declined-2 left-1');
   await alarm(abroad, 'AL-44');
-  expect(service.left(AttentionRaised, ({ caseRef, code }) => caseRef === before && code === 'AL-44')).toEqual([]);
+  expect(service.published(AttentionRaised, ({ caseRef, code }) => caseRef === before && code === 'AL-44')).toEqual([]);
 });
 
 test.each(['safe', 'threatened'])('a repeated refusal outweighs consent given in between: %s', async (safety) => {
@@ -237,16 +237,16 @@ test.each(['safe', 'threatened'])('a repeated refusal outweighs consent given in
   await report(id, { wish: 'stop' });
   service.clock.advance({ minutes: 2 });
   expect((await report(id, { wish: 'stop', safety })).body).toMatchObject({ stopped: true });
-  await hear(caseRef, 'accepted-3', '2027-03-23T14:01:00.000Z');
+  await replay(caseRef, 'accepted-3', '2027-03-23T14:01:00.000Z');
   expect(await declinedVisits()).toEqual([{ declined: true }]);
-  await service.expectLeft(FollowUpRecorded, (each) => each.caseRef === caseRef && each.at === service.clock.now().toISOString());
+  await service.expectPublished(FollowUpRecorded, (each) => each.caseRef === caseRef && each.at === service.clock.now().toISOString());
 });
 
 test('a refusal overrides consent that a fast clock dated later', async () => {
   const { caseRef, id } = await firstVisit();
-  await hear(caseRef, 'accepted-2', '2027-03-23T14:01:00.000Z');
+  await replay(caseRef, 'accepted-2', '2027-03-23T14:01:00.000Z');
   await report(id, { wish: 'stop' });
-  await hear(caseRef, 'left-2');
+  await replay(caseRef, 'left-2');
   expect(await declinedVisits()).toEqual([{ declined: true }]);
 });
 
@@ -258,14 +258,14 @@ test.each(['accepted-2', 'unknown-3 accepted-2', 'left-1'])(
     service.clock.set(LANDS);
     await arrive(caseRef, { condition: 'safe', at: LANDS });
     await report((await followUps(caseRef))[0]!.id, { wish: 'stop' });
-    await hear(caseRef, late);
+    await replay(caseRef, late);
     expect(await isVisited()).toBe(false);
-    await hear(caseRef, 'accepted-5', '2027-03-23T14:01:00.000Z');
+    await replay(caseRef, 'accepted-5', '2027-03-23T14:01:00.000Z');
     expect(await isVisited()).toBe(true);
   },
 );
 
-test('a request sent with a repeated refusal reaches the officer', async () => {
+test('a request for more support that is sent with a repeated refusal reaches the officer', async () => {
   const { caseRef, id } = await firstVisit();
   await report(id, { wish: 'stop' });
   await report(id, { wish: 'stop', action: 'more-support' });

@@ -5,15 +5,16 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { AccessContext, Tx } from '@safeguard/persistence';
-import { Clock, FieldProblems, NotYours } from '@safeguard/platform';
+import { Clock, FieldProblems, NotFoundOrDenied } from '@safeguard/platform';
 import type { SupportCase } from '../support-request/support-case.js';
 import { SupportCaseService } from '../support-request/support-case.service.js';
 import {
   addBars,
   barredFrom,
-  barsToPassOn,
+  barsOf,
+  missingBars,
   caseOfRequest,
-  forgetAdmission,
+  clearAdmission,
   lockOrReserve,
   namesOf,
   setBarred,
@@ -23,9 +24,8 @@ import type { NewBar } from './matching.queries.js';
 type WithRelated = Pick<FactsOnRecord, 'caseRef' | 'related'> & Pick<ReturnRelated, 'partnerId'>;
 
 /**
- * A partner that the person names as linked to her traffickers, or as her creditor, employer or landlord, is out of her case
- * (docs/concepts/support.md).
- * The partner only finds the request gone: to tell it why would tell it what she said.
+ * Bars a partner from a case if the person links the partner to the traffickers, or names it as creditor, employer or landlord
+ * (docs/concepts/support.md). The partner only sees the request disappear, because a reason would reveal what the person said.
  */
 @Injectable()
 export class BarredPartnerService {
@@ -36,48 +36,50 @@ export class BarredPartnerService {
     private readonly clock: Clock,
   ) {}
 
-  /** What it promised ends, it is asked no more, and others are asked at once; also abroad, where it must let go before another leads. */
+  /**
+   * Bars a partner from the case: ends its confirmations and offers, and asks other partners at once. After the departure, the barred
+   * partner loses access even before another becomes the lead.
+   */
   bar(caller: Caller, requestId: string, partnerId: string): Promise<{ barred: readonly string[] }> {
     return this.change(caller, 'support-request.bar', requestId, partnerId, (barred) => [...new Set([...barred, partnerId])]);
   }
 
-  /** It may be asked again; nothing that it had promised comes back. */
+  /** Ends a bar. The partner may be asked again, but its earlier confirmations are not restored. */
   admit(caller: Caller, requestId: string, partnerId: string): Promise<{ barred: readonly string[] }> {
     return this.change(caller, 'support-request.admit', requestId, partnerId, (barred) => barred.filter((each) => each !== partnerId));
   }
 
-  /** As `passOn`; a new bar also reaches cases where an earlier one was ended. */
+  /** Extends a new bar to linked cases. Unlike `propagateBars`, it also reaches cases in which an earlier bar was ended. */
   async extend(tx: Tx, messages: readonly ReturnRelated[]): Promise<void> {
     await this.cases.lock(tx, [...new Set(messages.flatMap(({ caseRef, related }) => [caseRef, ...related]))]);
     for (const { caseRef, partnerId, related } of messages)
-      if (partnerId !== undefined) await forgetAdmission(tx, { caseRef, partnerId }, related);
-    await this.passOn(tx, messages);
+      if (partnerId !== undefined) await clearAdmission(tx, { caseRef, partnerId }, related);
+    await this.propagateBars(tx, messages);
   }
 
   /**
-   * A partner that is kept from one of related cases is kept from all: with whichever authority, also from those that have left and those
-   * whose facts have not come yet. Answers whether any of them had not had it. `first` runs when the bars stand and before anybody is
-   * asked in the place of those barred.
+   * Extends a bar in one linked case to all linked cases, across authorities, including departed cases and cases whose facts have not
+   * arrived. Returns whether any case got a new bar. `first` runs after the bars are stored and before replacement partners are asked.
    */
-  async passOn(tx: Tx, cases: readonly WithRelated[], first?: () => Promise<void>): Promise<boolean> {
-    const bars = await this.takeOver(tx, cases);
+  async propagateBars(tx: Tx, cases: readonly WithRelated[], first?: () => Promise<void>): Promise<boolean> {
+    const bars = await this.copyBars(tx, cases);
     await first?.();
     if (bars.length === 0) return false;
     const changed = await this.cases.read(tx, [...new Set(bars.map(({ caseRef }) => caseRef))]);
-    await this.follow(tx, changed, bars, SYSTEM, 'support-request.bar');
+    await this.applyBars(tx, changed, bars, SYSTEM, 'support-request.bar');
     return true;
   }
 
-  private async takeOver(tx: Tx, cases: readonly WithRelated[]): Promise<NewBar[]> {
+  private async copyBars(tx: Tx, cases: readonly WithRelated[]): Promise<NewBar[]> {
     const groups = cases.flatMap(({ caseRef, partnerId, related = [] }) =>
       related.length === 0 ? [] : [[{ caseRef, partnerId }, ...related.map((other) => ({ caseRef: other }))]],
     );
-    const lacking = groups.length === 0 ? [] : await barsToPassOn(tx, groups);
+    const lacking = groups.length === 0 ? [] : await missingBars(tx, groups);
     if (lacking.length === 0) return [];
     const locked = new Set(lacking.map(({ caseRef }) => caseRef));
     await lockOrReserve(tx, [...locked]);
-    // Read anew: a senior officer may have admitted one meanwhile.
-    const bars = (await barsToPassOn(tx, groups)).filter(({ caseRef }) => locked.has(caseRef));
+    // Reads again under the lock, because a senior officer may have ended a bar meanwhile.
+    const bars = (await missingBars(tx, groups)).filter(({ caseRef }) => locked.has(caseRef));
     await addBars(tx, bars, this.clock.now());
     return bars;
   }
@@ -87,19 +89,19 @@ export class BarredPartnerService {
       const caseRef = await caseOfRequest(tx, requestId);
       const each = caseRef === undefined ? undefined : (await this.cases.lock(tx, [caseRef])).get(caseRef);
       if (each?.authority !== caller.organisation)
-        throw new NotYours('The support request was not found, or you do not have access to it.');
+        throw new NotFoundOrDenied('The support request was not found, or you do not have access to it.');
       if ((await namesOf(tx, [partnerId])).size === 0)
         throw new FieldProblems([{ pointer: '#/partnerId', rule: 'partner', detail: 'must be a partner of the directory' }]);
-      const [barred, about] = [next(each.barred), { caseRef: each.caseRef, partnerId }];
+      const [barred, about] = [next(await barsOf(tx, each.caseRef)), { caseRef: each.caseRef, partnerId }];
       await asSystem(tx, () => setBarred(tx, each.caseRef, barred, this.clock.now()));
-      await this.follow(tx, new Map([[each.caseRef, { ...each, barred }]]), [about], caller, action);
+      await this.applyBars(tx, await this.cases.read(tx, [each.caseRef]), [about], caller, action);
       if (barred.includes(partnerId)) await this.outbox.add(tx, [messageOf(PartnerBarred, about)]);
       return { barred };
     });
   }
 
-  /** `changed`: those of the cases that have a request. */
-  private async follow(
+  /** `changed` holds only the cases that have a support request. */
+  private async applyBars(
     tx: Tx,
     changed: ReadonlyMap<string, SupportCase>,
     about: readonly NewBar[],

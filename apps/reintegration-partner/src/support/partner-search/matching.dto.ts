@@ -1,5 +1,5 @@
 import { ApiProperty } from '@nestjs/swagger';
-import { SERVICE_CODES } from '@safeguard/contracts';
+import { DECLINE_REASONS, SERVICE_CODES } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { IsUUID } from 'class-validator';
 import type { ExplainedPartner } from '../../matching/explain-matching.js';
@@ -14,8 +14,15 @@ class RankReasonsDto {
   @ApiProperty({ description: 'Last criterion: longest time since accepting a case; empty if it has accepted none' }) lastTakenAt!: string;
 }
 class AskedDto {
+  /** What the partner confirmed if the state is `confirmed`, and otherwise what it was asked for. */
   @ApiProperty({ enum: SERVICE_CODES, isArray: true }) services!: readonly ServiceCode[];
   @ApiProperty({ enum: ['open', 'silent', 'confirmed', 'declined', 'withdrawn', 'released'] }) state!: string;
+  /** What it left out or declined, although it confirmed or is asked for other services. */
+  @ApiProperty({ enum: SERVICE_CODES, isArray: true }) notProvided!: readonly ServiceCode[];
+  /** Why it declined or withdrew. */
+  @ApiProperty({ enum: DECLINE_REASONS, nullable: true }) reason!: string | null;
+  /** Its confirmation does not count until it reconfirms, or until a second liaison has called it back. */
+  @ApiProperty() isPending!: boolean;
 }
 class ExplainedPartnerDto {
   @ApiProperty({ format: 'uuid' }) partnerId!: string;
@@ -51,7 +58,7 @@ class NamedPartnerDto {
   @ApiProperty() name!: string;
 }
 
-/** Why these partners and not others, as of now. */
+/** The current reasons for choosing these partners over others. */
 export class MatchingView {
   @ApiProperty({ format: 'uuid' }) supportRequestId!: string;
   @ApiProperty({ format: 'date-time', type: String }) asOf!: Date;
@@ -66,7 +73,13 @@ export class MatchingView {
     description: 'Partners that the authority has barred from this case. They appear in no other list',
   })
   barred!: readonly NamedPartnerDto[];
+  @ApiProperty({ type: NamedPartnerDto, nullable: true, description: 'The former lead partner that keeps access until another takes over' })
+  formerLead!: NamedPartnerDto | null;
   @ApiProperty({ description: 'Partners in the country that serve other regions' }) elsewhere!: number;
   @ApiProperty({ type: [ShortNoticeDto], description: 'Services that usually need more notice than the travel window allows' })
   shortNotice!: readonly ShortNoticeDto[];
+}
+
+export class FormerLeadDto {
+  @ApiProperty({ format: 'uuid' }) @IsUUID() partnerId!: string;
 }

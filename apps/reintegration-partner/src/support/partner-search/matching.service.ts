@@ -3,8 +3,8 @@ import { dayOf } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import { purposeOf } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
-import { recordAudit, Transactions } from '@safeguard/persistence';
-import { Clock, NotYours } from '@safeguard/platform';
+import { asSystem, recordAudit, Transactions } from '@safeguard/persistence';
+import { Clock, NotFoundOrDenied } from '@safeguard/platform';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { shortNotice } from '../../catalogue/need/short-notice.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
@@ -12,13 +12,14 @@ import { SupportCaseService } from '../support-request/support-case.service.js';
 import { explainMatching } from '../../matching/explain-matching.js';
 import type { ExcludedPartner } from '../../matching/match-partners.js';
 import { rankPartners } from '../../matching/match-partners.js';
-import { caseOfRequest, namesOf } from './matching.queries.js';
+import { barsOf, caseOfRequest, formerLeadOf, namesOf } from './matching.queries.js';
 import type { MatchingView } from './matching.dto.js';
+import { answerOf } from './partner-answer.js';
 
-/** More than anybody reads; the numbers say how many there are. */
-const MOST_SHOWN = 100;
+/** The maximum length of each list. The counts still give the totals. */
+const MAX_SHOWN = 100;
 
-/** Says why these partners were asked and the others not. Decides nothing: `SupportCaseService` asks. */
+/** Explains why these partners were asked and others were not. It decides nothing; `SupportCaseService` makes the offers. */
 @Injectable()
 export class MatchingService {
   constructor(
@@ -32,12 +33,13 @@ export class MatchingService {
   async explain(caller: Caller, requestId: string): Promise<MatchingView> {
     return this.transactions.run(caller, async (tx) => {
       const caseRef = await caseOfRequest(tx, requestId);
-      if (caseRef === undefined) throw new NotYours('The support request was not found, or you do not have access to it.');
+      if (caseRef === undefined) throw new NotFoundOrDenied('The support request was not found, or you do not have access to it.');
       const at = this.clock.now();
       const today = dayOf(at);
       const need = await this.cases.needOf(tx, requestId);
-      const { offers = [], barred = [] } = (await this.cases.read(tx, [caseRef])).get(caseRef) ?? {};
-      if (need === null) throw new NotYours('The support request was not found, or you do not have access to it.');
+      const { offers = [], confirmations = [] } = (await this.cases.read(tx, [caseRef])).get(caseRef) ?? {};
+      const barred = await asSystem(tx, () => barsOf(tx, caseRef));
+      if (need === null) throw new NotFoundOrDenied('The support request was not found, or you do not have access to it.');
       await this.directory.refresh(tx, [need]);
       const wanted = need.services.map((service) => service.code);
       const termsOf = (code: ServiceCode) => this.catalogues.terms(code, need.heads);
@@ -48,9 +50,14 @@ export class MatchingService {
         termsOf,
       });
       const explained = explainMatching(ranking, offers.filter(isAdmitted));
-      const partners = explained.partners.slice(0, MOST_SHOWN);
-      const excluded = explained.excluded.slice(0, MOST_SHOWN);
-      const names = await namesOf(tx, [...[...partners, ...excluded].map(({ partnerId }) => partnerId), ...barred]);
+      const partners = explained.partners.slice(0, MAX_SHOWN);
+      const excluded = explained.excluded.slice(0, MAX_SHOWN);
+      const formerLead = await asSystem(tx, () => formerLeadOf(tx, caseRef));
+      const names = await namesOf(tx, [
+        ...[...partners, ...excluded].map(({ partnerId }) => partnerId),
+        ...barred,
+        ...(formerLead === null ? [] : [formerLead]),
+      ]);
       const named = <P extends { readonly partnerId: string; readonly organisation: string }>(partner: P) => ({
         ...partner,
         name: names.get(partner.partnerId) ?? partner.organisation,
@@ -61,10 +68,11 @@ export class MatchingService {
         supportRequestId: requestId.toLowerCase(),
         asOf: at,
         suitable: ranking.suitable.length,
-        partners: partners.map(named),
+        partners: partners.map((partner) => ({ ...named(partner), asked: answerOf(partner.partnerId, offers, confirmations) })),
         notSuitable: explained.excluded.length,
-        excluded: excluded.map((each) => named(told(each, caller))),
+        excluded: excluded.map((each) => named(redactedFor(each, caller))),
         barred: barred.map((partnerId) => ({ partnerId, name: names.get(partnerId) ?? partnerId })),
+        formerLead: formerLead === null ? null : { partnerId: formerLead, name: names.get(formerLead) ?? formerLead },
         elsewhere: explained.elsewhere,
         shortNotice: shortNotice(need, today),
       };
@@ -72,8 +80,8 @@ export class MatchingService {
   }
 }
 
-/** That a place is near somebody who is a danger is for the authority alone (docs/concepts/support.md#matching): others read "place". */
-function told(excluded: ExcludedPartner, caller: Caller): ExcludedPartner {
+/** Only the authority learns that a partner is near a place of risk (docs/concepts/support.md#matching). Others see "place". */
+function redactedFor(excluded: ExcludedPartner, caller: Caller): ExcludedPartner {
   const isAuthority = caller.roles.some((role) => role === 'officer' || role === 'senior-officer');
   const obstacles = excluded.obstacles.map((obstacle) => (obstacle === 'place-excluded' && !isAuthority ? 'place' : obstacle));
   return { ...excluded, obstacles };

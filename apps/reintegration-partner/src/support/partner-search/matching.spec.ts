@@ -9,7 +9,7 @@ beforeAll(async () => {
 afterAll(() => service.stop());
 beforeEach(() => service.emptyDirectory());
 
-test('the authority reads why these partners were asked and the others not; near a danger is told to nobody else', async () => {
+test('explains the choice of partners to the authority, and reveals nearness to a place of risk to nobody else', async () => {
   const first = await service.partner('ngo-harbour', { partner: { specialisations: ['trafficking'] } });
   const second = await service.partner('ngo-lighthouse', { services: ['SV-01'], partner: { specialisations: [] } });
   const near = await service.partner('ngo-near', { place: { premises: ['MD-CU'] }, partner: { languages: ['fr'] } });
@@ -36,16 +36,18 @@ test('the authority reads why these partners were asked and the others not; near
     ]),
   );
   expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
-  const promised = [expect.objectContaining({ partnerId: first.partnerId, asked: expect.objectContaining({ state: 'confirmed' }) })];
+  const confirmedPartners = [
+    expect.objectContaining({ partnerId: first.partnerId, asked: expect.objectContaining({ state: 'confirmed' }) }),
+  ];
   for (const reader of ['olga.officer', 'mona.monitor'] as const)
-    expect((await service.call(reader, 'get', path)).body.partners).toEqual(expect.arrayContaining(promised));
+    expect((await service.call(reader, 'get', path)).body.partners).toEqual(expect.arrayContaining(confirmedPartners));
   const monitor = await service.call('mona.monitor', 'get', path);
   expect(JSON.stringify(monitor.body)).not.toContain('place-excluded');
   expect((await service.call('oskar.officer', 'get', path)).status).toBe(404);
   for (const user of [COORDINATOR, OPERATOR]) expect((await service.call(user, 'get', path)).status).toBe(403);
 });
 
-test('a partner that the person names is barred from every revision, without being told why; a senior officer can undo it', async () => {
+test('a partner that the person names is barred from every revision, and not told why; a senior officer can undo it', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const message = facts();
   const { requestId } = await service.requested(message);
@@ -64,8 +66,8 @@ test('a partner that the person names is barred from every revision, without bei
   ]).toEqual([404, 403, 422]);
   expect([await statusOf('olga.officer', 'bar', { partnerId: 'x' }), await statusOf('olga.officer', 'bar')]).toEqual([422, 200]);
   expect([await sees(COORDINATOR), await sees(OTHER), (await service.confirm(COORDINATOR, requestId)).status]).toEqual([0, 1, 404]);
-  const told = `SELECT k.state, k.end_reason, o.decline_reason FROM confirmation k JOIN offer o USING (case_ref, partner_id) WHERE case_ref = $1`;
-  expect(await service.rows(told, [message.caseRef])).toEqual([{ state: 'lapsed', end_reason: 'time', decline_reason: null }]);
+  const outcomeSql = `SELECT k.state, k.end_reason, o.decline_reason FROM confirmation k JOIN offer o USING (case_ref, partner_id) WHERE case_ref = $1`;
+  expect(await service.rows(outcomeSql, [message.caseRef])).toEqual([{ state: 'lapsed', end_reason: 'time', decline_reason: null }]);
   expect((await service.call('olga.officer', 'get', at('matching'))).body).toMatchObject({ suitable: 1, barred: [{ partnerId }] });
   const moved = (revision: number, latest: string) =>
     messageOf(ReturnRevised, { ...message, revision, travelWindow: { earliest: '2027-03-22', latest } });
@@ -76,7 +78,7 @@ test('a partner that the person names is barred from every revision, without bei
   expect(await sees(COORDINATOR)).toBe(1);
 });
 
-test('a window nearer than the usual notice is said, service by service', async () => {
+test('lists each service for which the travel window gives less than the usual notice', async () => {
   await service.partner('ngo-harbour');
   const { requestId } = await service.requested(facts({ travelWindow: { earliest: '2027-03-04', latest: '2027-03-05' } }));
   const { body } = await service.call('olga.officer', 'get', `/api/support-requests/${requestId}/matching`);
@@ -84,7 +86,7 @@ test('a window nearer than the usual notice is said, service by service', async 
   expect(body.shortNotice).not.toContainEqual(expect.objectContaining({ code: 'SV-01' }));
 });
 
-test('the database knows which regions lie in which as matching does', async () => {
+test('the database and matching agree on which regions contain which', async () => {
   const codes = [...REGION_CONTAINERS].flatMap(([region, containers]) => [region, ...containers]).filter((_, index) => index % 17 === 0);
   const pairs = [...codes, 'GB-ENG', 'GB-KEN', 'MD-CU'].flatMap((one) =>
     ['PH-14', 'PH-LAS', 'GB-ENG', 'GB-KEN', one].map((of) => [of, one]),

@@ -1,6 +1,6 @@
 import { newestOfEachCase } from './newest-of-each-case.js';
 
-test('of a batch the newest of each case counts, in whatever order they come and however its reference is written', () => {
+test("picks each case's newest message in a batch, regardless of order and of the reference's letter case", () => {
   const [newest, other] = [
     { caseRef: 'A', version: 3 },
     { caseRef: 'b', version: 1 },

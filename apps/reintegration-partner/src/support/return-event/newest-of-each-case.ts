@@ -1,4 +1,4 @@
-/** Of a batch, the one message of each case that no other is later than; of equals the first. */
+/** Returns the latest message of each case in a batch. On a tie, the first message wins. */
 export function newestOfEachCase<M extends { readonly caseRef: string }>(
   messages: readonly M[],
   isLater: (message: M, than: M) => boolean,

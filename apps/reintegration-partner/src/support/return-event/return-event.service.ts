@@ -18,7 +18,7 @@ import { PauseService } from '../support-request/pause.service.js';
 import { CaseEffectsService } from '../support-request/case-effects.service.js';
 import { newestOfEachCase } from './newest-of-each-case.js';
 
-/** What every event about a return says of it. */
+/** The fields that every event about a return has. */
 export interface ReturnEvent {
   readonly caseRef: string;
   readonly revision: number;
@@ -26,7 +26,10 @@ export interface ReturnEvent {
   readonly authority: string;
 }
 
-/** Follows what becomes of a return: lets go of what is not needed, waits for those who travel. The highest version decides. */
+/**
+ * Handles a return's events: releases support that is no longer needed, and starts awaiting the arrival of persons who travel. The event
+ * with the highest version wins.
+ */
 @Injectable()
 export class ReturnEventService {
   constructor(
@@ -35,9 +38,9 @@ export class ReturnEventService {
     private readonly arrivals: ArrivalService,
     private readonly followUps: FollowUpPlanService,
     private readonly movedDates: MovedDatesService,
-    private readonly hours: ArrivalTimeService,
+    private readonly arrivalTimes: ArrivalTimeService,
     private readonly tracing: TracingEndService,
-    private readonly doubts: ReaffirmationService,
+    private readonly reaffirmations: ReaffirmationService,
     private readonly sending: SendingService,
     private readonly pauses: PauseService,
     private readonly booked: BookedArrivalService,
@@ -46,8 +49,8 @@ export class ReturnEventService {
 
   async followApproval(tx: Tx, events: readonly ReturnEvent[], phase: 'approved' | 'suspended'): Promise<void> {
     const changed = await this.cases.recordApprovals(tx, inPhase(newestOfEachCase(events, isLater), phase));
-    if (phase === 'suspended') await this.hours.suspendQuestions(tx, changed, this.clock.now());
-    else await this.hours.askAgain(tx, changed, this.clock.now());
+    if (phase === 'suspended') await this.arrivalTimes.suspendQuestions(tx, changed, this.clock.now());
+    else await this.arrivalTimes.askAgain(tx, changed, this.clock.now());
   }
 
   async follow(tx: Tx, events: readonly ReturnEvent[], phase: 'open' | 'refused' | 'withdrawn'): Promise<void> {
@@ -55,34 +58,35 @@ export class ReturnEventService {
     const changed = await this.cases.recordPhases(tx, inPhase(newest, phase));
     const of = (holds: (now: CasePhase, before: CasePhase) => boolean): string[] =>
       [...changed].filter(([, { phase: now, before }]) => holds(now, before)).map(([caseRef]) => caseRef);
-    // Who is let go, who was and is needed after all, and who has promised what held only for somebody on the way.
-    const turned = of((now, before) => isClosed(now) || isClosed(before) || before === 'departed');
-    // Aborted, turned back, refused entry, or ended altogether: nobody is on the way any more, or there to be visited.
+    // These cases were closed or reopened, or have confirmations that counted only during the journey.
+    const toReplan = of((now, before) => isClosed(now) || isClosed(before) || before === 'departed');
+    // The journey was aborted, turned back, refused entry or ended, so nobody is travelling or can be visited.
     const back = of((now, before) => before === 'departed' && now !== 'departed');
-    await this.cases.noteLeaving(tx, back);
-    // Intake's pause may have overtaken the news that the person is back.
+    await this.cases.recordLeaving(tx, back);
+    // Applies any stored pause, because intake's pause message may have arrived before the message that the person is back.
     await this.pauses.pause(tx, back);
     const revisions = new Map(newest.map(({ caseRef, revision }) => [caseRef.toLowerCase(), revision]));
-    const onRecord = [...(await this.cases.lock(tx, turned)).values()];
-    // Whose case is closed abroad may be living with her family.
+    const onRecord = [...(await this.cases.lock(tx, toReplan)).values()];
+    // A person whose case is closed after the departure may be living with their family, so tracing is not stopped.
     const ended = new Set(of((now, before) => isClosed(now) && !isClosed(before) && before !== 'departed'));
-    for (const each of onRecord) if (ended.has(each.caseRef)) await this.tracing.tellToStop(tx, each, this.clock.now());
-    // Facts that are still to come are planned for when they are here.
+    for (const each of onRecord) if (ended.has(each.caseRef)) await this.tracing.orderToStop(tx, each, this.clock.now());
+    // Skips cases whose facts have not arrived. They are planned when the facts arrive.
     const current = onRecord.filter(({ caseRef, phase: now, revision }) => isClosed(now) || revision >= (revisions.get(caseRef) ?? 0));
     if (current.length > 0) await this.cases.replan(tx, current, this.clock.now());
     await this.booked.share(tx, [...ended]);
     await this.arrivals.callOff(tx, back);
-    await this.effects.comeBack(tx, back, this.clock.now());
+    await this.effects.releaseAfterReturn(tx, back, this.clock.now());
     const planned = of((now, before) => before === 'departed' && now !== 'departed' && !isClosed(now));
-    await this.hours.askAgain(tx, planned, this.clock.now());
+    await this.arrivalTimes.askAgain(tx, planned, this.clock.now());
     if (planned.length === 0) return;
     const here = await this.cases.read(tx, planned);
-    // A doubt has no deadline abroad. Without one here it would bar the next departure, and nobody else be asked.
+    // Gives confirmations in doubt a deadline, which they do not have after a departure. Otherwise the doubt would block the next departure
+    // while no other partner is asked.
     const doubted = [...here.values()].flatMap(({ caseRef, confirmations }) =>
       confirmations.filter(({ inDoubt }) => inDoubt).map(({ confirmationId }) => ({ caseRef, confirmationId })),
     );
-    // Whoever read that they are on the way would wait at the airport.
-    await this.doubts.ask(tx, doubted, this.clock.now(), offersOfLeads(here));
+    // The lead partners are mailed too, because they would otherwise wait at the airport.
+    await this.reaffirmations.ask(tx, doubted, this.clock.now(), offersOfLeads(here));
   }
 
   async depart(tx: Tx, departures: readonly ReturnDeparted[]): Promise<void> {
@@ -94,21 +98,21 @@ export class ReturnEventService {
     const asked = await this.cases.lock(tx, caseRefs);
     await this.arrivals.expect(tx, current, asked);
     await this.followUps.followDepartures(tx, departures);
-    await this.cases.noteLeaving(tx, caseRefs);
+    await this.cases.recordLeaving(tx, caseRefs);
     await this.booked.share(tx, caseRefs);
-    await this.hours.endFirstQuestions(tx, caseRefs, this.clock.now());
+    await this.arrivalTimes.endFirstQuestions(tx, caseRefs, this.clock.now());
     const cases = await this.cases.read(tx, caseRefs);
-    // Whoever is removed outside clearance may have nobody, or not all they need: somebody is asked after all, for the day they left.
+    // A person removed without clearance may lack some or all support, so partners are asked now, for the day of departure.
     const alone = [...cases.values()].filter(({ need, confirmations }) => hasLeftOutside(need) || !confirmations.some(isLeading));
-    const ended = await this.movedDates.holdSooner(tx, alone, this.clock.now());
+    const ended = await this.movedDates.reserveSooner(tx, alone, this.clock.now());
     if (alone.length > 0) await this.cases.replan(tx, alone, this.clock.now(), { asked, ended });
-    // After the plan, so that each partner gets one e-mail.
+    // Sends the offers after planning, so that each partner gets only one e-mail.
     await this.sending.sendProvisional(tx, caseRefs);
     await this.pauses.sendWithheld(tx, caseRefs);
     const leaving = [...cases.values()].filter(({ caseRef }) => changed.get(caseRef)?.before !== 'departed');
     const unready = leaving.flatMap((each) => this.movedDates.unready(each));
-    // Whoever is to meet them reads of it in time, and can answer from the letter.
-    await this.doubts.ask(tx, unready, this.clock.now(), [...offersOfLeads(cases), ...unpaused]);
+    // The receiving partner is mailed in time, and can reply through the link.
+    await this.reaffirmations.ask(tx, unready, this.clock.now(), [...offersOfLeads(cases), ...unpaused]);
   }
 }
 

@@ -1,8 +1,8 @@
 import { AttentionRaised, messageOf, ReturnDeparted, ReturnRevised, ReturnStatusChanged, SupportRequested } from '@safeguard/contracts';
 import type { Facts, ReturnSubmitted } from '@safeguard/contracts';
 import request from 'supertest';
-import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER, PartnerHarness, TODAY } from '../../../test/harness.js';
-import { TEXTS } from '../../links/all-texts.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OPERATOR, OTHER, PartnerHarness, TODAY } from '../../../test/harness.js';
+import { TEXTS } from '../../links/texts.js';
 import { LetterService } from '../../links/letter.service.js';
 
 let service: PartnerHarness;
@@ -16,7 +16,7 @@ beforeEach(async () => {
   service.clock.set(`${TODAY}T09:00:00.000Z`);
   await service.emptyDirectory();
   const partner = { contactEmail: 'desk@harbour.example', languages: ['en'], interpreterPaid: true };
-  ({ partnerId } = await service.partner('ngo-harbour', { partner, services: [...EIGHT, 'SV-03', 'SV-04', 'SV-09', 'SV-19'] }));
+  ({ partnerId } = await service.partner('ngo-harbour', { partner, services: [...BASELINE_SERVICES, 'SV-03', 'SV-04', 'SV-09', 'SV-19'] }));
 });
 
 const withFacts = (changed: Facts): ReturnSubmitted => facts({ facts: { ...facts().facts, ...changed } });
@@ -38,7 +38,7 @@ async function mails() {
   return Promise.all(rows.map(({ id }) => service.app.get(LetterService).text(id)));
 }
 const lastLink = async (): Promise<string> => /\{application\}(\S+)/.exec((await mails()).at(-1)?.text ?? '')![1]!;
-const look = (link: string) => request(service.app.getHttpServer()).get(link);
+const openLink = (link: string) => request(service.app.getHttpServer()).get(link);
 const post = (link: string, form: Record<string, string>) => request(service.app.getHttpServer()).post(link).type('form').send(form);
 const seenOn = (page: string): string => /name="seen" value="([^"]+)"/.exec(page)![1]!;
 
@@ -81,18 +81,18 @@ describe('a provisional request', () => {
     expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
     expect(await mails()).toEqual([]);
     await after({ days: 1 });
-    await service.expectLeft(AttentionRaised, ({ reasons }) => reasons[0] === 'nobody-suitable' && reasons.includes('SV-10'));
+    await service.expectPublished(AttentionRaised, ({ reasons }) => reasons[0] === 'nobody-suitable' && reasons.includes('SV-10'));
   });
 
   test.each(['no', 'yes'])('is sent once the needs are assessed (debts: %s)', async (otherDebts) => {
     const message = unassessed();
     await service.requested(message);
     await expectSent((await revise(message, 2, {}, { otherDebts })).requestId);
-    await service.expectLeft(SupportRequested, (each) => each.caseRef === message.caseRef && each.provisional === false);
+    await service.expectPublished(SupportRequested, (each) => each.caseRef === message.caseRef && each.provisional === false);
     expect(await read((await revise(message, 3)).requestId)).toMatchObject({ provisional: false });
   });
 
-  test.each(['before', 'after'])('is sent when only support is missing, which is heard %s the facts', async (order) => {
+  test.each(['before', 'after'])('is sent when only support is missing, if that message arrives %s the facts', async (order) => {
     const message = unassessed();
     for (const each of order === 'before' ? [ready(message), message] : [message, ready(message)]) {
       await service.send(each);
@@ -101,7 +101,7 @@ describe('a provisional request', () => {
     await expectSent((await service.requested(message)).requestId);
   });
 
-  test('is sent after the case has rested for a day', async () => {
+  test('is sent after a day without changes to the case', async () => {
     const message = unassessed();
     await service.requested(message);
     await after({ hours: 20 });
@@ -113,7 +113,7 @@ describe('a provisional request', () => {
     expect((await read(requestId)).answerBy).toMatch(/^2027-03-10/);
   });
 
-  test('is sent by an officer of its authority, once', async () => {
+  test('can be sent by an officer of the case’s authority, and is sent only once', async () => {
     const { requestId } = await service.requested(unassessed());
     const send = async (user: Parameters<typeof service.call>[0]) =>
       (await service.call(user, 'post', `/api/support-requests/${requestId}/send`)).status;
@@ -136,7 +136,7 @@ describe('a provisional request', () => {
 describe('an amendment', () => {
   const APRIL = { travelWindow: { earliest: '2027-04-06', latest: '2027-04-08' } };
 
-  test('is mailed once for several changes, without their values, and shows the difference', async () => {
+  test('is e-mailed once for several changes, without the changed values, and the request shows what changed', async () => {
     const message = withFacts({ otherDebts: 'yes' });
     const first = await service.requested(message);
     await revise(message, 2, APRIL);
@@ -156,7 +156,7 @@ describe('an amendment', () => {
     expect((await service.confirm(COORDINATOR, first.requestId)).body).toMatchObject({ status: 412, current: requestId });
   });
 
-  test('that the partner cannot see, or that is undone in time, sends nothing', async () => {
+  test('sends nothing if the partner cannot see it or it is undone in time', async () => {
     const message = facts();
     await service.requested(message);
     await revise(message, 2, APRIL);
@@ -180,35 +180,35 @@ describe('an amendment', () => {
     expect(await mails()).toHaveLength(3);
   });
 
-  test('opens behind the first link, which confirms only what its page showed', async () => {
+  test('is shown through the first link, which confirms only what its page showed', async () => {
     const message = facts();
     await service.requested(message);
     const link = await lastLink();
-    const seen = seenOn((await look(link)).text);
+    const seen = seenOn((await openLink(link)).text);
     await revise(message, 2, { ...APRIL, destinationRegion: 'MD-BA', addedServices: ['SV-09'] });
     for (const form of [{ act: 'confirm', seen }, { act: 'confirm' }, { act: 'decline', reason: 'capacity', seen }])
       expect(await post(link, form)).toMatchObject({ status: 409, text: expect.stringContaining(TEXTS.en.changes.again) });
     expect(await service.rows('SELECT state FROM offer')).toEqual([{ state: 'open' }]);
-    const { text: page } = await look(link);
+    const { text: page } = await openLink(link);
     expect(page).toContain('Moldova, Bălți (was: Moldova, Chișinău)');
     expect(page).toMatch(/Services added<\/dt>\s*<dd><bdi>Maternal/);
     expect((await post(link, { act: 'confirm', seen: seenOn(page) })).status).toBe(200);
     expect(await service.rows('SELECT region, cardinality(services) AS n FROM confirmation')).toEqual([{ region: 'MD-BA', n: 9 }]);
   });
 
-  test('does not revive the link of a partner that was no longer asked in between', async () => {
+  test('does not reactivate the link of a partner whose offer ended in the meantime', async () => {
     const message = facts();
     await service.requested(message);
     const link = await lastLink();
     await revise(message, 2, { excludedPlaces: ['MD-BA'] });
     await revise(message, 3);
-    expect([(await look(link)).status, (await look(await lastLink())).status]).toEqual([410, 200]);
+    expect([(await openLink(link)).status, (await openLink(await lastLink())).status]).toEqual([410, 200]);
   });
 
-  test('leaves a confirmation that still covers it, and tells its partner the difference', async () => {
+  test('keeps a confirmation that still covers the request, and tells its partner what changed', async () => {
     const message = withFacts({ gender: 'unknown', safeHousing: 'no', otherDebts: 'yes' });
     const { requestId } = await service.requested(message);
-    await service.confirm(COORDINATOR, requestId, { services: [...EIGHT, 'SV-03', 'SV-04', 'SV-19'] });
+    await service.confirm(COORDINATOR, requestId, { services: [...BASELINE_SERVICES, 'SV-03', 'SV-04', 'SV-19'] });
     await revise(message, 2, {}, { gender: 'masculine', otherDebts: 'no' });
     const shown = await read(requestId);
     expect(shown).toMatchObject({
@@ -233,7 +233,7 @@ describe('an expired link', () => {
     await service.requested(facts());
     const link = await lastLink();
     service.clock.advance({ days: 14 });
-    const { status, text } = await look(link);
+    const { status, text } = await openLink(link);
     expect([status, text.match(/name="act" value="\w+"/g)]).toEqual([410, ['name="act" value="renew"']]);
     expect(text).not.toMatch(/SR-|Moldova|harbour/);
     const renew = async () => (await post(link, { act: 'renew' })).status;
@@ -253,7 +253,7 @@ describe('an expired link', () => {
     await service.call(OPERATOR, 'patch', path, { contactEmail: 'new@harbour.example' }, { 'if-match': '1' });
     await service.call(second, 'patch', path, { status: 'vetted' }, { 'if-match': '2' });
     service.clock.advance({ days: 14 });
-    expect([(await look(link)).text.includes('renew'), (await post(link, { act: 'renew' })).status]).toEqual([false, 410]);
+    expect([(await openLink(link)).text.includes('renew'), (await post(link, { act: 'renew' })).status]).toEqual([false, 410]);
     expect(await mails()).toHaveLength(2);
   });
 });

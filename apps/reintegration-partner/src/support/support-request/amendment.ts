@@ -6,13 +6,13 @@ import type { SupportNeed } from '../../catalogue/need/support-need.js';
 import type { ServiceCatalogue } from '../../catalogue/service-catalogue.js';
 import type { CasePhase } from './support-case.js';
 
-/** Who pays, as it was when the offer was made. */
+/** The funding terms as they were when the offer was made. */
 export interface Funding {
   readonly payer: string;
   readonly currency: string;
-  /** For all services of the case together. */
+  /** The ceiling for all services of the case together. */
   readonly most: number;
-  /** After arrival. */
+  /** The funded months after arrival. */
   readonly months: number;
   readonly paidWithinDays: number;
 }
@@ -22,7 +22,7 @@ export interface Terms extends Pick<
   SupportNeed,
   'region' | 'window' | 'ageBand' | 'gender' | 'languages' | 'accessibility' | 'excludedPlaces'
 > {
-  /** Asked of this partner or confirmed by it. */
+  /** The services that this partner was asked for or has confirmed. */
   readonly services: readonly ServiceCode[];
   readonly funding: Funding | null;
 }
@@ -58,7 +58,7 @@ const shown = (terms: Terms, withGender: boolean): Shown => ({
   funding: terms.funding,
 });
 
-/** null: nothing that this partner can read has changed. A former gender is shown only to a partner that was shown it then. */
+/** Returns null if nothing that this partner can read has changed. A former gender is shown only to a partner that saw it then. */
 export function changesSince(before: Terms | null, current: Current, genderMatters: (code: ServiceCode) => boolean): Changes | null {
   if (before === null) return null;
   const { need, asked, promised, funding } = current;
@@ -70,17 +70,17 @@ export function changesSince(before: Terms | null, current: Current, genderMatte
     ([field, value]) => !isDeepStrictEqual(value, now[field as keyof Shown]),
   );
   const addedServices = services.filter((code) => !before.services.includes(code)).sort();
-  // A service that this partner declined, or that another has confirmed, is no amendment.
+  // A service that this partner declined, or that another has confirmed, does not count as removed.
   const removedServices = before.services.filter((code) => !isNeeded(code)).sort();
   if (changed.length + addedServices.length + removedServices.length === 0) return null;
   return { previous: Object.fromEntries(changed), addedServices, removedServices };
 }
 
-/** Travel this near leaves no time to wait (docs/reference/generated/alerts.md, AL-10: within 72 h). */
+/** Travel within this many days is too soon to delay a notification (docs/reference/generated/alerts.md, AL-10: within 72 h). */
 const CRITICAL_DAYS = 3;
 
 export const isUrgent = ({ phase, need }: { readonly phase: CasePhase; readonly need: SupportNeed }, at: Date): boolean =>
   phase === 'departed' || (need.window !== null && daysBetween(dayOf(at), need.window.earliest) <= CRITICAL_DAYS);
 
-/** When partners hear of a change made now, unless another follows. */
+/** Returns when partners are notified of a change made now, unless another change follows. */
 export const batchEnd = (at: Date, { notification }: ServiceCatalogue): Date => addHours(at, notification.amendmentHours);

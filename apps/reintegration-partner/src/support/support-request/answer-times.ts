@@ -7,7 +7,7 @@ export interface AnswerTimes {
   readonly answerDueAt: Date;
 }
 
-/** T-04: until when a partner is to answer what it is asked now, and when it is reminded, in its own working days. */
+/** Returns the reminder time and reply deadline (T-04) for a partner that is asked now, counted in that partner's working days. */
 export function answerTimes(at: Date, { timers }: Pick<ServiceCatalogue, 'timers'>, calendar: OrganisationCalendar): AnswerTimes {
   const { remindWorkingDays, answerWorkingDays } = timers.answer;
   return { remindAt: addWorkingDays(at, remindWorkingDays, calendar), answerDueAt: addWorkingDays(at, answerWorkingDays, calendar) };
@@ -15,7 +15,7 @@ export function answerTimes(at: Date, { timers }: Pick<ServiceCatalogue, 'timers
 
 const URGENT_HOURS = { remind: 2, answer: 4 };
 
-/** For an urgent request in the host country, by the clock. */
+/** An urgent request in the host country counts clock hours instead of working days. */
 export const urgentAnswerTimes = (at: Date): AnswerTimes => ({
   remindAt: addHours(at, URGENT_HOURS.remind),
   answerDueAt: addHours(at, URGENT_HOURS.answer),

@@ -1,6 +1,6 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** By case, the authority that has it; of a case whose facts have not come yet none is known. */
+/** Returns each case's authority. A case whose facts have not arrived has none. */
 export async function authoritiesOf(tx: Tx, caseRefs: readonly string[]): Promise<ReadonlyMap<string, string>> {
   if (caseRefs.length === 0) return new Map();
   const rows = await tx.query<{ caseRef: string; authority: string }[]>(

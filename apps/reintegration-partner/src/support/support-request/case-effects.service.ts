@@ -7,36 +7,36 @@ import { ArrivalService } from '../arrival/arrival.service.js';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
 import { SupportOutbox } from './support-outbox.service.js';
-import { noteTermsSent } from './amendment.queries.js';
+import { recordTermsSent } from './amendment.queries.js';
 import { answerTimes } from './answer-times.js';
 import type { AnswerTimes } from './answer-times.js';
 import { effectsOf } from './case-effects.js';
-import type { Effects, HandedOver, OfferSettled, Step } from './case-effects.js';
-import { endConfirmations, hoursAskedOf, lostAbroad, moveValidity } from './confirmation-ending.queries.js';
+import type { Effects, LeadChange, OfferSettled, Step } from './case-effects.js';
+import { endConfirmations, arrivalTimesAskedOf, lostAbroad, moveValidity } from './confirmation-ending.queries.js';
 import { alertCoordinators, endCoordinatorAlerts } from './coordinator-alerts.queries.js';
-import { noteDestinations } from './destination.queries.js';
-import { noLeadAlerts } from './no-lead-alert.js';
+import { recordUnservedDestinations } from './destination.queries.js';
+import { noLeadAlarm, noLeadAlerts } from './no-lead-alert.js';
 import { insertLetters, letterDue } from './letter.queries.js';
 import { settleOffers, writeOffers } from './offer.queries.js';
 import { pauseOffers, withholdOffers } from './pause.queries.js';
 import { partnersAsked } from './plan-request.js';
-import { goOnWithout, letGo, showToWhoStays } from './interim-lead.queries.js';
-import type { LetGo } from './interim-lead.queries.js';
+import { markInterimLeads, endInterimLeads, showToInterimLeads } from './interim-lead.queries.js';
+import type { InterimLeadRef } from './interim-lead.queries.js';
 import { isClosed } from './support-case.js';
 import type { SupportCase } from './support-case.js';
 import { markSupportLost, updateRequests } from './support-case.queries.js';
 import {
   attentionCleared,
   furtherLossKey,
-  hourAskedKey,
-  nobodySuitable,
+  arrivalTimeAskedKey,
+  noSuitablePartnerAlert,
   noteKey,
   supportConfirmed,
   supportEnded,
   supportRequested,
 } from './support-messages.js';
 
-/** Puts on record what was planned for cases, and tells whom it concerns. Under their locks, as the system. */
+/** Stores the plans of cases and notifies those concerned. It must run as the system, with the cases locked. */
 @Injectable()
 export class CaseEffectsService {
   constructor(
@@ -47,47 +47,50 @@ export class CaseEffectsService {
     private readonly clock: Clock,
   ) {}
 
-  /** Writes the plans and what follows from them, set-wise, with the messages that say so. */
-  async carryOut(
+  /** Writes the plans and their consequences in bulk, together with their messages. */
+  async applyPlans(
     tx: Tx,
     steps: readonly Step[],
     at: Date,
     messages: readonly object[] = [],
     settled: readonly OfferSettled[] = [],
   ): Promise<void> {
-    const isOut = (partnerId: string): boolean => this.directory.isOut(partnerId);
+    const isExcluded = (partnerId: string): boolean => this.directory.isExcluded(partnerId);
     const keptDaysOf = (code: ServiceCode): number => this.catalogues.entry(code).keptDays;
     const effects = effectsOf(steps, at, {
       catalogue: this.catalogues.catalogue,
       answerTimesAt: this.answerTimesOf(at),
-      isOut,
+      isOut: isExcluded,
       keptDaysOf,
     });
     await this.end(tx, effects, at);
-    const unanswered = await hoursAskedOf(tx, effects.leadsEnded);
-    const handed = await this.arrivals.handOver(tx, effects.led);
+    const unanswered = await arrivalTimesAskedOf(tx, effects.leadsEnded);
+    const handed = await this.arrivals.reassignLead(tx, effects.led);
     await moveValidity(tx, effects.moves);
     const over = await settleOffers(tx, [...settled, ...effects.settled]);
-    const staying = await this.keepWhoStays(tx, effects, handed, at);
+    const staying = await this.keepInterimLeads(tx, effects, handed, at);
     const offers = effects.offers.map((offer) => ({ ...offer, offerId: newId() }));
     const notified = await writeOffers(tx, offers, at);
     await withholdOffers(tx, notified);
     await pauseOffers(tx, [...new Set(offers.map(({ caseRef }) => caseRef))]);
-    await noteTermsSent(tx, notified);
+    await recordTermsSent(tx, notified);
     const letters = await insertLetters(tx, notified, 'offer', at);
     await markSupportLost(tx, [...effects.lost, ...effects.neverHad], true);
     await markSupportLost(tx, effects.found, false);
-    const madeGood = await lostAbroad(tx, effects.found);
-    const news = await noteDestinations(tx, effects.nobody, at);
-    // Not `at`: it may have waited for whoever ended the same alert.
-    const nobody = news.map(({ authority, country, services }) => nobodySuitable(authority, country, services, this.clock.now()));
+    const replacedLosses = await lostAbroad(tx, effects.found);
+    const newlyUnserved = await recordUnservedDestinations(tx, effects.nobody, at);
+    // Reads the clock again instead of using `at`, because this transaction may have waited for another transaction that cleared the same
+    // alert.
+    const nobody = newlyUnserved.map(({ authority, country, services }) =>
+      noSuitablePartnerAlert(authority, country, services, this.clock.now()),
+    );
     await this.outbox.add(tx, [
       ...messages,
       ...effects.messages,
       ...staying,
       ...over.map(({ noteId }) => attentionCleared(noteKey(noteId), at)),
-      ...unanswered.map(({ confirmationId, arrivesAt }) => attentionCleared(hourAskedKey(confirmationId, arrivesAt), at)),
-      ...madeGood.map(({ confirmationId }) => attentionCleared(furtherLossKey(confirmationId), at)),
+      ...unanswered.map(({ confirmationId, arrivesAt }) => attentionCleared(arrivalTimeAskedKey(confirmationId, arrivesAt), at)),
+      ...replacedLosses.map(({ confirmationId }) => attentionCleared(furtherLossKey(confirmationId), at)),
       ...noLeadAlerts(steps, effects.lost, handed, at),
       ...nobody,
       ...letters.map(letterDue),
@@ -96,32 +99,45 @@ export class CaseEffectsService {
     ]);
   }
 
-  /** Nobody is abroad any more whom a partner without a promise would look after. */
-  async comeBack(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
+  /** Releases the interim lead partners of cases whose person is no longer at the destination. */
+  async releaseAfterReturn(tx: Tx, caseRefs: readonly string[], at: Date): Promise<void> {
     const anybody = caseRefs.map((caseRef) => ({ caseRef, partnerId: null }));
-    await this.outbox.add(tx, await this.letGo(tx, anybody, at));
+    await this.outbox.add(tx, await this.releaseInterimLeads(tx, anybody, at));
   }
 
-  private async letGo(tx: Tx, partners: readonly LetGo[], at: Date): Promise<object[]> {
-    const over = await letGo(tx, partners, at);
+  /** Removes a former lead's access to the arrival, the visits and the handover, and alerts that no partner looks after the person. */
+  async releaseFormerLead(tx: Tx, { caseRef, authority, need }: SupportCase, partnerId: string, at: Date): Promise<void> {
+    await this.arrivals.reassignLead(tx, [{ caseRef, partnerId: null, organisation: null }], { endsAccess: true });
+    const ended = await this.releaseInterimLeads(tx, [{ caseRef, partnerId }], at);
+    await this.outbox.add(tx, [...ended, noLeadAlarm({ caseRef, authority, country: need.country }, at)]);
+  }
+
+  private async releaseInterimLeads(tx: Tx, partners: readonly InterimLeadRef[], at: Date): Promise<object[]> {
+    const over = await endInterimLeads(tx, partners, at);
     return over.map(({ caseRef, withdrawn, ...confirmation }) =>
-      supportEnded({ confirmation, caseRef, withdrawn, partnerOut: this.directory.isOut(confirmation.partnerId) }, at),
+      supportEnded({ confirmation, caseRef, withdrawn, partnerOut: this.directory.isExcluded(confirmation.partnerId) }, at),
     );
   }
 
   /**
-   * Whoever looks after somebody abroad goes on until another partner does. Intake hears of its promise that it is past its validity: it covers
-   * nothing, and opens name and contact to who meets the person.
+   * Keeps a partner that looks after a departed person as interim lead until another takes over. Intake receives its confirmation as
+   * expired: it covers nothing, but still gives access to name and contact details.
    */
-  private async keepWhoStays(tx: Tx, effects: Effects, handed: readonly HandedOver[], at: Date): Promise<object[]> {
+  private async keepInterimLeads(tx: Tx, effects: Effects, handed: readonly LeadChange[], at: Date): Promise<object[]> {
     const abroad = effects.led.map(({ caseRef }) => caseRef);
-    const goingOn = await goOnWithout(tx, effects.leadsEnded, abroad, at);
-    await showToWhoStays(tx, abroad);
+    const goingOn = await markInterimLeads(tx, effects.leadsEnded, abroad, at);
+    await showToInterimLeads(tx, abroad);
     const gone = handed.flatMap(({ caseRef, from }) => (from === null ? [] : [{ caseRef, partnerId: from }]));
-    return [...goingOn.map((confirmation) => supportConfirmed({ ...confirmation, validUntil: at })), ...(await this.letGo(tx, gone, at))];
+    return [
+      ...goingOn.map((confirmation) => supportConfirmed({ ...confirmation, validUntil: at })),
+      ...(await this.releaseInterimLeads(tx, gone, at)),
+    ];
   }
 
-  /** Counted once for each calendar: most partners of a batch work on the same days. */
+  /**
+   * Returns a lookup of reply deadlines by place. Computes them once per calendar, because most partners in a batch share their working
+   * days.
+   */
   answerTimesOf(at: Date): (placeId: string) => AnswerTimes {
     const counted = new Map<OrganisationCalendar, AnswerTimes>();
     return (placeId) => {
@@ -140,8 +156,8 @@ export class CaseEffectsService {
     });
   }
 
-  /** Says it again where somebody is asked now and nobody was before, or the reverse. */
-  async sayWhoIsAsked(tx: Tx, cases: readonly SupportCase[], steps: readonly Step[]): Promise<void> {
+  /** Publishes the request again if partners are now asked where none were before, or the reverse. */
+  async publishPartnersAsked(tx: Tx, cases: readonly SupportCase[], steps: readonly Step[]): Promise<void> {
     const changed = cases.flatMap((each, index) => {
       const plan = steps[index]?.plan;
       if (plan === undefined || isClosed(each.phase)) return [];

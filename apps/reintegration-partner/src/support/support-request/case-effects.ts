@@ -2,52 +2,53 @@ import { addHours, dayOf, LATEST_ARRIVAL_HOURS } from '@safeguard/contracts';
 import type { DeclineReason, ServiceCode } from '@safeguard/contracts';
 import type { ServiceCatalogue } from '../../catalogue/service-catalogue.js';
 import { hasLeftOutside } from '../../catalogue/need/support-need.js';
+import { lastDeclineAlerts } from './last-decline-alert.js';
 import { batchEnd, isUrgent } from './amendment.js';
 import { urgentAnswerTimes } from './answer-times.js';
 import type { AnswerTimes } from './answer-times.js';
 import { needFromNow } from './remaining-need.js';
 import type { RequestPlan } from './plan-request.js';
-import { housesElsewhere, isClosed, isLeading } from './support-case.js';
+import { hasHousingMoved, isClosed, isLeading } from './support-case.js';
 import type { ConfirmationRow, OfferRow, SupportCase } from './support-case.js';
 import {
-  answersIn,
+  partnerAudienceIn,
   attentionCleared,
   attentionRaised,
   callBackKey,
-  doubtOver,
+  clearDoubtAlerts,
   furtherLossKey,
-  hourRefusedKey,
-  hourToldOf,
+  arrivalTimeRefusedKey,
+  arrivalTimeCallBackId,
   lossKey,
   newNeedKey,
   reaffirmKey,
-  silenceOver,
+  clearUnansweredAlerts,
   supportConfirmed,
   supportEnded,
 } from './support-messages.js';
 import { movedWithin } from './validity.js';
 
 export type Plan = RequestPlan<ConfirmationRow, OfferRow> & {
-  /** Everything that is needed is promised, and every promise of it counts. */
+  /** Whether every needed service has a confirmation that counts. */
   readonly covered: boolean;
 };
 
-/** A case with what is to be done about it. */
+/** A case with its plan. */
 export interface Step {
   readonly of: Pick<
     SupportCase,
     'caseRef' | 'authority' | 'phase' | 'requestId' | 'supportLost' | 'need' | 'offers' | 'barred' | 'provisional'
   >;
   readonly plan: Plan;
-  /** What somebody who has left has just come to need, and nobody has promised. */
+  /** Services that a departed person has just come to need, and that no partner has confirmed. */
   readonly newly?: readonly ServiceCode[];
-  /** Promises that end besides, and are no loss to her. */
+  /** Further confirmations that end, without being a loss to the person. */
   readonly needless?: readonly ConfirmationRow[];
-  /** Confirmations taken back by their partner, with the reason; the others that end lapse. */
+  /** Confirmations that their partner withdrew, with the reason. Other ended confirmations lapse. */
   readonly withdrawn?: ReadonlyMap<string, DeclineReason>;
-  /** The loss is nobody's decision at the authority: AL-10 (docs/reference/generated/alerts.md). */
-  readonly lossIsNews?: boolean;
-  /** What ends promises that nobody takes back, while the case goes on. */
+  /** Whether the loss was not the authority's own decision, and so raises the lost-support alert (AL-10). */
+  readonly alertsOnLoss?: boolean;
+  /** The reason for confirmations that end without a withdrawal while the case continues. */
   readonly endedBy: 'time' | 'revised';
 }
 
@@ -60,9 +61,11 @@ export interface ConfirmationEnd {
 export interface OfferSettled {
   readonly offerId: string;
   readonly state: 'confirmed' | 'declined' | 'withdrawn' | 'released' | 'open' | 'silent';
-  /** What it still asks for; absent = unchanged. */
+  /** The services that the offer still asks for. If absent, they are unchanged. */
   readonly services?: readonly string[];
   readonly declineReason?: DeclineReason;
+  /** The services that this reply declines. */
+  readonly declined?: readonly string[];
 }
 
 export interface OfferWrite {
@@ -74,10 +77,10 @@ export interface OfferWrite {
   readonly services: readonly ServiceCode[];
   readonly rank: number;
   readonly rankReasons: object;
-  /** null: the request is provisional, and no deadline runs. */
+  /** Null if the request is provisional, in which case no deadline runs. */
   readonly dueAt: Date | null;
   readonly answerDueAt: Date;
-  /** When a partner that is already asked hears of this change; null: at once. */
+  /** When a partner that was already asked is notified of this change. Null means at once. */
   readonly notifyAt: Date | null;
 }
 
@@ -88,49 +91,52 @@ export interface ValidityMove {
   readonly dueAt: Date;
 }
 
-/** Who leads somebody that has left; null: nobody. */
-export interface Led {
+/** The lead partner of a departed person. The fields are null if there is none. */
+export interface LeadAssignment {
   readonly caseRef: string;
   readonly partnerId: string | null;
   readonly organisation: string | null;
 }
 
-/** Somebody abroad is looked after by another partner than before; null: by nobody. */
-export interface HandedOver {
+/** A change of the partner that looks after a departed person. Null means no partner. */
+export interface LeadChange {
   readonly caseRef: string;
   readonly from: string | null;
   readonly to: string | null;
 }
 
-/** What the plans of a batch write and say. */
+/** The writes and messages that result from a batch of plans. */
 export interface Effects {
   readonly ends: ConfirmationEnd[];
-  /** Promises of those who led: nobody awaits their word on an hour of arrival any more. */
+  /** The ended confirmations of lead partners, whose reply about an arrival time is no longer awaited. */
   readonly leadsEnded: string[];
   readonly moves: ValidityMove[];
   readonly offers: OfferWrite[];
   readonly settled: OfferSettled[];
-  /** Cases that lost support now, and those that have it all again. */
+  /** `lost` holds the cases that just lost support, and `found` those that have full support again. */
   readonly lost: string[];
   readonly found: string[];
-  /** Abroad without it, as after a removal outside clearance: wanted like what was lost, but no loss to tell of. */
+  /**
+   * Departed cases that never had support, as after a removal without clearance. Partners are sought as after a loss, but no loss is
+   * reported.
+   */
   readonly neverHad: string[];
-  readonly led: Led[];
-  /** Where nobody suitable was found. */
+  readonly led: LeadAssignment[];
+  /** The destinations where no suitable partner was found. */
   readonly nobody: { readonly authority: string; readonly country: string; readonly services: readonly ServiceCode[] }[];
   readonly messages: object[];
 }
 
-/** What cannot be read from the cases themselves. */
-export interface Surroundings {
+/** The inputs that cannot be read from the cases themselves. */
+export interface EffectsContext {
   readonly catalogue: ServiceCatalogue;
-  /** For whoever is asked now, by place. */
+  /** Returns the reminder time and reply deadline for a partner that is asked now, by place. */
   readonly answerTimesAt: (placeId: string) => AnswerTimes;
   readonly keptDaysOf: (code: ServiceCode) => number;
   readonly isOut: (partnerId: string) => boolean;
 }
 
-export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings): Effects {
+export function effectsOf(steps: readonly Step[], at: Date, context: EffectsContext): Effects {
   const effects: Effects = {
     ends: [],
     leadsEnded: [],
@@ -145,44 +151,46 @@ export function effectsOf(steps: readonly Step[], at: Date, around: Surroundings
     messages: [],
   };
   for (const step of steps) {
-    endings(step, at, around, effects);
+    endings(step, at, context, effects);
     const { needless = [] } = step;
-    if (needless.length > 0) endings({ ...step, plan: { ...step.plan, ended: needless }, lossIsNews: false }, at, around, effects);
-    moves(step, at, around.catalogue, effects);
-    offers(step, at, around, effects);
-    losses(step, at, around, effects);
-    newNeeds(step, at, around, effects);
+    if (needless.length > 0) endings({ ...step, plan: { ...step.plan, ended: needless }, alertsOnLoss: false }, at, context, effects);
+    moves(step, at, context.catalogue, effects);
+    offers(step, at, context, effects);
+    losses(step, at, context, effects);
+    newNeeds(step, at, context, effects);
     leads(step, effects);
     const { country } = step.of.need;
-    // A provisional request names services that the person may not need. Of a host request, intake tells the counsellor.
+    // Skips provisional requests, which name services that the person may not need. For a host request, intake notifies the counsellor.
     if (step.plan.nobodyFor.length > 0 && country !== null && !step.of.provisional && step.of.need.host === undefined) {
       effects.nobody.push({ authority: step.of.authority, country, services: step.plan.nobodyFor });
     }
+    effects.messages.push(...lastDeclineAlerts(step.of, step.plan.nobodyFor, at));
   }
   return effects;
 }
 
-function endings({ of, plan, withdrawn, lossIsNews, endedBy }: Step, at: Date, { isOut }: Surroundings, effects: Effects): void {
+function endings({ of, plan, withdrawn, alertsOnLoss, endedBy }: Step, at: Date, { isOut }: EffectsContext, effects: Effects): void {
   const askedAgain = new Set(plan.asked.map((partner) => partner.partnerId));
-  // Who does not leave arrives at no hour, whether or not somebody leads.
-  if (isClosed(of.phase) || plan.ended.some(({ lead }) => lead)) effects.messages.push(attentionCleared(hourRefusedKey(of.caseRef), at));
+  // A closed case has no arrival time, so its refusal alert is cleared whether or not a partner leads.
+  if (isClosed(of.phase) || plan.ended.some(({ lead }) => lead))
+    effects.messages.push(attentionCleared(arrivalTimeRefusedKey(of.caseRef), at));
   for (const confirmation of plan.ended) {
     const reason = withdrawn?.get(confirmation.confirmationId) ?? null;
-    const state = reason !== null ? 'withdrawn' : lossIsNews === true ? 'lapsed' : 'released';
+    const state = reason !== null ? 'withdrawn' : alertsOnLoss === true ? 'lapsed' : 'released';
     effects.ends.push({
       confirmationId: confirmation.confirmationId,
       state,
       reason: reason ?? (isClosed(of.phase) ? 'closed' : endedBy),
     });
-    // What it said of an hour is over with its promise: whoever leads after it is asked anew.
+    // The lead's acceptance or refusal of the arrival time ends with its confirmation. The next lead is asked again.
     if (confirmation.lead) {
       effects.leadsEnded.push(confirmation.confirmationId);
-      effects.messages.push(attentionCleared(callBackKey(hourToldOf(confirmation.confirmationId)), at));
+      effects.messages.push(attentionCleared(callBackKey(arrivalTimeCallBackId(confirmation.confirmationId)), at));
     }
-    effects.messages.push(...doubtOver(confirmation, at));
+    effects.messages.push(...clearDoubtAlerts(confirmation, at));
     if (confirmation.reaffirmBy !== null) effects.messages.push(attentionCleared(reaffirmKey(confirmation.confirmationId), at));
     if (confirmation.state === 'awaiting-call-back') effects.messages.push(attentionCleared(callBackKey(confirmation.confirmationId), at));
-    // One that waited for its call-back was never announced.
+    // A confirmation that awaited its call-back was never published.
     if (confirmation.state === 'standing')
       effects.messages.push(
         supportEnded({ confirmation, caseRef: of.caseRef, withdrawn: reason, partnerOut: isOut(confirmation.partnerId) }, at),
@@ -194,20 +202,20 @@ function endings({ of, plan, withdrawn, lossIsNews, endedBy }: Step, at: Date, {
   }
 }
 
-/** Whoever holds a promise keeps its offer: by it the partner sees the case, and can take the promise back. */
+/** Decides an offer's final state. A partner with a remaining confirmation keeps its offer, which lets it see the case and withdraw. */
 function settledAs(reason: DeclineReason | null, { offerId, partnerId }: OfferRow, { kept }: Plan): OfferSettled {
   const services = kept.filter((confirmation) => confirmation.partnerId === partnerId).flatMap((confirmation) => confirmation.services);
   if (services.length > 0) return { offerId, state: 'confirmed', services };
-  // Why it withdrew counts like the reason of a no: with a conflict of interest it is asked nothing more of the case.
+  // A withdrawal reason counts like a decline reason: after a conflict of interest the partner is not asked again in the case.
   return reason === null ? { offerId, state: 'released' } : { offerId, state: 'withdrawn', declineReason: reason };
 }
 
-/** A window that moved inside what is covered moves the validity with it, and intake is told. */
+/** If the travel window moves within the covered dates, the validity moves with it and intake is notified. */
 function moves({ of, plan }: Step, at: Date, catalogue: ServiceCatalogue, effects: Effects): void {
   const { window } = of.need;
   if (window === null || of.phase === 'departed') return;
   for (const confirmation of plan.kept) {
-    // What was moved has a time of its own, until its partner has spoken.
+    // A moved confirmation has its own deadline until its partner replies.
     if (confirmation.state === 'moved') continue;
     const validity = movedWithin(window, confirmation, at, catalogue.confirmation);
     if (validity === null) continue;
@@ -221,7 +229,7 @@ function moves({ of, plan }: Step, at: Date, catalogue: ServiceCatalogue, effect
   }
 }
 
-function offers({ of, plan }: Step, at: Date, { answerTimesAt, catalogue }: Surroundings, effects: Effects): void {
+function offers({ of, plan }: Step, at: Date, { answerTimesAt, catalogue }: EffectsContext, effects: Effects): void {
   for (const partner of plan.asked) {
     const { remindAt, answerDueAt } = of.need.host?.urgent === true ? urgentAnswerTimes(at) : answerTimesAt(partner.placeId);
     effects.offers.push({
@@ -241,19 +249,22 @@ function offers({ of, plan }: Step, at: Date, { answerTimesAt, catalogue }: Surr
   effects.settled.push(...plan.released.map((offer) => settledAs(null, offer, plan)));
   const asked = new Set(plan.asked.map((partner) => partner.partnerId));
   const over = of.offers.filter((offer) => offer.reminded && (plan.released.includes(offer) || asked.has(offer.partnerId)));
-  effects.messages.push(...over.flatMap((offer) => silenceOver(offer.offerId, at)));
+  effects.messages.push(...over.flatMap((offer) => clearUnansweredAlerts(offer.offerId, at)));
 }
 
-/** Without what was done long ago, like the reception of somebody who has been there for months. */
-function servicesLost(of: Step['of'], gone: readonly ConfirmationRow[], at: Date, { keptDaysOf }: Surroundings): ServiceCode[] {
-  const promised = [...new Set(gone.flatMap((each) => each.services))];
-  if (of.phase !== 'departed') return promised;
+/**
+ * Returns the services that the person has lost. Leaves out services that were completed long ago, such as the reception of a person who
+ * arrived months earlier.
+ */
+function servicesLost(of: Step['of'], gone: readonly ConfirmationRow[], at: Date, { keptDaysOf }: EffectsContext): ServiceCode[] {
+  const confirmedServices = [...new Set(gone.flatMap((each) => each.services))];
+  if (of.phase !== 'departed') return confirmedServices;
   const { services } = needFromNow(of.need, dayOf(addHours(at, -LATEST_ARRIVAL_HOURS)), keptDaysOf);
-  const owed = promised.filter((code) => services.some((each) => each.code === code));
-  return owed.length > 0 ? owed : promised;
+  const owed = confirmedServices.filter((code) => services.some((each) => each.code === code));
+  return owed.length > 0 ? owed : confirmedServices;
 }
 
-function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, around: Surroundings, effects: Effects): void {
+function losses({ of, plan, alertsOnLoss, withdrawn }: Step, at: Date, context: EffectsContext, effects: Effects): void {
   const isOver = plan.covered || isClosed(of.phase);
   if (of.supportLost && isOver) {
     effects.found.push(of.caseRef);
@@ -262,49 +273,55 @@ function losses({ of, plan, lossIsNews, withdrawn }: Step, at: Date, around: Sur
   const isUnprepared = of.phase === 'departed' && (hasLeftOutside(of.need) || !plan.kept.some(isLeading));
   if (isUnprepared && !isOver && !of.supportLost) effects.neverHad.push(of.caseRef);
   const gone = plan.ended.filter((confirmation) => confirmation.state === 'standing');
-  if (lossIsNews !== true || isOver || gone.length === 0) return;
+  if (alertsOnLoss !== true || isOver || gone.length === 0) return;
   effects.lost.push(of.caseRef);
-  // Abroad nothing else tells of it, and whoever took on the first loss would not hear of this one.
+  // Alerts again for a further loss of support after the departure. Nothing else reports it, and the user who acknowledged the first loss
+  // would miss it.
   const isFurther = of.phase === 'departed' && of.supportLost;
-  // By the alert whoever must not come near her would see when somebody else does, and could take it on.
-  const told = gone.filter(
+  // Leaves out excluded partners. The alert would show them when another partner takes over, and they could acknowledge it.
+  const toNotify = gone.filter(
     (each) =>
       !of.barred.includes(each.partnerId) &&
-      !around.isOut(each.partnerId) &&
+      !context.isOut(each.partnerId) &&
       withdrawn?.get(each.confirmationId) !== 'conflict-of-interest',
   );
-  // Who meets her would take her to a bed that is gone. Before the departure intake tells those whose promises stand.
-  if (of.phase === 'departed') told.push(...plan.kept.filter((each) => isLeading(each) && !around.isOut(each.partnerId)));
-  const hasMoved = gone.some((each) => housesElsewhere(each, of));
+  // After the departure, also notifies the lead, which would otherwise take the person to a bed that is gone. Before the departure, intake
+  // notifies the partners with active confirmations.
+  if (of.phase === 'departed') toNotify.push(...plan.kept.filter((each) => isLeading(each) && !context.isOut(each.partnerId)));
+  const hasMoved = gone.some((each) => hasHousingMoved(each, of));
   effects.messages.push(
     attentionRaised(
       {
         code: 'AL-10',
         severity: isUrgent(of, at) ? 'critical' : 'high',
-        // Not the key of intake's critical alert, which is for the partners that stay: of two under one key, one is told to nobody.
+        // Uses a different key from intake's critical alert for the remaining partners, because one of two alerts with the same key is
+        // dropped.
         dedupeKey: isFurther ? furtherLossKey(gone[0]?.confirmationId ?? of.caseRef) : lossKey(of.caseRef),
         caseRef: of.caseRef,
         authority: of.authority,
-        // Who promised for another country does not learn where she is.
-        country: told.every(({ country }) => country === of.need.country) ? of.need.country : null,
+        // A partner that confirmed for another country must not learn where the person is.
+        country: toNotify.every(({ country }) => country === of.need.country) ? of.need.country : null,
         audience: [
           { role: 'officer', organisation: of.authority },
-          // Whoever is there already has nobody else to notice that nobody looks after them.
+          // After the departure, only monitors would notice that nobody looks after the person.
           ...(of.phase === 'departed' ? [{ role: 'monitor' }] : []),
-          ...[...new Set(told.map((each) => each.organisation))].flatMap((organisation) => answersIn(of, organisation)),
+          ...[...new Set(toNotify.map((each) => each.organisation))].flatMap((organisation) => partnerAudienceIn(of, organisation)),
         ],
-        reasons: [...(hasMoved ? ['site-changed'] : []), ...servicesLost(of, gone, at, around)].slice(0, 60),
+        reasons: [...(hasMoved ? ['site-changed'] : []), ...servicesLost(of, gone, at, context)].slice(0, 60),
       },
       at,
     ),
   );
 }
 
-/** Before the departure a missing service keeps her from leaving. Afterwards nothing waits for it, and nobody would notice. */
-function newNeeds({ of, plan, newly = [] }: Step, at: Date, { keptDaysOf }: Surroundings, effects: Effects): void {
+/**
+ * Raises an alert for needs that arise after the departure, which nobody would otherwise notice. Before the departure, a missing service
+ * blocks it.
+ */
+function newNeeds({ of, plan, newly = [] }: Step, at: Date, { keptDaysOf }: EffectsContext, effects: Effects): void {
   if (plan.covered || of.need.services.every(({ since }) => since === undefined)) return;
   const { caseRef, authority, need } = of;
-  // What she has declined may stay unpromised for months.
+  // A service that the person has declined may stay unconfirmed for months.
   const later = needFromNow(need, dayOf(at), keptDaysOf).services.filter(({ since }) => since !== undefined);
   if (later.every(({ code }) => plan.kept.some(({ state, services }) => state === 'standing' && services.includes(code))))
     effects.messages.push(attentionCleared(newNeedKey(caseRef), at));
@@ -315,7 +332,7 @@ function newNeeds({ of, plan, newly = [] }: Step, at: Date, { keptDaysOf }: Surr
   effects.messages.push(attentionRaised({ code: 'AL-10', severity: 'high', dedupeKey: newNeedKey(caseRef), ...about }, at));
 }
 
-/** Who travels or has arrived is met and visited by whoever leads now. */
+/** Assigns the current lead partner to meet and visit a person who is travelling or has arrived. */
 function leads({ of, plan }: Step, effects: Effects): void {
   if (of.phase !== 'departed') return;
   const lead = plan.kept.find(isLeading);

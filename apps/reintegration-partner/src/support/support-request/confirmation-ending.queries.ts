@@ -12,7 +12,7 @@ export interface Freed {
   readonly until: string;
 }
 
-/** Ends confirmations and gives back what they held; the database counts it. Under the lock of their cases. */
+/** Ends confirmations and releases their places, which the database counts. The cases must be locked. */
 export async function endConfirmations(tx: Tx, ends: readonly ConfirmationEnd[], at: Date): Promise<Freed[]> {
   if (ends.length === 0) return [];
   await tx.query(
@@ -28,17 +28,20 @@ export async function endConfirmations(tx: Tx, ends: readonly ConfirmationEnd[],
        (SELECT partner_service_id = ANY (k.short_of) FROM confirmation k WHERE k.confirmation_id = reservation.confirmation_id) AS "isShort"`,
     [ends.map((end) => end.confirmationId)],
   );
-  // "No free places" does not say of what: a bed is what nobody must be promised in vain.
+  // A withdrawal for lack of places does not name the service. Beds are assumed, because a false promise of a bed does most harm.
   const full = new Set(ends.filter(({ reason }) => reason === 'capacity').map(({ confirmationId }) => confirmationId));
   for (const each of freed) {
-    const isTold = full.has(each.confirmationId) && isHousing(each.code);
-    if (isTold || each.isShort) await withhold(tx, each, { isTold });
+    const isReportedFull = full.has(each.confirmationId) && isHousing(each.code);
+    if (isReportedFull || each.isShort) await withhold(tx, each, { isTold: isReportedFull });
   }
   return freed;
 }
 
-/** Takes off what was just given back and is not there: all of it where the partner has told so, else what exceeds its usual number. */
-async function withhold(tx: Tx, { serviceId, units, from, until }: Freed, { isTold }: { isTold: boolean }): Promise<void> {
+/**
+ * Removes released places that do not really exist: all of them if the partner reported being full, otherwise those above its usual
+ * capacity.
+ */
+async function withhold(tx: Tx, { serviceId, units, from, until }: Freed, { isTold: isReportedFull }: { isTold: boolean }): Promise<void> {
   await tx.query(
     `UPDATE capacity_month c SET changed_in = pg_current_xact_id(), (free, told) = (
        SELECT array_agg(CASE WHEN NOT i.within THEN d.free WHEN $5 OR d.told THEN greatest(0, d.free - $2)
@@ -48,12 +51,12 @@ async function withhold(tx: Tx, { serviceId, units, from, until }: Freed, { isTo
          LATERAL (SELECT c.month + d.n::integer - 1 BETWEEN $3::date AND $4::date) i (within))
      FROM partner_service s
      WHERE s.partner_service_id = $1 AND c.partner_service_id = $1 AND c.month BETWEEN date_trunc('month', $3::date::timestamp) AND $4::date`,
-    [serviceId, units, from, until, isTold],
+    [serviceId, units, from, until, isReportedFull],
   );
 }
 
-/** Of promises that led, those whose partner may have been asked about the hour that is planned now. */
-export function hoursAskedOf(tx: Tx, confirmationIds: readonly string[]): Promise<{ confirmationId: string; arrivesAt: Date }[]> {
+/** Filters the given lead confirmations to those whose partner may have been asked to accept the current arrival time. */
+export function arrivalTimesAskedOf(tx: Tx, confirmationIds: readonly string[]): Promise<{ confirmationId: string; arrivesAt: Date }[]> {
   if (confirmationIds.length === 0) return Promise.resolve([]);
   return tx.query<{ confirmationId: string; arrivesAt: Date }[]>(
     `SELECT k.confirmation_id AS "confirmationId", h.arrives_at AS "arrivesAt" FROM confirmation k JOIN arrival_hour h USING (case_ref)
@@ -62,7 +65,7 @@ export function hoursAskedOf(tx: Tx, confirmationIds: readonly string[]): Promis
   );
 }
 
-/** A window that moved inside what is covered moves the validity with it. */
+/** Moves the validity after the travel window moved within the covered dates. */
 export async function moveValidity(tx: Tx, rows: readonly ValidityMove[]): Promise<void> {
   if (rows.length === 0) return;
   await tx.query(
@@ -75,7 +78,7 @@ export async function moveValidity(tx: Tx, rows: readonly ValidityMove[]): Promi
   );
 }
 
-/** Cases with a confirmation that may have to lapse. */
+/** Returns the cases with a confirmation that may be due to lapse. */
 export function dueConfirmationCases(tx: Tx, at: Date, { limit, except }: Portion): Promise<{ caseRef: string }[]> {
   return tx.query<{ caseRef: string }[]>(
     'SELECT DISTINCT case_ref AS "caseRef" FROM (SELECT case_ref FROM confirmation WHERE due_at <= $1 AND case_ref <> ALL ($3) ORDER BY due_at LIMIT $2) k',
@@ -87,11 +90,11 @@ export interface DueConfirmation {
   readonly confirmationId: string;
   readonly caseRef: string;
   readonly organisation: string;
-  /** Re-affirmed until then it stands; null = nothing is awaited. */
+  /** The deadline for reaffirming, or null if no reaffirmation is awaited. */
   readonly reaffirmBy: Date | null;
 }
 
-/** Under the lock of the cases: what is past its time, or near the end of the time to re-affirm, and still live. */
+/** Returns the live confirmations that have expired or are near their reaffirmation deadline. The cases must be locked. */
 export function dueConfirmations(tx: Tx, caseRefs: readonly string[], at: Date): Promise<DueConfirmation[]> {
   return tx.query<DueConfirmation[]>(
     `SELECT confirmation_id AS "confirmationId", case_ref AS "caseRef", organisation, reaffirm_by AS "reaffirmBy" FROM confirmation
@@ -100,17 +103,17 @@ export function dueConfirmations(tx: Tx, caseRefs: readonly string[], at: Date):
   );
 }
 
-/** The partner was reminded: next it lapses. */
+/** Records that the partner was reminded. The next due time is when the confirmation lapses. */
 export async function awaitReaffirmation(tx: Tx, confirmationIds: readonly string[]): Promise<void> {
   await tx.query('UPDATE confirmation SET due_at = reaffirm_by WHERE confirmation_id = ANY ($1)', [confirmationIds]);
 }
 
-/** After departure a confirmation is being used: it does not lapse. */
+/** Clears these confirmations' due time. After the departure a confirmation is in use, so it does not lapse. */
 export async function endDue(tx: Tx, confirmationIds: readonly string[]): Promise<void> {
   await tx.query('UPDATE confirmation SET due_at = NULL WHERE confirmation_id = ANY ($1)', [confirmationIds]);
 }
 
-/** Promises that were lost to people who have left. */
+/** Returns the confirmations that departed persons have lost. */
 export function lostAbroad(tx: Tx, caseRefs: readonly string[]): Promise<{ confirmationId: string }[]> {
   if (caseRefs.length === 0) return Promise.resolve([]);
   return tx.query(

@@ -1,10 +1,12 @@
 import { ALERTS } from '@safeguard/contracts';
 import type { AttentionCleared, AttentionRaised } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
-import { answersFor, attentionCleared, attentionRaised } from './support-messages.js';
+import { numberOf } from './offer-view.js';
+import { REQUEST_NUMBER } from './support-case.js';
+import { partnerAudience, attentionCleared, attentionRaised } from './support-messages.js';
 
 const OFFERS = 'offer o JOIN partner p USING (partner_id) JOIN support_request r USING (support_request_id)';
-/** SQL: the alert of an offer, or null where a letter is enough. An emergency bed cannot wait until a letter is read. */
+/** An SQL expression for an offer's alert code, or null if a letter is enough. An emergency bed cannot wait until a letter is read. */
 const CODE = `CASE WHEN r.host @> '{"emergency": true}' THEN 'AL-95' WHEN p.contact_email IS NULL THEN 'AL-84' END`;
 
 interface OfferAlert {
@@ -15,6 +17,9 @@ interface OfferAlert {
 const keyOf = ({ code, offerId }: OfferAlert): string => `${code}:${offerId}`;
 
 interface Asked extends OfferAlert {
+  readonly requestNumber: string;
+  readonly requestId: string;
+  readonly partnerId: string;
   readonly organisation: string;
   readonly byLiaison: boolean;
   readonly authority: string;
@@ -22,18 +27,21 @@ interface Asked extends OfferAlert {
   readonly dueAt: Date;
 }
 
-/** Alerts for emergency beds, and for partners that have no address for letters. Like a letter, they name no case. */
+/**
+ * Builds alerts for emergency beds, and for partners that have no address for letters. The alerts name no case. Their reasons are the
+ * request's number, its id and the partner's id, from which the console builds a link.
+ */
 export async function alertCoordinators(tx: Tx, offerIds: readonly string[], at: Date): Promise<AttentionRaised[]> {
   if (offerIds.length === 0) return [];
   const asked = await tx.query<Asked[]>(
     `SELECT o.offer_id AS "offerId", ${CODE} AS code, o.organisation, o.by_liaison AS "byLiaison", r.authority, r.country,
-       o.answer_due_at AS "dueAt"
+       o.answer_due_at AS "dueAt", ${REQUEST_NUMBER} AS "requestNumber", r.support_request_id AS "requestId", p.partner_id AS "partnerId"
      FROM ${OFFERS}
      WHERE o.offer_id = ANY ($1) AND ${CODE} IS NOT NULL AND o.pause IS NULL AND o.state IN ('open', 'silent')
        AND NOT r.provisional AND NOT o.withheld`,
     [offerIds],
   );
-  return asked.map(({ offerId, code, authority, country, dueAt, ...partner }) =>
+  return asked.map(({ offerId, code, authority, country, dueAt, requestNumber, requestId, partnerId, ...partner }) =>
     attentionRaised(
       {
         code,
@@ -43,15 +51,15 @@ export async function alertCoordinators(tx: Tx, offerIds: readonly string[], at:
         authority,
         country,
         dueAt,
-        audience: answersFor(partner),
-        reasons: [],
+        audience: partnerAudience(partner),
+        reasons: [numberOf(requestNumber), requestId, partnerId],
       },
       at,
     ),
   );
 }
 
-/** Closes the alerts of those offers that are answered, released or paused. */
+/** Closes the coordinator alerts of offers that have been replied to, released or paused. */
 export async function endCoordinatorAlerts(tx: Tx, offers: readonly { readonly offerId: string }[], at: Date): Promise<AttentionCleared[]> {
   if (offers.length === 0) return [];
   const over = await tx.query<OfferAlert[]>(
@@ -62,7 +70,7 @@ export async function endCoordinatorAlerts(tx: Tx, offers: readonly { readonly o
   return over.map((alert) => attentionCleared(keyOf(alert), at));
 }
 
-/** After a change of address: open requests now come by letter, or by alert if the address was removed. */
+/** Updates the alerts after a change of address: open requests are now announced by letter, or by alert if the address was removed. */
 export async function followAddress(tx: Tx, partnerId: string, at: Date): Promise<(AttentionRaised | AttentionCleared)[]> {
   const open = await tx.query<{ offerId: string; isMailed: boolean }[]>(
     `SELECT o.offer_id AS "offerId", p.contact_email IS NOT NULL AS "isMailed" FROM ${OFFERS}

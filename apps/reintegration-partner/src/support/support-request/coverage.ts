@@ -3,25 +3,25 @@ import type { ServiceCode } from '@safeguard/contracts';
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
 import { isNearExcludedPlace } from '../../matching/suitability.js';
 
-/** What a confirmation promises, as far as a need can outgrow it. */
-export interface Undertaking {
+/** The parts of a confirmation that a changed need can exceed. */
+export interface ConfirmationScope {
   readonly services: readonly ServiceCode[];
   readonly coversFrom: string;
   readonly coversTo: string;
   readonly country: string;
-  /** null: given for the whole country. */
+  /** Null if the confirmation was given for the whole country. */
   readonly region: string | null;
   readonly persons: number;
   readonly children: number;
-  /** Where the partner receives people from this place. */
+  /** The districts where this place of the partner receives people. */
   readonly premises: readonly string[];
 }
 
 /**
- * Why a confirmation does not cover a need any more; empty = it does. Every day of the window, the place, and as many people as
- * places were kept for. Services are counted apart: a confirmation may cover a part.
+ * Returns why a confirmation no longer covers a need; empty if it does. It checks every day of the window, the place and the number of
+ * people. Services are checked separately, because a confirmation may cover only some.
  */
-export function coverageGaps(given: Undertaking, need: SupportNeed): string[] {
+export function coverageGaps(given: ConfirmationScope, need: SupportNeed): string[] {
   const gaps: string[] = [];
   const { window } = need;
   if (window === null || given.coversFrom > window.earliest || given.coversTo < window.latest) gaps.push('date');
@@ -34,28 +34,29 @@ export function coverageGaps(given: Undertaking, need: SupportNeed): string[] {
 const RECEPTION_AND_TRANSPORT: readonly ServiceCode[] = ['SV-01', 'SV-02'];
 
 /**
- * Every partner must know of a child. And a house may take men, children or wheelchairs, and the bed that it keeps still be in the women's
- * room upstairs. That an adult's age comes to be proven is no news: it is unknown of everybody until then.
- * Nor is a gender that was not recorded: only housing open to all was asked, and it confirmed for any gender.
- * @param isThere nobody has to fetch her any more
+ * Whether a change in the need requires the partner to reaffirm. Every partner must know of a child. A shelter may accept men, children or
+ * wheelchairs, yet have reserved a bed in the women's room upstairs. Proof of an adult's age is no change, because every age is unknown at
+ * first. Nor is a newly recorded gender, because only housing open to all was asked.
+ * @param hasArrived whether the person no longer needs reception
  */
-export function mayNotSuit({ services }: Undertaking, before: SupportNeed, need: SupportNeed, isThere: boolean): boolean {
+export function mayNotSuit({ services }: ConfirmationScope, before: SupportNeed, need: SupportNeed, hasArrived: boolean): boolean {
   if (need.heads.children > before.heads.children) return true;
-  const needsAccess = need.accessibility.some((word) => !before.accessibility.includes(word));
-  if (needsAccess && !isThere && services.some((code) => RECEPTION_AND_TRANSPORT.includes(code))) return true;
+  const needsAccess = need.accessibility.some((requirement) => !before.accessibility.includes(requirement));
+  if (needsAccess && !hasArrived && services.some((code) => RECEPTION_AND_TRANSPORT.includes(code))) return true;
   const isHoused = (of: SupportNeed): boolean => of.services.some(({ code }) => isHousing(code) && services.includes(code));
   if (!isHoused(need)) return false;
-  // Of what was corrected while no bed was needed the house was not asked.
+  // The shelter was not asked about corrections that were made while no bed was needed.
   if (!isHoused(before)) return true;
   return (
     (need.gender !== before.gender && before.gender !== 'unknown') ||
     (need.ageBand !== before.ageBand && !(before.ageBand === 'unknown' && need.ageBand === 'adult')) ||
     need.companionGenders.some((gender) => gender !== before.gender && !before.companionGenders.includes(gender)) ||
+    (need.shelterNeeds ?? []).some((each) => before.shelterNeeds?.includes(each) !== true) ||
     needsAccess
   );
 }
 
-/** Required services that none of the confirmed lists holds. */
+/** Returns the required services that no confirmation covers. */
 export function uncoveredServices(need: SupportNeed, confirmed: readonly { readonly services: readonly ServiceCode[] }[]): ServiceCode[] {
   const covered = new Set(confirmed.flatMap((each) => each.services));
   return need.services.map((service) => service.code).filter((code) => !covered.has(code));

@@ -8,11 +8,14 @@ export interface DestinationNote {
   readonly services: readonly ServiceCode[];
 }
 
-/** Whoever finds a destination noted already locks no row, and its request is not seen before it commits: it holds this instead. */
+/**
+ * The key of a destination's advisory lock. A transaction that finds the destination already recorded holds this lock, because it locks no
+ * row and its request is invisible until it commits.
+ */
 const LOCK_KEY = 'hashtext(authority), hashtext(country)';
 
-/** Notes destinations where somebody suitable is missing; answers those that are news for their authority. */
-export async function noteDestinations(tx: Tx, notes: readonly DestinationNote[], at: Date): Promise<DestinationNote[]> {
+/** Records destinations that lack a suitable partner, and returns those that are new for their authority. */
+export async function recordUnservedDestinations(tx: Tx, notes: readonly DestinationNote[], at: Date): Promise<DestinationNote[]> {
   if (notes.length === 0) return [];
   const byDestination = new Map<string, DestinationNote>();
   for (const note of notes) {
@@ -30,7 +33,7 @@ export async function noteDestinations(tx: Tx, notes: readonly DestinationNote[]
   return inserted.flatMap(({ authority, country }) => byDestination.get(`${authority} ${country}`) ?? []);
 }
 
-/** Who is there already and lost what was promised needs somebody whenever the days of the journey were. */
+/** A departed person who lost support needs a partner regardless of the travel dates. */
 const IS_LEFT_ALONE = `(c.phase = 'departed' AND c.support_lost)`;
 
 const SERVED = `FROM destination_without_partner d WHERE NOT EXISTS (
@@ -38,13 +41,13 @@ const SERVED = `FROM destination_without_partner d WHERE NOT EXISTS (
   WHERE r.authority = d.authority AND r.country = d.country AND r.nobody_for <> '{}' AND (r.latest >= $1 OR ${IS_LEFT_ALONE})
     AND c.phase NOT IN ('refused', 'withdrawn'))`;
 
-/** Destinations of which no current request lacks a partner any more: taken off the list, answered so that alerts close. */
+/** Deletes the destinations where no current request lacks a partner any more. Returns them, so that their alerts can be cleared. */
 export async function clearDestinations(tx: Tx, today: string): Promise<{ authority: string; country: string }[]> {
   const unheld = await tx.query<object[]>(
     `WITH served AS MATERIALIZED (SELECT d.authority, d.country ${SERVED}) SELECT * FROM served WHERE pg_try_advisory_xact_lock(${LOCK_KEY})`,
     [today],
   );
-  // Once more, for whoever committed between that look and the lock.
+  // Checks again, for transactions that committed between the first query and the lock.
   const [rows] = await tx.query<[{ authority: string; country: string }[], number]>(
     `DELETE ${SERVED} AND (d.authority, d.country) IN (SELECT * FROM jsonb_to_recordset($2::jsonb) AS u (authority text, country text))
      RETURNING d.authority, d.country`,
@@ -53,7 +56,10 @@ export async function clearDestinations(tx: Tx, today: string): Promise<{ author
   return rows;
 }
 
-/** Current requests at these destinations that lack a partner for something, after a position; some at a time. The position is said of both tables, or one is read from its beginning for every page. */
+/**
+ * Returns a batch of cases at these destinations whose current request lacks a partner. The cursor is applied to both tables, because
+ * otherwise one table would be scanned from the start for every page.
+ */
 export function unservedCases(
   tx: Tx,
   countries: readonly string[],

@@ -3,12 +3,12 @@ import { newId, Portions } from '@safeguard/platform';
 import { pagesReadBy, until } from '@safeguard/testing';
 import { whileBroken } from '../../../test/broken-case.js';
 import { COORDINATOR, facts, PartnerHarness, TODAY } from '../../../test/harness.js';
-import { handOver } from '../arrival/arrival.queries.js';
+import { reassignLead } from '../arrival/arrival.queries.js';
 import { wantedPartners } from '../../directory/partner/coverage-gap.queries.js';
 import { clearDestinations } from './destination.queries.js';
 import { DirectoryChangeService } from './directory-change.service.js';
 import { IntakeFactsService } from './intake-facts.service.js';
-import { casesWithoutGround } from './offer.queries.js';
+import { casesWithIneligiblePartner } from './offer.queries.js';
 
 /** More than one portion. */
 const MANY = 130;
@@ -27,7 +27,7 @@ async function requestMany(): Promise<void> {
   await until(async () => (await service.rows('SELECT FROM support_request')).length === MANY, 60_000);
 }
 
-test('a suspended partner loses its cases a portion at a time, first those in which somebody relies on its word', async () => {
+test('a suspended partner loses its cases in batches, starting with those that it has confirmed', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   await requestMany();
   const { requestId } = await service.requested(facts());
@@ -41,14 +41,14 @@ test('a suspended partner loses its cases a portion at a time, first those in wh
   expect(await offersThatAre('open')).toBe(0);
 });
 
-test('a partner that speaks their language no more loses every promise, also beyond the first portion', async () => {
+test('a partner that no longer speaks the language loses every confirmation, also beyond the first batch', async () => {
   await service.partner('ngo-harbour');
   for (const each of [facts(), facts(), facts()]) await service.confirm(COORDINATOR, (await service.requested(each)).requestId);
   await service.db.query(`UPDATE partner SET languages = '{ka}'`);
   const [changes, ofTwo] = [service.app.get(DirectoryChangeService), new Portions()];
   const take = ofTwo.take.bind(ofTwo);
   ofTwo.take = (_, query) => take(2, query);
-  // As in due work, this one reads the directory first.
+  // Runs this task first, as the worker does, because it refreshes the directory.
   await changes.endIneligible(new Portions());
   for (const left of [1, 0]) {
     await changes.endOutgrown(ofTwo);
@@ -57,7 +57,7 @@ test('a partner that speaks their language no more loses every promise, also bey
   expect(await changes.endOutgrown(ofTwo)).toBe(0);
 });
 
-test('a new partner is asked for everybody who waits for one, also when the first attempt fails', async () => {
+test('asks a new partner for every waiting case, even if the first attempt fails', async () => {
   await requestMany();
   await service.due();
   await service.partner('ngo-harbour');
@@ -72,7 +72,7 @@ test('a new partner is asked for everybody who waits for one, also when the firs
   expect(await service.rows('SELECT FROM destination_without_partner')).toEqual([]);
 });
 
-test('a case that cannot be written keeps no other from a new partner or with a suspended one, and follows when it can', async () => {
+test('a case that cannot be written does not delay others after a directory change, and is updated later', async () => {
   const cases = [facts(), facts(), facts()] as const;
   for (const each of cases) await service.requested(each);
   const reaches = async (state: string, change: () => Promise<unknown>): Promise<void> => {
@@ -92,7 +92,7 @@ const register = (tx: Tx) => service.app.get(IntakeFactsService).ask(tx, [facts(
 test.each([
   ['open', 'MD-BA', 'MD-CU'],
   ['released', 'MD-CU', 'MD-BA'],
-])('a case that is committed after a change was followed gets a second look: the offer is %s', async (state, before, after) => {
+])('rescans a case that commits after a change was applied, so that its offer is %s', async (state, before, after) => {
   await service.partner('ngo-harbour', { place: { regions: [before] } });
   await service.asSystem(async (tx) => {
     await register(tx);
@@ -104,7 +104,7 @@ test.each([
   expect(await offersThatAre(state)).toBe(1);
 });
 
-test('a destination stays without a partner for a case that is just being written, and no other waits for it', async () => {
+test('keeps a destination listed as unserved while a case for it is being written, without delaying other destinations', async () => {
   await service.db.query(
     `INSERT INTO destination_without_partner VALUES ('authority-north', 'MD', now()), ('authority-north', 'AL', now())`,
   );
@@ -115,7 +115,7 @@ test('a destination stays without a partner for a case that is just being writte
   expect(await service.rows('SELECT country FROM destination_without_partner')).toEqual([{ country: 'MD' }]);
 });
 
-test('a destination that was held when its partner came is cleared at the second look', async () => {
+test('clears a destination at the rescan if it was locked when its partner was added', async () => {
   await service.requested(facts());
   await service.asSystem(async (writing) => {
     await register(writing);
@@ -128,7 +128,7 @@ test('a destination that was held when its partner came is cleared at the second
   expect(await service.rows('SELECT FROM destination_without_partner')).toEqual([]);
 });
 
-test('where partners are wanted is known without reading the cases that do not', async () => {
+test('lists unserved destinations without reading the cases that have a partner', async () => {
   await service.db.query(
     `INSERT INTO support_case (case_ref, authority) SELECT gen_random_uuid(), 'authority-north' FROM generate_series(1, 20000)`,
   );
@@ -145,7 +145,7 @@ test('where partners are wanted is known without reading the cases that do not',
   expect(Math.max(ofClearing, ofList)).toBeLessThan(40);
 });
 
-test('whom a partner must let go is found, and handed over, without reading the arrivals of others', async () => {
+test("finds and reassigns an excluded partner's arrivals without reading those of others", async () => {
   const [one] = await service.rows<{ caseRef: string }>(
     `WITH c AS (INSERT INTO support_case (case_ref, authority) SELECT gen_random_uuid(), 'authority-north' FROM generate_series(1, 3000) RETURNING *)
      INSERT INTO arrival (case_ref, authority, partner_id, departed_at, outside, more_follow_ups, monitoring_declined, state)
@@ -155,8 +155,8 @@ test('whom a partner must let go is found, and handed over, without reading the 
   await client.query('VACUUM ANALYZE arrival, support_case');
   const tx = { query: async (sql: string, values: unknown[]) => (await client.query<object>(sql, values)).rows } as unknown as Tx;
   const led = { caseRef: one!.caseRef, partnerId: newId(), organisation: 'ngo-harbour' };
-  const ofFinding = await pagesReadBy(client, () => casesWithoutGround(tx, [newId()], { limit: 100, except: [] }));
-  const ofHandingOver = await pagesReadBy(client, () => handOver(tx, [led]));
+  const ofFinding = await pagesReadBy(client, () => casesWithIneligiblePartner(tx, [newId()], { limit: 100, except: [] }));
+  const ofHandingOver = await pagesReadBy(client, () => reassignLead(tx, [led]));
   client.release();
   expect([ofFinding, ofHandingOver].filter((pages) => pages > 500)).toEqual([]);
 });

@@ -7,14 +7,14 @@ import { SupportOutbox } from './support-outbox.service.js';
 import { awaitReaffirmation, dueConfirmationCases, dueConfirmations, endDue } from './confirmation-ending.queries.js';
 import type { DueConfirmation } from './confirmation-ending.queries.js';
 import { dueOfferCases, takeDueOffers } from './offer.queries.js';
-import { restConfirmations } from './pause.queries.js';
+import { deferConfirmations } from './pause.queries.js';
 import { SupportCaseService } from './support-case.service.js';
 import type { SupportCase } from './support-case.js';
-import { answersIn, attentionCleared, attentionRaised, reaffirmKey, silenceKeys } from './support-messages.js';
+import { partnerAudienceIn, attentionCleared, attentionRaised, reaffirmKey, unansweredOfferKeys } from './support-messages.js';
 
 const DUE_BATCH = 100;
 
-/** What time does to support: silence is passed on (T-04), and confirmations lapse. */
+/** Handles support deadlines: requests without a reply are offered to other partners (T-04), and confirmations lapse. */
 @Injectable()
 export class DueSupportService {
   constructor(
@@ -24,8 +24,8 @@ export class DueSupportService {
     private readonly clock: Clock,
   ) {}
 
-  /** Reminds partners, and asks others once T-04 has passed; returns how many cases were due. */
-  async passOnSilence(portions: Portions): Promise<number> {
+  /** Reminds partners, and asks other partners once the reply deadline (T-04) has passed. Returns how many cases were due. */
+  async handleUnansweredOffers(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const due = (await portions.take(DUE_BATCH, (portion) => dueOfferCases(tx, this.clock.now(), portion))).map((row) => row.caseRef);
       if (due.length === 0) return 0;
@@ -34,17 +34,17 @@ export class DueSupportService {
       const taken = await takeDueOffers(tx, due, at);
       await this.outbox.add(
         tx,
-        taken.flatMap((offer) => silence(offer, before.get(offer.caseRef), at)),
+        taken.flatMap((offer) => unansweredAlerts(offer, before.get(offer.caseRef), at)),
       );
       const reminded = taken.filter((offer) => !offer.silent).map((offer) => offer.offerId);
-      await this.cases.write(tx, reminded, 'reminder', at);
+      await this.cases.sendLetters(tx, reminded, 'reminder', at);
       const silent = [...new Set(taken.filter((offer) => offer.silent).map((offer) => offer.caseRef))];
       if (silent.length > 0) await this.cases.replan(tx, [...(await this.cases.read(tx, silent)).values()], at);
       return due.length;
     });
   }
 
-  /** Confirmations past their validity, or not re-affirmed in time, end by themselves (docs/concepts/support.md). */
+  /** Ends the confirmations that have expired or were not reaffirmed in time (docs/concepts/support.md). */
   async lapse(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const refs = (await portions.take(DUE_BATCH, (portion) => dueConfirmationCases(tx, this.clock.now(), portion))).map(
@@ -53,8 +53,9 @@ export class DueSupportService {
       if (refs.length === 0) return 0;
       const cases = await this.cases.lock(tx, refs);
       const at = this.clock.now();
-      const due = await this.restPaused(tx, await dueConfirmations(tx, refs, at), cases, at);
-      // A promise that does not count yet is used by nobody, and would keep every other partner from being asked.
+      const due = await this.deferPaused(tx, await dueConfirmations(tx, refs, at), cases, at);
+      // Treats only active confirmations as in use. A confirmation that does not count yet would otherwise prevent other partners from
+      // being asked.
       const used = [...cases.values()].flatMap(({ phase, confirmations }) =>
         phase === 'departed' ? confirmations.filter(({ state }) => state === 'standing').map((each) => each.confirmationId) : [],
       );
@@ -72,8 +73,8 @@ export class DueSupportService {
     });
   }
 
-  /** In a paused case only confirmations whose days have passed are due. Returns what remains due. */
-  private async restPaused(
+  /** Defers the confirmations of paused cases, unless their covered days have passed. Returns the confirmations that remain due. */
+  private async deferPaused(
     tx: Tx,
     due: readonly DueConfirmation[],
     cases: ReadonlyMap<string, SupportCase>,
@@ -83,24 +84,24 @@ export class DueSupportService {
       .flatMap(({ paused, confirmations }) => (paused ? confirmations : []))
       .filter(({ validUntil }) => new Date(validUntil) > at)
       .map(({ confirmationId }) => confirmationId);
-    await restConfirmations(
+    await deferConfirmations(
       tx,
       due.map(({ confirmationId }) => confirmationId).filter((id) => valid.includes(id)),
     );
     return due.filter(({ confirmationId }) => !valid.includes(confirmationId));
   }
 
-  /** Whoever confirmed far ahead is asked in time whether it still stands. */
+  /** Reminds partners that confirmed far ahead to reaffirm in time. */
   private async remind(tx: Tx, early: readonly DueConfirmation[], cases: ReadonlyMap<string, SupportCase>, at: Date): Promise<void> {
     if (early.length === 0) return;
     await awaitReaffirmation(
       tx,
       early.map((each) => each.confirmationId),
     );
-    const theirs = early.flatMap(({ caseRef, organisation }) =>
+    const offerIds = early.flatMap(({ caseRef, organisation }) =>
       (cases.get(caseRef)?.offers ?? []).filter((offer) => offer.organisation === organisation).map((offer) => offer.offerId),
     );
-    await this.cases.write(tx, theirs, 'kept', at);
+    await this.cases.sendLetters(tx, offerIds, 'kept', at);
     await this.outbox.add(
       tx,
       early.map(({ confirmationId, caseRef, organisation, reaffirmBy }) =>
@@ -113,7 +114,7 @@ export class DueSupportService {
             authority: cases.get(caseRef)?.authority,
             country: cases.get(caseRef)?.need.country ?? null,
             ...(reaffirmBy === null ? {} : { dueAt: reaffirmBy }),
-            audience: answersIn(cases.get(caseRef) ?? { offers: [] }, organisation),
+            audience: partnerAudienceIn(cases.get(caseRef) ?? { offers: [] }, organisation),
             reasons: ['reaffirmation', 'reminder'],
           },
           at,
@@ -123,12 +124,16 @@ export class DueSupportService {
   }
 }
 
-/** The partner is reminded of its list; the authority learns which case waits. A partner learns no case reference at an offer. */
-function silence(offer: { offerId: string; organisation: string; silent: boolean }, of: SupportCase | undefined, at: Date): object[] {
+/** Alerts the partner without a case reference, which an offer must not reveal. The authority's alert names the case. */
+function unansweredAlerts(
+  offer: { offerId: string; organisation: string; silent: boolean },
+  of: SupportCase | undefined,
+  at: Date,
+): object[] {
   if (of === undefined) return [];
-  const keys = silenceKeys(offer.offerId);
+  const keys = unansweredOfferKeys(offer.offerId);
   const toPartner = { code: 'AL-09' as const, caseRef: null, authority: of.authority, country: of.need.country };
-  const partner = answersIn(of, offer.organisation);
+  const partner = partnerAudienceIn(of, offer.organisation);
   if (!offer.silent) {
     const reasons = ['T-04', 'reminder'];
     return [attentionRaised({ ...toPartner, severity: 'info', dedupeKey: keys.reminder, audience: partner, reasons }, at)];

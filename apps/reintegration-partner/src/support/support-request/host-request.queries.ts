@@ -14,7 +14,7 @@ export interface HostRequestState {
   readonly ended: boolean;
 }
 
-/** As the system, under the cases' locks: the state of those that are host requests, each with a new version. */
+/** Returns the state of those cases that are host requests, each with a new version. It must run as the system, with the cases locked. */
 export async function takeHostStates(tx: Tx, caseRefs: readonly string[]): Promise<HostRequestState[]> {
   const [rows] = await tx.query<[HostRequestState[], number]>(
     `UPDATE support_case c SET request_version = c.request_version + 1 FROM support_request r

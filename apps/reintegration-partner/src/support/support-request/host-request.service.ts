@@ -15,13 +15,13 @@ import { partnersAsked } from './plan-request.js';
 import type { SupportCase } from './support-case.js';
 import { insertRequests, upsertCases } from './support-case.queries.js';
 import { SupportCaseService } from './support-case.service.js';
-import { answersIn, attentionRaised, supportRequested } from './support-messages.js';
+import { partnerAudienceIn, attentionRaised, supportRequested } from './support-messages.js';
 import { SupportOutbox } from './support-outbox.service.js';
 import { TracingEndService } from './tracing-end.service.js';
 
 const DUE_BATCH = 100;
 /** A host request has one revision, and one event: its end. */
-const ONLY = { authority: HOST_AUTHORITY, revision: 1 };
+const HOST_CASE_FIELDS = { authority: HOST_AUTHORITY, revision: 1 };
 
 function hostNeedOf(request: HostSupportRequested): SupportNeed {
   const { country, region, from, until, services, urgent, ageBand, gender, languages, children, excludedPlaces } = request;
@@ -45,7 +45,10 @@ function hostNeedOf(request: HostSupportRequested): SupportNeed {
   };
 }
 
-/** Opens and ends requests for support in the host country. In between they are matched and answered like those of returns. */
+/**
+ * Opens and ends requests for support in the host country. Matching and partner replies work the same way as for a return's support
+ * request.
+ */
 @Injectable()
 export class HostRequestService {
   constructor(
@@ -58,11 +61,14 @@ export class HostRequestService {
     private readonly clock: Clock,
   ) {}
 
-  /** A request that is already known changes nothing. One whose end arrived first asks nobody. */
+  /**
+   * Opens host-country requests. A request that is already known changes nothing. If a request's end message arrived first, no partner is
+   * asked.
+   */
   async open(tx: Tx, requests: readonly HostSupportRequested[]): Promise<void> {
     const at = this.clock.now();
     const drafts = [...new Map(requests.map((request) => [request.caseRef.toLowerCase(), hostNeedOf(request)]))].map(([caseRef, need]) => ({
-      ...ONLY,
+      ...HOST_CASE_FIELDS,
       caseRef,
       need,
       requestId: newId(),
@@ -87,7 +93,7 @@ export class HostRequestService {
     });
     const rows = asked.map(({ row }) => row);
     const numbers = await insertRequests(tx, rows, at);
-    await this.effects.carryOut(
+    await this.effects.applyPlans(
       tx,
       asked.map(({ step }) => step),
       at,
@@ -95,22 +101,22 @@ export class HostRequestService {
     );
   }
 
-  /** Partners that have confirmed are told, since they expect the person and may have the name. */
+  /** Ends host-country requests early. Partners that have confirmed are notified, since they expect the person and may know their name. */
   async endEarly(tx: Tx, events: readonly HostSupportEnded[]): Promise<void> {
     const ended = await this.end(tx, [...new Set(events.map(({ caseRef }) => caseRef.toLowerCase()))]);
     const at = this.clock.now();
     for (const each of ended) {
-      await this.tracing.tellToStop(tx, each, at);
+      await this.tracing.orderToStop(tx, each, at);
       const { caseRef, authority, confirmations } = each;
       const audience = confirmations
         .filter(({ state }) => state === 'standing')
-        .flatMap(({ organisation }) => answersIn(each, organisation));
+        .flatMap(({ organisation }) => partnerAudienceIn(each, organisation));
       const about = { caseRef, authority, country: null, audience, reasons: ['assistance-ended'] };
       await this.outbox.add(tx, [attentionRaised({ code: 'AL-15', severity: 'high', dedupeKey: `AL-15:ended:${caseRef}`, ...about }, at)]);
     }
   }
 
-  /** Returns how many had passed their last day. */
+  /** Ends the host-country requests whose last day has passed, and returns how many there were. */
   endExpired(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
       const due = await portions.take(DUE_BATCH, (portion) => expiredHostRequests(tx, dayOf(this.clock.now()), portion));
@@ -120,11 +126,11 @@ export class HostRequestService {
     });
   }
 
-  /** Returns the cases that were open, with the confirmations that they had. */
+  /** Ends these host-country requests. Returns the cases that were open, with the confirmations that they had. */
   private async end(tx: Tx, caseRefs: readonly string[]): Promise<SupportCase[]> {
     const changed = await this.cases.recordPhases(
       tx,
-      caseRefs.map((caseRef) => ({ ...ONLY, caseRef, version: 1, phase: 'withdrawn' })),
+      caseRefs.map((caseRef) => ({ ...HOST_CASE_FIELDS, caseRef, version: 1, phase: 'withdrawn' })),
     );
     const cases = [...(await this.cases.lock(tx, [...changed.keys()])).values()];
     await this.cases.replan(tx, cases, this.clock.now());

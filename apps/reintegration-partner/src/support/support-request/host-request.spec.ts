@@ -38,7 +38,7 @@ const requestOf = (overrides: Partial<HostSupportRequested> = {}) =>
   });
 
 const stateOf = (caseRef: string, holds: (state: HostSupportChanged) => boolean = () => true) =>
-  h.expectLeft(HostSupportChanged, (state) => state.caseRef === caseRef && holds(state));
+  h.expectPublished(HostSupportChanged, (state) => state.caseRef === caseRef && holds(state));
 
 async function ask(overrides: Partial<HostSupportRequested> = {}) {
   const request = requestOf(overrides);
@@ -75,7 +75,7 @@ test('a shelter confirms an anonymous offer, and its bed is reserved for exactly
     { organisation: 'ngo-harbour', name: 'Partner ngo-harbour', services: SERVICES, places: expect.any(Array) },
   ]);
   expect(await held(caseRef)).toEqual([{ held_from: TODAY, held_until: UNTIL }]);
-  expect([...h.left(SupportRequested, () => true), ...h.left(SupportConfirmed, () => true)]).toEqual([]);
+  expect([...h.published(SupportRequested, () => true), ...h.published(SupportConfirmed, () => true)]).toEqual([]);
 
   expect((await ask({ from: UNTIL, until: '2027-06-05' })).state.nobodyFor).toEqual(SERVICES);
   expect((await ask({ from: '2027-05-30', until: '2027-06-05' })).state.nobodyFor).toEqual([]);
@@ -93,21 +93,21 @@ test('officers and monitors can neither list, read nor act on a host request, an
   h.clock.advance({ hours: 4 });
   await h.due();
   await stateOf(caseRef, ({ nobodyFor }) => nobodyFor.length === 3);
-  await h.expectLeft(AttentionRaised, ({ reasons }) => reasons.join() === 'T-04');
+  await h.expectPublished(AttentionRaised, ({ reasons }) => reasons.join() === 'T-04');
   expect((await confirm(COORDINATOR, id)).status).toBe(201);
   expect((await h.call(COORDINATOR, 'post', `/api/returns/${caseRef}/concern`, { safety: 'unknown', partnerId })).status).toBe(404);
-  const alerts = h.left(AttentionRaised, ({ country }) => country === 'GB');
+  const alerts = h.published(AttentionRaised, ({ country }) => country === 'GB');
   expect(new Set(alerts.flatMap(({ audience }) => audience.map(({ role }) => role)))).toEqual(new Set(['partner-coordinator']));
   expect(new Set(alerts.map(({ authority }) => authority))).toEqual(new Set(['(host)']));
 });
 
-test('an emergency bed alerts every shelter that is asked, with or without a request address, until it is answered', async () => {
+test('an emergency bed request alerts every shelter asked, with or without a request address, until it gets a reply', async () => {
   await shelter('ngo-harbour');
   await h.partner('ngo-lighthouse', { country: 'GB', services: SERVICES, partner: { contactEmail: 'desk@lighthouse.example' } });
   const { id } = await ask({ urgent: true, emergency: true });
   await h.settled();
   const isOurs = ({ dedupeKey }) => dedupeKey.startsWith('AL-95');
-  const alerts = h.left(AttentionRaised, isOurs);
+  const alerts = h.published(AttentionRaised, isOurs);
   expect(alerts.map(({ severity, audience }) => `${severity} ${audience[0].organisation}`).sort()).toEqual([
     'critical ngo-harbour',
     'critical ngo-lighthouse',
@@ -117,7 +117,7 @@ test('an emergency bed alerts every shelter that is asked, with or without a req
   expect(answerPage(offer, 'en')).toContain('Emergency bed tonight');
   await confirm(COORDINATOR, id);
   await h.settled();
-  expect(new Set(h.left(AttentionCleared, isOurs).map(({ dedupeKey }) => dedupeKey))).toEqual(
+  expect(new Set(h.published(AttentionCleared, isOurs).map(({ dedupeKey }) => dedupeKey))).toEqual(
     new Set(alerts.map(({ dedupeKey }) => dedupeKey)),
   );
 });
@@ -132,7 +132,7 @@ test('when a shelter withdraws, another is asked for the remaining days', async 
   expect((await confirm(OTHER, id)).status).toBe(201);
   await stateOf(caseRef, ({ lost, providers }) => !lost && providers[0]?.organisation === 'ngo-lighthouse');
   expect(await held(caseRef)).toEqual([{ held_from: '2027-03-11', held_until: UNTIL }]);
-  expect(h.left(SupportWithdrawn, () => true)).toEqual([]);
+  expect(h.published(SupportWithdrawn, () => true)).toEqual([]);
 });
 
 test('a request ends after its last day without an alert, or earlier with a notice to the shelter', async () => {
@@ -141,7 +141,7 @@ test('a request ends after its last day without an alert, or earlier with a noti
   for (const { id } of [early, late]) await confirm(COORDINATOR, id);
   await h.send(messageOf(HostSupportEnded, { caseRef: early.caseRef }));
   await stateOf(early.caseRef, ({ ended, providers }) => ended && providers.length === 0);
-  expect(await h.expectLeft(AttentionRaised, ({ caseRef }) => caseRef === early.caseRef)).toMatchObject({
+  expect(await h.expectPublished(AttentionRaised, ({ caseRef }) => caseRef === early.caseRef)).toMatchObject({
     code: 'AL-15',
     audience: [{ role: 'partner-coordinator', organisation: 'ngo-harbour' }],
   });
@@ -150,11 +150,11 @@ test('a request ends after its last day without an alert, or earlier with a noti
   h.clock.set('2027-06-10T09:00:00.000Z');
   await h.due();
   await stateOf(late.caseRef, ({ ended, lost }) => ended && !lost);
-  expect(h.left(AttentionRaised, ({ caseRef }) => caseRef === late.caseRef)).toEqual([]);
+  expect(h.published(AttentionRaised, ({ caseRef }) => caseRef === late.caseRef)).toEqual([]);
   expect((await h.call(COORDINATOR, 'get', '/api/support-requests')).body.items).toEqual([]);
 });
 
-test('a repeated request asks nobody twice, and one whose end arrives first asks nobody', async () => {
+test('a repeated request asks no partner twice, and a request whose end message arrives first asks no partner', async () => {
   await shelter('ngo-harbour');
   const { request } = await ask();
   await h.send(request);

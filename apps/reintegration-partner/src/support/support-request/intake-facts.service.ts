@@ -4,7 +4,7 @@ import type { FactsOnRecord } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { Clock, newId } from '@safeguard/platform';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
-import { lastingEvidenceOf } from '../../catalogue/required-services.js';
+import { evidenceIgnoringExpiry } from '../../catalogue/required-services.js';
 import { FollowUpPlanService } from '../follow-up/follow-up-plan.service.js';
 import { BarredPartnerService } from '../partner-search/barred-partner.service.js';
 import { speaks } from '../../matching/suitability.js';
@@ -12,6 +12,7 @@ import { isSameNeed, needOf, withAgeAsProven, withChildrenAsBefore, withJourneyA
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
 import { newestOfEachCase } from '../return-event/newest-of-each-case.js';
+import { recordSafetyMeasures } from '../safety-measures/safety-measures.service.js';
 import { batchEnd, isUrgent } from './amendment.js';
 import type { Step } from './case-effects.js';
 import { MovedDatesService } from './moved-dates.service.js';
@@ -23,7 +24,7 @@ import { SendingService } from './sending.service.js';
 import { isClosed } from './support-case.js';
 import type { ConfirmationRow, SupportCase } from './support-case.js';
 import { SupportCaseService } from './support-case.service.js';
-import { insertRequests, noteChoices, readCases, upsertCases } from './support-case.queries.js';
+import { insertRequests, recordVisitChoices, readCases, upsertCases } from './support-case.queries.js';
 import { supportRequested } from './support-messages.js';
 import { TracingEndService } from './tracing-end.service.js';
 import { ReaffirmationService } from './reaffirmation.service.js';
@@ -32,7 +33,7 @@ import { isAwaitedTooLate } from './validity.js';
 import type { Doubted } from './reaffirmation.queries.js';
 import { CaseEffectsService } from './case-effects.service.js';
 
-/** Asks for support when facts are on record: each revision amends the request of its return. Whole batches at a time. */
+/** Requests support when a case's facts arrive. Each revision amends its return's request. Messages are handled in whole batches. */
 @Injectable()
 export class IntakeFactsService {
   constructor(
@@ -44,15 +45,16 @@ export class IntakeFactsService {
     private readonly followUps: FollowUpPlanService,
     private readonly barring: BarredPartnerService,
     private readonly tracing: TracingEndService,
-    private readonly doubts: ReaffirmationService,
+    private readonly reaffirmations: ReaffirmationService,
     private readonly sending: SendingService,
     private readonly clock: Clock,
   ) {}
 
-  /** Superseded revisions ask nobody: the newest decides, in whatever order they come. */
+  /** Requests support for these revisions. Only the newest revision of a case leads to offers, whatever order the revisions arrive in. */
   async ask(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
-    // Nobody is asked by the revision before, which may lack a place of risk.
-    await this.barring.passOn(tx, records, () => this.askForNewest(tx, records));
+    // Applies the new facts first, so that no partner is asked under the previous revision, which may lack a place of risk.
+    await this.barring.propagateBars(tx, records, () => this.askForNewest(tx, records));
+    await recordSafetyMeasures(tx, records);
   }
 
   private async askForNewest(tx: Tx, records: readonly FactsOnRecord[]): Promise<void> {
@@ -79,9 +81,10 @@ export class IntakeFactsService {
       return onRecord === undefined ? [] : [{ ...draft, ...onRecord }];
     });
     const newest = new Set(current.map(({ record }) => record));
-    // Her word on visits outlasts a revision that takes it out of the facts, also one that came with it or before it.
+    // Keeps the person's choice about visits when a later revision removes it from the facts, even if that revision arrived in the same
+    // batch or earlier.
     const superseded = newestOfEachCase(records.filter(hasChoice), isLater).filter((record) => !newest.has(record));
-    const heardLate = await noteChoices(
+    const lateChoices = await recordVisitChoices(
       tx,
       superseded.map((record) => ({
         caseRef: record.caseRef,
@@ -90,7 +93,7 @@ export class IntakeFactsService {
         choiceDeclined: declines(record),
       })),
     );
-    // Also by the first facts that come: the departure may have overtaken them.
+    // This includes a case's first facts, because the departure message may have arrived before them.
     const left = current.filter(({ phase }) => phase === 'departed');
     const sinceLeaving = left.filter(({ record, eventRevision }) => record.revision >= eventRevision);
     if (sinceLeaving.length > 0)
@@ -102,7 +105,11 @@ export class IntakeFactsService {
           country: destinationCountry ?? null,
         })),
       );
-    await this.followUps.followChoices(tx, [...heardLate, ...left.map(({ caseRef }) => caseRef)]);
+    await this.followUps.addVisitsForChildren(
+      tx,
+      sinceLeaving.flatMap(({ caseRef, record }) => (record.facts.isChild === 'yes' ? [caseRef] : [])),
+    );
+    await this.followUps.applyVisitConsent(tx, [...lateChoices, ...left.map(({ caseRef }) => caseRef)]);
     if (current.length === 0) return;
     const revised = current.filter((draft) => draft.requestVersion > 1);
     const before =
@@ -133,12 +140,12 @@ export class IntakeFactsService {
       const { confirmations, asked } = await this.movedDates.follow(tx, rest, need, phase, at);
       before.set(caseRef, { ...rest, confirmations });
       toWrite.push(...asked);
-      const isThere = known.arrivesBy !== null && known.arrivesBy < dayOf(at);
+      const hasArrived = known.arrivesBy !== null && known.arrivesBy < dayOf(at);
       const unsure = confirmations.filter(
-        (promise) =>
-          mayNotSuit(promise, known.need, need, isThere) ||
-          this.speaksNoMore(promise, known.need, need) ||
-          (phase !== 'departed' && isAwaitedTooLate(need.window, promise, at, this.catalogues.catalogue.confirmation)),
+        (confirmation) =>
+          mayNotSuit(confirmation, known.need, need, hasArrived) ||
+          this.lostCommonLanguage(confirmation, known.need, need) ||
+          (phase !== 'departed' && isAwaitedTooLate(need.window, confirmation, at, this.catalogues.catalogue.confirmation)),
       );
       doubted.push(...unsure.map(({ confirmationId }) => ({ caseRef, confirmationId })));
     }
@@ -151,11 +158,20 @@ export class IntakeFactsService {
       const amended = amendedBy(need, before.get(caseRef));
       const isReady = (): boolean =>
         (phase !== 'open' && !isClosed(phase)) || readyRevision >= revision || need.services.every(({ unassessed }) => unassessed !== true);
-      // A request that was sent stays sent. One that becomes ready is sent below, together with the offers that go on unchanged.
+      // A request that was sent never becomes provisional again. A request that becomes ready is sent below, together with the offers that
+      // continue unchanged.
       const provisional = amended?.provisional ?? !isReady();
       const of = { caseRef, authority, phase, requestId, supportLost, need, offers: known.offers, barred, provisional };
-      // Before departure the authority sees what its change undoes: nobody leaves without. Afterwards somebody is left alone by it.
-      const step: Step = { plan, of, newly, needless: needlessIn.get(caseRef) ?? [], lossIsNews: phase === 'departed', endedBy: 'revised' };
+      // Before departure, the authority notices which confirmations its change ends, because the departure is blocked. After departure, the
+      // person would be left without support.
+      const step: Step = {
+        plan,
+        of,
+        newly,
+        needless: needlessIn.get(caseRef) ?? [],
+        alertsOnLoss: phase === 'departed',
+        endedBy: 'revised',
+      };
       const { nobodyFor } = plan;
       return {
         step,
@@ -176,15 +192,15 @@ export class IntakeFactsService {
         return known === undefined ? [] : [{ caseRef: of.caseRef, requestId: of.requestId, notifyAt: this.notifyAt(of, known, at) }];
       }),
     );
-    await this.effects.carryOut(
+    await this.effects.applyPlans(
       tx,
       asked.map(({ step }) => step),
       at,
       rows.map((row) => supportRequested({ ...row, requestNumber: numbers.get(row.caseRef) ?? '' })),
     );
-    await this.doubts.ask(tx, doubted, at, toWrite);
-    const resting = rows.filter(({ provisional }) => provisional).map(({ caseRef }) => caseRef);
-    await scheduleSending(tx, resting, addHours(at, this.catalogues.catalogue.notification.provisionalHours));
+    await this.reaffirmations.ask(tx, doubted, at, toWrite);
+    const provisionalRefs = rows.filter(({ provisional }) => provisional).map(({ caseRef }) => caseRef);
+    await scheduleSending(tx, provisionalRefs, addHours(at, this.catalogues.catalogue.notification.provisionalHours));
     const replaced = rows.filter(({ caseRef, provisional }) => !provisional && before.get(caseRef)?.provisional === true);
     await scheduleSending(
       tx,
@@ -197,7 +213,9 @@ export class IntakeFactsService {
     );
   }
 
-  /** When partners whose confirmation survives a revision hear of it; null: they need not. */
+  /**
+   * Returns the time at which to notify partners of a revision that leaves their confirmation valid, or null if no notification is needed.
+   */
   private notifyAt(of: Step['of'], before: SupportCase, at: Date): Date | null {
     if (of.provisional || of.phase === 'departed' || isSameNeed(before.need, of.need)) return null;
     return isUrgent(of, at) ? at : batchEnd(at, this.catalogues.catalogue);
@@ -206,22 +224,25 @@ export class IntakeFactsService {
   private needAbroad(revised: FactsOnRecord, known: SupportCase, at: Date): SupportNeed {
     const record = withAgeAsProven(revised, known.need);
     const required = this.catalogues.assessed(record);
-    // Visits begin anew on her yes alone: a corrected birth date takes her no out of the facts.
+    // Visits resume only on explicit consent, because correcting a birth date removes a refusal from the facts.
     const lasting = this.catalogues
-      .required(record, lastingEvidenceOf)
+      .required(record, evidenceIgnoringExpiry)
       .filter(({ code }) => code !== VISITS || record.facts.monitoringChoice === 'accepted');
     const need = withJourneyAsKnown(needOf(record, servicesAbroad(required, lasting, known, dayOf(at))), known.need);
     return known.confirmations.length > 0 ? withChildrenAsBefore(need, record, known.need) : need;
   }
 
-  /** Before the departure that ends the promise. Whoever has left keeps it, and her partner has to find an interpreter. */
-  private speaksNoMore({ placeId }: ConfirmationRow, before: SupportNeed, need: SupportNeed): boolean {
+  /**
+   * Whether the partner no longer shares a language with the person. Before the departure this ends the confirmation. Afterwards the
+   * partner must find an interpreter.
+   */
+  private lostCommonLanguage({ placeId }: ConfirmationRow, before: SupportNeed, need: SupportNeed): boolean {
     const place = this.directory.place(placeId);
     return place !== undefined && speaks(place, before) && !speaks(place, need);
   }
 }
 
-/** The request that a need amends. Only another country starts a new one. */
+/** Returns the case whose request this need amends. Only a change of country starts a new request. */
 const amendedBy = ({ country }: SupportNeed, before: SupportCase | undefined): SupportCase | undefined =>
   country === null || (before?.destination ?? country) === country ? before : undefined;
 

@@ -7,11 +7,11 @@ import type { Validity } from './validity.js';
 const CHECK_VIOLATION = '23514';
 
 /**
- * Holds what a confirmation holds on other days, or leaves it as it is: null when one of its services has too little free then. The
- * database counts; what it refuses is undone here and not the whole transaction.
- * @param keptUntil until when each service is kept; one that is not named, as long as before
+ * Moves a confirmation's reservations to other days. Returns null and changes nothing if a service has too few free places then. The
+ * database checks capacity, and a savepoint keeps its refusal from aborting the transaction.
+ * @param keptUntil the last reserved day of each service; a service that is not named keeps its end date
  */
-export async function holdFrom(
+export async function moveReservations(
   tx: Tx,
   confirmationId: string,
   from: string,
@@ -39,7 +39,7 @@ export async function holdFrom(
   }
 }
 
-/** Its places lie on these days now; it waits for the partner's word. */
+/** Marks the confirmation as moved to these dates. It then waits for the partner's reaffirmation. */
 export async function markMoved(
   tx: Tx,
   confirmationId: string,

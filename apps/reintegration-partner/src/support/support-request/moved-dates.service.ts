@@ -5,23 +5,23 @@ import { afterCommit } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import { endOfDay } from '../../catalogue/calendar/days.js';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
-import { partnerObstacles } from '../../matching/partner-eligibility.js';
+import { vettingBlockers } from '../../matching/partner-eligibility.js';
 import type { SupportNeed, Window } from '../../catalogue/need/support-need.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
 import { answerTimes } from './answer-times.js';
 import { coverageGaps } from './coverage.js';
 import type { Doubted } from './reaffirmation.queries.js';
-import { holdFrom, markMoved } from './moved-dates.queries.js';
+import { moveReservations, markMoved } from './moved-dates.queries.js';
 import { isClosed } from './support-case.js';
 import type { CasePhase, ConfirmationRow, SupportCase } from './support-case.js';
-import { answersIn, attentionRaised, reaffirmKey, supportEnded } from './support-messages.js';
+import { partnerAudienceIn, attentionRaised, reaffirmKey, supportEnded } from './support-messages.js';
 import { SupportOutbox } from './support-outbox.service.js';
-import { lastMomentToSpeak } from './validity.js';
+import { lastMomentToAnswer } from './validity.js';
 import type { Validity } from './validity.js';
 
 /**
- * Places follow a date that moved out of the days a partner has confirmed, if it has them free then. A promise is not made for
- * somebody else: until the partner has said that it stands on the new days too, it counts for nothing (docs/concepts/support.md).
+ * Moves reservations when the travel dates leave the confirmed days, if the partner has free places then. The confirmation does not count
+ * until the partner itself reaffirms it for the new dates (docs/concepts/support.md).
  */
 @Injectable()
 export class MovedDatesService {
@@ -31,7 +31,7 @@ export class MovedDatesService {
     private readonly outbox: SupportOutbox,
   ) {}
 
-  /** The confirmations of a case as they are for its new need, and the offers whose partners are to be written to. */
+  /** Returns the case's confirmations, adjusted to the new support need, and the offers whose partners must be e-mailed. */
   async follow(
     tx: Tx,
     before: SupportCase,
@@ -49,13 +49,16 @@ export class MovedDatesService {
       confirmations.push(moved ?? confirmation);
       if (moved === null) continue;
       asked.push(...before.offers.filter((offer) => offer.partnerId === moved.partnerId).map((offer) => offer.offerId));
-      await this.say(tx, before, confirmation, moved, at);
+      await this.notifyMoved(tx, before, confirmation, moved, at);
     }
     return { confirmations, asked };
   }
 
-  /** Whoever is removed before the days that were promised needs the places at once. Answers the promises that have none free then. */
-  async holdSooner(tx: Tx, cases: readonly SupportCase[], at: Date): Promise<Set<string>> {
+  /**
+   * Moves reservations forward for a person who is removed before the confirmed dates and needs the places at once. Returns the
+   * confirmations that have no free places on those days.
+   */
+  async reserveSooner(tx: Tx, cases: readonly SupportCase[], at: Date): Promise<Set<string>> {
     const without = new Set<string>();
     for (const { need, confirmations } of cases) {
       const { leftOn = null } = need;
@@ -68,8 +71,8 @@ export class MovedDatesService {
   }
 
   /**
-   * Promises on which somebody has left although their partners may not be ready: those in doubt, and those needed before their days. Whoever
-   * leads hears of the departure anyway, and is asked only where it has closed a service since.
+   * Returns the confirmations whose partners may not be ready for the departure: those in doubt, and those needed before their dates. The
+   * lead learns of the departure anyway, and is asked about earlier dates only if it has closed a service.
    */
   unready({ caseRef, need: { leftOn = null }, confirmations }: SupportCase): Doubted[] {
     const isSooner = ({ coversFrom }: ConfirmationRow): boolean => leftOn !== null && leftOn < coversFrom;
@@ -82,8 +85,8 @@ export class MovedDatesService {
     return this.directory.place(placeId)?.closed.some(({ code }) => services.includes(code)) === true;
   }
 
-  private async hold(...holding: Parameters<typeof holdFrom>): Promise<boolean> {
-    const held = await holdFrom(...holding);
+  private async hold(...holding: Parameters<typeof moveReservations>): Promise<boolean> {
+    const held = await moveReservations(...holding);
     if (held === null) return false;
     afterCommit(holding[0], () => {
       this.directory.moved(held);
@@ -93,11 +96,11 @@ export class MovedDatesService {
 
   private mayMove(confirmation: ConfirmationRow, need: SupportNeed, window: Window, today: string): boolean {
     const place = this.directory.place(confirmation.placeId);
-    // Places that may not be there would be left behind as free.
+    // Does not move a confirmation that is short of places, because that would release places that may not exist.
     if (confirmation.isShort) return false;
     if (this.hasClosed(confirmation)) return false;
     if (confirmation.state === 'awaiting-call-back' || coverageGaps(confirmation, need).join() !== 'date') return false;
-    return place !== undefined && partnerObstacles(place, today, window.latest).length === 0;
+    return place !== undefined && vettingBlockers(place, today, window.latest).length === 0;
   }
 
   private async move(tx: Tx, confirmation: ConfirmationRow, need: SupportNeed, window: Window, at: Date): Promise<ConfirmationRow | null> {
@@ -120,10 +123,10 @@ export class MovedDatesService {
     return addDays(latest, this.catalogues.terms(code, heads).keptDays - 1);
   }
 
-  /** T-04 as for a first request, as far as the days of travel leave time. */
+  /** Allows the usual reply period (T-04), as far as the travel dates leave time. */
   private validityOf(placeId: string, window: Window, at: Date): Validity {
     const { catalogue } = this.catalogues;
-    const travel = lastMomentToSpeak(window, at);
+    const travel = lastMomentToAnswer(window, at);
     const { remindAt, answerDueAt } = answerTimes(at, catalogue, this.directory.calendarAt(placeId));
     const reaffirmBy = answerDueAt < travel ? answerDueAt : travel;
     return {
@@ -133,10 +136,10 @@ export class MovedDatesService {
     };
   }
 
-  /** Intake learns that it counts no more for now; the partner is asked for its word. */
-  private async say(tx: Tx, of: SupportCase, before: ConfirmationRow, moved: ConfirmationRow, at: Date): Promise<void> {
+  /** Notifies intake that the confirmation does not count for now, and asks the partner to reaffirm. */
+  private async notifyMoved(tx: Tx, of: SupportCase, before: ConfirmationRow, moved: ConfirmationRow, at: Date): Promise<void> {
     const { caseRef, authority, need } = of;
-    const audience = answersIn(of, moved.organisation);
+    const audience = partnerAudienceIn(of, moved.organisation);
     const attention = {
       code: 'AL-09',
       severity: 'warning',

@@ -1,16 +1,16 @@
 import type { Tx } from '@safeguard/persistence';
 import type { Portion } from '@safeguard/platform';
 import type { OfferSettled, OfferWrite } from './case-effects.js';
-import { MUST_LET_GO } from './partner-exclusion.js';
+import { IS_PARTNER_EXCLUDED } from './partner-exclusion.js';
 import { BY_LIAISON, IS_LIVE } from './support-case.js';
 
-/** In the upsert of `writeOffers`: the partner is asked for the same country as before, so this amends its request. */
+/** An SQL condition for the upsert in `writeOffers`: the partner is asked for the same country as before, so this amends its request. */
 const SAME_COUNTRY = `(SELECT count(DISTINCT pl.country) = 1 FROM partner_place pl
   WHERE pl.partner_place_id IN (offer.partner_place_id, excluded.partner_place_id))`;
 
 /**
- * Asks partners, on the terms their authority pays on now; one that was asked in the case before is asked anew in the same row.
- * Returns the offers whose partners are to be notified now. One that is already considering the request hears of changes later.
+ * Writes offers with the authority's current funding terms. A partner that was asked in the case before is asked again in the same row.
+ * Returns the offers to notify now; a partner that is already considering the request is notified of changes later.
  */
 export async function writeOffers(tx: Tx, rows: readonly (OfferWrite & { readonly offerId: string })[], at: Date): Promise<string[]> {
   if (rows.length === 0) return [];
@@ -29,7 +29,7 @@ export async function writeOffers(tx: Tx, rows: readonly (OfferWrite & { readonl
      ON CONFLICT ON CONSTRAINT offer_once DO UPDATE SET
        support_request_id = excluded.support_request_id, partner_place_id = excluded.partner_place_id,
        by_liaison = excluded.by_liaison, services = excluded.services, rank = excluded.rank, rank_reasons = excluded.rank_reasons,
-       state = 'open', decline_reason = NULL, offered_at = excluded.offered_at, answer_due_at = excluded.answer_due_at,
+       state = 'open', decline_reason = NULL, declined_services = '{}', offered_at = excluded.offered_at, answer_due_at = excluded.answer_due_at,
        due_at = excluded.due_at, reminded_at = NULL, funding = excluded.funding, withheld = false,
        open_since = CASE WHEN offer.state IN ('open', 'silent') AND ${SAME_COUNTRY} THEN coalesce(offer.open_since, offer.offered_at) END,
        sent_terms = CASE WHEN offer.state IN ('open', 'silent', 'confirmed') AND ${SAME_COUNTRY} THEN offer.sent_terms END,
@@ -42,7 +42,7 @@ export async function writeOffers(tx: Tx, rows: readonly (OfferWrite & { readonl
   return written.filter(({ isDue }) => isDue).map(({ offerId }) => offerId);
 }
 
-/** The authority has answered a partner's question: its time to answer begins again, unless the request is provisional or paused. */
+/** Restarts a partner's reply deadline after the authority has answered its question, unless the request is provisional or paused. */
 export async function renewOffer(tx: Tx, offerId: string, due: { readonly dueAt: Date; readonly answerDueAt: Date }): Promise<void> {
   await tx.query(
     `UPDATE offer o SET state = 'open', due_at = $2, answer_due_at = $3, reminded_at = NULL FROM support_request r
@@ -55,11 +55,11 @@ export async function renewOffer(tx: Tx, offerId: string, due: { readonly dueAt:
 interface OfferMove {
   readonly caseRef: string;
   readonly requestId: string;
-  /** When partners that have confirmed hear of the revision; null: it gives no reason to. */
+  /** When partners that have confirmed are notified of the revision, or null if there is no reason to. */
   readonly notifyAt: Date | null;
 }
 
-/** Offers that go on in a new revision follow its request; what was said to a partner once stays valid for it. */
+/** Moves continuing offers to the new revision's request, so that what a partner was sent stays valid. */
 export async function moveOffers(tx: Tx, moves: readonly OfferMove[]): Promise<void> {
   if (moves.length === 0) return;
   await tx.query(
@@ -72,19 +72,20 @@ export async function moveOffers(tx: Tx, moves: readonly OfferMove[]): Promise<v
 }
 
 /**
- * Settles offers; an answer of the partner raises the version of its offer. What it proposed instead is over with it, and nobody moves a
- * return for that; after a no, also to a part, so is what the authority has accepted. Gives the notes that ended so.
+ * Updates the offers' states, and returns the notes that lapse as a result. A partner's reply increments its offer's version and ends its
+ * open counter-offer, so that no return is rescheduled for that counter-offer. A full or partial decline also ends an accepted
+ * counter-offer.
  */
 export async function settleOffers(tx: Tx, rows: readonly OfferSettled[]): Promise<{ noteId: string }[]> {
   if (rows.length === 0) return [];
   return tx.query<{ noteId: string }[]>(
     `WITH settled AS (
      UPDATE offer o SET state = r.state, services = coalesce(r.services, o.services),
-       decline_reason = coalesce(r."declineReason", o.decline_reason),
+       decline_reason = coalesce(r."declineReason", o.decline_reason), declined_services = o.declined_services || coalesce(r.declined, '{}'),
        version = o.version + CASE WHEN r.state = 'released' THEN 0 ELSE 1 END,
        due_at = CASE WHEN r.state = 'open' THEN o.due_at END,
        reminded_at = CASE WHEN r.state IN ('open', 'silent') THEN o.reminded_at END
-     FROM jsonb_to_recordset($1::jsonb) AS r ("offerId" uuid, state text, services text[], "declineReason" text)
+     FROM jsonb_to_recordset($1::jsonb) AS r ("offerId" uuid, state text, services text[], "declineReason" text, declined text[])
      WHERE o.offer_id = r."offerId" RETURNING o.offer_id, o.state, r."declineReason" IS NOT NULL AS is_no
      ), over AS (
      UPDATE offer_note n SET state = 'lapsed' FROM settled s
@@ -96,13 +97,13 @@ export async function settleOffers(tx: Tx, rows: readonly OfferSettled[]): Promi
   );
 }
 
-/** As `isNearExcludedPlace` and `servesPlace` (matching/suitability) have it. */
+/** The SQL forms of `isNearExcludedPlace` and `servesPlace` (matching/suitability). */
 const NEAR_RISK = `r.excluded_places <> '{}' AND (pl.premises = '{}' OR EXISTS (
   SELECT FROM unnest(r.excluded_places) AS excluded, unnest(pl.premises) AS place WHERE region_contains(excluded, place) <> 'no'))`;
-/** The region itself first: nearly every offer is settled by it, and asks no function for each region that is served. */
+/** Compares the region directly first, which settles nearly every offer without a function call for each served region. */
 const SERVES_ELSEWHERE = `pl.regions <> '{}' AND (r.region = ANY (pl.regions)) IS NOT TRUE AND NOT EXISTS (SELECT FROM unnest(pl.regions) AS served WHERE region_contains(served, r.region) = 'yes')`;
 
-/** Cases with an offer whose reminder or answer is due; some at a time. */
+/** Returns a batch of cases with an offer whose reminder or reply is due. */
 export function dueOfferCases(tx: Tx, at: Date, { limit, except }: Portion): Promise<{ caseRef: string }[]> {
   return tx.query<{ caseRef: string }[]>(
     'SELECT DISTINCT case_ref AS "caseRef" FROM (SELECT case_ref FROM offer WHERE due_at <= $1 AND case_ref <> ALL ($3) ORDER BY due_at LIMIT $2) o',
@@ -110,7 +111,7 @@ export function dueOfferCases(tx: Tx, at: Date, { limit, except }: Portion): Pro
   );
 }
 
-/** Under the lock of the cases: reminds what is due for it and lets fall silent what is past T-04. */
+/** Marks due offers as reminded, and offers past the reply deadline (T-04) as `silent`. The cases must be locked. */
 export async function takeDueOffers(
   tx: Tx,
   caseRefs: readonly string[],
@@ -128,7 +129,7 @@ export async function takeDueOffers(
   return rows;
 }
 
-/** Cases in which one of these partners holds something, after a position; some at a time. */
+/** Returns a batch of cases, after a cursor, in which one of these partners has a live confirmation. */
 export function casesHeldBy(
   tx: Tx,
   partnerIds: readonly string[],
@@ -143,15 +144,20 @@ export function casesHeldBy(
 }
 
 /**
- * The gravest first: cases where one of these partners still looks after somebody and must not; where one holds something; where somebody
- * would be received near a place of risk, since a partner may have moved there, or said no longer where it is; then those in which the same
- * is true of who is only asked, or who is asked serves the region no more. A case may come twice: so reading ends when there are enough.
+ * Returns the cases with an ineligible partner, most serious first: 1. One of these partners looks after a person and must not. 2. One of
+ * these partners has a confirmation. 3. A confirmed place is now near a place of risk, after a move or because its premises are unknown. 4.
+ * An open offer's place is near a place of risk, or its partner no longer serves the region. A case may appear twice, which lets the query
+ * stop as soon as it has enough.
  */
-export function casesWithoutGround(tx: Tx, partnerIds: readonly string[], { limit, except }: Portion): Promise<{ caseRef: string }[]> {
+export function casesWithIneligiblePartner(
+  tx: Tx,
+  partnerIds: readonly string[],
+  { limit, except }: Portion,
+): Promise<{ caseRef: string }[]> {
   return tx.query<{ caseRef: string }[]>(
     `SELECT case_ref AS "caseRef" FROM (
      SELECT a.case_ref FROM arrival a JOIN support_case s USING (case_ref)
-     WHERE a.partner_id = ANY ($1) AND a.state <> 'called-off' AND ${MUST_LET_GO}
+     WHERE a.partner_id = ANY ($1) AND a.state <> 'called-off' AND ${IS_PARTNER_EXCLUDED}
      UNION ALL SELECT case_ref FROM confirmation WHERE partner_id = ANY ($1) AND ${IS_LIVE}
      UNION ALL SELECT k.case_ref FROM support_request r JOIN support_case s USING (case_ref, support_request_id)
        JOIN confirmation k ON k.case_ref = s.case_ref JOIN partner_place pl USING (partner_place_id)

@@ -1,11 +1,14 @@
 /**
- * Whoever awaits, visits or has promised (`a`, with `case_ref` and `partner_id`) must not come near them any more, whether or not another
- * partner takes over. In SQL: no partner that runs out of a paper is sent away from somebody who has nobody else.
+ * An SQL condition on a row `a` with `case_ref` and `partner_id`: the partner is excluded from the case, whether or not another takes over.
+ * Expired documents do not count, so that they never leave a person without any partner.
  */
-export const MUST_LET_GO = `(EXISTS (SELECT FROM partner p WHERE p.partner_id = a.partner_id AND (p.status = 'suspended' OR p.conflicts <> '{}'))
+export const IS_PARTNER_EXCLUDED = `(EXISTS (SELECT FROM partner p WHERE p.partner_id = a.partner_id AND (p.status = 'suspended' OR p.conflicts <> '{}'))
   OR EXISTS (SELECT FROM support_case barring WHERE barring.case_ref = a.case_ref AND a.partner_id = ANY (barring.barred_partners))
   OR EXISTS (SELECT FROM offer asked WHERE asked.case_ref = a.case_ref AND asked.partner_id = a.partner_id AND asked.decline_reason = 'conflict-of-interest')
   OR EXISTS (SELECT FROM confirmation k WHERE k.case_ref = a.case_ref AND k.partner_id = a.partner_id AND k.end_reason = 'conflict-of-interest'))`;
 
-/** Nobody takes over an arrival (`a`) that was called off: it goes on naming a partner that has had to let go since. */
-export const IS_LET_GO = `(a.state = 'called-off' AND ${MUST_LET_GO})`;
+/**
+ * An SQL condition on `arrival a`: the arrival is cancelled and its partner is excluded. Nobody takes over a cancelled arrival, so it may
+ * still name such a partner.
+ */
+export const IS_CALLED_OFF_AND_EXCLUDED = `(a.state = 'called-off' AND ${IS_PARTNER_EXCLUDED})`;

@@ -2,7 +2,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { AnswerTimes } from './answer-times.js';
 import { IS_LIVE, IS_PAUSED } from './support-case.js';
 
-/** Intake's answer to whether a return's support request is paused. */
+/** The result of intake's check of whether a return's support request is paused. */
 export interface PauseCheck {
   readonly caseRef: string;
   readonly authority: string;
@@ -12,10 +12,10 @@ export interface PauseCheck {
   readonly arrivalShared: boolean;
 }
 
-/** Of `support_case c`: its newest facts may turn out to be a legal bar. */
+/** An SQL condition on `support_case c`: intake has not yet checked whether its newest facts are a legal bar. */
 const IS_UNCHECKED = `(c.revision_to_check > c.checked_revision AND c.phase <> 'departed')`;
 
-/** Locks the cases and keeps the newest check of each, also if its facts are still to come. Returns those that changed. */
+/** Locks the cases and stores each case's newest pause check, even if its facts have not arrived yet. Returns the cases that changed. */
 export async function recordChecks(tx: Tx, checks: readonly PauseCheck[]): Promise<{ caseRef: string; isPaused: boolean }[]> {
   return tx.query(
     `INSERT INTO support_case AS c (case_ref, authority, paused, pause_version, checked_revision, arrival_shared)
@@ -40,7 +40,7 @@ export async function pausedAmong(tx: Tx, caseRefs: readonly string[]): Promise<
   return rows.map(({ caseRef }) => caseRef);
 }
 
-/** These offers are about to be sent. Those of a paused or unchecked case wait instead, without a deadline. */
+/** Withholds those of these outgoing offers whose case is paused or unchecked. They wait without a deadline. */
 export async function withholdOffers(tx: Tx, offerIds: readonly string[]): Promise<void> {
   if (offerIds.length === 0) return;
   await tx.query(
@@ -52,13 +52,13 @@ export async function withholdOffers(tx: Tx, offerIds: readonly string[]): Promi
 
 export interface PausedOffer {
   readonly offerId: string;
-  /** Its partner knew the request as active until now. */
+  /** Whether the offer's partner saw the request as active until now. */
   readonly isNews: boolean;
   readonly hasConfirmation: boolean;
   readonly wasReminded: boolean;
 }
 
-/** Of these cases, those that are paused: stops the deadlines of their offers, and hides those that were never sent. */
+/** Stops the offer deadlines of any given case that is paused, and hides its offers that were never sent. */
 export async function pauseOffers(tx: Tx, caseRefs: readonly string[]): Promise<PausedOffer[]> {
   if (caseRefs.length === 0) return [];
   const [rows] = await tx.query<[PausedOffer[], number]>(
@@ -79,11 +79,11 @@ export async function pauseOffers(tx: Tx, caseRefs: readonly string[]): Promise<
 export interface ResumedOffer {
   readonly offerId: string;
   readonly caseRef: string;
-  /** Its partner has read that the request is paused. */
+  /** Whether the offer's partner has read that the request is paused. */
   readonly wasShown: boolean;
 }
 
-/** Of these cases, those that are no longer paused: shows their offers again. The unanswered ones are due to be sent. */
+/** Shows the offers of any given case that is no longer paused. Offers without a reply become due for sending. */
 export async function resumeOffers(tx: Tx, caseRefs: readonly string[]): Promise<ResumedOffer[]> {
   if (caseRefs.length === 0) return [];
   const [rows] = await tx.query<[ResumedOffer[], number]>(
@@ -105,7 +105,7 @@ export function releasableOffers(tx: Tx, caseRefs: readonly string[]): Promise<{
   );
 }
 
-/** T-04 begins for these offers. Links that were mailed before stay valid. */
+/** Starts the reply period (T-04) for these offers. Links that were mailed before stay valid. */
 export async function releaseOffers(tx: Tx, offers: readonly (AnswerTimes & { readonly offerId: string })[]): Promise<void> {
   await tx.query(
     `UPDATE offer o SET withheld = false, due_at = r."remindAt", answer_due_at = r."answerDueAt"
@@ -114,13 +114,13 @@ export async function releaseOffers(tx: Tx, offers: readonly (AnswerTimes & { re
   );
 }
 
-/** During a pause nobody is asked to reaffirm: these confirmations last until the days that they cover have passed. */
-export async function restConfirmations(tx: Tx, confirmationIds: readonly string[]): Promise<void> {
+/** Defers these confirmations' deadlines until the days that they cover have passed, because nobody is asked to reaffirm during a pause. */
+export async function deferConfirmations(tx: Tx, confirmationIds: readonly string[]): Promise<void> {
   if (confirmationIds.length > 0)
     await tx.query('UPDATE confirmation SET due_at = valid_until WHERE confirmation_id = ANY ($1)', [confirmationIds]);
 }
 
-/** After a pause: gives new time to the confirmations that await their partner's answer, and returns them. */
+/** After a pause, extends the deadlines of confirmations that await their partner's reply, and returns them. */
 export async function extendReaffirmations(
   tx: Tx,
   confirmations: readonly { readonly confirmationId: string; readonly answerDueAt: Date }[],

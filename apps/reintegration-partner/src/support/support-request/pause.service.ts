@@ -11,7 +11,7 @@ import type { PauseCheck, ResumedOffer } from './pause.queries.js';
 import { ReaffirmationService } from './reaffirmation.service.js';
 import { SupportCaseService } from './support-case.service.js';
 import { endCoordinatorAlerts } from './coordinator-alerts.queries.js';
-import { silenceOver } from './support-messages.js';
+import { clearUnansweredAlerts } from './support-messages.js';
 
 const idsOf = (offers: readonly { readonly offerId: string }[]): string[] => offers.map(({ offerId }) => offerId);
 
@@ -21,15 +21,15 @@ export class PauseService {
   constructor(
     private readonly cases: SupportCaseService,
     private readonly effects: CaseEffectsService,
-    private readonly doubts: ReaffirmationService,
-    private readonly hours: ArrivalTimeService,
+    private readonly reaffirmations: ReaffirmationService,
+    private readonly arrivalTimes: ArrivalTimeService,
     private readonly booked: BookedArrivalService,
     private readonly directory: PartnerDirectory,
     private readonly outbox: Outbox,
     private readonly clock: Clock,
   ) {}
 
-  /** Takes at most one check for each case. */
+  /** Applies intake's pause checks. Expects at most one check for each case. */
   async follow(tx: Tx, checks: readonly PauseCheck[]): Promise<void> {
     const changed = await recordChecks(tx, checks);
     const casesThatAre = (paused: boolean): string[] => changed.filter(({ isPaused }) => isPaused === paused).map(({ caseRef }) => caseRef);
@@ -41,21 +41,23 @@ export class PauseService {
     );
   }
 
-  /** Under the lock of the cases. Skips those that are not paused. */
+  /** Pauses the offers of these cases, and skips cases that are not paused. The cases must be locked. */
   async pause(tx: Tx, caseRefs: readonly string[]): Promise<void> {
     const offers = await pauseOffers(tx, caseRefs);
     if (offers.length === 0) return;
     const at = this.clock.now();
-    const news = offers.filter(({ isNews }) => isNews);
-    await this.cases.write(tx, idsOf(news.filter((offer) => offer.hasConfirmation)), 'kept', at, { despitePause: true });
-    await this.cases.write(tx, idsOf(news.filter((offer) => !offer.hasConfirmation)), 'offer', at, { despitePause: true });
+    const newlyPaused = offers.filter(({ isNews }) => isNews);
+    await this.cases.sendLetters(tx, idsOf(newlyPaused.filter((offer) => offer.hasConfirmation)), 'kept', at, { despitePause: true });
+    await this.cases.sendLetters(tx, idsOf(newlyPaused.filter((offer) => !offer.hasConfirmation)), 'offer', at, { despitePause: true });
     await this.outbox.add(tx, [
-      ...offers.filter(({ wasReminded }) => wasReminded).flatMap(({ offerId }) => silenceOver(offerId, at)),
+      ...offers.filter(({ wasReminded }) => wasReminded).flatMap(({ offerId }) => clearUnansweredAlerts(offerId, at)),
       ...(await endCoordinatorAlerts(tx, offers, at)),
     ]);
   }
 
-  /** For a departure: ends the pause, and returns the offers whose partners knew of it. Call `sendWithheld` once the case is planned. */
+  /**
+   * Ends the pause at a departure, and returns the offers whose partners knew of the pause. Call `sendWithheld` once the case is planned.
+   */
   async endQuietly(tx: Tx, caseRefs: readonly string[]): Promise<string[]> {
     return idsOf((await resumeOffers(tx, caseRefs)).filter(({ wasShown }) => wasShown));
   }
@@ -71,14 +73,14 @@ export class PauseService {
       tx,
       offers.map(({ offerId, placeId }) => ({ offerId, ...timesAt(placeId) })),
     );
-    await this.cases.write(
+    await this.cases.sendLetters(
       tx,
       idsOf(offers).filter((id) => afterPause.includes(id)),
       'offer',
       at,
       { news: 'pause-ended' },
     );
-    await this.cases.write(
+    await this.cases.sendLetters(
       tx,
       idsOf(offers).filter((id) => !afterPause.includes(id)),
       'offer',
@@ -92,7 +94,7 @@ export class PauseService {
     if (known.length > 0) await this.resumeConfirmations(tx, known);
   }
 
-  /** Partners that confirmed hear that the pause is over, and are asked whatever fell due during it. */
+  /** Notifies the partners with confirmations that the pause is over, and asks them for any reply that fell due during the pause. */
   private async resumeConfirmations(tx: Tx, offers: readonly ResumedOffer[]): Promise<void> {
     const at = this.clock.now();
     const caseRefs = [...new Set(offers.map(({ caseRef }) => caseRef))];
@@ -101,9 +103,10 @@ export class PauseService {
     const confirmations = [...(await this.cases.read(tx, caseRefs)).values()].flatMap((each) => each.confirmations);
     const deadlines = confirmations.map(({ confirmationId, placeId }) => ({ confirmationId, answerDueAt: timesAt(placeId).answerDueAt }));
     const awaited = await extendReaffirmations(tx, deadlines, at);
-    // The new deadline may lie after the first day of travel, so the confirmation is put in doubt: nobody leaves on it unanswered.
+    // The new deadline may fall after the first day of travel. The confirmation is put in doubt, so that nobody departs before the partner
+    // replies.
     const doubted = awaited.filter(({ isStanding }) => isStanding).map(({ caseRef, confirmationId }) => ({ caseRef, confirmationId }));
-    await this.doubts.ask(tx, doubted, at, idsOf(offers), { news: 'pause-ended' });
-    await this.hours.askLeads(tx, caseRefs, at);
+    await this.reaffirmations.ask(tx, doubted, at, idsOf(offers), { news: 'pause-ended' });
+    await this.arrivalTimes.askLeads(tx, caseRefs, at);
   }
 }

@@ -1,8 +1,8 @@
 import { AttentionRaised, messageOf, ReturnDeparted, ReturnRevised, ReturnSupportChecked } from '@safeguard/contracts';
 import type { ReturnSubmitted } from '@safeguard/contracts';
 import request from 'supertest';
-import { COORDINATOR, EIGHT, facts, PartnerHarness, person, TODAY } from '../../../test/harness.js';
-import { TEXTS } from '../../links/all-texts.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, PartnerHarness, person, TODAY } from '../../../test/harness.js';
+import { TEXTS } from '../../links/texts.js';
 import { LetterService } from '../../links/letter.service.js';
 
 let service: PartnerHarness;
@@ -15,10 +15,10 @@ beforeEach(async () => {
   service.clock.set(`${TODAY}T09:00:00.000Z`);
   await service.emptyDirectory();
   const partner = { contactEmail: 'desk@harbour.example', languages: ['en'], interpreterPaid: true };
-  await service.partner('ngo-harbour', { partner, services: [...EIGHT, 'SV-18', 'SV-19'] });
+  await service.partner('ngo-harbour', { partner, services: [...BASELINE_SERVICES, 'SV-18', 'SV-19'] });
 });
 
-const said = TEXTS.en;
+const texts = TEXTS.en;
 const registered = (overrides: Partial<ReturnSubmitted> = {}) => facts({ pauseCheckFollows: true, ...overrides });
 const about = ({ caseRef, authority, recordedAt: at }: ReturnSubmitted) => ({ caseRef, authority, at, destinationCountry: 'MD' });
 async function send(message: object): Promise<void> {
@@ -35,7 +35,7 @@ async function after(days: number): Promise<void> {
 const read = (id: string) => service.call(COORDINATOR, 'get', `/api/support-requests/${id}`);
 const listed = async (query = '') => (await service.call(COORDINATOR, 'get', `/api/support-requests?${query}`)).body.items as object[];
 const alertsToPartners = ({ caseRef }: ReturnSubmitted, since: Date) =>
-  service.left(
+  service.published(
     AttentionRaised,
     (alert) =>
       [caseRef, null].includes(alert.caseRef) &&
@@ -87,11 +87,11 @@ describe('an unsent request', () => {
     await check(message, 3, false);
     const mails = await newMails();
     expect(mails).toEqual([expect.stringContaining('You are asked')]);
-    expect(mails[0]).not.toContain(said.resumed);
+    expect(mails[0]).not.toContain(texts.resumed);
     expect(await listed('open=true&provisional=false')).toMatchObject([{ paused: false, answerBy: expect.stringMatching(/^2027-03-18/) }]);
   });
 
-  test('is sent at once when the person is removed during the pause, and a late pause changes nothing', async () => {
+  test('is sent at once if the person is removed during the pause, and a late pause message changes nothing', async () => {
     const message = registered();
     await service.requested(message);
     await check(message, 2, true);
@@ -104,31 +104,31 @@ describe('an unsent request', () => {
 });
 
 describe('a partner that was asked', () => {
-  test('learns only of the pause, cannot confirm, and gets its full time to answer afterwards', async () => {
+  test('learns only of the pause, cannot confirm, and gets its full time to reply afterwards', async () => {
     const { message, link } = await sent();
     const start = service.clock.now();
     const threatened = messageOf(ReturnRevised, { ...message, revision: 2, facts: { ...message.facts, threatsReceived: 'yes' } });
     const { requestId } = await service.requested(threatened);
     await check(message, 4, true, 2);
     await check(message, 3, false);
-    expect(await newMails()).toEqual([expect.stringContaining(said.pausedAsked)]);
+    expect(await newMails()).toEqual([expect.stringContaining(texts.pausedAsked)]);
     await after(10);
     expect([await newMails(), alertsToPartners(message, start), await listed('open=true&provisional=false')]).toEqual([[], [], []]);
     const { body } = await read(requestId);
     expect(body).toMatchObject({ paused: true, state: 'open', changes: null });
-    expect(body.services.map(({ code }: { code: string }) => code)).toEqual(EIGHT);
+    expect(body.services.map(({ code }: { code: string }) => code)).toEqual(BASELINE_SERVICES);
     expect((await service.confirm(COORDINATOR, requestId)).body.type).toContain('request-paused');
     const server = service.app.getHttpServer();
     const page = await request(server).post(link).type('form').send({ act: 'confirm' });
-    expect([page.status, page.text.includes(said.paused), page.text.includes(said.yes)]).toEqual([409, true, false]);
+    expect([page.status, page.text.includes(texts.paused), page.text.includes(texts.yes)]).toEqual([409, true, false]);
 
     await check(message, 5, false, 2);
-    expect(await newMails()).toEqual([expect.stringContaining(said.resumed)]);
+    expect(await newMails()).toEqual([expect.stringContaining(texts.resumed)]);
     expect((await read(requestId)).body).toMatchObject({
       changes: { addedServices: ['SV-18'] },
       answerBy: expect.stringMatching(/^2027-03-18/),
     });
-    expect((await request(server).get(link)).text).toContain(said.yes);
+    expect((await request(server).get(link)).text).toContain(texts.yes);
   });
 
   test('keeps its confirmation, and is asked to reaffirm only when the pause has ended', async () => {
@@ -136,7 +136,7 @@ describe('a partner that was asked', () => {
     expect((await service.confirm(COORDINATOR, requestId, { coversFrom: '2027-05-03', coversTo: '2027-05-09' })).status).toBe(201);
     const start = service.clock.now();
     await check(message, 3, true);
-    expect(await newMails()).toEqual([expect.stringContaining(said.pausedConfirmed)]);
+    expect(await newMails()).toEqual([expect.stringContaining(texts.pausedConfirmed)]);
     await after(28);
     await after(12);
     expect([await newMails(), alertsToPartners(message, start)]).toEqual([[], []]);
@@ -144,11 +144,11 @@ describe('a partner that was asked', () => {
 
     await check(message, 4, false);
     await after(1);
-    expect(await newMails()).toEqual([expect.stringContaining(said.resumed)]);
+    expect(await newMails()).toEqual([expect.stringContaining(texts.resumed)]);
     expect((await read(requestId)).body).toMatchObject({ paused: false, confirmation: { state: 'standing', inDoubt: true } });
   });
 
-  test('hears of dates that moved during the pause only afterwards', async () => {
+  test('is told about dates that moved during the pause only after the pause ends', async () => {
     const { message, requestId } = await sent();
     await service.confirm(COORDINATOR, requestId);
     await check(message, 3, true);
@@ -163,7 +163,7 @@ describe('a partner that was asked', () => {
     expect([await newMails(), alertsToPartners(message, start)]).toEqual([[], []]);
     await check(message, 5, false, 2);
     await after(1);
-    expect(await newMails()).toEqual([expect.stringContaining(said.moved)]);
+    expect(await newMails()).toEqual([expect.stringContaining(texts.moved)]);
     expect(await listed('open=true')).toMatchObject([{ confirmation: { state: 'moved' } }]);
   });
 });
@@ -180,7 +180,7 @@ test('a request labels unassessed needs and counts accompanying children', async
   };
   await service.partner('ngo-harbour', {
     partner: { ...partner, specialisations: ['trafficking', 'children'] },
-    services: [...EIGHT, 'SV-14', 'SV-19'],
+    services: [...BASELINE_SERVICES, 'SV-14', 'SV-19'],
   });
   const persons = [person(), person({ role: 'accompanying', ageBand: '0-11' })];
   const { requestId } = await service.requested(
@@ -191,6 +191,6 @@ test('a request labels unassessed needs and counts accompanying children', async
   expect(body.accompanyingChildren).toBe(1);
   expect(body.services.filter(({ unassessed }: { unassessed?: true }) => unassessed)).toMatchObject([{ code: 'SV-19' }]);
   const { text } = await request(service.app.getHttpServer()).get(linkIn((await newMails())[0]));
-  for (const part of [said.children, said.unassessed]) expect(text).toContain(part);
-  expect(text.indexOf('By confirming')).toBeLessThan(text.indexOf(said.yes));
+  for (const part of [texts.children, texts.unassessed]) expect(text).toContain(part);
+  expect(text.indexOf('By confirming')).toBeLessThan(text.indexOf(texts.yes));
 });

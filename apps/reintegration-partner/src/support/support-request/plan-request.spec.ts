@@ -63,13 +63,13 @@ const find = (_: SupportNeed, wanted: readonly ServiceCode[], notAgain: Readonly
   excluded: [],
 });
 
-test('a first need is asked for in full', () => {
+test('the first plan requests every needed service', () => {
   const plan = planRequest({ need: null, confirmations: [], offers: [] }, need(), find);
   expect(plan.asked.map((each) => [each.partnerId, each.services])).toEqual([['p9', ['SV-01', 'SV-23']]]);
   expect(partnersAsked(plan)).toBe(1);
 });
 
-test('an unchanged need asks nobody twice', () => {
+test('an unchanged need asks no partner twice', () => {
   const plan = planRequest(record({ offers: [offer('p1', 'open')] }), need(), find);
   expect(plan).toMatchObject({ asked: [], released: [], goingOn: [{ partnerId: 'p1' }] });
   expect(partnersAsked(plan)).toBe(1);
@@ -88,7 +88,7 @@ test.each([
   ['the country changes', { country: 'AL', region: null }, { region: null }, 'place'],
   ['a place of risk lies where the partner is', { excludedPlaces: ['MD-BA'] }, {}, 'place-excluded'],
   ['one more person comes', { heads: { persons: 2, children: 0, adults: 2 } }, {}, 'units'],
-])('a confirmation ends when %s, and the services are asked for anew', (_, change, given, gap) => {
+])('a confirmation ends when %s, and the services are requested again', (_, change, given, gap) => {
   const plan = planRequest(record({ confirmations: [confirmation(given)], offers: [offer('p1', 'confirmed')] }), need(change), find);
   expect(coverageGaps(confirmation(given), need(change))).toContain(gap);
   expect(plan.ended.map((each) => each.confirmationId)).toEqual(['c1']);
@@ -99,20 +99,20 @@ test('a confirmation for the whole country covers each of its regions', () => {
   expect(coverageGaps(confirmation({ region: null }), need({ region: 'MD-BA' }))).toEqual([]);
 });
 
-test('a service that comes on top is asked for; what is confirmed is not asked again', () => {
+test('requests an additional service without requesting the confirmed services again', () => {
   const wider = need({ services: (['SV-01', 'SV-06', 'SV-23'] as const).map((code) => ({ code, reasons: [] })) });
   const plan = planRequest(record({ confirmations: [confirmation()], offers: [offer('p1', 'confirmed')] }), wider, find);
   expect(plan.kept).toHaveLength(1);
   expect(plan.asked[0]?.services).toEqual(['SV-06']);
 });
 
-test('a silent partner passes the request on, and may still answer', () => {
+test('asks the next partner when a partner does not reply, and still lets the first partner reply', () => {
   const plan = planRequest(record({ offers: [offer('p9', 'silent'), offer('p1', 'declined')] }), need(), find);
   expect(plan.asked.map((each) => each.partnerId)).toEqual(['p2']);
   expect(plan.goingOn.map((each) => each.partnerId)).toEqual(['p9']);
 });
 
-test('whoever holds a part is asked for what another takes back, unless it was asked for that', () => {
+test('asks a partner that has other services to take over a withdrawn service, unless it was already asked for it', () => {
   const wider = need({ services: (['SV-01', 'SV-06', 'SV-23'] as const).map((code) => ({ code, reasons: [] })) });
   const asked = (p9: Partial<OfferOnRecord>) => {
     const offers = [offer('p9', 'confirmed', p9), offer('p2', 'withdrawn')];
@@ -124,7 +124,7 @@ test('whoever holds a part is asked for what another takes back, unless it was a
   expect(asked({ services: ['SV-01', 'SV-06', 'SV-23'] })).toEqual([['p1', ['SV-06']]]);
 });
 
-test('a changed need asks again those who declined, except for a conflict of interest', () => {
+test('after the need changes, partners that declined are asked again, unless they had a conflict of interest', () => {
   const moved = need({ window: { earliest: '2027-05-01', latest: '2027-05-02' } });
   const declined = (reason: 'capacity' | 'conflict-of-interest') =>
     record({ offers: [offer('p9', 'declined', { declineReason: reason })] });
@@ -132,7 +132,7 @@ test('a changed need asks again those who declined, except for a conflict of int
   expect(planRequest(declined('conflict-of-interest'), moved, find).asked[0]?.partnerId).toBe('p2');
 });
 
-test('a closed case keeps nothing and asks nobody', () => {
+test('a closed case keeps no confirmation and asks no partner', () => {
   const plan = planClosed(record({ confirmations: [confirmation()], offers: [offer('p2', 'silent'), offer('p1', 'confirmed')] }));
   expect(plan).toMatchObject({ kept: [], asked: [], ended: [{ confirmationId: 'c1' }], released: [{ partnerId: 'p2' }] });
   expect(partnersAsked(plan)).toBe(0);
@@ -144,8 +144,8 @@ test.each([
   ['window-passed', { need: need({ window: null }) }],
   ['window-passed', { need: need({ country: null }) }],
   ['window-not-covered', { need: need({ window: { earliest: '2027-03-27', latest: '2027-03-29' } }) }],
-])('a yes takes an open case, a destination and every planned day (%#): refused as %s', (slug, change) => {
-  const yes = { ...confirmation(), conflictOfInterest: false };
-  const asked = { closed: false, need: need(), today: '2027-03-01', offered: yes.services, partnerObstacles: [], left: null };
-  expect(confirmationRefusal(yes, { ...asked, taken: new Set(), ...change })?.slug).toBe(slug);
+])('a confirmation needs an open case, a destination and every planned day (%#): refused as %s', (slug, change) => {
+  const answer = { ...confirmation(), conflictOfInterest: false };
+  const asked = { closed: false, need: need(), today: '2027-03-01', offered: answer.services, partnerObstacles: [], left: null };
+  expect(confirmationRefusal(answer, { ...asked, taken: new Set(), ...change })?.slug).toBe(slug);
 });

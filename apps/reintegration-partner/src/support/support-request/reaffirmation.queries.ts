@@ -5,14 +5,14 @@ import { IS_LIVE } from './support-case.js';
 export interface Doubted {
   readonly caseRef: string;
   readonly confirmationId: string;
-  /** The service of which it holds places that may not be there. */
+  /** The service whose reserved places may no longer exist. */
   readonly shortOf?: string;
 }
 
 const HOLDERS = `reservation r JOIN confirmation k USING (confirmation_id) WHERE k.partner_id = ANY (ARRAY(
   SELECT partner_id FROM partner_service WHERE partner_service_id = ANY ($1))) AND k.${IS_LIVE} AND r.partner_service_id = ANY ($1) AND NOT r.released`;
 
-/** Who holds these services today or later. */
+/** Returns the confirmations with reservations of these services today or later. */
 export function holdersOf(tx: Tx, serviceIds: readonly string[], today: string): Promise<Doubted[]> {
   return tx.query(`SELECT DISTINCT r.case_ref AS "caseRef", confirmation_id AS "confirmationId" FROM ${HOLDERS} AND r.held_until >= $2`, [
     serviceIds,
@@ -20,7 +20,10 @@ export function holdersOf(tx: Tx, serviceIds: readonly string[], today: string):
   ]);
 }
 
-/** Who is to come for a day that has not so many free places to lose. What is held today was counted besides today's number. */
+/**
+ * Returns the future reservations that include a day with fewer than `fewer` free places. Today's reservations are already counted apart
+ * from today's number.
+ */
 export function shortAfter(tx: Tx, serviceId: string, fewer: number, today: string): Promise<Doubted[]> {
   return tx.query(
     `SELECT r.case_ref AS "caseRef", confirmation_id AS "confirmationId", r.partner_service_id AS "shortOf" FROM ${HOLDERS}
@@ -31,7 +34,7 @@ export function shortAfter(tx: Tx, serviceId: string, fewer: number, today: stri
   );
 }
 
-/** `answerBy` null: it gets no new deadline. */
+/** Marks these confirmations as in doubt. A null `answerBy` sets no new deadline. */
 export async function markInDoubt(tx: Tx, rows: readonly (Doubted & { readonly answerBy: Date | null })[]): Promise<void> {
   await tx.query(
     `UPDATE confirmation k SET in_doubt = true, times_doubted = k.times_doubted + 1, short_of = array_remove(k.short_of || r."shortOf", NULL),
@@ -42,11 +45,21 @@ export async function markInDoubt(tx: Tx, rows: readonly (Doubted & { readonly a
   );
 }
 
-/** Of promises that intake takes to stand: it hears of no doubt. */
+/** Returns the services in doubt among the confirmations that intake regards as active. Intake is not notified of doubts. */
 export async function servicesInDoubt(tx: Tx, caseRef: string): Promise<ServiceCode[]> {
   const rows = await tx.query<{ code: ServiceCode }[]>(
     `SELECT DISTINCT unnest(services) AS code FROM confirmation WHERE case_ref = $1 AND state = 'standing' AND in_doubt ORDER BY 1`,
     [caseRef],
   );
   return rows.map(({ code }) => code);
+}
+
+/** Returns the authority's returns that cannot be approved or depart until a partner reaffirms. It must run as the system. */
+export async function casesInDoubt(tx: Tx, authority: string): Promise<string[]> {
+  const rows = await tx.query<{ caseRef: string }[]>(
+    `SELECT DISTINCT case_ref AS "caseRef" FROM confirmation k JOIN support_case c USING (case_ref)
+      WHERE k.state = 'standing' AND k.in_doubt AND c.authority = $1 AND c.phase <> 'departed'`,
+    [authority],
+  );
+  return rows.map(({ caseRef }) => caseRef);
 }

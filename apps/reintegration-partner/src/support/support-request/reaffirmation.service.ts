@@ -11,11 +11,12 @@ import { holdersOf, markInDoubt, shortAfter } from './reaffirmation.queries.js';
 import type { Doubted } from './reaffirmation.queries.js';
 import type { ConfirmationRow, SupportCase } from './support-case.js';
 import { SupportCaseService } from './support-case.service.js';
-import { answersIn, attentionRaised, doubtKey } from './support-messages.js';
+import { partnerAudienceIn, attentionRaised, doubtKey } from './support-messages.js';
 
 /**
- * Asks a partner to re-affirm a promise whose ground has changed. Until it has, the places stay held and nobody leaves on it; after T-04 it
- * lapses. Whoever has left keeps it, answered or not: nobody else is there in time.
+ * Asks a partner to reaffirm a confirmation whose basis has changed. Until then, the places stay reserved and nobody may depart on that
+ * confirmation. It lapses after the reply period (T-04). A departed person keeps the confirmation even without a reply, because no other
+ * partner could take over in time.
  */
 @Injectable()
 export class ReaffirmationService {
@@ -26,8 +27,11 @@ export class ReaffirmationService {
     private readonly outbox: SupportOutbox,
   ) {}
 
-  /** Before the places are taken off: afterwards a day that had too few looks like one that is just full. */
-  async askWhoIsShort(tx: Tx, serviceId: string, fewer: number, at: Date): Promise<void> {
+  /**
+   * Asks partners to reaffirm the confirmations that a capacity cut would overbook. Must run before the places are reduced, because
+   * afterwards an overbooked day looks merely full.
+   */
+  async askIfOverbooked(tx: Tx, serviceId: string, fewer: number, at: Date): Promise<void> {
     if (fewer > 0) await this.ask(tx, await asSystem(tx, () => shortAfter(tx, serviceId, fewer, dayOf(at))), at);
   }
 
@@ -35,27 +39,31 @@ export class ReaffirmationService {
     if (serviceIds.length > 0) await this.ask(tx, await asSystem(tx, () => holdersOf(tx, serviceIds, dayOf(at))), at);
   }
 
-  /** @param alsoTo offers whose partners are written to anyway: one letter says both */
+  /** @param alsoTo offers whose partners are mailed anyway, so that one letter covers both */
   async ask(tx: Tx, doubted: readonly Doubted[], at: Date, alsoTo: readonly string[] = [], letter: LetterOptions = {}): Promise<void> {
-    if (doubted.length === 0) return this.cases.write(tx, alsoTo, 'kept', at, letter);
+    if (doubted.length === 0) return this.cases.sendLetters(tx, alsoTo, 'kept', at, letter);
     const cases = await this.cases.lock(tx, [...new Set(doubted.map(({ caseRef }) => caseRef))]);
     const live = doubted.flatMap((each) => {
       const of = cases.get(each.caseRef);
-      const promise = of?.confirmations.find(({ confirmationId }) => confirmationId === each.confirmationId);
-      return of === undefined || promise === undefined ? [] : [{ of, promise, row: { ...each, answerBy: this.answerBy(of, promise, at) } }];
+      const confirmation = of?.confirmations.find(({ confirmationId }) => confirmationId === each.confirmationId);
+      return of === undefined || confirmation === undefined
+        ? []
+        : [{ of, promise: confirmation, row: { ...each, answerBy: this.answerBy(of, confirmation, at) } }];
     });
     const rows = live.map(({ row }) => row);
     await asSystem(tx, () => markInDoubt(tx, rows));
-    // The others await a word already, and their partners may not know the case.
-    const standing = live.filter(({ promise }) => promise.state === 'standing');
+    // Alerts only for active confirmations. The others already await a reply, and their partners may not know the case.
+    const active = live.filter(({ promise: confirmation }) => confirmation.state === 'standing');
     await this.outbox.add(
       tx,
-      standing.flatMap(({ of, promise }) => alerts(of, promise, at)),
+      active.flatMap(({ of, promise: confirmation }) => alerts(of, confirmation, at)),
     );
-    // One count lowers many services, and is one letter.
-    const news = standing.filter(({ promise, row }) => !promise.inDoubt || row.shortOf === undefined);
-    const offers = news.flatMap(({ of, promise }) => of.offers.filter(({ partnerId }) => partnerId === promise.partnerId));
-    await this.cases.write(tx, [...alsoTo, ...offers.map(({ offerId }) => offerId)], 'kept', at, letter);
+    // One capacity count can lower many services, but sends only one letter.
+    const toMail = active.filter(({ promise: confirmation, row }) => !confirmation.inDoubt || row.shortOf === undefined);
+    const offers = toMail.flatMap(({ of, promise: confirmation }) =>
+      of.offers.filter(({ partnerId }) => partnerId === confirmation.partnerId),
+    );
+    await this.cases.sendLetters(tx, [...alsoTo, ...offers.map(({ offerId }) => offerId)], 'kept', at, letter);
   }
 
   private answerBy({ phase }: SupportCase, { state, placeId, validUntil }: ConfirmationRow, at: Date): Date | null {
@@ -65,16 +73,21 @@ export class ReaffirmationService {
   }
 }
 
-/** Two, so that a partner who takes its own on does not quiet the authority's. */
+/**
+ * Builds separate alerts for the partner and the authority, so that the partner's acknowledgement does not silence the authority's alert.
+ */
 function alerts(of: SupportCase, { confirmationId, organisation }: ConfirmationRow, at: Date): object[] {
   const { caseRef, authority, need } = of;
   const severity = of.phase === 'departed' ? 'high' : 'warning';
   const reasons = ['promise-in-doubt'];
-  // Abroad a doubt may stand for months, and each further one has a ground of its own.
+  // Notifies again for each further doubt, because after the departure a doubt may last for months and each has its own cause.
   const doubt = { code: 'AL-09', severity, caseRef, authority, country: need.country, reasons, callsAgain: true } as const;
   const officers = [{ role: 'officer', organisation: authority }];
   return [
-    attentionRaised({ ...doubt, dedupeKey: doubtKey(confirmationId, 'partner', severity), audience: answersIn(of, organisation) }, at),
+    attentionRaised(
+      { ...doubt, dedupeKey: doubtKey(confirmationId, 'partner', severity), audience: partnerAudienceIn(of, organisation) },
+      at,
+    ),
     attentionRaised({ ...doubt, dedupeKey: doubtKey(confirmationId, 'authority', severity), audience: officers }, at),
   ];
 }

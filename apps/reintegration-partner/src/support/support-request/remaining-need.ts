@@ -8,24 +8,27 @@ import type { SupportCase } from './support-case.js';
 
 export const VISITS: ServiceCode = 'SV-26';
 
-/** The days of the journey: as they were planned, unless the person left on another one (docs/concepts/lifecycle.md#states). */
+/** Returns the planned travel dates, or the actual departure day if the person left outside them (docs/concepts/lifecycle.md#states). */
 export function daysOfJourney({ window, leftOn = null }: SupportNeed): Window | null {
-  // Older records may hold more days than anybody can promise.
+  // Older records may have a longer window than any confirmation can cover.
   const isCoverable = window !== null && window.latest <= lastDayAllowed(window.earliest);
   if (leftOn === null || (isCoverable && window.earliest <= leftOn && leftOn <= window.latest)) return window;
   return { earliest: leftOn, latest: leftOn };
 }
 
-/** Without what only a lapse requires of somebody who has left. The papers of somebody who was removed may have expired before. */
+/**
+ * Drops the services that a departed person needs only because evidence expired. A removed person keeps them, because their evidence may
+ * have expired earlier.
+ */
 export function soughtAbroad(need: SupportNeed): SupportNeed {
   const isSought = ({ code, byExpiry }: NeededService): boolean => byExpiry !== true || (hasLeftOutside(need) && code !== VISITS);
   return { ...need, services: need.services.filter(isSought) };
 }
 
 /**
- * What somebody who is there already needs of others, once the days of the journey are past: from today on, the services that are still to
- * be kept. Whoever follows a person leads, also when the time of case management itself is over. The days count from the last one
- * that was planned, or from `arrivesBy` or the day on which a service came to be needed, where that is later.
+ * Returns what a person who has arrived still needs after the travel dates: the services whose period still runs, from today. Case
+ * management is kept while any other service remains, because its provider must be the lead. Periods count from the last planned day, or
+ * from `arrivesBy` or the day on which the need arose, if that is later.
  */
 export function needFromNow(
   need: SupportNeed,
@@ -46,9 +49,9 @@ export function needFromNow(
 }
 
 /**
- * What a revision requires of somebody who has left, marked with what has come since. Nothing is left out: the revision may have overtaken
- * the news that she is back.
- * @param lasting what it would require if no paper or answer had lapsed
+ * Returns the services that a revision requires for a departed person, and marks the new ones. None is dropped, because the revision may
+ * have overtaken the message that the person is back.
+ * @param lasting the services that it would require if no evidence or answer had expired
  */
 export function servicesAbroad(
   required: readonly NeededService[],
@@ -65,7 +68,7 @@ export function servicesAbroad(
   });
 }
 
-/** What somebody who has left has come to need by this revision. */
+/** Returns the services that a departed person newly needs with this revision. */
 export function newlyNeeded(before: SupportNeed | null, { services }: SupportNeed): ServiceCode[] {
   const sinceBefore = new Map(before?.services.map(({ code, since }) => [code, since]));
   return services.filter(({ code, since }) => since !== undefined && since !== sinceBefore.get(code)).map(({ code }) => code);

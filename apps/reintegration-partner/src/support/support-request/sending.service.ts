@@ -3,7 +3,7 @@ import type { Caller } from '@safeguard/identity';
 import { Outbox } from '@safeguard/messaging';
 import { asSystem, recordAudit, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, NotYours, Problem } from '@safeguard/platform';
+import { Clock, NotFoundOrDenied, Problem } from '@safeguard/platform';
 import type { Portions } from '@safeguard/platform';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
@@ -11,7 +11,7 @@ import { changesSince } from './amendment.js';
 import { casesToAnnounce, takeWaitingOffers } from './amendment.queries.js';
 import { CaseEffectsService } from './case-effects.service.js';
 import { numberOf } from './offer-view.js';
-import { lockProvisional, markSent, noteReady, restedCases, startDeadlines } from './provisional.queries.js';
+import { lockProvisional, markSent, recordReady, dueProvisionalCases, startDeadlines } from './provisional.queries.js';
 import type { ReadyRevision } from './provisional.queries.js';
 import { isClosed } from './support-case.js';
 import { requestPaused, SupportCaseService } from './support-case.service.js';
@@ -21,7 +21,7 @@ import { requestsOfOffers } from './support-request.queries.js';
 
 const DUE_BATCH = 100;
 
-/** Decides when partners are notified: of a provisional request once it is ready, and of its amendments in batches. */
+/** Decides when to notify partners. A provisional request is sent once it is ready, and amendments are sent in batches. */
 @Injectable()
 export class SendingService {
   constructor(
@@ -34,12 +34,12 @@ export class SendingService {
     private readonly clock: Clock,
   ) {}
 
-  /** The officer sends the provisional request, or its waiting changes, now. Does nothing if there is nothing to send. */
+  /** Sends the provisional request, or its pending changes, now at the officer's request. Does nothing if there is nothing to send. */
   sendNow(caller: Caller, requestId: string): Promise<SentRequestDto> {
     return this.transactions.answer(caller, async (tx) => {
       const [each] = (await this.cases.lockFor(tx, [requestId.toLowerCase()])).values();
       if (each === undefined || each.authority !== caller.organisation)
-        throw new NotYours('The support request was not found, or you do not have access to it.');
+        throw new NotFoundOrDenied('The support request was not found, or you do not have access to it.');
       if (isClosed(each.phase)) throw new Problem('request-closed', 409, 'The return has ended, so its support request cannot be sent.');
       if (each.paused) throw requestPaused();
       const { caseRef, requestId: supportRequestId } = each;
@@ -49,15 +49,17 @@ export class SendingService {
     });
   }
 
-  /** Intake reports that these revisions lack nothing but support, if that. */
+  /** Sends the requests of revisions that, according to intake, lack nothing except perhaps support. */
   async sendReady(tx: Tx, ready: readonly ReadyRevision[]): Promise<void> {
-    await this.sendProvisional(tx, await noteReady(tx, ready));
+    await this.sendProvisional(tx, await recordReady(tx, ready));
   }
 
-  /** Sends provisional requests whose case has rested; returns how many were due. */
-  sendRested(portions: Portions): Promise<number> {
+  /** Sends the provisional requests whose case has been unchanged for long enough, and returns how many were due. */
+  sendDueProvisional(portions: Portions): Promise<number> {
     return this.transactions.run(SYSTEM, async (tx) => {
-      const due = (await portions.take(DUE_BATCH, (portion) => restedCases(tx, this.clock.now(), portion))).map((row) => row.caseRef);
+      const due = (await portions.take(DUE_BATCH, (portion) => dueProvisionalCases(tx, this.clock.now(), portion))).map(
+        (row) => row.caseRef,
+      );
       await this.sendProvisional(tx, due, this.clock.now());
       return due.length;
     });
@@ -74,7 +76,10 @@ export class SendingService {
     });
   }
 
-  /** As the system. Skips cases that are not provisional, and with `until` those that were revised meanwhile. */
+  /**
+   * Sends these cases' provisional requests. Skips cases that are not provisional and, with `until`, cases that were revised meanwhile.
+   * Must run as the system.
+   */
   async sendProvisional(tx: Tx, candidates: readonly string[], until: Date | null = null): Promise<void> {
     const caseRefs = await lockProvisional(tx, candidates, until);
     if (caseRefs.length === 0) return;
@@ -92,7 +97,7 @@ export class SendingService {
       open.map(({ offerId, placeId }) => ({ offerId, ...timesAt(placeId) })),
       at,
     );
-    await this.cases.write(
+    await this.cases.sendLetters(
       tx,
       open.map(({ offerId }) => offerId),
       'offer',
@@ -107,14 +112,14 @@ export class SendingService {
     await this.cases.replan(tx, cases, at);
   }
 
-  /** One e-mail for each partner that can see a difference. Changes that cancel out send none. */
+  /** Sends one e-mail to each partner that can see a difference. Changes that cancel out send no e-mail. */
   private async announce(tx: Tx, caseRefs: readonly string[], until: Date | null): Promise<void> {
     const waiting = await requestsOfOffers(tx, await takeWaitingOffers(tx, caseRefs, until));
     const changed = waiting.filter(
       (row) => !row.hasLeft && changesSince(row.sentTerms, row, (code) => this.catalogues.entry(code).genderMatters) !== null,
     );
     const idsIn = (state: string): string[] => changed.filter((row) => row.state === state).map(({ offerId }) => offerId);
-    await this.cases.write(tx, idsIn('open'), 'offer', this.clock.now());
-    await this.cases.write(tx, idsIn('confirmed'), 'kept', this.clock.now());
+    await this.cases.sendLetters(tx, idsIn('open'), 'offer', this.clock.now());
+    await this.cases.sendLetters(tx, idsIn('confirmed'), 'kept', this.clock.now());
   }
 }

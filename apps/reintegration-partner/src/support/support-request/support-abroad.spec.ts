@@ -8,10 +8,11 @@ import {
   ReturnRevised,
   SupportConfirmed,
   SupportLapsed,
+  SupportWithdrawn,
 } from '@safeguard/contracts';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
-import { COORDINATOR, EIGHT, facts, OPERATOR, OTHER } from '../../../test/harness.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OPERATOR, OTHER } from '../../../test/harness.js';
 import { ReturnEventService } from '../return-event/return-event.service.js';
 import type { PartnerView } from './offer-view.js';
 import { ArrivalService } from '../arrival/arrival.service.js';
@@ -29,7 +30,7 @@ import {
   LANDS,
   onTheWay,
   report,
-  said,
+  returnEvent,
   service,
   states,
   useArrivalFixture,
@@ -54,11 +55,11 @@ test('asks partners again when a person is removed despite a refusal', async () 
 });
 
 test('a partner that is not the lead sees that the person has left', async () => {
-  await service.partner('ngo-harbour', { services: EIGHT.filter((code) => code !== 'SV-16') });
+  await service.partner('ngo-harbour', { services: BASELINE_SERVICES.filter((code) => code !== 'SV-16') });
   await service.partner('ngo-lighthouse', { services: ['SV-16'] });
   const message = facts();
   const { requestId } = await service.requested(message);
-  await service.confirm(COORDINATOR, requestId, { services: EIGHT.filter((code) => code !== 'SV-16') });
+  await service.confirm(COORDINATOR, requestId, { services: BASELINE_SERVICES.filter((code) => code !== 'SV-16') });
   expect((await service.confirm(OTHER, requestId, { services: ['SV-16'] })).status).toBe(201);
   const hasLeft = async () => (await service.call(OTHER, 'get', `/api/support-requests/${requestId}`)).body.hasLeft as boolean;
   expect(await hasLeft()).toBe(false);
@@ -76,20 +77,20 @@ describe.each([
   ['country', NOWHERE],
 ])('%s made unknown after a cleared departure', (_, change) => {
   const revise = (caseRef: string) => service.requested(messageOf(ReturnRevised, { ...facts(change), caseRef, revision: 2 }));
-  async function saysYes(user: typeof COORDINATOR): Promise<number> {
+  async function confirmOpenRequest(user: typeof COORDINATOR): Promise<number> {
     const [asked] = (await service.call(user, 'get', '/api/support-requests?open=true')).body.items as PartnerView[];
     expect(asked).toBeDefined();
     const days = { coversFrom: asked!.plannedWeeks?.from, coversTo: asked!.plannedWeeks?.to };
     return (await service.confirm(user, asked!.supportRequestId, days)).status;
   }
 
-  test('the partner stays, and another can take over', async () => {
+  test('after a revision abroad the partner remains responsible, and another can take over when it withdraws', async () => {
     const caseRef = await onTheWay();
     await service.partner('ngo-lighthouse');
     const { requestId } = await revise(caseRef);
     const withdrawn = await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'funding' });
     expect(withdrawn.status).toBeLessThan(300);
-    expect(await saysYes(OTHER)).toBe(201);
+    expect(await confirmOpenRequest(OTHER)).toBe(201);
   });
 
   test('asks partners again when the revision arrives before the departure', async () => {
@@ -100,7 +101,7 @@ describe.each([
     await revise(message.caseRef);
     await service.send(departed(message.caseRef));
     await service.settled();
-    expect(await saysYes(COORDINATOR)).toBe(201);
+    expect(await confirmOpenRequest(COORDINATOR)).toBe(201);
   });
 });
 
@@ -110,7 +111,7 @@ describe('removal without clearance', () => {
   const openFor = async (user: typeof COORDINATOR) =>
     ((await service.call(user, 'get', '/api/support-requests?open=true')).body.items as PartnerView[])[0];
 
-  /** Says yes to what it is shown, meets the person, and has visits to make. */
+  /** The partner confirms what it is shown, meets the person and gets visits to make. */
   async function takesOver(user: typeof COORDINATOR, caseRef: string, week: string): Promise<void> {
     const asked = await until(() => openFor(user));
     const services = asked.services.map(({ code }) => code);
@@ -130,7 +131,7 @@ describe('removal without clearance', () => {
     const message = facts(change);
     const { caseRef } = message;
     await service.requested(message);
-    await service.send(messageOf(ReturnRefused, said(caseRef, 5)));
+    await service.send(messageOf(ReturnRefused, returnEvent(caseRef, 5)));
     await service.settled();
     service.clock.set(REMOVED);
     await service.send(removal(caseRef));
@@ -139,7 +140,7 @@ describe('removal without clearance', () => {
 
   test.each([
     ['is held from that day', 5, '2027-03-02'],
-    ['that is not free then is lost, and the authority is told', 0, undefined],
+    ['that is not free then is lost, and the authority is notified', 0, undefined],
   ])('before the confirmed days: a place %s', async (_, free, heldFrom) => {
     const { partnerId, serviceIds } = await service.partner('ngo-harbour');
     const message = facts();
@@ -157,10 +158,12 @@ describe('removal without clearance', () => {
       `SELECT held_from::text AS day FROM reservation WHERE code = 'SV-05' AND NOT released`,
     );
     expect(held[0]?.day).toBe(heldFrom);
-    expect(service.left<AttentionRaised>(AttentionRaised, about(message.caseRef)).some(({ code }) => code === 'AL-10')).toBe(free === 0);
+    expect(service.published<AttentionRaised>(AttentionRaised, about(message.caseRef)).some(({ code }) => code === 'AL-10')).toBe(
+      free === 0,
+    );
   });
 
-  test('records that no partner is suitable, and asks one that joins later', async () => {
+  test('records that no partner is suitable, and asks a partner that joins later', async () => {
     service.clock.set(REMOVED);
     const message = facts({ travelWindow: null });
     await service.send(removal(message.caseRef));
@@ -188,7 +191,7 @@ describe('removal without clearance', () => {
     expect(await service.rows('SELECT country FROM arrival UNION SELECT country FROM follow_up')).toEqual([{ country: 'MD' }]);
   });
 
-  test('asks a silent partner again after a removal on a planned day', async () => {
+  test('asks a partner that had not replied again after a removal on a planned day', async () => {
     await service.partner('ngo-harbour');
     const message = facts();
     await service.requested(message);
@@ -210,7 +213,7 @@ describe('removal without clearance', () => {
     await takesOver(COORDINATOR, message.caseRef, '2027-06-07');
   });
 
-  test('an unanswered moved confirmation lapses, and others are asked', async () => {
+  test('a moved confirmation that is not reaffirmed lapses, and other partners are asked', async () => {
     await service.partner('ngo-harbour');
     const message = facts();
     const { caseRef } = message;
@@ -225,7 +228,7 @@ describe('removal without clearance', () => {
     await service.due();
     expect(await service.rows('SELECT state FROM confirmation WHERE case_ref = $1', [caseRef])).toEqual([{ state: 'lapsed' }]);
     expect(await openFor(OTHER)).toMatchObject({ plannedWeeks: { from: '2027-03-08' } });
-    // The partner alone was asked for its word: its silence goes up in this authority, and in no other.
+    // Only the partner was asked to reaffirm. If it does not reply, the alert escalates only in this authority.
     expect(await alarm(caseRef, 'AL-09')).toMatchObject({ reasons: ['moved'], authority: 'authority-north' });
   });
 });
@@ -233,7 +236,7 @@ describe('removal without clearance', () => {
 test.each(['barred', 'suspended'])('a partner %s during a departure correction loses access at once', async (how) => {
   const { partnerId } = await service.partner('ngo-harbour');
   const caseRef = await arrived();
-  await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
+  await service.send(messageOf(ReturnReopened, returnEvent(caseRef, 8)));
   await service.settled();
   await service.due();
   const [request] = await service.rows<{ id: string }>('SELECT support_request_id AS id FROM support_case WHERE case_ref = $1', [caseRef]);
@@ -246,19 +249,19 @@ test.each(['barred', 'suspended'])('a partner %s during a departure correction l
   await service.send(departed(caseRef, { version: 9 }));
   expect(await states(caseRef)).toBe('planned,planned,planned,planned');
   expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toEqual([]);
-  await service.expectLeft(
+  await service.expectPublished(
     AttentionRaised,
     (each) => each.caseRef === caseRef && each.code === 'AL-10' && each.reasons.includes('no-lead-partner'),
   );
 });
 
-test('a new lead during a departure correction makes the visits', async () => {
+test('a partner that becomes the lead while a departure is being corrected makes the visits', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const caseRef = await onTheWay();
   service.clock.set(LANDS);
   await arrive(caseRef, { condition: 'safe', at: LANDS });
   await service.partner('ngo-lighthouse');
-  await service.send(messageOf(ReturnReopened, said(caseRef, 8)));
+  await service.send(messageOf(ReturnReopened, returnEvent(caseRef, 8)));
   await service.settled();
   await service.call(OPERATOR, 'patch', `/api/partners/${partnerId}`, { registrationExpiresOn: '2027-03-22' }, { 'if-match': '1' });
   await service.due();
@@ -285,7 +288,7 @@ test('suspending the lead raises an alert until another partner confirms', async
   expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toEqual([]);
   for (const safety of ['safe', 'harmed']) expect((await report(first?.id ?? '', { safety })).status).toBe(404);
 
-  // The visit that falls due meanwhile is missed by nobody in particular: those who must find somebody are told.
+  // No partner is responsible for the visit that falls due meanwhile, so the users who must find a partner are alerted.
   service.clock.set('2027-05-03T14:00:00.000Z');
   await service.due();
   const missed = await alarm(caseRef, 'AL-18');
@@ -296,18 +299,18 @@ test('suspending the lead raises an alert until another partner confirms', async
 
   const [asked] = (await service.call(OTHER, 'get', '/api/support-requests?open=true')).body.items as PartnerView[];
   const services = asked?.services.map(({ code }) => code).sort();
-  // Reception and the way there are over.
+  // Reception and onward transport are over.
   expect([services, asked?.plannedWeeks]).toEqual([
     ['SV-05', 'SV-08', 'SV-16', 'SV-23', 'SV-26'],
     { from: '2027-05-03', to: '2027-05-09' },
   ]);
   const days = { coversFrom: asked?.plannedWeeks?.from, coversTo: asked?.plannedWeeks?.to };
   await service.settled();
-  expect(service.left(AttentionCleared, ({ dedupeKey }) => dedupeKey === lost.dedupeKey)).toEqual([]);
+  expect(service.published(AttentionCleared, ({ dedupeKey }) => dedupeKey === lost.dedupeKey)).toEqual([]);
   expect((await service.confirm(OTHER, asked?.supportRequestId ?? '', { services, ...days })).status).toBe(201);
-  await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === lost.dedupeKey);
+  await service.expectPublished(AttentionCleared, ({ dedupeKey }) => dedupeKey === lost.dedupeKey);
   expect((await report(first?.id ?? '', {}, OTHER)).status).toBe(201);
-  // A later revision, as after a change of mind about visits, leaves the new partner in its place.
+  // A later revision, such as a change of mind about visits, keeps the new partner in place.
   await service.requested(messageOf(ReturnRevised, { ...facts(), caseRef, revision: 2 }));
   await service.due();
   expect((await service.call(OTHER, 'get', '/api/follow-ups')).body.items).toHaveLength(3);
@@ -344,8 +347,8 @@ describe('a revision months later, with expired evidence', () => {
     const { dedupeKey, reasons } = await alarm(caseRef, 'AL-10');
     expect(reasons).toEqual(['newly-needed', ...services]);
     expect((await service.confirm(OTHER, requestId, { services, coversFrom: '2027-07-05', coversTo: '2027-07-11' })).status).toBe(201);
-    await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
-    expect(service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.code === 'AL-10')).toHaveLength(1);
+    await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+    expect(service.published(AttentionRaised, (each) => each.caseRef === caseRef && each.code === 'AL-10')).toHaveLength(1);
   });
 
   test('requests no visits when declined monitoring becomes unknown', async () => {
@@ -356,7 +359,7 @@ describe('a revision months later, with expired evidence', () => {
     expect(await asked()).toContainEqual(expect.objectContaining({ services: ['SV-26'] }));
   });
 
-  test('requests no visits either while the travel window is still open', async () => {
+  test('requests no visits when declined monitoring becomes unknown while the travel window is still open', async () => {
     const caseRef = await onTheWay({}, { facts: { ...facts().facts, monitoringChoice: 'declined' } });
     const known = facts({ caseRef, revision: 2, facts: { ...facts().facts, monitoringChoice: 'unknown' } });
     await service.requested(messageOf(ReturnRevised, { ...known }));
@@ -370,7 +373,7 @@ describe('a revision months later, with expired evidence', () => {
     const { requestId } = await revise(caseRef, 2, { threatsReceived: 'yes' });
     const { dedupeKey } = await alarm(caseRef, 'AL-10');
     await service.confirm(OTHER, requestId, { services: ['SV-18'], coversFrom: '2027-07-05', coversTo: '2027-07-11' });
-    await service.expectLeft(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
+    await service.expectPublished(AttentionCleared, (each) => each.dedupeKey === dedupeKey);
   });
 
   test('keeps the alert while a telephone confirmation awaits its call-back', async () => {
@@ -379,13 +382,13 @@ describe('a revision months later, with expired evidence', () => {
     const { requestId } = await revise(caseRef, 2, { threatsReceived: 'yes' });
     const raised = await alarm(caseRef, 'AL-10');
     const onBehalf = { partnerId, saidBy: 'Head of house', channel: 'phone' };
-    const yes = { services: ['SV-18'], coversFrom: '2027-07-05', coversTo: '2027-07-11', onBehalf };
-    expect((await service.confirm('leo.liaison', requestId, yes)).status).toBe(201);
+    const answer = { services: ['SV-18'], coversFrom: '2027-07-05', coversTo: '2027-07-11', onBehalf };
+    expect((await service.confirm('leo.liaison', requestId, answer)).status).toBe(201);
     expect(await isCleared(raised)).toBe(false);
   });
 
-  test('a lead that declines more services stays, and a later partner is asked', async () => {
-    await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-18'] });
+  test('a lead partner that declines additional services remains the lead, and a partner added later is asked', async () => {
+    await service.partner('ngo-harbour', { services: [...BASELINE_SERVICES, 'SV-18'] });
     const caseRef = await arrived();
     const path = `/api/support-requests/${(await revise(caseRef, 2, { threatsReceived: 'yes' })).requestId}`;
     expect((await service.call(COORDINATOR, 'post', `${path}/decline`, { reason: 'capacity' })).status).toBe(200);
@@ -406,7 +409,32 @@ test('an interim lead that declines for a conflict of interest loses access', as
   expect((await service.call(COORDINATOR, 'post', `${path}/decline`, { reason: 'conflict-of-interest' })).status).toBe(200);
   expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toEqual([]);
   expect((await service.call(COORDINATOR, 'get', path)).status).toBe(404);
-  await service.expectLeft(AttentionRaised, ({ dedupeKey }) => dedupeKey === `AL-10:alone:${caseRef}`);
+  await service.expectPublished(AttentionRaised, ({ dedupeKey }) => dedupeKey === `AL-10:alone:${caseRef}`);
+});
+
+test('an officer can end the access of a former lead, but not of the current lead', async () => {
+  const caseRef = await arrived();
+  const [{ supportRequestId, partnerId }] = (await service.call(COORDINATOR, 'get', '/api/support-requests')).body.items;
+  const path = `/api/support-requests/${supportRequestId as string}`;
+  const end = async () => (await service.call('olga.officer', 'post', `${path}/former-lead/end`, { partnerId })).status;
+  expect(await end()).toBe(422);
+  await service.call(COORDINATOR, 'post', `${path}/withdrawal`, { reason: 'funding' });
+  expect((await service.call('olga.officer', 'get', `${path}/matching`)).body).toMatchObject({ formerLead: { partnerId } });
+  service.clock.advance({ hours: 1 });
+  expect(await end()).toBe(200);
+  await service.due();
+  expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toEqual([]);
+  expect((await service.call(COORDINATOR, 'get', path)).status).toBe(404);
+  expect((await service.call('olga.officer', 'get', `${path}/matching`)).body).toMatchObject({ formerLead: null, barred: [] });
+  // Intake closes the handover with this message.
+  await service.expectPublished(SupportWithdrawn, (each) => each.caseRef === caseRef && each.at === service.clock.now().toISOString());
+  await service.expectPublished(AttentionRaised, ({ dedupeKey }) => dedupeKey === `AL-10:alone:${caseRef}`);
+});
+
+test('a person found to be a child after arriving gets the extra visits that are still ahead', async () => {
+  const caseRef = await arrived();
+  await service.requested(messageOf(ReturnRevised, { ...facts({ facts: { ...facts().facts, isChild: 'yes' } }), caseRef, revision: 2 }));
+  expect((await followUps(caseRef)).map(({ due }) => due)).toEqual(['2027-04-23', '2027-05-23', '2027-06-23', '2027-09-23', '2028-03-23']);
 });
 
 test('an interim lead can withdraw only for a conflict of interest', async () => {
@@ -419,7 +447,7 @@ test('an interim lead can withdraw only for a conflict of interest', async () =>
   expect(await withdraw('conflict-of-interest')).toBe(200);
   expect((await service.call(CASEWORKER, 'get', '/api/follow-ups')).body.items).toEqual([]);
   expect([(await service.call(COORDINATOR, 'get', path)).status, await withdraw('conflict-of-interest')]).toEqual([404, 404]);
-  await service.expectLeft(AttentionRaised, ({ dedupeKey }) => dedupeKey === `AL-10:alone:${caseRef}`);
+  await service.expectPublished(AttentionRaised, ({ dedupeKey }) => dedupeKey === `AL-10:alone:${caseRef}`);
 });
 
 test('a new lead during the journey confirms the arrival', async () => {
@@ -438,7 +466,7 @@ test('a new lead during the journey confirms the arrival', async () => {
   expect((await arrive(caseRef, body, OTHER)).status).toBe(201);
 });
 
-test('after a new place of risk, the lead stays until another partner confirms', async () => {
+test('after a new place of risk is recorded, the lead partner remains responsible until another partner confirms', async () => {
   await service.partner('ngo-harbour', { place: { premises: [] } });
   const caseRef = await onTheWay();
   await service.partner('ngo-lighthouse');
@@ -450,7 +478,7 @@ test('after a new place of risk, the lead stays until another partner confirms',
   expect((await alarm(caseRef, 'AL-10', 'critical')).audience).toContainEqual({ role: 'monitor' });
   const ended = await service.rows('SELECT end_reason AS reason FROM confirmation WHERE case_ref = $1', [caseRef]);
   expect(ended).toEqual([{ reason: 'revised' }]);
-  // Also when the flight is diverted meanwhile.
+  // The same applies if the flight is diverted meanwhile.
   await service.send(departed(caseRef, { version: 8, revision: 2, scheduledArrivalAt: '2027-03-23T13:00:00.000Z' }));
   await service.settled();
   expect((await arrive(caseRef, { condition: 'safe', at: LANDS })).status).toBe(201);
@@ -468,7 +496,7 @@ test('a partner barred during the journey loses access without a replacement', a
   const caseRef = await onTheWay();
   const [request] = await service.rows<{ id: string }>('SELECT support_request_id AS id FROM support_case WHERE case_ref = $1', [caseRef]);
   expect((await service.call('olga.officer', 'post', `/api/support-requests/${request!.id}/bar`, { partnerId })).status).toBe(200);
-  await service.expectLeft(SupportLapsed, about(caseRef));
+  await service.expectPublished(SupportLapsed, about(caseRef));
   const { audience } = await alarm(caseRef, 'AL-10', 'critical');
   expect(audience).toEqual([{ role: 'officer', organisation: 'authority-north' }, { role: 'monitor' }]);
   expect(await service.rows('SELECT partner_id FROM arrival WHERE case_ref = $1', [caseRef])).toEqual([{ partner_id: null }]);
@@ -492,7 +520,7 @@ test('a partner barred after an aborted journey learns nothing', async () => {
   expect(await tries()).toEqual([404, 404]);
 });
 
-test('an expired partner still meets the person, a suspended one does not', async () => {
+test('a partner with expired documents still meets the person, but a suspended partner does not', async () => {
   const caseRef = await onTheWay();
   const [{ id } = { id: '' }] = await service.rows<{ id: string }>('SELECT partner_id AS id FROM partner');
   const change = (body: object, version: string) => service.call(OPERATOR, 'patch', `/api/partners/${id}`, body, { 'if-match': version });
@@ -501,12 +529,13 @@ test('an expired partner still meets the person, a suspended one does not', asyn
   const lost = await alarm(caseRef, 'AL-10', 'critical');
   const awaited = () => service.rows<{ organisation: string }>('SELECT organisation FROM arrival WHERE case_ref = $1', [caseRef]);
   expect(await awaited()).toEqual([{ organisation: 'ngo-harbour' }]);
-  // It sees whom it meets, and intake opens name and contact to it for a promise that covers nothing any more.
+  // The partner still sees whom it is to meet, and intake gives it the person's name and contact details, although its confirmation covers
+  // no services.
   const arriving = async () => (await service.call(COORDINATOR, 'get', '/api/support-requests?arriving=true')).body.items as PartnerView[];
   expect(await arriving()).toMatchObject([
     { caseRef, scheduledArrivalAt: expect.anything(), confirmation: { lead: true, state: 'staying' } },
   ]);
-  const goesOn = await service.expectLeft(SupportConfirmed, (each) => each.caseRef === caseRef && each.version > 1);
+  const goesOn = await service.expectPublished(SupportConfirmed, (each) => each.caseRef === caseRef && each.version > 1);
   expect(goesOn).toMatchObject({ lead: true, organisation: 'ngo-harbour', validUntil: DEPARTED });
   expect((await arrive(caseRef, { condition: 'not-met', at: DEPARTED })).status).toBe(201);
   await service.partner('ngo-lighthouse');
@@ -514,16 +543,16 @@ test('an expired partner still meets the person, a suspended one does not', asyn
   await service.due();
   expect(await awaited()).toEqual([{ organisation: null }]);
   expect(await arriving()).toEqual([]);
-  await service.expectLeft(SupportLapsed, (each) => each.caseRef === caseRef && each.version > goesOn.version);
+  await service.expectPublished(SupportLapsed, (each) => each.caseRef === caseRef && each.version > goesOn.version);
   expect((await arrive(caseRef, { condition: 'safe', at: DEPARTED })).status).toBe(404);
-  // Those who know that support was lost hear apart that nobody is there any more, until somebody is.
-  const alone = await service.expectLeft(AttentionRaised, (each) => each.caseRef === caseRef && each.dedupeKey !== lost.dedupeKey && each.code === 'AL-10'); // prettier-ignore
+  // Users who already know of the lost support get a separate alert that there is no lead partner, until a partner takes the lead.
+  const alone = await service.expectPublished(AttentionRaised, (each) => each.caseRef === caseRef && each.dedupeKey !== lost.dedupeKey && each.code === 'AL-10'); // prettier-ignore
   const officers = { role: 'officer', organisation: 'authority-north' };
   expect([alone.severity, alone.audience, alone.reasons]).toEqual(['critical', [officers, { role: 'monitor' }], ['no-lead-partner']]);
   const [asked] = (await service.call(OTHER, 'get', '/api/support-requests?open=true')).body.items as PartnerView[];
   const services = asked?.services.map(({ code }) => code);
   expect((await service.confirm(OTHER, asked?.supportRequestId ?? '', { services })).status).toBe(201);
-  await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === alone.dedupeKey);
+  await service.expectPublished(AttentionCleared, ({ dedupeKey }) => dedupeKey === alone.dedupeKey);
 });
 
 test('alerts when the partner of a child abroad loses its child licence', async () => {
@@ -539,14 +568,14 @@ test('alerts when the partner of a child abroad loses its child licence', async 
   await alarm(caseRef, 'AL-10', 'critical');
 });
 
-test('each loss of support abroad raises its own alert', async () => {
+test('each loss of support abroad raises a separate alert', async () => {
   await service.partner('ngo-harbour');
   await service.partner('ngo-lighthouse');
   const message = facts();
   const { requestId } = await service.requested(message);
   for (const [user, services] of [
     [OTHER, ['SV-16']],
-    [COORDINATOR, EIGHT.filter((code) => code !== 'SV-16')],
+    [COORDINATOR, BASELINE_SERVICES.filter((code) => code !== 'SV-16')],
   ] as const)
     expect((await service.confirm(user, requestId, { services })).status).toBe(201);
   await service.send(departed(message.caseRef));
@@ -555,13 +584,13 @@ test('each loss of support abroad raises its own alert', async () => {
   for (const user of [OTHER, COORDINATOR] as const)
     await service.call(user, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'capacity' });
   await service.settled();
-  const losses = service.left(AttentionRaised, ({ caseRef, code }) => caseRef === message.caseRef && code === 'AL-10');
+  const losses = service.published(AttentionRaised, ({ caseRef, code }) => caseRef === message.caseRef && code === 'AL-10');
   expect(new Set(losses.map(({ dedupeKey }) => dedupeKey)).size).toBe(2);
-  const toldOf = (code: string) => losses.find(({ reasons }) => reasons.includes(code))?.audience.map((each) => each.organisation);
-  expect(toldOf('SV-16')).toContain('ngo-harbour');
-  expect(toldOf('SV-23')).not.toContain('ngo-lighthouse');
-  await service.send(messageOf(ReturnClosed, said(message.caseRef, 8)));
-  for (const loss of losses) await service.expectLeft(AttentionCleared, ({ dedupeKey }) => dedupeKey === loss.dedupeKey);
+  const alertedFor = (code: string) => losses.find(({ reasons }) => reasons.includes(code))?.audience.map((each) => each.organisation);
+  expect(alertedFor('SV-16')).toContain('ngo-harbour');
+  expect(alertedFor('SV-23')).not.toContain('ngo-lighthouse');
+  await service.send(messageOf(ReturnClosed, returnEvent(message.caseRef, 8)));
+  for (const loss of losses) await service.expectPublished(AttentionCleared, ({ dedupeKey }) => dedupeKey === loss.dedupeKey);
 });
 
 test.each([
@@ -584,12 +613,12 @@ test.each([
   if (isMet) await arrive(caseRef, { condition: 'safe', at: scheduledArrivalAt });
   await service.call(OTHER, 'post', `/api/support-requests/${requestId}/withdrawal`, { reason: 'capacity' });
   await service.settled();
-  const losses = service.left(AttentionRaised, (each) => each.caseRef === caseRef && each.code === 'AL-10');
+  const losses = service.published(AttentionRaised, (each) => each.caseRef === caseRef && each.code === 'AL-10');
   expect(losses).toMatchObject(isLost ? [{ severity: 'critical', reasons: ['SV-01'] }] : []);
   expect((await service.confirm(COORDINATOR, requestId, { services: ['SV-01'] })).status === 201).toBe(isLost);
 });
 
-test('an expired yearly declaration loses only the services still owed', async () => {
+test('when a partner’s yearly declaration expires, only the services that it still owes are lost', async () => {
   await service.partner('ngo-harbour', { partner: { conflictDeclaredOn: '2027-03-01' } });
   const change = { travelWindow: { earliest: '2027-03-22', latest: '2027-03-28' } };
   const [finished, followed] = [await onTheWay({}, change), await onTheWay({}, change)];
@@ -601,7 +630,7 @@ test('an expired yearly declaration loses only the services still owed', async (
   }
   await service.due();
   await service.settled();
-  const lost = (of: string) => service.left(AttentionRaised, ({ caseRef, code }) => caseRef === of && code === 'AL-10');
+  const lost = (of: string) => service.published(AttentionRaised, ({ caseRef, code }) => caseRef === of && code === 'AL-10');
   expect([finished, followed].map((caseRef) => lost(caseRef).map(({ reasons }) => reasons))).toEqual([[], [['SV-23', 'SV-26']]]);
 });
 
@@ -630,7 +659,7 @@ test('a replaced partner keeps no visit that was written concurrently', async ()
       tx.query(`UPDATE arrival SET version = version + 1;
           INSERT INTO follow_up (follow_up_id, case_ref, authority, partner_id, organisation, by_liaison, position, month, due_at, overdue_at, state, report)
           SELECT gen_random_uuid(), case_ref, authority, partner_id, organisation, false, 0, 0, now(), now(), 'recorded', '{}' FROM arrival`),
-    () => service.asSystem((tx) => service.app.get(ArrivalService).handOver(tx, led)),
+    () => service.asSystem((tx) => service.app.get(ArrivalService).reassignLead(tx, led)),
   );
   expect(await service.rows(`SELECT FROM follow_up WHERE organisation = 'ngo-harbour'`)).toEqual([]);
 });

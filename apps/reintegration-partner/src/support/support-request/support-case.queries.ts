@@ -9,21 +9,21 @@ export interface CaseUpsert {
   readonly authority: string;
   readonly revision: number;
   readonly refusedRevision: number | null;
-  /** The revision, if it says yes or no to visits; else 0. */
+  /** The revision if it records consent to or refusal of visits, otherwise 0. */
   readonly choiceRevision: number;
   readonly choiceDeclined: boolean;
   readonly recordedAt: string;
-  /** The revision, if intake will say whether it is paused; else 0. */
+  /** The revision, if intake will report whether it is paused. Otherwise 0. */
   readonly revisionToCheck: number;
   readonly requestId: string;
 }
 
 export interface CaseUpserted {
   readonly caseRef: string;
-  /** Of the directory, to save asking for it apart. */
+  /** The directory version, which saves a separate query. */
   readonly directoryVersion: string;
   readonly requestVersion: number;
-  /** That the newest departure, end or reopening of the return named. */
+  /** The revision named in the return's newest departure, end or reopening event. */
   readonly eventRevision: number;
   readonly readyRevision: number;
   readonly phase: CasePhase;
@@ -33,7 +33,7 @@ export interface CaseUpserted {
   readonly arrivesBy: string | null;
 }
 
-/** Of `support_case c`. */
+/** An SQL expression on `support_case c`: the day of a removal without clearance. */
 const LEFT_ON = `CASE WHEN c.phase = 'departed'
   THEN (SELECT (a.departed_at AT TIME ZONE 'UTC')::date FROM arrival a WHERE a.case_ref = c.case_ref AND a.outside) END`;
 const ARRIVES_BY = `CASE WHEN c.phase = 'departed' THEN (
@@ -42,9 +42,8 @@ const ARRIVES_BY = `CASE WHEN c.phase = 'departed' THEN (
   FROM arrival a WHERE a.case_ref = c.case_ref) END`;
 
 /**
- * Locks or makes the cases whose revision is the newest seen, in one order for all; those that are missing in the answer are
- * stale. A later revision re-opens a refused return (docs/concepts/lifecycle.md#states), unless it keeps the refusal; a withdrawn one stays
- * ended.
+ * Locks or creates, in a fixed order, the cases for which this is the newest revision. Cases missing from the result are stale. A later
+ * revision reopens a refused return unless it keeps the refusal (docs/concepts/lifecycle.md#states). A withdrawn return stays ended.
  */
 export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<Map<string, CaseUpserted>> {
   const upserted = await tx.query<CaseUpserted[]>(
@@ -54,7 +53,7 @@ export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<
        CASE WHEN r."choiceRevision" > 0 THEN r."recordedAt" END, r."recordedAt", 1, r."requestId", r."revisionToCheck"
      FROM jsonb_to_recordset($1::jsonb) AS r ("caseRef" uuid, authority text, revision integer, "refusedRevision" integer,
        "choiceRevision" integer, "choiceDeclined" boolean, "recordedAt" timestamptz, "requestId" uuid, "revisionToCheck" integer)
-     -- Of an erased person nothing is kept that arrives late, or again.
+     -- Late or repeated messages about an erased person are not stored.
      WHERE NOT EXISTS (SELECT FROM erased_case e WHERE e.case_ref = r."caseRef")
      ORDER BY r."caseRef"
      ON CONFLICT (case_ref) DO UPDATE SET
@@ -65,7 +64,7 @@ export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<
        choice_at = coalesce(excluded.choice_at, c.choice_at),
        phase = CASE WHEN c.phase = 'refused' AND coalesce(excluded.refused_revision, excluded.revision) > c.event_revision THEN 'open' ELSE c.phase END
      WHERE excluded.revision > c.revision
-     RETURNING case_ref AS "caseRef", request_version AS "requestVersion", event_revision AS "eventRevision", ready_revision AS "readyRevision", phase, support_lost AS "supportLost", barred_partners::text[] AS barred, NULL AS "leftOn",
+     RETURNING case_ref AS "caseRef", request_version AS "requestVersion", event_revision AS "eventRevision", ready_revision AS "readyRevision", phase, support_lost AS "supportLost", (barred_partners || partners_kept_from(case_ref))::text[] AS barred, NULL AS "leftOn",
        NULL AS "arrivesBy", (SELECT d.version::text FROM directory_version d) AS "directoryVersion"`,
     [JSON.stringify(rows)],
   );
@@ -78,7 +77,10 @@ export async function upsertCases(tx: Tx, rows: readonly CaseUpsert[]): Promise<
 
 type DaysOfLeaving = Pick<CaseUpserted, 'caseRef' | 'leftOn' | 'arrivesBy'>;
 
-/** By itself: a statement that has waited for the lock of a departure sees its phase, and not its arrival. */
+/**
+ * Reads the departure and arrival days in a separate statement. A statement that waited for a departure's lock sees the case's new phase
+ * but not the new arrival row.
+ */
 async function daysOfLeaving(tx: Tx, caseRefs: readonly string[]): Promise<Map<string, DaysOfLeaving>> {
   if (caseRefs.length === 0) return new Map();
   const rows = await tx.query<DaysOfLeaving[]>(
@@ -88,18 +90,21 @@ async function daysOfLeaving(tx: Tx, caseRefs: readonly string[]): Promise<Map<s
   return new Map(rows.map((row) => [row.caseRef, row]));
 }
 
-/** Of superseded revisions with a yes or no to visits, under the lock of the cases: answers those abroad whose last word it is. */
-export async function noteChoices(
+/**
+ * Stores choices about visits from superseded revisions, and returns the departed cases for which they are the latest. The cases must be
+ * locked.
+ */
+export async function recordVisitChoices(
   tx: Tx,
-  said: readonly Pick<CaseUpsert, 'caseRef' | 'revision' | 'choiceDeclined' | 'recordedAt'>[],
+  choices: readonly Pick<CaseUpsert, 'caseRef' | 'revision' | 'choiceDeclined' | 'recordedAt'>[],
 ): Promise<string[]> {
-  if (said.length === 0) return [];
+  if (choices.length === 0) return [];
   const [noted] = await tx.query<[{ caseRef: string; isAbroad: boolean }[], number]>(
     `UPDATE support_case c SET choice_revision = r.revision, choice_declined = r.declined, choice_at = r.at
      FROM unnest($1::uuid[], $2::integer[], $3::boolean[], $4::timestamptz[]) AS r (case_ref, revision, declined, at)
      WHERE c.case_ref = r.case_ref AND r.revision > c.choice_revision AND r.revision < c.revision
      RETURNING c.case_ref AS "caseRef", c.phase = 'departed' AS "isAbroad"`,
-    (['caseRef', 'revision', 'choiceDeclined', 'recordedAt'] as const).map((field) => said.map((each) => each[field])),
+    (['caseRef', 'revision', 'choiceDeclined', 'recordedAt'] as const).map((field) => choices.map((each) => each[field])),
   );
   return noted.flatMap(({ caseRef, isAbroad }) => (isAbroad ? [caseRef] : []));
 }
@@ -113,8 +118,8 @@ export type PhaseEvent = {
 };
 
 /**
- * Records what happened to the return, if it is newer than what is on record; answers the cases it changed. An event seen before
- * the facts leaves a row of revision 0: a withdrawal then stands when the facts arrive. What is left of an erased case can only end.
+ * Records each return's phase if the event is newer than the stored one, and returns the changed cases. An event that arrives before the
+ * facts creates a row with revision 0, so that a withdrawal still applies later. An erased case can only be ended.
  */
 export async function recordPhases(tx: Tx, events: readonly PhaseEvent[]): Promise<Map<string, { phase: CasePhase; before: CasePhase }>> {
   const refs = events.map((event) => event.caseRef);
@@ -142,9 +147,9 @@ export async function recordPhases(tx: Tx, events: readonly PhaseEvent[]): Promi
 }
 
 /**
- * An approval or its suspension brings nobody back and revives nothing: a restored intake sends them also where it has forgotten a
- * departure or an end. A return that really goes on is reopened, and the newest of them is kept in case it has overtaken word of that.
- * Returns the cases whose suspension began or ended.
+ * Records approvals and suspensions. They never undo a departure or an end, because a restored intake may have lost those events. A return
+ * that really continues is reopened, and the newest event is kept in case it arrived before the reopening. Returns the cases whose
+ * suspension began or ended.
  */
 export async function recordApprovals(tx: Tx, events: readonly PhaseEvent[]): Promise<string[]> {
   const before = await tx.query<{ caseRef: string; phase: CasePhase }[]>(
@@ -173,16 +178,16 @@ export const NEED = `(jsonb_build_object('authority', r.authority, 'country', r.
   'services', r.services, 'heads', jsonb_build_object('persons', r.persons, 'children', r.children, 'adults', r.adults),
   'ageBand', r.age_band, 'gender', r.gender, 'companionGenders', r.companion_genders, 'languages', r.languages, 'childCapable', r.child_capable,
   'accessibility', r.accessibility, 'excludedPlaces', r.excluded_places, 'monitoringDeclined', r.monitoring_declined, 'leftOn', r.left_on)
-  || jsonb_strip_nulls(jsonb_build_object('host', r.host)))`;
+  || jsonb_strip_nulls(jsonb_build_object('host', r.host, 'shelterNeeds', r.shelter_needs)))`;
 
-/** Locks cases in one order for all. Those without a request yet are not answered. */
+/** Locks cases in a fixed order. Cases without a request are left out of the result. */
 export async function lockCases(tx: Tx, caseRefs: readonly string[]): Promise<Map<string, SupportCase>> {
   if (caseRefs.length === 0) return new Map();
   await tx.query('SELECT FROM support_case WHERE case_ref = ANY ($1) ORDER BY case_ref FOR UPDATE', [caseRefs]);
   return readCases(tx, caseRefs);
 }
 
-/** Locks the cases of these requests, in one order for all; with the version of the directory, to save asking for it apart. */
+/** Locks the cases of these requests in a fixed order. It also returns the directory version, which saves a separate query. */
 export async function lockCasesOf(
   tx: Tx,
   requestIds: readonly string[],
@@ -196,11 +201,11 @@ export async function lockCasesOf(
   return { caseRefs: rows.map((row) => row.caseRef), directoryVersion: rows[0]?.version ?? null };
 }
 
-/** `beforeRevision`: with the request of the last revision before the case's own, to compare with. */
+/** Reads these cases. With `beforeRevision`, it reads the request of the previous revision instead, for comparison. */
 export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevision = false): Promise<Map<string, SupportCase>> {
   const rows = await tx.query<SupportCase[]>(
     `SELECT c.case_ref AS "caseRef", c.authority, c.revision, c.revised_at AS "revisedAt", c.phase, c.request_version AS "requestVersion",
-       c.support_lost AS "supportLost", c.barred_partners::text[] AS barred, r.support_request_id AS "requestId", r.nobody_for AS "nobodyFor",
+       c.support_lost AS "supportLost", (c.barred_partners || partners_kept_from(c.case_ref))::text[] AS barred, r.support_request_id AS "requestId", r.nobody_for AS "nobodyFor",
        ${REQUEST_NUMBER} AS "requestNumber", r.provisional, ${IS_PAUSED} AS paused, coalesce(r.country, (SELECT b.country FROM support_request b
          WHERE b.case_ref = c.case_ref AND b.country IS NOT NULL ORDER BY b.revision DESC LIMIT 1)) AS destination,
        r.partners_asked AS "partnersAsked", ${NEED} AS need, ${ARRIVES_BY} AS "arrivesBy",
@@ -218,7 +223,7 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
         FROM confirmation k JOIN partner_place pl USING (partner_place_id)
         WHERE k.case_ref = c.case_ref AND k.${IS_LIVE}) AS confirmations,
        (SELECT coalesce(jsonb_agg(jsonb_build_object('offerId', o.offer_id, 'partnerId', o.partner_id, 'services', o.services,
-           'state', o.state, 'declineReason', o.decline_reason, 'organisation', o.organisation, 'placeId', o.partner_place_id,
+           'state', o.state, 'declineReason', o.decline_reason, 'declined', o.declined_services, 'organisation', o.organisation, 'placeId', o.partner_place_id,
            'byLiaison', o.by_liaison, 'version', o.version, 'reminded', o.reminded_at IS NOT NULL, 'pause', o.pause) ORDER BY o.offer_id), '[]')
         FROM offer o WHERE o.case_ref = c.case_ref) AS offers
      FROM support_case c JOIN LATERAL (
@@ -230,15 +235,15 @@ export async function readCases(tx: Tx, caseRefs: readonly string[], beforeRevis
   return new Map(rows.map((row) => [row.caseRef, completed(row)]));
 }
 
-/** Offers and promises each take from the other what their own rows do not say. */
+/** Fills in the fields that offers and confirmations derive from each other. */
 const completed = (row: SupportCase): SupportCase => ({
   ...row,
-  offers: row.offers.map((offer) => withoutPromise(offer, row)),
+  offers: row.offers.map((offer) => endedIfInterim(offer, row)),
   confirmations: row.confirmations.map((each) => ({ ...each, byLiaison: isAskedByLiaison(row, each.partnerId) })),
 });
 
-/** Of a partner that only stays until another one leads (`showToWhoStays`) nothing is kept: it may be asked anew, unless it has said no. */
-function withoutPromise(offer: OfferRow, { confirmations }: SupportCase): OfferRow {
+/** Treats the offer of an interim lead (`showToInterimLeads`) as ended. The partner may be asked again, unless it has declined. */
+function endedIfInterim(offer: OfferRow, { confirmations }: SupportCase): OfferRow {
   if (offer.state !== 'confirmed' || confirmations.some(({ partnerId }) => partnerId === offer.partnerId)) return offer;
   return { ...offer, state: offer.declineReason === null ? 'released' : 'withdrawn' };
 }
@@ -259,33 +264,34 @@ export interface RequestRow {
   readonly need: SupportNeed;
   readonly nobodyFor: readonly string[];
   readonly partnersAsked: number;
-  /** Of the request that it amends; null: it gets a new number. */
+  /** The number of the request that this request amends, or null if it gets a new number. */
   readonly sharedNumber: string | null;
   readonly provisional: boolean;
 }
 
-/** Returns the request number of each case. */
+/** Inserts the requests, and returns the request number of each case. */
 export async function insertRequests(tx: Tx, rows: readonly RequestRow[], at: Date): Promise<Map<string, string>> {
-  // A property comes first: V8 needs microseconds for each one that follows a leading spread.
+  // Puts a property before the spreads, because V8 needs microseconds for each property that follows a leading spread.
   const records = rows.map(({ caseRef, need, ...row }) => ({ caseRef, ...row, ...need, ...need.heads, ...need.window }));
   const inserted = await tx.query<{ caseRef: string; number: string }[]>(
     `INSERT INTO support_request AS r (support_request_id, case_ref, revision, version, authority, country, region, earliest, latest,
        services, nobody_for, partners_asked, persons, children, adults, age_band, gender, companion_genders, languages, child_capable, accessibility,
-       excluded_places, monitoring_declined, left_on, shared_number, provisional, host, created_at)
+       excluded_places, monitoring_declined, left_on, shared_number, provisional, host, shelter_needs, created_at)
      SELECT "requestId", "caseRef", revision, version, authority, country, region, earliest, latest, services, "nobodyFor",
        "partnersAsked", persons, children, adults, "ageBand", gender, "companionGenders", languages, "childCapable", accessibility, "excludedPlaces",
-       "monitoringDeclined", "leftOn", "sharedNumber", provisional, host, $2
+       "monitoringDeclined", "leftOn", "sharedNumber", provisional, host, "shelterNeeds", $2
      FROM jsonb_to_recordset($1::jsonb) AS r ("requestId" uuid, "caseRef" uuid, revision integer, version integer, authority text,
        country text, region text, earliest date, latest date, services jsonb, "nobodyFor" text[], "partnersAsked" integer,
        persons integer, children integer, adults integer, "ageBand" text, gender text, "companionGenders" text[], languages text[], "childCapable" boolean,
-       accessibility text[], "excludedPlaces" text[], "monitoringDeclined" boolean, "leftOn" date, "sharedNumber" bigint, provisional boolean, host jsonb)
+       accessibility text[], "excludedPlaces" text[], "monitoringDeclined" boolean, "leftOn" date, "sharedNumber" bigint, provisional boolean, host jsonb,
+       "shelterNeeds" text[])
      RETURNING r.case_ref AS "caseRef", ${REQUEST_NUMBER} AS number`,
     [JSON.stringify(records), at],
   );
   return new Map(inserted.map(({ caseRef, number }) => [caseRef, number]));
 }
 
-/** Fewer or other partners than before are asked for a request that stands. */
+/** Updates current requests after the set of asked partners has changed. */
 export async function updateRequests(
   tx: Tx,
   rows: readonly {
@@ -308,15 +314,19 @@ export async function updateRequests(
   return new Map(updated.map((row) => [row.caseRef, row.version]));
 }
 
-/** After a departure, or its end: the request says it, since a partner that is asked sees nothing else of the case. */
-export async function noteLeaving(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+/**
+ * Copies the departure date to the request, or clears it, because a partner that is asked for support can read only the request, not the
+ * case.
+ */
+export async function recordLeaving(tx: Tx, caseRefs: readonly string[]): Promise<void> {
   if (caseRefs.length === 0) return;
   await tx.query(
     `UPDATE support_request r SET left_on = ${LEFT_ON} FROM support_case c
      WHERE c.case_ref = ANY ($1) AND r.support_request_id = c.support_request_id AND r.left_on IS DISTINCT FROM ${LEFT_ON}`,
     [caseRefs],
   );
-  // As `withJourneyAsKnown`, for a revision that has overtaken the departure.
+  // Keeps the journey's known country and dates when a revision arrived before the departure message. This is the SQL equivalent of
+  // `withJourneyAsKnown`.
   await tx.query(
     `UPDATE support_request r SET country = coalesce(r.country, b.country), region = CASE WHEN r.country IS NULL THEN b.region ELSE r.region END,
        earliest = coalesce(r.earliest, b.earliest), latest = coalesce(r.latest, b.latest)

@@ -6,13 +6,13 @@ import type { Tx } from '@safeguard/persistence';
 import { Problem } from '@safeguard/platform';
 import { ArrivalService } from '../arrival/arrival.service.js';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
-import { lastingObstacles, promiseObstacles } from '../../matching/continued-eligibility.js';
+import { continuedSuitabilityBlockers, confirmationBlockers } from '../../matching/continued-eligibility.js';
 import { matchPartners } from '../../matching/match-partners.js';
 import { hasLeftOutside, hostNeedFrom } from '../../catalogue/need/support-need.js';
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
 import { PartnerDirectory } from '../../matching/partner-directory.service.js';
 import { SupportOutbox } from './support-outbox.service.js';
-import { noteTermsSeen, noteTermsSent } from './amendment.queries.js';
+import { recordTermsSeen, recordTermsSent } from './amendment.queries.js';
 import type { OfferSettled, Plan, Step } from './case-effects.js';
 import { CaseEffectsService } from './case-effects.service.js';
 import { uncoveredServices } from './coverage.js';
@@ -24,17 +24,17 @@ import { needFromNow, soughtAbroad, VISITS } from './remaining-need.js';
 import { renewOffer, settleOffers } from './offer.queries.js';
 import { planClosed, planRequest } from './plan-request.js';
 import type { CaseOnRecord, FindPartners } from './plan-request.js';
-import { housesElsewhere, isClosed, isLeading } from './support-case.js';
+import { hasHousingMoved, isClosed, isLeading } from './support-case.js';
 import type { CasePhase, ConfirmationRow, LetterKind, OfferRow, SupportCase } from './support-case.js';
-import { lockCases, lockCasesOf, noteLeaving, readCases, readNeed, recordApprovals, recordPhases } from './support-case.queries.js';
+import { lockCases, lockCasesOf, recordLeaving, readCases, readNeed, recordApprovals, recordPhases } from './support-case.queries.js';
 import type { PhaseEvent } from './support-case.queries.js';
-import { attentionCleared, noteKey, silenceOver } from './support-messages.js';
+import { attentionCleared, noteKey, clearUnansweredAlerts } from './support-messages.js';
 
-/** The same for every cause, and for whoever asks. */
+/** The error for a paused request. It is the same for every cause and every caller. */
 export const requestPaused = (): Problem =>
   new Problem('request-paused', 409, 'The support request is paused. Try again when the pause has ended.');
 
-/** A case after the answers of a batch. */
+/** A case after a batch of confirmations. */
 export interface Confirmed {
   readonly before: SupportCase;
   readonly confirmations: readonly ConfirmationRow[];
@@ -42,16 +42,17 @@ export interface Confirmed {
 }
 
 export interface Ending {
-  /** Confirmations that end besides those the need has outgrown. */
+  /** Confirmations that end in addition to those that no longer cover the need. */
   readonly ended?: ReadonlySet<string>;
   readonly withdrawn?: ReadonlyMap<string, DeclineReason>;
-  /** The cases as partners were asked, where the days have changed since. */
+  /** The cases as they were when partners were asked, if the dates have changed since. */
   readonly asked?: ReadonlyMap<string, SupportCase>;
 }
 
 /**
- * Everything that asks, releases and ends: the one place that moves a support case. Always under the case's lock. One partner's answer
- * moves what others are asked, of whom it may see nothing: that is done by the service, in the transaction of the answer.
+ * The only place that changes a support case by asking partners, releasing offers and ending confirmations. It always works under the
+ * case's lock. One partner's reply changes offers that the partner may not see, so the service makes those changes itself, in the same
+ * transaction.
  */
 @Injectable()
 export class SupportCaseService {
@@ -63,12 +64,15 @@ export class SupportCaseService {
     private readonly outbox: SupportOutbox,
   ) {}
 
-  /** Take the time afterwards: of an alert and its end the later one counts, and whoever held the lock may have said either. */
+  /**
+   * Locks the cases. Read the clock only afterwards: the later timestamp decides whether an alert is raised or cleared, and the previous
+   * lock holder may have sent either message.
+   */
   lock(tx: Tx, caseRefs: readonly string[]): Promise<Map<string, SupportCase>> {
     return asSystem(tx, () => lockCases(tx, caseRefs));
   }
 
-  /** Locks the cases of these requests; the directory is fresh for them afterwards. */
+  /** Locks the cases of these requests, and refreshes the directory for them. */
   lockFor(tx: Tx, requestIds: readonly string[]): Promise<Map<string, SupportCase>> {
     return asSystem(tx, async () => {
       const { caseRefs, directoryVersion } = await lockCasesOf(tx, requestIds);
@@ -80,7 +84,10 @@ export class SupportCaseService {
     });
   }
 
-  /** Whom to ask, whom to release, what ends; the directory must be fresh for the need's destination. */
+  /**
+   * Plans which partners to ask, which offers to release and which confirmations end. The directory must be fresh for the need's
+   * destination.
+   */
   plan(
     onRecord: CaseOnRecord<ConfirmationRow, OfferRow>,
     now: Pick<SupportCase, 'need' | 'phase' | 'supportLost' | 'barred' | 'endedWell' | 'arrivesBy'>,
@@ -89,11 +96,11 @@ export class SupportCaseService {
     const { phase, supportLost, barred } = now;
     if (isClosed(phase)) return { ...planClosed(onRecord), covered: false };
     const today = dayOf(at);
-    // Of somebody who is there nothing is asked again, unless it was lost, or nobody waited for it to be promised.
-    const isWanting = supportLost || hasLeftOutside(now.need);
+    // After the departure nothing is requested again, unless support was lost or the person was removed before it was confirmed.
+    const lacksSupport = supportLost || hasLeftOutside(now.need);
     const needed = (need: SupportNeed): SupportNeed => {
       if (phase !== 'departed') return hostNeedFrom(need, today);
-      return isWanting ? this.neededNow({ ...now, need }, at) : soughtAbroad(need);
+      return lacksSupport ? this.neededNow({ ...now, need }, at) : soughtAbroad(need);
     };
     const need = needed(now.need);
     const before = { ...onRecord, need: onRecord.need === null ? null : needed(onRecord.need) };
@@ -107,39 +114,45 @@ export class SupportCaseService {
       find,
       ({ placeId, partnerId }) => {
         const place = this.directory.place(placeId);
-        return place !== undefined && !barred.includes(partnerId) && lastingObstacles(place, need, []).length === 0;
+        return place !== undefined && !barred.includes(partnerId) && continuedSuitabilityBlockers(place, need, []).length === 0;
       },
-      // Help does not end with the days of arrival that it was promised for.
-      (promise, gaps) =>
-        gaps.every((gap) => phase === 'departed' && gap === 'date') && this.canKeep(promise, { need, phase, barred }, today),
+      // After the departure, a confirmation is kept even if its covered arrival dates have passed, because support continues beyond them.
+      (confirmed, gaps) =>
+        gaps.every((gap) => phase === 'departed' && gap === 'date') && this.canKeep(confirmed, { need, phase, barred }, today),
     );
-    // What awaits somebody's word is asked of nobody else, and counts for nothing yet.
+    // A confirmation that awaits a reply does not count yet, but no other partner is asked for the services that it covers.
     const counting = plan.kept.filter(({ state }) => state === 'standing');
     const covered = uncoveredServices(need, counting).length === 0;
-    // Without a place and a date to come nobody can be asked: that is the authority's turn, not a want of partners.
+    // Without a destination and a future date no partner can be asked. The authority must act, so this is not a lack of partners.
     const isAskable = need.country !== null && need.window !== null && need.window.latest >= today;
-    // Whoever is there and loses a promise, or has nobody who leads, needs others from today on, also when the days of the journey are past.
-    const isLeft =
-      phase === 'departed' && !isWanting && (!plan.kept.some(isLeading) || plan.ended.some(({ state }) => state === 'standing'));
-    if (isLeft) return this.plan(onRecord, { ...now, supportLost: true }, at);
+    // A departed person who loses a confirmation, or has no lead partner, needs other partners from today, even after the travel dates.
+    const isLeftAlone =
+      phase === 'departed' && !lacksSupport && (!plan.kept.some(isLeading) || plan.ended.some(({ state }) => state === 'standing'));
+    if (isLeftAlone) return this.plan(onRecord, { ...now, supportLost: true }, at);
     return { ...plan, covered, ...(isAskable ? {} : { nobodyFor: [] }) };
   }
 
-  /** Whether the partner, as the directory has it now, can still do what it promised. */
-  canKeep(promise: ConfirmationRow, { need, phase, barred }: Pick<SupportCase, 'need' | 'phase' | 'barred'>, today: string): boolean {
-    const { placeId, partnerId, services } = promise;
-    if (barred.includes(partnerId) || housesElsewhere(promise, { need, phase }) || this.keepsTooFew(promise, need)) return false;
+  /** Whether the partner, according to the current directory, can still honour its confirmation. */
+  canKeep(confirmed: ConfirmationRow, { need, phase, barred }: Pick<SupportCase, 'need' | 'phase' | 'barred'>, today: string): boolean {
+    const { placeId, partnerId, services } = confirmed;
+    if (barred.includes(partnerId) || hasHousingMoved(confirmed, { need, phase }) || this.reservesTooFew(confirmed, need)) return false;
     const [place, hasLeft] = [this.directory.place(placeId), phase === 'departed'];
-    return place === undefined ? hasLeft : promiseObstacles(place, { need, hasLeft }, services, today).length === 0;
+    return place === undefined ? hasLeft : confirmationBlockers(place, { need, hasLeft }, services, today).length === 0;
   }
 
-  /** Service by service: an eighteenth birthday outgrows what is counted by adults, and must end no other promise. */
-  keepsTooFew(promise: ConfirmationRow, { services, heads }: SupportNeed): boolean {
-    const promised = services.filter(({ code }) => promise.services.includes(code));
-    return promised.some(({ code }) => this.catalogues.terms(code, heads).units > this.catalogues.terms(code, promise).units);
+  /**
+   * Whether the confirmation reserves too few places. Checks each service separately: an eighteenth birthday can exceed the places that are
+   * counted per adult, but must not end other confirmations.
+   */
+  reservesTooFew(confirmed: ConfirmationRow, { services, heads }: SupportNeed): boolean {
+    const confirmedServices = services.filter(({ code }) => confirmed.services.includes(code));
+    return confirmedServices.some(({ code }) => this.catalogues.terms(code, heads).units > this.catalogues.terms(code, confirmed).units);
   }
 
-  /** Plans anew after an answer, a loss, a silence or a change of the directory, and says so where who is asked has changed. */
+  /**
+   * Plans again after a partner's reply, a loss of support, a missed deadline or a directory change. Publishes the request if the set of
+   * asked partners has changed.
+   */
   async replan(tx: Tx, cases: readonly SupportCase[], at: Date, ending: Ending = {}): Promise<void> {
     await this.directory.refresh(
       tx,
@@ -152,20 +165,24 @@ export class SupportCaseService {
       const supportLost = each.supportLost || gone.some(({ state }) => state === 'standing');
       const { need } = asked?.get(each.caseRef) ?? each;
       const plan = this.plan({ need, confirmations, offers: each.offers }, { ...each, supportLost }, at);
-      return { of: each, plan: { ...plan, ended: [...plan.ended, ...gone] }, lossIsNews: !isClosed(each.phase), endedBy: 'time', ...how };
+      return { of: each, plan: { ...plan, ended: [...plan.ended, ...gone] }, alertsOnLoss: !isClosed(each.phase), endedBy: 'time', ...how };
     });
-    // A confirmed arrival outlasts a departure that is taken back. Nobody takes it over then, but who must let go does.
+    // A confirmed arrival survives a retracted departure. No new partner takes the arrival over then, but an excluded partner is removed
+    // from it.
     const unled = cases
       .filter(({ phase }) => phase !== 'departed')
       .map(({ caseRef }) => ({ caseRef, partnerId: null, organisation: null }));
     await asSystem(tx, async () => {
-      await this.effects.carryOut(tx, steps, at);
-      await this.arrivals.handOver(tx, unled);
-      await this.effects.sayWhoIsAsked(tx, cases, steps);
+      await this.effects.applyPlans(tx, steps, at);
+      await this.arrivals.reassignLead(tx, unled);
+      await this.effects.publishPartnersAsked(tx, cases, steps);
     });
   }
 
-  /** After answers of a batch: settles their offers, releases whom nobody need hear any more, asks for what is still missing. */
+  /**
+   * Runs after a batch of confirmations: settles their offers, releases offers that need no reply, and requests the services that are still
+   * missing.
+   */
   async confirmed(
     tx: Tx,
     answered: readonly Confirmed[],
@@ -175,27 +192,27 @@ export class SupportCaseService {
   ): Promise<void> {
     const steps = answered.map(({ before, confirmations, offers: now }): Step => {
       const plan = this.plan({ need: before.need, confirmations, offers: now }, before, at);
-      return { of: { ...before, offers: now }, plan, lossIsNews: true, endedBy: 'time' };
+      return { of: { ...before, offers: now }, plan, alertsOnLoss: true, endedBy: 'time' };
     });
     const settled = offers.map(({ offerId, services }): OfferSettled => ({ offerId, state: 'confirmed', services }));
     const before = answered.map((each) => each.before);
     await asSystem(tx, async () => {
-      await noteTermsSeen(
+      await recordTermsSeen(
         tx,
         settled.map(({ offerId }) => offerId),
       );
-      await this.effects.carryOut(tx, steps, at, [...messages, ...this.cleared(offers, at)], settled);
-      await this.effects.sayWhoIsAsked(tx, before, steps);
+      await this.effects.applyPlans(tx, steps, at, [...messages, ...this.cleared(offers, at)], settled);
+      await this.effects.publishPartnersAsked(tx, before, steps);
     });
   }
 
-  /** What a case needs of whoever says yes today. */
+  /** Returns what a case needs from a partner that confirms today. */
   neededNow({ need, phase, endedWell, arrivesBy }: Pick<SupportCase, 'need' | 'phase' | 'endedWell' | 'arrivesBy'>, at: Date): SupportNeed {
     const keptDaysOf = (code: ServiceCode): number => (endedWell === true && code === VISITS ? 0 : this.catalogues.entry(code).keptDays);
     return phase === 'departed' ? needFromNow(need, dayOf(at), keptDaysOf, arrivesBy) : hostNeedFrom(need, dayOf(at));
   }
 
-  /** As it stands, without waiting for anybody; whole, also for a caller who may see the request and none of its promises. */
+  /** Reads cases without locking. It reads as the system, so the result is complete even for a caller who may not see the confirmations. */
   read(tx: Tx, caseRefs: readonly string[]): Promise<Map<string, SupportCase>> {
     return asSystem(tx, () => readCases(tx, caseRefs));
   }
@@ -206,25 +223,25 @@ export class SupportCaseService {
     await this.outbox.add(tx, [...over.map(({ noteId }) => attentionCleared(noteKey(noteId), at)), ...answered]);
   }
 
-  /** Writes to the partners of open offers, as far as they can be written to. */
-  async write(tx: Tx, offerIds: readonly string[], kind: LetterKind, at: Date, options: LetterOptions = {}): Promise<void> {
+  /** Mails the partners of these offers that can be reached by letter. */
+  async sendLetters(tx: Tx, offerIds: readonly string[], kind: LetterKind, at: Date, options: LetterOptions = {}): Promise<void> {
     if (offerIds.length === 0) return;
     const letters = await asSystem(tx, async () => {
       if (kind === 'offer' && options.despitePause !== true) await withholdOffers(tx, offerIds);
-      // Every letter names the changes so far, so none of them needs another.
-      await noteTermsSent(tx, offerIds);
+      // Every letter covers all changes so far, so no further letter is needed for them.
+      await recordTermsSent(tx, offerIds);
       return insertLetters(tx, offerIds, kind, at, options);
     });
     const alerts = kind === 'offer' ? await asSystem(tx, () => alertCoordinators(tx, offerIds, at)) : [];
     await this.outbox.add(tx, [...letters.map(letterDue), ...alerts]);
   }
 
-  /** The partners have confirmed the request as it is now. */
-  noteSeen(tx: Tx, offerIds: readonly string[]): Promise<void> {
-    return asSystem(tx, () => noteTermsSeen(tx, offerIds));
+  /** Records that the partners have confirmed the current request. */
+  recordSeen(tx: Tx, offerIds: readonly string[]): Promise<void> {
+    return asSystem(tx, () => recordTermsSeen(tx, offerIds));
   }
 
-  /** T-04 begins again for an offer whose partner was kept waiting. */
+  /** Restarts the reply period (T-04) for an offer whose partner was kept waiting. */
   async renew(tx: Tx, offer: OfferRow, at: Date): Promise<void> {
     await this.directory.refresh(tx, []);
     const { remindAt, answerDueAt } = this.effects.answerTimesOf(at)(offer.placeId);
@@ -232,12 +249,12 @@ export class SupportCaseService {
     await this.outbox.add(tx, this.cleared([offer], at));
   }
 
-  /** Closes the alert of a silence that was broken. */
+  /** Clears the reminder alerts of offers that got a reply. */
   cleared(offers: readonly OfferRow[], at: Date): object[] {
-    return offers.filter((offer) => offer.reminded).flatMap((offer) => silenceOver(offer.offerId, at));
+    return offers.filter((offer) => offer.reminded).flatMap((offer) => clearUnansweredAlerts(offer.offerId, at));
   }
 
-  /** Need of a request, also of one that is superseded; null when there is none. */
+  /** Returns a request's need, even if it is superseded, or null if there is none. */
   needOf(tx: Tx, requestId: string): Promise<SupportNeed | null> {
     return readNeed(tx, requestId);
   }
@@ -250,7 +267,7 @@ export class SupportCaseService {
     return recordApprovals(tx, events);
   }
 
-  noteLeaving(tx: Tx, caseRefs: readonly string[]): Promise<void> {
-    return noteLeaving(tx, caseRefs);
+  recordLeaving(tx: Tx, caseRefs: readonly string[]): Promise<void> {
+    return recordLeaving(tx, caseRefs);
   }
 }

@@ -6,12 +6,12 @@ import type { LiveConfirmation, OfferOnRecord } from './plan-request.js';
 export const CASE_PHASES = ['open', 'approved', 'suspended', 'refused', 'withdrawn', 'departed'] as const;
 export type CasePhase = (typeof CASE_PHASES)[number];
 
-/** Nothing is asked and nothing kept any more. */
+/** A closed case has no offers and no reservations. */
 export const isClosed = (phase: CasePhase): boolean => phase === 'refused' || phase === 'withdrawn';
 
 /**
- * Letters to a partner: a first request, a reminder, the authority's answer to what it asked; and, of what it has confirmed, one
- * with which it can say that it still stands, or take it back.
+ * The kinds of letter to a partner. `answer` is the authority's reply to the partner's question. `kept` concerns the partner's
+ * confirmation, and lets the partner reaffirm or withdraw.
  */
 export type LetterKind = 'offer' | 'reminder' | 'answer' | 'kept';
 
@@ -23,28 +23,40 @@ export interface OfferRow extends OfferOnRecord {
   readonly placeId: string;
   readonly byLiaison: boolean;
   readonly version: number;
-  /** AL-09 was raised for it. */
+  /** The services that the partner declined, and may still confirm. */
+  readonly declined?: readonly ServiceCode[];
+  /** Whether AL-09 was raised for this offer. */
   readonly reminded: boolean;
-  /** `hidden`: the request was paused before this partner was notified, so it cannot see it. */
+  /** `hidden`: the request was paused before this partner was notified, so the partner cannot see the request. */
   readonly pause: 'shown' | 'hidden' | null;
 }
 
 /**
- * Confirmations that hold places; the condition of their indexes too. One awaits the call-back of a second person, one was moved to
- * other days and awaits the partner's word.
+ * The states in which a confirmation holds places; they are also its indexes' predicate. `awaiting-call-back` waits for a second person's
+ * call-back. `moved` was moved to other dates and waits for the partner's reaffirmation.
  */
 export const LIVE_STATES = ['standing', 'awaiting-call-back', 'moved'] as const;
 export type LiveState = (typeof LIVE_STATES)[number];
 export const IS_LIVE = `state IN (${LIVE_STATES.map((state) => `'${state}'`).join(', ')})`;
 
-/** In SQL, of `confirmation k`: it is over, and whoever gave it stays with somebody abroad until another partner leads. */
-export const GOES_ON = `(k.lead AND k.valid_until = k.ended_at AND EXISTS (SELECT FROM arrival s
+/**
+ * An SQL condition on `confirmation k`: it has ended, but its partner keeps looking after a departed person until another partner becomes
+ * the lead.
+ */
+export const IS_INTERIM_LEAD = `(k.lead AND k.valid_until = k.ended_at AND EXISTS (SELECT FROM arrival s
   WHERE s.case_ref = k.case_ref AND s.partner_id = k.partner_id AND s.state <> 'called-off'))`;
 
-/** In SQL, of `confirmation k`: its partner has somebody to answer for, by a promise or because it stays. */
-export const HELD = `(k.${IS_LIVE} OR ${GOES_ON})`;
+/** An SQL condition on `confirmation k`: its partner is responsible for the person, by a live confirmation or as interim lead. */
+export const IS_LIVE_OR_INTERIM = `(k.${IS_LIVE} OR ${IS_INTERIM_LEAD})`;
 
-/** In SQL, of `offer o`: what of its partner's promises is in doubt, or null. One word answers for all of them, and a page shows only one. */
+/** An SQL condition on `arrival c`: it is confirmed, the departure is still on record, and no visit has reached the person since. */
+export const IS_ARRIVAL_RETRACTABLE = `(c.state = 'confirmed' AND has_departed(c.case_ref) AND NOT EXISTS (SELECT FROM follow_up f
+  WHERE f.case_ref = c.case_ref AND f.state = 'recorded' AND f.reported_at >= c.reported_at AND NOT f.not_reached))`;
+
+/**
+ * An SQL expression on `offer o`: the doubt about its partner's confirmations, or null. One reply resolves the doubt for all these
+ * confirmations, although a page shows only one of them.
+ */
 export const DOUBT = `(SELECT jsonb_build_object('services', jsonb_agg(DISTINCT code), 'seen',
     left(encode(sha256(string_agg(d.confirmation_id || '.' || d.times_doubted, ' ' ORDER BY d.confirmation_id)::bytea), 'hex'), 16))
   FROM confirmation d, unnest(d.services) AS code
@@ -57,54 +69,60 @@ export interface ConfirmationRow extends LiveConfirmation {
   readonly organisation: string;
   readonly byLiaison: boolean;
   readonly placeId: string;
-  /** Of the request that it answered. */
+  /** The number of adults in the request that was confirmed. */
   readonly adults: number;
-  /** Of its place when it was given. */
+  /** The site of the partner's place at the time of the confirmation. */
   readonly siteId: string | null;
-  /** Its place has another site now. Read with the promise: the directory in memory may be older than that. */
+  /**
+   * Whether the confirmation's place has moved to another site. This is read with the confirmation, because the cached directory may be
+   * older.
+   */
   readonly siteChanged: boolean;
   readonly lead: boolean;
   readonly state: LiveState;
   readonly validUntil: string;
   readonly reaffirmBy: string | null;
-  /** Its ground has changed, and its partner has not said since that it stands. */
+  /** Whether the confirmation's basis has changed and its partner has not reaffirmed it since. */
   readonly inDoubt: boolean;
-  /** It holds places that may not be there. */
+  /** Whether the confirmation reserves places that may no longer exist. */
   readonly isShort: boolean;
-  /** When the partner last said that it stands. */
+  /** When the partner last confirmed or reaffirmed it. */
   readonly affirmedAt: string;
   readonly recordedBy: string;
-  /** On which the partner has said yes. */
+  /** The conditions under which the partner confirmed. */
   readonly conditions: readonly string[];
-  /** Of one that leads: those about the hour on which others have said yes; null: there never were any. */
+  /** For a lead: the conditions about the arrival time under which others confirmed. It is null if there never were any. */
   readonly othersConditions: readonly string[] | null;
-  /** The hour of arrival that the partner has accepted. */
+  /** The arrival time that the partner has accepted. */
   readonly acceptedArrivalAt: string | null;
 }
 
-/** Whoever meets and visits the person: a promise that does not count yet is none. */
+/** Whether this partner meets and visits the person. A partner is not the lead while its confirmation does not count yet. */
 export const isLeading = ({ lead, state }: Pick<ConfirmationRow, 'lead' | 'state'>): boolean => lead && state === 'standing';
 
-/** In SQL, of `r."partnerId"`. Under a lock: a change of its account finds no row that is still being written (`apply_partner_change`). */
+/**
+ * An SQL expression: whether a liaison replies for partner `r."partnerId"`. It takes a lock, because `apply_partner_change` would miss a
+ * row that is still being written.
+ */
 export const BY_LIAISON = `(SELECT p.has_account FROM partner p WHERE p.partner_id = r."partnerId" FOR SHARE) IS FALSE`;
 
-/** A liaison speaks for the partner in this case: one of its offers went that way. */
+/** Whether any of the partner's offers in this case shows that a liaison replies on its behalf. */
 export const isAskedByLiaison = ({ offers }: Pick<SupportCase, 'offers'>, partnerId: string | undefined): boolean =>
   offers.some((offer) => offer.partnerId === partnerId && offer.byLiaison);
 
 /**
- * See docs/concepts/support.md: a bed was promised, and decided on, at one place. Whoever has left keeps it wherever it is: nobody else is
- * there in time.
+ * Whether a confirmed bed has moved from the site on which the decision was based (docs/concepts/support.md). A departed person keeps the
+ * bed anyway, because no other partner could take over in time.
  */
-export const housesElsewhere = (
+export const hasHousingMoved = (
   { siteChanged, services }: Pick<ConfirmationRow, 'siteChanged' | 'services'>,
   { need, phase }: Pick<SupportCase, 'need' | 'phase'>,
 ): boolean => siteChanged && phase !== 'departed' && need.services.some(({ code }) => isHousing(code) && services.includes(code));
 
-/** In SQL, of `support_case c`. */
+/** An SQL condition on `support_case c`: the case is paused and the person has not departed. */
 export const IS_PAUSED = `(c.paused AND c.phase <> 'departed')`;
 
-/** In SQL, of `support_request r`: the number that people see. */
+/** An SQL expression on `support_request r`: the number that users see. */
 export const REQUEST_NUMBER = 'coalesce(r.shared_number, r.request_number)::text';
 
 /** A case under its row lock, with its current request, live confirmations and every offer ever made in it. */
@@ -112,7 +130,7 @@ export interface SupportCase {
   readonly caseRef: string;
   readonly authority: string;
   readonly revision: number;
-  /** When intake recorded it; null: heard of before this was kept. */
+  /** When intake recorded the revision, or null for a revision received before this field was introduced. */
   readonly revisedAt: Date | null;
   readonly phase: CasePhase;
   readonly requestId: string;
@@ -125,11 +143,17 @@ export interface SupportCase {
   /** A legal bar or a hold may prevent the return: partners get no news and no deadline. */
   readonly paused: boolean;
   readonly supportLost: boolean;
-  /** Every visit was made and found her safe, and nobody has raised a concern. */
+  /** Whether every visit was made and found the person safe, and no concern was raised. */
   readonly endedWell?: boolean;
-  /** The day on which she was met; until then, and at the latest, that on which the longest journey would end. null: she has not left. */
+  /**
+   * The day on which the person was met, capped at the day on which the longest possible journey would end. Until the person is met, it is
+   * that cap. Null before the departure.
+   */
   readonly arrivesBy: string | null;
-  /** Partners that the authority keeps from this case (docs/concepts/support.md). */
+  /**
+   * The partners that are excluded from this case. Never show this list: besides the barred partners, it includes the partners of a
+   * separated relative.
+   */
   readonly barred: readonly string[];
   readonly need: SupportNeed;
   readonly nobodyFor: readonly ServiceCode[];
@@ -138,8 +162,8 @@ export interface SupportCase {
   readonly offers: readonly OfferRow[];
 }
 
-/** What other services are told of a promise, but for its validity. */
-export type ToldPromise = Omit<
+/** The fields of a confirmation that other services receive, except its validity. */
+export type PublishedConfirmation = Omit<
   ConfirmationRow,
   | 'validUntil'
   | 'reaffirmBy'

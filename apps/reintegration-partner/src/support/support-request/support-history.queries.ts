@@ -1,8 +1,11 @@
-import { MOST_ON_RECORD } from '@safeguard/contracts';
+import { MAX_EXPORT_ENTRIES } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { NEED } from './support-case.queries.js';
 
-/** What was sought for somebody and of whom, in the order in which it happened: of very much the newest after `skip`; without those who work there. */
+/**
+ * Returns, in order, which support was sought for a person and from which partners, without the partners' staff. If there are too many
+ * entries, it returns the newest after `skip`.
+ */
 export async function supportOnRecord(tx: Tx, caseRef: string, skip: number): Promise<Record<string, unknown>[]> {
   const rows = await tx.query<{ entry: Record<string, unknown> }[]>(
     `SELECT entry FROM (
@@ -19,7 +22,7 @@ export async function supportOnRecord(tx: Tx, caseRef: string, skip: number): Pr
            'coversFrom', k.covers_from, 'coversTo', k.covers_to, 'conditions', k.conditions, 'lead', k.lead, 'state', k.state)
          FROM confirmation k JOIN partner p USING (partner_id) WHERE k.case_ref = $1) s
      ORDER BY at DESC, step DESC, entry DESC LIMIT $2 OFFSET $3`,
-    [caseRef, MOST_ON_RECORD, skip],
+    [caseRef, MAX_EXPORT_ENTRIES, skip],
   );
   return rows.map(({ entry }) => entry).reverse();
 }

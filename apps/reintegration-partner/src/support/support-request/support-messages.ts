@@ -4,7 +4,7 @@ import {
   authorityConditionsAmong,
   isHousing,
   messageOf,
-  MOST_AUDIENCE,
+  MAX_AUDIENCE,
   SupportConfirmed,
   SupportLapsed,
   SupportRequested,
@@ -14,7 +14,7 @@ import type { Audience, DeclineReason, ServiceCode, Severity } from '@safeguard/
 import type { SupportNeed } from '../../catalogue/need/support-need.js';
 import { isConditional } from '../arrival-time/arrival-time.js';
 import { numberOf } from './offer-view.js';
-import type { ConfirmationRow, OfferRow, SupportCase, ToldPromise } from './support-case.js';
+import type { ConfirmationRow, OfferRow, SupportCase, PublishedConfirmation } from './support-case.js';
 
 export interface RequestHead {
   readonly requestId: string;
@@ -44,9 +44,9 @@ export function supportRequested(head: RequestHead): SupportRequested {
   });
 }
 
-type Confirmed = Omit<ToldPromise, 'acceptedArrivalAt'> & {
+type Confirmed = Omit<PublishedConfirmation, 'acceptedArrivalAt'> & {
   readonly validUntil: Date;
-  /** None yet for one that was just given. */
+  /** Absent for a confirmation that was just given. */
   readonly acceptedArrivalAt?: string | null;
 };
 
@@ -79,7 +79,7 @@ export function supportConfirmed(confirmation: Confirmed): SupportConfirmed {
 export interface Ended {
   readonly confirmation: Pick<ConfirmationRow, 'confirmationId' | 'version' | 'requestId' | 'partnerId' | 'services'>;
   readonly caseRef: string;
-  /** Why the partner took it back; null: it lapsed, or was let go. */
+  /** Why the partner withdrew, or null if the confirmation lapsed or was released. */
   readonly withdrawn: DeclineReason | null;
   readonly partnerOut?: boolean;
 }
@@ -99,15 +99,21 @@ export function supportEnded({ confirmation, caseRef, withdrawn, partnerOut }: E
   return messageOf<SupportWithdrawn>(SupportWithdrawn, { ...fields, reason: withdrawn });
 }
 
-/** Who answers for a partner: its coordinator, and for one without an account whoever answers on its behalf (docs/concepts/support.md). */
-export const answersFor = ({ organisation, byLiaison }: Pick<OfferRow, 'organisation' | 'byLiaison'>): Audience[] => [
+/** Returns the recipients of a partner's alerts: its coordinator and, if it has no account, the liaisons (docs/concepts/support.md). */
+export const partnerAudience = ({ organisation, byLiaison }: Pick<OfferRow, 'organisation' | 'byLiaison'>): Audience[] => [
   { role: 'partner-coordinator', organisation },
   ...(byLiaison ? [{ role: 'partner-liaison' }] : []),
 ];
 
-/** The same, of a partner that was asked in this case. */
-export const answersIn = ({ offers }: Pick<SupportCase, 'offers'>, organisation: string): Audience[] =>
-  answersFor({ organisation, byLiaison: offers.some((offer) => offer.organisation === organisation && offer.byLiaison) });
+/** Returns the authority's recipients of a danger alert. */
+export const authorityAudience = (organisation: string): Audience[] => [
+  { role: 'officer', organisation },
+  { role: 'senior-officer', organisation },
+];
+
+/** Returns the alert recipients for a partner that was asked in this case. */
+export const partnerAudienceIn = ({ offers }: Pick<SupportCase, 'offers'>, organisation: string): Audience[] =>
+  partnerAudience({ organisation, byLiaison: offers.some((offer) => offer.organisation === organisation && offer.byLiaison) });
 
 export interface Attention {
   readonly code:
@@ -122,6 +128,7 @@ export interface Attention {
     | 'AL-32'
     | 'AL-44'
     | 'AL-45'
+    | 'AL-120'
     | 'AL-66'
     | 'AL-84'
     | 'AL-86'
@@ -129,7 +136,7 @@ export interface Attention {
   readonly severity: Severity;
   readonly dedupeKey: string;
   readonly caseRef: string | null;
-  /** Of the case: what nobody takes on goes up there, not in every authority. */
+  /** The case's authority. An unacknowledged alert escalates only there. */
   readonly authority?: string | undefined;
   readonly country: string | null;
   readonly dueAt?: Date;
@@ -146,8 +153,9 @@ export function attentionRaised(attention: Attention, at: Date): AttentionRaised
     caseRef: attention.caseRef,
     country: attention.country,
     dueAt: attention.dueAt?.toISOString() ?? null,
-    // Each partner without an account brings the liaisons along, and a message that names too many fails its whole transaction.
-    audience: [...new Map(attention.audience.map((entry) => [JSON.stringify(entry), entry])).values()].slice(0, MOST_AUDIENCE),
+    // Removes duplicates, because each partner without an account adds the liaisons. A message with too many entries fails its whole
+    // transaction.
+    audience: [...new Map(attention.audience.map((entry) => [JSON.stringify(entry), entry])).values()].slice(0, MAX_AUDIENCE),
     ...(attention.authority === undefined ? {} : { authority: attention.authority }),
     reasons: [...attention.reasons],
     ...(attention.callsAgain === true ? { callsAgain: true } : {}),
@@ -158,23 +166,28 @@ export function attentionRaised(attention: Attention, at: Date): AttentionRaised
 export const attentionCleared = (dedupeKey: string, at: Date): AttentionCleared =>
   messageOf(AttentionCleared, { dedupeKey, at: at.toISOString() });
 
-/** Alerts of a silence: the reminder, then one for the partner and one for the authority. */
-export const silenceKeys = (offerId: string): { readonly reminder: string; readonly partner: string; readonly authority: string } => ({
+/** The keys of an unanswered offer's alerts: the reminder, then one for the partner and one for the authority. */
+export const unansweredOfferKeys = (
+  offerId: string,
+): { readonly reminder: string; readonly partner: string; readonly authority: string } => ({
   reminder: `AL-09:offer:${offerId}:reminder`,
   partner: `AL-09:offer:${offerId}:partner`,
   authority: `AL-09:offer:${offerId}`,
 });
 
-export const silenceOver = (offerId: string, at: Date): AttentionCleared[] =>
-  Object.values(silenceKeys(offerId)).map((key) => attentionCleared(key, at));
-export const tracingKey = ({ caseRef, partnerId }: Pick<ToldPromise, 'caseRef' | 'partnerId'>): string =>
+export const clearUnansweredAlerts = (offerId: string, at: Date): AttentionCleared[] =>
+  Object.values(unansweredOfferKeys(offerId)).map((key) => attentionCleared(key, at));
+export const tracingKey = ({ caseRef, partnerId }: Pick<PublishedConfirmation, 'caseRef' | 'partnerId'>): string =>
   `AL-15:tracing:${caseRef}:${partnerId}`;
 export const noteKey = (noteId: string): string => `AL-09:note:${noteId}`;
 export const reaffirmKey = (confirmationId: string): string => `AL-09:reaffirm:${confirmationId}`;
-/** By severity too: whoever was told before the departure is told anew after it. */
+/**
+ * Returns the dedupe key of a doubt alert. It includes the severity, so that a user who was alerted before the departure is alerted again
+ * after it.
+ */
 export const doubtKey = (confirmationId: string, to: 'partner' | 'authority', severity: 'warning' | 'high'): string =>
   `AL-09:doubt:${confirmationId}:${to}:${severity}`;
-export function doubtOver({ confirmationId, inDoubt }: ConfirmationRow, at: Date): AttentionCleared[] {
+export function clearDoubtAlerts({ confirmationId, inDoubt }: ConfirmationRow, at: Date): AttentionCleared[] {
   if (!inDoubt) return [];
   const keys = (['partner', 'authority'] as const).flatMap((to) => [
     doubtKey(confirmationId, to, 'warning'),
@@ -183,19 +196,22 @@ export function doubtOver({ confirmationId, inDoubt }: ConfirmationRow, at: Date
   return keys.map((key) => attentionCleared(key, at));
 }
 export const callBackKey = (confirmationId: string): string => `AL-32:${confirmationId}`;
-/** One call-back may be awaited for the promise, another for the hour. */
-export const hourToldOf = (confirmationId: string): string => `hour:${confirmationId}`;
-export const nobodyKey = (authority: string, country: string): string => `AL-09:nobody:${authority}:${country}`;
-/** Of one partner and one hour: another partner is told anew, and so is the same one of another hour. */
-export const hourAskedKey = (confirmationId: string, arrivesAt: Date): string => `AL-27:hour:${confirmationId}:${arrivesAt.toISOString()}`;
-export const hourRefusedKey = (caseRef: string): string => `AL-27:hour-refused:${caseRef}`;
+/** The id of the call-back for an arrival time, which may be pending at the same time as the call-back for the confirmation. */
+export const arrivalTimeCallBackId = (confirmationId: string): string => `hour:${confirmationId}`;
+export const noPartnerKey = (authority: string, country: string): string => `AL-09:nobody:${authority}:${country}`;
+/** The key is specific to one confirmation and one time, so that another partner or another time raises a new alert. */
+export const arrivalTimeAskedKey = (confirmationId: string, arrivesAt: Date): string =>
+  `AL-27:hour:${confirmationId}:${arrivesAt.toISOString()}`;
+export const arrivalTimeRefusedKey = (caseRef: string): string => `AL-27:hour-refused:${caseRef}`;
 export const lossKey = (caseRef: string): string => `AL-10:${caseRef}`;
 export const newNeedKey = (caseRef: string): string => `AL-10:needed:${caseRef}`;
 export const furtherLossKey = (confirmationId: string): string => `AL-10:further:${confirmationId}`;
-/** Apart from the loss of a promise: whoever was told of that is told of this too. */
-export const aloneKey = (caseRef: string): string => `AL-10:alone:${caseRef}`;
+/**
+ * The key of the no-lead alert. It differs from the lost-support key, so that users who were alerted to the loss also receive this alert.
+ */
+export const noLeadKey = (caseRef: string): string => `AL-10:alone:${caseRef}`;
 
-/** A promise told by telephone or on paper counts for nothing until a second liaison has called back: one of them must hear of it. */
+/** Alerts the liaisons, because a confirmation given by phone or on paper counts only after a second liaison's call-back. */
 export function callBackAwaited(
   { confirmationId, reaffirmBy }: Pick<ConfirmationRow, 'confirmationId' | 'reaffirmBy'>,
   country: string | null,
@@ -207,7 +223,7 @@ export function callBackAwaited(
       code: 'AL-32',
       severity: 'warning',
       dedupeKey: callBackKey(confirmationId),
-      // Whoever speaks for a partner learns the reference of a case with the promise that counts.
+      // A liaison learns the case reference only once the confirmation counts.
       caseRef: null,
       authority,
       country,
@@ -219,13 +235,13 @@ export function callBackAwaited(
   );
 }
 
-/** Nobody suitable at a destination: said on the day of submission, once for the authority and the country. */
-export function nobodySuitable(authority: string, country: string, services: readonly ServiceCode[], at: Date): AttentionRaised {
+/** Builds the alert that a destination has no suitable partner. It is raised on submission, once per authority and country. */
+export function noSuitablePartnerAlert(authority: string, country: string, services: readonly ServiceCode[], at: Date): AttentionRaised {
   return attentionRaised(
     {
       code: 'AL-09',
       severity: 'warning',
-      dedupeKey: nobodyKey(authority, country),
+      dedupeKey: noPartnerKey(authority, country),
       caseRef: null,
       country,
       audience: [{ role: 'officer', organisation: authority }, { role: 'operator' }],

@@ -21,16 +21,19 @@ import { takeHostStates } from './host-request.queries.js';
 import { numberOf } from './offer-view.js';
 import { pausedAmong } from './pause.queries.js';
 
-/** Consumers take the `caseRef` of these messages for that of a return. */
+/** The messages whose `caseRef` consumers assume to refer to a return. */
 const ABOUT_RETURNS = [SupportRequested, SupportConfirmed, SupportDeclined, SupportLapsed, SupportWithdrawn, PartnerBarred];
 
 const isAboutReturn = (message: object): message is { readonly caseRef: string } => ABOUT_RETURNS.some((type) => message instanceof type);
 
-const isPartners = ({ role }: Audience): boolean => role.startsWith('partner-');
+const isPartnerRole = ({ role }: Audience): boolean => role.startsWith('partner-');
 
-/** An order to stop tracing a family (AL-15) protects the person, and is given during a pause too. */
+/**
+ * Whether a pause withholds this alert from partners. An order to stop tracing a family (AL-15) protects the person, so it is sent during a
+ * pause too.
+ */
 const isSilencedByPause = (message: object): message is AttentionRaised =>
-  message instanceof AttentionRaised && message.code !== 'AL-15' && message.audience.some(isPartners);
+  message instanceof AttentionRaised && message.code !== 'AL-15' && message.audience.some(isPartnerRole);
 
 const addressed = (alert: AttentionRaised, audience: readonly Audience[]): object[] =>
   audience.length === 0 ? [] : [Object.assign(new AttentionRaised(), alert, { audience })];
@@ -44,13 +47,13 @@ async function withoutPaused(tx: Tx, messages: readonly object[]): Promise<reado
     isSilencedByPause(message) && paused.includes(message.caseRef ?? '')
       ? addressed(
           message,
-          message.audience.filter((each) => !isPartners(each)),
+          message.audience.filter((each) => !isPartnerRole(each)),
         )
       : [message],
   );
 }
 
-/** A confirmation carries the terms on which its partner was asked. */
+/** Adds to each confirmation message the funding terms on which its partner was asked. */
 async function withFunding(tx: Tx, messages: readonly object[]): Promise<readonly object[]> {
   const caseRefs = messages.flatMap((message) => (message instanceof SupportConfirmed ? message.caseRef : []));
   if (caseRefs.length === 0) return messages;
@@ -67,12 +70,12 @@ async function withFunding(tx: Tx, messages: readonly object[]): Promise<readonl
 /** An alert about a host request goes to partners only. */
 function forPartners(message: object): object[] {
   if (!(message instanceof AttentionRaised) || message.authority !== HOST_AUTHORITY) return [message];
-  return addressed(message, message.audience.filter(isPartners));
+  return addressed(message, message.audience.filter(isPartnerRole));
 }
 
 /**
- * Returns and host requests share all their logic, but no message. For a host request this publishes its whole state instead,
- * so add messages after the writes that they report.
+ * The outbox for returns and host-country requests, which share their logic but not their messages. For a host request it publishes the
+ * request's whole state instead, so add messages only after the writes that they report.
  */
 @Injectable()
 export class SupportOutbox {

@@ -9,7 +9,7 @@ import { newestOfEachCase } from '../return-event/newest-of-each-case.js';
 import { IntakeFactsService } from './intake-facts.service.js';
 import { SendingService } from './sending.service.js';
 
-/** Nothing is missing in these states, except perhaps support. */
+/** The states in which a return lacks nothing, except perhaps support. */
 const READY: readonly ReturnState[] = ['awaiting-support', 'ready-for-decision', 'approved'];
 
 const isLater = (event: { readonly version: number }, than: { readonly version: number }): boolean => event.version > than.version;

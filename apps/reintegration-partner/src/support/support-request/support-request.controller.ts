@@ -1,14 +1,20 @@
 import { Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiOkResponse, ApiTags } from '@nestjs/swagger';
+import { ApiOkResponse } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, UuidPipe } from '@safeguard/platform';
 import { SendingService } from './sending.service.js';
-import { OfferedRequestDto, SentRequestDto, SupportRequestPage, SupportRequestPageDto, WhoseRequestDto } from './support-request.dto.js';
+import {
+  CasesInDoubtDto,
+  OfferedRequestDto,
+  SentRequestDto,
+  SupportRequestPage,
+  SupportRequestPageDto,
+  WhoseRequestDto,
+} from './support-request.dto.js';
 import { SupportRequestService } from './support-request.service.js';
 
-@ApiTags('support requests')
 @Controller('api/support-requests')
 export class SupportRequestController {
   constructor(
@@ -16,7 +22,7 @@ export class SupportRequestController {
     private readonly sending: SendingService,
   ) {}
 
-  /** Requests offered to the caller's organisation; for an authority and a monitor, the needs with their reasons. */
+  /** Lists the requests offered to the caller's organisation. An authority or monitor gets the needs with their reasons instead. */
   @Get()
   @Allows('support-request.read')
   @ApiOkResponse({ type: SupportRequestPage })
@@ -25,7 +31,15 @@ export class SupportRequestController {
     return this.requests.list(caller, page);
   }
 
-  /** A partner that names an earlier id gets the current amendment, with its own `supportRequestId`. */
+  /** Lists your authority's returns in which a partner must reconfirm its support. It is empty for other roles. */
+  @Get('in-doubt')
+  @Allows('support-request.read')
+  @ApiOkResponse({ type: CasesInDoubtDto })
+  async inDoubt(@CurrentCaller() caller: Caller): Promise<CasesInDoubtDto> {
+    return { caseRefs: await this.requests.inDoubt(caller) };
+  }
+
+  /** Returns a request. A partner that passes an earlier id gets the current amendment, which has a different `supportRequestId`. */
   @Get(':id')
   @Allows('support-request.read')
   @ApiOkResponse({ type: OfferedRequestDto })

@@ -3,27 +3,37 @@ import { SERVICE_CODES, SUPPORT_CONDITIONS } from '@safeguard/contracts';
 import type { ServiceCode, SupportCondition } from '@safeguard/contracts';
 import { PageQuery, TrueOrFalse } from '@safeguard/platform';
 import { IsBoolean, IsOptional, IsUUID } from 'class-validator';
+import { SHELTER_NEEDS } from '../../catalogue/need/support-need.js';
+import type { ShelterNeed } from '../../catalogue/need/support-need.js';
 import { ArrivalHourView } from '../arrival-time/arrival-time.dto.js';
 import { LIVE_STATES } from './support-case.js';
 import type { LiveState } from './support-case.js';
+import { ARRIVAL_TIME_REPLIES } from './offer-view.js';
+import type { ArrivalTimeReply } from './offer-view.js';
 
 export class SupportRequestPageDto extends PageQuery {
-  /** Only what still waits for an answer. */
+  /** Lists only requests that still await a reply. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() open?: boolean;
-  /** Partners only: whose person is on the way to them, or should have arrived; by when they arrive. */
+  /** Partners only: requests whose person is on the way to them or should have arrived, ordered by arrival time. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() arriving?: boolean;
-  /** Partners only: arrivals that are booked for today or later and are not yet under `arriving`; by when they arrive. */
+  /** Partners only: arrivals that are booked for today or later and are not yet under `arriving`, ordered by arrival time. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() booked?: boolean;
-  /** `false` leaves out provisional and paused requests that the partner has not confirmed: with `open`, its to-do list. Partners only. */
+  /**
+   * Partners only: `false` leaves out provisional and paused requests that the partner has not confirmed. With `open`, this gives its to-do
+   * list.
+   */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() provisional?: boolean;
   /** Authorities and monitors only: `true` lists only the current amendment of each return. */
   @ApiPropertyOptional() @IsOptional() @TrueOrFalse() @IsBoolean() current?: boolean;
-  /** The requests of one case; a partner finds only those whose support it has confirmed. */
+  /** Lists the requests of one case. A partner finds only the requests for which it has confirmed support. */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() caseRef?: string;
 }
 
 export class WhoseRequestDto {
-  /** A liaison speaks for several partners, who may be asked for the same case. Left out: whoever leads, else one of them. */
+  /**
+   * The partner whose view is returned, for a liaison who speaks for several partners in one case. The default is the lead partner,
+   * otherwise any of them.
+   */
   @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() partnerId?: string;
 }
 
@@ -47,9 +57,9 @@ class WindowDto {
 class FundingDto {
   @ApiProperty() payer!: string;
   @ApiProperty({ example: 'EUR' }) currency!: string;
-  /** For all services of the case together. */
+  /** The ceiling for all services of the case together. */
   @ApiProperty() most!: number;
-  /** Costs are paid for so many months after arrival. */
+  /** The number of months after arrival for which costs are paid. */
   @ApiProperty() months!: number;
   @ApiProperty() paidWithinDays!: number;
 }
@@ -67,11 +77,11 @@ export class NoteDto {
 
 class DoubtDto {
   @ApiProperty({ enum: SERVICE_CODES, isArray: true }) services!: ServiceCode[];
-  /** To be sent with the re-affirmation or call-back that answers it. Every further doubt changes it. */
+  /** Send this token with the reaffirmation or call-back that resolves the doubt. Every further doubt changes it. */
   @ApiProperty() seen!: string;
 }
 
-/** What the partner itself has confirmed. */
+/** The partner's own confirmation. */
 class OwnConfirmationDto {
   @ApiProperty({ format: 'uuid' }) confirmationId!: string;
   @ApiProperty({ enum: SERVICE_CODES, isArray: true }) services!: ServiceCode[];
@@ -79,21 +89,23 @@ class OwnConfirmationDto {
   @ApiProperty({ format: 'date' }) coversTo!: string;
   @ApiProperty() lead!: boolean;
   /**
-   * `moved`: given for other days; its places are kept for the new ones until the partner has said that it stands. `staying`: it is over, and
-   * the partner looks after the person until another one leads.
+   * `moved`: the confirmation was given for other dates, and its places are reserved for the new dates until the partner reaffirms.
+   * `staying`: the confirmation has ended, and the partner looks after the person until another partner leads.
    */
   @ApiProperty({ enum: [...LIVE_STATES, 'staying'] }) state!: LiveState | 'staying';
   @ApiProperty({ format: 'date-time' }) validUntil!: string;
-  /** Lapses then unless it is re-affirmed. */
+  /** The time at which the confirmation lapses unless it is reaffirmed. */
   @ApiProperty({ format: 'date-time', nullable: true, type: String }) reaffirmBy!: string | null;
-  /** Its places, the day of arrival or the person have changed: it awaits a re-affirmation. */
+  /** Whether the confirmation awaits a reaffirmation, because its places, the arrival day or the person's details have changed. */
   @ApiProperty() inDoubt!: boolean;
-  /** What is in doubt of this promise and the partner's others in the case. */
+  /** The doubt about this confirmation and the partner's other confirmations in the case. */
   @ApiProperty({ nullable: true, type: DoubtDto }) doubt!: DoubtDto | null;
-  /** Who takes care of the person, and who when they are away. */
+  /** The caseworker who looks after the person. `alternate` stands in when they are away. */
   @ApiProperty({ nullable: true, type: String }) caseworker!: string | null;
   @ApiProperty({ nullable: true, type: String }) alternate!: string | null;
   @ApiProperty({ enum: SUPPORT_CONDITIONS, isArray: true }) conditions!: SupportCondition[];
+  /** Who at the partner gave a relayed confirmation. Set only while it awaits the call-back. */
+  @ApiProperty({ nullable: true, type: String }) saidBy!: string | null;
 }
 
 /** The former value of each field that changed. */
@@ -115,7 +127,7 @@ class RequestChangesDto {
 }
 
 class HostTermsDto {
-  /** An answer is due within four hours. */
+  /** Whether a reply is due within four hours. */
   @ApiProperty() urgent!: boolean;
   @ApiPropertyOptional({ description: 'An emergency bed, needed from tonight' }) emergency?: boolean;
 }
@@ -132,24 +144,32 @@ class ConfirmedByDto {
 }
 
 export class SentRequestDto {
-  /** Of the current amendment. */
+  /** The id of the current amendment. */
   @ApiProperty({ format: 'uuid' }) supportRequestId!: string;
   @ApiProperty({ example: 'SR-000123' }) number!: string;
   @ApiProperty() provisional!: boolean;
 }
 
-/** A request as a partner sees it (docs/concepts/support.md). What is optional comes with its own confirmation. */
+/** A request as a partner sees it (docs/concepts/support.md). Optional fields appear once the partner has confirmed. */
 export class OfferedRequestDto {
   @ApiProperty({ format: 'uuid' }) supportRequestId!: string;
-  /** The same for every amendment; only another destination country starts a new one. */
+  /** The request number, which amendments keep. Only a change of destination country assigns a new number. */
   @ApiProperty({ example: 'SR-000123' }) number!: string;
-  /** Needs are still being assessed. It can be confirmed, but `answerBy` does not apply yet. */
+  /** Whether needs are still being assessed. The request can be confirmed, but `answerBy` does not apply yet. */
   @ApiProperty() provisional!: boolean;
-  /** The request is on hold: `answerBy` does not apply, and it can only be declined or withdrawn from. Confirmations stay. */
+  /**
+   * Whether the request is on hold. `answerBy` then does not apply, and the partner can only decline or withdraw. Confirmations remain
+   * valid.
+   */
   @ApiProperty() paused!: boolean;
-  /** Partners only: the difference from what the partner was sent before, or confirmed; null: none. */
+  /** Authorities and monitors only: whether any partner knew of the request before its pause. */
+  @ApiPropertyOptional() isPauseShown?: boolean;
+  /** Partners only: what has changed since the partner was last sent the request or confirmed it. Null if nothing has changed. */
   @ApiPropertyOptional({ nullable: true, type: RequestChangesDto }) changes?: RequestChangesDto | null;
-  /** Authorities and monitors only: when partners are sent the provisional request or its waiting changes; null: nothing waits. */
+  /**
+   * Authorities and monitors only: when the provisional request or its pending changes will be sent to partners. Null if nothing is
+   * pending.
+   */
   @ApiPropertyOptional({ format: 'date-time', nullable: true, type: String }) notifyAt?: string | null;
   /** Present if the person is already in the country, and is not returning. `plannedWeeks` is then the exact period of service. */
   @ApiPropertyOptional({ type: HostTermsDto }) host?: HostTermsDto;
@@ -158,7 +178,7 @@ export class OfferedRequestDto {
   @ApiProperty({ format: 'date-time' }) offeredAt!: string;
   @ApiProperty({ format: 'date-time' }) answerBy!: string;
   @ApiProperty({ format: 'uuid' }) partnerId!: string;
-  /** Of the partner that is asked: a liaison speaks for several. */
+  /** The name of the partner that is asked, since a liaison speaks for several. */
   @ApiProperty() partnerName!: string;
   @ApiProperty({ nullable: true, type: String }) country!: string | null;
   @ApiProperty({ nullable: true, type: String }) region!: string | null;
@@ -171,40 +191,62 @@ export class OfferedRequestDto {
   @ApiProperty({ isArray: true, type: LabelledServiceDto }) services!: LabelledServiceDto[];
   @ApiProperty({ isArray: true, type: String }) accessibility!: string[];
   @ApiProperty({ isArray: true, type: String }) excludedPlaces!: string[];
-  /** Who pays, as it was when the offer was made; null: the authority has not said. */
+  /** The funding terms as they were when the offer was made. Null if the authority has set none. */
   @ApiProperty({ nullable: true, type: FundingDto }) funding!: FundingDto | null;
   /** Questions and counter-offers of this partner, with their answers. */
   @ApiProperty({ isArray: true, type: NoteDto }) notes!: NoteDto[];
   @ApiPropertyOptional({ format: 'uuid' }) caseRef?: string;
   @ApiPropertyOptional({ type: () => OwnConfirmationDto }) confirmation?: OwnConfirmationDto;
+  /** The services in all of this partner's confirmations. */
+  @ApiPropertyOptional({ enum: SERVICE_CODES, isArray: true }) confirmedServices?: ServiceCode[];
+  /** The services that this partner left out or declined, and that nobody provides yet. It can still confirm them. */
+  @ApiPropertyOptional({ enum: SERVICE_CODES, isArray: true }) remainingServices?: ServiceCode[];
   @ApiPropertyOptional({ nullable: true, type: WindowDto }) plannedDates?: WindowDto | null;
   @ApiPropertyOptional({ format: 'date-time', nullable: true, type: String }) scheduledArrivalAt?: string | null;
-  /** On the way, or there: danger is then reported as a concern, and a stop comes too late. */
+  /** Whether the person is on the way or has arrived. Danger is then reported as a concern, and it is too late to stop the return. */
   @ApiPropertyOptional() hasLeft?: boolean;
-  /** This partner awaited the person, and by the record nobody comes. If it has met her, it reports the arrival all the same (AL-16). */
+  /**
+   * This partner expected the person, but the journey is recorded as cancelled. If it has met the person, it reports the arrival anyway
+   * (AL-16).
+   */
   @ApiPropertyOptional() arrivalCalledOff?: boolean;
-  /** Nobody travels until the return is approved again, and `arrivalHour` is null. Always false while `paused`. */
+  /** Whether this partner has confirmed the arrival and can still retract it if that was a mistake. */
+  @ApiPropertyOptional() arrivalRetractable?: boolean;
+  /** The safety plan's services that the arrival report asks about. Shown to the partner who expects the person. */
+  @ApiPropertyOptional({ enum: SERVICE_CODES, enumName: 'ServiceCode', isArray: true }) safetyMeasures?: readonly ServiceCode[];
+  /** Whether travel is suspended until the return is approved again. `arrivalHour` is then null. Always false while `paused`. */
   @ApiPropertyOptional() travelSuspended?: boolean;
-  /** A changed hour of arrival, or under a yes on conditions the first, and whether this partner, which leads, has said that it will be there. */
+  /**
+   * For the lead partner: the arrival time that it must accept, and its reply. This applies to a changed time, and to the first time if
+   * there are conditions.
+   */
   @ApiPropertyOptional({ nullable: true, type: ArrivalHourView }) arrivalHour?: ArrivalHourView | null;
-  /** For the lead and the receiving partner, after approval and with the person's consent (CN-02). */
+  /** The booked arrival. It is shown to the lead and the receiving partner, after approval and with the person's consent (CN-02). */
   @ApiPropertyOptional({ nullable: true, type: BookedArrivalDto }) bookedArrival?: BookedArrivalDto | null;
   /** Partners only: the authority that asks; null for assistance in the host country. */
   @ApiPropertyOptional({ nullable: true, type: String }) authorityName?: string | null;
   /** Partners only: the number to call about an arrival or an emergency; null if the installation has set none. */
   @ApiPropertyOptional({ nullable: true, type: String }) contactPhone?: string | null;
   @ApiPropertyOptional() dependants?: number;
-  /** This partner awaits a child that needs a guardian (SV-13): until that guardian has it, report `handoverAccepted: false`. */
+  /** This partner expects a child who needs a guardian (SV-13). Until that guardian has taken over, report `handoverAccepted: false`. */
   @ApiPropertyOptional() toGuardian?: boolean;
   @ApiPropertyOptional({ enum: SERVICE_CODES, isArray: true }) treatmentNeeds?: ServiceCode[];
+  /** Only for a partner that confirmed housing: what the place must offer besides a bed. It never says why. */
+  @ApiPropertyOptional({ enum: SHELTER_NEEDS, isArray: true }) shelterNeeds?: ShelterNeed[];
 }
 
 export class SupportRequestPage {
   @ApiProperty({ isArray: true, type: OfferedRequestDto }) items!: readonly object[];
   /** Absent on the last page. */
   @ApiPropertyOptional() nextCursor?: string;
-  /** To an authority or a monitor that names a `caseRef`: what was promised, and awaits the partner's word that it still stands. */
+  /** For an authority or monitor that names a `caseRef`: the confirmed services that await the partner's reaffirmation. */
   @ApiPropertyOptional({ enum: SERVICE_CODES, isArray: true }) servicesInDoubt?: readonly ServiceCode[];
-  /** To the same readers: who has confirmed what, the lead partner first. */
+  /** For an authority or monitor that names a `caseRef`: which partner has confirmed which services, the lead partner first. */
   @ApiPropertyOptional({ isArray: true, type: ConfirmedByDto }) confirmedBy?: readonly ConfirmedByDto[];
+  /** For an authority or monitor that names a `caseRef`: the lead partner's reply to the arrival time. Null if it is not being asked. */
+  @ApiPropertyOptional({ enum: ARRIVAL_TIME_REPLIES, nullable: true }) arrivalTime?: ArrivalTimeReply | null;
+}
+
+export class CasesInDoubtDto {
+  @ApiProperty({ type: [String], format: 'uuid' }) caseRefs!: readonly string[];
 }

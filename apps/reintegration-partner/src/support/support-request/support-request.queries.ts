@@ -1,67 +1,71 @@
 import { NIL_UUID } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
 import type { Position, Tx } from '@safeguard/persistence';
-import { IS_HOUR_ASKED, isOutsideDates } from '../arrival-time/arrival-time.js';
-import type { AuthorityView, OfferedRequest } from './offer-view.js';
-import { DOUBT, GOES_ON, IS_LIVE, IS_PAUSED, REQUEST_NUMBER } from './support-case.js';
+import { IS_ARRIVAL_TIME_ASKED, isOutsideDates } from '../arrival-time/arrival-time.js';
+import type { ArrivalTimeReply, AuthorityView, OfferedRequest } from './offer-view.js';
+import { DOUBT, IS_ARRIVAL_RETRACTABLE, IS_INTERIM_LEAD, IS_LIVE, IS_PAUSED, REQUEST_NUMBER } from './support-case.js';
 import { NEED } from './support-case.queries.js';
 
-/** Somebody is on the way, or did not come; the condition of an index too. */
+/** The person is on the way or has not arrived. This is also an index predicate. */
 const IS_AWAITED = `state IN ('expected', 'missed', 'not-met')`;
 
-const promise = (state: string): string => `jsonb_build_object('confirmationId', k.confirmation_id, 'services', k.services,
+const confirmationJson = (state: string): string => `jsonb_build_object('confirmationId', k.confirmation_id, 'services', k.services,
   'coversFrom', k.covers_from, 'coversTo', k.covers_to, 'lead', k.lead, 'state', ${state}, 'validUntil', k.valid_until,
   'reaffirmBy', k.reaffirm_by, 'inDoubt', k.in_doubt AND k.${IS_LIVE}, 'doubt', ${DOUBT},
-  'caseworker', k.caseworker, 'alternate', k.alternate, 'conditions', k.conditions)`;
+  'caseworker', k.caseworker, 'alternate', k.alternate, 'conditions', k.conditions,
+  'saidBy', CASE WHEN k.state = 'awaiting-call-back' THEN k.said_by END)`;
 
-/** Of `arrival_hour h`, for the lead of `confirmation k`. */
-const HOUR_STATE = `CASE WHEN k.accepted_arrival_at = h.arrives_at THEN 'accepted'
+/** An SQL expression for the state of `arrival_hour h`, for the lead of `confirmation k`. */
+const ARRIVAL_TIME_STATE = `CASE WHEN k.accepted_arrival_at = h.arrives_at THEN 'accepted'
   WHEN h.confirmation_id IS DISTINCT FROM k.confirmation_id THEN 'asked' WHEN h.refused THEN 'refused'
   WHEN h.told_to IS NOT NULL AND h.called_back_by IS NULL THEN 'awaiting-call-back' ELSE 'asked' END`;
 
-/** Of `arrival_hour h` and `offer o`: the person has left, or nothing known rules out that they travel for this time. */
-const HOUR_APPLIES = `(NOT is_approval_suspended(o.case_ref) AND (NOT ${isOutsideDates('o.support_request_id')} OR has_departed(o.case_ref)))`;
+/** An SQL condition on `arrival_hour h` and `offer o`: the person has left, or may still travel for this arrival time. */
+const ARRIVAL_TIME_APPLIES = `(NOT is_approval_suspended(o.case_ref) AND (NOT ${isOutsideDates('o.support_request_id')} OR has_departed(o.case_ref)))`;
 
-/** Of `offer o`: that partner has a promise in one of these states, or stays with somebody abroad until another partner leads. */
-const hasPromise = (states: string): string => `EXISTS (SELECT FROM confirmation k
-  WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND (k.state IN (${states}) OR ${GOES_ON}))`;
+/** An SQL condition on `offer o`: its partner has a confirmation in one of these states, or is the interim lead. */
+const hasConfirmation = (states: string): string => `EXISTS (SELECT FROM confirmation k
+  WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND (k.state IN (${states}) OR ${IS_INTERIM_LEAD}))`;
 
-/** Of several promises of one partner that one is shown about which something has to be done first. */
+/** Sorts a partner's confirmations so that the confirmation that most urgently needs action is shown. */
 const MOST_PRESSING = `k.state = 'standing', k.state <> 'moved', NOT k.in_doubt, k.reaffirm_by, k.lead DESC, k.confirmation_id`;
 
 const OFFERED = `SELECT r.support_request_id AS "requestId", ${REQUEST_NUMBER} AS "requestNumber", r.version, r.case_ref AS "caseRef",
     r.provisional, o.pause IS NOT NULL AS paused, o.arrives_at AS "bookedAt", o.arrival_zone AS "bookedZone", o.sent_terms AS "sentTerms", o.earlier_terms AS "earlierTerms",
     o.state, o.offered_at AS "offeredAt", o.answer_due_at AS "answerDueAt", o.partner_id AS "partnerId", o.services AS asked,
+    o.declined_services AS declined, services_of_others(o.case_ref, o.partner_id) AS "takenByOthers",
     ARRAY(SELECT unnest(k.services) FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.${IS_LIVE}) AS promised,
     (SELECT p.name FROM partner p WHERE p.partner_id = o.partner_id) AS "partnerName",
     o.offer_id AS "offerId", ${NEED} AS need, coalesce(a.scheduled_arrival_at, a.departed_at) AS "scheduledArrivalAt",
-    CASE WHEN o.state IN ('open', 'silent') THEN false ELSE has_departed(o.case_ref) END AS "hasLeft", ${hasPromise(`'standing'`)} AS "isConfirmed",
-    CASE WHEN o.pause IS NULL AND ${hasPromise(`'standing'`)} THEN is_approval_suspended(o.case_ref) ELSE false END AS "travelSuspended",
+    CASE WHEN o.state IN ('open', 'silent') THEN false ELSE has_departed(o.case_ref) END AS "hasLeft", ${hasConfirmation(`'standing'`)} AS "isConfirmed",
+    CASE WHEN o.pause IS NULL AND ${hasConfirmation(`'standing'`)} THEN is_approval_suspended(o.case_ref) ELSE false END AS "travelSuspended",
     EXISTS (SELECT FROM arrival c WHERE c.case_ref = o.case_ref AND c.partner_id = o.partner_id AND c.state = 'called-off') AS "arrivalCalledOff",
+    EXISTS (SELECT FROM arrival c WHERE c.case_ref = o.case_ref AND c.partner_id = o.partner_id AND ${IS_ARRIVAL_RETRACTABLE}) AS "arrivalRetractable",
+    CASE WHEN a.case_ref IS NULL THEN '{}' ELSE safety_measures(o.case_ref, 'onArrival') END AS "safetyMeasures",
     o.funding, (SELECT coalesce(jsonb_agg(jsonb_build_object('noteId', n.offer_note_id, 'kind', n.kind, 'question', n.question,
         'coversFrom', n.covers_from, 'coversTo', n.covers_to, 'persons', n.persons, 'askedAt', n.asked_at, 'answer', n.answer)
         ORDER BY n.asked_at, n.offer_note_id), '[]') FROM offer_note n WHERE n.offer_id = o.offer_id) AS notes,
-    coalesce((SELECT ${promise('k.state')} FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.${IS_LIVE}
+    coalesce((SELECT ${confirmationJson('k.state')} FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.${IS_LIVE}
         ORDER BY ${MOST_PRESSING} LIMIT 1),
-      (SELECT ${promise(`'staying'`)} FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND ${GOES_ON}
+      (SELECT ${confirmationJson(`'staying'`)} FROM confirmation k WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND ${IS_INTERIM_LEAD}
         ORDER BY k.ended_at DESC LIMIT 1)) AS confirmation,
     (SELECT jsonb_build_object('arrivesAt', h.arrives_at, 'timeZone', h.time_zone, 'othersConditions', coalesce(k.others_conditions, '{}'),
-        'state', ${HOUR_STATE}, 'refusalId', CASE WHEN h.refused AND h.confirmation_id = k.confirmation_id THEN h.answer_id END)
+        'state', ${ARRIVAL_TIME_STATE}, 'refusalId', CASE WHEN h.refused AND h.confirmation_id = k.confirmation_id THEN h.answer_id END)
       FROM arrival_hour h JOIN confirmation k USING (case_ref)
       WHERE h.case_ref = o.case_ref AND h.arrives_at IS NOT NULL AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing'
-        AND ${HOUR_APPLIES}
-        AND ${IS_HOUR_ASKED} AND (NOT h.is_first OR k.accepted_arrival_at = h.arrives_at OR NOT has_departed(o.case_ref))) AS "arrivalHour"
+        AND ${ARRIVAL_TIME_APPLIES}
+        AND ${IS_ARRIVAL_TIME_ASKED} AND (NOT h.is_first OR k.accepted_arrival_at = h.arrives_at OR NOT has_departed(o.case_ref))) AS "arrivalHour"
   FROM offer o JOIN support_request r USING (support_request_id) 
   LEFT JOIN arrival a ON a.case_ref = o.case_ref AND a.partner_id = o.partner_id AND a.${IS_AWAITED}`;
 
 export type OfferedRow = OfferedRequest & { readonly offerId: string };
 
-interface Which {
-  /** null: of every partner that a liaison speaks for. */
+interface OfferFilter {
+  /** Null means every partner that a liaison speaks for. */
   readonly organisation: string | null;
   readonly open: boolean;
   readonly arriving: boolean;
-  /** Only those with a booked arrival from this time on; null: no such filter. */
+  /** Selects only offers with a booked arrival at or after this time. Null disables the filter. */
   readonly bookedFrom: Date | null;
   /** Leaves out unanswered requests that are provisional or paused. */
   readonly sentOnly?: boolean;
@@ -71,42 +75,48 @@ interface Which {
 const OPEN = `o.state IN ('open', 'silent')`;
 /** An open offer without a deadline is provisional, or not sent yet. */
 const OPEN_AND_SENT = `${OPEN} AND o.pause IS NULL AND (o.state = 'silent' OR o.due_at IS NOT NULL)`;
-const PROMISED = `o.state = 'confirmed'`;
-/** What was told by telephone waits for the call-back of another liaison, and what was moved or is in doubt for the partner's word. */
-const AWAITED = `${PROMISED} AND o.pause IS NULL AND EXISTS (SELECT FROM confirmation k
+const CONFIRMED = `o.state = 'confirmed'`;
+/**
+ * A relayed confirmation waits for another liaison's call-back. A confirmation that is moved or in doubt waits for the partner's
+ * reaffirmation.
+ */
+const AWAITED = `${CONFIRMED} AND o.pause IS NULL AND EXISTS (SELECT FROM confirmation k
   WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id
     AND (k.state IN ('awaiting-call-back', 'moved') OR (k.state = 'standing' AND k.in_doubt)))`;
 
-/** An hour of arrival waits for the word of whoever leads, or for its call-back; a changed one also while the person is on the way. */
-const HOUR_AWAITED = `${PROMISED} AND o.pause IS NULL AND EXISTS (SELECT FROM confirmation k JOIN arrival_hour h USING (case_ref)
+/**
+ * An SQL condition: an arrival time awaits the lead's reply or its call-back. A changed time still needs a reply while the person is on the
+ * way.
+ */
+const ARRIVAL_TIME_AWAITED = `${CONFIRMED} AND o.pause IS NULL AND EXISTS (SELECT FROM confirmation k JOIN arrival_hour h USING (case_ref)
   WHERE k.case_ref = o.case_ref AND k.partner_id = o.partner_id AND k.lead AND k.state = 'standing' AND h.arrives_at IS NOT NULL
-    AND ${IS_HOUR_ASKED} AND ${HOUR_STATE} IN ('asked', 'awaiting-call-back') AND ${HOUR_APPLIES}
+    AND ${IS_ARRIVAL_TIME_ASKED} AND ${ARRIVAL_TIME_STATE} IN ('asked', 'awaiting-call-back') AND ${ARRIVAL_TIME_APPLIES}
     AND (NOT has_departed(k.case_ref) OR (NOT h.is_first AND EXISTS (SELECT FROM arrival w WHERE w.case_ref = k.case_ref AND w.${IS_AWAITED}))))`;
 
 /** Once the person has left, the partner that awaits them finds the request under `arriving`. */
-const BOOKED = `o.arrives_at IS NOT NULL AND ${hasPromise(`'standing'`)}
+const BOOKED = `o.arrives_at IS NOT NULL AND ${hasConfirmation(`'standing'`)}
   AND NOT EXISTS (SELECT FROM arrival w WHERE w.case_ref = o.case_ref AND w.partner_id = o.partner_id AND w.state <> 'called-off')`;
 
-/** Where the next page may lie: each part has an index in the order of the list, or is as small as what is under way. */
-function partsOf({ organisation, open, arriving, bookedFrom, sentOnly = false }: Which): string[] {
+/** Returns the subqueries that may contain the next page. Each has an index in list order, or covers only the few cases in progress. */
+function partsOf({ organisation, open, arriving, bookedFrom, sentOnly = false }: OfferFilter): string[] {
   const of = (table: string): string => (organisation === null ? `${table}.by_liaison AND $1::text IS NULL` : `${table}.organisation = $1`);
   if (bookedFrom !== null) return [`offer o WHERE ${of('o')} AND ${BOOKED}`];
   if (arriving) {
-    const shown = open ? `(${OPEN} OR (${AWAITED}) OR (${HOUR_AWAITED}))` : `(${OPEN} OR ${PROMISED})`;
+    const shown = open ? `(${OPEN} OR (${AWAITED}) OR (${ARRIVAL_TIME_AWAITED}))` : `(${OPEN} OR ${CONFIRMED})`;
     return [`arrival a JOIN offer o USING (case_ref, partner_id) WHERE a.${IS_AWAITED} AND ${of('a')} AND ${of('o')} AND ${shown}`];
   }
   const asked = sentOnly ? OPEN_AND_SENT : OPEN;
-  return (open ? [asked, AWAITED, HOUR_AWAITED] : [asked, PROMISED]).map((which) => `offer o WHERE ${of('o')} AND ${which}`);
+  return (open ? [asked, AWAITED, ARRIVAL_TIME_AWAITED] : [asked, CONFIRMED]).map((which) => `offer o WHERE ${of('o')} AND ${which}`);
 }
 
-/** Only who was told the reference finds a request by it: whoever is merely asked must not learn that it is about this case. */
-const OF_CASE = `o.case_ref = $5 AND ${hasPromise(`'standing', 'moved'`)}`;
+/** Only a partner that was given the case reference can search by it. A partner that is merely asked must not learn which case it is. */
+const OF_CASE = `o.case_ref = $5 AND ${hasConfirmation(`'standing', 'moved'`)}`;
 
-/** Positions carry milliseconds. */
+/** Cursors have millisecond precision. */
 const ARRIVES_AT = `date_trunc('milliseconds', coalesce(a.scheduled_arrival_at, a.departed_at))`;
 
-/** Requests offered to the caller; row-level security shows it no others. Of people on the way the next to arrive comes first. */
-export function offeredRequests(tx: Tx, which: Which, after: Position | null, limit: number): Promise<OfferedRow[]> {
+/** Returns the requests offered to the caller; row-level security hides all others. For people on the way, the next arrival comes first. */
+export function offeredRequests(tx: Tx, which: OfferFilter, after: Position | null, limit: number): Promise<OfferedRow[]> {
   const order = `${which.bookedFrom !== null ? 'o.arrives_at' : which.arriving ? ARRIVES_AT : 'o.offered_at'}, o.offer_id`;
   const ofCase = which.caseRef === null ? '$5::uuid IS NULL' : OF_CASE;
   const parts = partsOf(which).map(
@@ -121,7 +131,10 @@ export function offeredRequests(tx: Tx, which: Which, after: Position | null, li
   ]);
 }
 
-/** As the system: the current amendment of the request that had this id. Another destination has another number, and is not followed. */
+/**
+ * Returns the current amendment of the request that had this id. It does not follow a change of destination, which gets a new number. It
+ * must run as the system.
+ */
 export async function currentAmendment(tx: Tx, requestId: string): Promise<string | undefined> {
   const rows = await tx.query<{ requestId: string }[]>(
     `SELECT r.support_request_id AS "requestId" FROM support_request old JOIN support_case c USING (case_ref)
@@ -145,9 +158,10 @@ const IS_CURRENT = 'NOT EXISTS (SELECT FROM support_request n WHERE n.case_ref =
 
 export type AuthorityRow = Omit<AuthorityView, 'number'> & { readonly requestNumber: string };
 
-const OF_AUTHORITY = `SELECT r.support_request_id AS "supportRequestId", r.case_ref AS "caseRef", r.revision, r.version,
+const AUTHORITY_REQUESTS = `SELECT r.support_request_id AS "supportRequestId", r.case_ref AS "caseRef", r.revision, r.version,
     ${REQUEST_NUMBER} AS "requestNumber", r.provisional,
     EXISTS (SELECT FROM support_case c WHERE c.case_ref = r.case_ref AND ${IS_PAUSED} AND c.phase NOT IN ('refused', 'withdrawn')) AS paused,
+    EXISTS (SELECT FROM offer o WHERE o.case_ref = r.case_ref AND o.pause = 'shown') AS "isPauseShown",
     (SELECT coalesce(c.send_at, (SELECT min(o.notify_at) FROM offer o WHERE o.case_ref = c.case_ref AND o.state IN ('open', 'confirmed')))
       FROM support_case c WHERE c.case_ref = r.case_ref AND c.support_request_id = r.support_request_id
         AND c.phase NOT IN ('refused', 'withdrawn') AND NOT ${IS_PAUSED}) AS "notifyAt",
@@ -156,7 +170,7 @@ const OF_AUTHORITY = `SELECT r.support_request_id AS "supportRequestId", r.case_
     r.services, r.partners_asked AS "partnersAsked", r.nobody_for AS "nobodyFor", r.created_at AS "createdAt"
   FROM support_request r`;
 
-/** Requests of the caller's authority, or of all for a monitor; newest last. */
+/** Returns the requests of the caller's authority, or of all authorities for a monitor, newest last. */
 export function requestsOfAuthority(
   tx: Tx,
   filter: { readonly authority: string | null; readonly caseRef: string | null; readonly openOnly: boolean; readonly currentOnly: boolean },
@@ -164,8 +178,8 @@ export function requestsOfAuthority(
   limit: number,
 ): Promise<AuthorityRow[]> {
   return tx.query<AuthorityRow[]>(
-    `${OF_AUTHORITY} WHERE ($1::text IS NULL OR r.authority = $1) AND ($2::uuid IS NULL OR r.case_ref = $2)
-       -- Not EXISTS: beside an OR, all open offers would be read before the first request.
+    `${AUTHORITY_REQUESTS} WHERE ($1::text IS NULL OR r.authority = $1) AND ($2::uuid IS NULL OR r.case_ref = $2)
+       -- Avoids EXISTS, which next to an OR would read all open offers before the first request.
        AND (NOT $3 OR (r.nobody_for <> '{}' AND (SELECT c.support_request_id = r.support_request_id
            AND c.phase NOT IN ('refused', 'withdrawn') FROM support_case c WHERE c.case_ref = r.case_ref))
          OR (SELECT true FROM offer o WHERE o.support_request_id = r.support_request_id AND ${OPEN} LIMIT 1))
@@ -177,7 +191,7 @@ export function requestsOfAuthority(
 }
 
 export function requestOfAuthority(tx: Tx, requestId: string): Promise<AuthorityRow[]> {
-  return tx.query<AuthorityRow[]>(`${OF_AUTHORITY} WHERE r.support_request_id = $1`, [requestId]);
+  return tx.query<AuthorityRow[]>(`${AUTHORITY_REQUESTS} WHERE r.support_request_id = $1`, [requestId]);
 }
 
 export interface ConfirmedBy {
@@ -185,11 +199,21 @@ export interface ConfirmedBy {
   readonly services: readonly ServiceCode[];
 }
 
-/** As the system: the partners whose confirmations count in this case. */
+/** Returns the partners whose confirmations count in this case. It must run as the system. */
 export function confirmedBy(tx: Tx, caseRef: string): Promise<ConfirmedBy[]> {
   return tx.query(
     `SELECT p.name AS "partnerName", k.services FROM confirmation k JOIN partner p USING (partner_id)
      WHERE k.case_ref = $1 AND k.state = 'standing' ORDER BY k.lead DESC, k.confirmed_at`,
     [caseRef],
   );
+}
+
+/** Returns the lead partner's reply to the booked arrival time, or null if it is not being asked. It must run as the system. */
+export async function arrivalTimeReply(tx: Tx, caseRef: string): Promise<ArrivalTimeReply | null> {
+  const [row] = await tx.query<{ state: ArrivalTimeReply }[]>(
+    `SELECT ${ARRIVAL_TIME_STATE} AS state FROM arrival_hour h JOIN confirmation k USING (case_ref) JOIN offer o USING (case_ref, partner_id)
+      WHERE h.case_ref = $1 AND h.arrives_at IS NOT NULL AND k.lead AND k.state = 'standing' AND ${ARRIVAL_TIME_APPLIES} AND ${IS_ARRIVAL_TIME_ASKED}`,
+    [caseRef],
+  );
+  return row?.state ?? null;
 }

@@ -1,19 +1,20 @@
 import { Injectable } from '@nestjs/common';
 import { dayOf, SERVICES, startOf } from '@safeguard/contracts';
 import type { ServiceCode } from '@safeguard/contracts';
-import { isAllowedIn, isPartner, organisationNames, purposeOf, toldToPartner } from '@safeguard/identity';
+import { isAllowedIn, isPartner, organisationNames, purposeOf, visibleToPartner } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { asSystem, decodePosition, encodeCursor, recordAudit, recordList, SYSTEM, Transactions } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
-import { Clock, NotYours } from '@safeguard/platform';
+import { Clock, NotFoundOrDenied } from '@safeguard/platform';
 import { CatalogueService } from '../../catalogue/catalogue.service.js';
 import { ReintegrationPartnerConfig } from '../../reintegration-partner.config.js';
-import { servicesInDoubt } from './reaffirmation.queries.js';
+import { casesInDoubt, servicesInDoubt } from './reaffirmation.queries.js';
 import { numberOf, partnerView } from './offer-view.js';
 import type { AuthorityView, OfferedRequest, PartnerView, ServiceLabel } from './offer-view.js';
 import type { SupportRequestPage, SupportRequestPageDto } from './support-request.dto.js';
 import { supportOnRecord } from './support-history.queries.js';
 import {
+  arrivalTimeReply,
   confirmedBy,
   currentAmendment,
   offeredRequest,
@@ -26,7 +27,7 @@ import type { AuthorityRow } from './support-request.queries.js';
 
 const PAGE = 50;
 
-/** Reads in the caller's own context: row-level security decides what there is to see, the view decides what of it is told. */
+/** Reads in the caller's own context. Row-level security decides which rows are visible, and the view decides which fields. */
 @Injectable()
 export class SupportRequestService {
   private readonly organisationNames: ReadonlyMap<string, string>;
@@ -52,7 +53,7 @@ export class SupportRequestService {
         const which = { organisation, open: page.open ?? false, arriving, bookedFrom, caseRef, sentOnly: page.provisional === false };
         const rows = await offeredRequests(tx, which, after, limit);
         await this.recordCases(tx, caller, rows);
-        const items = rows.map((row) => this.told(row));
+        const items = rows.map((row) => this.viewForPartner(row));
         return pageOf(items, rows.length === limit ? rows.map((row) => ({ at: positionIn(row, page), id: row.offerId })) : []);
       }
       const authority = isAllowedIn('mandate', caller.roles, 'support-request.read') ? null : caller.organisation;
@@ -60,22 +61,29 @@ export class SupportRequestService {
       const items = (await requestsOfAuthority(tx, filter, after, limit)).map(authorityView);
       await this.recordCases(tx, caller, items);
       const found = pageOf(items, items.length === limit ? items.map((item) => ({ at: item.createdAt, id: item.supportRequestId })) : []);
-      // Only to whom the database has shown a request of that case.
+      // These details are added only if the database showed the caller a request of that case.
       if (caseRef === null || items.length === 0) return found;
       return Object.assign(
         found,
         await asSystem(tx, async () => ({
           servicesInDoubt: await servicesInDoubt(tx, caseRef),
           confirmedBy: await confirmedBy(tx, caseRef),
+          arrivalTime: await arrivalTimeReply(tx, caseRef),
         })),
       );
     });
   }
 
+  /** Returns the cases of the caller's own authority in which a confirmation is in doubt. */
+  async inDoubt(caller: Caller): Promise<string[]> {
+    if (isPartner(caller) || isAllowedIn('mandate', caller.roles, 'support-request.read')) return [];
+    return this.transactions.run(caller, (tx) => asSystem(tx, () => casesInDoubt(tx, caller.organisation)));
+  }
+
   async read(caller: Caller, requestId: string, partnerId?: string): Promise<object> {
     return this.transactions.run(caller, async (tx) => {
-      const found = await this.seen(tx, caller, requestId, partnerId);
-      if (found === undefined) throw new NotYours('The support request was not found, or you do not have access to it.');
+      const found = await this.findVisible(tx, caller, requestId, partnerId);
+      if (found === undefined) throw new NotFoundOrDenied('The support request was not found, or you do not have access to it.');
       const { caseRef: subject, view } = found;
       const detail = { purpose: purposeOf(caller.roles), supportRequestId: requestId };
       await recordAudit(tx, { action: 'support-request.read', caller, subject, detail }, this.clock.now());
@@ -83,7 +91,7 @@ export class SupportRequestService {
     });
   }
 
-  private async seen(
+  private async findVisible(
     tx: Tx,
     caller: Caller,
     requestId: string,
@@ -94,7 +102,7 @@ export class SupportRequestService {
     const current = (await asSystem(tx, () => currentAmendment(tx, requestId))) ?? requestId;
     const rows = await offeredRequest(tx, current, partnerId ?? null);
     const row = rows.find(({ confirmation }) => confirmation?.lead === true) ?? rows[0];
-    return row === undefined ? undefined : { caseRef: row.caseRef, view: this.told(row) };
+    return row === undefined ? undefined : { caseRef: row.caseRef, view: this.viewForPartner(row) };
   }
 
   private recordCases(tx: Tx, caller: Caller, of: readonly { readonly caseRef: string }[]): Promise<void> {
@@ -102,23 +110,23 @@ export class SupportRequestService {
     return recordList(tx, { action: 'support-request.read', caller, shown, purpose: purposeOf(caller.roles) }, this.clock.now());
   }
 
-  /** What was sought for somebody, for whoever it is about: of very much the newest after `skip`. */
+  /** Returns the support history for the person's own data export. If there are too many entries, it returns the newest after `skip`. */
   onRecord(caseRef: string, skip = 0): Promise<Record<string, unknown>[]> {
     return this.transactions.run(SYSTEM, (tx) => supportOnRecord(tx, caseRef, skip));
   }
 
-  /** What the partner of an offer may know now, for a letter or the page behind its link; undefined when it was never made. */
+  /** Returns what an offer's partner may know now, for a letter or its linked page. Returns undefined if there is no such offer. */
   async ofOffer(tx: Tx, offerId: string): Promise<PartnerView | undefined> {
     const [row] = await requestsOfOffers(tx, [offerId]);
-    return row === undefined ? undefined : this.told(row);
+    return row === undefined ? undefined : this.viewForPartner(row);
   }
 
-  private told(row: OfferedRequest): PartnerView {
+  private viewForPartner(row: OfferedRequest): PartnerView {
     const view = partnerView(row, (code) => this.label(code), dayOf(this.clock.now()));
     const { authority, host } = row.need;
     const authorityName = authority === undefined || host !== undefined ? null : (this.organisationNames.get(authority) ?? authority);
     const contactPhone = this.config.REINTEGRATION_PARTNER_CONTACT_PHONE ?? null;
-    return toldToPartner(row.isConfirmed ? 'confirmed' : 'offered', { ...view, authorityName, contactPhone }) as PartnerView;
+    return visibleToPartner(row.isConfirmed ? 'confirmed' : 'offered', { ...view, authorityName, contactPhone }) as PartnerView;
   }
 
   private label(code: ServiceCode): ServiceLabel {
@@ -134,7 +142,7 @@ const isLiaison = (caller: Caller): boolean => caller.roles.includes('partner-li
 const positionIn = ({ offeredAt, scheduledArrivalAt, bookedAt }: OfferedRequest, { arriving, booked }: SupportRequestPageDto): string =>
   (booked === true ? bookedAt : arriving === true ? scheduledArrivalAt : null) ?? offeredAt;
 
-/** Positions are microseconds in the database and milliseconds here; offers carry milliseconds only. */
+/** The database stores microseconds and cursors only milliseconds. Offer times have only milliseconds, so nothing is lost. */
 function pageOf(items: readonly object[], positions: readonly { readonly at: string | Date; readonly id: string }[]): SupportRequestPage {
   const last = positions.at(-1);
   return last === undefined ? { items } : { items, nextCursor: encodeCursor([new Date(last.at).toISOString(), last.id]) };

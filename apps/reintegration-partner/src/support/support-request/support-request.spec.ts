@@ -10,7 +10,7 @@ import {
 import type { Tx } from '@safeguard/persistence';
 import { newId } from '@safeguard/platform';
 import { until } from '@safeguard/testing';
-import { COORDINATOR, EIGHT, facts, OTHER, PartnerHarness, person, WINDOW } from '../../../test/harness.js';
+import { COORDINATOR, BASELINE_SERVICES, facts, OTHER, PartnerHarness, person, WINDOW } from '../../../test/harness.js';
 import { offeredRequests } from './support-request.queries.js';
 
 interface PlanNode {
@@ -32,11 +32,11 @@ beforeEach(() => service.emptyDirectory());
 
 const about = (caseRef: string) => (message: { caseRef: string | null }) => message.caseRef === caseRef;
 
-test('facts on record ask suitable partners and say what is required, with reasons', async () => {
+test('asks suitable partners when facts arrive, and publishes the required services with their reasons', async () => {
   const { partnerId } = await service.partner('ngo-harbour');
   const message = facts();
   const { requestId } = await service.requested(message);
-  const requested = await service.expectLeft(SupportRequested, about(message.caseRef));
+  const requested = await service.expectPublished(SupportRequested, about(message.caseRef));
   expect(requested).toMatchObject({
     supportRequestId: requestId,
     version: 1,
@@ -45,48 +45,50 @@ test('facts on record ask suitable partners and say what is required, with reaso
     region: 'MD-CU',
     partnersAsked: 1,
   });
-  expect(requested.services.map((each) => each.code)).toEqual(EIGHT);
+  expect(requested.services.map((each) => each.code)).toEqual(BASELINE_SERVICES);
   expect(await service.rows('SELECT partner_id, services, state FROM offer WHERE case_ref = $1', [message.caseRef])).toEqual([
-    { partner_id: partnerId, services: EIGHT, state: 'open' },
+    { partner_id: partnerId, services: BASELINE_SERVICES, state: 'open' },
   ]);
 });
 
-test('a destination that has nobody is said at once, once for the authority', async () => {
+test('alerts the authority at once, and only once, to a destination without a partner', async () => {
   const first = facts({ destinationCountry: 'GE', destinationRegion: null });
   const second = facts({ destinationCountry: 'GE', destinationRegion: null });
   await service.requested(first);
   await service.requested(second);
-  expect(await service.expectLeft(SupportRequested, about(second.caseRef))).toMatchObject({ partnersAsked: 0 });
-  const raised = await service.expectLeft(AttentionRaised, (message) => message.country === 'GE');
+  expect(await service.expectPublished(SupportRequested, about(second.caseRef))).toMatchObject({ partnersAsked: 0 });
+  const raised = await service.expectPublished(AttentionRaised, (message) => message.country === 'GE');
   expect(raised).toMatchObject({ code: 'AL-09', reasons: expect.arrayContaining(['nobody-suitable']), caseRef: null });
   await service.settled();
-  expect(service.left(AttentionRaised, (message) => message.country === 'GE')).toHaveLength(1);
+  expect(service.published(AttentionRaised, (message) => message.country === 'GE')).toHaveLength(1);
 });
 
-test('a new partner is asked for what nobody could give before, and the alert closes', async () => {
+test('asks a new partner for services that none could provide before, and clears the alert', async () => {
   const message = facts({ destinationCountry: 'GE', destinationRegion: null });
   await service.requested(message);
   await service.partner('ngo-harbour', { country: 'GE' });
   await service.due();
   expect(await service.rows('SELECT state FROM offer WHERE case_ref = $1', [message.caseRef])).toEqual([{ state: 'open' }]);
-  expect(await service.expectLeft(SupportRequested, (each) => each.caseRef === message.caseRef && each.partnersAsked === 1)).toMatchObject({
+  expect(
+    await service.expectPublished(SupportRequested, (each) => each.caseRef === message.caseRef && each.partnersAsked === 1),
+  ).toMatchObject({
     version: 2,
     revision: 1,
   });
   expect(await service.rows('SELECT FROM destination_without_partner')).toHaveLength(0);
 });
 
-test('without a country or a date nobody is asked, and it is no want of partners', async () => {
+test('asks no partner without a country or date, and does not report a lack of partners', async () => {
   await service.partner('ngo-harbour');
   for (const unknown of [{ destinationCountry: null, destinationRegion: null }, { travelWindow: null }]) {
     const message = facts(unknown);
     await service.requested(message);
-    expect(await service.expectLeft(SupportRequested, about(message.caseRef))).toMatchObject({ partnersAsked: 0 });
+    expect(await service.expectPublished(SupportRequested, about(message.caseRef))).toMatchObject({ partnersAsked: 0 });
   }
   expect(await service.rows('SELECT FROM destination_without_partner')).toHaveLength(0);
 });
 
-test('the same message twice, and many at once, make one request each', async () => {
+test('creates one request per case from duplicate and concurrent messages', async () => {
   await service.partner('ngo-harbour');
   const messages = Array.from({ length: 60 }, () => facts());
   const ids = messages.map(() => newId());
@@ -106,7 +108,7 @@ test('the same message twice, and many at once, make one request each', async ()
 const revised = (message: ReturnType<typeof facts>, revision: number, change: Partial<ReturnRevised> = {}) =>
   messageOf(ReturnRevised, { ...message, revision, ...change });
 
-test('revisions in the wrong order: the newest decides, a stale one asks nobody', async () => {
+test('applies the newest of out-of-order revisions, and asks no partner for a stale revision', async () => {
   await service.partner('ngo-harbour');
   const message = facts();
   await service.requested(revised(message, 3));
@@ -117,35 +119,35 @@ test('revisions in the wrong order: the newest decides, a stale one asks nobody'
   expect(await service.rows('SELECT revision FROM support_request')).toEqual([{ revision: 3 }]);
 });
 
-test('an unchanged revision is said too; offers and confirmations go on', async () => {
+test('publishes an unchanged revision too, and keeps its offers and confirmations', async () => {
   await service.partner('ngo-harbour');
   await service.partner('ngo-lighthouse');
   const message = facts();
   const { requestId } = await service.requested(message);
   expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
   const next = await service.requested(revised(message, 2));
-  expect(await service.expectLeft(SupportRequested, (each) => each.caseRef === message.caseRef && each.revision === 2)).toMatchObject({
+  expect(await service.expectPublished(SupportRequested, (each) => each.caseRef === message.caseRef && each.revision === 2)).toMatchObject({
     version: 2,
     partnersAsked: 1,
   });
   await service.settled();
-  expect(service.left(SupportLapsed, about(message.caseRef))).toEqual([]);
+  expect(service.published(SupportLapsed, about(message.caseRef))).toEqual([]);
   const seen = await service.call(COORDINATOR, 'get', `/api/support-requests/${next.requestId}`);
   expect(seen.body).toMatchObject({ state: 'confirmed', caseRef: message.caseRef });
 });
 
-test('a date moved inside what is covered moves the validity; outside, the places go along and the partner is asked for its word', async () => {
+test('new dates within a confirmation shift its validity; dates outside it move the places and need a reaffirmation', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { places: 1 });
   const message = facts();
   const { requestId } = await service.requested(message);
   await service.confirm(COORDINATOR, requestId);
   await service.requested(revised(message, 2, { travelWindow: { earliest: '2027-03-26', latest: '2027-03-28' } }));
-  const again = await service.expectLeft(SupportConfirmed, (each) => each.caseRef === message.caseRef && each.version === 2);
+  const again = await service.expectPublished(SupportConfirmed, (each) => each.caseRef === message.caseRef && each.version === 2);
   expect(again.validUntil).toBe('2027-03-31T23:59:59.000Z');
 
   const outside = { travelWindow: { earliest: '2027-04-26', latest: '2027-04-28' } };
   const moved = await service.requested(revised(message, 3, outside));
-  expect(await service.expectLeft(SupportLapsed, about(message.caseRef))).toMatchObject({ version: 3, services: EIGHT });
+  expect(await service.expectPublished(SupportLapsed, about(message.caseRef))).toMatchObject({ version: 3, services: BASELINE_SERVICES });
   const confirmation = `SELECT state, covers_from::text AS from, covers_to::text AS to FROM confirmation`;
   expect(await service.rows(confirmation)).toEqual([{ state: 'moved', from: '2027-04-26', to: '2027-04-28' }]);
   const other = await service.requested(facts(outside));
@@ -154,7 +156,7 @@ test('a date moved inside what is covered moves the validity; outside, the place
   expect(await waiting()).toMatchObject([{ supportRequestId: moved.requestId }]);
   expect((await service.call(COORDINATOR, 'post', `/api/support-requests/${moved.requestId}/reaffirmation`)).status).toBe(200);
   expect(await waiting()).toEqual([]);
-  expect(await service.expectLeft(SupportConfirmed, (each) => each.caseRef === message.caseRef && each.version === 4)).toMatchObject({
+  expect(await service.expectPublished(SupportConfirmed, (each) => each.caseRef === message.caseRef && each.version === 4)).toMatchObject({
     coversFrom: '2027-04-26',
     coversTo: '2027-04-28',
   });
@@ -162,12 +164,12 @@ test('a date moved inside what is covered moves the validity; outside, the place
   const path = `/api/partners/${partnerId}/services/${serviceIds['SV-23']!}/free-places`;
   expect((await service.call(COORDINATOR, 'post', path, { free: 0, from: '2027-08-10' })).status).toBe(200);
   await service.requested(revised(message, 4, { travelWindow: { earliest: '2027-06-28', latest: '2027-06-30' } }));
-  await service.expectLeft(SupportLapsed, (each) => each.caseRef === message.caseRef && each.version === 5);
+  await service.expectPublished(SupportLapsed, (each) => each.caseRef === message.caseRef && each.version === 5);
   expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'released' }]);
   expect(await service.rows('SELECT FROM capacity_month WHERE 0 < ANY (held)')).toEqual([]);
 });
 
-test('no other days are booked of a service that has closed', async () => {
+test('does not move reservations of a closed service to other days', async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour');
   const message = facts();
   await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
@@ -177,7 +179,7 @@ test('no other days are booked of a service that has closed', async () => {
   expect(await service.rows('SELECT state FROM confirmation')).toEqual([{ state: 'released' }]);
 });
 
-test('what was moved and nobody speaks for lapses, and others are asked', async () => {
+test('a moved confirmation lapses without a reaffirmation, and others are asked', async () => {
   await service.partner('ngo-harbour');
   const message = facts();
   const { requestId } = await service.requested(message);
@@ -194,7 +196,7 @@ test('what was moved and nobody speaks for lapses, and others are asked', async 
   ]);
 });
 
-test('a window that is made longer after it has begun leaves the partner time for its word', async () => {
+test('extending a travel window that has begun leaves the partner time to reaffirm', async () => {
   await service.partner('ngo-harbour');
   const message = facts();
   await service.confirm(COORDINATOR, (await service.requested(message)).requestId);
@@ -205,7 +207,7 @@ test('a window that is made longer after it has begun leaves the partner time fo
   expect((await service.call(COORDINATOR, 'post', `/api/support-requests/${requestId}/reaffirmation`)).body.state).toBe('standing');
 });
 
-test('another region, one more person, a place of risk: each takes the confirmation away', async () => {
+test('ends the confirmation when the region changes, or a person or a place of risk is added', async () => {
   await service.partner('ngo-harbour');
   const changes: Partial<ReturnRevised>[] = [
     { destinationRegion: 'MD-BA' },
@@ -217,13 +219,13 @@ test('another region, one more person, a place of risk: each takes the confirmat
     const { requestId } = await service.requested(message);
     expect((await service.confirm(COORDINATOR, requestId)).status).toBe(201);
     await service.requested(revised(message, 2, change));
-    await service.expectLeft(SupportLapsed, about(message.caseRef));
+    await service.expectPublished(SupportLapsed, about(message.caseRef));
   }
   expect(await service.rows(`SELECT FROM confirmation WHERE state = 'standing'`)).toHaveLength(0);
 });
 
-test('what a partner sees holds no fact, no reason and no case reference before it has confirmed', async () => {
-  await service.partner('ngo-harbour', { services: [...EIGHT, 'SV-19'] });
+test('shows a partner no fact, reason or case reference before it has confirmed', async () => {
+  await service.partner('ngo-harbour', { services: [...BASELINE_SERVICES, 'SV-19'] });
   const message = facts({
     facts: { ...facts().facts, otherDebts: 'yes', exploitationTypes: ['canary-exploitation'], controlMethods: ['canary-control'] },
   });
@@ -280,7 +282,7 @@ test('what a partner sees holds no fact, no reason and no case reference before 
   expect(JSON.stringify(body)).not.toContain('otherDebts');
 });
 
-test('a request that was not offered to an organisation does not exist for it, in reading and in writing', async () => {
+test('an organisation gets 404 when it reads or changes a request that was not offered to it', async () => {
   await service.partner('ngo-harbour');
   const { requestId } = await service.requested(facts());
   const read = await service.call(OTHER, 'get', `/api/support-requests/${requestId}`);
@@ -322,7 +324,7 @@ test('a request for which nobody was found is open until it is superseded or its
   expect(await open()).toEqual([]);
 });
 
-test('lists go on from a cursor without gap or repetition', async () => {
+test('lists continue from a cursor without gaps or repeats', async () => {
   await service.partner('ngo-harbour', { places: 100 });
   await Promise.all(Array.from({ length: 25 }, () => service.requested(facts())));
   for (const user of [COORDINATOR, 'olga.officer'] as const) {
@@ -342,7 +344,7 @@ test.each([
   ['what a partner has to answer', { organisation: 'ngo-harbour', open: true, arriving: false }],
   ['what a liaison has to answer', { organisation: null, open: true, arriving: false }],
   ['a page of all', { organisation: 'ngo-harbour', open: false, arriving: false }],
-] as const)('%s is found without reading what was promised long ago', async (_, which) => {
+] as const)('%s is found without reading old confirmations', async (_, which) => {
   await service.partner('ngo-harbour');
   await service.requested(facts());
   const client = await service.db.connect();

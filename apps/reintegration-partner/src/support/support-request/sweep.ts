@@ -1,21 +1,30 @@
 import { NIL_UUID } from '@safeguard/contracts';
 
-/** A case that was planned before a change may be committed after the first look. Twice as long as it may wait for a lock. */
-export const SECOND_LOOK_MS = 120_000;
+/**
+ * The delay before a second scan, which catches cases that were planned before a change but committed after the first scan. It is twice a
+ * case's longest wait for a lock.
+ */
+export const RESCAN_DELAY_MS = 120_000;
 
-/** Goes through the cases that a change touches, a portion at a time. What has changed is kept until it is through: it is said only once. */
+/**
+ * Scans the cases that a change affects, one batch at a time. It keeps the changed keys until it has finished, because they are reported
+ * only once.
+ */
 export class Sweep {
   private position: { readonly changed: readonly string[]; readonly after: string } | undefined;
-  /** What changed while cases were set aside is gone through again when one of them is back. */
+  /** Changes that were scanned while cases were skipped. They are scanned again when one of those cases is no longer skipped. */
   private owed = { changed: new Set<string>(), to: new Set<string>() };
-  private readonly secondLookAt = new Map<string, number>();
+  private readonly rescanAt = new Map<string, number>();
 
   constructor(
     private readonly takeChanged: () => readonly string[],
     private readonly clock: { now(): Date },
   ) {}
 
-  /** Returns 1 for a portion, 0 for none. `portion` answers after which case there may be more; one that throws is done again. */
+  /**
+   * Handles the next batch. Returns 1 if there was one, otherwise 0. `portion` returns the case to use as the cursor for the next batch. A
+   * batch that throws is repeated.
+   */
   async next(
     { except }: { readonly except: readonly string[] },
     portion: (changed: readonly string[], after: string) => Promise<string | undefined>,
@@ -35,9 +44,9 @@ export class Sweep {
 
   private takeDue(): string[] {
     const [changed, now] = [this.takeChanged(), this.clock.now().getTime()];
-    const again = [...this.secondLookAt].flatMap(([each, at]) => (at <= now ? [each] : []));
-    for (const each of again) this.secondLookAt.delete(each);
-    for (const each of changed) this.secondLookAt.set(each, now + SECOND_LOOK_MS);
+    const again = [...this.rescanAt].flatMap(([each, at]) => (at <= now ? [each] : []));
+    for (const each of again) this.rescanAt.delete(each);
+    for (const each of changed) this.rescanAt.set(each, now + RESCAN_DELAY_MS);
     return [...changed, ...again];
   }
 

@@ -5,11 +5,11 @@ import type { Window } from '../../catalogue/need/support-need.js';
 import type { ConfirmationRow } from './support-case.js';
 
 export interface Validity {
-  /** Until the last day of the window and three days (docs/concepts/support.md). */
+  /** Three days after the last day of the travel window (docs/concepts/support.md). */
   readonly validUntil: Date;
-  /** Given more than 30 days ahead: lapses then unless re-affirmed; null otherwise. */
+  /** For a confirmation given more than 30 days ahead, the time at which it lapses unless reaffirmed. Otherwise null. */
   readonly reaffirmBy: Date | null;
-  /** When the service itself must look at it again. */
+  /** When the service must check the confirmation again. */
   readonly dueAt: Date;
 }
 
@@ -24,42 +24,53 @@ export function validityOf(window: Window, confirmedAt: Date, rules: Confirmatio
 
 const withNothingAwaited = ({ validUntil }: Validity): Validity => ({ validUntil, reaffirmBy: null, dueAt: validUntil });
 
-/** After "it still stands". Once the reminder is due that is the word that was awaited; before, it counts like a new yes. */
-export function reaffirmed(anew: Validity, reaffirmBy: string | null, at: Date, rules: ConfirmationRules): Validity {
+/**
+ * Returns the validity after a reaffirmation. Once the reminder is due, a reaffirmation meets the deadline. Before that, it counts as a new
+ * confirmation.
+ */
+export function reaffirmed(renewed: Validity, reaffirmBy: string | null, at: Date, rules: ConfirmationRules): Validity {
   const isEarly = reaffirmBy !== null && daysBetween(dayOf(at), dayOf(new Date(reaffirmBy))) >= rules.remindDaysBefore;
-  return isEarly ? anew : withNothingAwaited(anew);
+  return isEarly ? renewed : withNothingAwaited(renewed);
 }
 
-/** The day before the first day of travel; once that has come, the last. */
-export const lastMomentToSpeak = ({ earliest, latest }: Window, at: Date): Date =>
+/** Returns the last moment to reply: the end of the day before travel begins or, once travel has begun, the end of the last travel day. */
+export const lastMomentToAnswer = ({ earliest, latest }: Window, at: Date): Date =>
   endOfDay(earliest > dayOf(at) ? addDays(earliest, -1) : latest);
 
-/** For other days within those that a promise covers. */
-function validityWithin(window: Window, promise: ConfirmationRow, at: Date, rules: ConfirmationRules): Validity {
-  const affirmedAt = new Date(promise.affirmedAt);
+/** Returns the validity for new travel dates that lie within the dates that a confirmation covers. */
+function validityWithin(window: Window, confirmation: ConfirmationRow, at: Date, rules: ConfirmationRules): Validity {
+  const affirmedAt = new Date(confirmation.affirmedAt);
   const validity = validityOf(window, affirmedAt, rules);
-  // Far ahead of every day that it covers, and yet without a deadline: that was the word of day 30.
-  const isReaffirmed = promise.reaffirmBy === null && daysBetween(dayOf(affirmedAt), promise.coversFrom) > rules.reaffirmAfterDays;
+  // If a confirmation was given far ahead of its dates and has no reaffirmation deadline, its day-30 reaffirmation is already done.
+  const isReaffirmed =
+    confirmation.reaffirmBy === null && daysBetween(dayOf(affirmedAt), confirmation.coversFrom) > rules.reaffirmAfterDays;
   if (validity.reaffirmBy === null || isReaffirmed) return withNothingAwaited(validity);
-  // Day 30 may be past: the partner is reminded and has time to answer, which no further move prolongs.
-  const soonest = promise.reaffirmBy === null ? endOfDay(addDays(dayOf(at), rules.remindDaysBefore)) : new Date(promise.reaffirmBy);
-  const last = lastMomentToSpeak(window, at);
+  // Day 30 may have passed. The partner is then reminded and gets time to reply, which no further date change extends.
+  const soonest =
+    confirmation.reaffirmBy === null ? endOfDay(addDays(dayOf(at), rules.remindDaysBefore)) : new Date(confirmation.reaffirmBy);
+  const last = lastMomentToAnswer(window, at);
   const grace = soonest < last ? soonest : last;
   return validity.reaffirmBy < grace ? { ...validity, reaffirmBy: grace } : validity;
 }
 
-/** null: it stays as it is. A first day that moves alone ends or brings nearer the wait for a word, and asks for no new one. */
-export function movedWithin(window: Window, promise: ConfirmationRow, at: Date, rules: ConfirmationRules): Validity | null {
-  const validity = validityWithin(window, promise, at, rules);
-  if (validity.validUntil.getTime() !== Date.parse(promise.validUntil)) return validity;
-  if (!counts(promise) || promise.reaffirmBy === null) return null;
-  return validity.reaffirmBy === null || validity.reaffirmBy < new Date(promise.reaffirmBy) ? validity : null;
+/**
+ * Returns the validity for the moved travel dates, or null if it is unchanged. Moving only the first day can end or shorten the wait for a
+ * reaffirmation, but never starts such a wait.
+ */
+export function movedWithin(window: Window, confirmation: ConfirmationRow, at: Date, rules: ConfirmationRules): Validity | null {
+  const validity = validityWithin(window, confirmation, at, rules);
+  if (validity.validUntil.getTime() !== Date.parse(confirmation.validUntil)) return validity;
+  if (!isValid(confirmation) || confirmation.reaffirmBy === null) return null;
+  return validity.reaffirmBy === null || validity.reaffirmBy < new Date(confirmation.reaffirmBy) ? validity : null;
 }
 
-/** Nobody travels on a promise that waits for the word of day 30. Once the window has begun no deadline sees to that. */
-export function isAwaitedTooLate(window: Window | null, promise: ConfirmationRow, at: Date, rules: ConfirmationRules): boolean {
-  if (window === null || window.earliest > dayOf(at) || !counts(promise)) return false;
-  return (movedWithin(window, promise, at, rules) ?? promise).reaffirmBy !== null;
+/**
+ * Whether the travel window has begun while the confirmation still awaits its day-30 reaffirmation. Nobody may travel on such a
+ * confirmation, and by then no deadline enforces that.
+ */
+export function isAwaitedTooLate(window: Window | null, confirmation: ConfirmationRow, at: Date, rules: ConfirmationRules): boolean {
+  if (window === null || window.earliest > dayOf(at) || !isValid(confirmation)) return false;
+  return (movedWithin(window, confirmation, at, rules) ?? confirmation).reaffirmBy !== null;
 }
 
-const counts = ({ state, inDoubt }: ConfirmationRow): boolean => state === 'standing' && !inDoubt;
+const isValid = ({ state, inDoubt }: ConfirmationRow): boolean => state === 'standing' && !inDoubt;

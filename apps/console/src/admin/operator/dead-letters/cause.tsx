@@ -2,18 +2,24 @@ import { Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../../shared/api/schema.js';
 
-type Letter = components['schemas']['DeadLetterView'];
+type DeadLetter = components['schemas']['DeadLetterView'];
 
-/** Of these only the program, its database or a library says what exactly it was. */
-const SAID_ELSEWHERE: readonly Letter['reason'][] = ['invalid', 'rejected', 'database', 'retries-exhausted'];
+/** Failure reasons whose exact cause appears only in the error text from the program, the database or a library. */
+const REASONS_WITH_ERROR_TEXT: readonly DeadLetter['reason'][] = ['invalid', 'rejected', 'database', 'retries-exhausted'];
 
-/** Why nobody could deal with a message and what to do about it; for whoever mends the program also its own words, on so many `lines`. */
-export function Cause({ letter: { reason, error }, lines }: { readonly letter: Pick<Letter, 'reason' | 'error'>; readonly lines: number }) {
+/** Explains why a message failed and what to do. Also shows the technical error for developers, clamped to `lines` lines. */
+export function Cause({
+  letter: { reason, error },
+  lines,
+}: {
+  readonly letter: Pick<DeadLetter, 'reason' | 'error'>;
+  readonly lines: number;
+}) {
   const { t } = useTranslation('operator');
   return (
     <>
       <Text size="sm">{t(`dead.${reason}`)}</Text>
-      {SAID_ELSEWHERE.includes(reason) && (
+      {REASONS_WITH_ERROR_TEXT.includes(reason) && (
         <Text size="sm" c="dimmed" lineClamp={lines}>
           {t('dead.technical')}{' '}
           <bdi lang="en" dir="ltr">

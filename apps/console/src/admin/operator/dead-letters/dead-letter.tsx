@@ -2,24 +2,25 @@ import { Code, List, Stack, Text, Title } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import { useParams } from 'wouter';
 import { api } from '../../../shared/api/client.js';
+import { reasonsField } from '../../../shared/form/fields.js';
+import { ApiForm } from '../../../shared/form/api-form.js';
 import { NotFound } from '../../../shared/app/not-found.js';
 import { useMessageNames } from '../../../shared/messages/message-names.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
 import { Page } from '../../../shared/ui/page.js';
-import { TextForm } from '../../../shared/ui/text-form.js';
 import { isService } from '../services.js';
 import type { Service } from '../services.js';
 import { Cause } from './cause.js';
+import { useAccountName } from '../../../shared/ui/account-names.js';
 
-function Letter({ service, deadLetterId }: { readonly service: Service; readonly deadLetterId: string }) {
+function DeadLetter({ service, deadLetterId }: { readonly service: Service; readonly deadLetterId: string }) {
   const { t } = useTranslation('operator');
+  const accountName = useAccountName();
   const format = useFormat();
   const { messageName, queueName } = useMessageNames();
   const params = { path: { deadLetterId } };
   const found = api.useQuery('get', `/api/dead-letters/${service}/{deadLetterId}`, { params });
-  const replay = api.useMutation('post', `/api/dead-letters/${service}/{deadLetterId}/replay`);
-  const discard = api.useMutation('post', `/api/dead-letters/${service}/{deadLetterId}/discard`);
   return (
     <Page title={found.data === undefined ? t('menu.dead-letters') : messageName(found.data.type)}>
       <Loaded query={found}>
@@ -42,7 +43,7 @@ function Letter({ service, deadLetterId }: { readonly service: Service; readonly
             <List size="sm">
               {acts.map(({ act, actedBy, actedAt, why }) => (
                 <List.Item key={`${actedAt} ${act}`}>
-                  {format.time(actedAt)} · {t(`act.${act}`)} · {actedBy.split('|').pop()}
+                  {format.time(actedAt)} · {t(`act.${act}`)} · {accountName(actedBy)}
                   {why !== null && `: ${why}`}
                 </List.Item>
               ))}
@@ -50,23 +51,22 @@ function Letter({ service, deadLetterId }: { readonly service: Service; readonly
             {settledAs === null ? (
               <>
                 <Title order={2}>{t('replay')}</Title>
-                <TextForm
-                  name={`replay ${deadLetterId}`}
-                  label={t('replay.why')}
-                  action={t('replay')}
-                  pointer="#/why"
-                  minLength={10}
-                  send={(why) => replay.mutateAsync({ params, body: { why } })}
+                <ApiForm
+                  method="post"
+                  path={`/api/dead-letters/${service}/{deadLetterId}/replay`}
+                  params={params.path}
+                  fields={reasonsField('why', t('replay.why'), { min: 10 })}
+                  submit={t('replay')}
                 />
                 {discardable && (
                   <>
                     <Title order={2}>{t('discard')}</Title>
-                    <TextForm
-                      name={`discard ${deadLetterId}`}
-                      label={t('discard.why')}
-                      action={t('discard')}
-                      pointer="#/why"
-                      send={(why) => discard.mutateAsync({ params, body: { why } })}
+                    <ApiForm
+                      method="post"
+                      path={`/api/dead-letters/${service}/{deadLetterId}/discard`}
+                      params={params.path}
+                      fields={reasonsField('why', t('discard.why'))}
+                      submit={t('discard')}
                     />
                   </>
                 )}
@@ -83,8 +83,8 @@ function Letter({ service, deadLetterId }: { readonly service: Service; readonly
   );
 }
 
-/** One message that could not be handled: why, what it is like, and what becomes of it. */
+/** Shows one dead letter with its cause and content, and lets the operator replay or discard it. */
 export function Screen() {
   const { service, deadLetterId = '' } = useParams();
-  return isService(service) ? <Letter service={service} deadLetterId={deadLetterId} /> : <NotFound />;
+  return isService(service) ? <DeadLetter service={service} deadLetterId={deadLetterId} /> : <NotFound />;
 }

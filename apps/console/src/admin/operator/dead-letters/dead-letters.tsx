@@ -3,23 +3,24 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Link, useSearchParams } from 'wouter';
 import { api, BY_CURSOR } from '../../../shared/api/client.js';
+import { reasonsField } from '../../../shared/form/fields.js';
+import { ApiForm } from '../../../shared/form/api-form.js';
 import { useMessageNames } from '../../../shared/messages/message-names.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
 import { LongList } from '../../../shared/ui/long-list.js';
 import { Page } from '../../../shared/ui/page.js';
 import { useServiceName } from '../../../shared/ui/service-name.js';
-import { TextForm } from '../../../shared/ui/text-form.js';
 import { SERVICES } from '../services.js';
 import type { Service } from '../services.js';
 import { Cause } from './cause.js';
 
-/** Everything at once, when its cause is gone. */
+/** Replays all of a service's dead letters, for use once their cause is fixed. */
 function ReplayAll({ service }: { readonly service: Service }) {
   const { t } = useTranslation('operator');
   const [isOpen, setOpen] = useState(false);
-  const replay = api.useMutation('post', `/api/dead-letters/${service}/replays`);
-  if (replay.isSuccess) return <Text role="status">{t('replayed', { count: replay.data.replayed })}</Text>;
+  const [replayed, setReplayed] = useState<number>();
+  if (replayed !== undefined) return <Text role="status">{t('replayed', { count: replayed })}</Text>;
   if (!isOpen) {
     return (
       <Button w="fit-content" variant="default" onClick={() => setOpen(true)}>
@@ -28,18 +29,17 @@ function ReplayAll({ service }: { readonly service: Service }) {
     );
   }
   return (
-    <TextForm
-      name={`replay all ${service}`}
-      label={t('replay.why')}
-      action={t('replay-all')}
-      pointer="#/why"
-      minLength={10}
-      send={(why) => replay.mutateAsync({ body: { why } })}
+    <ApiForm
+      method="post"
+      path={`/api/dead-letters/${service}/replays`}
+      fields={reasonsField('why', t('replay.why'), { min: 10 })}
+      submit={t('replay-all')}
+      onDone={({ replayed: count }) => setReplayed(count)}
     />
   );
 }
 
-function Letters({ service }: { readonly service: Service }) {
+function DeadLetters({ service }: { readonly service: Service }) {
   const { t } = useTranslation('operator');
   const format = useFormat();
   const { messageName } = useMessageNames();
@@ -80,13 +80,13 @@ function Letters({ service }: { readonly service: Service }) {
   );
 }
 
-/** Messages that could not be handled: nothing of them is lost, and nothing goes on before somebody has looked. */
+/** Lists the messages that could not be handled. They are stored and wait until an operator deals with them. */
 export function Screen() {
   const { t } = useTranslation('operator');
   const nameOf = useServiceName();
-  // In the address: whoever comes from an alert, or back from one message, finds the list of that service.
-  const [asked, ask] = useSearchParams();
-  const service = SERVICES.find((name) => name === asked.get('service')) ?? 'intake';
+  // The service is kept in the URL, so that a link from an alert or the back button shows the right list.
+  const [searchParams, setSearchParams] = useSearchParams();
+  const service = SERVICES.find((name) => name === searchParams.get('service')) ?? 'intake';
   return (
     <Page title={t('menu.dead-letters')}>
       <Text>{t('dead.explained')}</Text>
@@ -94,10 +94,10 @@ export function Screen() {
         label={t('service')}
         w="fit-content"
         value={service}
-        onChange={({ currentTarget }) => ask({ service: currentTarget.value }, { replace: true })}
+        onChange={({ currentTarget }) => setSearchParams({ service: currentTarget.value }, { replace: true })}
         data={SERVICES.map((value) => ({ value, label: nameOf(value) }))}
       />
-      <Letters key={service} service={service} />
+      <DeadLetters key={service} service={service} />
     </Page>
   );
 }

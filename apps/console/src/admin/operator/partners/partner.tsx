@@ -4,22 +4,29 @@ import { useParams } from 'wouter';
 import { api } from '../../../shared/api/client.js';
 import type { components } from '../../../shared/api/schema.js';
 import { ConflictsOnRecord } from '../../../partners/directory/conflicts.js';
+import { ContactDetails } from '../../../partners/offer/contact-details.js';
 import { Offer } from '../../../partners/offer/offer.js';
 import { SpokenLanguages } from '../../../partners/offer/spoken-languages.js';
 import { Suitability } from '../../../partners/offer/suitability.js';
 import { CheckedForm } from '../../../shared/form/checked-form.js';
 import { fieldError } from '../../../shared/refusals/refusal.js';
-import { useKept } from '../../../shared/ui/form-state.js';
+import { useDraft } from '../../../shared/ui/form-state.js';
 import { Loaded } from '../../../shared/ui/loading.js';
 import { Page } from '../../../shared/ui/page.js';
 import { Places } from './places.js';
-import { Proposed } from './proposed.js';
+import { ProposedChange } from './proposed-change.js';
 
 type Partner = components['schemas']['PartnerViewDto'];
 type Change = components['schemas']['PartnerChangeDto'];
 
-/** What a vetting rests on, each with its day. */
-const DAYS = ['vettingExpiresOn', 'registrationExpiresOn', 'codeOfConductOn', 'dataProtectionUntil', 'conflictDeclaredOn'] as const;
+/** The dates on which a vetting depends. */
+const VETTING_DATES = [
+  'vettingExpiresOn',
+  'registrationExpiresOn',
+  'codeOfConductOn',
+  'dataProtectionUntil',
+  'conflictDeclaredOn',
+] as const;
 const OBSTACLES = [
   'suspended',
   'not-vetted',
@@ -33,7 +40,7 @@ const OBSTACLES = [
   'no-service',
 ] as const;
 
-function OpenPoints({ obstacles }: { readonly obstacles: readonly string[] }) {
+function BlockingConditions({ obstacles }: { readonly obstacles: readonly string[] }) {
   const { t } = useTranslation('operator');
   if (obstacles.length === 0) return <Alert color="green">{t('partner.may-be-asked')}</Alert>;
   return (
@@ -47,28 +54,30 @@ function OpenPoints({ obstacles }: { readonly obstacles: readonly string[] }) {
   );
 }
 
-const NOTHING: Partial<Record<(typeof DAYS)[number] | 'registrationNumber', string>> = {};
+const EMPTY_DRAFT: Partial<Record<(typeof VETTING_DATES)[number] | 'registrationNumber', string>> = {};
 
 function Vetting({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('operator');
   const { partnerId, version, status = 'invited' } = partner;
-  const [typed, keep, forget] = useKept(`vetting ${partnerId}`, NOTHING);
+  const [draft, saveDraft, clearDraft] = useDraft(`vetting ${partnerId}`, EMPTY_DRAFT);
   const change = api.useMutation('patch', '/api/partners/{id}');
   const send = async (body: Change): Promise<void> => {
-    await change.mutateAsync({ params: { path: { id: partnerId }, header: { 'If-Match': `"${version}"` } }, body });
-    forget();
+    await change.mutateAsync({ params: { path: { id: partnerId }, version }, body });
+    clearDraft();
   };
-  const { registrationNumber, ...typedDays } = typed;
+  const { registrationNumber, ...typedDays } = draft;
   const days = Object.fromEntries(Object.entries(typedDays).map(([name, day]) => [name, day === '' ? null : day])) as Change;
   const number = registrationNumber === undefined ? {} : { registrationNumber };
-  // The word alone would agree to what another operator wants changed.
+  // Save without changing the status if the partner is vetted or a proposal is pending. Sending "vetted" would approve the other operator's
+  // proposal.
   const savesOnly = status === 'vetted' || partner.proposed !== null;
   return (
     <CheckedForm
       error={change.error}
       aria-labelledby="vetting"
       onSubmit={() => {
-        send({ ...days, ...number, ...(savesOnly ? {} : { status: 'vetted' }) }).catch(() => undefined); // shown in the summary
+        // The error summary shows the failure.
+        send({ ...days, ...number, ...(savesOnly ? {} : { status: 'vetted' }) }).catch(() => undefined);
       }}
     >
       <Title order={2} id="vetting" mb="xs">
@@ -80,16 +89,16 @@ function Vetting({ partner }: { readonly partner: Partner }) {
           maxLength={80}
           value={registrationNumber ?? partner.registrationNumber ?? ''}
           error={fieldError(change.error, '#/registrationNumber')}
-          onChange={({ currentTarget }) => keep({ ...typed, registrationNumber: currentTarget.value })}
+          onChange={({ currentTarget }) => saveDraft({ ...draft, registrationNumber: currentTarget.value })}
         />
-        {DAYS.map((name) => (
+        {VETTING_DATES.map((name) => (
           <TextInput
             key={name}
             type="date"
             label={t(`day.${name}`)}
-            value={typed[name] ?? partner[name] ?? ''}
+            value={draft[name] ?? partner[name] ?? ''}
             error={fieldError(change.error, `#/${name}`)}
-            onChange={({ currentTarget }) => keep({ ...typed, [name]: currentTarget.value })}
+            onChange={({ currentTarget }) => saveDraft({ ...draft, [name]: currentTarget.value })}
           />
         ))}
         {partner.vettedOnce && <Alert color="yellow">{t('vetting.once')}</Alert>}
@@ -108,7 +117,7 @@ function Vetting({ partner }: { readonly partner: Partner }) {
   );
 }
 
-/** One partner: whether it may be asked, what its vetting lacks, and the acts that change it. */
+/** Shows one partner: whether it can receive requests, what its vetting lacks, and the actions that change the partner. */
 export function Screen() {
   const { t } = useTranslation('operator');
   const { id = '' } = useParams();
@@ -120,11 +129,12 @@ export function Screen() {
         {(partner) => (
           <Stack gap="lg">
             <Text>
-              {t(`status.${partner.status ?? 'invited'}`)} · {partner.organisation}
+              {t(`status.${partner.status ?? 'invited'}`)} · <code>{partner.organisation}</code>
             </Text>
-            <OpenPoints obstacles={[...partner.obstacles, ...partner.gaps]} />
-            {partner.proposed && <Proposed partner={partner} wish={partner.proposed} />}
+            <BlockingConditions obstacles={[...partner.obstacles, ...partner.gaps]} />
+            {partner.proposed && <ProposedChange partner={partner} wish={partner.proposed} />}
             <Vetting key={partner.version} partner={partner} />
+            <ContactDetails partner={partner} />
             <SpokenLanguages partner={partner} />
             <ConflictsOnRecord partner={partner} />
             <Suitability partner={partner} />

@@ -18,8 +18,8 @@ type Partner = components['schemas']['PartnerViewDto'];
 
 const STATUSES = ['invited', 'vetted', 'suspended'] as const;
 
-/** Places that planned returns wait for and where nobody offers support: whom to look for next. */
-function Wanted() {
+/** Lists the destinations of planned returns where no partner offers support, so that operators know where to recruit. */
+function UnservedPlaces() {
   const { t } = useTranslation(['operator', 'terms']);
   const format = useFormat();
   const regionName = useRegionName();
@@ -75,7 +75,7 @@ function Row({
   );
 }
 
-/** Who may be asked for support, and what is still open of their vetting. */
+/** Lists the partners and the gaps in their vetting. */
 export function Screen() {
   const { t } = useTranslation('operator');
   const [status, setStatus] = useState<(typeof STATUSES)[number] | ''>('');
@@ -88,7 +88,7 @@ export function Screen() {
       <Suspense>
         <Undeclared />
       </Suspense>
-      <Wanted />
+      <UnservedPlaces />
       <NativeSelect
         w="fit-content"
         label={t('status')}

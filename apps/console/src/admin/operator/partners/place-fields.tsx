@@ -9,14 +9,14 @@ const RegionsSelect = lazy(async () => ({ default: (await import('../../../share
 
 export interface Place {
   readonly country: string;
-  /** Empty: the whole country. */
+  /** An empty list means the whole country. */
   readonly regions: string[];
-  /** Districts where people are received; empty: not said, so maybe near a danger. */
+  /** The districts where people are received. If empty, the location is unknown and may be near a place of risk. */
   readonly premises: string[];
   readonly label: string;
-  /** Of one on record. */
+  /** Set only for a saved place. */
   readonly placeId?: string;
-  /** No address is kept, so a move within a district has to be said. */
+  /** Declares that the premises moved within a district. No address is stored, so such a move cannot be detected. */
   readonly moved?: boolean;
 }
 export const NO_PLACE: Place = { country: '', regions: [], premises: [], label: '' };
@@ -27,7 +27,7 @@ interface Props {
   readonly error: unknown;
 }
 
-/** Where a partner helps: people are sent to it only if they go to a region it serves from there. */
+/** The fields of a partner's location. People are referred there only if they return to a region that it serves. */
 export function PlaceFields({ place, say, error }: Props) {
   const { t } = useTranslation(['operator', 'directory']);
   const countries = useCountries();
@@ -41,7 +41,7 @@ export function PlaceFields({ place, say, error }: Props) {
         error={fieldError(error, '#/places/0/country')}
         data={['', ...countries]}
         disabled={placeId !== undefined}
-        // A region belongs to its country.
+        // Changing the country clears its regions.
         onChange={({ currentTarget: { value } }) => say({ ...place, country: value, regions: [], premises: [] })}
       />
       {country !== '' && (

@@ -5,7 +5,7 @@ import { api } from '../../../shared/api/client.js';
 import type { components } from '../../../shared/api/schema.js';
 import { CheckedForm } from '../../../shared/form/checked-form.js';
 import { comma, useFormat } from '../../../shared/ui/format.js';
-import { useKept } from '../../../shared/ui/form-state.js';
+import { useDraft } from '../../../shared/ui/form-state.js';
 import { useRegionName } from '../../../shared/ui/region-names.js';
 import { NO_PLACE, PlaceFields } from './place-fields.js';
 import type { Place } from './place-fields.js';
@@ -14,7 +14,7 @@ type Partner = components['schemas']['PartnerViewDto'];
 
 interface PlaceFormProps {
   readonly partner: Partner;
-  /** One on record, to be said anew; else a further one. */
+  /** The saved place to edit. Omit it to add a new place. */
   readonly known?: Place;
   readonly onDone: () => void;
 }
@@ -23,16 +23,17 @@ function PlaceForm({ partner: { partnerId, version }, known = NO_PLACE, onDone }
   const { t } = useTranslation(['operator', 'directory']);
   const { placeId = '' } = known;
   const action = t(placeId === '' ? 'partner.place-add' : 'directory:place-save');
-  // With the version that was typed over: the whole place is sent, and would undo what a colleague has changed since.
-  const [{ place, over }, keep, forget] = useKept(`place ${partnerId} ${placeId}`, { place: known, over: version });
-  const read = placeId === '' ? version : over;
+  // The draft records the version it started from. The whole place is sent, so saving could otherwise overwrite a colleague's later
+  // changes.
+  const [{ place, over }, saveDraft, clearDraft] = useDraft(`place ${partnerId} ${placeId}`, { place: known, over: version });
+  const baseVersion = placeId === '' ? version : over;
   const change = api.useMutation('patch', '/api/partners/{id}');
   const close = (): void => {
-    forget();
+    clearDraft();
     onDone();
   };
   const send = async (): Promise<void> => {
-    const params = { path: { id: partnerId }, header: { 'If-Match': `"${read}"` } };
+    const params = { path: { id: partnerId }, version: baseVersion };
     await change.mutateAsync({ params, body: { places: [place] } });
     close();
   };
@@ -41,12 +42,12 @@ function PlaceForm({ partner: { partnerId, version }, known = NO_PLACE, onDone }
       error={change.error}
       aria-label={placeId === '' ? action : `${action}: ${known.label}`}
       onSubmit={() => {
-        send().catch(() => undefined); // shown in the summary
+        send().catch(() => undefined); // The error summary shows the failure.
       }}
     >
       <Stack maw={480}>
-        <PlaceFields place={place} say={(typed) => keep({ place: typed, over })} error={change.error} />
-        {change.error !== null && read !== version && <Text>{t('directory:place-outdated')}</Text>}
+        <PlaceFields place={place} say={(draft) => saveDraft({ place: draft, over })} error={change.error} />
+        {change.error !== null && baseVersion !== version && <Text>{t('directory:place-outdated')}</Text>}
         <Group>
           <Button type="submit" loading={change.isPending}>
             {action}
@@ -60,9 +61,9 @@ function PlaceForm({ partner: { partnerId, version }, known = NO_PLACE, onDone }
   );
 }
 
-type OnRecord = Partner['places'][number];
+type SavedPlace = Partner['places'][number];
 
-function OnePlace({ partner, place }: { readonly partner: Partner; readonly place: OnRecord }) {
+function PlaceItem({ partner, place }: { readonly partner: Partner; readonly place: SavedPlace }) {
   const { t } = useTranslation(['operator', 'directory']);
   const format = useFormat();
   const regionName = useRegionName();
@@ -91,7 +92,7 @@ function OnePlace({ partner, place }: { readonly partner: Partner; readonly plac
   );
 }
 
-/** Where a partner helps. A place that is on record stays: cases refer to it. */
+/** Lists a partner's locations. A saved place cannot be deleted, because cases refer to it. */
 export function Places({ partner }: { readonly partner: Partner }) {
   const { t } = useTranslation('operator');
   const [isAdding, setAdding] = useState(false);
@@ -103,7 +104,7 @@ export function Places({ partner }: { readonly partner: Partner }) {
       <Stack>
         <List spacing="xs">
           {partner.places.map((place) => (
-            <OnePlace key={place.placeId} partner={partner} place={place} />
+            <PlaceItem key={place.placeId} partner={partner} place={place} />
           ))}
         </List>
         {isAdding ? (

@@ -5,7 +5,7 @@ import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
 import { WideTable } from '../../../shared/ui/wide-table.js';
 
-/** Whether alerts reach people: counts, neither addresses nor contents. */
+/** Shows alert delivery counts, without addresses or contents. */
 export function Deliveries() {
   const { t } = useTranslation(['operator', 'webhooks']);
   const format = useFormat();

@@ -4,14 +4,14 @@ import { api } from '../../../shared/api/client.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
 
-/** Services that take files: each reads and applies them in the background. */
-const WITH_JOBS = ['intake', 'country-risk'] as const;
+/** The services that accept file uploads and process them in the background. */
+const SERVICES_WITH_JOBS = ['intake', 'country-risk'] as const;
 
-function JobsOf({ service }: { readonly service: (typeof WITH_JOBS)[number] }) {
+function JobsOf({ service }: { readonly service: (typeof SERVICES_WITH_JOBS)[number] }) {
   const { t, i18n } = useTranslation('operator');
   const format = useFormat();
   const found = api.useQuery('get', `/api/jobs/${service}/overview`);
-  const said = (key: string, otherwise: string): string => (i18n.exists(key, { ns: 'operator' }) ? t(key as 'job.done') : otherwise);
+  const translateOr = (key: string, fallback: string): string => (i18n.exists(key, { ns: 'operator' }) ? t(key as 'job.done') : fallback);
   return (
     <Loaded query={found}>
       {({ items }) => (
@@ -25,7 +25,7 @@ function JobsOf({ service }: { readonly service: (typeof WITH_JOBS)[number] }) {
             <List size="sm" mb="xs">
               {items.map(({ kind, status, count, since }) => (
                 <List.Item key={kind + status}>
-                  {said(`job.${status}`, status)}: {format.number(count)} · {t('jobs.since', { when: format.time(since) })}
+                  {translateOr(`job.${status}`, status)}: {format.number(count)} · {t('jobs.since', { when: format.time(since) })}
                 </List.Item>
               ))}
             </List>
@@ -36,7 +36,7 @@ function JobsOf({ service }: { readonly service: (typeof WITH_JOBS)[number] }) {
   );
 }
 
-/** Files in hand, and how those of the last week ended: neither whose they are nor what is in them. */
+/** Shows running jobs and the last week's results, without their owners or contents. */
 export function Jobs() {
   const { t } = useTranslation('operator');
   return (
@@ -44,7 +44,7 @@ export function Jobs() {
       <Title order={2} id="jobs" mb="xs">
         {t('jobs')}
       </Title>
-      {WITH_JOBS.map((service) => (
+      {SERVICES_WITH_JOBS.map((service) => (
         <JobsOf key={service} service={service} />
       ))}
     </section>

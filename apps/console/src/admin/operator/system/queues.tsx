@@ -12,13 +12,13 @@ import type { Service } from '../services.js';
 
 type Depths = components['schemas']['QueuesView'];
 
-/** An operator on this page is waiting for something to change. */
-export const ASKED_EVERY_MS = 5_000;
+/** The interval is short, because an operator on this page is waiting for a change. */
+export const POLL_INTERVAL_MS = 5_000;
 
 const FIGURES = ['incoming', 'retrying', 'outgoing', 'failed'] as const;
 const TONES = { away: 'danger', stopped: 'danger', attention: 'waiting', busy: 'info', idle: 'success' } as const;
 
-/** Adds up a service's queues by what an operator would do about them. */
+/** Totals a service's queues, grouped by the action that an operator would take. */
 function summaryOf({ queues, unsent, deadLetters }: Depths) {
   const waitingIn = (kind: RegExp): number => (queues ?? []).reduce((sum, { name, waiting }) => sum + (kind.test(name) ? waiting : 0), 0);
   const [incoming, retrying] = [waitingIn(/\.(events|bulk|requests)$/), waitingIn(/\.retry\b/)];
@@ -62,7 +62,7 @@ function Figures({ service, depths }: { readonly service: Service; readonly dept
 function Row({ service }: { readonly service: Service }) {
   const { t } = useTranslation(['operator', 'app']);
   const nameOf = useServiceName();
-  const { data, isError } = api.useQuery('get', `/api/queues/${service}`, {}, { refetchInterval: ASKED_EVERY_MS });
+  const { data, isError } = api.useQuery('get', `/api/queues/${service}`, {}, { refetchInterval: POLL_INTERVAL_MS });
   return (
     <Table.Tr>
       <Table.Th scope="row">{nameOf(service)}</Table.Th>
@@ -77,7 +77,7 @@ function Row({ service }: { readonly service: Service }) {
   );
 }
 
-/** Whether each service keeps up with its messages. */
+/** Shows whether each service keeps up with its messages. */
 export function Queues() {
   const { t } = useTranslation('operator');
   return (

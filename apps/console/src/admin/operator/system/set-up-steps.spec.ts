@@ -7,13 +7,15 @@ const COMPLETE = {
   hasOwnMail: false,
   partners: [PARTNER],
   checkedCountries: ['MD'],
+  authorityStates: [{ authority: 'any', state: 'IT', hasOverlay: true }],
+  mechanisms: { items: [], shippedStates: ['DE', 'GB'] },
   isMailFailing: false,
   installation: { mailServer: 'unknown', backup: 'unknown' },
-  contacts: [],
+  contacts: [{ authority: 'any', dutyNumber: null, complaintsBody: null, hasDecisionTexts: true }],
 };
 const open = (changed: object) => setUpSteps({ ...COMPLETE, ...changed }).filter(({ state }) => state === 'open');
 
-test('what is optional or cannot be checked does not keep the list open', () => {
+test('optional steps and steps that cannot be checked do not keep the checklist open', () => {
   expect(open({})).toEqual([]);
 });
 
@@ -27,8 +29,20 @@ test.each([
     { reach: [...COMPLETE.reach, ...['south', 'ngo'].map((name) => ({ ...organisation({}), organisation: name }))] },
     { step: 'people', unstaffed: ['south'] },
   ],
+  [{ authorityStates: [{ authority: 'other', state: 'IT' }] }, { step: 'states', withoutState: ['any'] }],
+  [{ contacts: [...COMPLETE.contacts, { authority: 'south', hasDecisionTexts: false }] }, { step: 'letterhead', withoutTexts: ['south'] }],
   [{ isMailFailing: true }, { step: 'mail' }],
   [{ installation: { mailServer: 'set', backup: 'missing' } }, { step: 'backup' }],
 ])('%j leaves one step open', (changed, step) => {
   expect(open(changed)).toMatchObject([step]);
+});
+
+test.each([
+  ['IT', true, [], 'optional', { language: undefined, overlay: 'in-use', mechanism: 'none' }],
+  ['GB', false, [], 'optional', { language: 'en', overlay: 'none', mechanism: 'off' }],
+  ['FR', false, [{ state: 'FR' }], 'done', { language: 'fr', overlay: 'none', mechanism: 'in-use' }],
+])('the checklist says what ships for %s', (state, hasOverlay, items, stepState, content) => {
+  const facts = { authorityStates: [{ authority: 'any', state, hasOverlay }], mechanisms: { ...COMPLETE.mechanisms, items } };
+  const step = setUpSteps({ ...COMPLETE, ...facts }).find((each) => each.step === 'national');
+  expect([step.state, step.national]).toEqual([stepState, [{ state, ...content }]]);
 });

@@ -1,4 +1,6 @@
+import type { Language } from '@safeguard/vocabulary/languages';
 import { NEEDED_STAFF } from '@safeguard/vocabulary/set-up';
+import { languageOfState } from '@safeguard/vocabulary/state-language';
 import type { components } from '../../../shared/api/schema.js';
 
 type Schemas = components['schemas'];
@@ -9,27 +11,53 @@ export interface SetUpFacts {
   readonly hasOwnMail: boolean;
   readonly partners: readonly Pick<Schemas['PartnerViewDto'], 'partnerId' | 'organisation' | 'obstacles' | 'gaps' | 'vettedOnce'>[];
   readonly checkedCountries: readonly string[];
+  readonly authorityStates: Schemas['AuthorityStatesView']['items'];
+  readonly mechanisms: { readonly items: readonly { readonly state: string }[]; readonly shippedStates: readonly string[] };
   readonly isMailFailing: boolean;
   readonly installation: Schemas['InstallationView'];
   readonly contacts: Schemas['AuthorityContactsListView']['items'];
 }
 
+/** What the product has for one State. */
+export interface NationalContent {
+  readonly state: string;
+  readonly language: Language | undefined;
+  readonly overlay: 'in-use' | 'none';
+  readonly mechanism: 'in-use' | 'off' | 'none';
+}
+
 export interface Step {
-  readonly step: 'people' | 'own-mail' | 'partner' | 'countries' | 'duty' | 'mail' | 'backup' | 'contacts';
-  /** Only `open` keeps the list from being complete. */
+  readonly step:
+    | 'people'
+    | 'own-mail'
+    | 'states'
+    | 'national'
+    | 'partner'
+    | 'countries'
+    | 'duty'
+    | 'letterhead'
+    | 'mail'
+    | 'backup'
+    | 'contacts';
+  /** The checklist is complete when no step is `open`. */
   readonly state: 'done' | 'open' | 'optional' | 'unknown';
-  /** Who must act. `server`: whoever administers the machine. */
+  /** The roles that must act. `server` means the machine's administrator. */
   readonly actors: readonly (StaffRole | 'second-operator' | 'server')[];
-  /** The screen on which they act. */
+  /** The screen on which the step is completed. */
   readonly path?: string;
-  /** The roles that lack people. */
+  /** The roles with too few users. */
   readonly lacking?: readonly { readonly role: StaffRole; readonly count: number; readonly needed: number }[];
   /** Organisations, other than partners, without an active account. */
   readonly unstaffed?: readonly string[];
+  /** Authorities whose State is not set. */
+  readonly withoutState?: readonly string[];
+  readonly national?: readonly NationalContent[];
+  /** Authorities whose letterhead or remedies texts are not set. */
+  readonly withoutTexts?: readonly string[];
 }
 
-/** Each organisation with people in one of these roles needs a duty contact, whom they name. */
-const NAME_DUTY_CONTACTS = ['senior-officer', 'monitor', 'operator'] as const;
+/** An organisation with users in any of these roles needs a duty contact, whom those users appoint. */
+const DUTY_CONTACT_ROLES = ['senior-officer', 'monitor', 'operator'] as const;
 
 const stateOf = (isDone: boolean): Step['state'] => (isDone ? 'done' : 'open');
 
@@ -44,6 +72,26 @@ function peopleStep({ reach, partners }: SetUpFacts): Step {
   return { step: 'people', state, actors: ['operator', 'second-operator'], path: '/people', lacking, unstaffed };
 }
 
+function statesStep({ reach, authorityStates }: SetUpFacts): Step {
+  const withoutState = reach
+    .filter(({ people }) => 'officer' in people || 'senior-officer' in people)
+    .map(({ organisation }) => organisation)
+    .filter((organisation) => authorityStates.every(({ authority }) => authority !== organisation));
+  return { step: 'states', state: stateOf(authorityStates.length > 0 && withoutState.length === 0), actors: ['server'], withoutState };
+}
+
+/** Says what ships for each authority's State. It never keeps the checklist open, because returns need no referral mechanism. */
+function nationalStep({ authorityStates, mechanisms: { items, shippedStates } }: SetUpFacts): Step {
+  const states = new Map(authorityStates.map(({ state, hasOverlay }) => [state, hasOverlay]));
+  const national = [...states].map(([state, hasOverlay]): NationalContent => {
+    const unused = shippedStates.includes(state) ? 'off' : 'none';
+    const mechanism = items.some((each) => each.state === state) ? 'in-use' : unused;
+    return { state, language: languageOfState(state), overlay: hasOverlay ? 'in-use' : 'none', mechanism };
+  });
+  const isDone = national.length > 0 && national.every(({ mechanism }) => mechanism === 'in-use');
+  return { step: 'national', state: isDone ? 'done' : 'optional', actors: ['server'], national };
+}
+
 function partnerStep({ partners }: SetUpFacts): Step {
   const isDone = partners.some(({ obstacles, gaps }) => obstacles.length + gaps.length === 0);
   const next = partners.find(({ vettedOnce }) => vettedOnce) ?? partners[0];
@@ -56,14 +104,20 @@ function partnerStep({ partners }: SetUpFacts): Step {
 }
 
 function dutyStep({ reach }: SetUpFacts): Step {
-  const actors = NAME_DUTY_CONTACTS.filter((role) => {
-    const theirs = reach.filter(({ people }) => role in people);
-    return theirs.length === 0 || theirs.some(({ dutyContacts }) => dutyContacts === 0);
+  const actors = DUTY_CONTACT_ROLES.filter((role) => {
+    const organisationsWithRole = reach.filter(({ people }) => role in people);
+    return organisationsWithRole.length === 0 || organisationsWithRole.some(({ dutyContacts }) => dutyContacts === 0);
   });
   return { step: 'duty', state: stateOf(actors.length === 0), actors, path: '/alerts/duty' };
 }
 
-/** The set-up checklist, in the order in which it is best worked through. */
+function letterheadStep({ contacts }: SetUpFacts): Step {
+  const withoutTexts = contacts.filter(({ hasDecisionTexts }) => !hasDecisionTexts).map(({ authority }) => authority);
+  const state = stateOf(contacts.length > 0 && withoutTexts.length === 0);
+  return { step: 'letterhead', state, actors: ['senior-officer'], path: '/letterhead', withoutTexts };
+}
+
+/** Returns the set-up checklist in the recommended order. */
 export function setUpSteps(facts: SetUpFacts): Step[] {
   const { installation, contacts } = facts;
   const hasContacts = contacts.length > 0 && contacts.every((each) => each.dutyNumber !== null && each.complaintsBody !== null);
@@ -73,9 +127,12 @@ export function setUpSteps(facts: SetUpFacts): Step[] {
     { step: 'mail', state: facts.isMailFailing ? 'open' : mail, actors: ['server'] },
     { step: 'own-mail', state: facts.hasOwnMail ? 'done' : 'optional', actors: ['operator'], path: '/alerts/settings' },
     peopleStep(facts),
+    statesStep(facts),
+    nationalStep(facts),
     partnerStep(facts),
     { step: 'countries', state: stateOf(facts.checkedCountries.length > 0), actors: ['analyst'], path: '/readiness' },
     dutyStep(facts),
+    letterheadStep(facts),
     { step: 'backup', state: backup, actors: ['server'] },
     { step: 'contacts', state: hasContacts ? 'done' : 'optional', actors: ['server'] },
   ];

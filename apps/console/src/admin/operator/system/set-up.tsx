@@ -7,15 +7,18 @@ import { client } from '../../../shared/api/client.js';
 import { DEMONSTRATION, useMe } from '../../../shared/app/person.js';
 import { comma } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
-import { useOrganisations } from '../../../shared/ui/organisations.js';
+import { useOrganisationName } from '../../../shared/ui/organisations.js';
 import { StatusBadge } from '../../../shared/ui/status-badge.js';
+import { NationalContents } from './national-content.js';
 import { setUpSteps } from './set-up-steps.js';
 import type { Step } from './set-up-steps.js';
 
 const TONES = { done: 'success', open: 'waiting', optional: 'neutral', unknown: 'neutral' } as const;
-/** What is set or run on the server. */
+/** The setting or command that completes a step on the server. */
 const ON_SERVER: Partial<Record<Step['step'], string>> = {
   mail: 'NOTIFICATION_SMTP_URL',
+  states: 'COUNTRY_RISK_AUTHORITY_STATES',
+  national: 'INTAKE_REFERRAL_FOLDER',
   backup: 'npx return-safeguard backup <folder>',
   contacts: 'INTAKE_CONTACTS_FILE (contacts.yaml)',
 };
@@ -28,31 +31,39 @@ async function dataOf<Data>(request: Promise<{ data?: Data; error?: unknown }>):
 }
 
 async function fetchSteps(): Promise<Step[]> {
-  const partnersThatAre = (status: 'vetted' | 'invited') => dataOf(client.GET('/api/partners', { params: { query: { status } } }));
-  const [reach, own, vetted, invited, checked, deliveries, installation, contacts] = await Promise.all([
+  const partnersWithStatus = (status: 'vetted' | 'invited') => dataOf(client.GET('/api/partners', { params: { query: { status } } }));
+  const [reach, own, vetted, invited, checked, deliveries, installation, contacts, states, mechanisms] = await Promise.all([
     dataOf(client.GET('/api/subscriptions/reach')),
     dataOf(client.GET('/api/subscriptions')),
-    partnersThatAre('vetted'),
-    partnersThatAre('invited'),
+    partnersWithStatus('vetted'),
+    partnersWithStatus('invited'),
     dataOf(client.GET('/api/readiness/checked-countries')),
     dataOf(client.GET('/api/deliveries')),
     dataOf(client.GET('/api/health/installation')),
     dataOf(client.GET('/api/authority-contacts')),
+    dataOf(client.GET('/api/readiness/authority-states')),
+    dataOf(client.GET('/api/referral-mechanisms')),
   ]);
   return setUpSteps({
     reach: reach.items,
     hasOwnMail: own.items.some(({ channel, isRefused }) => channel !== 'in-app' && !isRefused),
     partners: [...vetted.items, ...invited.items],
     checkedCountries: checked.countries,
+    authorityStates: states.items,
+    mechanisms,
     isMailFailing: deliveries.failing.some(({ receiver }) => receiver === 'email'),
     installation,
     contacts: contacts.items,
   });
 }
 
-function Line({ step: { step, state, actors, path, lacking = [], unstaffed = [] } }: { readonly step: Step }) {
+function StepItem({
+  step: { step, state, actors, path, lacking = [], unstaffed = [], withoutState = [], withoutTexts = [], national },
+}: {
+  readonly step: Step;
+}) {
   const { t } = useTranslation(['operator', 'terms']);
-  const called = useOrganisations();
+  const organisationName = useOrganisationName();
   const nameOf = (actor: Step['actors'][number]): string =>
     actor === 'server' || actor === 'second-operator' ? t(`set-up.${actor}`) : t(`terms:who.${actor}`);
   const isOwn = actors.some((actor) => actor.endsWith('operator'));
@@ -70,6 +81,7 @@ function Line({ step: { step, state, actors, path, lacking = [], unstaffed = [] 
         )}
         <StatusBadge tone={TONES[state]}>{t(`set-up.is-${state}`)}</StatusBadge>
       </Group>
+      {national !== undefined && <NationalContents states={national} />}
       {state !== 'done' && (
         <Stack gap={2} mt={4} style={{ overflowWrap: 'anywhere' }}>
           <Text size="sm">
@@ -87,7 +99,17 @@ function Line({ step: { step, state, actors, path, lacking = [], unstaffed = [] 
           )}
           {unstaffed.length > 0 && (
             <Text size="sm" fw={600}>
-              {t('set-up.unstaffed', { organisations: unstaffed.map((each) => called(each)).join(comma()) })}
+              {t('set-up.unstaffed', { organisations: unstaffed.map((each) => organisationName(each)).join(comma()) })}
+            </Text>
+          )}
+          {withoutState.length > 0 && (
+            <Text size="sm" fw={600}>
+              {t('set-up.without-state', { organisations: withoutState.map((each) => organisationName(each)).join(comma()) })}
+            </Text>
+          )}
+          {withoutTexts.length > 0 && (
+            <Text size="sm" fw={600}>
+              {t('set-up.without-texts', { organisations: withoutTexts.map((each) => organisationName(each)).join(comma()) })}
             </Text>
           )}
           <Text size="sm">{t('set-up.who', { who: actors.map(nameOf).join(comma()) })}</Text>
@@ -102,19 +124,19 @@ function Line({ step: { step, state, actors, path, lacking = [], unstaffed = [] 
   );
 }
 
-/** Heads the operator's first screen while a step is open, and is folded away afterwards. A demonstration needs no set-up. */
+/** Appears at the top of the operator's start screen while a step is open, and is collapsed afterwards. A demonstration needs no set-up. */
 export function SetUp() {
   const { t } = useTranslation('operator');
   const isReal = useMe().issuer !== DEMONSTRATION;
-  const [isUnfolded, setUnfolded] = useState(false);
-  const found = useQuery({ queryKey: ['set-up'], queryFn: fetchSteps, enabled: isReal || isUnfolded, staleTime: 0 });
+  const [isExpanded, setExpanded] = useState(false);
+  const found = useQuery({ queryKey: ['set-up'], queryFn: fetchSteps, enabled: isReal || isExpanded, staleTime: 0 });
   const open = found.data?.filter(({ state }) => state === 'open').length ?? 0;
   const list = (
     <Loaded query={found}>
       {(steps) => (
         <Stack component="ol" gap="xs" p={0} m={0} mt="xs" style={{ listStyle: 'none' }}>
           {steps.map((step) => (
-            <Line key={step.step} step={step} />
+            <StepItem key={step.step} step={step} />
           ))}
         </Stack>
       )}
@@ -129,9 +151,9 @@ export function SetUp() {
       {list}
     </section>
   ) : (
-    <details onToggle={({ currentTarget }) => setUnfolded(currentTarget.open)}>
+    <details onToggle={({ currentTarget }) => setExpanded(currentTarget.open)}>
       <summary>{t('set-up')}</summary>
-      {isUnfolded && list}
+      {isExpanded && list}
     </details>
   );
 }

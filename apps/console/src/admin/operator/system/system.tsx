@@ -7,16 +7,16 @@ import { ServiceName } from '../../../shared/ui/service-name.js';
 import { StatusBadge } from '../../../shared/ui/status-badge.js';
 import { Deliveries } from './deliveries.js';
 import { Jobs } from './jobs.js';
-import { ASKED_EVERY_MS, Queues } from './queues.js';
-import { Record } from './record.js';
+import { POLL_INTERVAL_MS, Queues } from './queues.js';
+import { AuditLogStatus } from './audit-log-status.js';
 import { SetUp } from './set-up.js';
 
 const TONES = { ready: 'success', 'not-ready': 'waiting', unreachable: 'danger' } as const;
 
-/** Whether each part of the system works, and which of what it needs does not. */
+/** Shows whether each service is ready, and which of its dependencies are down. */
 function Health() {
   const { t, i18n } = useTranslation('operator');
-  const health = api.useQuery('get', '/api/health', {}, { refetchInterval: ASKED_EVERY_MS });
+  const health = api.useQuery('get', '/api/health', {}, { refetchInterval: POLL_INTERVAL_MS });
   return (
     <section aria-labelledby="health">
       <Title order={2} id="health" mb="xs">
@@ -47,7 +47,7 @@ function Health() {
   );
 }
 
-/** The first look of whoever runs the system: does everything work, does anything pile up, do alerts leave? */
+/** The operator's start screen: service health, queue backlogs and alert deliveries. */
 export function Screen() {
   const { t } = useTranslation('operator');
   return (
@@ -57,7 +57,7 @@ export function Screen() {
       <Queues />
       <Jobs />
       <Deliveries />
-      <Record />
+      <AuditLogStatus />
     </Page>
   );
 }

@@ -1,23 +1,24 @@
 import { Button, Fieldset, Group, NativeSelect, Radio, SimpleGrid, Stack, Text, TextInput } from '@mantine/core';
 import { FACTS } from '@safeguard/vocabulary/facts';
 import { useTranslation } from 'react-i18next';
+import { exampleDay } from '../../../shared/form/typed-day.js';
 import { useFacts } from '../../../shared/facts/facts.js';
 import { fieldError } from '../../../shared/refusals/refusal.js';
 import { Relation } from '../../travellers/relation.js';
-import { NO_COMPANION } from './typed-return.js';
-import type { Companion, Typed } from './typed-return.js';
+import { NO_COMPANION } from './return-form-values.js';
+import type { Companion, ReturnFormValues } from './return-form-values.js';
 
-interface OneProps {
+interface CompanionFieldsProps {
   readonly companion: Companion;
-  /** Among the persons of the request; the principal is 0. */
+  /** The index in the request's list of persons, where the principal is 0. */
   readonly position: number;
   readonly error: unknown;
   readonly change: (companion: Companion) => void;
   readonly remove: (() => void) | undefined;
 }
 
-function One({ companion, position, error, change, remove }: OneProps) {
-  const { t } = useTranslation(['tasks', 'officer']);
+function CompanionFields({ companion, position, error, change, remove }: CompanionFieldsProps) {
+  const { t, i18n } = useTranslation(['tasks', 'officer']);
   const { nameOf, answerOf } = useFacts();
   const field = (name: keyof Companion, pointer: string) => ({
     value: companion[name],
@@ -29,7 +30,11 @@ function One({ companion, position, error, change, remove }: OneProps) {
       <SimpleGrid cols={{ base: 1, sm: 3 }}>
         <TextInput {...field('given', 'identity/names/0/given')} label={t('officer:register.given')} />
         <TextInput {...field('family', 'identity/names/0/family')} label={t('officer:register.family')} />
-        <TextInput {...field('birthDate', 'identity/birthDate')} label={t('officer:register.birthDate')} placeholder="2019-04-30" />
+        <TextInput
+          {...field('birthDate', 'identity/birthDate')}
+          label={t('officer:register.birthDate')}
+          placeholder={exampleDay('2019-04-30', i18n.language)}
+        />
         <Relation value={companion.relation} onChange={(relation) => change({ ...companion, relation })} />
         <NativeSelect
           {...field('gender', 'gender')}
@@ -47,14 +52,14 @@ function One({ companion, position, error, change, remove }: OneProps) {
 }
 
 interface Props {
-  readonly typed: Typed;
+  readonly typed: ReturnFormValues;
   readonly error: unknown;
-  readonly type: (typed: Typed) => void;
+  readonly type: (typed: ReturnFormValues) => void;
 }
 
-/** Who travels with the person. Until this is answered, the review assumes that children may. */
+/** Asks who travels with the person. Until this is answered, the review assumes that children may be travelling too. */
 export function Companions({ typed, error, type }: Props) {
-  // Loads the words for the relationship now, so that the form does not vanish when its field first appears.
+  // Loads the translations for relationships now, so that the form does not vanish when that field first appears.
   const { t } = useTranslation(['tasks', 'officer', 'travellers']);
   const { companions, accompanying, listed } = typed;
   const list = (next: readonly Companion[]): void => type({ ...typed, accompanying: next });
@@ -75,7 +80,7 @@ export function Companions({ typed, error, type }: Props) {
       {companions === 'others' && (
         <>
           {accompanying.map((companion, index) => (
-            <One
+            <CompanionFields
               key={index}
               companion={companion}
               position={index + 1}

@@ -3,16 +3,16 @@ import { useLocation } from 'wouter';
 import { api } from '../../../shared/api/client.js';
 import { Page } from '../../../shared/ui/page.js';
 import { ReturnForm } from './return-form.js';
-import { bodyOf, EMPTY } from './typed-return.js';
+import { toReturnBody, EMPTY } from './return-form-values.js';
 
-/** A planned return begins here: registered at once, or kept as a draft to go on with. */
+/** Registers a planned return at once, or saves it as a draft. */
 export function Screen() {
   const { t } = useTranslation('officer');
-  const [, go] = useLocation();
+  const [, navigate] = useLocation();
   const register = api.useMutation('post', '/api/returns');
   const send = async (body: Parameters<typeof register.mutateAsync>[0]['body']): Promise<void> => {
     const { caseRef } = await register.mutateAsync({ body });
-    go(`/returns/${caseRef}`);
+    navigate(`/returns/${caseRef}`);
   };
   return (
     <Page title={t('menu.register')}>
@@ -21,8 +21,8 @@ export function Screen() {
         initial={EMPTY}
         error={register.error}
         isSending={register.isPending}
-        register={(typed) => send({ ...bodyOf(typed), draft: false })}
-        keep={(typed) => send({ ...bodyOf(typed), draft: true })}
+        register={(typed) => send({ ...toReturnBody(typed), draft: false })}
+        keep={(typed) => send({ ...toReturnBody(typed), draft: true })}
       />
     </Page>
   );

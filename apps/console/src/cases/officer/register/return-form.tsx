@@ -2,35 +2,36 @@ import { Box, Button, Fieldset, Group, NativeSelect, SimpleGrid, Stack, Text, Te
 import { FACTS } from '@safeguard/vocabulary/facts';
 import { lazy, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
+import { exampleDay } from '../../../shared/form/typed-day.js';
 import { useFacts } from '../../../shared/facts/facts.js';
 import { fieldError } from '../../../shared/refusals/refusal.js';
 import { useCountries } from '../../../shared/ui/countries.js';
-import { useKeptOver } from '../../../shared/ui/merged-form-state.js';
+import { useDraftOverRecord } from '../../../shared/ui/merged-form-state.js';
 import { LanguageSelect } from '../../../shared/ui/language-select.js';
 import { CheckedForm } from '../../../shared/form/checked-form.js';
 import { SearchedSelect } from '../../../shared/ui/searched-select.js';
 import { NewDatesWarning } from '../../journey/dates-warning.js';
 import { Companions } from './companions.js';
-import type { Typed } from './typed-return.js';
+import type { ReturnFormValues } from './return-form-values.js';
 
 const RegionSelect = lazy(async () => ({ default: (await import('../../../shared/ui/region-select.js')).RegionSelect }));
 
 const BASES = ['voluntary', 'assisted-voluntary', 'forced'] as const;
 
 interface Props {
-  /** Under which what is typed is found again. */
+  /** The key under which the form's draft is stored. */
   readonly name: string;
-  readonly initial: Typed;
+  readonly initial: ReturnFormValues;
   readonly error: unknown;
   readonly isSending: boolean;
-  readonly register: (typed: Typed) => Promise<unknown>;
-  readonly keep: (typed: Typed) => Promise<unknown>;
+  readonly register: (typed: ReturnFormValues) => Promise<unknown>;
+  readonly keep: (typed: ReturnFormValues) => Promise<unknown>;
 }
 
 interface FieldsProps {
-  readonly typed: Typed;
+  readonly typed: ReturnFormValues;
   readonly error: unknown;
-  readonly type: (typed: Typed) => void;
+  readonly type: (typed: ReturnFormValues) => void;
 }
 
 type Labelled = 'given' | 'family' | 'birthDate' | 'destinationCountry' | 'returnBasis' | 'earliest' | 'latest' | 'system' | 'number';
@@ -82,8 +83,8 @@ function PlannedReturnFields(props: FieldsProps) {
             </Suspense>
           )}
         </div>
-        <TextInput type="date" {...field('earliest', '#/travelWindow/earliest')} />
-        <TextInput type="date" {...field('latest', '#/travelWindow/latest')} />
+        <TextInput type="date" data-date="earliest" {...field('earliest', '#/travelWindow/earliest')} />
+        <TextInput type="date" data-date="latest" {...field('latest', '#/travelWindow/latest')} />
         <NativeSelect
           {...field('returnBasis', '#/facts/returnBasis')}
           data={[{ value: '', label: t('unknown') }, ...BASES.map((value) => ({ value, label: t(`basis.${value}`) }))]}
@@ -99,13 +100,13 @@ function PlannedReturnFields(props: FieldsProps) {
 }
 
 export function ReturnForm({ name, initial, error, isSending, register, keep }: Props) {
-  const { t } = useTranslation(['officer', 'tasks']);
+  const { t, i18n } = useTranslation(['officer', 'tasks']);
   const { nameOf } = useFacts();
-  const [typed, type, forget] = useKeptOver(name, initial);
+  const [typed, type, clearDraft] = useDraftOverRecord(name, initial);
   const { field, choice } = useFields({ typed, error, type });
   const countries = useCountries();
-  const send = (to: (typed: Typed) => Promise<unknown>): void => {
-    to(typed).then(forget, () => undefined); // shown below
+  const send = (to: (typed: ReturnFormValues) => Promise<unknown>): void => {
+    to(typed).then(clearDraft, () => undefined); // The error is shown below.
   };
   return (
     <CheckedForm error={error} onSubmit={() => send(register)}>
@@ -115,7 +116,7 @@ export function ReturnForm({ name, initial, error, isSending, register, keep }: 
           <SimpleGrid cols={{ base: 1, sm: 3 }}>
             <TextInput {...field('given', '#/persons/0/identity/names/0/given')} />
             <TextInput {...field('family', '#/persons/0/identity/names/0/family')} />
-            <TextInput {...field('birthDate', '#/persons/0/identity/birthDate')} placeholder="1998-04-30" />
+            <TextInput {...field('birthDate', '#/persons/0/identity/birthDate')} placeholder={exampleDay('1998-04-30', i18n.language)} />
           </SimpleGrid>
           {typed.full !== '' && typed.given === '' && typed.family === '' && (
             <Text mt="md">

@@ -1,81 +1,44 @@
-import { Accordion, Group, List, Stack, Text, TextInput, Title } from '@mantine/core';
+import { Alert, Anchor, Group, Stack, Text, TextInput } from '@mantine/core';
 import { keepPreviousData } from '@tanstack/react-query';
-import { lazy, Suspense, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useParams } from 'wouter';
+import { Link, useParams } from 'wouter';
 import { api } from '../../../shared/api/client.js';
 import type { components } from '../../../shared/api/schema.js';
 import { useMe } from '../../../shared/app/person.js';
-import { useFacts } from '../../../shared/facts/facts.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
 import { Page } from '../../../shared/ui/page.js';
-import { useRegionName } from '../../../shared/ui/region-names.js';
-import { isFlag } from '../flags.js';
+import { CountryEvents } from '../../analyst/events.js';
+import { FigureEntry } from '../../analyst/figure-entry.js';
+import { RegionNote } from '../../analyst/region-note.js';
+import { RegionOverrides } from '../../analyst/region-overrides.js';
+import { Brief } from '../../information/brief.js';
+import { Reports } from '../../information/reports.js';
+import { CountryChecks } from '../../readiness/country-checks.js';
 import { LevelBadge } from '../level.js';
-import { Indicators } from './indicators.js';
+import { Dimensions } from './dimensions.js';
 import { Levels } from './levels.js';
-
-/** For analysts only. */
-const RegionNote = lazy(async () => ({ default: (await import('../../analyst/region-note.js')).RegionNote }));
-const RegionOverrides = lazy(async () => ({ default: (await import('../../analyst/region-overrides.js')).RegionOverrides }));
+import { Partners } from './partners.js';
+import { ActiveWarnings, EventList, RegionList, RegionWarnings } from './recorded.js';
+import { Section } from './section.js';
 
 type Profile = components['schemas']['CountryView'];
 
-function Dimensions({ dimensions }: { readonly dimensions: Profile['dimensions'] }) {
-  const { t } = useTranslation('world');
-  const { nameOf } = useFacts();
-  return (
-    <section aria-labelledby="dimensions">
-      <Title order={2} id="dimensions" mb="xs">
-        {t('dimensions')}
-      </Title>
-      <Accordion variant="separated" order={3} multiple>
-        {dimensions.map(({ code, level, indicators }) => (
-          <Accordion.Item key={code} value={code}>
-            <Accordion.Control>
-              <Group justify="space-between" me="sm">
-                <Text fw={600}>{nameOf(code)}</Text>
-                <LevelBadge level={level} />
-              </Group>
-            </Accordion.Control>
-            <Accordion.Panel>
-              {indicators.length === 0 ? (
-                <Text c="dimmed">{t('no-indicator')}</Text>
-              ) : (
-                <Indicators label={nameOf(code)} indicators={indicators} />
-              )}
-            </Accordion.Panel>
-          </Accordion.Item>
-        ))}
-      </Accordion>
-    </section>
-  );
-}
+const SEE_PARTNERS: readonly string[] = ['analyst', 'officer', 'senior-officer', 'monitor'];
 
-/** What happens there now: conflict, disaster, advice against returns. */
-function Events({ entries: all }: { readonly entries: Profile['flagEntries'] }) {
-  // A no says that nothing happens.
-  const entries = all.filter(({ value }) => value !== 'no');
-  const { t } = useTranslation(['world', 'terms']);
-  const format = useFormat();
-  const regionName = useRegionName();
+/** Says which file would tell the regions apart, where conflict alone makes the whole country extreme. */
+function RegionalFileHint({ source, mayImport }: { readonly source: string; readonly mayImport: boolean }) {
+  const { t } = useTranslation(['world', 'information']);
   return (
-    <section aria-labelledby="events">
-      <Title order={2} id="events" mb="xs">
-        {t('events')}
-      </Title>
-      {entries.length === 0 && <Text c="dimmed">{t('events.none')}</Text>}
-      <List>
-        {entries.map(({ flag, region, value, source, from, until }) => (
-          <List.Item key={`${flag} ${region ?? ''} ${from} ${source}`}>
-            {isFlag(flag) && (value === 'yes' ? t(`terms:flag.${flag}`) : t('perhaps', { what: t(`terms:flag.${flag}`) }))}
-            {region !== null && ` (${regionName(region)})`} · {format.day(from)}
-            {until !== null && ` – ${format.day(until)}`} · <span lang="en">{source}</span>
-          </List.Item>
-        ))}
-      </List>
-    </section>
+    <Alert color="yellow" role="note">
+      {t('information:regional-file')}{' '}
+      {mayImport && (
+        <Anchor component={Link} href={`/imports?source=${source}`} inherit underline="always">
+          {t('information:regional-file.import')}
+        </Anchor>
+      )}
+    </Alert>
   );
 }
 
@@ -84,78 +47,112 @@ function Incidents({ incidents }: { readonly incidents: Profile['incidents'] }) 
   const format = useFormat();
   if (incidents?.latestQuarter == null) return null;
   return (
-    <section aria-labelledby="incidents">
-      <Title order={2} id="incidents" mb="xs">
-        {t('incidents')}
-      </Title>
+    <Section id="incidents" title={t('incidents')}>
       <Text>{t('incidents.reported', { most: format.number(incidents.casesUpTo), quarter: format.quarter(incidents.latestQuarter) })}</Text>
-    </section>
+    </Section>
   );
 }
 
-function Judgements({ judgements }: { readonly judgements: Profile['regionOverrides'] }) {
-  const { nameOf } = useFacts();
-  const { t } = useTranslation(['world', 'terms']);
+function Country({
+  profile,
+  asOf,
+  setAsOf,
+}: {
+  readonly profile: Profile;
+  readonly asOf: string;
+  readonly setAsOf: (day: string) => void;
+}) {
+  const { t } = useTranslation(['world', 'information']);
   const format = useFormat();
-  const regionName = useRegionName();
-  if (judgements.length === 0) return null;
+  const { roles } = useMe();
+  const { country, level, changesOn, regionalSource } = profile;
+  const isAnalyst = roles.includes('analyst');
+  const seesPartners = roles.some((role) => SEE_PARTNERS.includes(role));
+  const titles = {
+    brief: t('information:brief'),
+    dimensions: t('dimensions'),
+    ...(isAnalyst && { checks: t('information:checks') }),
+    events: t('events'),
+    regions: t('information:regions.title'),
+    ...(seesPartners && { partners: t('information:partners') }),
+    reports: t('information:reports'),
+  };
   return (
-    <section aria-labelledby="regions">
-      <Title order={2} id="regions" mb="xs">
-        {t('regions')}
-      </Title>
-      <List>
-        {judgements.map(({ region, dimension, level, source, from }) => (
-          <List.Item key={`${region} ${dimension} ${from}`}>
-            {regionName(region)} · {nameOf(dimension)} · {t(`terms:level.${level}`)} · {format.day(from)} · <span lang="en">{source}</span>
-          </List.Item>
-        ))}
-      </List>
-    </section>
+    <Stack gap="xl">
+      <Stack gap="xs">
+        <Group>
+          <LevelBadge level={level} />
+          <Text size="sm">{t('read-on', { when: format.day(profile.asOf) })}</Text>
+          {changesOn !== null && <Text size="sm">{t('changes-on', { when: format.day(changesOn) })}</Text>}
+        </Group>
+        <ActiveWarnings profile={profile} />
+        <Group component="nav" aria-label={t('information:sections')} gap="md" style={{ rowGap: 4 }}>
+          {Object.entries(titles).map(([id, title]) => (
+            <Anchor key={id} href={`#${id}`} size="sm" py={2}>
+              {title}
+            </Anchor>
+          ))}
+        </Group>
+      </Stack>
+      <Section id="brief" title={titles.brief}>
+        <Brief country={country} mayWrite={isAnalyst} />
+      </Section>
+      <Section id="dimensions" title={titles.dimensions}>
+        <Dimensions dimensions={profile.dimensions} />
+        {isAnalyst && <FigureEntry profile={profile} />}
+        <Group align="flex-start" gap="xl">
+          <TextInput
+            type="date"
+            label={t('as-of')}
+            description={t('as-of.explained')}
+            value={asOf}
+            onChange={({ currentTarget }) => setAsOf(currentTarget.value)}
+          />
+          <Levels code={country} show={setAsOf} />
+        </Group>
+      </Section>
+      {isAnalyst && (
+        <Section id="checks" title={t('information:checks')}>
+          <CountryChecks
+            country={country}
+            due={profile.awaitingAnalyst.checks}
+            figures={profile.dimensions.flatMap(({ indicators }) => indicators)}
+          />
+        </Section>
+      )}
+      <Section id="events" title={titles.events}>
+        {isAnalyst && asOf === '' ? <CountryEvents country={country} /> : <EventList entries={profile.flagEntries} />}
+      </Section>
+      <Incidents incidents={profile.incidents} />
+      <Section id="regions" title={titles.regions}>
+        <RegionWarnings warnings={profile.regionWarnings} />
+        {regionalSource !== undefined && <RegionalFileHint source={regionalSource} mayImport={isAnalyst} />}
+        <RegionList profile={profile} />
+        {isAnalyst && <RegionNote code={country} />}
+        {isAnalyst && <RegionOverrides code={country} />}
+      </Section>
+      {seesPartners && (
+        <Section id="partners" title={t('information:partners')}>
+          <Partners code={country} />
+        </Section>
+      )}
+      <Section id="reports" title={titles.reports}>
+        <Reports country={country} mayWrite={isAnalyst} />
+      </Section>
+    </Stack>
   );
 }
 
-/** Everything behind the level of a destination, today or as it stood on a day. */
+/** Shows what is known about a destination. Analysts keep it current from here. */
 export function Screen() {
-  const { t } = useTranslation(['world', 'terms']);
   const format = useFormat();
   const { code = '' } = useParams();
-  const { roles } = useMe();
   const [asOf, setAsOf] = useState('');
   const query = asOf === '' ? {} : { asOf };
   const found = api.useQuery('get', '/api/countries/{code}', { params: { path: { code }, query } }, { placeholderData: keepPreviousData });
   return (
     <Page title={found.data === undefined ? code : format.country(found.data.country)}>
-      <Loaded query={found}>
-        {({ country, level, asOf: readOn, changesOn, dimensions, flagEntries, regionOverrides, regionWarnings, incidents }) => (
-          <Stack gap="lg">
-            <Group>
-              <LevelBadge level={level} />
-              <Text size="sm">{t('read-on', { when: format.day(readOn) })}</Text>
-              {changesOn !== null && <Text size="sm">{t('changes-on', { when: format.day(changesOn) })}</Text>}
-            </Group>
-            <TextInput
-              type="date"
-              w="fit-content"
-              label={t('as-of')}
-              description={t('as-of.explained')}
-              value={asOf}
-              onChange={({ currentTarget }) => setAsOf(currentTarget.value)}
-            />
-            <Events entries={flagEntries} />
-            <Incidents incidents={incidents} />
-            <Dimensions dimensions={dimensions} />
-            <Judgements judgements={regionOverrides} />
-            <Levels code={country} show={setAsOf} />
-            {roles.includes('analyst') && (
-              <Suspense>
-                <RegionNote code={country} warnings={regionWarnings} />
-                <RegionOverrides code={country} />
-              </Suspense>
-            )}
-          </Stack>
-        )}
-      </Loaded>
+      <Loaded query={found}>{(profile) => <Country key={profile.country} profile={profile} asOf={asOf} setAsOf={setAsOf} />}</Loaded>
     </Page>
   );
 }

@@ -1,25 +1,24 @@
 import { Anchor, Table, Text } from '@mantine/core';
 import { useTranslation } from 'react-i18next';
 import type { components } from '../../../shared/api/schema.js';
-import { useFacts } from '../../../shared/facts/facts.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { useRegionName } from '../../../shared/ui/region-names.js';
 import { WideTable } from '../../../shared/ui/wide-table.js';
+import { useFigureWording } from '../figure-wording.js';
 import { useIndicatorName } from '../indicator-name.js';
 
 type Indicator = components['schemas']['IndicatorView'];
 
-const DAYS_OF_A_MONTH = 30.44;
-
 function Source({ indicator: { publisher, edition, licence, source, origin } }: { readonly indicator: Indicator }) {
   const { t, i18n } = useTranslation('world');
+  const wording = useFigureWording();
   if (origin === 'invented')
     return (
       <Text size="sm" fw={600} lang={i18n.language}>
         {t('origin.invented')}
       </Text>
     );
-  const name = `${publisher}, ${edition}`;
+  const name = `${publisher}, ${wording.edition(edition)}`;
   return (
     <>
       {/^https:\/\//.test(source) ? (
@@ -29,8 +28,8 @@ function Source({ indicator: { publisher, edition, licence, source, origin } }: 
       ) : (
         <Text size="sm">{name}</Text>
       )}
-      <Text size="xs" c="dimmed">
-        {licence}
+      <Text size="xs" c="dimmed" lang={licence === 'facts' ? i18n.language : undefined}>
+        {wording.licence(licence)}
       </Text>
       {origin !== undefined && (
         <Text size="xs" c="dimmed" lang={i18n.language}>
@@ -41,16 +40,13 @@ function Source({ indicator: { publisher, edition, licence, source, origin } }: 
   );
 }
 
-/** From where to where a score goes: `0-10`. What else a unit says, the name of the figure says in the language of the page. */
-const scaleOf = (unit: string): string => / (\d+) to (\d+)$/.exec(unit)?.slice(1).join('-') ?? '';
-
-/** Each value with what it measures, how old it is and whose it is. */
+/** Lists each value with what it measures, its age and its source. */
 export function Indicators({ label, indicators }: { readonly label: string; readonly indicators: readonly Indicator[] }) {
   const { t } = useTranslation(['world', 'terms']);
   const format = useFormat();
   const nameOf = useIndicatorName();
   const regionName = useRegionName();
-  const { answerOf } = useFacts();
+  const wording = useFigureWording();
   const levelOf = (isFresh: boolean, level: string): string => (isFresh ? level : t('stale-floor', { level }));
   return (
     <WideTable label={label} head={[t('indicator'), t('value'), t('level'), t('period'), t('age'), t('source')]}>
@@ -65,18 +61,20 @@ export function Indicators({ label, indicators }: { readonly label: string; read
               </Text>
             )}
           </Table.Th>
-          <Table.Td lang={answerOf(String(one.value)) === one.value ? 'en' : undefined}>
-            {typeof one.value === 'number' ? format.number(one.value) : answerOf(one.value)}
-            <Text size="xs" c="dimmed">
-              {one.isAdded === true ? one.unit : answerOf(scaleOf(one.unit))}
-            </Text>
+          <Table.Td lang={wording.value(one) === one.value ? 'en' : undefined}>
+            {wording.value(one)}
+            {one.isAdded === true && (
+              <Text size="xs" c="dimmed">
+                {one.unit}
+              </Text>
+            )}
           </Table.Td>
           <Table.Td>
             {one.level === null ? t(one.fresh ? 'shown-only' : 'stale') : levelOf(one.fresh, t(`terms:level.${one.level}`))}
           </Table.Td>
-          <Table.Td>{one.referencePeriod}</Table.Td>
+          <Table.Td>{wording.period(one.referencePeriod)}</Table.Td>
           <Table.Td>
-            {t('months', { count: Math.round(one.ageDays / DAYS_OF_A_MONTH) })}
+            {format.age(one.ageDays)}
             {one.fresh && (
               <Text size="xs" c="dimmed">
                 {t('until', { when: format.day(one.staleOn) })}

@@ -4,14 +4,14 @@ import { api } from '../../../shared/api/client.js';
 import { useFormat } from '../../../shared/ui/format.js';
 import { Loaded } from '../../../shared/ui/loading.js';
 
-/** When the level became another: each day shows the country as it stood then. */
+/** Lists the dates on which the level changed. Choosing a date shows the country's data as of that day. */
 export function Levels({ code, show }: { readonly code: string; readonly show: (day: string) => void }) {
   const { t } = useTranslation(['world', 'terms']);
   const format = useFormat();
   const levels = api.useQuery('get', '/api/countries/{code}/levels', { params: { path: { code } } });
   return (
     <section aria-labelledby="levels">
-      <Title order={2} id="levels" mb="xs">
+      <Title order={3} size="h5" id="levels">
         {t('levels')}
       </Title>
       <Loaded query={levels}>

@@ -2,7 +2,7 @@ import type { components } from '../../../shared/api/schema.js';
 
 export type ImpactSum = components['schemas']['ImpactView'];
 
-export const NOTHING: ImpactSum = {
+export const EMPTY_IMPACT: ImpactSum = {
   open: 0,
   affected: 0,
   changedReturns: 0,
@@ -12,23 +12,25 @@ export const NOTHING: ImpactSum = {
   next: null,
 };
 
-/** The answer comes in portions; their counts add up. */
-export function added(sum: ImpactSum, portion: ImpactSum): ImpactSum {
-  const codes = [...new Set([...sum.safeguards, ...portion.safeguards].map(({ code }) => code))].sort();
+/** Adds one page's counts to the running total, because the response is paginated. */
+export function addImpact(sum: ImpactSum, page: ImpactSum): ImpactSum {
+  const codes = [...new Set([...sum.safeguards, ...page.safeguards].map(({ code }) => code))].sort();
   const safeguards = codes.map((code) => {
-    const [one, other] = [sum, portion].map(({ safeguards: all }) => all.find((each) => each.code === code));
+    const [one, other] = [sum, page].map(({ safeguards: all }) => all.find((each) => each.code === code));
     const both = (what: 'gained' | 'lost' | 'changed'): number => (one?.[what] ?? 0) + (other?.[what] ?? 0);
     return { code, gained: both('gained'), lost: both('lost'), changed: both('changed') };
   });
-  const turns = [...new Set([...Object.keys(sum.levels), ...Object.keys(portion.levels)])];
+  const transitions = [...new Set([...Object.keys(sum.levels), ...Object.keys(page.levels)])];
   return {
-    open: sum.open + portion.open,
-    affected: sum.affected + portion.affected,
-    changedReturns: sum.changedReturns + portion.changedReturns,
+    open: sum.open + page.open,
+    affected: sum.affected + page.affected,
+    changedReturns: sum.changedReturns + page.changedReturns,
     suspendedApprovals:
-      sum.suspendedApprovals === null || portion.suspendedApprovals === null ? null : sum.suspendedApprovals + portion.suspendedApprovals,
+      sum.suspendedApprovals === null || page.suspendedApprovals === null ? null : sum.suspendedApprovals + page.suspendedApprovals,
     safeguards,
-    levels: Object.fromEntries(turns.map((turn) => [turn, (sum.levels[turn] ?? 0) + (portion.levels[turn] ?? 0)])),
-    next: portion.next,
+    levels: Object.fromEntries(
+      transitions.map((transition) => [transition, (sum.levels[transition] ?? 0) + (page.levels[transition] ?? 0)]),
+    ),
+    next: page.next,
   };
 }

@@ -5,12 +5,12 @@ import { api } from '../../../shared/api/client.js';
 import type { components } from '../../../shared/api/schema.js';
 import { fieldError } from '../../../shared/refusals/refusal.js';
 import { arrow, useFormat } from '../../../shared/ui/format.js';
-import { useKept } from '../../../shared/ui/form-state.js';
+import { useDraft } from '../../../shared/ui/form-state.js';
 import { ProblemNotice } from '../../../shared/ui/problem-notice.js';
 import { useTitles } from '../../../shared/ui/titles.js';
 import { WideTable } from '../../../shared/ui/wide-table.js';
 import { ChangeImpact } from '../change-impact.js';
-import { added, NOTHING } from './impact-sum.js';
+import { addImpact, EMPTY_IMPACT } from './impact-sum.js';
 import type { ImpactSum } from './impact-sum.js';
 
 type Change = components['schemas']['RuleChangeDto'];
@@ -25,7 +25,7 @@ interface Props {
   readonly factor: components['schemas']['FactorView'] | undefined;
 }
 
-function Found({ sum }: { readonly sum: ImpactSum }) {
+function ImpactResult({ sum }: { readonly sum: ImpactSum }) {
   const { open, affected, safeguards, levels } = sum;
   const { t } = useTranslation(['world', 'terms']);
   const format = useFormat();
@@ -46,10 +46,10 @@ function Found({ sum }: { readonly sum: ImpactSum }) {
           ))}
         </WideTable>
       )}
-      {Object.entries(levels).map(([turn, count]) => {
-        const [before = '', after = ''] = turn.split(' → ').map((level) => t(`terms:level.${level as 'high'}`));
+      {Object.entries(levels).map(([transition, count]) => {
+        const [before = '', after = ''] = transition.split(' → ').map((level) => t(`terms:level.${level as 'high'}`));
         return (
-          <Text key={turn} size="sm">
+          <Text key={transition} size="sm">
             {arrow(before, after)}: {format.atMost(count)}
           </Text>
         );
@@ -58,23 +58,23 @@ function Found({ sum }: { readonly sum: ImpactSum }) {
   );
 }
 
-/** What the rule would do to the open returns if it were said otherwise. Nothing is changed by it. */
+/** Previews how a change to the rule would affect the open returns. Nothing is saved. */
 export function Impact({ code, safeguard, factor }: Props) {
   const { t } = useTranslation(['world', 'terms']);
   const written = { applies: safeguard?.applies, met: safeguard?.met, condition: factor?.condition };
-  const [change, keep, forget] = useKept<Partial<Change>>(`impact ${code}`, NO_CHANGE);
+  const [change, saveDraft, clearDraft] = useDraft<Partial<Change>>(`impact ${code}`, NO_CHANGE);
   const [sum, setSum] = useState<ImpactSum>();
   const [isAsking, setAsking] = useState(false);
   const [error, setError] = useState<unknown>();
-  const portion = api.useMutation('post', '/api/rulebook/impact');
+  const page = api.useMutation('post', '/api/rulebook/impact');
   const ask = async (): Promise<void> => {
     setAsking(true);
     setError(undefined);
-    let soFar = NOTHING;
+    let soFar = EMPTY_IMPACT;
     try {
       do {
         const after = soFar.next === null ? {} : { after: soFar.next };
-        soFar = added(soFar, await portion.mutateAsync({ body: { ...change, code, ...after } }));
+        soFar = addImpact(soFar, await page.mutateAsync({ body: { ...change, code, ...after } }));
         setSum(soFar);
       } while (soFar.next !== null);
     } catch (problem) {
@@ -101,7 +101,7 @@ export function Impact({ code, safeguard, factor }: Props) {
                 maxLength={2_000}
                 value={change[part] ?? text}
                 error={fieldError(error, `#/${part}`)}
-                onChange={({ currentTarget }) => keep({ ...change, [part]: currentTarget.value })}
+                onChange={({ currentTarget }) => saveDraft({ ...change, [part]: currentTarget.value })}
               />
             ),
         )}
@@ -111,7 +111,7 @@ export function Impact({ code, safeguard, factor }: Props) {
             label={t('effect')}
             value={change.effect ?? safeguard.effect}
             data={EFFECTS.map((value) => ({ value, label: t(`terms:effect.${value}`) }))}
-            onChange={({ currentTarget }) => keep({ ...change, effect: currentTarget.value as (typeof EFFECTS)[number] })}
+            onChange={({ currentTarget }) => saveDraft({ ...change, effect: currentTarget.value as (typeof EFFECTS)[number] })}
           />
         )}
         {factor !== undefined && (
@@ -120,7 +120,7 @@ export function Impact({ code, safeguard, factor }: Props) {
             label={t('weight')}
             value={change.weight ?? factor.weight}
             data={WEIGHTS.map((value) => ({ value, label: t(`weight.${value}`) }))}
-            onChange={({ currentTarget }) => keep({ ...change, weight: currentTarget.value as (typeof WEIGHTS)[number] })}
+            onChange={({ currentTarget }) => saveDraft({ ...change, weight: currentTarget.value as (typeof WEIGHTS)[number] })}
           />
         )}
         {error !== undefined && <ProblemNotice error={error} />}
@@ -129,12 +129,12 @@ export function Impact({ code, safeguard, factor }: Props) {
             {t('impact.ask')}
           </Button>
           {Object.keys(change).length > 0 && (
-            <Button variant="default" onClick={forget}>
+            <Button variant="default" onClick={clearDraft}>
               {t('impact.as-written')}
             </Button>
           )}
         </Group>
-        {sum !== undefined && <Found sum={sum} />}
+        {sum !== undefined && <ImpactResult sum={sum} />}
       </Stack>
     </section>
   );

@@ -4,13 +4,13 @@ import { Link } from 'wouter';
 import type { components } from '../../../shared/api/schema.js';
 import { useTitles } from '../../../shared/ui/titles.js';
 
-const STANDS = new Set(['open', 'residual']);
+const OPEN_STATUSES = new Set(['open', 'residual']);
 
-/** How the supposed case is judged: its level, and every safeguard that would stand. */
+/** Shows the result for the hypothetical case: its level and every safeguard that would be open. */
 export function Outcome({ outcome: { levels, safeguards } }: { readonly outcome: components['schemas']['WhatIfView'] }) {
   const { t } = useTranslation(['world', 'terms']);
   const titleOf = useTitles();
-  const open = safeguards.filter(({ status }) => STANDS.has(status));
+  const open = safeguards.filter(({ status }) => OPEN_STATUSES.has(status));
   return (
     <section aria-labelledby="outcome" role="status">
       <Title order={2} id="outcome" mb="xs">

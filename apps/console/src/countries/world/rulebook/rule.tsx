@@ -43,11 +43,11 @@ function Sources({ sources }: { readonly sources: Safeguard['sources'] }) {
   );
 }
 
-const issuersOf = (paper: string): readonly string[] | undefined =>
-  (EVIDENCE_ISSUERS as Readonly<Record<string, readonly string[]>>)[paper];
+const issuersOf = (evidenceKind: string): readonly string[] | undefined =>
+  (EVIDENCE_ISSUERS as Readonly<Record<string, readonly string[]>>)[evidenceKind];
 
-/** What it looks at, and who can say so. */
-function Reads({ reads }: { readonly reads: Rule['reads'] }) {
+/** Lists the inputs of a rule, and who can establish each. */
+function RuleInputs({ reads }: { readonly reads: Rule['reads'] }) {
   const { t } = useTranslation('world');
   const { nameOf, whoOf } = useFacts();
   return (
@@ -68,12 +68,12 @@ function Reads({ reads }: { readonly reads: Rule['reads'] }) {
   );
 }
 
-const WORDS = ['maybe', 'notshown', 'is', 'may', 'over', 'atLeast', 'ev', 'against', 'svc', 'svcAny'] as const;
+const RULE_FUNCTIONS = ['maybe', 'notshown', 'is', 'may', 'over', 'atLeast', 'ev', 'against', 'svc', 'svcAny'] as const;
 
-/** The words of the rules' own language, for whoever never read a program. */
+/** Explains the functions of the rule language, for readers who are not programmers. */
 function Glossary({ text }: { readonly text: string }) {
   const { t } = useTranslation('world');
-  const used = WORDS.filter((word) => new RegExp(`\\b${word}\\(`).test(text));
+  const used = RULE_FUNCTIONS.filter((word) => new RegExp(`\\b${word}\\(`).test(text));
   return (
     <List size="sm">
       {used.map((word) => (
@@ -87,7 +87,7 @@ function Glossary({ text }: { readonly text: string }) {
 
 function Conditions({ conditions }: { readonly conditions: Readonly<Record<'applies' | 'met' | 'condition', string | undefined>> }) {
   const { t } = useTranslation('world');
-  const said = (['applies', 'met', 'condition'] as const).flatMap((part) => {
+  const parts = (['applies', 'met', 'condition'] as const).flatMap((part) => {
     const text = conditions[part];
     return text === undefined ? [] : [{ part, text }];
   });
@@ -96,7 +96,7 @@ function Conditions({ conditions }: { readonly conditions: Readonly<Record<'appl
       <Title order={2} id="conditions" mb="xs">
         {t('conditions')}
       </Title>
-      {said.map(({ part, text }) => (
+      {parts.map(({ part, text }) => (
         <div key={part}>
           <Text fw={600} size="sm">
             {t(`part.${part}`)}
@@ -110,12 +110,12 @@ function Conditions({ conditions }: { readonly conditions: Readonly<Record<'appl
           )}
         </div>
       ))}
-      <Glossary text={said.map(({ text }) => text).join(' ')} />
+      <Glossary text={parts.map(({ text }) => text).join(' ')} />
     </section>
   );
 }
 
-/** One rule: what it asks and why, by which law, and exactly when it holds. */
+/** Shows one rule: what it asks and why, its legal sources, and its exact conditions. */
 export function Screen() {
   const { t } = useTranslation(['world', 'terms']);
   const titleOf = useTitles();
@@ -141,7 +141,7 @@ export function Screen() {
               </>
             )}
             {factor !== undefined && <Text fw={600}>{t(`weight.${factor.weight}`)}</Text>}
-            <Reads reads={reads} />
+            <RuleInputs reads={reads} />
             <Conditions conditions={{ applies: safeguard?.applies, met: safeguard?.met, condition: factor?.condition }} />
             {roles.includes('analyst') && /^(SG|RF)-\d\d$/.test(code) && (
               <Suspense>

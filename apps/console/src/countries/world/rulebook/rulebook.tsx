@@ -15,9 +15,9 @@ import { WHAT_IF_ROLES } from './what-if-roles.js';
 
 type Line = components['schemas']['RuleListView']['items'][number];
 
-const AFTER_TYPING_MS = 300;
+const SEARCH_DEBOUNCE_MS = 300;
 const EFFECTS = ['absolute-bar', 'blocks', 'senior-review', 'advisory'] as const;
-/** Chapters, in the order in which they are read; risk factors, which have none, come last. */
+/** The chapters in reading order. Risk factors have no chapter and come last. */
 const CHAPTERS = ['P1', 'P2', 'P3', 'P4', 'P5', 'P6', 'P7', 'L', 'RF'] as const;
 type Chapter = (typeof CHAPTERS)[number];
 
@@ -62,13 +62,13 @@ function Chapters({ rules }: { readonly rules: readonly Line[] }) {
     ));
 }
 
-/** By what every return is judged, to read and to search. */
+/** Lists and searches the rules by which every return is reviewed. */
 export function Screen() {
   const { t } = useTranslation(['world', 'terms']);
   const { roles } = useMe();
-  const [typed, setTyped] = useState('');
+  const [input, setInput] = useState('');
   const [effect, setEffect] = useState<(typeof EFFECTS)[number] | ''>('');
-  const [search] = useDebouncedValue(typed.trim(), AFTER_TYPING_MS);
+  const [search] = useDebouncedValue(input.trim(), SEARCH_DEBOUNCE_MS);
   const query = { ...(search === '' ? {} : { search }), ...(effect === '' ? {} : { effect }) };
   const rules = api.useQuery('get', '/api/rulebook/rules', { params: { query } }, { placeholderData: keepPreviousData });
   return (
@@ -84,7 +84,7 @@ export function Screen() {
     >
       <Text>{t('rulebook.explained')}</Text>
       <Group align="flex-end">
-        <TextInput label={t('find.rule')} maxLength={200} value={typed} onChange={({ currentTarget }) => setTyped(currentTarget.value)} />
+        <TextInput label={t('find.rule')} maxLength={200} value={input} onChange={({ currentTarget }) => setInput(currentTarget.value)} />
         <NativeSelect
           label={t('effect')}
           value={effect}

@@ -1,4 +1,4 @@
 import type { Role } from '../../../shared/app/area.js';
 
-/** Who may ask the rulebook about a case that nobody registered. */
+/** The roles that may run the rulebook on a hypothetical case. */
 export const WHAT_IF_ROLES: ReadonlySet<Role> = new Set<Role>(['analyst', 'officer', 'senior-officer', 'monitor']);

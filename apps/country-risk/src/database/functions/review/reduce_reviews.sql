@@ -34,9 +34,10 @@ BEGIN
       (SELECT coalesce(jsonb_object_agg(f.key, f.value), '{}') FROM jsonb_each(i.input::jsonb -> 'facts') f WHERE f.key = ANY (kept_facts))
     )::text
   WHERE i.case_ref = ANY (refs) AND i.generalised_at IS NULL;
-  -- A profile version and a date together identify the country.
+  -- A profile version and a date together identify the country. A risk factor implies the facts that were removed.
   UPDATE public.risk_review r
   SET profile_version = 0,
+    factors = '{}',
     route_crisis = NULL
   WHERE r.case_ref = ANY (refs);
   UPDATE public.reviewed_return r

@@ -1,6 +1,6 @@
 import { Controller } from '@nestjs/common';
 import { EventPattern, Payload } from '@nestjs/microservices';
-import { ArrivalConfirmed, ArrivalMissed, ConcernRaised, FollowUpOverdue, FollowUpRecorded } from '@safeguard/contracts';
+import { ArrivalConfirmed, ArrivalMissed, ArrivalRetracted, ConcernRaised, FollowUpOverdue, FollowUpRecorded } from '@safeguard/contracts';
 import type { Received } from '@safeguard/messaging';
 import { ArrivalService } from './arrival.service.js';
 
@@ -16,6 +16,11 @@ export class ArrivalConsumer {
   @EventPattern<string>(ArrivalMissed.type)
   async onMissed(@Payload() batch: Received<ArrivalMissed>[]): Promise<void> {
     await this.arrivals.other('missed', batch);
+  }
+
+  @EventPattern<string>(ArrivalRetracted.type)
+  async onRetracted(@Payload() batch: Received<ArrivalRetracted>[]): Promise<void> {
+    await this.arrivals.other('retracted', batch);
   }
 
   @EventPattern<string>(FollowUpRecorded.type)

@@ -1,27 +1,27 @@
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../list-parameter.js';
-import { LOCKED } from '../locked-cases-sql.js';
+import { LOCKED_CASES } from '../locked-cases-sql.js';
 import type { AnsweredCase } from '../answered-cases.js';
-import { PARTICULARS } from './particulars.js';
+import { SENSITIVE_REPORT_FIELDS } from './sensitive-report-fields.js';
 
 export interface ArrivalRow {
   readonly caseRef: string;
   readonly version: number;
-  readonly kind: 'confirmed' | 'missed' | 'follow-up' | 'follow-up-overdue' | 'concern';
+  readonly kind: 'confirmed' | 'missed' | 'retracted' | 'follow-up' | 'follow-up-overdue' | 'concern';
   readonly partnerId: string;
   readonly at: string;
   readonly detail: Readonly<Record<string, unknown>>;
 }
 
 /**
- * Of an erased person it is kept that something was reported, which may hold another file of hers, and not by whom.
- * The database halts her and her family where a report calls for it (`hold_for_danger`, `hold_for_whereabouts`).
+ * Stores the reports. A report about an erased person is still stored, without its sender, because it may place a hold on a linked case.
+ * The database puts the person's and the family's returns on hold if a report requires it (`hold_for_danger`, `hold_for_whereabouts`).
  */
 const STORE = `
-  WITH ${LOCKED}, stored AS (
+  WITH ${LOCKED_CASES}, stored AS (
     INSERT INTO arrival_event (return_id, version, kind, partner_id, at, detail, received_at)
     SELECT l.return_id, d.version, d.kind, CASE WHEN k.return_id IS NOT NULL THEN d.partner_id END, d.at,
-           CASE WHEN k.return_id IS NOT NULL THEN d.detail ELSE d.detail - '{${PARTICULARS.join(',')}}'::text[] END, $7
+           CASE WHEN k.return_id IS NOT NULL THEN d.detail ELSE d.detail - '{${SENSITIVE_REPORT_FIELDS.join(',')}}'::text[] END, $7
       FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'int')}, ${listOfType(3, 'text')}, ${listOfType(4, 'uuid')}, ${listOfType(5, 'timestamptz')}, ${listOfType(6, 'jsonb')}) AS d (case_ref, version, kind, partner_id, at, detail)
       JOIN locked l ON l.case_ref = d.case_ref LEFT JOIN kept k USING (return_id)
     ON CONFLICT DO NOTHING

@@ -1,10 +1,18 @@
 import { Injectable } from '@nestjs/common';
 import { ALERTS, AttentionRaised, messageOf } from '@safeguard/contracts';
-import type { ArrivalConfirmed, ArrivalMissed, ConcernRaised, FollowUpOverdue, FollowUpRecorded } from '@safeguard/contracts';
+import type {
+  ArrivalConfirmed,
+  ArrivalMissed,
+  ArrivalRetracted,
+  ConcernRaised,
+  FollowUpOverdue,
+  FollowUpRecorded,
+} from '@safeguard/contracts';
 import { Outbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import type { Tx } from '@safeguard/persistence';
-import { cleared, subjectOf } from '../../act/alert-messages.js';
+import { clearedAlert, subjectOf } from '../../act/alert-messages.js';
+import { personSeen } from '../../act/arrival-wait-alerts.js';
 import { AnswerService } from '../answer.service.js';
 import { arrivalNoLongerMissed, harmAlert, missedArrivalAlert } from '../../state/after-return-alerts.js';
 import { CaseStateService } from '../../state/case-state.service.js';
@@ -13,9 +21,9 @@ import { arrivalOf } from '../../state/return-state.js';
 import { audienceOf } from '../../state/state-change.js';
 import { storeArrivals } from './arrival.queries.js';
 import type { ArrivalRow } from './arrival.queries.js';
-import { unplannedWays } from './unplanned-travel.queries.js';
+import { unplannedTravel } from './unplanned-travel.queries.js';
 
-type ArrivalMessage = ArrivalConfirmed | ArrivalMissed | FollowUpRecorded | FollowUpOverdue | ConcernRaised;
+type ArrivalMessage = ArrivalConfirmed | ArrivalMissed | ArrivalRetracted | FollowUpRecorded | FollowUpOverdue | ConcernRaised;
 
 const rowOf = (kind: ArrivalRow['kind'], { caseRef, version, partnerId, at, ...detail }: ArrivalMessage): ArrivalRow => ({
   caseRef,
@@ -23,11 +31,11 @@ const rowOf = (kind: ArrivalRow['kind'], { caseRef, version, partnerId, at, ...d
   kind,
   partnerId,
   at,
-  // `harm` is for country-risk: here it would outlast the erasure.
+  // Drops `harm`, which is meant for country-risk. If stored here, it would outlast the erasure.
   detail: { ...detail, harm: undefined },
 });
 
-/** As `reports_danger` in the database, and also a family member who did not arrive. */
+/** Matches `reports_danger` in the database, and also covers a family member who did not arrive. */
 const reportsHarm = ({ kind, detail }: ArrivalRow): boolean =>
   kind === 'concern' ||
   detail['condition'] === 'concern' ||
@@ -37,12 +45,15 @@ const reportsHarm = ({ kind, detail }: ArrivalRow): boolean =>
 
 const reportsAbsence = ({ kind, detail }: ArrivalRow): boolean => kind === 'missed' && detail['cause'] !== 'met-unawaited';
 
-/** AL-27 of a removal or a diversion asks to agree where she is met: it is over once she is on the way no more. */
-export async function whereToMeetCleared(tx: Tx, returnIds: readonly string[], at: Date): Promise<object[]> {
-  return (await unplannedWays(tx, returnIds)).map((way) => cleared('AL-27', way, at, subjectOf(way.id)));
+/**
+ * Clears the alerts (AL-27) that ask for a meeting place to be agreed after a removal or diversion. These alerts end when the person is no
+ * longer travelling.
+ */
+export async function clearMeetingPlaceAlerts(tx: Tx, returnIds: readonly string[], at: Date): Promise<object[]> {
+  return (await unplannedTravel(tx, returnIds)).map((travel) => clearedAlert('AL-27', travel, at, subjectOf(travel.id)));
 }
 
-/** What partners report from the destination: arrivals, follow-ups, their absence, and danger. */
+/** Records partners' reports from the destination: arrivals and follow-ups, whether completed or missed, and danger. */
 @Injectable()
 export class ArrivalService {
   constructor(
@@ -63,7 +74,7 @@ export class ArrivalService {
       async (tx, cases, at) => {
         await this.raiseUnrecordedDepartures(tx, cases, at);
         await this.clearAfterArrival(tx, cases, at);
-        await this.tellRepresentatives(
+        await this.notifyRepresentatives(
           tx,
           batch.map(({ data }) => rowOf('confirmed', data)),
           cases,
@@ -86,7 +97,7 @@ export class ArrivalService {
           at,
         ),
       (tx, cases, at) =>
-        this.tellRepresentatives(
+        this.notifyRepresentatives(
           tx,
           batch.map(({ data }) => rowOf(kind, data)),
           cases,
@@ -95,41 +106,44 @@ export class ArrivalService {
     );
   }
 
-  /** AL-74. The partner service raises AL-17 and AL-19, but knows neither the lawyer nor the guardian. */
-  private async tellRepresentatives(tx: Tx, reports: readonly ArrivalRow[], cases: readonly DerivedCase[], at: Date): Promise<void> {
-    const alerts = cases.flatMap(({ standing }) => {
-      const { caseRef, organisation: authority, current } = standing;
+  /** Alerts the lawyer and guardian (AL-74). The partner service raises AL-17 and AL-19, but does not know the lawyer or the guardian. */
+  private async notifyRepresentatives(tx: Tx, reports: readonly ArrivalRow[], cases: readonly DerivedCase[], at: Date): Promise<void> {
+    const alerts = cases.flatMap(({ standing: snapshot }) => {
+      const { caseRef, organisation: authority, current } = snapshot;
       const about = { caseRef, authority, country: current?.destinationCountry ?? null, at: at.toISOString() };
       const own = reports.filter((report) => report.caseRef.toLowerCase() === caseRef);
       return [
-        ...(own.some(reportsAbsence) && arrivalOf(standing) === null ? [missedArrivalAlert(about)] : []),
+        ...(own.some(reportsAbsence) && arrivalOf(snapshot) === null ? [missedArrivalAlert(about)] : []),
         ...own.filter(reportsHarm).map(({ version }) => harmAlert(about, `report-${String(version)}`)),
       ];
     });
-    await this.states.tellRepresentatives(tx, alerts);
+    await this.states.notifyRepresentatives(tx, alerts);
   }
 
   private async clearAfterArrival(tx: Tx, cases: readonly DerivedCase[], at: Date): Promise<void> {
-    const met = cases.flatMap(({ standing }) => (arrivalOf(standing) === null ? [] : [standing.returnId]));
-    const found = cases.filter(({ standing }) => met.includes(standing.returnId));
-    const over = found.map(({ standing }) => arrivalNoLongerMissed(standing.caseRef, at.toISOString()));
-    await this.outbox.add(tx, [...(await whereToMeetCleared(tx, met, at)), ...over]);
+    const met = cases.flatMap(({ standing: snapshot }) => (arrivalOf(snapshot) === null ? [] : [snapshot.returnId]));
+    const found = cases.filter(({ standing: snapshot }) => met.includes(snapshot.returnId));
+    const over = found.flatMap(({ standing: snapshot }) => [
+      arrivalNoLongerMissed(snapshot.caseRef, at.toISOString()),
+      personSeen(snapshot, at),
+    ]);
+    await this.outbox.add(tx, [...(await clearMeetingPlaceAlerts(tx, met, at)), ...over]);
   }
 
-  /** Somebody arrived whose departure nobody recorded: whatever happened, it happened outside clearance, and is never silent (5a, AL-16). */
+  /** Raises AL-16 for an arrival without a recorded departure. Such a return happened without clearance and must never go unnoticed. */
   private async raiseUnrecordedDepartures(tx: Tx, cases: readonly DerivedCase[], at: Date): Promise<void> {
     const alerts = cases
-      .filter(({ standing }) => standing.departure === null)
-      .map(({ standing }) =>
+      .filter(({ standing: snapshot }) => snapshot.departure === null)
+      .map(({ standing: snapshot }) =>
         messageOf(AttentionRaised, {
           code: 'AL-16',
           severity: ALERTS['AL-16'].severity,
-          dedupeKey: `AL-16:${standing.caseRef}`,
-          caseRef: standing.caseRef,
-          country: standing.current?.destinationCountry ?? null,
+          dedupeKey: `AL-16:${snapshot.caseRef}`,
+          caseRef: snapshot.caseRef,
+          country: snapshot.current?.destinationCountry ?? null,
           dueAt: null,
-          audience: audienceOf('AL-16', standing),
-          authority: standing.organisation,
+          audience: audienceOf('AL-16', snapshot),
+          authority: snapshot.organisation,
           reasons: ['arrived-without-departure'],
           at: at.toISOString(),
         }),

@@ -1,7 +1,7 @@
 import type { Tx } from '@safeguard/persistence';
 
-/** Removals and diversions of these returns, each by its own id. */
-export async function unplannedWays(tx: Tx, returnIds: readonly string[]): Promise<{ caseRef: string; id: string }[]> {
+/** Returns the removals without clearance and the diversions of these returns, each with its own id. */
+export async function unplannedTravel(tx: Tx, returnIds: readonly string[]): Promise<{ caseRef: string; id: string }[]> {
   if (returnIds.length === 0) return [];
   return tx.query(
     `SELECT p.case_ref AS "caseRef", w.id FROM planned_return p, LATERAL (

@@ -5,12 +5,12 @@ import type { ApprovalCountAnswer } from '@safeguard/contracts';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 
 /**
- * Tells country-risk how many approvals a change would suspend. `reevaluate_approvals` suspends a valid approval whenever a review brings
- * another outcome digest, better or worse, unless the person has departed. Those are the returns in the state `approved`.
+ * Tells country-risk how many approvals a change would suspend, by counting the returns in the state `approved`. `reevaluate_approvals`
+ * suspends a valid approval whenever a review has a different outcome digest, better or worse, unless the person has departed.
  */
 @Controller()
 export class ApprovalCountResponder {
-  // The default role sees only the cases of the user it acts for, and would count none.
+  // Uses the `projections` role. The default role can read only the acting user's cases, so its count would be zero.
   constructor(@InjectTransactions('projections') private readonly transactions: Transactions) {}
 
   @MessagePattern<string>(ApprovalCountQuestion.type)

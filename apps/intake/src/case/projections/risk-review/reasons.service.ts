@@ -5,13 +5,16 @@ import type { Caller } from '@safeguard/identity';
 import { RabbitMqClient } from '@safeguard/messaging';
 import { recordAudit, Transactions } from '@safeguard/persistence';
 import { Clock, Problem } from '@safeguard/platform';
-import { notFound, seenCase } from '../../act/roles-on-case.service.js';
+import { notFound, requireVisibleCase } from '../../act/roles-on-case.service.js';
 import { CaseStateService } from '../../state/case-state.service.js';
 import type { ReviewReasonsView } from './reasons.dto.js';
 
 const ANSWER_WITHIN_MS = 5_000;
 
-/** Why safeguards stand, for those who stand by the person: country-risk knows it, and does not know whom the authority let in. */
+/**
+ * Fetches the reasons for open safeguards for the person's representatives. Country-risk has the reasons, but does not know who has access
+ * to the case.
+ */
 @Injectable()
 export class ReviewReasonsService {
   constructor(
@@ -21,21 +24,25 @@ export class ReviewReasonsService {
     private readonly clock: Clock,
   ) {}
 
-  /** Of the review on which the case stands. `service-unavailable` 503 while country-risk does not answer. */
+  /** Returns the reasons from the case's current review. Throws 503 `service-unavailable` if country-risk does not respond. */
   async read(caller: Caller, caseRef: string): Promise<ReviewReasonsView> {
     const reviewId = await this.transactions.run(caller, async (tx) => {
-      const { returnId, roles } = await seenCase(tx, caller, caseRef, 'return.read-file');
-      const [standing] = await this.states.load(tx, [returnId]);
-      if (standing === undefined) throw notFound();
+      const { returnId, roles } = await requireVisibleCase(tx, caller, caseRef, 'return.read-reasons');
+      const [snapshot] = await this.states.load(tx, [returnId]);
+      if (snapshot === undefined) throw notFound();
       const entry = { action: 'return.read', caller, subject: caseRef, detail: { purpose: purposeOf(roles), what: 'review' } };
       await recordAudit(tx, entry, this.clock.now());
-      return standing.review?.reviewId;
+      return snapshot.review?.reviewId;
     });
-    if (reviewId === undefined) return { safeguards: [], destination: {} };
+    if (reviewId === undefined) return { safeguards: [], factors: [], destination: {} };
     try {
       const question = messageOf(RiskReviewReasonsQuestion, { caseRef, reviewId });
-      const { safeguards, destination } = await this.client.ask(question, RiskReviewReasonsAnswer, { timeoutMs: ANSWER_WITHIN_MS });
-      return { safeguards: safeguards as unknown as ReviewReasonsView['safeguards'], destination };
+      const answer = await this.client.ask(question, RiskReviewReasonsAnswer, { timeoutMs: ANSWER_WITHIN_MS });
+      return {
+        safeguards: answer.safeguards,
+        factors: answer.factors ?? [],
+        destination: answer.destination,
+      } as unknown as ReviewReasonsView;
     } catch {
       const detail = 'The reasons for the open safeguards are temporarily unavailable. Try again.';
       throw new Problem('service-unavailable', 503, detail, { service: 'country-risk' });

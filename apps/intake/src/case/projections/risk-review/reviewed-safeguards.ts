@@ -1,11 +1,11 @@
 import { LATER_SAFEGUARDS, SAFEGUARD_CODES, SAFEGUARD_EFFECTS, SAFEGUARDS } from '@safeguard/contracts';
-import type { Residual, ReviewedSafeguard, SafeguardCode, SafeguardEffect, Standing } from '@safeguard/contracts';
+import type { Residual, ReviewedSafeguard, SafeguardCode, SafeguardEffect, OpenSafeguardStatus } from '@safeguard/contracts';
 
 export interface OpenEntry {
   readonly code: string;
   readonly effect: SafeguardEffect;
-  readonly standing: Standing;
-  /** Stands for the region notes against it: a lift that was signed with others before it, or none, does not count. */
+  readonly standing: OpenSafeguardStatus;
+  /** Identifies the adverse regional assessments. A waiver that was signed against other assessments, or none, does not count. */
   readonly notedAgainst?: string;
 }
 
@@ -15,16 +15,25 @@ export interface ResidualEntry {
   readonly residual: Residual;
 }
 
-/** Every safeguard of a review once, compact: one row a review instead of forty-six, and short codes where the code says all. */
+/**
+ * A compact form of a review that lists each safeguard once. It needs one row per review, and stores only a safeguard's code where that is
+ * enough.
+ */
 export interface ReviewedSafeguards {
-  /** Whoever reads a fact from this names the safeguard in country-risk's `READ_AS_FACT`, so that no overlay makes it apply to more. */
+  /**
+   * Safeguards that do not apply. If code infers a fact from this list, add the safeguard to country-risk's `READ_AS_FACT`, so that no
+   * overlay makes the safeguard apply in more cases.
+   */
   readonly na: readonly string[];
   readonly met: readonly string[];
   readonly open: readonly OpenEntry[];
   readonly residual: readonly ResidualEntry[];
 }
 
-/** How a review is stored. An open safeguard without a standing counts as adverse, a residual without a condition as open. */
+/**
+ * Converts a review to its stored form. An open safeguard without a status counts as adverse, and a residual safeguard without a condition
+ * counts as open.
+ */
 export function compactSafeguards(reviewed: readonly ReviewedSafeguard[]): ReviewedSafeguards {
   const na: string[] = [];
   const met: string[] = [];
@@ -53,7 +62,7 @@ export function compactSafeguards(reviewed: readonly ReviewedSafeguard[]): Revie
   return { na, met, open, residual };
 }
 
-/** Whether each safeguard of the core that every rulebook has is listed, and nothing twice: an absent row is no good news. */
+/** Returns whether every core safeguard is listed, and none twice. A missing safeguard must not count as satisfied. */
 export function isComplete({ na, met, open, residual }: ReviewedSafeguards): boolean {
   const codes = [...na, ...met, ...open.map(({ code }) => code), ...residual.map(({ code }) => code)];
   const listed = new Set(codes);
@@ -62,7 +71,10 @@ export function isComplete({ na, met, open, residual }: ReviewedSafeguards): boo
 
 const RANK: Readonly<Record<SafeguardEffect, number>> = { advisory: 0, 'senior-review': 1, blocks: 2, 'absolute-bar': 3 };
 
-/** The stronger of what the core catalogue says and what the review says: overlays strengthen, and a message never weakens. */
+/**
+ * Returns the stronger of the effect in the core catalogue and the effect in the review. Overlays may strengthen an effect, but a message
+ * can never weaken it.
+ */
 export function effectiveEffect(code: string, effect: SafeguardEffect): SafeguardEffect {
   const core: SafeguardEffect = isCore(code) ? SAFEGUARDS[code].effect : 'advisory';
   const stated = SAFEGUARD_EFFECTS.includes(effect) ? effect : 'absolute-bar';
@@ -73,7 +85,7 @@ export function isCore(code: string): code is SafeguardCode {
   return Object.hasOwn(SAFEGUARDS, code);
 }
 
-/** L1 of docs/concepts/decisions.md#waivers; all others have no lift. */
-export function isLiftable(code: string): boolean {
+/** Returns whether the safeguard can be waived (rule L1, docs/concepts/decisions.md#waivers). */
+export function isWaivable(code: string): boolean {
   return isCore(code) && SAFEGUARDS[code].lift === 'L1';
 }

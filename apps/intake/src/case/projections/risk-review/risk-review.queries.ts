@@ -1,13 +1,13 @@
 import type { RiskReviewCompleted } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../list-parameter.js';
-import { LOCKED } from '../locked-cases-sql.js';
+import { LOCKED_CASES } from '../locked-cases-sql.js';
 import type { AnsweredCase } from '../answered-cases.js';
 import { compactSafeguards } from './reviewed-safeguards.js';
 
 /** Every review stays on record, stale ones too; the highest version of the current revision counts. */
 const STORE = `
-  WITH ${LOCKED}, stored AS (
+  WITH ${LOCKED_CASES}, stored AS (
     INSERT INTO risk_review (review_id, return_id, version, revision, as_of, valid_until, profile_version, rulebook_digest, outcome_digest,
                              destination_level, individual_level, overall_level, factors, child, safeguards, received_at,
                              stated_dangers, transit_crisis_country, transit_crisis_since)
@@ -43,7 +43,8 @@ export async function storeReviews(tx: Tx, reviews: readonly RiskReviewCompleted
     listParameter(reviews.map(({ child }) => child)),
     listParameter(reviews.map(({ safeguards }) => JSON.stringify(compactSafeguards(safeguards)))),
     at,
-    // A list parameter reads an empty text as null, which here means that the sender did not say.
+    // Sends an empty list as a placeholder, because a list parameter reads an empty string as null, which here means that the sender
+    // omitted the field.
     listParameter(reviews.map(({ statedDangers }) => (statedDangers == null ? null : statedDangers.join(',') || 'none'))),
     listParameter(reviews.map(({ transitCrisisCountry }) => transitCrisisCountry ?? null)),
     listParameter(reviews.map(({ transitCrisisSince }) => transitCrisisSince ?? null)),

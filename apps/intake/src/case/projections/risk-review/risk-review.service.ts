@@ -5,7 +5,7 @@ import type { Received } from '@safeguard/messaging';
 import { AnswerService } from '../answer.service.js';
 import { storeReviews } from './risk-review.queries.js';
 
-/** What country-risk judged: recorded for every revision, read for the current one. */
+/** Records country-risk's reviews for every revision. Only the current revision's review is used. */
 @Injectable()
 export class RiskReviewService {
   constructor(private readonly answers: AnswerService) {}
@@ -15,7 +15,7 @@ export class RiskReviewService {
   }
 
   recordRenewed(batch: readonly Received<RiskReviewsRenewed>[]): Promise<void> {
-    return this.answers.recordShared(batch, reviewsIn, storeReviews);
+    return this.answers.recordMultiCase(batch, reviewsIn, storeReviews);
   }
 }
 

@@ -3,47 +3,52 @@ import { recordAudit, SYSTEM } from '@safeguard/persistence';
 import type { Tx } from '@safeguard/persistence';
 import type { AnsweredCase } from '../answered-cases.js';
 import { listParameter } from '../list-parameter.js';
-import { LOCKED } from '../locked-cases-sql.js';
-import { casesRestingOn } from './partner-evidence.queries.js';
+import { LOCKED_CASES } from '../locked-cases-sql.js';
+import { casesRelyingOn } from './partner-evidence.queries.js';
 
-/** Who has to keep away from a case, and since when. */
-type Out = Pick<BarsChanged, 'caseRef' | 'at' | 'partnerIds'>;
+/** The partners that are excluded from a case, and since when. */
+type Exclusion = Pick<BarsChanged, 'caseRef' | 'at' | 'partnerIds'>;
 type Ending = 'end-by-bar' | 'end-by-suspension';
 
 const lock = (tx: Tx, cases: readonly { readonly caseRef: string }[]): Promise<AnsweredCase[]> =>
-  tx.query(`WITH ${LOCKED} SELECT return_id, case_ref FROM locked`, [listParameter(cases.map(({ caseRef }) => caseRef))]);
+  tx.query(`WITH ${LOCKED_CASES} SELECT return_id, case_ref FROM locked`, [listParameter(cases.map(({ caseRef }) => caseRef))]);
 
-/** Cases and partners as two lists of one length. */
-function pairs(outs: readonly Out[]): [string[], string[]] {
-  const all = outs.flatMap(({ caseRef, partnerIds = [] }) => partnerIds.map((partnerId) => ({ caseRef, partnerId })));
+/** Returns case references and partner ids as two parallel lists. */
+function pairs(exclusions: readonly Exclusion[]): [string[], string[]] {
+  const all = exclusions.flatMap(({ caseRef, partnerIds = [] }) => partnerIds.map((partnerId) => ({ caseRef, partnerId })));
   return [all.map(({ caseRef }) => caseRef), all.map(({ partnerId }) => partnerId)];
 }
 
 /**
- * Ends partners' links and halts for partners' papers, under the lock of the cases. A record need not name its partner, nor name it rightly,
- * so a person has to look which are of the one that is out (G-08). For those filed later the database halts (`evidence_in_doubt`).
+ * Ends partners' evidence links and puts cases that have partner evidence on hold (G-08). The cases must be locked. A record may omit or
+ * misstate its partner, so a user must check which records come from the excluded partner. The database places the hold for records filed
+ * later (`evidence_in_doubt`).
  */
-export async function putOut(tx: Tx, outs: readonly Out[], ending: Ending, at: Date): Promise<void> {
-  if (outs.length === 0) return;
-  await endPartnersLinks(tx, outs, ending, at);
+export async function excludePartners(tx: Tx, exclusions: readonly Exclusion[], ending: Ending, at: Date): Promise<void> {
+  if (exclusions.length === 0) return;
+  await endPartnersLinks(tx, exclusions, ending, at);
   await tx.query(
     `INSERT INTO partner_heard_out (return_id, partner_id)
      SELECT p.return_id, o.partner_id FROM unnest($1::uuid[], $2::uuid[]) AS o (case_ref, partner_id) JOIN planned_return p USING (case_ref)
       WHERE NOT EXISTS (SELECT FROM erasure e WHERE e.return_id = p.return_id AND e.part = 'file') ON CONFLICT DO NOTHING`,
-    pairs(outs),
+    pairs(exclusions),
   );
-  // Of all who are out of the case: every partner's paper is looked at. Not before the word itself, whose clock may be ahead.
+  // Updates every excluded partner of the case, because all partner evidence is checked. The stored time is never earlier than the
+  // message's time, because the sender's clock may be ahead.
   await tx.query(
     `UPDATE partner_heard_out h SET doubted_at = greatest(h.doubted_at, o.at, $3)
        FROM (SELECT case_ref, max(at) AS at FROM unnest($1::uuid[], $2::timestamptz[]) AS said (case_ref, at) GROUP BY case_ref) o
        JOIN planned_return p USING (case_ref) WHERE h.return_id = p.return_id`,
-    [outs.map(({ caseRef }) => caseRef), outs.map((out) => out.at), at],
+    [exclusions.map(({ caseRef }) => caseRef), exclusions.map((out) => out.at), at],
   );
-  await tx.query('SELECT hold_for_partner_evidence($1::uuid[])', [outs.map(({ caseRef }) => caseRef)]);
+  await tx.query('SELECT hold_for_partner_evidence($1::uuid[])', [exclusions.map(({ caseRef }) => caseRef)]);
 }
 
-/** As `putOut`, where no message has told of one of these partners, or none since `lastOutAt`. Answers with the case unless nothing was left to do. */
-export async function putOutUnheard(
+/**
+ * Excludes these partners from the case if any of their exclusions has not been reported by a message, or not since `lastOutAt`. Returns
+ * the case, or an empty list if there was nothing to do.
+ */
+export async function excludeUnreportedPartners(
   tx: Tx,
   caseRef: string,
   partnerIds: readonly string[],
@@ -51,45 +56,49 @@ export async function putOutUnheard(
   at: Date,
 ): Promise<AnsweredCase[]> {
   const found = await lock(tx, [{ caseRef }]);
-  const unheard = await tx.query<unknown[]>(
+  const unreported = await tx.query<unknown[]>(
     'SELECT unnest($2::uuid[]) EXCEPT SELECT partner_id FROM partner_heard_out WHERE return_id = $1 AND (doubted_at < $3) IS NOT TRUE',
     [found[0]?.return_id ?? null, partnerIds, lastOutAt],
   );
-  if (unheard.length === 0) return [];
+  if (unreported.length === 0) return [];
   const until = lastOutAt !== null && lastOutAt > at ? lastOutAt : at;
-  await putOut(tx, [{ caseRef, partnerIds: [...partnerIds], at: until.toISOString() }], 'end-by-suspension', at);
+  await excludePartners(tx, [{ caseRef, partnerIds: [...partnerIds], at: until.toISOString() }], 'end-by-suspension', at);
   return found;
 }
 
-/** Ends the links that went to partners until `askedAt`. Papers are doubted by the message, or at the next signature. */
+/**
+ * Ends the evidence links sent to partners up to `askedAt`. The partners' evidence is marked as doubtful later, when the message arrives or
+ * at the next signature.
+ */
 export async function endLinksUntil(tx: Tx, caseRef: string, askedAt: Date, at: Date): Promise<void> {
   await lock(tx, [{ caseRef }]);
   await endPartnersLinks(tx, [{ caseRef, at: askedAt.toISOString() }], 'end-by-suspension', at);
 }
 
-const since = <T extends Pick<Out, 'at'>>(at: string, words: readonly T[]): T[] =>
-  words.filter((word) => Date.parse(word.at) >= Date.parse(at));
+const since = <T extends Pick<Exclusion, 'at'>>(at: string, messages: readonly T[]): T[] =>
+  messages.filter((message) => Date.parse(message.at) >= Date.parse(at));
 
-function withoutBarredAgain({ caseRef, at, partnerIds = [] }: Out, bars: readonly Out[]): Out {
+function withoutBarredAgain({ caseRef, at, partnerIds = [] }: Exclusion, bars: readonly Exclusion[]): Exclusion {
   const again = since(at, bars).flatMap((bar) => (bar.caseRef === caseRef ? (bar.partnerIds ?? []) : []));
   return { caseRef, at, partnerIds: partnerIds.filter((partnerId) => !again.includes(partnerId)) };
 }
 
-export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Date): Promise<AnsweredCase[]> {
+export async function applyBars(tx: Tx, changes: readonly BarsChanged[], at: Date): Promise<AnsweredCase[]> {
   const found = await lock(tx, changes);
   const bars = changes.filter(({ organisations }) => organisations.length > 0);
   const begun = bars.filter(({ admitted }) => admitted !== true);
-  await putOut(tx, begun, 'end-by-bar', at);
+  await excludePartners(tx, begun, 'end-by-bar', at);
   const admissions = changes.filter(({ admitted }) => admitted === true);
   if (admissions.length === 0) return found;
-  // Word of an admission may overtake that of another partner's bar.
+  // Also ends the links of partners that are barred, because the message about one partner's admission may arrive before the message about
+  // another partner's bar.
   await endPartnersLinks(
     tx,
     admissions.filter((each) => bars.includes(each)),
     'end-by-bar',
     at,
   );
-  // It may issue papers again, so its next bar is news again.
+  // Deletes the exclusion, because the partner may issue evidence again and its next bar must be handled as new.
   await tx.query(
     `DELETE FROM partner_heard_out h USING unnest($1::uuid[], $2::uuid[]) AS o (case_ref, partner_id) JOIN planned_return p USING (case_ref)
       WHERE h.return_id = p.return_id AND h.partner_id = o.partner_id`,
@@ -98,37 +107,43 @@ export async function followBars(tx: Tx, changes: readonly BarsChanged[], at: Da
   return found;
 }
 
-/** Its next suspension is news again. Where it is barred besides, or this word is late, the next live answer halts the case once more. */
-export async function followPartnersBack(tx: Tx, backs: readonly PartnerOut[], outs: readonly PartnerOut[]): Promise<void> {
-  const stillBack = backs.filter(({ partnerId, at }) => since(at, outs).every((out) => out.partnerId !== partnerId));
-  if (stillBack.length === 0) return;
+/**
+ * Deletes the exclusions of readmitted partners, so that their next suspension is handled as new. If a partner is also barred, or this
+ * message is late, the next freshness check holds the case again.
+ */
+export async function applyReadmissions(tx: Tx, readmissions: readonly PartnerOut[], exclusions: readonly PartnerOut[]): Promise<void> {
+  const stillAdmitted = readmissions.filter(({ partnerId, at }) => since(at, exclusions).every((out) => out.partnerId !== partnerId));
+  if (stillAdmitted.length === 0) return;
   await tx.query('DELETE FROM partner_heard_out WHERE partner_id = ANY ($1::uuid[])', [
-    stillBack.flatMap(({ partnerId }) => partnerId ?? []),
+    stillAdmitted.flatMap(({ partnerId }) => partnerId ?? []),
   ]);
 }
 
-/** Any return to that country may have asked it, and so may one whose destination is not known. Answers with the cases it halted. */
-export async function followPartnersOut(tx: Tx, outs: readonly PartnerOut[], at: Date): Promise<AnsweredCase[]> {
-  const asking = await tx.query<Out[]>(
+/**
+ * Applies partner suspensions, and returns the cases that were put on hold. Any return to the partner's country, or with an unknown
+ * destination, may have requested evidence from that partner.
+ */
+export async function applySuspensions(tx: Tx, exclusions: readonly PartnerOut[], at: Date): Promise<AnsweredCase[]> {
+  const asking = await tx.query<Exclusion[]>(
     `SELECT p.case_ref AS "caseRef", o.at FROM planned_return p JOIN return_revision v USING (return_id, revision)
        JOIN unnest($1::text[], $2::text[]) AS o (country, at) ON coalesce(v.destination_country, o.country) = o.country
       WHERE p.return_id IN (SELECT r.return_id FROM evidence_request r WHERE r.issuer_role = 'partner' AND r.answered_at IS NULL AND r.ended_at IS NULL)`,
-    [outs.map(({ country }) => country), outs.map((out) => out.at)],
+    [exclusions.map(({ country }) => country), exclusions.map((out) => out.at)],
   );
-  const resting = await casesRestingOn(tx, outs);
-  // By itself: joined to its revision, a case that is revised while the lock is waited for would drop out.
-  const found = await lock(tx, [...asking, ...resting]);
+  const relying = await casesRelyingOn(tx, exclusions);
+  // The lock is a separate query. In a join with the revision, a case that is revised while waiting for the lock would be missed.
+  const found = await lock(tx, [...asking, ...relying]);
   await endPartnersLinks(tx, asking, 'end-by-suspension', at);
-  await putOut(tx, resting, 'end-by-suspension', at);
-  const halted = new Set(resting.map(({ caseRef }) => caseRef));
-  return found.filter(({ case_ref }) => halted.has(case_ref));
+  await excludePartners(tx, relying, 'end-by-suspension', at);
+  const casesOnHold = new Set(relying.map(({ caseRef }) => caseRef));
+  return found.filter(({ case_ref }) => casesOnHold.has(case_ref));
 }
 
 /**
- * A partner that must keep away could go on reading who is asked about, and sign that her family is safe. A request for a record goes to an
- * address that may be any partner's, so all end that were made of partners until then. Under the lock of the cases.
+ * Ends evidence links, so that an excluded partner can no longer read who is concerned or certify that the family is safe. A request's
+ * address may belong to any partner, so all earlier requests to partners end. The cases must be locked.
  */
-async function endPartnersLinks(tx: Tx, bars: readonly Out[], act: Ending, at: Date): Promise<void> {
+async function endPartnersLinks(tx: Tx, bars: readonly Exclusion[], act: Ending, at: Date): Promise<void> {
   if (bars.length === 0) return;
   const [ended] = await tx.query<[{ caseRef: string; requestId: string }[], number]>(
     `UPDATE evidence_request r SET ended_at = $3, partner_out = true

@@ -1,10 +1,13 @@
 import type { SupportStandingAnswer } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 
-/** What a live answer names of the reports from the destination. */
+/** The reports from the destination that a freshness check returns. */
 export type Reports = Pick<SupportStandingAnswer, 'dangers' | 'arrivals'>;
 
-/** An arrival counts here only while its message is missing, and halts as that would (`hold_for_whereabouts`). */
+/**
+ * Places holds for the reports. An arrival report counts here only until its own message has arrived, and places the same hold as that
+ * message would (`hold_for_whereabouts`).
+ */
 const HOLD = `
   WITH said AS (
     SELECT p.return_id, a.version, a.confirmed, a.at, gone.act_id, (a.at >= gone.departed_at) IS TRUE AS had_left
@@ -18,7 +21,7 @@ const HOLD = `
   UNION SELECT hold_for_danger(return_id, version, act_id) FROM said s WHERE NOT confirmed AND had_left
      AND NOT EXISTS (SELECT FROM arrival_event e WHERE e.return_id = s.return_id AND e.version >= s.version)`;
 
-/** Halts whom these reports, or what is on record of the cases related to `caseRef`, concern and have not halted yet; answers their returns. */
+/** Places any missing holds that follow from these reports or from the cases linked to `caseRef`. Returns the ids of the held returns. */
 export async function holdForDangers(tx: Tx, caseRef: string, { dangers = [], arrivals = [] }: Reports): Promise<string[]> {
   const rows = await tx.query<{ returnId: string }[]>(HOLD, [caseRef, JSON.stringify(dangers), JSON.stringify(arrivals)]);
   return rows.map(({ returnId }) => returnId);

@@ -3,58 +3,64 @@ import { agesOf } from '../../state/case-snapshot.js';
 import type { CaseSnapshot } from '../../state/case-snapshot.js';
 import { windowEnd } from '../../time/window-end.js';
 
-/** What is confirmed, and what is not, of what the current revision requires. */
+/** Which of the services that the current revision requires are confirmed, and which are not. */
 export interface SupportCover {
-  /** null: nobody has said yet what this revision requires. */
+  /** Null until the required services of this revision are known. */
   readonly required: readonly ServiceCode[] | null;
   readonly confirmed: readonly ServiceCode[];
   readonly uncovered: readonly ServiceCode[];
-  /** The list is there, the planned date is known and not past, and nothing is uncovered: SG-34. */
+  /** The required services are known and all covered, and the travel dates are known and not past (SG-34). */
   readonly complete: boolean;
-  /** The planned date is known and not past: what is uncovered merely awaits somebody's confirmation. */
+  /** The travel dates are known and not past, so uncovered services only await a confirmation. */
   readonly confirmable: boolean;
 }
 
 /**
- * Never declined away: a child's services, and protection, which the safeguards that ask for it name also while they are open or lifted
- * (docs/concepts/support.md); and, by our own rule, reception, a caseworker and the emergency line. They
- * are kept open whether she takes them or not, so that nobody leaves without a partner who has said yes.
+ * Services that stay required even if the person declines them: services for children, and protection, which safeguards require even while
+ * open or waived (docs/concepts/support.md). Project policy adds reception, a caseworker and the emergency line, so that nobody departs
+ * without a confirmed partner.
  */
-const KEPT_OPEN: readonly ServiceCode[] = ['SV-01', 'SV-12', 'SV-13', 'SV-14', 'SV-18', 'SV-23', 'SV-24'];
+const NOT_DECLINABLE: readonly ServiceCode[] = ['SV-01', 'SV-12', 'SV-13', 'SV-14', 'SV-18', 'SV-23', 'SV-24'];
 
 /** Services that a safeguard waits for. */
 export function servicesNamed(residual: Residual): ServiceCode[] {
   return (residual.alternatives ?? []).flat(2);
 }
 
-/** SG-23. The consent on which she left need not be renewed abroad: it counts until something is found against it. */
+/**
+ * Returns whether consent is informed (SG-23). The consent at departure need not be renewed abroad, and counts until there is an adverse
+ * finding.
+ */
 function isInformed({ review, departure }: CaseSnapshot): boolean {
   if (review?.safeguards.met.includes('SG-23') === true) return true;
   const isDisputed = review?.safeguards.open.some(({ code, standing }) => code === 'SG-23' && standing === 'adverse') === true;
   return !isDisputed && departure?.clearedOn?.isConsentDisputed === false && departure.clearedOn.safeguards.met.includes('SG-23');
 }
 
-/** An adult who goes of the own wish, informed (SG-23), may decline a service after counselling, but none that a safeguard names. */
-export function declinedAfterCounselling(standing: CaseSnapshot): readonly ServiceCode[] {
-  const review = standing.review ?? standing.departure?.clearedOn ?? null;
-  // With a child along, an adult still chooses for herself.
-  const { isAdult, concernsChild } = agesOf(standing);
-  if (review === null || (concernsChild && !isAdult) || standing.current?.ownWish !== true || !isInformed(standing)) return [];
+/**
+ * Returns the services that the person validly declined after counselling. Only an adult on an informed voluntary return (SG-23) may
+ * decline, and never a service that a safeguard names.
+ */
+export function declinedAfterCounselling(snapshot: CaseSnapshot): readonly ServiceCode[] {
+  const review = snapshot.review ?? snapshot.departure?.clearedOn ?? null;
+  // An adult who travels with a child still makes their own choices.
+  const { isAdult, concernsChild } = agesOf(snapshot);
+  if (review === null || (concernsChild && !isAdult) || snapshot.current?.ownWish !== true || !isInformed(snapshot)) return [];
   const named = review.safeguards.residual.flatMap(({ residual }) => servicesNamed(residual));
-  return standing.declinedByPerson.filter((service) => !KEPT_OPEN.includes(service) && !named.includes(service));
+  return snapshot.declinedByPerson.filter((service) => !NOT_DECLINABLE.includes(service) && !named.includes(service));
 }
 
 /**
- * Coverage of the planned date, which is every day of the window, and of the place: each service by one standing confirmation
- * (docs/reference/generated/codes.md#services). `support_cover` of the database guard is its twin until she has left.
+ * Computes which services are covered. Each needs one active confirmation for the destination and every day of the travel window
+ * (docs/reference/generated/codes.md#services). SQL counterpart until departure: `support_cover`.
  */
-export function supportCover(standing: CaseSnapshot, at: Date): SupportCover {
-  const { current, supportRequest } = standing;
+export function supportCover(snapshot: CaseSnapshot, at: Date): SupportCover {
+  const { current, supportRequest } = snapshot;
   const window = current?.window ?? null;
   const required = supportRequest?.services ?? null;
   const confirmed = new Set<ServiceCode>();
   if (current !== null && window !== null) {
-    for (const confirmation of standing.confirmations) {
+    for (const confirmation of snapshot.confirmations) {
       const covers =
         confirmation.validUntil > at &&
         confirmation.coversFrom <= window.earliest &&
@@ -64,7 +70,7 @@ export function supportCover(standing: CaseSnapshot, at: Date): SupportCover {
       if (covers) for (const service of confirmation.services) confirmed.add(service);
     }
   }
-  const declined = declinedAfterCounselling(standing);
+  const declined = declinedAfterCounselling(snapshot);
   const uncovered = (required ?? []).filter((service) => !confirmed.has(service) && !declined.includes(service)).sort();
   const confirmable = window !== null && at < windowEnd(window);
   return {
@@ -77,8 +83,9 @@ export function supportCover(standing: CaseSnapshot, at: Date): SupportCover {
 }
 
 /**
- * Whether what a safeguard waits for is there: any alternative, all its groups; a group holds when at least one of its services
- * is required and every required one is confirmed. Nothing holds by being empty. Twin of `residual_holds`.
+ * Returns whether a safeguard's residual condition is met, which requires every group of at least one alternative to be satisfied. A group
+ * is satisfied if at least one of its services is required and all of its required services are confirmed. An empty list is never
+ * satisfied. SQL counterpart: `residual_holds`.
  */
 export function residualHolds(residual: Residual, cover: SupportCover): boolean {
   if (residual.requiredServices !== undefined && !cover.complete) return false;
@@ -94,7 +101,7 @@ export function residualHolds(residual: Residual, cover: SupportCover): boolean 
   );
 }
 
-/** Required services that a safeguard still waits for, named for the reader. */
+/** Returns the services that a safeguard still waits for, to show to the user. */
 export function servicesAwaited(residual: Residual, cover: SupportCover): ServiceCode[] {
   if (residual.requiredServices === true) return [...cover.uncovered];
   return [...new Set(servicesNamed(residual))].filter((service) => !cover.confirmed.includes(service)).sort();

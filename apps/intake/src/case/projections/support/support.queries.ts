@@ -2,15 +2,15 @@ import type { SupportConfirmed, SupportDeclined, SupportLapsed, SupportRequested
 import { SupportWithdrawn as Withdrawn } from '@safeguard/contracts';
 import type { Tx } from '@safeguard/persistence';
 import { listOfType, listParameter } from '../list-parameter.js';
-import { LOCKED } from '../locked-cases-sql.js';
+import { LOCKED_CASES } from '../locked-cases-sql.js';
 import type { AnsweredCase } from '../answered-cases.js';
 import { highestVersions } from '../highest-version.js';
-import { putOut } from './partner-exclusion.queries.js';
+import { excludePartners } from './partner-exclusion.queries.js';
 
 const FOUND = 'SELECT return_id, case_ref FROM locked';
 
 const REQUESTED = `
-  WITH ${LOCKED}, stored AS (
+  WITH ${LOCKED_CASES}, stored AS (
     INSERT INTO support_request AS s (return_id, revision, version, support_request_id, country, region, window_earliest, window_latest,
                                       services, reasons, partners_asked, number, provisional, received_at)
     SELECT l.return_id, d.revision, d.version, d.support_request_id, d.country, d.region, d.earliest, d.latest,
@@ -49,7 +49,7 @@ export async function storeRequests(tx: Tx, requests: readonly SupportRequested[
 }
 
 const CONFIRMED = `
-  WITH ${LOCKED}, stored AS (
+  WITH ${LOCKED_CASES}, stored AS (
     INSERT INTO support_confirmation AS c (confirmation_id, return_id, version, status, support_request_id, revision, partner_id, organisation,
                                            services, covers_from, covers_to, country, region, valid_until, lead, accepted_arrival_at, site_id, conditional, authority_conditions, by_liaison, received_at, stands_since)
     SELECT d.confirmation_id, l.return_id, d.version, 'standing', d.support_request_id, d.revision, d.partner_id, d.organisation,
@@ -65,9 +65,10 @@ const CONFIRMED = `
           organisation = excluded.organisation, services = excluded.services, covers_from = excluded.covers_from, covers_to = excluded.covers_to,
           country = excluded.country, region = excluded.region, valid_until = excluded.valid_until, lead = excluded.lead,
           accepted_arrival_at = excluded.accepted_arrival_at, ended_at = NULL, end_reason = NULL, received_at = excluded.received_at,
-          -- A promise never changes its site. One that was first heard without would seem to have moved, and suspend its approval, by naming it.
+          -- A confirmation never changes its site. Adding a site to one first received without it would count as a move and suspend the
+          -- approval.
           site_id = CASE WHEN c.covers_from IS NULL THEN excluded.site_id ELSE c.site_id END,
-          -- Nor does it lose its conditions: a message of an earlier version only does not tell of them.
+          -- A confirmation also keeps its conditions, because a message of an earlier version merely omits them.
           conditional = c.conditional OR excluded.conditional,
           authority_conditions = coalesce(nullif(excluded.authority_conditions, '{}'), c.authority_conditions),
           by_liaison = coalesce(excluded.by_liaison, c.by_liaison),
@@ -75,12 +76,16 @@ const CONFIRMED = `
       WHERE excluded.version > c.version AND c.return_id = excluded.return_id
     RETURNING c.return_id, c.partner_id
   ), back_in AS (
-    -- Word that its suspension is over may be missing. Whoever promises may issue papers again, so its next one is news again.
+    -- The message that ended the suspension of the partner may be missing. A partner that confirms may issue evidence again, so its next
+    -- suspension counts as new.
     DELETE FROM partner_heard_out h USING stored s WHERE h.return_id = s.return_id AND h.partner_id = s.partner_id
   )
   ${FOUND}`;
 
-/** Apart from the rest, because the terms of an earlier confirmation come in a repeat of its last version. */
+/**
+ * Stores funding separately, because an earlier confirmation's funding terms arrive in a message that repeats the confirmation's last
+ * version.
+ */
 async function storeFunding(tx: Tx, confirmations: readonly SupportConfirmed[]): Promise<void> {
   const funded = confirmations.flatMap(({ confirmationId: id, version, funding }) => (funding == null ? [] : [{ id, version, funding }]));
   if (funded.length === 0) return;
@@ -119,9 +124,12 @@ export async function storeConfirmations(tx: Tx, confirmations: readonly Support
   return rows as AnsweredCase[];
 }
 
-/** An end seen before its confirmation leaves a row too, so that the late confirmation does not raise what has ended. */
+/**
+ * Stores ended confirmations. An end message that arrives before its confirmation also creates a row, so that the late message cannot
+ * reactivate the confirmation.
+ */
 const ENDED = `
-  WITH ${LOCKED}, stored AS (
+  WITH ${LOCKED_CASES}, stored AS (
     INSERT INTO support_confirmation AS c (confirmation_id, return_id, version, status, support_request_id, partner_id, services, lead,
                                            ended_at, end_reason, received_at)
     SELECT d.confirmation_id, l.return_id, d.version, d.status, d.support_request_id, d.partner_id, coalesce(string_to_array(d.services, ','), '{}'), false,
@@ -136,7 +144,7 @@ const ENDED = `
   )
   ${FOUND}`;
 
-const isOut = (end: SupportLapsed | SupportWithdrawn): boolean =>
+const excludesPartner = (end: SupportLapsed | SupportWithdrawn): boolean =>
   end.partnerOut === true || (end instanceof Withdrawn && end.reason === 'conflict-of-interest');
 
 export async function storeEnds(tx: Tx, ends: readonly (SupportLapsed | SupportWithdrawn)[], at: Date): Promise<AnsweredCase[]> {
@@ -153,13 +161,13 @@ export async function storeEnds(tx: Tx, ends: readonly (SupportLapsed | SupportW
     listParameter(newest.map((end) => (end instanceof Withdrawn ? end.reason : 'lapsed'))),
     at,
   ]);
-  const out = ends.filter(isOut).map((end) => ({ caseRef: end.caseRef, at: end.at, partnerIds: [end.partnerId] }));
-  await putOut(tx, out, 'end-by-suspension', at);
+  const exclusions = ends.filter(excludesPartner).map((end) => ({ caseRef: end.caseRef, at: end.at, partnerIds: [end.partnerId] }));
+  await excludePartners(tx, exclusions, 'end-by-suspension', at);
   return rows as AnsweredCase[];
 }
 
 const DECLINED = `
-  WITH ${LOCKED}, stored AS (
+  WITH ${LOCKED_CASES}, stored AS (
     INSERT INTO support_decline AS x (support_request_id, partner_id, return_id, revision, version, services, reason, received_at)
     SELECT d.support_request_id, d.partner_id, l.return_id, d.revision, d.version, coalesce(string_to_array(d.services, ','), '{}'), d.reason, $8
       FROM unnest(${listOfType(1, 'uuid')}, ${listOfType(2, 'uuid')}, ${listOfType(3, 'uuid')}, ${listOfType(4, 'int')}, ${listOfType(5, 'int')}, ${listOfType(6, 'text')}, ${listOfType(7, 'text')})
@@ -183,10 +191,10 @@ export async function storeDeclines(tx: Tx, declines: readonly SupportDeclined[]
     listParameter(newest.map(({ reason }) => reason)),
     at,
   ]);
-  // It is out of the whole case, also where it had promised nothing that could be withdrawn.
-  const out = declines
+  // A partner with a conflict of interest is excluded from the whole case, even if it had confirmed nothing.
+  const exclusions = declines
     .filter(({ reason }) => reason === 'conflict-of-interest')
     .map(({ caseRef, partnerId }) => ({ caseRef, at: at.toISOString(), partnerIds: [partnerId] }));
-  await putOut(tx, out, 'end-by-suspension', at);
+  await excludePartners(tx, exclusions, 'end-by-suspension', at);
   return rows as AnsweredCase[];
 }

@@ -12,20 +12,24 @@ import { Inbox, Outbox } from '@safeguard/messaging';
 import type { Received } from '@safeguard/messaging';
 import { InjectTransactions, SYSTEM, Transactions } from '@safeguard/persistence';
 import { Clock } from '@safeguard/platform';
-import { leadChanged } from '../../disclosure/deletion-notices.service.js';
+import { leadChangedAlerts } from '../../disclosure/deletion-notices.service.js';
 import { AnswerService } from '../answer.service.js';
 import type { RecordAnswers } from '../answer.service.js';
 import { CaseStateService } from '../../state/case-state.service.js';
-import { endLinksUntil, followBars, followPartnersBack, followPartnersOut, putOutUnheard } from './partner-exclusion.queries.js';
-import { partnersPapers } from './partner-evidence.queries.js';
+import { endLinksUntil, applyBars, applyReadmissions, applySuspensions, excludeUnreportedPartners } from './partner-exclusion.queries.js';
+import { partnerEvidenceOf } from './partner-evidence.queries.js';
 import { holdForDangers } from './reported-danger.queries.js';
 import type { Reports } from './reported-danger.queries.js';
+import { removedRelativeMessages } from './removed-relatives.service.js';
 import { storeConfirmations, storeDeclines, storeEnds, storeRequests } from './support.queries.js';
 
-/** Cases whose standing is held in memory together: one partner may have written about thousands. */
-const AT_ONCE = 200;
+/** The most case snapshots held in memory at once. One partner may have issued evidence for thousands of cases. */
+const SNAPSHOT_BATCH_SIZE = 200;
 
-/** What reintegration-partner asked for and what partners keep open: a confirmation needs no second review, a lost one re-opens at once. */
+/**
+ * Records support requests and partners' confirmations. A confirmation needs no new review, and losing a confirmation reopens the related
+ * safeguards at once.
+ */
 @Injectable()
 export class SupportService {
   constructor(
@@ -42,7 +46,7 @@ export class SupportService {
   }
 
   confirmed(batch: readonly Received<SupportConfirmed>[]): Promise<void> {
-    return this.recordPromises(batch, storeConfirmations, ({ lead }) => lead);
+    return this.recordConfirmations(batch, storeConfirmations, ({ lead }) => lead);
   }
 
   declined(batch: readonly Received<SupportDeclined>[]): Promise<void> {
@@ -50,64 +54,87 @@ export class SupportService {
   }
 
   ended(batch: readonly Received<SupportLapsed | SupportWithdrawn>[]): Promise<void> {
-    return this.recordPromises(batch, storeEnds, () => true);
+    return this.recordConfirmations(batch, storeEnds, () => true);
   }
 
-  private recordPromises<T extends Pick<SupportConfirmed, 'caseRef' | 'confirmationId'>>(
+  private recordConfirmations<T extends Pick<SupportConfirmed, 'caseRef' | 'confirmationId'>>(
     batch: readonly Received<T>[],
     write: RecordAnswers<T>,
     mayBeOfLead: (message: T) => boolean,
   ): Promise<void> {
     const ids = batch.flatMap(({ data }) => (mayBeOfLead(data) ? [data.confirmationId] : []));
     return this.answers.record(batch, write, async (tx, cases, at) => {
-      const standings = cases.map(({ standing }) => standing);
-      await this.outbox.add(tx, await leadChanged(tx, ids, standings, at));
+      const snapshots = cases.map(({ standing: snapshot }) => snapshot);
+      await this.outbox.add(tx, await leadChangedAlerts(tx, ids, snapshots, at));
+      // Republishes the separated relatives, because when one side of a separated family gains or loses a partner, the partners allowed for
+      // the other side change.
+      const returnIds = snapshots.map(({ returnId }) => returnId);
+      await this.outbox.add(tx, await removedRelativeMessages(tx, returnIds));
     });
   }
 
   barsChanged(batch: readonly Received<BarsChanged>[]): Promise<void> {
-    return this.answers.record(batch, followBars);
+    return this.answers.record(batch, applyBars);
   }
 
   async partnerOut(batch: readonly Received<PartnerOut>[]): Promise<void> {
     await this.inbox.batch(batch, async (tx, fresh) => {
-      const [backs, outs] = [fresh.filter(({ admitted }) => admitted === true), fresh.filter(({ admitted }) => admitted !== true)];
-      const halted = (await followPartnersOut(tx, outs, this.clock.now())).map(({ return_id }) => return_id);
-      await followPartnersBack(tx, backs, outs);
+      const [readmissions, suspensions] = [
+        fresh.filter(({ admitted }) => admitted === true),
+        fresh.filter(({ admitted }) => admitted !== true),
+      ];
+      const held = (await applySuspensions(tx, suspensions, this.clock.now())).map(({ return_id }) => return_id);
+      await applyReadmissions(tx, readmissions, suspensions);
       const at = this.clock.now();
-      for (let from = 0; from < halted.length; from += AT_ONCE) await this.states.rederive(tx, halted.slice(from, from + AT_ONCE), at);
+      for (let from = 0; from < held.length; from += SNAPSHOT_BATCH_SIZE)
+        await this.states.rederive(tx, held.slice(from, from + SNAPSHOT_BATCH_SIZE), at);
     });
   }
 
-  /** What a live question says of partners' papers, and the `files` that hold them, with any authority: the case itself comes first. */
+  /**
+   * Returns, for a freshness check, the issuers of partner evidence and the cases (`files`) at any authority that hold this evidence. The
+   * given case comes first.
+   */
   async issuersFor(caseRef: string, related: readonly string[]): Promise<{ issuerIds: string[]; issuersNamed: boolean; files: string[] }> {
-    const papers = await this.projections.run(SYSTEM, (tx) => partnersPapers(tx, caseRef, related));
+    const evidence = await this.projections.run(SYSTEM, (tx) => partnerEvidenceOf(tx, caseRef, related));
     return {
-      issuerIds: [...new Set(papers.flatMap(({ partnerId }) => partnerId ?? []))],
-      issuersNamed: papers.every(({ partnerId }) => partnerId !== null),
-      files: [...new Set([caseRef, ...papers.map((paper) => paper.caseRef)])],
+      issuerIds: [...new Set(evidence.flatMap(({ partnerId }) => partnerId ?? []))],
+      issuersNamed: evidence.every(({ partnerId }) => partnerId !== null),
+      files: [...new Set([caseRef, ...evidence.map((record) => record.caseRef)])],
     };
   }
 
-  /** Who a live answer says is out of a case: the message about it may be on its way or a dead letter, and their papers would count. */
-  async saidToBeOut(caseRef: string, partnerIds: readonly string[], lastOutAt?: string): Promise<void> {
+  /**
+   * Excludes the partners that a freshness check reports as excluded. The exclusion message may be delayed or dead-lettered, and the
+   * partners' evidence would otherwise still count.
+   */
+  async applyReportedExclusions(caseRef: string, partnerIds: readonly string[], lastOutAt?: string): Promise<void> {
     if (partnerIds.length === 0) return;
     await this.projections.run(SYSTEM, async (tx) => {
-      const halted = await putOutUnheard(tx, caseRef, partnerIds, lastOutAt === undefined ? null : new Date(lastOutAt), this.clock.now());
+      const held = await excludeUnreportedPartners(
+        tx,
+        caseRef,
+        partnerIds,
+        lastOutAt === undefined ? null : new Date(lastOutAt),
+        this.clock.now(),
+      );
       const at = this.clock.now();
-      for (const { return_id } of halted) await this.states.rederive(tx, [return_id], at);
+      for (const { return_id } of held) await this.states.rederive(tx, [return_id], at);
     });
   }
 
-  /** Before a signature or departure: `reports` may be on the way or dead letters, and a halt that only the guard found would be undone with the act. */
-  async haltForDanger(caseRef: string, related: readonly string[], reports: Reports): Promise<void> {
+  /**
+   * Places holds for reported dangers before a signature or departure. The reports' messages may be delayed or dead letters. A hold that
+   * only the guard found would be rolled back with the action.
+   */
+  async holdForDanger(caseRef: string, related: readonly string[], reports: Reports): Promise<void> {
     if (related.length === 0 && reports.dangers === undefined && reports.arrivals === undefined) return;
     await this.projections.run(SYSTEM, async (tx) =>
       this.states.rederive(tx, await holdForDangers(tx, caseRef, reports), this.clock.now()),
     );
   }
 
-  /** A live answer says that a partner which was sent a link at `askedAt` is out of the case. */
+  /** Ends evidence links after a freshness check reports the exclusion of a partner that was sent a link at `askedAt`. */
   endLinks(caseRef: string, askedAt: Date): Promise<void> {
     return this.projections.run(SYSTEM, (tx) => endLinksUntil(tx, caseRef, askedAt, this.clock.now()));
   }

@@ -7,10 +7,10 @@ BEGIN
       AND EXISTS (
         SELECT FROM public.case_access i WHERE i.return_id = p.return_id AND i.ended_at IS NULL AND i.role IN ('representative', 'guardian')
       )
-      AND (
-        SELECT c.given FROM public.consent c JOIN public.person n ON n.person_ref = c.person_ref AND n.role = 'principal' AND n.left_at IS NULL
-        WHERE c.return_id = p.return_id AND c.code = 'CN-05' ORDER BY c.at DESC, c.given LIMIT 1
-      ) IS NOT FALSE;
+      AND NOT EXISTS (
+        SELECT FROM public.person n, public.consent_status(n.person_ref, 'CN-05') s
+        WHERE n.return_id = p.return_id AND n.role = 'principal' AND n.left_at IS NULL AND s.status IN ('refused', 'of-former-entry')
+      );
 END $$;
 REVOKE ALL ON FUNCTION cases_open_to_representatives FROM PUBLIC;
 GRANT EXECUTE ON FUNCTION cases_open_to_representatives TO intake_acts, intake_projections, intake_worker;

@@ -1,4 +1,4 @@
--- Tells an authority whether an invited user has opened its case, but not when. This reveals access granted to a mistyped account.
+-- Returns whether an invited user has opened the authority's case, but not when. This reveals access granted to a mistyped account.
 CREATE FUNCTION has_opened_case(of_return uuid, account text) RETURNS boolean
 LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

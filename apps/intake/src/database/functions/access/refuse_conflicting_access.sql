@@ -10,6 +10,7 @@ BEGIN
         JOIN public.planned_return p USING (return_id)
       WHERE a.return_id = NEW.return_id
         AND a.recorded_by = ANY (person)
+        AND (a.whose <> 'assessor' OR NEW.role <> 'assessor')
         AND (
           a.organisation = p.organisation
           OR a.organisation IN (SELECT h.organisation FROM public.act h WHERE h.return_id = NEW.return_id AND h.kind = 'hand-over-case')

@@ -1,4 +1,4 @@
--- Returns the conditions that block approval of the current revision (G-02 to G-09, and G-11 for a failed check).
+-- Returns the conditions that block approval of the current revision (G-02 to G-09, G-15, and G-11 for a failed check).
 -- An empty result means cleared. Anything absent blocks: the review, a core safeguard, the list of services or the travel window.
 -- The TypeScript counterpart is clearance.ts; a property test compares the two.
 CREATE FUNCTION clearance(of_return uuid, at timestamptz) RETURNS text[]
@@ -10,6 +10,7 @@ DECLARE
   c record;
   today date := (at AT TIME ZONE 'UTC')::date;
   obstacles text[] := '{}';
+  lacking text[];
 BEGIN
   SELECT * INTO p FROM public.planned_return x WHERE x.return_id = of_return;
   SELECT * INTO v FROM public.return_revision x WHERE x.return_id = of_return AND x.revision = p.revision;
@@ -67,6 +68,10 @@ BEGIN
         AND max(coalesce(e.valid_until, 'infinity')) < greatest(today, v.window_latest)
     ) THEN
       obstacles := obstacles || 'G-09'::text;
+    END IF;
+    lacking := public.missing_content(v);
+    IF lacking <> '{}' THEN
+      obstacles := obstacles || 'G-15'::text || lacking;
     END IF;
   END IF;
 

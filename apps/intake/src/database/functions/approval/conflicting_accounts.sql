@@ -42,6 +42,8 @@ BEGIN
       AND c.payload ? 'correctsDanger'
       AND EXISTS (SELECT FROM public.approval x WHERE x.return_id = of_return AND x.revision < (c.payload ->> 'revision')::int)
     UNION
+    SELECT g.account FROM public.grave_fact_droppers(of_return) g
+    UNION
     SELECT e.ended_by FROM public.stop_end e WHERE e.return_id = of_return
     UNION
     SELECT a.recorded_by FROM public.act a WHERE a.return_id = of_return AND a.kind = 'review-earlier-files'

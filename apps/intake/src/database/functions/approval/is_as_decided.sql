@@ -1,5 +1,5 @@
--- Whether the case says what it said at revision `base`, so that a re-confirmation can restore an approval decided then.
--- Each later revision must add favourable evidence, correct a typing error in an identity, or be an entry in error or its correction.
+-- Whether the case is unchanged in substance since revision `base`, so that a reconfirmation can restore an approval decided then. Each
+-- later revision must add favourable evidence, correct a typing error in an identity, or be an entry in error or its correction.
 CREATE FUNCTION is_as_decided(of_return uuid, base integer) RETURNS boolean
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

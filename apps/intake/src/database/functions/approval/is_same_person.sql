@@ -1,4 +1,4 @@
--- Whether two accounts belong to one person.
+-- Whether two accounts belong to the same person.
 CREATE FUNCTION is_same_person(one text, other text) RETURNS boolean
 LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

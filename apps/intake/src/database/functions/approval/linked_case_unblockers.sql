@@ -1,4 +1,4 @@
--- Lists accounts that removed a block on a linked case: an objection, hold, refusal, failed check or adverse evidence.
+-- Lists accounts that removed a block on a linked case: an objection, hold, refusal, failed check, adverse evidence or grave fact.
 -- Unless `signs_anew` is set, someone who had already approved this return is left out.
 CREATE FUNCTION linked_case_unblockers(of_return uuid, signs_anew boolean DEFAULT false) RETURNS text[]
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
@@ -22,6 +22,8 @@ BEGIN
               JOIN public.evidence e USING (return_id, evidence_id)
               JOIN public.act a ON a.act_id = t.act_id
             WHERE t.return_id = f.file_id AND e.outcome = 'adverse'
+            UNION
+            SELECT g.account, g.act_id FROM public.grave_fact_droppers(f.file_id) g
             UNION
             SELECT e.ended_by, e.act_id
             FROM public.stop_end e

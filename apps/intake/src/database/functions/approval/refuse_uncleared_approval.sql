@@ -7,6 +7,7 @@
 --   clearance.sql            a valid review, no open safeguard, confirmed support, and no objection, hold or suspension order
 --     open_safeguards.sql      which safeguards are open
 --     support_cover.sql        which services are confirmed
+--     missing_content.sql      whether a forced return's assessment, safety plan and senior review have content
 --   signature_obstacles.sql  the right signatures, from people without a conflicting role
 --   is_ended.sql             a case that is not refused, withdrawn, closed or departed
 --
@@ -184,6 +185,25 @@ BEGIN
     )
   THEN
     obstacles := obstacles || 'housed-elsewhere'::text;
+  END IF;
+  -- Evidence without content needs a senior officer's second signature. Only a new approval is checked, so a given one stays valid.
+  IF NEW.kind <> 'carried'
+    AND public.kinds_without_content(NEW.return_id) <> '{}'
+    AND (
+      NEW.kind = 'reconfirmed' AND NEW.confirmed_role <> 'senior-officer'
+      OR NOT EXISTS (
+        SELECT FROM public.decision d
+        WHERE d.return_id = NEW.return_id
+          AND d.revision = NEW.decision_revision
+          AND d.attempt = NEW.attempt
+          AND d.step = 'second'
+          AND d.outcome = 'approve'
+          AND d.decided_role = 'senior-officer'
+          AND NOT public.is_retracted(NEW.return_id, d.act_id)
+      )
+    )
+  THEN
+    obstacles := obstacles || '{G-01,without-content}'::text[];
   END IF;
   obstacles := obstacles || public.signature_obstacles(NEW.return_id, NEW.decision_revision, NEW.attempt);
   IF cardinality(obstacles) > 0 THEN

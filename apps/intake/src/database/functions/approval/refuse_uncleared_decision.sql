@@ -1,5 +1,6 @@
 -- Refuses an approving signature unless it is for the current revision and review, and clearance() finds no blocking condition.
 -- A refusal is always accepted. A second signature must come from another account within three working days (T-06).
+-- On a forced return, no two answers may be the same. Their `wording` is a commitment that is equal for equal texts.
 CREATE FUNCTION refuse_uncleared_decision() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
@@ -25,6 +26,15 @@ BEGIN
   END IF;
   IF r.review_id IS DISTINCT FROM NEW.review_id OR r.outcome_digest IS DISTINCT FROM NEW.outcome_digest THEN
     obstacles := obstacles || 'outcome-changed'::text;
+  END IF;
+  IF EXISTS (SELECT FROM public.return_revision v WHERE v.return_id = NEW.return_id AND v.revision = NEW.revision AND NOT v.own_wish)
+    AND EXISTS (
+      SELECT FROM jsonb_array_elements(NEW.answers) a (answer)
+      GROUP BY coalesce(a.answer ->> 'wording', a.answer ->> 'text')
+      HAVING count(*) > 1
+    )
+  THEN
+    obstacles := obstacles || 'answer-identical'::text;
   END IF;
   IF NEW.step = 'second' THEN
     SELECT x.*

@@ -4,10 +4,12 @@ CREATE FUNCTION signature_obstacles(of_return uuid, of_revision integer, of_atte
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
   obstacles text[] := public.account_signature_obstacles(of_return, of_revision, of_attempt);
+  droppers CONSTANT text[] := ARRAY(SELECT g.account FROM public.grave_fact_droppers(of_return) g);
   signed_at timestamptz;
 BEGIN
   -- Fast path: without linked accounts, deputies, linked cases or removed blocks, comparing accounts is enough.
-  IF NOT EXISTS (SELECT FROM public.account_person)
+  IF droppers = '{}'
+    AND NOT EXISTS (SELECT FROM public.account_person)
     AND NOT EXISTS (SELECT FROM public.earlier_file x WHERE x.return_id = of_return)
     AND NOT EXISTS (SELECT FROM public.earlier_file x WHERE x.earlier_id = of_return)
     AND NOT EXISTS (SELECT FROM public.assignment x WHERE x.return_id = of_return AND x.kind = 'deputy')
@@ -34,7 +36,12 @@ BEGIN
         public.barred_before_signature(of_return, d.act_id) || public.conflicting_accounts(of_return, of_revision, of_attempt, d.step)
       )
   ) THEN
-    obstacles := obstacles || '{G-01,separation-of-duties}'::text[];
+    obstacles := obstacles || '{G-01,separation-of-duties}'::text[] || ARRAY(
+      SELECT 'signer-dropped-fact'
+      FROM public.decision d
+      WHERE d.return_id = of_return AND d.revision = of_revision AND d.attempt = of_attempt AND d.decided_by = ANY (droppers)
+      LIMIT 1
+    );
   END IF;
   RETURN obstacles;
 END $$;

@@ -1,11 +1,11 @@
--- The kinds of valid, favourable evidence that are unverified.
--- A verified record of the same kind and persons replaces an unverified one, unless it was recorded earlier.
+-- The kinds of valid, favourable evidence that have no content, no reference and no entry by their issuer.
+-- Another record of the same kind and persons replaces such a record, unless it was recorded earlier.
 CREATE FUNCTION unverified_evidence_kinds(of_return uuid) RETURNS text[]
 LANGUAGE plpgsql STABLE SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
   RETURN ARRAY(
     WITH valid AS MATERIALIZED (
-      SELECT e.kind, e.persons, e.revision, public.is_evidence_verified(e) AS verified
+      SELECT e.kind, e.persons, e.revision, e.document IS NOT NULL OR e.basis = 'issued' OR public.has_content(e) AS verified
       FROM public.evidence e
       WHERE e.return_id = of_return
         AND e.outcome = 'favourable'

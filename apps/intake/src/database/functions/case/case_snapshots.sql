@@ -10,8 +10,10 @@ RETURNS TABLE (return_id uuid, case_ref uuid, organisation text, party_id uuid, 
   review_id uuid, review_version integer, review_as_of double precision, review_valid_until double precision, outcome_digest text,
   destination_level text, individual_level text, overall_level text, factors text, child boolean, safeguards jsonb,
   support_request_id uuid, required_services text, partners_asked integer, declined_by_partners text, confirmations json, orders text,
-  acts json, stated_facts json, stated_dangers text, has_unverified boolean, corrects_danger boolean,
-  support_paused boolean, support_checked_revision integer, arrival_shared boolean, is_booked_with_consent boolean)
+  acts json, stated_facts json, stated_dangers text, has_unverified boolean, without_content text, missing_content text,
+  corrects_danger boolean,
+  support_paused boolean, support_checked_revision integer, arrival_shared boolean, is_booked_with_consent boolean,
+  outdated_sources integer)
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan SET enable_mergejoin = off AS
   $$
 #variable_conflict use_column
@@ -30,7 +32,7 @@ BEGIN
         WHEN current_setting('app.roles', true) LIKE '%partner-%' THEN p.submitted_at IS NOT NULL
         AND is_involved(p.return_id)
         ELSE p.organisation = current_setting('app.organisation', true)
-        AND string_to_array(current_setting('app.roles', true), ',') && '{officer,senior-officer,identifier,dpo}'
+        AND string_to_array(current_setting('app.roles', true), ',') && '{officer,senior-officer,identifier,dpo,assessor}'
         OR p.submitted_at IS NOT NULL
         AND (app_has_role('monitor') AND p.organisation <> current_setting('app.organisation', true) OR is_involved(p.return_id))
         OR is_open_to_link(p.return_id)
@@ -119,6 +121,7 @@ BEGIN
         OR public.is_admission_disproved(p.return_id) THEN public.snapshot_actions(p)
       END,
       json_build_object(
+        'monitoringChoice', v.facts -> 'monitoringChoice',
         'returnBasis', v.facts -> 'returnBasis', 'detained', v.facts -> 'detained', 'interimMeasure', v.facts -> 'interimMeasure',
         'isChild', v.facts -> 'isChild', 'dependentChildren', v.facts -> 'dependentChildren', 'childSituation',
         v.facts -> 'childSituation', 'travelFitness', v.facts -> 'travelFitness', 'seriousIllness', v.facts -> 'seriousIllness',
@@ -127,6 +130,8 @@ BEGIN
       ),
       array_to_string(r.stated_dangers, ','),
       CASE WHEN with_unverified THEN public.unverified_evidence_kinds(p.return_id) <> '{}' ELSE false END,
+      CASE WHEN r.review_id IS NOT NULL THEN array_to_string(public.kinds_without_content(p.return_id), ',') END,
+      CASE WHEN r.review_id IS NOT NULL THEN array_to_string(public.missing_content(v), ',') END,
       p.attention <> '{}' AND EXISTS (
         SELECT FROM act a
         WHERE a.return_id = p.return_id
@@ -140,7 +145,8 @@ BEGIN
       CASE
         WHEN (SELECT true FROM journey_return j WHERE j.return_id = p.return_id LIMIT 1) THEN public.partner_may_know(p.return_id, NULL)
         ELSE false
-      END
+      END,
+      CASE WHEN (SELECT true FROM assessment_source x WHERE x.return_id = p.return_id LIMIT 1) THEN public.outdated_sources(p.return_id) END
     FROM planned_return p
       LEFT JOIN return_revision v ON v.return_id = p.return_id AND v.revision = p.revision
       LEFT JOIN LATERAL (

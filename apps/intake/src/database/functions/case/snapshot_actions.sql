@@ -13,6 +13,11 @@ BEGIN
       FROM decision x
       WHERE x.return_id = p.return_id AND x.outcome = 'refuse'
     ),
+    'afterRefusal',
+    CASE
+      WHEN EXISTS (SELECT FROM decision x WHERE x.return_id = p.return_id AND x.outcome = 'refuse') THEN public.after_refusal(p)
+    END, 'refusedOnLinkedCase',
+    public.is_refused_on_linked_case(p.return_id),
     'decisions',
     (
       SELECT json_agg(
@@ -110,6 +115,8 @@ BEGIN
         json_build_object(
           'kind', x.kind, 'at',
           extract(epoch FROM x.at)::float8 * 1000,
+          'endsVisits',
+          x.detail @> '{"last": true}' AND NOT x.detail @> '{"notReached": true}',
           'isDanger',
           public.reports_danger(x.kind, x.detail),
           'handoverAccepted',

@@ -1,4 +1,4 @@
--- Builds the safeguard waivers for a case snapshot, marking those that a later finding overtook.
+-- Builds the safeguard waivers for a case snapshot, marking those that a later finding invalidated.
 CREATE FUNCTION snapshot_waivers(p planned_return) RETURNS json
 LANGUAGE plpgsql STABLE SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

@@ -1,21 +1,14 @@
--- Whether a consent to sharing must come from a child's current guardian and does not.
--- After departure, consent to inform the partner (CN-02) counts without one, because the guardian may be out of reach.
+-- Whether a consent lacks the required statement of the current guardian: a removed guardian gave it, or a child agreed to share data.
+-- After departure, a child's own consent to inform the partner (CN-02) counts, because the guardian may be out of reach.
 CREATE FUNCTION awaits_guardian(of_person uuid, of_code text) RETURNS boolean
-LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+LANGUAGE plpgsql STABLE SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
   left_at timestamptz;
 BEGIN
-  IF of_code NOT IN ('CN-02', 'CN-03', 'CN-04', 'CN-06') THEN
-    RETURN false;
-  END IF;
   IF (
-    SELECT CASE
-      WHEN y.whose = 'guardian'
-      AND public.is_guardian_removed_since(of_person, y.at) THEN of_code <> 'CN-02'
-      OR (public.active_departure(y.return_id)).departed_at IS NULL
-    END
+    SELECT y.whose = 'guardian' AND public.is_guardian_removed_since(of_person, y.at)
     FROM (
-      SELECT k.return_id, k.at, t.whose
+      SELECT k.at, t.whose
       FROM public.consent k
         JOIN public.act t USING (act_id)
       WHERE k.person_ref = of_person AND k.code = of_code AND k.given
@@ -24,6 +17,9 @@ BEGIN
     ) y
   ) THEN
     RETURN true;
+  END IF;
+  IF of_code NOT IN ('CN-02', 'CN-03', 'CN-04', 'CN-06', 'CN-11') THEN
+    RETURN false;
   END IF;
   SELECT (public.active_departure(n.return_id)).departed_at
   INTO left_at
@@ -46,4 +42,3 @@ BEGIN
   ) IS TRUE;
 END $$;
 REVOKE ALL ON FUNCTION awaits_guardian FROM PUBLIC;
-GRANT EXECUTE ON FUNCTION awaits_guardian TO intake_acts;

@@ -1,4 +1,4 @@
--- Returns SG-23 if a voluntary return lacks consent. For an enforced return, returns T-09 during the 30 days after consent was withdrawn.
+-- Returns SG-23 if a voluntary return lacks consent. For a forced return, returns T-09 during the 30 days after consent was withdrawn.
 CREATE FUNCTION consent_obstacles(of_return uuid) RETURNS text[]
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

@@ -2,20 +2,21 @@
 CREATE FUNCTION consent_refusals_of(who uuid) RETURNS uuid[]
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
+  entries CONSTANT uuid[] := public.person_entries(who);
   n public.person;
 BEGIN
   SELECT x.* INTO n FROM public.person x WHERE x.person_ref = who;
   RETURN ARRAY(
     SELECT k.act_id
     FROM public.consent k
-    WHERE k.return_id = n.return_id AND k.person_ref = who AND k.code IN ('CN-01', 'CN-02', 'CN-03', 'CN-04') AND NOT k.given
+    WHERE k.return_id = n.return_id AND k.person_ref = ANY (entries) AND k.code IN ('CN-01', 'CN-02', 'CN-03', 'CN-04') AND NOT k.given
     UNION
     SELECT c.act_id
     FROM public.recheck c
     WHERE c.return_id = n.return_id
       AND c.kind = 'consent'
       AND c.outcome = 'fails'
-      AND coalesce(c.person_ref = who, n.role = 'principal')
+      AND coalesce(c.person_ref = ANY (entries), n.role = 'principal')
       AND NOT public.is_retracted(n.return_id, c.act_id)
     UNION
     SELECT e.act_id

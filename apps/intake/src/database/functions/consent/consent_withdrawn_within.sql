@@ -1,5 +1,5 @@
--- Returns when consent was last withdrawn on this case: by a changed fact, CN-01, a failed check or a switch to enforced return.
--- Someone who never consented, or refuses again, does not restart the cooling-off period (T-09).
+-- Returns when consent was last withdrawn on this case: by a changed fact, CN-01, a failed check or a switch to forced return. Someone who
+-- never consented, or refuses again, does not restart the cooling-off period (T-09).
 CREATE FUNCTION consent_withdrawn_within(of_return uuid) RETURNS timestamptz
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

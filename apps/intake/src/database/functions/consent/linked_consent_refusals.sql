@@ -1,4 +1,4 @@
--- Lists travellers who refused a return of any kind on a linked case, with the latest time.
+-- Lists travellers who refused a return of any kind on a linked case, also under an earlier reference, with the latest time.
 -- A refusal alone starts no cooling-off period (T-09).
 CREATE FUNCTION linked_consent_refusals(of_return uuid) RETURNS TABLE (person_ref uuid, said_no timestamptz)
 LANGUAGE plpgsql SECURITY DEFINER ROWS 10 SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
@@ -10,7 +10,7 @@ BEGIN
   RETURN QUERY SELECT a.person_ref, max(said.at)
     FROM public.matched_person m
       JOIN public.person a ON a.person_ref = m.person_ref AND a.left_at IS NULL
-      JOIN public.person b ON b.person_ref = m.other_ref
+      JOIN public.person b ON b.return_id = m.other_return_id AND b.person_ref = ANY (public.person_entries(m.other_ref))
       CROSS JOIN LATERAL (
         SELECT k.at FROM public.consent k WHERE k.return_id = b.return_id AND k.person_ref = b.person_ref AND k.code = 'CN-01' AND NOT k.given
         UNION ALL

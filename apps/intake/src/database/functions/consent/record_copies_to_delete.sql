@@ -1,37 +1,31 @@
--- Lists partners that read a handover which a refusal on a linked case now forbids.
--- It records each refusal, so that they are told only once.
+-- Lists partners that read a handover under a consent which has stopped counting without a refusal on that case: the person refused on a
+-- linked case, or the consent needs a guardian. It records each cause, so that they are notified only once.
 CREATE FUNCTION record_copies_to_delete(ids uuid[]) RETURNS TABLE (case_ref uuid, authority text, of_code text, partners text[])
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
-  linked CONSTANT uuid[] := ARRAY(
-    SELECT l.id
-    FROM (
-      SELECT f.return_id FROM public.earlier_file f WHERE f.return_id = ANY (ids)
-      UNION
-      SELECT f.earlier_id FROM public.earlier_file f WHERE f.earlier_id = ANY (ids)
-    ) l (id)
-    WHERE pg_has_role(session_user, 'intake_worker', 'MEMBER') OR public.is_own_or_invited(l.id)
+  visible CONSTANT uuid[] := ARRAY(
+    SELECT id FROM unnest(ids) id WHERE pg_has_role(session_user, 'intake_worker', 'MEMBER') OR public.is_own_or_invited(id)
+  );
+  persons CONSTANT uuid[] := ARRAY(
+    SELECT k.person_ref FROM public.consent k WHERE k.return_id = ANY (visible)
+    UNION
+    SELECT unnest(ARRAY[m.person_ref, m.other_ref]) FROM public.matched_person m WHERE m.return_id = ANY (visible) AND m.is_certain
   );
 BEGIN
-  IF linked = '{}' THEN
+  IF persons = '{}' THEN
     RETURN;
   END IF;
   RETURN QUERY WITH
       refused AS MATERIALIZED (
-        SELECT n.person_ref, c.code,
-          ARRAY(SELECT s.said_in FROM public.linked_sharing_refusals(n.return_id, n.person_ref, c.code) s) AS noes
+        SELECT n.person_ref, c.code, s.causes AS noes
         FROM public.person n,
-          unnest('{CN-02,CN-04}'::text[]) c (code)
-        WHERE n.erased_at IS NULL
-          AND n.person_ref = ANY (
-            ARRAY(
-              SELECT unnest(ARRAY[m.person_ref, m.other_ref]) FROM public.matched_person m WHERE m.return_id = ANY (linked) AND m.is_certain
-            )
-          )
+          unnest('{CN-02,CN-04}'::text[]) c (code),
+          public.consent_status(n.person_ref, c.code) s
+        WHERE n.person_ref = ANY (persons) AND n.erased_at IS NULL AND s.status IN ('refused-on-linked-case', 'needs-guardian')
       ),
       untold AS (
         INSERT INTO public.refusal_told AS t (person_ref, code, noes)
-        SELECT * FROM refused r WHERE r.noes <> '{}' ORDER BY 1, 2
+        SELECT * FROM refused r ORDER BY 1, 2
         ON CONFLICT (person_ref, code) DO UPDATE SET noes = excluded.noes WHERE NOT t.noes && excluded.noes
         RETURNING t.person_ref, t.code
       )

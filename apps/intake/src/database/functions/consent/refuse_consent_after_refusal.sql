@@ -7,12 +7,11 @@ DECLARE
   before record;
   is_refused boolean;
 BEGIN
-  SELECT c.given, c.at, a.act_id
+  SELECT r.said_at, r.said_in
   INTO before
-  FROM public.consent c
-    JOIN public.act a USING (act_id)
-  WHERE c.return_id = NEW.return_id AND c.person_ref = NEW.person_ref AND c.code = NEW.code AND c.at <= NEW.at
-  ORDER BY c.at DESC, c.given
+  FROM public.active_refusals(NEW.person_ref, NEW.code) r
+  WHERE r.source = 'own' AND r.said_at <= NEW.at
+  ORDER BY r.said_at DESC
   LIMIT 1;
   NEW.vouched := EXISTS (
     SELECT FROM public.case_access a
@@ -31,14 +30,12 @@ BEGIN
   INTO NEW.checked_against, is_refused
   FROM
     (
-      SELECT before.at, before.act_id, true WHERE NOT before.given
+      SELECT before.said_at, before.said_in, true
       UNION ALL
-      SELECT n.*, true FROM public.refusals_of_former_entry(NEW.person_ref, NEW.code) n
+      SELECT r.said_at, r.said_in, true FROM public.active_refusals(NEW.person_ref, NEW.code) r WHERE r.source <> 'own'
+      -- Earlier refusals block no consent here but count on linked cases. Only a consent that alerts monitors (AL-35) ends them.
       UNION ALL
-      SELECT n.*, true FROM public.linked_sharing_refusals(NEW.return_id, NEW.person_ref, NEW.code) n
-      -- These block no consent here but count on linked cases. Only a consent that alerts monitors (AL-35) ends them.
-      UNION ALL
-      SELECT n.*, false FROM public.sharing_refusals(NEW.person_ref, NEW.code) n WHERE NOT before.given
+      SELECT r.said_at, r.said_in, false FROM public.recorded_refusals(NEW.person_ref, NEW.code) r WHERE before.said_in IS NOT NULL
     ) said (at, act_id, refuses)
     JOIN public.act t ON t.act_id = said.act_id
     CROSS JOIN LATERAL (

@@ -6,7 +6,8 @@ BEGIN
     SELECT max(t.recorded_at)
     FROM public.matched_person m
       JOIN public.person a ON a.person_ref = m.person_ref AND a.person_ref = of_person AND a.return_id = of_return AND a.left_at IS NULL
-      JOIN public.person b ON b.person_ref = m.other_ref AND b.role = 'accompanying'
+      JOIN public.person b
+        ON b.return_id = m.other_return_id AND b.person_ref = ANY (public.person_entries(m.other_ref)) AND b.role = 'accompanying'
       CROSS JOIN LATERAL (
         SELECT k.act_id
         FROM public.consent k

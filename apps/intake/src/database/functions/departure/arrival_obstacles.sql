@@ -1,5 +1,6 @@
 -- Returns the blocking conditions of a journey's arrival. The lead partner must accept a changed or conditional arrival time.
--- The approval must still be valid (G-13), the contacts current, another receiver accepted, and no stop an unplanned place of risk.
+-- The approval must still be valid (G-13), the contacts current, another receiver or a new arrival point accepted, partners without an
+-- account telephoned, and no stop an unplanned place of risk.
 CREATE FUNCTION arrival_obstacles(of_return uuid, of_journey uuid) RETURNS text[]
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
@@ -45,11 +46,14 @@ BEGIN
   ) THEN
     RETURN '{met-by-another}';
   END IF;
+  IF EXISTS (SELECT FROM public.unplanned_stops(of_return) s WHERE s.stop IN (s.place, left(s.place, 2))) THEN
+    RETURN '{stop-at-risk}';
+  END IF;
   IF public.receiver_answer(of_return, of_journey) <> 'accepted' THEN
     RETURN '{receiver-not-accepted}';
   END IF;
-  IF EXISTS (SELECT FROM public.unplanned_stops(of_return) s WHERE s.stop IN (s.place, left(s.place, 2))) THEN
-    RETURN '{stop-at-risk}';
+  IF public.partners_to_call(of_return, of_journey) <> '{}' THEN
+    RETURN '{partner-not-called}';
   END IF;
   RETURN '{}';
 END $$;

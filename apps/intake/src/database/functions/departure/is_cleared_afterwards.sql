@@ -22,6 +22,18 @@ BEGIN
       END
   )
   OR EXISTS (
+    SELECT FROM public.journey_return r
+      JOIN public.journey j USING (journey_id, version)
+    WHERE r.return_id = of_return
+      AND NOT j.cancelled
+      AND j.version = public.newest_journey_version(j.journey_id)
+      AND (
+        public.receiver_answer(of_return, j.journey_id) = 'accepted'
+        AND public.receiver_answer(of_return, j.journey_id, since) <> 'accepted'
+        OR NOT public.partners_to_call(of_return, j.journey_id, since) <@ public.partners_to_call(of_return, j.journey_id)
+      )
+  )
+  OR EXISTS (
     SELECT FROM public.act a
     WHERE a.return_id = of_return
       AND a.recorded_at > since

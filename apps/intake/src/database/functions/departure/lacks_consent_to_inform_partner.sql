@@ -1,4 +1,4 @@
--- Whether the facts say that the partner may know who is coming, but no valid consent (CN-02) is recorded.
+-- Whether the facts allow sharing the person's identity with the partner, but no valid consent (CN-02) is recorded.
 CREATE FUNCTION lacks_consent_to_inform_partner(of_return uuid) RETURNS boolean
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

@@ -1,14 +1,13 @@
--- Returns the lead partner's answer about the other receiver of a journey: awaited, accepted or refused. null if the journey names none.
--- An answer about an earlier receiver, or by a former lead partner, does not count.
-CREATE FUNCTION receiver_answer(of_return uuid, of_journey uuid) RETURNS text
+-- Returns the lead partner's answer about a journey's other receiver or new arrival point: awaited, accepted or refused. null if there is
+-- nothing to accept. An answer to an earlier question, or by a former lead partner, does not count.
+CREATE FUNCTION receiver_answer(of_return uuid, of_journey uuid, recorded_until timestamptz DEFAULT 'infinity') RETURNS text
 LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
   since integer := (
-    SELECT j.other_receiver_since
-    FROM public.journey j
-      JOIN public.journey_return r USING (journey_id, version)
-    WHERE j.journey_id = of_journey AND r.return_id = of_return
-    ORDER BY j.version DESC
+    SELECT r.to_accept_since
+    FROM public.journey_return r
+    WHERE r.journey_id = of_journey AND r.return_id = of_return
+    ORDER BY r.version DESC
     LIMIT 1
   );
 BEGIN
@@ -24,6 +23,7 @@ BEGIN
         AND a.kind = 'answer-receiver'
         AND a.payload ->> 'journeyId' = of_journey::text
         AND (a.payload ->> 'version')::integer >= since
+        AND a.recorded_at <= recorded_until
         AND c.status = 'standing'
         AND c.lead
       ORDER BY a.recorded_at DESC, a.act_id DESC

@@ -1,5 +1,5 @@
--- Lists refusals of entry on `of_file` that no later document check (EV-28) on `of_return` answers for everyone concerned.
--- A case can be corrected during the journey, so every country and person that it named until the journey ended counts.
+-- Lists refusals of entry on the case `of_file` that no later document check (EV-28) on `of_return` answers for everyone concerned. A case
+-- can be corrected during the journey, so every country and person that it named until the journey ended counts.
 CREATE FUNCTION unanswered_entry_refusals(of_return uuid, of_file uuid) RETURNS TABLE (act_id uuid, country text)
 LANGUAGE plpgsql SECURITY DEFINER ROWS 10 SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

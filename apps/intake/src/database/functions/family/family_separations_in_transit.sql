@@ -1,5 +1,5 @@
--- Lists departed returns where a child and their parent were separated on the way (AL-36).
--- A hash tells children apart without naming their cases, which may belong to another authority.
+-- Lists departed returns where a child and their parent were separated on the way (AL-36). A hash distinguishes children without naming
+-- their cases, which may belong to another authority.
 CREATE FUNCTION family_separations_in_transit(returns uuid[]) RETURNS TABLE (return_id uuid, reason text, child text,
   unrecorded_since timestamptz)
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$

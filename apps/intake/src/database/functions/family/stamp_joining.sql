@@ -1,4 +1,4 @@
--- Records when a return joined its party. An earlier separation does not apply to it.
+-- Records when a return joined its family group. An earlier separation does not apply to it.
 CREATE FUNCTION stamp_joining() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

@@ -1,4 +1,4 @@
--- Whether G-14 keeps this return from the journey because of a relative other than the one now leaving.
+-- Whether the family guard (G-14) keeps this return from the journey because of a relative other than the one now leaving.
 CREATE FUNCTION waits_for_family(of_return uuid, leaving uuid, j journey, departed_at timestamptz) RETURNS boolean
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

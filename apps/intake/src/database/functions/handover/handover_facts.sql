@@ -1,7 +1,8 @@
--- Returns what a partner may know of a case: whether the person consents, their languages after the handover, and the facts with CN-04.
+-- Returns what a partner may know of a case: whether the person consents, and their languages after the handover. The facts are included
+-- only with consent to share the history (CN-04).
 CREATE FUNCTION handover_facts(of_return uuid)
 RETURNS TABLE ("shareWithPartner" text, "consentGiven" boolean, "historyConsented" boolean, facts jsonb, languages jsonb)
-LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
+LANGUAGE plpgsql STABLE SECURITY DEFINER ROWS 1 SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
   principal uuid := (SELECT n.person_ref FROM public.person n WHERE n.return_id = of_return AND n.role = 'principal' AND n.left_at IS NULL);
   handed boolean := is_handed_over(of_return);
@@ -9,16 +10,7 @@ DECLARE
 BEGIN
   RETURN QUERY SELECT
       v.facts ->> 'shareWithPartner',
-      (
-        SELECT k.given
-        FROM public.consent k
-        WHERE k.return_id = of_return AND k.person_ref = principal AND k.code = 'CN-02'
-        ORDER BY k.at DESC, k.given
-        LIMIT 1
-      )
-      AND NOT public.is_refused_elsewhere(of_return, principal, 'CN-02')
-      AND public.sharing_withdrawn_by_fact_at(principal, 'CN-02') IS NULL
-      AND NOT public.awaits_guardian(principal, 'CN-02'),
+      public.is_consent_valid(of_return, principal, 'CN-02'),
       told,
       CASE
         WHEN handed

@@ -19,7 +19,10 @@ BEGIN
         LIMIT 1
       ) coded
         ON true
-    WHERE n.return_id = of_return AND n.left_at IS NULL AND (p.state <> 'closed' OR n.role <> 'principal') AND is_handed_over(of_return)
+    WHERE n.return_id = of_return
+      AND n.left_at IS NULL
+      AND (n.role <> 'principal' OR NOT public.has_survivors_abroad(of_return))
+      AND is_handed_over(of_return)
     ORDER BY n.role DESC, coded.at, n.person_ref;
 END $$;
 REVOKE ALL ON FUNCTION handover_persons FROM PUBLIC;

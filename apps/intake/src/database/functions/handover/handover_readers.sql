@@ -1,4 +1,4 @@
--- Lists the partners that read the handover, or read an identity in an emergency. They are told when to delete their copies.
+-- Lists the partners that read the handover, or read an identity in an emergency. They are notified when to delete their copies.
 CREATE FUNCTION handover_readers(of_return uuid, of_persons uuid[]) RETURNS TABLE (organisation text)
 LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

@@ -1,20 +1,11 @@
--- Whether the principal died and companions who left with them still need support. This ends a month after the year of follow-up (T-11).
+-- Whether the principal died and companions who left with them still need support.
 CREATE FUNCTION has_survivors_abroad(of_return uuid) RETURNS boolean
 LANGUAGE plpgsql STABLE SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
-  RETURN (
-    EXISTS (SELECT FROM public.planned_return p WHERE p.return_id = of_return AND p.state = 'closed')
-    AND (
-      SELECT bool_and(c.reason = 'death')
-      FROM public.closing c
-      WHERE c.return_id = of_return AND NOT public.is_retracted(of_return, c.act_id)
-    )
-    AND (public.active_departure(of_return)).departed_at > public.guard_now() - interval '13 months'
-    AND NOT EXISTS (SELECT FROM public.erasure e WHERE e.return_id = of_return AND e.part = 'file')
-    AND EXISTS (
-      SELECT FROM public.person n
-      WHERE n.return_id = of_return AND n.role <> 'principal' AND n.left_at IS NULL AND n.erased_at IS NULL
-    )
-  ) IS TRUE;
+  RETURN public.is_supported_after_closing(of_return, '{death}')
+  AND EXISTS (
+    SELECT FROM public.person n
+    WHERE n.return_id = of_return AND n.role <> 'principal' AND n.left_at IS NULL AND n.erased_at IS NULL
+  );
 END $$;
 REVOKE ALL ON FUNCTION has_survivors_abroad FROM PUBLIC;

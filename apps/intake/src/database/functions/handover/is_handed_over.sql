@@ -1,5 +1,5 @@
--- Whether the caller is the lead partner and may read the handover: the return is approved or under way, and the principal consents
--- (CN-02).
+-- Whether the caller is the lead partner and may read the handover: the return is approved, under way or still followed up, and the
+-- principal consents (CN-02).
 CREATE FUNCTION is_handed_over(of_return uuid) RETURNS boolean
 LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
@@ -11,7 +11,11 @@ BEGIN
       AND c.status = 'standing'
       AND c.lead
       AND c.organisation = current_setting('app.organisation', true)
-      AND (p.state IN ('approved', 'departed', 'departed-outside', 'arrived', 'in-follow-up') OR public.has_survivors_abroad(of_return))
+      AND (
+        p.state IN ('approved', 'departed', 'departed-outside', 'arrived', 'in-follow-up')
+        OR public.is_supported_after_closing(of_return, '{untraceable,transferred}')
+        OR public.has_survivors_abroad(of_return)
+      )
   )
   AND public.partner_may_know(of_return, NULL);
 END $$;

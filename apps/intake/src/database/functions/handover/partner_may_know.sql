@@ -11,19 +11,7 @@ BEGIN
       AND n.role = 'principal'
       AND n.left_at IS NULL
       AND v.facts ->> 'shareWithPartner' = 'yes'
-      AND NOT public.is_refused_elsewhere(of_return, n.person_ref, 'CN-02')
-      AND public.sharing_withdrawn_by_fact_at(n.person_ref, 'CN-02') IS NULL
-      AND NOT public.awaits_guardian(n.person_ref, 'CN-02')
-      AND coalesce(
-        (
-          SELECT k.given
-          FROM public.consent k
-          WHERE k.return_id = of_return AND k.person_ref = n.person_ref AND k.code = 'CN-02'
-          ORDER BY k.at DESC, k.given
-          LIMIT 1
-        ),
-        false
-      )
+      AND public.is_consent_valid(of_return, n.person_ref, 'CN-02')
   )
   AND (
     of_person IS NULL
@@ -37,18 +25,11 @@ BEGIN
           ON true
       WHERE n.return_id = of_return
         AND n.person_ref = of_person
-        AND NOT public.is_refused_elsewhere(of_return, of_person, 'CN-02')
         AND n.left_at IS NULL
         AND (
           n.role = 'principal'
           OR coalesce(
-            (
-              SELECT k.given
-              FROM public.consent k
-              WHERE k.return_id = of_return AND k.person_ref = n.person_ref AND k.code = 'CN-02'
-              ORDER BY k.at DESC, k.given
-              LIMIT 1
-            ),
+            (SELECT s.status = 'given' FROM public.consent_status(of_person, 'CN-02') s),
             coded.value ->> 'ageBand' IN ('0-11', '12-15', '16-17', 'under-18')
             AND NOT EXISTS (
               SELECT FROM public.person gone

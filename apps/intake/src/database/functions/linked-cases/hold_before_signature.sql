@@ -1,6 +1,6 @@
--- Looks for matches again before a signature, approval or departure, because simultaneous registrations do not see each other.
--- Refuses while a candidate is unscored, or a linked referral has changed and the return is not yet filled again.
--- An approval may still be carried to a new review, since the departure checks again.
+-- Looks for matches again before a signature, approval or departure, because simultaneous registrations do not see each other. Refuses
+-- while a candidate is unscored, or a linked referral's changes have not been copied to the return yet. An approval may still be carried to
+-- a new review, since the departure checks again.
 CREATE FUNCTION hold_before_signature() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

@@ -1,6 +1,5 @@
--- Whether two entries that match are surely one person.
--- A strong match is enough to hold a case but not to release it: a child may be on a parent's passport.
--- Names and birthday must be equal, and one entry's years and numbers must be among the other's.
+-- Whether two matching entries are certainly one person. A strong match is enough to hold a case but not to release it: a child may be on a
+-- parent's passport. Names and birthday must be equal, and one entry's years and numbers must be among the other's.
 CREATE FUNCTION is_one_person(one uuid, other uuid) RETURNS boolean
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE

@@ -1,6 +1,6 @@
--- Lists what a case asks of one linked case only: relatives left behind, and a representative or guardian without access to it.
--- An undecided weak match asks about its consent refusals instead.
--- Asking all linked cases would reveal the new case to people removed from the old one.
+-- Lists a case's open questions that apply to one linked case only: relatives left behind, and a representative or guardian without access
+-- to it. For an undecided weak match, it lists the consent refusals instead. Applying them to all linked cases would reveal the new case to
+-- people removed from the old one.
 CREATE FUNCTION questions_for_linked_case(of_return uuid, going uuid) RETURNS uuid[]
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE

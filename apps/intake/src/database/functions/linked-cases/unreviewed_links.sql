@@ -1,5 +1,5 @@
--- Lists the links that hold these returns and that no senior officer has reviewed in their present state.
--- An earlier case holds by existing, unless it is a relative's open case. A later case holds only through a refusal or an open question.
+-- Lists the links that hold these returns and that no senior officer has reviewed in their present state. An earlier case always causes a
+-- hold, unless it is a relative's open case. A later case causes one only through a refusal or an open question.
 CREATE FUNCTION unreviewed_links(returns uuid[], changed uuid[]) RETURNS TABLE (return_id uuid, file_ref uuid)
 LANGUAGE plpgsql ROWS 10 SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 #variable_conflict use_column

@@ -1,4 +1,5 @@
--- Has a traveller who turns out to be a possible child compared with everybody who shares one of these tokens, and scored again.
+-- Compares a traveller who turns out to be a possible child with everybody who shares one of these tokens, and queues their matches for
+-- rescoring.
 CREATE FUNCTION compare_as_child(of_return uuid, who uuid, tokens bigint[]) RETURNS void
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

@@ -1,4 +1,4 @@
--- Has a person's matches scored again when their identity changes.
+-- Queues a person's matches for rescoring when their identity changes.
 CREATE FUNCTION rescore_after_correction() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

@@ -1,4 +1,4 @@
--- Has a person's matches with other cases and with referrals scored again.
+-- Queues a person's matches with other cases and with referrals for rescoring.
 CREATE FUNCTION rescore_matches_of(who uuid) RETURNS void
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

@@ -1,12 +1,12 @@
--- Lists the parties for whom a notification still starts the objection period.
--- None remain if a suspension took more than a day of the period, or its end. A role that has passed to someone else is left out.
+-- Lists the parties for whom a notification still starts the objection period. None remain if a suspension covered more than a day of the
+-- period, or its end. A role that has passed to someone else is left out.
 CREATE FUNCTION still_notified(n notified) RETURNS text[]
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN
   IF (public.active_departure(n.return_id)).departure_id IS NOT NULL THEN
     RETURN n.told;
   END IF;
-  -- The person's period lasts as long as that of whoever was notified last.
+  -- The person's period lasts as long as that of whoever was notified last. A needless repetition does not extend it.
   IF EXISTS (
     SELECT FROM public.approval a
       JOIN public.approval_suspension s USING (return_id, approval_id)
@@ -18,6 +18,7 @@ BEGIN
       AND NOT public.is_retracted(n.return_id, anybody.act_id)
       AND s.suspended_at >= greatest(n.told_at, anybody.told_at)
       AND s.suspended_at < anybody.last_day_ends_at
+      AND NOT public.is_repeated_notification(anybody)
       AND least(s.suspended_at + interval '24 hours', anybody.last_day_ends_at) < (
         SELECT coalesce(min(t.recorded_at), public.guard_now())
         FROM public.approval b
@@ -45,6 +46,7 @@ BEGIN
           AND former.role = party
           AND greatest(former.ended_at, former.last_ended_at) > n.told_at
           AND successor.granted_at > greatest(n.told_at, former.granted_at)
+          AND successor.user_id <> ALL (public.accounts_of_person(former.user_id))
       )
   );
 END $$;

@@ -20,7 +20,7 @@ BEGIN
         WHERE e.action = asked.act
           AND e.action IN (
             'return.read-identity', 'identity.emergency', 'handover.read', 'return.read-file', 'document.read-copy', 'person.export',
-            'return.consent'
+            'return.consent', 'return.read-assessment'
           )
           AND p.organisation = current_setting('app.organisation', true)
           AND (before_entry IS NULL OR e.audit_entry_id < before_entry)

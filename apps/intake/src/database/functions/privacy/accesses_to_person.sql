@@ -27,7 +27,8 @@ BEGIN
     FROM public.audit_entry e
     WHERE e.subject = of_case::text
       AND e.action IN (
-        'return.read-identity', 'identity.emergency', 'handover.read', 'return.read-file', 'document.read-copy', 'person.export'
+        'return.read-identity', 'identity.emergency', 'handover.read', 'return.read-file', 'document.read-copy', 'person.export',
+        'return.read-assessment'
       )
       AND (
         before_entry IS NULL

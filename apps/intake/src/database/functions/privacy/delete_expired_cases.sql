@@ -56,6 +56,7 @@ BEGIN
   DELETE FROM public.stop_end x WHERE x.return_id = ANY (ids);
   DELETE FROM public.stop x WHERE x.return_id = ANY (ids);
   DELETE FROM public.notified x WHERE x.return_id = ANY (ids);
+  DELETE FROM public.refusal_outcome x WHERE x.return_id = ANY (ids);
   DELETE FROM public.recheck x WHERE x.return_id = ANY (ids);
   DELETE FROM public.service_choice x WHERE x.return_id = ANY (ids);
   DELETE FROM public.withdrawal x WHERE x.return_id = ANY (ids);

@@ -23,6 +23,7 @@ BEGIN
     DELETE FROM public.person_card c WHERE c.return_id = e.return_id AND (e.part = 'file' OR c.person_ref = e.person_ref);
   END IF;
   PERFORM public.keep_erased_matches(e.return_id);
+  PERFORM public.erase_assessment(e);
   IF e.part = 'person' THEN
     DELETE FROM public.person_identity x WHERE x.person_ref = e.person_ref;
     DELETE FROM public.person_token x WHERE x.return_id = e.return_id AND x.person_ref = e.person_ref;

@@ -25,13 +25,16 @@ BEGIN
     PERFORM public.erase_plans(e.return_id);
     DELETE FROM public.fact_hint x WHERE x.return_id = e.return_id;
     DELETE FROM public.document_call x WHERE x.return_id = e.return_id AND x.supplied_at IS NULL;
+    UPDATE public.document_call x SET sealed = NULL WHERE x.return_id = e.return_id;
     DELETE FROM public.case_key x WHERE x.return_id = e.return_id;
     UPDATE public.return_revision x SET excluded_places = '{}' WHERE x.return_id = e.return_id AND x.excluded_places <> '{}';
     UPDATE public.evidence x
     SET issuer = NULL,
       issuer_mark = NULL,
-      document = NULL
-    WHERE x.return_id = e.return_id AND (x.issuer_mark IS NOT NULL OR x.issuer IS NOT NULL OR x.document IS NOT NULL);
+      document = NULL,
+      sealed_text = NULL,
+      measures = NULL
+    WHERE x.return_id = e.return_id AND num_nonnulls(x.issuer_mark, x.issuer, x.document, x.sealed_text) > 0;
     UPDATE public.departure x
     SET left_by = NULL,
       known_through = NULL

@@ -1,4 +1,4 @@
--- Deletes what monitors observed of a case. A mission goes with its last case; only its issued recommendations stay.
+-- Deletes what monitors observed of a case. A mission is deleted with its last case, and only its issued recommendations stay.
 CREATE FUNCTION erase_observations(of_return uuid) RETURNS void
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE

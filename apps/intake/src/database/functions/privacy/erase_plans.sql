@@ -1,5 +1,5 @@
--- Deletes the text and the receipts' keys of a case's plans, and detaches the plans from the case. Amounts and codes stay.
--- A plan names its partner and destination, which unlink_case() takes from the case.
+-- Deletes the text and the receipts' keys of a case's plans, and detaches the plans from the case. Amounts and codes stay. Detaching is
+-- needed because a plan names its partner and destination, which unlink_case() removes from the case.
 CREATE FUNCTION erase_plans(of_return uuid) RETURNS void
 LANGUAGE plpgsql SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE
@@ -11,6 +11,7 @@ BEGIN
   UPDATE public.reintegration_payment x SET sealed = NULL WHERE x.plan_id = ANY (plans);
   UPDATE public.reintegration_receipt x SET sealed = NULL WHERE x.plan_id = ANY (plans);
   UPDATE public.reintegration_claim_item x SET sealed = NULL WHERE x.plan_id = ANY (plans);
+  UPDATE public.reintegration_funding_request x SET sealed = NULL, decline_sealed = NULL WHERE x.plan_id = ANY (plans);
   UPDATE public.reintegration_report x SET sealed = NULL WHERE x.plan_id = ANY (plans);
   UPDATE public.reintegration_plan x
   SET return_id = NULL,

@@ -6,7 +6,11 @@ DECLARE
 BEGIN
   INSERT INTO public.erasure (erasure_id, return_id, part, cause, asked_by, asked_at)
   SELECT gen_random_uuid(), d.return_id, 'disclosures', 'closing', 'system', at
-  FROM (SELECT DISTINCT x.return_id FROM public.return_disclosure x) d
+  FROM (
+    SELECT x.return_id FROM public.return_disclosure x
+    UNION
+    SELECT x.return_id FROM public.assessment_draft x WHERE x.part_id = 'disclosures'
+  ) d
     JOIN public.planned_return p USING (return_id)
   WHERE p.state = 'closed'
     AND NOT EXISTS (SELECT FROM public.erasure e WHERE e.return_id = d.return_id AND e.part = 'disclosures' AND e.key_destroyed_at IS NULL)

@@ -1,4 +1,4 @@
--- Plans the erasure of health reports and monitors' copies of them after arrival.
+-- Plans the erasure of health reports, monitors' copies of them and the assessment's part on health after arrival.
 -- A report filed after the period had ended gets a full period of its own.
 CREATE FUNCTION plan_report_erasures(at timestamptz, arrived_before timestamptz, most integer) RETURNS integer
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
@@ -11,6 +11,8 @@ BEGIN
     SELECT DISTINCT k.return_id FROM public.evidence_file_key k WHERE k.is_report
     UNION
     SELECT c.return_id FROM public.document_call c WHERE c.is_report AND c.sealed IS NOT NULL
+    UNION
+    SELECT x.return_id FROM public.assessment_draft x WHERE x.part_id = 'health'
   ) r
   WHERE
     (

@@ -36,7 +36,8 @@ BEGIN
       SELECT FROM public.journey_return r WHERE r.journey_id = j.journey_id AND r.version = j.version AND r.return_id <> of_return
     );
   UPDATE public.departure SET journey_id = NULL WHERE return_id = of_return;
-  UPDATE public.arrival_event SET detail = detail - '{safety,retrafficking,action,somebodyMissing}'::text[] WHERE return_id = of_return;
+  UPDATE public.arrival_event SET detail = detail - '{safety,retrafficking,action,somebodyMissing,measures}'::text[]
+  WHERE return_id = of_return;
   UPDATE public.act
   SET payload = payload - '{journeyId,place,scheduledArrivalAt,knownThrough,language,removedReturn,parentReturn}'::text[]
   WHERE return_id = of_return;
@@ -103,6 +104,7 @@ BEGIN
     transit_crisis_country = NULL,
     transit_crisis_since = NULL
   WHERE return_id IN (of_return);
+  PERFORM public.erase_revealing_codes(ARRAY[of_return]);
   RETURN 'codes';
 END $$;
 REVOKE ALL ON FUNCTION unlink_case FROM PUBLIC;

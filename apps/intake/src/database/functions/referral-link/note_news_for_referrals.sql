@@ -1,4 +1,4 @@
--- Marks the matches of a return whose state or journey changed, so that intake tells their referrals.
+-- Marks the matches of a return whose state or journey changed, so that intake notifies their referrals.
 CREATE FUNCTION note_news_for_referrals() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

@@ -1,4 +1,4 @@
--- Has a return filled again after a revision, and matched again when it resumes.
+-- Queues a return to be filled from its referrals again after a revision, and matches it again when it resumes.
 CREATE FUNCTION recheck_referral_matches() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

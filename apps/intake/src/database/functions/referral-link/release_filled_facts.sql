@@ -1,4 +1,4 @@
--- When the last link of a return is erased, the filled facts stay and become the return's own.
+-- When the last link of a return is erased, the facts copied from the referral stay and become the return's own.
 CREATE FUNCTION release_filled_facts() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

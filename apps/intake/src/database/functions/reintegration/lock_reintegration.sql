@@ -1,5 +1,5 @@
--- Makes writers of a case's plans take turns, so that together they keep to the ceiling. It also fixes the funding terms,
--- and has the alerts checked. An erasure waits for the writer.
+-- Serialises the writers of a case's plans, so that together they stay within the ceiling. It also freezes the funding terms and schedules
+-- an alert check. An erasure waits for the writer.
 CREATE FUNCTION lock_reintegration(of_return uuid) RETURNS void
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE

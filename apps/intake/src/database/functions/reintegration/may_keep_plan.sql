@@ -1,4 +1,4 @@
--- Whether a partner may keep a plan on a case: it supports the case, or began a plan while it did. A bar or suspension ends both.
+-- Whether a partner may have a plan on a case: it supports the case, or began a plan while it did. A bar or suspension ends both.
 CREATE FUNCTION may_keep_plan(of_return uuid, partner text) RETURNS boolean
 LANGUAGE plpgsql STABLE SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

@@ -1,4 +1,4 @@
--- reintegration_sides() for the policies of a plan's records.
+-- Returns reintegration_sides() for a plan, for use in the policies of its records.
 CREATE FUNCTION plan_sides(of_plan uuid) RETURNS text[]
 LANGUAGE plpgsql STABLE SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

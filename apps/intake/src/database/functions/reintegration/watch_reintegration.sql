@@ -1,4 +1,4 @@
--- An arrival starts the plan's deadline. A new plan, visit or concern has the stored outcome refreshed.
+-- Starts the plan's deadline after an arrival. A new plan, visit or concern schedules a refresh of the stored outcome.
 CREATE FUNCTION watch_reintegration() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 BEGIN

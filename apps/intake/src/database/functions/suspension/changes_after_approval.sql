@@ -1,4 +1,4 @@
--- The first changes after an approval that could suspend it: a revision, a different review or rulebook, ended support and a stop.
+-- Returns the first changes after an approval that could suspend it: a revision, a different review or rulebook, ended support and a stop.
 -- suspension-cause.ts picks the one that did. They are read from the case's records, so older suspensions are explained too.
 CREATE FUNCTION changes_after_approval(a approval) RETURNS jsonb
 LANGUAGE plpgsql STABLE SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
@@ -6,6 +6,7 @@ DECLARE
   approved public.risk_review;
   previous public.risk_review;
   later public.risk_review;
+  decided public.return_revision;
   revised public.return_revision;
   changes jsonb;
 BEGIN
@@ -46,6 +47,9 @@ BEGIN
       LIMIT 1
     )
   );
+  IF later.overall_level <> approved.overall_level THEN
+    changes := changes || jsonb_build_object('level', jsonb_build_object('before', approved.overall_level, 'after', later.overall_level));
+  END IF;
   -- Compared with the review just before it: an earlier change of the rulebook left the result as it was.
   SELECT r.* INTO previous FROM public.risk_review r WHERE r.return_id = a.return_id AND r.version < later.version ORDER BY r.version DESC LIMIT 1;
   IF later.rulebook_digest <> previous.rulebook_digest THEN
@@ -58,9 +62,30 @@ BEGIN
   ORDER BY v.revision
   LIMIT 1;
   IF FOUND THEN
+    SELECT v.* INTO decided FROM public.return_revision v WHERE v.return_id = a.return_id AND v.revision = revised.revision - 1;
     changes := changes || jsonb_build_object(
+      'values',
+      (
+        SELECT jsonb_object_agg(key, jsonb_build_object('before', b.value, 'after', n.value))
+        FROM jsonb_each(decided.facts || jsonb_build_object('travelWindow', CASE WHEN decided.window_earliest IS NOT NULL
+            THEN jsonb_build_object('earliest', decided.window_earliest, 'latest', decided.window_latest) END)) b
+          FULL JOIN jsonb_each(revised.facts || jsonb_build_object('travelWindow', CASE WHEN revised.window_earliest IS NOT NULL
+            THEN jsonb_build_object('earliest', revised.window_earliest, 'latest', revised.window_latest) END)) n USING (key)
+        WHERE b.value IS DISTINCT FROM n.value
+      ),
       'facts',
       (SELECT t.payload -> 'changed' FROM public.act t WHERE t.return_id = a.return_id AND t.act_id = revised.act_id),
+      -- The daily check finds evidence that an earlier release still counted.
+      'isEvidenceOutdated',
+      EXISTS (
+        SELECT FROM public.return_revision b
+          JOIN public.act t ON t.act_id = revised.act_id AND t.recorded_by = 'system|ageing'
+        WHERE b.return_id = a.return_id
+          AND b.revision = revised.revision - 1
+          AND (
+            revised.facts @> '{"assessmentStatus": "outdated"}' OR NOT revised.evidence_ends ?& ARRAY(SELECT jsonb_object_keys(b.evidence_ends))
+          )
+      ),
       'adverse',
       ARRAY(
         SELECT DISTINCT e.kind FROM public.evidence e WHERE e.return_id = a.return_id AND e.revision = revised.revision AND e.outcome = 'adverse'

@@ -1,5 +1,5 @@
--- Holds related returns when a person is missing, overdue or dead, or was met without a recorded departure.
--- It judges the stored record in any order of arrival and holds once per ground.
+-- Holds related returns when a person is missing, overdue or dead, or was met without a recorded departure. It reads the stored records, so
+-- message order does not matter, and places one hold per ground.
 CREATE FUNCTION hold_for_whereabouts(of_return uuid, of_only uuid DEFAULT NULL::uuid) RETURNS SETOF uuid
 LANGUAGE plpgsql SECURITY DEFINER ROWS 10 SET search_path = public, pg_temp SET plan_cache_mode = force_generic_plan AS $$
 DECLARE

@@ -10,7 +10,7 @@ LANGUAGE sql STABLE AS $$
       ELSE current_setting('app.organisation', true)
     END
   ) || array_agg(role || '@' || left(encode(sha256(convert_to(current_setting('app.user_id', true), 'UTF8')), 'hex'), 16)) FILTER (
-    WHERE role = 'identifier'
+    WHERE role IN ('identifier', 'assessor')
   )
   FROM unnest(string_to_array(current_setting('app.roles', true), ',')) r (role)
 $$;

@@ -1,7 +1,10 @@
--- Refuses an alert addressed to a partner that is barred from its case.
+-- Refuses an alert addressed to a partner that is barred from its case, except a bare notice to delete its copy.
 CREATE FUNCTION refuse_barred_audience() RETURNS trigger
 LANGUAGE plpgsql SECURITY DEFINER SET search_path = public, pg_temp AS $$
 BEGIN
+  IF NEW.code = 'AL-15' AND NEW.reasons = '{handover-over}' AND NEW.country IS NULL AND jsonb_array_length(NEW.audience) = 1 THEN
+    RETURN NEW;
+  END IF;
   IF EXISTS (
     SELECT FROM public.case_bar b,
       jsonb_to_recordset(NEW.audience) AS e (role text, organisation text)

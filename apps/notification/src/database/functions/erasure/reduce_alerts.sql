@@ -6,6 +6,7 @@ BEGIN
     RAISE EXCEPTION 'only the service itself reduces alerts' USING ERRCODE = 'insufficient_privilege';
   END IF;
   DELETE FROM public.invited_now WHERE case_ref = ANY (refs);
+  DELETE FROM public.booked_departure WHERE case_ref = ANY (refs);
   DELETE FROM public.case_bar WHERE case_ref = ANY (refs);
   IF left_of_case = 'codes' THEN
     UPDATE public.alert SET said_again = NULL WHERE case_ref = ANY (refs) AND said_again IS NOT NULL;

@@ -21,6 +21,15 @@ BEGIN
       FROM public.alert_audience x
       WHERE x.alert_id = a.alert_id AND split_part(x.tag, '@', 1) IN ('partner-coordinator', 'partner-caseworker', 'leg-contact')
     );
+  UPDATE public.alert a
+  SET parties = ARRAY(
+    SELECT unnest(a.parties)
+    EXCEPT
+    SELECT split_part(x.tag, '@', 2)
+    FROM public.alert_audience x
+    WHERE x.alert_id = a.alert_id AND split_part(x.tag, '@', 1) IN ('partner-coordinator', 'partner-caseworker', 'leg-contact')
+  )
+  WHERE a.case_ref = ANY (refs) AND a.parties IS NOT NULL AND NOT (a.code = 'AL-15' AND 'handover-over' = ANY (a.reasons) AND a.state <> 'closed');
   DELETE FROM public.alert_audience x
   USING public.alert a
   WHERE a.case_ref = ANY (refs)

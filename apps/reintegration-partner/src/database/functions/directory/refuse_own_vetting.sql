@@ -1,9 +1,13 @@
--- Lets a partner add conflicts of interest to its own record, and change nothing else.
+-- Lets a partner add conflicts of interest and give its contact details, and change nothing else. Other triggers require a second person
+-- for the contact details of a partner that was vetted, so the partner may record a proposal for them.
 CREATE FUNCTION refuse_own_vetting() RETURNS trigger
 LANGUAGE plpgsql AS $$
 DECLARE
-  declared text[] := ARRAY['conflicts', 'conflict_declared_on', 'version', 'updated_at'];
+  declared text[] := ARRAY['conflicts', 'conflict_declared_on', 'contact_email', 'contact_phone', 'version', 'updated_at'];
 BEGIN
+  IF NEW.checked_by = own_account() AND NEW.proposed <> '{}' AND NEW.proposed - ARRAY['contactEmail', 'contactPhone'] = '{}' THEN
+    declared := declared || ARRAY['proposed', 'checked_by', 'checked_person'];
+  END IF;
   IF NOT (acts_for_the_system() OR has_role('operator'))
     AND current_user = 'reintegration_partner_app'
     AND (to_jsonb(NEW) - declared <> to_jsonb(OLD) - declared OR NOT NEW.conflicts @> OLD.conflicts)

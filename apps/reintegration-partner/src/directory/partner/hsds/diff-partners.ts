@@ -7,7 +7,7 @@ export type ServiceOfPartner = ExchangedService & { readonly partnerId: string }
 
 type ChangedService = ServiceOfPartner & { readonly isLowered?: boolean; readonly isClosing?: boolean };
 
-/** What the directory holds of the partners, places and services that a document names. */
+/** The directory's current data for the partners, places and services that a document names. */
 export interface KnownDirectory {
   readonly partners: readonly (Entry & { readonly hasVetting: boolean })[];
   readonly places: readonly PlaceOfPartner[];
@@ -18,11 +18,11 @@ export interface PartnerDifference {
   readonly partnerId: string;
   readonly name: string;
   readonly kind: 'new' | 'changed' | 'unchanged';
-  /** Fields, places and services that would be new or other than now. */
+  /** The fields, places and services that would be added or changed. */
   readonly changes: readonly string[];
 }
 
-/** Rows that are new or change, each whole. */
+/** The complete rows that are new or changed. */
 export interface DirectoryWrite {
   readonly partners: readonly Entry[];
   readonly places: readonly PlaceOfPartner[];
@@ -45,14 +45,14 @@ const indexed = <T>(items: readonly T[], keyOf: (item: T) => string): Map<string
 const labelKey = ({ partnerId, country, label }: PlaceOfPartner): string => `${partnerId} ${country} ${label}`;
 
 /**
- * Compares a document with the directory. What the document does not say stays as it is: an import adds and changes, it never
- * takes away. A partner that breaks a rule here is refused whole.
+ * Compares a document with the directory. An import adds and changes but never deletes, so omitted data stays. A partner that breaks a rule
+ * is refused entirely.
  */
 export function diffPartners(
   read: readonly { readonly pointer: string; readonly partner: ExchangedPartner }[],
   directory: KnownDirectory,
 ): Differences {
-  const known = new Known(directory);
+  const known = new DirectoryIndex(directory);
   const partners: PartnerDifference[] = [];
   const refused: DocumentProblem[] = [];
   const leftOut: DocumentProblem[] = [];
@@ -65,10 +65,17 @@ export function diffPartners(
     const services = known.changedServices(partner, refuse);
     refused.push(...problems);
     if (problems.length > 0) continue;
-    known.take(after);
+    known.reserveOrganisation(after);
     const wider = partner.services.filter((service) => known.addsGender(service)).map(({ code }) => code);
     if (wider.length > 0)
       leftOut.push({ pointer, rule: 'gender', detail: `no file adds a gender: ask the partner, and change ${wider.join(', ')} by hand` });
+    const larger = partner.services.filter((service) => known.raisesVettedCapacity(service)).map(({ code }) => code);
+    if (larger.length > 0)
+      leftOut.push({
+        pointer,
+        rule: 'capacity',
+        detail: `no file raises a vetted partner’s capacity: ask the partner, and change ${larger.join(', ')} by hand`,
+      });
     const fields = before === undefined ? [] : FIELDS.filter((field) => !isSame(before[field], after[field]));
     const changes = [...fields, ...places.map(({ label }) => `place ${label}`), ...services.map(({ code }) => code)];
     const kind = before === undefined ? 'new' : changes.length > 0 ? 'changed' : 'unchanged';
@@ -81,8 +88,8 @@ export function diffPartners(
 }
 
 /**
- * A file may be older than the partner's word that a house is mixed or closed, or have no term for it. Where the two agree on no gender,
- * nobody knows whom it takes: it closes until the partner says.
+ * Keeps the stored restrictions, because a file may predate the partner's statement that a shelter is mixed or closed, or be unable to
+ * express it. If the file and the directory list no gender in common, the service is closed until the partner clarifies whom it accepts.
  */
 function withRestrictions(given: ExchangedService, before: ExchangedService): ExchangedService {
   const agreed = given.genders.filter((gender) => before.genders.length === 0 || before.genders.includes(gender));
@@ -96,7 +103,7 @@ function withRestrictions(given: ExchangedService, before: ExchangedService): Ex
   };
 }
 
-class Known {
+class DirectoryIndex {
   private readonly partner: ReadonlyMap<string, KnownDirectory['partners'][number]>;
   private readonly organisation: Map<string, Entry>;
   private readonly place: ReadonlyMap<string, PlaceOfPartner>;
@@ -113,27 +120,29 @@ class Known {
     this.serviceAt = indexed(services, ({ placeId, code }) => `${placeId} ${code}`);
   }
 
-  /** No later partner of the same document can have its organisation. */
-  take(entry: Entry): void {
+  /** Reserves the entry's organisation, so that no later partner in the document can use it. */
+  reserveOrganisation(entry: Entry): void {
     this.organisation.set(entry.organisation, entry);
   }
 
-  /** Whose users belong to a partner, and whether it has any, is settled when it is taken in. */
+  /** A partner's organisation, and whether it has accounts, are fixed when it is first imported. */
   entry({ places: _, services: __, ...given }: ExchangedPartner, refuse: Refuse): { before: Entry | undefined; after: Entry } {
     const before = this.partner.get(given.partnerId);
     if (before === undefined) {
       if (this.organisation.has(given.organisation)) refuse('organisation-taken', `${given.organisation} is another partner`);
       return { before, after: given };
     }
-    const speaks = given.languages.length === 0 || isSame(given.languages, sorted(before.languages)) ? before.languages : given.languages;
+    const languages =
+      given.languages.length === 0 || isSame(given.languages, sorted(before.languages)) ? before.languages : given.languages;
     const contact = {
       contactEmail: given.contactEmail ?? before.contactEmail,
       contactPhone: given.contactPhone ?? before.contactPhone,
     };
-    // One that is being vetted anew may look after people still, and raise its alarms by links that a new address would end.
+    // Refuses new contact details for a partner with a vetting. Even while it is vetted again, it may still look after people, and a new
+    // address would invalidate the links through which it raises alarms.
     if (before.hasVetting && !isSame(contact, { contactEmail: before.contactEmail, contactPhone: before.contactPhone }))
       refuse('takes-two', 'two operators say where requests to a vetted partner go');
-    return { before, after: { ...before, ...contact, name: given.name, languages: speaks } };
+    return { before, after: { ...before, ...contact, name: given.name, languages } };
   }
 
   changedPlaces({ partnerId, places }: ExchangedPartner, refuse: Refuse): PlaceOfPartner[] {
@@ -143,17 +152,19 @@ class Known {
       if (named.has(labelKey(place))) refuse('place-exists', `two places are called ${given.label}: give each a name of its own`);
       named.add(labelKey(place));
       const before = this.place.get(given.placeId);
-      const twin = this.labelled.get(labelKey(place));
+      const sameLabel = this.labelled.get(labelKey(place));
       if (before !== undefined && before.partnerId !== partnerId) refuse('taken', `${given.placeId} is a place of another partner`);
-      // Its premises, which no file names, would stay in the other country: near no place of risk.
+      // Refuses to move a place to another country. Files contain no premises, so the stored premises would remain in the old country and
+      // never match a place of risk.
       if (before !== undefined && before.country !== given.country) refuse('place', `${given.label} is a place in another country`);
-      if (twin !== undefined && twin.placeId !== given.placeId) refuse('place-exists', `${given.label} is there under another id`);
-      const essence = ({ country, regions, label }: ExchangedPlace): unknown[] => [country, sorted(regions), label];
-      return before !== undefined && isSame(essence(before), essence(given)) ? [] : [place];
+      if (sameLabel !== undefined && sameLabel.placeId !== given.placeId)
+        refuse('place-exists', `${given.label} is there under another id`);
+      const comparedFields = ({ country, regions, label }: ExchangedPlace): unknown[] => [country, sorted(regions), label];
+      return before !== undefined && isSame(comparedFields(before), comparedFields(given)) ? [] : [place];
     });
   }
 
-  /** A service that was entered by hand at the same place is the same one, whatever its id. */
+  /** Finds the stored service by place and code first, so that a service entered by hand matches whatever its id. */
   private serviceOf({ placeId, code, serviceId }: ExchangedService): KnownDirectory['services'][number] | undefined {
     return this.serviceAt.get(`${placeId} ${code}`) ?? this.service.get(serviceId);
   }
@@ -163,21 +174,30 @@ class Known {
     return given.genders.some((gender) => !genders.includes(gender));
   }
 
+  /**
+   * Whether the file would raise a vetted partner's capacity. A file has no date, so its higher number may predate the partner's statement
+   * that it has fewer places.
+   */
+  raisesVettedCapacity(given: ExchangedService): boolean {
+    const before = this.serviceOf(given);
+    return before !== undefined && given.places > before.places && this.partner.get(before.partnerId)?.hasVetting === true;
+  }
+
   changedServices({ partnerId, services }: ExchangedPartner, refuse: Refuse): ChangedService[] {
     return services.flatMap((given) => {
       const before = this.serviceOf(given);
       if (before === undefined) return [{ ...given, partnerId }];
       if (before.partnerId !== partnerId || before.placeId !== given.placeId || before.code !== given.code)
         refuse('taken', `${given.serviceId} is another service`);
-      const essence = ({ places, genders, mixed, excludes, active }: ExchangedService): unknown[] => [
+      const comparedFields = ({ places, genders, mixed, excludes, active }: ExchangedService): unknown[] => [
         places,
         sorted(genders),
         mixed,
         sorted(excludes),
         active,
       ];
-      const after = withRestrictions(given, before);
-      if (isSame(essence(before), essence(after))) return [];
+      const after = { ...withRestrictions(given, before), places: this.raisesVettedCapacity(given) ? before.places : given.places };
+      if (isSame(comparedFields(before), comparedFields(after))) return [];
       if (given.places < before.held) refuse('capacity-below-held', `${String(before.held)} places of ${given.code} are held`);
       return [
         {

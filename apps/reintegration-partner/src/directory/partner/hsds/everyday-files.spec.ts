@@ -64,7 +64,7 @@ test.each(csvVariants(organizations, { keywords: ['id'] }))('a package with %s r
   expect(await partnersIn(Buffer.from(zipSync({ ...PACKAGE, 'organizations.csv': table })))).toEqual(PARTNERS);
 });
 
-test('whatever is left out of a contact is listed', async () => {
+test('the import reports every contact detail that it skips', async () => {
   const phones = [
     { number: 'ask at the door' },
     { number: '+355 4 2000999', type: 'fax' },
@@ -80,7 +80,7 @@ test('whatever is left out of a contact is listed', async () => {
   ]);
 });
 
-test('no cell of an exported package is a formula, and it reads back unchanged', async () => {
+test('an exported package has no formula cells and reads back unchanged', async () => {
   const partners = [partnerOf(1, '=SUM(1;2) Aid'), partnerOf(4, "'@home")];
   const file = writePackage(partners.map(writeOrganization));
   const tables = Object.entries(unzipSync(file)).filter(([name]) => name.endsWith('.csv'));

@@ -1,8 +1,9 @@
 import type { ServiceCode } from '@safeguard/contracts';
 
 /**
- * What of a partner is exchanged with other directories: who it is, where it serves and what it offers. Never exchanged: vetting and
- * declarations (a file vets nobody), competences (a public list of them endangers people), addresses and towns of shelters.
+ * The partner data that is exchanged with other directories: identity, areas served and services. Vetting and declarations are left out,
+ * because a file cannot vet anyone. Competences are left out, because a public list would endanger people. So are the addresses and towns
+ * of shelters.
  */
 export interface ExchangedPartner {
   readonly partnerId: string;
@@ -35,14 +36,14 @@ export interface ExchangedService {
   readonly active: boolean;
 }
 
-/** Names under which our own data stand in a document of Open Referral HSDS 3. */
+/** The names under which our own data appears in an Open Referral HSDS 3 document. */
 export const HSDS = {
   version: '3.0',
   /** `identifier_scheme` of an organisation id, and `taxonomy` of the terms below. */
   scheme: 'return-safeguard',
   countryScheme: 'ISO 3166-1',
   regionScheme: 'ISO 3166-2',
-  /** Terms on a service: `SV-xx` with the capacity as value, and these. */
+  /** Taxonomy terms on a service, besides `SV-xx`, whose value is the capacity. */
   gender: 'gender',
   mixed: 'mixed-shelter',
   excludes: 'excludes',

@@ -1,19 +1,19 @@
 import { isStandardUuid } from '@safeguard/contracts';
 import { checkLimit } from './import-limits.js';
 
-/** Where a document breaks which rule: the pointer names the place as JSON does. */
+/** A rule violation in a document, located by a JSON pointer. */
 export interface DocumentProblem {
   readonly pointer: string;
   readonly rule: string;
   readonly detail: string;
 }
 
-/** Nothing of a directory entry holds more members. */
-const MOST_ITEMS = 3_000;
-/** A text this many times too long is not tidied to see whether it fits then: that costs far more memory than the text. */
-const MOST_PADDING = 10;
+/** The maximum number of items in any list of a directory entry. */
+const MAX_ITEMS = 3_000;
+/** A text that is this many times too long is refused without being normalised, which would take far more memory than the text. */
+const MAX_PADDING_FACTOR = 10;
 
-/** A record of the document, read member by member; what breaks a rule is noted and reads as absent. */
+/** Reads one record of the document, field by field. A field that breaks a rule is reported and treated as absent. */
 export class Fields {
   private readonly members: Readonly<Record<string, unknown>>;
 
@@ -39,14 +39,14 @@ export class Fields {
     return '';
   }
 
-  /** A text on one line; '' when there is none. */
-  text(name: string, most: number): string {
+  /** Returns a single-line text, or '' if there is none. */
+  text(name: string, max: number): string {
     const given = this.members[name];
     if (given === undefined || given === null) return '';
     const value = typeof given === 'number' ? String(given) : given;
-    const text = typeof value === 'string' && value.length <= most * MOST_PADDING ? value.replace(/\s+/g, ' ').trim() : null;
-    if (text !== null && text.length <= most && !/\p{Cc}/u.test(text)) return text.normalize('NFC');
-    this.refuse(name, 'text', `must be a text of at most ${String(most)} characters`);
+    const text = typeof value === 'string' && value.length <= max * MAX_PADDING_FACTOR ? value.replace(/\s+/g, ' ').trim() : null;
+    if (text !== null && text.length <= max && !/\p{Cc}/u.test(text)) return text.normalize('NFC');
+    this.refuse(name, 'text', `must be a text of at most ${String(max)} characters`);
     return '';
   }
 
@@ -55,11 +55,11 @@ export class Fields {
     return value === undefined || value === null ? null : new Fields(value, `${this.pointer}/${name}`, this.problems);
   }
 
-  list(name: string, most = MOST_ITEMS): Fields[] {
+  list(name: string, max = MAX_ITEMS): Fields[] {
     const value = this.members[name];
     if (value === undefined || value === null) return [];
-    if (!Array.isArray(value) || value.length > most) {
-      this.refuse(name, 'list', `must be a list of at most ${String(most)}`);
+    if (!Array.isArray(value) || value.length > max) {
+      this.refuse(name, 'list', `must be a list of at most ${String(max)}`);
       return [];
     }
     return value.map((item, index) => new Fields(item, `${this.pointer}/${name}/${String(index)}`, this.problems));

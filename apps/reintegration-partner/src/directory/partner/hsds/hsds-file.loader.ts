@@ -1,25 +1,22 @@
-import { isUtf8 } from 'node:buffer';
 import { Readable } from 'node:stream';
 import { Problem, readJson } from '@safeguard/platform';
 import { decodeText, RefusedTable } from '@safeguard/uploads';
 import type { DocumentProblem } from './fields.js';
-import { isPackage, readPackage } from './hsds-package.loader.js';
+import { isPackage, readPackage, unreadableText } from './hsds-package.loader.js';
 import { checkLimit, OversizedFile } from './import-limits.js';
 import { readOrganizations } from './read-organizations.js';
 import type { ReadOrganizations } from './read-organizations.js';
 
 const [QUOTE, BACKSLASH, COMMA, COLON, LIST, LIST_END, OBJECT, OBJECT_END] = Buffer.from('"\\,:[]{}');
 
-/** Windows editors save JSON with a byte order mark, or as UTF-16. JSON allows no code page. */
-async function inUtf8(bytes: Buffer): Promise<Buffer> {
-  if (isUtf8(bytes) && bytes[0] !== 0xef && !bytes.subarray(0, 2).includes(0)) return bytes;
+async function inUtf8(bytes: Buffer, encoding: string | undefined): Promise<Buffer> {
   const parts: Buffer[] = [];
-  for await (const text of decodeText(Readable.from([bytes]), { encoding: 'utf-8' })) parts.push(Buffer.from(text));
+  for await (const text of decodeText(Readable.from([bytes]), { encoding })) parts.push(Buffer.from(text));
   return Buffer.concat(parts);
 }
 
-function jsonIn(json: Buffer): unknown {
-  checkParts(json);
+function parseJsonFile(json: Buffer): unknown {
+  checkJsonLimits(json);
   try {
     return readJson(json);
   } catch (error) {
@@ -29,20 +26,25 @@ function jsonIn(json: Buffer): unknown {
   }
 }
 
-/** Organisations of a file in either form. One beyond a limit is `too-large` 413: nothing of it is taken. */
-export async function readHsdsFile(bytes: Buffer): Promise<ReadOrganizations> {
+/** Reads the organisations of a JSON file or a package. A file that exceeds a limit is refused entirely with `too-large` (413). */
+export async function readHsdsFile(bytes: Buffer, encoding?: string): Promise<ReadOrganizations> {
   const leftOut: DocumentProblem[] = [];
   try {
-    const read = readOrganizations(isPackage(bytes) ? await readPackage(bytes, leftOut) : jsonIn(await inUtf8(bytes)));
+    const read = readOrganizations(
+      isPackage(bytes) ? await readPackage(bytes, leftOut, encoding) : parseJsonFile(await inUtf8(bytes, encoding)),
+    );
     return { ...read, leftOut: [...leftOut, ...read.leftOut] };
   } catch (error) {
-    if (error instanceof RefusedTable) throw new Problem('unreadable-body', 400, 'The file is not valid UTF-8. Save it as UTF-8.');
+    if (error instanceof RefusedTable) throw unreadableText('The file cannot be read', error);
     throw error instanceof OversizedFile ? new Problem('too-large', 413, error.message) : error;
   }
 }
 
-/** What JSON is built of costs far more memory than its text, and most where it stands side by side: `readJson` holds that twice more. */
-function checkParts(json: Buffer): void {
+/**
+ * Checks limits on the JSON's structure before parsing. Parsed values take far more memory than their text, especially sibling values, of
+ * which `readJson` holds two more copies.
+ */
+function checkJsonLimits(json: Buffer): void {
   const around: number[] = [];
   const names = new Set<string>();
   let [parts, members, inString, partAt] = [0, 0, false, 0];

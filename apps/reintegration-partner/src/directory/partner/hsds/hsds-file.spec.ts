@@ -10,8 +10,8 @@ const times = <T>(count: number, item: T): T[] => Array<T>(count).fill(item);
 const zip = (tables: Record<string, string>, level: 0 | 1 = 0): Buffer =>
   Buffer.from(zipSync(Object.fromEntries(Object.entries(tables).map(([name, text]) => [`${name}.csv`, strToU8(text)])), { level }));
 
-/** The last file of the ZIP says that it has this size. */
-function stating(size: number, file: Buffer): Buffer {
+/** Sets the declared size of the last file in the ZIP. */
+function withDeclaredSize(size: number, file: Buffer): Buffer {
   file.writeUInt32LE(size, file.lastIndexOf('PK\u0001\u0002') + 24);
   return file;
 }
@@ -40,7 +40,7 @@ function manyRegions(): Buffer {
 }
 
 test.each<[string, () => Buffer]>([
-  ['bytes unpacked', () => stating(40 * 1024 * 1024, zip({ organizations: 'id\n', phones: 'id\n' }))],
+  ['bytes unpacked', () => withDeclaredSize(40 * 1024 * 1024, zip({ organizations: 'id\n', phones: 'id\n' }, 1))],
   ['lines', () => zip({ organizations: `id${'\n'.repeat(160_000)}`, phones: `id${'\r'.repeat(160_000)}` })],
   ['cells', () => zip({ organizations: `id\n${','.repeat(3_000_000)}` })],
   ['columns in a table', () => zip({ organizations: `id${columns(200)}\n` })],
@@ -57,9 +57,9 @@ test.each<[string, () => Buffer]>([
 });
 
 test.each<[string, () => Buffer]>([
-  ['phones.csv twice', () => stating(2 ** 30, zip({ 'a/phones': 'id\n', 'b/phones': 'id\n' }))],
-  ['no readable ZIP', () => stating(5, zip({ organizations: `id\n${'a\n'.repeat(1_000)}` }, 1))],
-])('a package is not unpacked further: %s', async (detail, file) => {
+  ['phones.csv twice', () => withDeclaredSize(2 ** 30, zip({ 'a/phones': 'id\n', 'b/phones': 'id\n' }, 1))],
+  ['no readable ZIP', () => withDeclaredSize(5, zip({ organizations: `id\n${'a\n'.repeat(1_000)}` }, 1))],
+])('stops unpacking a package: %s', async (detail, file) => {
   await expect(readHsdsFile(file())).rejects.toEqual(expect.objectContaining({ status: 400, message: expect.stringContaining(detail) }));
 });
 
@@ -67,7 +67,7 @@ test('columns that are not read are not kept', async () => {
   expect(await readPackage(zip({ organizations: 'id,description\na,b\n' }))).toEqual([expect.not.objectContaining({ description: 'b' })]);
 });
 
-test('a text is measured before it is tidied, with room for padding', async () => {
+test("checks a text's length before normalising it, with room for padding", async () => {
   const padded = (spaces: number) => readHsdsFile(json({ id, name: `Casa${' '.repeat(spaces)}Mare` }));
   expect(await padded(500)).toMatchObject({ partners: [{ partner: { name: 'Casa Mare' } }] });
   expect(await padded(5_000)).toMatchObject({ partners: [], refused: [{ pointer: '#/name', rule: 'text' }, { rule: 'required' }] });

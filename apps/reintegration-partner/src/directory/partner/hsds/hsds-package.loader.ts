@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { Problem } from '@safeguard/platform';
-import { readTable, RefusedTable, unpackEntry, writeCsv, zipEntries } from '@safeguard/uploads';
+import { readTable, RefusedTable, writeCsv, zipEntries } from '@safeguard/uploads';
 import { textKey } from '@safeguard/values';
 import { strToU8, zipSync } from 'fflate';
 import { HSDS } from './exchanged-partner.js';
@@ -11,18 +12,28 @@ import type { Row } from './package-tables.js';
 
 const [CR, LF] = Buffer.from('\r\n');
 const [COMMA, SEMICOLON, TAB, BAR] = Buffer.from(',;\t|');
+const MAX_FILES = 10_000;
 const LARGEST_ROW = 1024 * 1024;
 const unreadable = (detail: string): Problem => new Problem('unreadable-body', 400, detail);
+
+/** Reports a wrong encoding as an error of the `encoding` parameter, so that a client can ask the user for the encoding. */
+export const unreadableText = (what: string, { rule, detail }: RefusedTable): Problem =>
+  new Problem(
+    'unreadable-body',
+    400,
+    `${what}: ${detail}.`,
+    rule === 'encoding' ? { errors: [{ pointer: '?encoding', rule, detail }] } : {},
+  );
 
 /** Whether these are the first bytes of a ZIP file. */
 export const isPackage = (bytes: Buffer): boolean => bytes.subarray(0, 4).equals(Buffer.from('PK\u0003\u0004', 'latin1'));
 
-/** Organisations of a tabular data package of HSDS 3.0, zipped; the files may lie in a folder. */
-export async function readPackage(bytes: Buffer, leftOut: DocumentProblem[] = []): Promise<object[]> {
+/** Reads the organisations of a zipped HSDS 3.0 tabular data package. The files may be inside a folder. */
+export async function readPackage(bytes: Buffer, leftOut: DocumentProblem[] = [], encoding?: string): Promise<object[]> {
   const tables = new Map<string, readonly Row[]>();
-  const contents = unzipped(bytes);
+  const contents = await unzipped(bytes);
   checkCells(contents.values());
-  for (const [name, content] of contents) tables.set(name, await rowsOf(name, content, leftOut));
+  for (const [name, content] of contents) tables.set(name, await rowsOf(name, content, leftOut, encoding));
   if (!tables.has('organizations')) throw unreadable('The package holds no organizations.csv.');
   for (const { table, count } of orphansIn(tables))
     leftOut.push({
@@ -35,16 +46,16 @@ export async function readPackage(bytes: Buffer, leftOut: DocumentProblem[] = []
 
 const tableOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1).replace(/\.csv$/i, '').toLowerCase(); // prettier-ignore
 
-function unzipped(bytes: Buffer): Map<string, Buffer> {
+async function unzipped(bytes: Buffer): Promise<Map<string, Buffer>> {
   const contents = new Map<string, Buffer>();
   let unpacked = 0;
   try {
-    for (const entry of zipEntries(bytes, Error)) {
+    for (const entry of await zipEntries(bytes, Error, MAX_FILES)) {
       const name = tableOf(entry.name);
       if (!/\.csv$/i.test(entry.name) || !READ_COLUMNS.has(name)) continue;
       if (contents.has(name)) throw unreadable(`The package holds ${name}.csv twice.`);
       checkLimit('bytes unpacked', (unpacked += entry.size));
-      contents.set(name, unpackEntry(bytes, entry));
+      contents.set(name, await buffer(entry.content()));
     }
   } catch (error) {
     throw error instanceof Problem || error instanceof OversizedFile ? error : unreadable('The file is no readable ZIP.');
@@ -52,7 +63,7 @@ function unzipped(bytes: Buffer): Map<string, Buffer> {
   return contents;
 }
 
-/** Counted on the bytes: the parser passes over blank lines, and separators do not count towards its size of a row. */
+/** Counts lines and cells in the raw bytes, because the parser skips blank lines and excludes separators from its row size. */
 function checkCells(contents: Iterable<Buffer>): void {
   let [lines, commas] = [0, 0];
   for (const content of contents) {
@@ -66,7 +77,7 @@ function checkCells(contents: Iterable<Buffer>): void {
   checkLimit('cells', lines + commas);
 }
 
-async function rowsOf(name: string, content: Buffer, leftOut: DocumentProblem[]): Promise<Row[]> {
+async function rowsOf(name: string, content: Buffer, leftOut: DocumentProblem[], encoding?: string): Promise<Row[]> {
   const known = new Map((READ_COLUMNS.get(name) ?? []).map((column) => [textKey(column), column]));
   const columnOf = (title: string): string | undefined => (title.length > 100 ? undefined : known.get(textKey(title)));
   const headerScore = (cells: readonly string[]): number => cells.filter((cell) => columnOf(cell) !== undefined).length;
@@ -76,6 +87,7 @@ async function rowsOf(name: string, content: Buffer, leftOut: DocumentProblem[])
   try {
     for await (const part of readTable(Readable.from([content]), {
       format: 'csv',
+      encoding,
       headerScore,
       strictQuotes: true,
       limits: { rowBytes: LARGEST_ROW },
@@ -90,7 +102,7 @@ async function rowsOf(name: string, content: Buffer, leftOut: DocumentProblem[])
         if (cells.length < width || cells.slice(columns.length).some((cell) => cell.trim() !== ''))
           throw new RefusedTable('csv', `it has ${String(cells.length)} columns, not ${String(columns.length)} as the header has`, number);
         const row: Record<string, string> = {};
-        // Ids join the tables, so they must be equal to the letter.
+        // Ids join the tables, so they are normalised to match exactly.
         for (const [index, column] of columns.entries())
           if (column !== undefined)
             row[column] = /(^|_)id$/.test(column) ? (cells[index] ?? '').trim().toLowerCase() : (cells[index] ?? '');
@@ -102,12 +114,12 @@ async function rowsOf(name: string, content: Buffer, leftOut: DocumentProblem[])
     if (error.rule === 'empty') return [];
     if (error.detail.startsWith('a row is larger'))
       throw new OversizedFile(`${name}.csv holds a row of more than ${String(LARGEST_ROW)} bytes.`);
-    throw unreadable(`${name}.csv is no readable CSV${error.row === undefined ? '' : ` in row ${String(error.row)}`}: ${error.detail}.`);
+    throw unreadableText(`${name}.csv is no readable CSV${error.row === undefined ? '' : ` in row ${String(error.row)}`}`, error);
   }
   return rows;
 }
 
-/** The same organisations as a package: a file a table, and `datapackage.json` that says what they hold. */
+/** Writes organisations as a package, with one file per table and a `datapackage.json` that describes them. */
 export function writePackage(organizations: readonly object[]): Buffer {
   const tables = tablesOf(organizations);
   const files = [...tables].map(([name, rows]) => {

@@ -1,5 +1,7 @@
-/** What a file may hold in all. A few hundred bytes of ZIP can ask for gigabytes, so each is counted before it is built. */
-export const MOST = {
+/**
+ * The import limits for one file. A few hundred bytes of ZIP can expand to gigabytes, so each limit is checked before the data is built.
+ */
+export const IMPORT_LIMITS = {
   'bytes unpacked': 40 * 1024 * 1024,
   lines: 300_000,
   cells: 3_000_000,
@@ -13,9 +15,9 @@ export const MOST = {
   'entries that break a rule or are left out': 100_000,
 } as const;
 
-/** Refuses the file as a whole. */
+/** Thrown when a file exceeds a limit. The whole file is refused. */
 export class OversizedFile extends Error {}
 
-export function checkLimit(what: keyof typeof MOST, count: number): void {
-  if (count > MOST[what]) throw new OversizedFile(`The file holds more than ${String(MOST[what])} ${what}.`);
+export function checkLimit(what: keyof typeof IMPORT_LIMITS, count: number): void {
+  if (count > IMPORT_LIMITS[what]) throw new OversizedFile(`The file holds more than ${String(IMPORT_LIMITS[what])} ${what}.`);
 }

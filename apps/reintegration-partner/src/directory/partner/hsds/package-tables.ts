@@ -1,18 +1,18 @@
 import { checkLimit } from './import-limits.js';
 
-/** Tables of an HSDS package by the name of their file without `.csv`, each row by its columns. */
+/** The tables of an HSDS package, keyed by file name without `.csv`. Each row is keyed by column. */
 export type Tables = ReadonlyMap<string, readonly Row[]>;
 export type Row = Readonly<Record<string, string>>;
 
 interface Relation {
-  /** Member of the nested form. */
+  /** The property name in the nested JSON form. */
   readonly member: string;
   readonly table: string;
-  /** Column with the id of the other row. */
+  /** The column that holds the id of the related row. */
   readonly by: string;
 }
 
-/** Rows that name their owner, as far as this directory reads them. */
+/** The child tables that this directory reads. Their rows refer to their owner. */
 const OWNED: Readonly<Record<string, readonly Relation[]>> = {
   organizations: [
     { member: 'organization_identifiers', table: 'organization_identifiers', by: 'organization_id' },
@@ -31,12 +31,15 @@ const OWNED: Readonly<Record<string, readonly Relation[]>> = {
     { member: 'attributes', table: 'attributes', by: 'link_id' },
   ],
 };
-/** Rows that are named by another. */
-const NAMED: Readonly<Record<string, Relation>> = {
+/** The tables whose rows are referenced by another row. */
+const REFERENCED: Readonly<Record<string, Relation>> = {
   service_at_location: { member: 'location', table: 'locations', by: 'location_id' },
   attributes: { member: 'taxonomy_term', table: 'taxonomy_terms', by: 'taxonomy_term_id' },
 };
-/** All that `readOrganizations` and the relations ask for. The rest is not kept: it is most of a real package, and of its memory. */
+/**
+ * The columns that `readOrganizations` and the relations need. The others are dropped, because they make up most of a real package's
+ * memory.
+ */
 export const READ_COLUMNS: ReadonlyMap<string, readonly string[]> = new Map([
   ['organizations', ['id', 'name', 'email']],
   ['organization_identifiers', ['organization_id', 'identifier_scheme', 'identifier_type', 'identifier']],
@@ -61,21 +64,21 @@ export function nestTables(tables: Tables): object[] {
   };
   const count = joinCounter();
   const nest = (table: string, row: Row): object => {
-    const named = NAMED[table];
-    const [other] = named === undefined ? [] : rowsOf(named.table, 'id', row[named.by] ?? '');
+    const referenced = REFERENCED[table];
+    const [other] = referenced === undefined ? [] : rowsOf(referenced.table, 'id', row[referenced.by] ?? '');
     count(row, other);
     const members = (OWNED[table] ?? []).map((each): [string, unknown] => [
       each.member,
       rowsOf(each.table, each.by, row['id'] ?? '').map((owned) => nest(each.table, owned)),
     ]);
-    if (named !== undefined) members.push([named.member, other]);
-    // Not spread: that takes several times the memory for each row.
+    if (referenced !== undefined) members.push([referenced.member, other]);
+    // Avoids spread syntax, which takes several times the memory for each row.
     return members.length === 0 ? row : Object.assign({}, row, Object.fromEntries(members));
   };
   return (tables.get('organizations') ?? []).map((row) => nest('organizations', row));
 }
 
-/** Places and services that name no organisation of the package, and so are not read. */
+/** Counts the places and services that name no organisation in the package, and so are not read. */
 export function orphansIn(tables: Tables): { readonly table: string; readonly count: number }[] {
   const organizations = new Set(tables.get('organizations')?.map((row) => row['id']));
   return ['locations', 'services']
@@ -83,11 +86,11 @@ export function orphansIn(tables: Tables): { readonly table: string; readonly co
     .filter(({ count }) => count > 0);
 }
 
-/** Rows that share an id each get all rows that name it, and a named row is read for each that names it: a join multiplies. */
-function joinCounter(): (row: Row, named: Row | undefined) => void {
+/** Limits the size of the join. Rows that share an id each get all its children, and a referenced row is read once per reference. */
+function joinCounter(): (row: Row, referenced: Row | undefined) => void {
   let [rows, characters] = [0, 0];
-  return (row, named = {}) => {
-    for (const value of [...Object.values(row), ...Object.values(named)]) characters += value.length + 1;
+  return (row, referenced = {}) => {
+    for (const value of [...Object.values(row), ...Object.values(referenced)]) characters += value.length + 1;
     checkLimit('rows once its tables are joined', (rows += 1));
     checkLimit('characters once its tables are joined', characters);
   };
@@ -104,24 +107,24 @@ function groupedBy(rows: readonly Row[], column: string): ReadonlyMap<string, re
   return groups;
 }
 
-/** The same the other way round. */
+/** Flattens organisations into tables. It is the inverse of `nestTables`. */
 export function tablesOf(organizations: readonly object[]): Tables {
   const tables = new Map<string, Map<string, Row>>();
   const put = (table: string, record: Readonly<Record<string, unknown>>, owner: Row): void => {
-    const [owned, named] = [OWNED[table] ?? [], NAMED[table]];
-    const members = [...owned.map(({ member }) => member), ...(named === undefined ? [] : [named.member])];
+    const [owned, referenced] = [OWNED[table] ?? [], REFERENCED[table]];
+    const members = [...owned.map(({ member }) => member), ...(referenced === undefined ? [] : [referenced.member])];
     const own = Object.entries(record).filter(([name]) => !members.includes(name));
-    const other = named === undefined ? undefined : (record[named.member] as Readonly<Record<string, unknown>> | undefined);
+    const other = referenced === undefined ? undefined : (record[referenced.member] as Readonly<Record<string, unknown>> | undefined);
     const row = {
       ...Object.fromEntries(own.map(([name, value]) => [name, String(value)])),
       ...owner,
-      ...(named === undefined || other === undefined ? {} : { [named.by]: String(other['id']) }),
+      ...(referenced === undefined || other === undefined ? {} : { [referenced.by]: String(other['id']) }),
     };
     const rows = tables.get(table) ?? new Map<string, Row>();
     tables.set(table, rows);
-    // Who is named is there already, or is written once.
+    // A referenced row is written only if it is not there yet.
     if (!rows.has(String(record['id'])) || Object.keys(owner).length > 0) rows.set(String(record['id']), row);
-    if (named !== undefined && other !== undefined) put(named.table, other, {});
+    if (referenced !== undefined && other !== undefined) put(referenced.table, other, {});
     for (const { member, table: below, by } of owned) {
       for (const each of (record[member] ?? []) as readonly Readonly<Record<string, unknown>>[])
         put(below, each, { [by]: String(record['id']) });

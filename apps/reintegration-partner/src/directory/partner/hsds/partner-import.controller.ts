@@ -1,23 +1,26 @@
 import { Readable } from 'node:stream';
 import { Body, Controller, Get, Header, HttpCode, Param, Post, Query } from '@nestjs/common';
-import { ApiBody, ApiConsumes, ApiCreatedResponse, ApiOkResponse, ApiProduces, ApiTags } from '@nestjs/swagger';
+import { ApiBody, ApiConsumes, ApiCreatedResponse, ApiOkResponse, ApiProduces } from '@nestjs/swagger';
 import { Allows, CurrentCaller } from '@safeguard/identity';
 import type { Caller } from '@safeguard/identity';
 import { Idempotent } from '@safeguard/persistence';
 import { ApiProblems, Problem, UuidPipe } from '@safeguard/platform';
+import { EncodingQuery } from '@safeguard/uploads';
 import { AppliedImportDto, ExportPageDto, ExportQuery, PackageQuery, PartnerImportDto, partnerImportView } from './partner-import.dto.js';
 import { PartnerImportService } from './partner-import.service.js';
 
-/** The type of a file whose form its content says; `application/json` is read as a record of this API. */
+/** Files are sent as octet streams and recognised by their content, because `application/json` would be parsed as an API request. */
 export const PARTNER_FILE = { url: '/api/partners/imports', contentTypes: ['application/octet-stream'], limitBytes: 16 * 1024 * 1024 };
 
-/** The directory in the form of Open Referral HSDS 3.0. */
-@ApiTags('partners')
+/** Imports and exports the directory as Open Referral HSDS 3.0. */
 @Controller('api/partners')
 export class PartnerImportController {
   constructor(private readonly imports: PartnerImportService) {}
 
-  /** Organisations with locations and services, to be kept or sent to another directory. Vetting, conflicts and addresses stay here. */
+  /**
+   * Exports organisations with their locations and services, for archiving or another directory. Vetting, conflicts and addresses are not
+   * exported.
+   */
   @Get('export')
   @Allows('partner.exchange')
   @ApiOkResponse({ type: ExportPageDto })
@@ -26,7 +29,7 @@ export class PartnerImportController {
     return this.imports.export(caller, query);
   }
 
-  /** The same as a tabular data package: a ZIP with a CSV file a table. All of it at once. */
+  /** Exports the whole directory at once as a tabular data package: a ZIP with one CSV file per table. */
   @Get('export/package')
   @Allows('partner.exchange')
   @Header('content-type', 'application/zip')
@@ -47,12 +50,12 @@ export class PartnerImportController {
   @ApiBody({ schema: { type: 'string', format: 'binary' } })
   @ApiCreatedResponse({ type: PartnerImportDto })
   @ApiProblems('unreadable-body', 'invalid-fields', 'too-large', 'unsupported-media-type', 'service-unavailable')
-  async preview(@CurrentCaller() caller: Caller, @Body() file: unknown): Promise<PartnerImportDto> {
+  async preview(@CurrentCaller() caller: Caller, @Query() { encoding }: EncodingQuery, @Body() file: unknown): Promise<PartnerImportDto> {
     if (!(file instanceof Readable)) throw new Problem('unsupported-media-type', 415, 'Send the file as application/octet-stream.');
-    return partnerImportView(await this.imports.preview(caller, file as AsyncIterable<Uint8Array>));
+    return partnerImportView(await this.imports.preview(caller, file as AsyncIterable<Uint8Array>, encoding));
   }
 
-  /** The preview again, against the directory as it is now. */
+  /** Returns the preview again, compared with the current directory. */
   @Get('imports/:importId')
   @Allows('partner.exchange')
   @ApiOkResponse({ type: PartnerImportDto })
@@ -61,7 +64,7 @@ export class PartnerImportController {
     return partnerImportView(await this.imports.read(caller, importId));
   }
 
-  /** Applies it: every organisation that is not refused, or nothing. New partners are invited and wait for their vetting. */
+  /** Imports all organisations that are not refused, in one transaction. New partners start as invited and await vetting. */
   @Post('imports/:importId/application')
   @HttpCode(200)
   @Allows('partner.exchange')

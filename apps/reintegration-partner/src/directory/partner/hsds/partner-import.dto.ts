@@ -6,7 +6,7 @@ import type { PartnerDifference } from './diff-partners.js';
 import type { DocumentProblem } from './fields.js';
 import type { ImportPreview } from './partner-import.service.js';
 
-const MOST_SHOWN = 1_000;
+const MAX_SHOWN = 1_000;
 
 export class ExportQuery extends PageQuery {
   @ApiPropertyOptional() @IsOptional() @IsCountryCode() country?: string;
@@ -47,12 +47,12 @@ export class PartnerImportDto {
   @ApiProperty() changed!: number;
   @ApiProperty() unchanged!: number;
   @ApiProperty({ description: 'Rule violations. The organisations concerned are not imported' }) refused!: number;
-  @ApiProperty({ type: [PartnerDifferenceDto], description: `The first ${String(MOST_SHOWN)} new or changed partners, with their changes` })
+  @ApiProperty({ type: [PartnerDifferenceDto], description: `The first ${String(MAX_SHOWN)} new or changed partners, with their changes` })
   partners!: readonly PartnerDifference[];
   @ApiProperty({ type: [DocumentProblemDto], description: 'Place in the document, rule and detail' }) problems!: readonly DocumentProblem[];
   @ApiProperty({
     type: [DocumentProblemDto],
-    description: 'Places and services that this directory does not recognise, and genders, which an import cannot add',
+    description: 'Places and services that this directory does not recognise, and genders or capacity that an import cannot add',
   })
   leftOut!: readonly DocumentProblem[];
 }
@@ -76,8 +76,8 @@ export function partnerImportView({ stored, differences }: ImportPreview): Partn
     changed: count('changed'),
     unchanged: count('unchanged'),
     refused: problems.length,
-    partners: differences.partners.filter((partner) => partner.kind !== 'unchanged').slice(0, MOST_SHOWN),
-    problems: problems.slice(0, MOST_SHOWN),
-    leftOut: [...differences.leftOut, ...content.leftOut].slice(0, MOST_SHOWN),
+    partners: differences.partners.filter((partner) => partner.kind !== 'unchanged').slice(0, MAX_SHOWN),
+    problems: problems.slice(0, MAX_SHOWN),
+    leftOut: [...differences.leftOut, ...content.leftOut].slice(0, MAX_SHOWN),
   };
 }

@@ -2,7 +2,7 @@ import type { Tx } from '@safeguard/persistence';
 import type { DirectoryWrite, KnownDirectory } from './diff-partners.js';
 import type { ExchangedPartner } from './exchanged-partner.js';
 
-/** What the directory holds of everything these partners name; `lock`: as it stays until the commit. */
+/** Reads the directory's data for everything that these partners name. With `lock`, it stays unchanged until the commit. */
 export async function readKnown(tx: Tx, read: readonly ExchangedPartner[], today: string, lock = false): Promise<KnownDirectory> {
   const ids = read.map((partner) => partner.partnerId);
   const partners = await tx.query<KnownDirectory['partners']>(
@@ -19,7 +19,8 @@ export async function readKnown(tx: Tx, read: readonly ExchangedPartner[], today
   const services = await tx.query<KnownDirectory['services']>(
     `SELECT partner_service_id AS "serviceId", partner_id AS "partnerId", partner_place_id AS "placeId", code, places, genders, mixed,
        excludes, active,
-       -- A day that was counted by hand may hold more than the usual number, and stands only against a lower one.
+       -- A day counted by hand may hold more than the usual number of places. It is capped at that number, so it conflicts only with a
+       -- lower one.
        coalesce((SELECT max(CASE WHEN d.told THEN least(d.held, s.places) ELSE d.held END)
          FROM capacity_month c, unnest(c.held, c.told) WITH ORDINALITY AS d (held, told, n)
          WHERE c.partner_service_id = s.partner_service_id AND c.month + d.n::integer > $3::date), 0) AS held
@@ -29,7 +30,7 @@ export async function readKnown(tx: Tx, read: readonly ExchangedPartner[], today
   return { partners, places, services };
 }
 
-/** Writes what is new or changed, three statements for however many; a partner that is new is invited, and offered nothing yet. */
+/** Writes all new and changed rows in three statements. A new partner starts as invited and receives no offers yet. */
 export async function writeDirectory(tx: Tx, { partners, places, services }: DirectoryWrite, at: Date): Promise<void> {
   await tx.query(
     `INSERT INTO partner AS p (partner_id, organisation, has_account, name, status, contact_email, contact_phone, languages, created_at, updated_at)
@@ -59,7 +60,7 @@ export async function writeDirectory(tx: Tx, { partners, places, services }: Dir
   );
 }
 
-/** Partners as they are exchanged, after an id; some at a time. */
+/** Returns one page of partners in their exchange form, starting after an id. */
 export function exchangedPartners(tx: Tx, country: string | null, after: string | null, limit: number): Promise<ExchangedPartner[]> {
   return tx.query<ExchangedPartner[]>(
     `SELECT p.partner_id AS "partnerId", p.organisation, p.has_account AS "hasAccount", p.name, p.contact_email AS "contactEmail",

@@ -6,14 +6,14 @@ import { decodeId, encodeCursor, recordAudit, Transactions } from '@safeguard/pe
 import type { Tx } from '@safeguard/persistence';
 import { Clock, FieldProblems, newId, Problem, Turns } from '@safeguard/platform';
 import { IsNull, LessThan } from 'typeorm';
-import { followPlaces } from '../partner.queries.js';
+import { applyUsualCapacity } from '../partner.queries.js';
 import { diffPartners } from './diff-partners.js';
 import { readHsdsFile } from './hsds-file.loader.js';
 import { writePackage } from './hsds-package.loader.js';
 import type { Differences } from './diff-partners.js';
 import { HSDS } from './exchanged-partner.js';
 import { exchangedPartners, readKnown, writeDirectory } from './partner-import.queries.js';
-import { MOST_ORGANIZATIONS } from './read-organizations.js';
+import { MAX_ORGANIZATIONS } from './read-organizations.js';
 import { writeOrganization } from './write-organization.js';
 import { ReaffirmationService } from '../../../support/support-request/reaffirmation.service.js';
 import { PartnerImport } from './partner-import.entity.js';
@@ -29,25 +29,28 @@ export interface ImportPreview {
   readonly differences: Differences;
 }
 
-/** Partners in and out in the form other directories speak. Previewed first, then applied as a whole or not at all. */
+/** Imports and exports partners in the format of other directories. An import is previewed first, then applied atomically. */
 @Injectable()
 export class PartnerImportService {
   private readonly uploads = new Turns('Other directories are being read. Try again later.');
 
   constructor(
     private readonly transactions: Transactions,
-    private readonly doubts: ReaffirmationService,
+    private readonly reaffirmations: ReaffirmationService,
     private readonly clock: Clock,
   ) {}
 
-  /** One file at a time, from its first byte until it is stored: those that wait hold no memory. `service-unavailable` 503 for too many. */
-  async preview(caller: Caller, file: AsyncIterable<Uint8Array>): Promise<ImportPreview> {
+  /**
+   * Previews an import. Handles one file at a time, from its first byte until it is stored, so that waiting uploads use no memory. If too
+   * many are waiting, further uploads get `service-unavailable` (503).
+   */
+  async preview(caller: Caller, file: AsyncIterable<Uint8Array>, encoding?: string): Promise<ImportPreview> {
     const end = await this.uploads.take();
-    return this.previewInTurn(caller, file).finally(end);
+    return this.previewInTurn(caller, file, encoding).finally(end);
   }
 
-  private async previewInTurn(caller: Caller, file: AsyncIterable<Uint8Array>): Promise<ImportPreview> {
-    const { content, checksum } = await readUpload(file);
+  private async previewInTurn(caller: Caller, file: AsyncIterable<Uint8Array>, encoding?: string): Promise<ImportPreview> {
+    const { content, checksum } = await readUpload(file, encoding);
     return this.transactions.run(caller, async (tx) => {
       const at = this.clock.now();
       const stored = {
@@ -74,7 +77,7 @@ export class PartnerImportService {
     );
   }
 
-  /** Applies what was read, compared anew with the directory as it is now, in one commit. Again changes nothing. */
+  /** Compares the file with the current directory and applies it in one commit. Applying it again changes nothing. */
   apply(caller: Caller, importId: string): Promise<{ importId: string; created: number; changed: number }> {
     return this.transactions.answer(caller, async (tx) => {
       const at = this.clock.now();
@@ -87,9 +90,10 @@ export class PartnerImportService {
       if (write.partners.length > 0) {
         await writeDirectory(tx, write, at);
         const lowered = write.services.filter(({ isLowered }) => isLowered === true);
-        await followPlaces(tx, idsOf(write.services), idsOf(lowered), dayOf(at));
-        // A partner that closes a service itself takes nobody new; a file may mean that the house is gone.
-        await this.doubts.askHolders(tx, idsOf(write.services.filter(({ isClosing }) => isClosing === true)), at);
+        await applyUsualCapacity(tx, idsOf(write.services), idsOf(lowered), dayOf(at));
+        // Asks partners to reaffirm their confirmations for services that the file closes, because the shelter may be gone. When a partner
+        // closes a service itself, it only stops taking new people.
+        await this.reaffirmations.askHolders(tx, idsOf(write.services.filter(({ isClosing }) => isClosing === true)), at);
       }
       await imports.update({ importId }, { appliedAt: at, appliedBy: caller.userId });
       const detail = { checksum: stored.checksum, created: done.created, changed: done.changed };
@@ -98,7 +102,7 @@ export class PartnerImportService {
     });
   }
 
-  /** A page of the directory as organisations of HSDS 3.0; it can be sent back as it is. */
+  /** Returns a page of the directory as HSDS 3.0 organisations, which can be imported again unchanged. */
   async export(
     caller: Caller,
     { country, cursor, limit = EXPORT_PAGE }: { country?: string; cursor?: string; limit?: number },
@@ -110,11 +114,14 @@ export class PartnerImportService {
     return { version: HSDS.version, contents, ...(last === undefined ? {} : { nextCursor: encodeCursor([last.partnerId]) }) };
   }
 
-  /** The whole directory, or what of it serves a country, as a package of tables. `invalid-fields` 422 for more than a file may hold. */
+  /**
+   * Exports the whole directory, or the partners of one country, as a package. Throws `invalid-fields` (422) if there are more than a file
+   * may hold.
+   */
   async exportPackage(caller: Caller, country: string | undefined): Promise<Buffer> {
-    const partners = await this.transactions.run(caller, (tx) => exchangedPartners(tx, country ?? null, null, MOST_ORGANIZATIONS + 1));
-    if (partners.length > MOST_ORGANIZATIONS) {
-      const detail = `must leave at most ${String(MOST_ORGANIZATIONS)} organisations for one package; /api/partners/export gives all, page by page`;
+    const partners = await this.transactions.run(caller, (tx) => exchangedPartners(tx, country ?? null, null, MAX_ORGANIZATIONS + 1));
+    if (partners.length > MAX_ORGANIZATIONS) {
+      const detail = `must leave at most ${String(MAX_ORGANIZATIONS)} organisations for one package; /api/partners/export gives all, page by page`;
       throw new FieldProblems([{ pointer: '?country', rule: 'size', detail }]);
     }
     return writePackage(partners.map(writeOrganization));
@@ -130,13 +137,13 @@ export class PartnerImportService {
   }
 }
 
-/** Neither the pieces nor the bytes are held while the content is stored. */
-async function readUpload(file: AsyncIterable<Uint8Array>): Promise<Pick<PartnerImport, 'content' | 'checksum'>> {
+/** This is a separate function, so that the chunks and bytes are released before the content is stored. */
+async function readUpload(file: AsyncIterable<Uint8Array>, encoding?: string): Promise<Pick<PartnerImport, 'content' | 'checksum'>> {
   const chunks: Uint8Array[] = [];
-  // The route holds the size within bounds.
+  // The route limits the size.
   for await (const chunk of file) chunks.push(chunk);
   const bytes = Buffer.concat(chunks.splice(0));
-  return { content: await readHsdsFile(bytes), checksum: createHash('sha256').update(bytes).digest('hex') };
+  return { content: await readHsdsFile(bytes, encoding), checksum: createHash('sha256').update(bytes).digest('hex') };
 }
 
 function found(stored: PartnerImport | null): PartnerImport {

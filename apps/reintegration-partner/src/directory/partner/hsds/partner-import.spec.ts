@@ -35,7 +35,7 @@ interface Organization {
   services: { attributes: { value: string; taxonomy_term: { code: string } }[] }[];
 }
 
-/** As public directories are: a street, several addresses in one text, a service of another taxonomy. */
+/** Resembles a public directory, with a street, several addresses in one text and a service from another taxonomy. */
 const foreign = (): Record<string, unknown> => ({
   id: newId(),
   name: 'Casa Speranței',
@@ -60,7 +60,7 @@ const house = (name?: string) => ({ id: newId(), name, addresses: [{ state_provi
 const term = (code: string, value: string) => ({ value, taxonomy_term: { taxonomy: HSDS.scheme, code } });
 const beds = (more: object = {}) => ({ id: newId(), attributes: [term('SV-03', '4')], ...more });
 
-test('an export goes back in: into the same directory it changes nothing, into an empty one it makes the same, unvetted', async () => {
+test('importing an export changes nothing in the same directory, and recreates the partners unvetted in an empty one', async () => {
   await service.partner('ngo-harbour', { place: { regions: ['MD-CU', 'MD-BA'] }, partner: { contactEmail: 'a@example.org' } });
   await service.partner('ngo-lighthouse', { services: ['SV-03'], places: 4 });
   await service.rows(`UPDATE partner_service SET mixed = true WHERE code = 'SV-03'`);
@@ -70,10 +70,10 @@ test('an export goes back in: into the same directory it changes nothing, into a
   expect((await apply(same.body.importId)).body).toMatchObject({ created: 0, changed: 0 });
   expect(await service.rows('SELECT DISTINCT version FROM partner')).toEqual([{ version: 1 }]);
   await service.emptyDirectory();
-  const anew = await send(first);
-  expect(anew.body).toMatchObject({ created: 2, refused: 0 });
+  const reimported = await send(first);
+  expect(reimported.body).toMatchObject({ created: 2, refused: 0 });
   expect(await service.rows('SELECT FROM partner')).toEqual([]);
-  expect((await apply(anew.body.importId)).body).toMatchObject({ created: 2 });
+  expect((await apply(reimported.body.importId)).body).toMatchObject({ created: 2 });
   expect(await exported()).toEqual(first);
   expect(await service.rows('SELECT code FROM partner_service WHERE mixed')).toEqual([{ code: 'SV-03' }]);
   const page = async (query = '') => (await service.call(OPERATOR, 'get', `/api/partners/export?limit=1${query}`)).body;
@@ -82,10 +82,10 @@ test('an export goes back in: into the same directory it changes nothing, into a
   expect(await service.rows('SELECT DISTINCT status FROM partner')).toEqual([{ status: 'invited' }]);
   await service.requested(facts());
   expect(await service.rows('SELECT FROM offer')).toEqual([]);
-  expect((await apply(anew.body.importId)).body).toMatchObject({ created: 0, changed: 0 });
+  expect((await apply(reimported.body.importId)).body).toMatchObject({ created: 0, changed: 0 });
 });
 
-test('the same as a package of tables: out, back in, and unreadable ones are refused with what is wrong', async () => {
+test('exports and imports a package of tables, and refuses an unreadable one with the reason', async () => {
   await service.partner('ngo-harbour', { partner: { contactEmail: 'a@example.org' }, services: ['SV-01', 'SV-03'] });
   const answer = await service.call(OPERATOR, 'get', '/api/partners/export/package?country=MD');
   expect([answer.status, answer.headers['content-type']]).toEqual([200, 'application/zip']);
@@ -105,7 +105,7 @@ test('the same as a package of tables: out, back in, and unreadable ones are ref
     expect((await send(file)).body).toMatchObject({ status: 400, detail: expect.stringContaining(detail) });
 });
 
-test('a package is the whole directory or none: of more than can be read again it says so', async () => {
+test('refuses to export a package that would be too large to import again', async () => {
   await service.partner('ngo-harbour');
   await service.rows(`INSERT INTO partner (partner_id, organisation, name, status, created_at, updated_at)
     SELECT gen_random_uuid(), 'ngo-' || n, 'One of many', 'invited', now(), now() FROM generate_series(1, 10000) n`);
@@ -114,7 +114,7 @@ test('a package is the whole directory or none: of more than can be read again i
   expect((await service.call(OPERATOR, 'get', '/api/partners/export/package?country=MD')).status).toBe(200);
 });
 
-test('one file is taken at a time, a few wait, also for one that breaks off, and further ones are asked to come again', async () => {
+test('reads one file at a time, queues a few even behind an aborted upload, and tells the rest to retry', async () => {
   const arriving = new PassThrough();
   const first = service.app.get(PartnerImportService).preview(operator, arriving);
   const others = Array.from({ length: 4 }, async () => (await send([foreign()])).status);
@@ -125,7 +125,7 @@ test('one file is taken at a time, a few wait, also for one that breaks off, and
   expect((await Promise.all(others)).filter((status) => status === 201)).toHaveLength(3);
 });
 
-test('a foreign directory: its organisations become candidates, without address; what has no word here is said', async () => {
+test("imports a foreign directory's organisations as candidates without addresses, and lists unsupported data", async () => {
   const organization = foreign();
   const preview = await send([organization]);
   expect(preview.body).toMatchObject({
@@ -153,12 +153,12 @@ test('a foreign directory: its organisations become candidates, without address;
   }
 });
 
-test('an id under which a partner could never be opened or vetted is refused in the preview', async () => {
+test('the preview refuses an id with which the partner could never be opened or vetted', async () => {
   const preview = await send([{ ...foreign(), id: '3f2504e0-4f89-ee11-8179-000d3a2b1c4d' }, foreign()]);
   expect(preview.body).toMatchObject({ created: 1, refused: 1 });
 });
 
-test('a service that a file calls defunct has its promises asked about', async () => {
+test('asks the partner to reaffirm its confirmations for a service that a file marks as defunct', async () => {
   await service.partner('ngo-harbour');
   await service.confirm(COORDINATOR, (await service.requested(facts())).requestId);
   const file = await exported();
@@ -167,7 +167,7 @@ test('a service that a file calls defunct has its promises asked about', async (
   expect(await service.rows('SELECT state, in_doubt FROM confirmation')).toEqual([{ state: 'standing', in_doubt: true }]);
 });
 
-test('changes are named before they are made, what is held is not undercut, and what a file does not say stays', async () => {
+test('previews changes, refuses capacity below the reservations, and keeps data that the file omits', async () => {
   const { serviceIds } = await service.partner('ngo-harbour', { partner: { contactEmail: 'a@example.org' } });
   const file = await exported();
   const [organization] = file.contents;
@@ -190,23 +190,25 @@ test('changes are named before they are made, what is held is not undercut, and 
   expect(await service.rows(`SELECT places FROM partner_service WHERE code = 'SV-01'`)).toEqual([{ places: 7 }]);
   expect(await service.rows('SELECT free[22] FROM capacity_month')).toEqual([{ free: 7 }]);
 
-  // A partner that counted none free besides those that are held has more held than its usual number.
+  // A partner that reported no free places besides the reserved ones has more reserved than its usual capacity.
   await hold(1);
   const path = `/api/partners/${organization.id}/services/${serviceIds['SV-01']!}/free-places`;
   expect((await service.call(COORDINATOR, 'post', path, { free: 0 })).status).toBe(200);
   expect((await send(await exported())).body).toMatchObject({ unchanged: 1, problems: [] });
 });
 
-test('an older file does not unsay that a house is mixed, closed, or not for everybody', async () => {
+test('importing an older file does not revert a shelter’s reduced capacity, mixed status, closure or restrictions', async () => {
   await service.partner('ngo-harbour', { services: ['SV-03'] });
   await service.rows(`UPDATE partner_service SET genders = '{}'`);
   const file = await exported();
   await service.rows(
     `UPDATE partner_service SET places = 1, genders = '{masculine}', mixed = true, excludes = '{disability}', active = false`,
   );
-  expect((await apply((await send(file)).body.importId)).body).toMatchObject({ changed: 1 });
-  expect(await service.rows('SELECT genders, mixed, excludes, active FROM partner_service')).toEqual([
-    { genders: ['masculine'], mixed: true, excludes: ['disability'], active: false },
+  const { body } = await send(file);
+  expect(body.leftOut).toMatchObject([{ rule: 'capacity' }]);
+  expect((await apply(body.importId)).body).toMatchObject({ changed: 0 });
+  expect(await service.rows('SELECT places, genders, mixed, excludes, active FROM partner_service')).toEqual([
+    { places: 1, genders: ['masculine'], mixed: true, excludes: ['disability'], active: false },
   ]);
 });
 
@@ -214,7 +216,7 @@ test.each([
   ['masculine', 'feminine', { genders: ['masculine'], active: false }],
   ['masculine', 'feminine,masculine', { genders: ['masculine'], active: true }],
   ['feminine,masculine', 'feminine', { genders: ['feminine'], active: true }],
-])('a house for %s people, of which a file says %s, becomes %j', async (onRecord, inFile, after) => {
+])('a shelter for %s people, which a file lists as %s, becomes %j', async (onRecord, inFile, after) => {
   await service.partner('ngo-harbour', { services: ['SV-03'] });
   await service.rows(`UPDATE partner_service SET genders = '{${inFile}}'`);
   const file = await exported();
@@ -225,7 +227,7 @@ test.each([
   expect(await service.rows('SELECT genders, active FROM partner_service')).toEqual([after]);
 });
 
-test('an import that is applied again does not undo what the partner has said since', async () => {
+test("applying an import again does not undo the partner's later changes", async () => {
   await service.partner('ngo-harbour', { services: ['SV-03'] });
   const { importId } = (await send(await exported())).body;
   await apply(importId);
@@ -234,7 +236,7 @@ test('an import that is applied again does not undo what the partner has said si
   expect(await service.rows('SELECT places FROM partner_service')).toEqual([{ places: 0 }]);
 });
 
-test.each(['vetted', 'invited'])('no file says where requests go to a partner that was vetted and is %s', async (status) => {
+test.each(['vetted', 'invited'])('a file cannot change the contact address of a partner that was vetted and is %s', async (status) => {
   await service.partner('ngo-harbour', { partner: { contactEmail: 'a@example.org' } });
   await service.rows(`UPDATE partner SET status = '${status}'`);
   const file = await exported();
@@ -243,7 +245,7 @@ test.each(['vetted', 'invited'])('no file says where requests go to a partner th
   expect(preview.body).toMatchObject({ changed: 0, problems: [{ pointer: '#/contents/0', rule: 'takes-two' }] });
 });
 
-test('no file takes a place to another country: its premises would stay behind, near no place of risk there', async () => {
+test('a file cannot move a place to another country, where its premises would match no place of risk', async () => {
   await service.partner('ngo-harbour', { place: { premises: ['MD-CU'] } });
   const preview = await send(JSON.parse(JSON.stringify(await exported()).replaceAll('"MD"', '"GE"')));
   await apply(preview.body.importId);
@@ -251,7 +253,7 @@ test('no file takes a place to another country: its premises would stay behind, 
   expect(preview.body).toMatchObject({ changed: 0, problems: [{ pointer: '#/contents/0', rule: 'place' }] });
 });
 
-test('an organisation that breaks a rule is refused whole, with place and rule; the others are taken', async () => {
+test('refuses a whole organisation that breaks a rule, with pointer and rule, and imports the others', async () => {
   await service.partner('ngo-harbour');
   const { contents } = await exported();
   const spoilt = JSON.parse(JSON.stringify(contents[0]).replaceAll('"value":"20"', '"value":"many"')) as object;
@@ -269,7 +271,7 @@ test('an organisation that breaks a rule is refused whole, with place and rule; 
   expect(await service.rows('SELECT FROM partner')).toHaveLength(2);
 });
 
-test('what clashes within a file is refused in the preview, and keeps no other organisation out', async () => {
+test('refuses clashes within a file in the preview, without blocking other organisations', async () => {
   const known = { organization_identifiers: [{ identifier_scheme: HSDS.scheme, identifier: 'ngo-twice' }] };
   const preview = await send([
     { ...foreign(), locations: [house(), house()] },
@@ -283,7 +285,7 @@ test('what clashes within a file is refused in the preview, and keeps no other o
   ]);
 });
 
-test('no file takes the place or service of another partner, or makes another one of it', async () => {
+test("a file cannot take over another partner's place or service, or change which service an id means", async () => {
   const { partnerId, serviceIds } = await service.partner('ngo-harbour', { services: ['SV-03'] });
   const [place] = await service.rows<{ id: string }>('SELECT partner_place_id AS id FROM partner_place');
   const [before, id, theirs] = [await exported(), serviceIds['SV-03'], { ...house('House'), ...place }];
@@ -306,11 +308,11 @@ test.each([
   [HSDS.gender, [beds({ attributes: [term('SV-03', '4'), term(HSDS.gender, 'men')] })]],
   ['unique', [beds(), beds()]],
   ['list', beds()],
-])('services that can be read in two ways refuse their organisation: %s', (rule, services) => {
+])('refuses an organisation with ambiguous services: %s', (rule, services) => {
   expect(readOrganizations({ ...foreign(), services })).toMatchObject({ partners: [], refused: [{ rule }] });
 });
 
-describe('where a service is given is not guessed', () => {
+describe("a service's location is never guessed", () => {
   const [office, shelter, secret] = [house('Office'), house('Shelter'), { id: newId(), name: 'Without an address' }];
   test.each([
     ['at the only location', [office], [], [office], []],
@@ -350,7 +352,7 @@ test.each([
 });
 
 test.each([[null], [3], ['x'], [[]], [{}], [{ contents: [null, [], 'x'] }], [{ contents: {} }]])(
-  '%j names nobody and breaks nothing',
+  '%j imports nothing and causes no error',
   async (file) => {
     const preview = await send(file);
     expect([preview.status, preview.body.created]).toEqual([201, 0]);
@@ -358,7 +360,7 @@ test.each([[null], [3], ['x'], [[]], [{}], [{ contents: [null, [], 'x'] }], [{ c
   },
 );
 
-test('a file larger than accepted is refused, and only the operator exchanges', async () => {
+test('refuses an oversized file, and lets only operators import and export', async () => {
   expect((await send(Buffer.alloc(17 * 1024 * 1024, 0x20))).status).toBe(413);
   expect((await service.call(COORDINATOR, 'get', '/api/partners/export')).status).toBe(403);
   expect((await service.call(OPERATOR, 'post', '/api/partners/imports', {})).status).toBe(415);
@@ -373,7 +375,7 @@ test('the examples of the standard itself are read', async () => {
   const tables = Object.fromEntries(
     readdirSync(join(folder, 'csv')).map((name) => [`csv/${name}`, new Uint8Array(readFileSync(join(folder, 'csv', name)))]),
   );
-  // In the tables of the example nothing names the organisation as its own place.
+  // The example's tables do not link the organisation directly to a location.
   expect(readOrganizations(await readPackage(Buffer.from(zipSync(tables))))).toMatchObject({
     refused: [],
     partners: [
@@ -405,7 +407,7 @@ test('the examples of the standard itself are read', async () => {
   });
 });
 
-test('a shelter in a district of Kosovo is a place in XK, which is where returns to it lead', () => {
+test('imports a shelter in a district of Kosovo as a place in XK, the destination of returns there', () => {
   const locations = [{ id: randomUUID(), name: 'House', addresses: [{ country: 'XK', state_province: 'RS-25' }] }];
   const { partners } = readOrganizations({ id: randomUUID(), name: 'Shelter', description: 'Invented', locations });
   expect(partners).toMatchObject([{ partner: { places: [{ country: 'XK', regions: [] }] } }]);

@@ -2,13 +2,13 @@ import { isLanguageCode, isMailAddress } from '@safeguard/contracts';
 import { isNotKnown, parseLanguage, parsePhones, textKey } from '@safeguard/values';
 import type { DocumentProblem, Fields } from './fields.js';
 
-/** As the directory stores a number. */
+/** The format in which the directory stores a number. */
 const PHONE = /^\+?[0-9 ()/-]{4,30}$/;
-/** Nobody can be called on these. */
+/** Phone types that cannot take a voice call. */
 const NO_VOICE = ['fax', 'telefax', 'pager', 'text', 'sms', 'textphone'];
-const MOST_LANGUAGES = 50;
+const MAX_LANGUAGES = 50;
 
-/** Several addresses in one text are common, also behind a name or `mailto:`. The first counts. */
+/** Returns the first e-mail address. The field often holds several, sometimes after a name or `mailto:`. */
 export function emailOf(organization: Fields, leftOut: DocumentProblem[]): string | null {
   const text = organization.text('email', 400);
   const [first, ...further] = new Set(text.split(/[\s,;:<>]+/).filter(isMailAddress));
@@ -19,7 +19,7 @@ export function emailOf(organization: Fields, leftOut: DocumentProblem[]): strin
   return first ?? null;
 }
 
-/** The first number that can be called. */
+/** Returns the first phone number that can take a voice call. */
 export function phoneOf(organization: Fields, leftOut: DocumentProblem[]): string | null {
   let kept: string | null = null;
   for (const phone of organization.list('phones')) {
@@ -40,7 +40,7 @@ export function phoneOf(organization: Fields, leftOut: DocumentProblem[]): strin
   return kept;
 }
 
-/** By code, or else by name. Partners are matched by these codes. */
+/** Reads languages by code, or else by name. Matching uses these codes. */
 export function languagesOf(speaking: readonly Fields[], leftOut: DocumentProblem[]): string[] {
   const codes = speaking.flatMap((each) =>
     each.list('languages').flatMap((language) => {
@@ -53,11 +53,11 @@ export function languagesOf(speaking: readonly Fields[], leftOut: DocumentProble
     }),
   );
   const sorted = [...new Set(codes)].sort();
-  if (sorted.length > MOST_LANGUAGES)
+  if (sorted.length > MAX_LANGUAGES)
     leftOut.push({
       pointer: speaking[0]?.pointer ?? '#',
       rule: 'languages',
-      detail: `only ${String(MOST_LANGUAGES)} languages are stored`,
+      detail: `only ${String(MAX_LANGUAGES)} languages are stored`,
     });
-  return sorted.slice(0, MOST_LANGUAGES);
+  return sorted.slice(0, MAX_LANGUAGES);
 }

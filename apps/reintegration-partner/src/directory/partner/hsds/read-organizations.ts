@@ -9,29 +9,32 @@ import type { DocumentProblem } from './fields.js';
 import { checkLimit } from './import-limits.js';
 import { emailOf, languagesOf, phoneOf } from './read-contact.js';
 
-export const MOST_ORGANIZATIONS = 10_000;
-const MOST_PLACES = 100;
-const MOST_CAPACITY = 10_000_000;
+export const MAX_ORGANIZATIONS = 10_000;
+const MAX_PLACES = 100;
+const MAX_CAPACITY = 10_000_000;
 const ORGANISATION = /^[a-z0-9][a-z0-9-]{0,62}$/;
 
 const isNamed = (text: string | undefined, name: string): boolean => text !== undefined && textKey(text) === textKey(name);
 
 export interface ReadOrganizations {
   readonly partners: readonly { readonly pointer: string; readonly partner: ExchangedPartner }[];
-  /** Why an organisation is not taken. */
+  /** The reasons why organisations were refused. */
   readonly refused: readonly DocumentProblem[];
-  /** What of an organisation that is taken has no place in this directory. */
+  /** Data of accepted organisations that this directory cannot store. */
   readonly leftOut: readonly DocumentProblem[];
 }
 
-/** Reads organisations of HSDS 3.0: one, a list, or a page with `contents`. Nothing that breaks a rule is taken in part. */
+/**
+ * Reads HSDS 3.0 organisations from a single object, a list, or a page with `contents`. An organisation that breaks a rule is refused
+ * entirely.
+ */
 export function readOrganizations(document: unknown): ReadOrganizations {
   const refused: DocumentProblem[] = [];
   const leftOut: DocumentProblem[] = [];
   const contents = (document as { contents?: unknown } | null | undefined)?.contents;
   const [items, at] = Array.isArray(document) ? [document, '#'] : Array.isArray(contents) ? [contents, '#/contents'] : [[document], null];
-  if (items.length > MOST_ORGANIZATIONS) {
-    const detail = `must hold at most ${String(MOST_ORGANIZATIONS)} organisations`;
+  if (items.length > MAX_ORGANIZATIONS) {
+    const detail = `must hold at most ${String(MAX_ORGANIZATIONS)} organisations`;
     return { partners: [], refused: [{ pointer: at ?? '#', rule: 'size', detail }], leftOut };
   }
   const seen = new Set<string>();
@@ -51,7 +54,7 @@ export function readOrganizations(document: unknown): ReadOrganizations {
     }
     for (const place of partner.places) checkLimit('regions of places', (regions += place.regions.length));
     checkLimit('entries that break a rule or are left out', refused.length + leftOut.length + problems.length + left.length);
-    // Not spread: so many arguments overflow the stack.
+    // Avoids spread syntax, because this many arguments would overflow the stack.
     for (const problem of problems) refused.push(problem);
     if (problems.length > 0) return [];
     for (const problem of left) leftOut.push(problem);
@@ -67,7 +70,7 @@ function readOrganization(organization: Fields, leftOut: DocumentProblem[]): Exc
   const own = organization.list('organization_identifiers').find((each) => isNamed(each.text('identifier_scheme', 200), HSDS.scheme));
   const organisation = own?.text('identifier', 200).toLowerCase() ?? organisationOf(name, partnerId);
   if (!ORGANISATION.test(organisation)) organization.refuse('organization_identifiers', 'organisation', 'must be an organisation id');
-  const locations = organization.list('locations', MOST_PLACES);
+  const locations = organization.list('locations', MAX_PLACES);
   const places = locations.flatMap((location) => readPlace(location, leftOut) ?? []);
   const services = organization.list('services');
   return {
@@ -79,20 +82,23 @@ function readOrganization(organization: Fields, leftOut: DocumentProblem[]): Exc
     contactPhone: phoneOf(organization, leftOut),
     languages: languagesOf([...locations, ...services], leftOut),
     places,
-    services: onceEach(
+    services: refuseDuplicateServices(
       organization,
       services.flatMap((service) => readService(service, locations, places, leftOut)),
     ),
   };
 }
 
-/** Foreign directories know no organisation ids of ours: one is made of the name, and of the id so that it is taken by nobody else. */
+/** Derives an organisation id, which foreign directories lack, from the name. Part of the partner id makes it unique. */
 function organisationOf(name: string, partnerId: string): string {
   const words = name.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^-|-$/g, ''); // prettier-ignore
   return `${words.slice(0, 40)}-${partnerId.slice(0, 8)}`.replace(/^-/, '');
 }
 
-/** Addresses are read for country and region only, and not kept: where a shelter is concerns nobody (docs/concepts/data-protection.md). */
+/**
+ * Reads only the country and region of an address and stores no address, because a shelter's location is confidential
+ * (docs/concepts/data-protection.md).
+ */
 function readPlace(location: Fields, leftOut: DocumentProblem[]): ExchangedPlace | null {
   const placeId = location.id();
   const label = location
@@ -107,7 +113,8 @@ function readPlace(location: Fields, leftOut: DocumentProblem[]): ExchangedPlace
     leftOut.push({ pointer: location.pointer, rule: 'region', detail });
     return null;
   }
-  // A return to Kosovo names no region, so a place that serves only some would be offered none.
+  // Keeps only region codes with the country's prefix. A return to Kosovo names no region, so a place that serves only some regions there
+  // would get no offers.
   const regions = areas.filter((area) => isRegionCode(area) && area.startsWith(country)).sort();
   return { placeId, country, regions, label: label === '' ? country : label };
 }
@@ -122,14 +129,17 @@ function areasOf(location: Fields): string[] {
     if (regions.every(isRegionCode)) return regions;
     location.refuse('external_identifier', 'region', 'must be ISO 3166-2 codes');
   }
-  // An address says where somebody sits; its region is the least that is served from there.
+  // Falls back to the address: it gives the organisation's seat, so the organisation serves at least that region.
   return location.list('addresses').flatMap((address) => {
     const state = address.text('state_province', 200).toUpperCase();
     return [state, `${parseCountry(address.text('country', 200)) ?? address.text('country', 200)}-${state}`].find(isRegionCode) ?? [];
   });
 }
 
-/** Never guessed: beds at the wrong place would be judged by the premises of another house, far from a place of risk. */
+/**
+ * Returns the service's place, and never guesses it. Beds at the wrong place would be checked against another building's premises, which
+ * may be far from a place of risk.
+ */
 function placeOf(service: Fields, locations: readonly Fields[], places: readonly ExchangedPlace[]): ExchangedPlace | undefined {
   const links = service.list('service_at_locations');
   const at = new Set(links.map((link) => link.record('location')?.id() ?? link.text('location_id', 200).toLowerCase()));
@@ -157,8 +167,8 @@ function readService(
   }
   if (declared.length > 1) service.refuse('attributes', 'service', 'must name one service');
   const capacity = parseWholeNumber(only.value) ?? -1;
-  if (capacity < 0 || capacity > MOST_CAPACITY)
-    only.attribute.refuse('value', 'capacity', `must be a whole number up to ${String(MOST_CAPACITY)}`);
+  if (capacity < 0 || capacity > MAX_CAPACITY)
+    only.attribute.refuse('value', 'capacity', `must be a whole number up to ${String(MAX_CAPACITY)}`);
   const valuesOf = (name: string, allowed: readonly string[]): string[] => {
     const spelt = (value: string): string =>
       allowed.find((each) => isNamed(value, each) || each === parseGender(value) || (each === 'yes' && parseYesNo(value) === true)) ??
@@ -195,7 +205,7 @@ function readService(
   ];
 }
 
-function onceEach(organization: Fields, services: readonly ExchangedService[]): readonly ExchangedService[] {
+function refuseDuplicateServices(organization: Fields, services: readonly ExchangedService[]): readonly ExchangedService[] {
   const keys = services.map(({ placeId, code }) => `${placeId} ${code}`);
   const twice = services.find((_, index) => keys.indexOf(keys[index] ?? '') !== index);
   if (twice !== undefined) organization.refuse('services', 'unique', `must name ${twice.code} once for a place`);

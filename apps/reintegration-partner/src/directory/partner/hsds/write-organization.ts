@@ -3,13 +3,13 @@ import { SERVICES } from '@safeguard/contracts';
 import { HSDS } from './exchanged-partner.js';
 import type { ExchangedPartner, ExchangedPlace, ExchangedService } from './exchanged-partner.js';
 
-/** HSDS gives everything an id: the same thing has the same one in every export. */
+/** HSDS requires an id for everything. This derives one that is the same in every export. */
 function idOf(owner: string, what: string): string {
   const hex = createHash('sha256').update(`${owner} ${what}`).digest('hex');
   return [hex.slice(0, 8), hex.slice(8, 12), `8${hex.slice(13, 16)}`, `8${hex.slice(17, 20)}`, hex.slice(20, 32)].join('-');
 }
 
-/** A partner as an `organization` of HSDS 3.0, whole. */
+/** Converts a partner into a complete HSDS 3.0 `organization`. */
 export function writeOrganization(partner: ExchangedPartner): object {
   const { partnerId, organisation, name, contactEmail, contactPhone, services } = partner;
   const places = partner.places.map((place) => ({ ...place, regions: [...place.regions].sort() }));

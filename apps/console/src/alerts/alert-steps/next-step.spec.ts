@@ -1,0 +1,53 @@
+import { ALERT_CODES, ALERTS } from '@safeguard/vocabulary/alerts';
+import { REFERRAL_ALERTS } from '@safeguard/vocabulary/alerts/referral';
+import { REFERRAL_ALERT_REASON } from '@safeguard/vocabulary/referral';
+import { AREAS } from '../../areas.js';
+import { areasOpenTo } from '../../shared/app/area.js';
+import { buttonsOf } from '../alerts/alert-links.js';
+import { nextStepsOf } from './next-step.js';
+
+/** Contacts without an account, and the roles that read their alerts. */
+const STAND_INS = {
+  'authority-head': 'senior-officer',
+  'monitor-lead': 'monitor',
+  'oversight-body': 'monitor',
+  'supervisory-authority': 'dpo',
+  'leg-contact': 'partner-coordinator',
+};
+const roleOf = (recipient) => STAND_INS[recipient] ?? recipient;
+const CASE = '01900000-0000-7000-8000-000000000001';
+
+test('every alert has a next step for each role that receives it', () => {
+  const without = ALERT_CODES.flatMap((code) =>
+    ALERTS[code].audience
+      .filter((each) => nextStepsOf({ code, reasons: [] }, [roleOf(each)]).includes('chase'))
+      .map((each) => `${code} ${each}`),
+  );
+  expect(without).toEqual([]);
+});
+
+test('every alert has a button to a screen that its reader can open, also after escalation', () => {
+  const without = ALERT_CODES.flatMap((code) => {
+    const reasons = code in REFERRAL_ALERTS && code !== 'AL-95' ? [REFERRAL_ALERT_REASON] : [];
+    const roles = [...ALERTS[code].audience, ...[ALERTS[code].escalatesTo ?? []].flat()].map(roleOf);
+    return roles.flatMap((role) => {
+      const paths = areasOpenTo([role], AREAS).flatMap(({ screens }) => screens.map(({ path }) => path.replaceAll(/:\w+/g, '[^/]*')));
+      const isOpen = ([, address]) => paths.some((path) => new RegExp(`^${path}([?#]|$)`).test(address));
+      return [CASE, null].flatMap((caseRef) => {
+        const buttons = buttonsOf({ code, reasons, caseRef, country: 'AL' }, [role]);
+        return buttons.length > 0 && buttons.every(isOpen) ? [] : [`${code} ${role} ${caseRef}`];
+      });
+    });
+  });
+  expect(without).toEqual([]);
+});
+
+test.each([
+  ['AL-68', ['by-card'], ['officer'], ['hold-travel']],
+  ['AL-68', ['by-card'], ['officer', 'senior-officer'], ['answer-stop']],
+  ['AL-68', ['by-escort'], ['officer'], ['hold-travel', 'record-asylum']],
+  ['AL-68', ['by-escort'], ['monitor'], ['chase']],
+  ['AL-09', ['last-declined'], ['officer'], ['add-partner']],
+])('%s with %j tells %j to %j', (code, reasons, roles, steps) => {
+  expect(nextStepsOf({ code, reasons }, roles)).toEqual(steps);
+});

@@ -1,0 +1,147 @@
+import { Button, Stack, Text, Title } from '@mantine/core';
+import { Fragment, useCallback, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useMe } from '../../shared/app/person.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
+import { updateDraft, useDraft } from '../../shared/ui/form-state.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+import { StatusBadge } from '../../shared/ui/status-badge.js';
+import { draftPartOf } from './assessment-view.js';
+import type { Assessment, FormPart } from './assessment-view.js';
+import { useFailures } from './autosave.js';
+import { Citations } from './citations.js';
+import { LINES } from './labels.js';
+import {
+  citationsOf,
+  conflictsOf,
+  NO_EDIT,
+  storedText,
+  textOf,
+  withCitation,
+  withoutCitation,
+  withResolved,
+  withText,
+} from './part-edit.js';
+import type { Cited, PartEdit } from './part-edit.js';
+import { Conflict, PartField } from './part-field.js';
+import { PartSources } from './part-sources.js';
+import { isRejected } from './request.js';
+import { unsentName } from './unsent.js';
+
+interface Props {
+  readonly caseRef: string;
+  readonly assessment: Assessment;
+  readonly part: FormPart;
+  readonly title: string;
+  /** The id of the heading that follows this part. */
+  readonly nextHeading: string;
+  /** Whether to mark what is still required. This begins with the first attempt to sign. */
+  readonly marksMissing: boolean;
+}
+
+export const headingId = (partId: string): string => `part-${partId}`;
+
+function PartForm({ caseRef, assessment, part, nextHeading, marksMissing }: Props) {
+  const { t } = useTranslation('assessment');
+  const { partId, topics, needsSource } = part;
+  const name = unsentName(caseRef, partId);
+  const [edit] = useDraft(name, NO_EDIT);
+  const change = useCallback(
+    (next: (current: PartEdit) => PartEdit) => updateDraft<PartEdit>(name, (current = NO_EDIT) => next(current)),
+    [name],
+  );
+  const cite = useCallback((cited: Cited) => change((current) => withCitation(current, cited)), [change]);
+  const failure = useFailures().get(name)?.error;
+  const stored = draftPartOf(assessment, partId);
+  const [text, citations, conflicts] = [textOf(stored, edit), citationsOf(stored, edit), conflictsOf(stored, edit)];
+  const isDoubted = ['not-accepted', 'uncertain'].includes(text['credibility'] ?? '');
+  // These two fields appear when they are needed, and stay while they hold any text.
+  const isNeeded: Readonly<Record<string, boolean>> = { reply: isDoubted, searched: needsSource && citations.length === 0 };
+  const fields = part.fields.filter(
+    (field) => isNeeded[field.name] !== false || field.name in edit.changes || (text[field.name] ?? '') !== '',
+  );
+  const errorOf = (field: string): string | undefined => {
+    const gap = assessment.missing.find((each) => each.partId === partId && each.field === field);
+    return marksMissing && gap !== undefined && !(field in edit.changes) ? t(`missing.${gap.rule}`) : undefined;
+  };
+  return (
+    <div className="part-columns">
+      <Stack gap="sm">
+        <div className="part-fields">
+          {fields.map(({ name: field, required }) => (
+            <Fragment key={field}>
+              <div data-line={LINES.includes(field) || undefined}>
+                <PartField
+                  {...{ part, field }}
+                  value={text[field] ?? ''}
+                  isOptional={!required && !(field in isNeeded)}
+                  error={errorOf(field)}
+                  onChange={(value) => change((current) => withText(current, stored, field, value))}
+                />
+              </div>
+              {conflicts.includes(field) && (
+                <Conflict
+                  field={field}
+                  theirs={storedText(stored, field)}
+                  mine={text[field] ?? ''}
+                  onResolve={(chosen) => change((current) => withResolved(current, stored, field, chosen))}
+                />
+              )}
+            </Fragment>
+          ))}
+        </div>
+        <Citations citations={citations} onRemove={(id) => change((current) => withoutCitation(current, id))} />
+        {isRejected(failure) && <ProblemNotice error={failure} isWrite />}
+      </Stack>
+      {topics.length > 0 && assessment.destination !== null && (
+        <PartSources
+          country={assessment.destination}
+          topics={topics}
+          citedIds={citations.map(({ id }) => id).join()}
+          skipTo={nextHeading}
+          onCite={cite}
+        />
+      )}
+    </div>
+  );
+}
+
+/** One part of the draft, with its country information beside it. An optional part stays closed until it is wanted. */
+export function PartEditor(props: Props) {
+  const { caseRef, assessment, part, title } = props;
+  const { t } = useTranslation('assessment');
+  const format = useFormat();
+  const { userId } = useMe();
+  const accountName = useAccountName();
+  const [edit] = useDraft(unsentName(caseRef, part.partId), NO_EDIT);
+  const [wasOpened, setOpened] = useState(false);
+  const stored = draftPartOf(assessment, part.partId);
+  const hasContent = Object.values(textOf(stored, edit)).some((text) => text !== '') || citationsOf(stored, edit).length > 0;
+  if (!wasOpened && (part.required || hasContent)) setOpened(true);
+  return (
+    <section aria-labelledby={headingId(part.partId)}>
+      <div className="case-card-head">
+        <Title order={2} id={headingId(part.partId)} tabIndex={-1}>
+          {title}
+        </Title>
+        {part.attention.map((reason) => (
+          <StatusBadge key={reason} tone="waiting">
+            {t(`attention.${reason}`)}
+          </StatusBadge>
+        ))}
+        {stored !== undefined && stored.savedBy !== userId && (
+          <Text size="xs" c="dimmed">
+            {t('saved-by', { who: accountName(stored.savedBy), when: format.time(stored.savedAt) })}
+          </Text>
+        )}
+        {!wasOpened && (
+          <Button size="compact-sm" variant="default" aria-label={`${t('part.open')}: ${title}`} onClick={() => setOpened(true)}>
+            {t('part.open')}
+          </Button>
+        )}
+      </div>
+      {wasOpened && <PartForm {...props} />}
+    </section>
+  );
+}

@@ -1,0 +1,52 @@
+import { Button, Text } from '@mantine/core';
+import { memo } from 'react';
+import { useTranslation } from 'react-i18next';
+import { InformationSearch } from '../../countries/information/information-search.js';
+import type { FormPart } from './assessment-view.js';
+import type { Cited } from './part-edit.js';
+
+interface Props {
+  readonly country: string;
+  readonly topics: FormPart['topics'];
+  /** The ids of the part's citations, joined so that typing does not render the results again. */
+  readonly citedIds: string;
+  /** The id of the element after these results. */
+  readonly skipTo: string;
+  readonly onCite: (cited: Cited) => void;
+}
+
+/** The country information beside a part. One click cites a result. */
+export const PartSources = memo(function PartSources({ country, topics, citedIds, skipTo, onCite }: Props) {
+  const { t } = useTranslation('assessment');
+  return (
+    <div className="part-sources">
+      <div>
+        <button type="button" className="skip-sources" onClick={() => document.getElementById(skipTo)?.focus()}>
+          {t('sources.skip')}
+        </button>
+        <Text size="xs" mb="xs">
+          {t('sources.silence')}
+        </Text>
+        <InformationSearch
+          country={country}
+          topics={topics}
+          action={({ kind, id, isCitable, text, label }) => {
+            const isCited = citedIds.includes(id);
+            const action = t(isCited ? 'cited' : 'cite');
+            return (
+              <Button
+                size="compact-sm"
+                variant={isCited ? 'light' : 'default'}
+                disabled={!isCitable}
+                aria-label={`${action}: ${label}`}
+                onClick={() => onCite({ kind, id, quotation: text })}
+              >
+                {action}
+              </Button>
+            );
+          }}
+        />
+      </div>
+    </div>
+  );
+});

@@ -1,0 +1,113 @@
+import { Alert, List, Stack, Text, Title } from '@mantine/core';
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { comma, useFormat } from '../../shared/ui/format.js';
+import { useOrganisationName } from '../../shared/ui/organisations.js';
+import { StatusBadge } from '../../shared/ui/status-badge.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import type { Assessment, SignedAssessment, WrittenPart } from './assessment-view.js';
+import { Citations } from './citations.js';
+import { CHOICES, FIELDS, LINES, useFieldLabels, usePartTitle } from './labels.js';
+import { storedText } from './part-edit.js';
+import './assessment.css';
+
+export function SignedBy({ signed: { version, signerName, organisation, signedAt, retracted } }: { readonly signed: SignedAssessment }) {
+  const { t } = useTranslation('assessment');
+  const format = useFormat();
+  const organisationName = useOrganisationName();
+  const who = signerName === null ? organisationName(organisation) : `${signerName} (${organisationName(organisation)})`;
+  return (
+    <Text size="sm">
+      {t('signed-by', { version, who, when: format.time(signedAt) })}{' '}
+      {retracted && <StatusBadge tone="danger">{t('retracted')}</StatusBadge>}
+    </Text>
+  );
+}
+
+/** Says what has changed since the signature: cited reports that are no longer current, and parts that the case now needs. */
+export function SinceSigning({ planned, assessment }: { readonly planned: PlannedReturn; readonly assessment: Assessment }) {
+  const { t } = useTranslation('assessment');
+  const titleOf = usePartTitle(planned);
+  const { signed, form } = assessment;
+  if (signed === null) return null;
+  const lacking = form.filter(({ partId, required }) => required && !signed.parts.some((part) => part.partId === partId));
+  if (signed.outdatedSources + lacking.length === 0) return null;
+  return (
+    <Alert color="yellow" role="note">
+      {signed.outdatedSources > 0 && <Text size="sm">{t('outdated', { count: signed.outdatedSources })}</Text>}
+      {lacking.length > 0 && <Text size="sm">{t('lacking', { parts: lacking.map(titleOf).join(' · ') })}</Text>}
+    </Alert>
+  );
+}
+
+/** What a monitor sees of a part without the person's consent. */
+function Withheld({ sources }: Pick<WrittenPart, 'sources'>) {
+  const { t } = useTranslation('assessment');
+  const format = useFormat();
+  return (
+    <List size="sm" aria-label={t('citations')}>
+      {sources.map(({ publisher, publishedOn, status }, index) => (
+        <List.Item key={index}>
+          <bdi>{publisher}</bdi>
+          {comma()}
+          {format.day(publishedOn)} {status !== 'current' && <StatusBadge tone="waiting">{t('attention.source-outdated')}</StatusBadge>}
+        </List.Item>
+      ))}
+    </List>
+  );
+}
+
+export function PartFields({ part, fields = FIELDS[part.kind] }: { readonly part: WrittenPart; readonly fields?: readonly string[] }) {
+  const { labelOf, choiceOf } = useFieldLabels();
+  const format = useFormat();
+  const shown = (field: string, text: string): string =>
+    field in CHOICES ? choiceOf(text) : field === 'interviewedOn' ? format.day(text) : text;
+  return (
+    <dl className="part-fields">
+      {fields
+        .filter((field) => storedText(part, field) !== '')
+        .map((field) => (
+          <div key={field} data-line={LINES.includes(field) || undefined}>
+            <dt>{labelOf(part.kind, field)}</dt>
+            <dd className="written" dir="auto" data-choice={field in CHOICES || undefined}>
+              {shown(field, storedText(part, field))}
+            </dd>
+          </div>
+        ))}
+    </dl>
+  );
+}
+
+interface Props {
+  readonly planned: PlannedReturn;
+  readonly parts: readonly WrittenPart[];
+  readonly order: 2 | 3;
+  /** Renders more under a part. */
+  readonly below?: (part: WrittenPart) => ReactNode;
+}
+
+export function SignedParts({ planned, parts, order, below }: Props) {
+  const { t } = useTranslation('assessment');
+  const titleOf = usePartTitle(planned);
+  return (
+    <Stack className="signed-parts">
+      {parts.some(({ status }) => status === 'withheld') && <Text size="sm">{t('withheld.explained')}</Text>}
+      {parts.map((part, index) => (
+        <div key={index}>
+          <div className="case-card-head">
+            <Title order={order} size="h3">
+              {titleOf(part)}
+            </Title>
+            {part.status !== 'readable' && (
+              <StatusBadge tone={part.status === 'withheld' ? 'success' : 'neutral'}>{t(part.status)}</StatusBadge>
+            )}
+          </div>
+          {part.status === 'readable' && <PartFields part={part} />}
+          {part.status === 'withheld' && part.sources.length > 0 && <Withheld sources={part.sources} />}
+          <Citations citations={part.citations} />
+          {below?.(part)}
+        </div>
+      ))}
+    </Stack>
+  );
+}

@@ -1,0 +1,21 @@
+import type { Area } from '../../shared/app/area.js';
+import { caseScreens } from '../case/case-tabs.js';
+import { queryOf } from '../officer/worklist-filter.js';
+import { ASSESSOR_TABS } from './tabs.js';
+
+/** The area of those who write risk assessments. A case opens on its assessment. */
+export const ASSESSOR: Area = {
+  folder: 'assessor',
+  roles: ['assessor'],
+  guide: true,
+  screens: [
+    {
+      path: '/returns',
+      menu: 'menu',
+      load: () => import('../officer/worklist.js'),
+      words: ['officer'],
+      asks: [{ path: '/api/returns', query: queryOf({ view: 'all' }) }],
+    },
+    ...caseScreens(() => import('./assessor-case.js'), ASSESSOR_TABS),
+  ],
+};

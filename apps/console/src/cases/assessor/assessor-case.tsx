@@ -1,0 +1,80 @@
+import { Title } from '@mantine/core';
+import { lazy, Suspense } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useParams } from 'wouter';
+import { Loaded, Loading } from '../../shared/ui/loading.js';
+import { WrittenAssessment } from '../assessment/written-assessment.js';
+import { CaseFrame, CaseTabs, useCase } from '../case-page/case-frame.js';
+import { AddDocument } from '../case/add-document.js';
+import { ASKABLE_FACTS } from '../case/fact-field.js';
+import { FactSummary } from '../case/fact-summary.js';
+import { FailedUploads } from '../case/failed-uploads.js';
+import { Headline } from '../case/headline.js';
+import { hasEnded } from '../case/planned-return.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import { Safeguards } from '../case/safeguards.js';
+import { ActiveStop, NewStop } from '../case/stop.js';
+import { ClientFile } from '../oversight/client-file.js';
+import EvidenceRecords from '../oversight/evidence-records.js';
+import { ASSESSOR_TABS } from './tabs.js';
+
+const ExplainedLevels = lazy(() => import('../risk-review/explained-levels.js'));
+
+/** The risk assessment and the assessment of State protection, for an assessor who uses a form of their own. */
+const OWN_FORMS = ['EV-01', 'EV-03'];
+
+function FactsAndDocuments({ planned }: { readonly planned: PlannedReturn }) {
+  const { t } = useTranslation('case');
+  const isOver = hasEnded(planned.state);
+  return (
+    <>
+      <div className="case-cards">
+        <ClientFile planned={planned} />
+        <ActiveStop planned={planned} />
+        <NewStop planned={planned} />
+      </div>
+      <section aria-labelledby="facts">
+        <Title order={2} id="facts" mb="xs">
+          {t('facts.title')}
+        </Title>
+        <FactSummary planned={planned} facts={ASKABLE_FACTS.filter((fact) => fact in planned.facts)} />
+      </section>
+      <EvidenceRecords planned={planned} readsFile={false} isOver={isOver} />
+      {!isOver && <AddDocument planned={planned} kinds={OWN_FORMS} />}
+    </>
+  );
+}
+
+/** The case page for assessors. */
+export function Screen() {
+  const { t } = useTranslation('assessor');
+  const { caseRef = '' } = useParams();
+  const found = useCase(caseRef);
+  const labels = { overview: t('tab.assessment'), documents: t('tab.facts') };
+  return (
+    <CaseFrame caseRef={caseRef}>
+      <Loaded query={found}>
+        {(planned) => (
+          <>
+            <Headline planned={planned} mayStop={false} />
+            <FailedUploads caseRef={caseRef} />
+            <CaseTabs planned={planned} tabs={ASSESSOR_TABS} labels={labels}>
+              {(tab) => (
+                <Suspense fallback={<Loading />}>
+                  {tab === 'overview' && <WrittenAssessment key={caseRef} planned={planned} />}
+                  {tab === 'documents' && <FactsAndDocuments planned={planned} />}
+                  {tab === 'review' && (
+                    <>
+                      <ExplainedLevels planned={planned} />
+                      <Safeguards planned={planned} />
+                    </>
+                  )}
+                </Suspense>
+              )}
+            </CaseTabs>
+          </>
+        )}
+      </Loaded>
+    </CaseFrame>
+  );
+}

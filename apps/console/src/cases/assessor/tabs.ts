@@ -1,0 +1,1 @@
+export const ASSESSOR_TABS = ['overview', 'documents', 'review'] as const;

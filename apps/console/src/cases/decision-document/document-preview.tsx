@@ -1,0 +1,71 @@
+import { Alert, Anchor, Button, Modal } from '@mantine/core';
+import { Suspense, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Link } from 'wouter';
+import { api, client } from '../../shared/api/client.js';
+import type { paths } from '../../shared/api/schema.js';
+import { useMe } from '../../shared/app/person.js';
+import { Loading } from '../../shared/ui/loading.js';
+import type { PlannedReturn } from '../case/planned-return.js';
+import { DocumentView } from './document-view.js';
+
+const PATH = '/api/returns/{caseRef}/decision-document/preview';
+
+interface Props {
+  readonly planned: PlannedReturn;
+  /** The decision as typed so far. */
+  readonly body: paths[typeof PATH]['post']['requestBody']['content']['application/json'];
+}
+
+/** Warns that the document will lack the authority's letterhead or remedies text. That never prevents a decision. */
+function MissingTexts({ planned, body }: Props) {
+  const { t } = useTranslation('decision-document');
+  const isSenior = useMe().roles.includes('senior-officer');
+  const { data: texts } = api.useQuery('get', '/api/decision-texts');
+  const approval = planned.facts['returnBasis'] === 'forced' ? 'forced' : 'voluntary';
+  if (texts === undefined || (texts.letterhead !== null && texts[body.outcome === 'refuse' ? 'refusal' : approval] !== null)) return null;
+  return (
+    <Alert color="yellow" role="note">
+      {t('texts-missing')}{' '}
+      {isSenior && (
+        <Anchor component={Link} href="/letterhead" inherit>
+          {t('texts-set')}
+        </Anchor>
+      )}
+    </Alert>
+  );
+}
+
+/** Shows a signatory the whole document that their signature would produce. */
+export function DocumentPreview({ planned, body }: Props) {
+  const { t } = useTranslation('decision-document');
+  const [isOpen, setOpen] = useState(false);
+  const { caseRef } = planned;
+  return (
+    <>
+      <MissingTexts planned={planned} body={body} />
+      <Button variant="default" w="fit-content" onClick={() => setOpen(true)}>
+        {t('preview')}
+      </Button>
+      {isOpen && (
+        <Modal
+          opened
+          size={900}
+          xOffset={8}
+          title={t('preview-title')}
+          onClose={() => setOpen(false)}
+          closeButtonProps={{ 'aria-label': t('preview-close') }}
+          transitionProps={{ duration: 0 }}
+        >
+          <Suspense fallback={<Loading />}>
+            <DocumentView
+              caseRef={caseRef}
+              name="preview"
+              fetchDocument={(query) => client.POST(PATH, { params: { path: { caseRef }, query }, body, parseAs: 'blob' })}
+            />
+          </Suspense>
+        </Modal>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,14 @@
+import { Text } from '@mantine/core';
+import { useTranslation } from 'react-i18next';
+import { useKindLabel } from './kinds.js';
+
+/** Shows what others did to a case since the user last opened it, or says that the user has never opened it. */
+export default function UnseenActivity({ kinds }: { readonly kinds: readonly string[] }) {
+  const { t } = useTranslation('history');
+  const labelOf = useKindLabel();
+  return (
+    <Text size="xs" fw={600}>
+      {kinds.includes('never-opened') ? '' : t('news')} {kinds.map((kind) => labelOf(kind)).join(' · ')}
+    </Text>
+  );
+}

@@ -1,0 +1,73 @@
+import { Box, Button, Group, Text, Title } from '@mantine/core';
+import { lazy, Suspense, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import { useFacts } from '../../shared/facts/facts.js';
+import { useAccountName } from '../../shared/ui/account-names.js';
+import { Loading } from '../../shared/ui/loading.js';
+import { ProblemNotice } from '../../shared/ui/problem-notice.js';
+
+const GrantAccessForm = lazy(async () => ({ default: (await import('./grant-access-form.js')).GrantAccessForm }));
+
+/** Lists the person's lawyer, guardian or counsellor. Each has access to this case only. */
+export function Representatives({ caseRef }: { readonly caseRef: string }) {
+  const { t } = useTranslation('representatives');
+  const accountName = useAccountName();
+  const { whoOf } = useFacts();
+  const [isOpen, setOpen] = useState(false);
+  const [isSent, setSent] = useState(false);
+  const params = { path: { caseRef } };
+  const { data, error, refetch } = api.useQuery('get', '/api/returns/{caseRef}/access', { params });
+  const end = api.useMutation('post', '/api/returns/{caseRef}/access/end');
+  return (
+    <section aria-labelledby="beside">
+      <Title order={2} id="beside" mb="xs">
+        {t('title')}
+      </Title>
+      {error !== null && <ProblemNotice error={error} retry={() => void refetch()} />}
+      {data?.items.length === 0 && <Text mb="xs">{t('nobody')}</Text>}
+      <Box component="ul" className="entries" fz="sm" mb="sm">
+        {data?.items.map(({ userId, role, hasComeIn }) => (
+          <li key={userId + role}>
+            <span>
+              {whoOf(role)}: {accountName(userId)}
+              {!hasComeIn && (
+                <Text span inherit display="block" fw={700}>
+                  {t('not-come-in')}
+                </Text>
+              )}
+            </span>
+            <Button
+              size="compact-xs"
+              variant="subtle"
+              loading={end.isPending}
+              aria-label={`${t('end')}: ${accountName(userId)}`}
+              onClick={() => end.mutate({ params, body: { userId, role } })}
+            >
+              {t('end')}
+            </Button>
+          </li>
+        ))}
+      </Box>
+      {end.error !== null && <ProblemNotice error={end.error} isWrite />}
+      {isSent && <Text role="status">{t('sent')}</Text>}
+      {isOpen ? (
+        <Suspense fallback={<Loading />}>
+          <GrantAccessForm
+            to={{ caseRef }}
+            onDone={(wasSent) => {
+              setSent(wasSent);
+              setOpen(false);
+            }}
+          />
+        </Suspense>
+      ) : (
+        <Group>
+          <Button variant="default" onClick={() => setOpen(true)}>
+            {t('let-in')}
+          </Button>
+        </Group>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,115 @@
+import { Accordion, Anchor, Button, Group, Stack, Text } from '@mantine/core';
+import { COUNTRY_TOPICS } from '@safeguard/vocabulary/country-information';
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import { useFormat } from '../../shared/ui/format.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { AddPassage } from './add-passage.js';
+import { CardList } from './card-list.js';
+import { EntryActions } from './entry-actions.js';
+import { EntryCard } from './entry-card.js';
+import type { Entry } from './entry-card.js';
+import { EntryForm } from './entry-form.js';
+import type { FoundAction } from './found.js';
+import { InformationSearch } from './information-search.js';
+import { Mark } from './source-line.js';
+import { TopicPassages } from './topic-passages.js';
+
+const PASSAGES_PER_TOPIC = 10;
+
+interface TopicProps {
+  readonly country: string;
+  readonly topic: Entry['topic'];
+  readonly entries: readonly Entry[];
+  readonly isOpen: boolean;
+  readonly action: FoundAction | undefined;
+}
+
+const hasOutdatedSource = ({ sources }: Entry): boolean => sources.some(({ reportStatus }) => (reportStatus ?? 'current') !== 'current');
+
+function Topic({ country, topic, entries, isOpen, action }: TopicProps) {
+  const { t } = useTranslation(['information', 'terms']);
+  const format = useFormat();
+  const [showsPassages, setShowsPassages] = useState(false);
+  const name = t(`terms:topic.${topic}`);
+  return (
+    <Accordion.Item value={topic}>
+      <Accordion.Control>
+        <Group component="span" gap="xs">
+          <Text span fw={600}>
+            {name} ({format.number(entries.length)})
+          </Text>
+          {entries.some(hasOutdatedSource) && <Mark color="red">{t('topic.outdated')}</Mark>}
+        </Group>
+      </Accordion.Control>
+      <Accordion.Panel>
+        {isOpen && (
+          <Stack gap="xs">
+            {entries.length > 0 && (
+              <CardList label={name}>
+                {entries.map((entry) => (
+                  <EntryCard key={entry.entryId} entry={entry} action={action} />
+                ))}
+              </CardList>
+            )}
+            <Anchor
+              component="button"
+              type="button"
+              w="fit-content"
+              aria-expanded={showsPassages}
+              onClick={() => setShowsPassages(!showsPassages)}
+            >
+              {t('passages')}
+            </Anchor>
+            {showsPassages && <TopicPassages country={country} topic={topic} limit={PASSAGES_PER_TOPIC} action={action} />}
+          </Stack>
+        )}
+      </Accordion.Panel>
+    </Accordion.Item>
+  );
+}
+
+/** Shows a country's brief by topic, below the search. Analysts write it here. */
+export function Brief({ country, mayWrite }: { readonly country: string; readonly mayWrite: boolean }) {
+  const { t } = useTranslation('information');
+  const [isAdding, setAdding] = useState(false);
+  const [open, setOpen] = useState<string[]>([]);
+  const brief = api.useQuery('get', '/api/countries/{code}/brief', { params: { path: { code: country } } });
+  const entries = brief.data?.items ?? [];
+  const analystAction: FoundAction = (found) => {
+    if (found.kind === 'passage') return <AddPassage country={country} passage={found} entries={entries} />;
+    const entry = entries.find(({ entryId }) => entryId === found.id);
+    return entry !== undefined && <EntryActions entry={entry} />;
+  };
+  const action = mayWrite ? analystAction : undefined;
+  const close = (): void => setAdding(false);
+  return (
+    <InformationSearch country={country} action={action}>
+      <Loaded query={brief}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <Text c="dimmed">{t('brief.none')}</Text>
+          ) : (
+            <Accordion variant="contained" order={3} multiple value={open} onChange={setOpen} transitionDuration={0}>
+              {COUNTRY_TOPICS.map((topic) => (
+                <Topic
+                  key={topic}
+                  {...{ country, topic, action }}
+                  entries={items.filter((entry) => entry.topic === topic)}
+                  isOpen={open.includes(topic)}
+                />
+              ))}
+            </Accordion>
+          )
+        }
+      </Loaded>
+      {mayWrite && isAdding && <EntryForm country={country} onDone={close} onCancel={close} />}
+      {mayWrite && !isAdding && (
+        <Button variant="default" w="fit-content" onClick={() => setAdding(true)}>
+          {t('entry.add')}
+        </Button>
+      )}
+    </InformationSearch>
+  );
+}

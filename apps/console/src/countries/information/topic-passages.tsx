@@ -1,0 +1,51 @@
+import { Text } from '@mantine/core';
+import { useQueries, useQuery } from '@tanstack/react-query';
+import { useTranslation } from 'react-i18next';
+import { api } from '../../shared/api/client.js';
+import { Loaded } from '../../shared/ui/loading.js';
+import { CardList } from './card-list.js';
+import type { Entry } from './entry-card.js';
+import type { FoundAction } from './found.js';
+import { PassageCard } from './passage-card.js';
+
+interface Props {
+  readonly country: string;
+  readonly topic: Entry['topic'];
+  readonly limit: number;
+  /** The topics that are listed above this one. Their passages are not repeated. */
+  readonly above?: readonly Entry['topic'][];
+  readonly action?: FoundAction | undefined;
+}
+
+/** Shows the reports' best passages on a topic. */
+export function TopicPassages({ country, topic, limit, above = [], action }: Props) {
+  const { t } = useTranslation(['information', 'terms']);
+  const searchOf = (wanted: Entry['topic']) =>
+    api.queryOptions('post', '/api/countries/{code}/passages/search', {
+      params: { path: { code: country } },
+      body: { topic: wanted, limit },
+    });
+  const found = useQuery(searchOf(topic));
+  const shown = useQueries({ queries: above.map(searchOf) }).flatMap(({ data }) => data?.items.map(({ passageId }) => passageId) ?? []);
+  const isNew = ({ passageId }: { readonly passageId: string }): boolean => !shown.includes(passageId);
+  const name = t(`terms:topic.${topic}`);
+  return (
+    <Loaded query={found}>
+      {({ items }) =>
+        items.length === 0 ? (
+          <Text size="sm" c="dimmed">
+            {t('topic.no-passage', { topic: name })}
+          </Text>
+        ) : (
+          items.some(isNew) && (
+            <CardList label={`${t('passages')}: ${name}`}>
+              {items.filter(isNew).map((passage) => (
+                <PassageCard key={passage.passageId} passage={passage} action={action} />
+              ))}
+            </CardList>
+          )
+        )
+      }
+    </Loaded>
+  );
+}

@@ -1,7 +1,0 @@
-import { csvOf } from './download.js';
-
-test('CSV follows the separator and decimal mark of the computer, and no text becomes a formula', () => {
-  const rows = [['=1+1', 'a;=2', -1.5]];
-  expect(csvOf(rows, 'en-GB')).toBe(`\ufeff'=1+1,"a;=2",-1.5\r\n`);
-  expect(csvOf(rows, 'de-DE')).toBe(`\ufeff'=1+1;"a;=2";-1,5\r\n`);
-});

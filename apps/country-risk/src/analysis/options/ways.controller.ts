@@ -1,0 +1,36 @@
+import { Controller, Get, Param } from '@nestjs/common';
+import { ApiOkResponse } from '@nestjs/swagger';
+import { dayOf } from '@safeguard/contracts';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
+import { StoredReviewService } from '../../review/stored-review.service.js';
+import { rulebookFor } from '../../rulebook/compile-rulebook.js';
+import { decisiveAnswers } from './decisive-answers.js';
+import { runCooperatively } from './run-cooperatively.service.js';
+import { findReturnOptions } from './return-options.js';
+import { WaysView, waysView } from './ways.dto.js';
+
+@Controller('api/risk-reviews/:reviewId/ways')
+export class WaysController {
+  constructor(private readonly reviews: StoredReviewService) {}
+
+  /**
+   * Returns the shortest options for each outstanding safeguard, minimal sets of steps for the whole return, and the unknown facts to ask
+   * for first. It never suggests changing an established fact.
+   */
+  @Get()
+  @Allows('risk-review.read')
+  @ApiOkResponse({ type: WaysView })
+  @ApiProblems('not-found')
+  async read(@CurrentCaller() caller: Caller, @Param('reviewId', UuidPipe) reviewId: string): Promise<WaysView> {
+    const { reviewCase, destination, rulebook, stored } = await this.reviews.read(caller, reviewId);
+    const of = {
+      review: reviewCase,
+      destination,
+      rulebook: rulebookFor(rulebook, reviewCase.state),
+      today: dayOf(stored.asOf),
+    };
+    return waysView(await runCooperatively(findReturnOptions(of)), await runCooperatively(decisiveAnswers(of)));
+  }
+}

@@ -1,0 +1,52 @@
+import { Body, Controller, Get, Post } from '@nestjs/common';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Idempotent } from '@safeguard/persistence';
+import { ApiProblems } from '@safeguard/platform';
+import { DestinationChecksDto, RecordedChecksView } from './checks.dto.js';
+import { ChecksService } from './checks.service.js';
+import { EditionConfirmationDto, EditionConfirmationView } from './edition.dto.js';
+import { EditionExtensionService } from './edition-extension.service.js';
+import { ReadinessView } from './readiness.dto.js';
+import { ReadinessService } from './readiness.service.js';
+
+@Controller('api/readiness')
+export class ReadinessController {
+  constructor(
+    private readonly readiness: ReadinessService,
+    private readonly checks: ChecksService,
+    private readonly extensions: EditionExtensionService,
+  ) {}
+
+  /** What is missing or about to expire for each destination. */
+  @Get()
+  @Allows('indicator.import')
+  @ApiOkResponse({ type: ReadinessView })
+  read(@CurrentCaller() caller: Caller): Promise<ReadinessView> {
+    return this.readiness.read(caller);
+  }
+
+  /** Records checks for one or more destinations atomically. Affected open returns are reviewed again. */
+  @Post('checks')
+  @Allows('country-event.record')
+  @Idempotent()
+  @ApiCreatedResponse({ type: RecordedChecksView })
+  @ApiProblems('invalid-fields', 'revision-changed')
+  recordChecks(@CurrentCaller() caller: Caller, @Body() form: DestinationChecksDto): Promise<RecordedChecksView> {
+    return this.checks.record(caller, form);
+  }
+
+  /**
+   * Confirms that an annual edition is still the newest. If a second analyst confirms within 72 hours, the edition stays valid three months
+   * longer, up to twelve months in total.
+   */
+  @Post('edition-confirmations')
+  @Allows('indicator.import')
+  @Idempotent()
+  @ApiCreatedResponse({ type: EditionConfirmationView })
+  @ApiProblems('invalid-fields', 'second-analyst', 'revision-changed')
+  confirmEdition(@CurrentCaller() caller: Caller, @Body() confirmation: EditionConfirmationDto): Promise<EditionConfirmationView> {
+    return this.extensions.confirm(caller, confirmation);
+  }
+}

@@ -1,0 +1,50 @@
+import { ApiProperty } from '@nestjs/swagger';
+import { AreCodedEvidence, AreCodedFacts, CodedPerson, IsCountryCode, IsRegionCode, TravelWindow } from '@safeguard/contracts';
+import type { EvidenceRecord, Facts } from '@safeguard/contracts';
+import { Type } from 'class-transformer';
+import { ArrayMaxSize, IsArray, IsObject, IsOptional, ValidateNested } from 'class-validator';
+import { JudgedView } from '../../review/review.dto.js';
+import { WaysView } from '../options/ways.dto.js';
+
+/** Hypothetical facts. Omitted ones are unknown, as in a stored case. */
+export class WhatIfDto {
+  /** Coded facts by name (docs/reference/generated/codes.md#facts), without identity data. */
+  @ApiProperty({ type: Object, additionalProperties: true, example: { returnBasis: 'voluntary', travelFitness: 'fit' } })
+  @IsObject()
+  @AreCodedFacts()
+  facts!: Facts;
+  /** At most 500 evidence records, in the same format as in a stored case. */
+  @ApiProperty({ type: 'array', items: { type: 'object', additionalProperties: true }, required: false })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(500)
+  @AreCodedEvidence()
+  evidence?: EvidenceRecord[];
+  @ApiProperty({ type: TravelWindow, required: false, nullable: true })
+  @IsOptional()
+  @ValidateNested()
+  @Type(() => TravelWindow)
+  travelWindow?: TravelWindow | null;
+  @ApiProperty({ type: [CodedPerson], required: false })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(40)
+  @ValidateNested({ each: true })
+  @Type(() => CodedPerson)
+  persons?: CodedPerson[];
+  /** Overrides `facts.destinationCountry`. */
+  @ApiProperty({ required: false, type: String, nullable: true, example: 'GE' }) @IsOptional() @IsCountryCode() destinationCountry?:
+    | string
+    | null;
+  /** Overrides `facts.destinationRegion`. */
+  @ApiProperty({ required: false, type: String, nullable: true, example: 'GE-TB' }) @IsOptional() @IsRegionCode() destinationRegion?:
+    | string
+    | null;
+  /** The State whose overlay applies. The default is the State of the caller's authority. */
+  @ApiProperty({ required: false, example: 'IT' }) @IsOptional() @IsCountryCode() state?: string;
+}
+export class WhatIfView extends JudgedView {
+  @ApiProperty({ description: 'Outcome digest of a review with the same result' }) outcomeDigest!: string;
+  @ApiProperty({ description: 'First day on which such a review would no longer be valid' }) endsOn!: string;
+  @ApiProperty({ type: WaysView, description: 'What would have to change' }) ways!: WaysView;
+}

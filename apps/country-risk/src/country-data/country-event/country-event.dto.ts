@@ -1,0 +1,90 @@
+import { ApiProperty } from '@nestjs/swagger';
+import { IsCountryCode, IsDay, IsRegionCode } from '@safeguard/contracts';
+import type { Tri } from '@safeguard/contracts';
+import { IsIn, IsInt, IsOptional, IsString, Length, Min } from 'class-validator';
+
+/** The flags that an analyst enters. `profileIncomplete` is derived from the indicators, and `placeWarned` from the notes. */
+export const ENTERED_FLAGS = ['crisisEvent', 'regionAffected', 'nonReturnAdvisory', 'returnsSuspended'] as const;
+
+export class CountryEventDto {
+  @ApiProperty({ example: 'GE' }) @IsCountryCode() country!: string;
+  /** An ISO 3166-2 code. Without it, the event covers the whole country. */
+  @ApiProperty({ required: false }) @IsOptional() @IsRegionCode() region?: string;
+  @ApiProperty({ enum: ENTERED_FLAGS }) @IsIn(ENTERED_FLAGS) flag!: (typeof ENTERED_FLAGS)[number];
+  /** `unknown` means reported but not verified. It is treated as possibly true. */
+  @ApiProperty({ enum: ['yes', 'no', 'unknown'] }) @IsIn(['yes', 'no', 'unknown']) value!: Tri;
+  @ApiProperty({ example: 'GDACS Red alert EQ 1234567' }) @IsString() @Length(3, 300) source!: string;
+  @ApiProperty({ format: 'date', example: '2026-03-01' }) @IsDay() from!: string;
+  /** The last day, if the event ends by itself. */
+  @ApiProperty({ format: 'date', required: false }) @IsOptional() @IsDay() until?: string;
+  @ApiProperty({
+    required: false,
+    description: "The country's `warningsEntered` as last read. `regionAffected: no` is rejected if a warning was added since",
+  })
+  @IsOptional()
+  @IsInt()
+  @Min(0)
+  warningsSeen?: number;
+}
+export class CountryEventEndDto {
+  @ApiProperty({ minLength: 10, maxLength: 500 }) @IsString() @Length(10, 500) reason!: string;
+}
+export class CountryEventQuery {
+  @ApiProperty({ required: false }) @IsOptional() @IsCountryCode() country?: string;
+  @ApiProperty({ required: false, default: true }) @IsOptional() @IsIn(['true', 'false']) open?: string;
+  /** The `next` value of the previous page. */
+  @ApiProperty({ required: false }) @IsOptional() @IsString() @Length(1, 200) cursor?: string;
+}
+export class CountryEventView {
+  @ApiProperty() eventId!: string;
+  @ApiProperty({ description: 'false: it has ended, or awaits a second analyst' }) stands!: boolean;
+  @ApiProperty({ description: 'Open returns to the country, rounded up to fives' }) affectedReturns!: number;
+}
+export class EnteredEventView extends CountryEventView {
+  @ApiProperty({
+    enum: ['past', 'current', 'ahead'],
+    description: 'Only `current` is in force today. An adverse event takes effect some days before `from`',
+  })
+  timing!: 'past' | 'current' | 'ahead';
+  @ApiProperty({ format: 'date' }) from!: string;
+  @ApiProperty({
+    type: String,
+    format: 'date',
+    nullable: true,
+    description: 'Last day on which it counts. A report of `no` expires automatically',
+  })
+  until!: string | null;
+}
+class CountryEventEntryView {
+  @ApiProperty() eventId!: string;
+  @ApiProperty() country!: string;
+  @ApiProperty({ type: String, nullable: true }) region!: string | null;
+  @ApiProperty({ enum: ENTERED_FLAGS }) flag!: string;
+  @ApiProperty({ enum: ['yes', 'no', 'unknown'] }) value!: Tri;
+  @ApiProperty() source!: string;
+  @ApiProperty({ format: 'date' }) from!: string;
+  @ApiProperty({ type: String, format: 'date', nullable: true }) until!: string | null;
+  @ApiProperty({ type: Date }) recordedAt!: Date;
+  @ApiProperty({ description: 'true: it has no effect until a second analyst confirms it' }) waits!: boolean;
+  @ApiProperty({ type: String, nullable: true, description: 'The reason given by the analyst who asked to end it' }) endAskedReason!:
+    | string
+    | null;
+  @ApiProperty({ type: Date, nullable: true }) endedAt!: Date | null;
+  @ApiProperty({ type: String, nullable: true }) endReason!: string | null;
+}
+export class CountryEventListView {
+  @ApiProperty({
+    type: [CountryEventEntryView],
+    description: 'Entries awaiting a second analyst, then current warnings, then the rest. Newest first in each group, 500 per page',
+  })
+  items!: CountryEventEntryView[];
+  @ApiProperty({ type: String, nullable: true }) next!: string | null;
+  @ApiProperty({ type: [String], description: 'Countries in which an event, note or region override waits for a second analyst' })
+  awaitingSecond!: string[];
+  @ApiProperty({
+    type: Object,
+    additionalProperties: { type: 'number' },
+    description: 'Number of adverse events and notes ever entered for each country; absent means 0',
+  })
+  warningsEntered!: Record<string, number>;
+}

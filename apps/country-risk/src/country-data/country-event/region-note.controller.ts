@@ -1,0 +1,76 @@
+import { Body, Controller, Get, HttpCode, Param, Post } from '@nestjs/common';
+import { ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Idempotent } from '@safeguard/persistence';
+import { ApiProblems, UuidPipe } from '@safeguard/platform';
+import { RegionNoteDto, RegionNoteListView, RegionNoteRetractionDto, RegionNoteView } from './region-note.dto.js';
+import { RegionNoteService } from './region-note.service.js';
+
+@Controller('api/countries/:code/region-notes')
+export class RegionNoteController {
+  constructor(private readonly notes: RegionNoteService) {}
+
+  /** Lists the regional assessments of a country. An analyst needs to read an adverse assessment before superseding it. */
+  @Get()
+  @Allows('country-event.record')
+  @ApiOkResponse({ type: RegionNoteListView })
+  @ApiProblems('not-found')
+  list(@CurrentCaller() caller: Caller, @Param('code') code: string): Promise<RegionNoteListView> {
+    return this.notes.list(caller, code);
+  }
+
+  /**
+   * Records a regional assessment (EV-06). An adverse assessment blocks every return to that place until a later assessment supersedes it.
+   */
+  @Post()
+  @Allows('country-event.record')
+  @Idempotent()
+  @ApiCreatedResponse({ type: RegionNoteView })
+  @ApiProblems('not-found', 'invalid-fields', 'revision-changed')
+  record(@CurrentCaller() caller: Caller, @Param('code') code: string, @Body() note: RegionNoteDto): Promise<RegionNoteView> {
+    return this.notes.record(caller, code, note);
+  }
+
+  /** Confirms a favourable assessment as the second analyst, which puts it into effect. */
+  @Post(':noteId/confirmation')
+  @HttpCode(200)
+  @Allows('country-event.record')
+  @Idempotent()
+  @ApiOkResponse({ type: RegionNoteView })
+  @ApiProblems('not-found', 'override-stands', 'second-analyst')
+  confirm(
+    @CurrentCaller() caller: Caller,
+    @Param('code') code: string,
+    @Param('noteId', UuidPipe) noteId: string,
+  ): Promise<RegionNoteView> {
+    return this.notes.confirm(caller, code, noteId);
+  }
+
+  /** Retracts a mistaken assessment, with a reason. An adverse assessment stays in effect until a second analyst also retracts it. */
+  @Post(':noteId/retraction')
+  @HttpCode(200)
+  @Allows('country-event.record')
+  @Idempotent()
+  @ApiOkResponse({ type: RegionNoteView })
+  @ApiProblems('not-found', 'invalid-fields', 'second-analyst', 'revision-changed')
+  retract(
+    @CurrentCaller() caller: Caller,
+    @Param('code') code: string,
+    @Param('noteId', UuidPipe) noteId: string,
+    @Body() { reason }: RegionNoteRetractionDto,
+  ): Promise<RegionNoteView> {
+    return this.notes.retract(caller, code, noteId, reason);
+  }
+
+  /** Cancels a pending retraction request, whichever analyst made it. A later retraction needs two analysts again. */
+  @Post(':noteId/keeping')
+  @HttpCode(200)
+  @Allows('country-event.record')
+  @Idempotent()
+  @ApiOkResponse({ type: RegionNoteView })
+  @ApiProblems('not-found')
+  keep(@CurrentCaller() caller: Caller, @Param('code') code: string, @Param('noteId', UuidPipe) noteId: string): Promise<RegionNoteView> {
+    return this.notes.cancelRetraction(caller, code, noteId);
+  }
+}

@@ -1,0 +1,48 @@
+import { ApiProperty } from '@nestjs/swagger';
+import { IsDay, IsRegionCode } from '@safeguard/contracts';
+import { IsReasons } from '@safeguard/platform';
+import { IsIn, IsInt, IsOptional, IsString, Length, Min } from 'class-validator';
+
+/** An analyst's regional assessment (EV-06) of events, route and relocation. It applies to every return to that place. */
+export class RegionNoteDto {
+  @ApiProperty({ required: false }) @IsOptional() @IsRegionCode() region?: string;
+  @ApiProperty({ enum: ['favourable', 'adverse'] }) @IsIn(['favourable', 'adverse']) outcome!: 'favourable' | 'adverse';
+  /** The date of the assessment, from which its 60 days of validity run. */
+  @ApiProperty({ format: 'date' }) @IsDay() dated!: string;
+  @ApiProperty({ minLength: 20, maxLength: 4000 }) @IsString() @IsReasons(20, 4000) summary!: string;
+  @ApiProperty() @IsString() @Length(3, 300) source!: string;
+  @ApiProperty({
+    required: false,
+    description: "The country's `warningsEntered` as last read. A favourable note is rejected if a warning was added since",
+  })
+  @IsOptional()
+  @IsInt()
+  @Min(0)
+  warningsSeen?: number;
+}
+export class RegionNoteView {
+  @ApiProperty() noteId!: string;
+  @ApiProperty({ description: 'false: it was retracted, or awaits a second analyst' }) stands!: boolean;
+}
+export class RegionNoteRetractionDto {
+  @ApiProperty({ minLength: 10, maxLength: 500 }) @IsString() @Length(10, 500) reason!: string;
+}
+class RegionNoteEntryView {
+  @ApiProperty() noteId!: string;
+  @ApiProperty() country!: string;
+  @ApiProperty({ type: String, nullable: true }) region!: string | null;
+  @ApiProperty({ enum: ['favourable', 'adverse'] }) outcome!: string;
+  @ApiProperty({ format: 'date' }) dated!: string;
+  @ApiProperty() summary!: string;
+  @ApiProperty() source!: string;
+  @ApiProperty({ type: Date }) recordedAt!: Date;
+  @ApiProperty({ description: 'true: it has no effect until a second analyst confirms it' }) waits!: boolean;
+  @ApiProperty({ type: String, nullable: true, description: 'The reason given by the analyst who asked to retract it' }) endAskedReason!:
+    | string
+    | null;
+}
+export class RegionNoteListView {
+  @ApiProperty({ type: [RegionNoteEntryView], description: 'Adverse notes first, then the newest; at most 200' })
+  items!: RegionNoteEntryView[];
+  @ApiProperty({ description: 'Number of adverse events and notes ever entered for the country' }) warningsEntered!: number;
+}

@@ -1,0 +1,109 @@
+import { Readable } from 'node:stream';
+import { Body, Controller, Get, HttpCode, Param, Post, Query } from '@nestjs/common';
+import { ApiBody, ApiConsumes, ApiCreatedResponse, ApiOkResponse } from '@nestjs/swagger';
+import { Allows, CurrentCaller } from '@safeguard/identity';
+import type { Caller } from '@safeguard/identity';
+import { Idempotent } from '@safeguard/persistence';
+import { ApiProblems, PageQuery, Problem, UuidPipe } from '@safeguard/platform';
+import { IMPORT_TYPES } from './import-format.js';
+import {
+  AppliedView,
+  ImportListView,
+  ImportQuery,
+  ImportView,
+  importView,
+  IndicatorApplicationDto,
+  SourceListView,
+  sourceView,
+} from './indicator-import.dto.js';
+import { IndicatorImportService } from './indicator-import.service.js';
+import type { ImportPreview } from './indicator-import.service.js';
+import { LoweringService } from './lowering.service.js';
+import { beforeOf, pageOf } from '../page.dto.js';
+import { SourcesService } from './sources.service.js';
+
+@Controller('api/indicator-imports')
+export class IndicatorImportController {
+  constructor(
+    private readonly imports: IndicatorImportService,
+    private readonly sources: SourcesService,
+    private readonly lowering: LoweringService,
+  ) {}
+
+  /**
+   * Reads a publisher's file (CSV, TSV, XLSX, JSON, XML, HXL-tagged, gzip or ZIP) and previews what it would change. Sending the same file
+   * again returns the same import. Send JSON as application/octet-stream.
+   */
+  @Post()
+  @Allows('indicator.import')
+  @ApiConsumes(...IMPORT_TYPES)
+  @ApiBody({ schema: { type: 'string', format: 'binary' } })
+  @ApiCreatedResponse({ type: ImportView })
+  @ApiProblems('import-refused', 'import-outdated', 'invalid-fields', 'too-large', 'unsupported-media-type', 'service-unavailable')
+  async preview(@CurrentCaller() caller: Caller, @Query() query: ImportQuery, @Body() file: unknown): Promise<ImportView> {
+    if (!(file instanceof Readable))
+      throw new Problem('unsupported-media-type', 415, 'Send the file itself; JSON as application/octet-stream.');
+    const { source, edition, asOf, encoding } = query;
+    const wholeWorld = query.wholeWorld === 'true';
+    this.sources.known(source);
+    const given = { ...(edition === undefined ? {} : { edition }), ...(asOf === undefined ? {} : { asOf }), wholeWorld, encoding };
+    return this.view(await this.imports.preview(caller, source, given, file as AsyncIterable<Uint8Array>));
+  }
+
+  /** Lists imports, newest first. */
+  @Get()
+  @Allows('indicator.import')
+  @ApiOkResponse({ type: ImportListView })
+  @ApiProblems('bad-cursor')
+  async list(@Query() query: PageQuery): Promise<ImportListView> {
+    const limit = query.limit ?? 50;
+    return pageOf(await this.imports.list(null, beforeOf(query), limit + 1), limit, ({ importId }) => importId);
+  }
+
+  /** Lists the publishers whose files can be read, with their descriptions. */
+  @Get('sources')
+  @Allows('indicator.import')
+  @ApiOkResponse({ type: SourceListView })
+  listSources(): SourceListView {
+    return { items: this.sources.list().map(sourceView) };
+  }
+
+  /** Repeats the preview against the values now in use. */
+  @Get(':importId')
+  @Allows('indicator.import')
+  @ApiOkResponse({ type: ImportView })
+  @ApiProblems('not-found')
+  async read(@Param('importId', UuidPipe) importId: string): Promise<ImportView> {
+    return this.view(await this.imports.read(importId));
+  }
+
+  /** Applies the import, and reviews affected open returns again. Values that would lower a level wait for a second analyst. */
+  @Post(':importId/application')
+  @HttpCode(200)
+  @Allows('indicator.import')
+  @Idempotent()
+  @ApiBody({ type: IndicatorApplicationDto, required: false })
+  @ApiOkResponse({ type: AppliedView })
+  @ApiProblems('not-found', 'already-applied', 'import-outdated', 'import-refused', 'second-analyst', 'revision-changed')
+  apply(
+    @CurrentCaller() caller: Caller,
+    @Param('importId', UuidPipe) importId: string,
+    @Body() { loweredSeen }: IndicatorApplicationDto,
+  ): Promise<AppliedView> {
+    return this.imports.apply(caller, importId, loweredSeen);
+  }
+
+  /** Rejects an import that waits for a second analyst. The current values stay in use. */
+  @Post(':importId/rejection')
+  @HttpCode(204)
+  @Allows('indicator.import')
+  @Idempotent()
+  @ApiProblems('not-found', 'already-applied')
+  reject(@CurrentCaller() caller: Caller, @Param('importId', UuidPipe) importId: string): Promise<void> {
+    return this.lowering.reject(caller, importId);
+  }
+
+  private async view(preview: ImportPreview): Promise<ImportView> {
+    return importView(preview, await this.imports.impactOf(preview.stored));
+  }
+}

@@ -1,0 +1,132 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { Transform, Type } from 'class-transformer';
+import { ArrayMaxSize, IsArray, IsIn, IsInt, IsOptional, IsString, IsUUID, Matches, Max, MaxLength, Min } from 'class-validator';
+import { DECIMAL_MARKS } from '@safeguard/values';
+import type { DecimalMark } from '@safeguard/values';
+import type { TableDescription, UnresolvedName } from './describe-table.js';
+import { LONGEST_FILTER_VALUE, MAX_FILTERS } from './table-layout.js';
+import type { PartialLayout, TableLayout } from './table-layout.js';
+
+export const UPLOAD_LIMIT_BYTES = 20 * 1024 * 1024;
+const LETTER = /^[A-Z]{1,3}$/;
+const FILTER = new RegExp(`^[A-Z]{1,3}(?:=[^\\0]{0,${String(LONGEST_FILTER_VALUE)}})?$`);
+const SHEET = { type: String, description: 'Name of the sheet; empty for a CSV file' };
+const HEADER_ROW = { type: 'integer', description: 'Counted from 1; 0 if the table has no header' } as const;
+const COLUMN = { type: String, example: 'A', description: 'Spreadsheet letter' };
+
+class OptionalColumns {
+  @ApiPropertyOptional({ ...COLUMN, description: 'With a year column, the latest finished year of each country is imported' })
+  @IsOptional()
+  @Matches(LETTER)
+  yearColumn?: string | undefined;
+  @ApiPropertyOptional({
+    type: [String],
+    example: ['B=Complaints', 'C=Total'],
+    description: 'Only rows that pass all filters are read. A letter alone passes every row: its value is still to be chosen',
+  })
+  @IsOptional()
+  @Transform(({ value }: { value: unknown }) => (typeof value === 'string' ? [value] : (value ?? undefined)))
+  @IsArray()
+  @ArrayMaxSize(MAX_FILTERS)
+  @Matches(FILTER, { each: true })
+  filters?: readonly string[] | undefined;
+  @ApiPropertyOptional({ ...COLUMN, description: 'One more filter: only rows with `filterValue` in this column are read' })
+  @IsOptional()
+  @Matches(LETTER)
+  filterColumn?: string | undefined;
+  @ApiPropertyOptional({ type: String }) @IsOptional() @IsString() @MaxLength(300) filterValue?: string | undefined;
+  @ApiPropertyOptional({ enum: DECIMAL_MARKS, description: 'Needed if the numbers, such as 1.234, can be read both ways' })
+  @IsOptional()
+  @IsIn(DECIMAL_MARKS)
+  decimalMark?: DecimalMark | undefined;
+}
+
+export class TableLayoutDto extends OptionalColumns implements TableLayout {
+  @ApiProperty(SHEET) @IsString() @MaxLength(300) sheet!: string;
+  @ApiProperty(HEADER_ROW) @IsInt() @Min(0) @Max(10_000) headerRow!: number;
+  @ApiProperty(COLUMN) @Matches(LETTER) countryColumn!: string;
+  @ApiProperty(COLUMN) @Matches(LETTER) valueColumn!: string;
+}
+
+/** Omitted choices are detected. Once `countryColumn` is given, no other column is detected. */
+export class TableQuery extends OptionalColumns implements PartialLayout {
+  @ApiPropertyOptional(SHEET) @IsOptional() @IsString() @MaxLength(300) sheet?: string;
+  @ApiPropertyOptional(HEADER_ROW) @IsOptional() @Type(() => Number) @IsInt() @Min(0) @Max(10_000) headerRow?: number;
+  @ApiPropertyOptional(COLUMN) @IsOptional() @Matches(LETTER) countryColumn?: string;
+  @ApiPropertyOptional(COLUMN) @IsOptional() @Matches(LETTER) valueColumn?: string;
+  @ApiPropertyOptional({ format: 'uuid', description: 'For a later edition: starts from the choices made for this publisher' })
+  @IsOptional()
+  @IsUUID()
+  publisherId?: string;
+}
+
+export class PublisherUploadView {
+  @ApiProperty() uploadId!: string;
+}
+class DetectedLayoutView extends OptionalColumns {
+  @ApiProperty(SHEET) sheet!: string;
+  @ApiProperty(HEADER_ROW) headerRow!: number;
+  @ApiProperty(COLUMN) countryColumn!: string;
+  @ApiPropertyOptional({ ...COLUMN, description: 'Absent until it is chosen' }) valueColumn?: string | undefined;
+}
+class TableColumnView {
+  @ApiProperty() letter!: string;
+  @ApiProperty() title!: string;
+}
+class SampleRowView {
+  @ApiProperty() row!: number;
+  @ApiProperty({ type: [String] }) cells!: readonly string[];
+}
+class RecognisedNameView {
+  @ApiProperty() name!: string;
+  @ApiProperty({ type: [String] }) countries!: readonly string[];
+}
+class UnresolvedNameView implements UnresolvedName {
+  @ApiProperty() name!: string;
+  @ApiProperty({ type: [String], description: 'Countries with a similar name' }) suggestions!: readonly string[];
+  @ApiPropertyOptional({ type: String, nullable: true, description: 'Decision for the previous edition; null: left out' })
+  previous?: string | null;
+}
+class ValueRangeView {
+  @ApiProperty() min!: number;
+  @ApiProperty() max!: number;
+}
+class TableFilterView {
+  @ApiProperty(COLUMN) column!: string;
+  @ApiProperty({ type: String, nullable: true, description: 'null until it is chosen' }) value!: string | null;
+  @ApiProperty({ type: [String], description: 'The values in the column' }) values!: readonly string[];
+}
+class TableYearView {
+  @ApiProperty({ example: '2025' }) year!: string;
+  @ApiProperty() countries!: number;
+}
+class NotAvailableView {
+  @ApiProperty() name!: string;
+  @ApiProperty({ example: '<10', description: 'What the table says instead of a number' }) text!: string;
+}
+class UndatedView {
+  @ApiProperty() name!: string;
+  @ApiProperty({ example: '2024/25', description: 'What the year column says' }) text!: string;
+}
+export class UploadedTableView implements TableDescription {
+  @ApiProperty({ type: [String] }) sheets!: readonly string[];
+  @ApiProperty({ type: DetectedLayoutView }) layout!: DetectedLayoutView;
+  @ApiProperty({ type: [TableColumnView] }) columns!: readonly TableColumnView[];
+  @ApiProperty({ type: [SampleRowView], description: 'The first rows of data' }) sample!: readonly SampleRowView[];
+  @ApiProperty({ type: [String], description: 'The values in `filterColumn`' }) filterValues!: readonly string[];
+  @ApiProperty({ type: [TableFilterView], description: 'Every filter of the layout' }) filters!: readonly TableFilterView[];
+  @ApiProperty({ type: [RecognisedNameView] }) recognised!: readonly RecognisedNameView[];
+  @ApiProperty({ type: [UnresolvedNameView], description: 'Names that need a decision' }) unresolved!: readonly UnresolvedNameView[];
+  @ApiProperty({ description: 'A country has differing values for its latest year: choose a year column or a filter' })
+  hasRepeats!: boolean;
+  @ApiProperty({ type: ValueRangeView, nullable: true, description: 'Of the values that would be imported for recognised countries' })
+  range!: ValueRangeView | null;
+  @ApiProperty({ type: [TableYearView], description: 'With a year column: the years to whose end those values would be dated' })
+  years!: readonly TableYearView[];
+  @ApiProperty({ type: [NotAvailableView], description: 'Recognised names that would get no value' })
+  notAvailable!: readonly NotAvailableView[];
+  @ApiProperty({ type: [UndatedView], description: 'Recognised names with a figure whose year cannot be read; each refuses the file' })
+  undated!: readonly UndatedView[];
+  @ApiProperty({ type: [String], description: 'Totals, and years that have not ended' }) leftOut!: readonly string[];
+  @ApiProperty({ description: 'Rows with a figure but no name; they are left out' }) unnamedRows!: number;
+}

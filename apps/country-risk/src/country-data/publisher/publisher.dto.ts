@@ -1,0 +1,162 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { DESTINATION_LEVELS, IsCountryCode, IsDay } from '@safeguard/contracts';
+import type { DestinationLevel } from '@safeguard/contracts';
+import { Type } from 'class-transformer';
+import {
+  ArrayMaxSize,
+  IsArray,
+  IsIn,
+  IsInt,
+  IsNumber,
+  IsObject,
+  IsOptional,
+  IsString,
+  IsUUID,
+  Length,
+  Max,
+  Min,
+  ValidateIf,
+  ValidateNested,
+} from 'class-validator';
+import { ChangeImpactView } from '../../impact/change-impact.dto.js';
+import { CountryRemarkView } from '../indicator/country-remark.dto.js';
+import type { KnownLevel } from '../../rulebook/rulebook-content.js';
+import { MAX_NAMES } from './describe-table.js';
+import type { CountryEffect } from './publisher-effect.js';
+import type { PublisherPreview, StoredPublisher } from './publisher-preview.service.js';
+import { DIRECTIONS, PUBLISHER_STATUSES, settingsOf } from './publisher-rule.js';
+import type { PublisherStatus } from './publisher-rule.js';
+import { TableLayoutDto } from './publisher-upload.dto.js';
+import type { EditionChoices } from './read-table.js';
+import type { NameChoice } from './table-layout.js';
+
+class NameChoiceDto implements NameChoice {
+  @ApiProperty({ description: 'The name as written in the file' }) @IsString() @Length(1, 1_000) name!: string;
+  @ApiProperty({ type: String, nullable: true, description: 'ISO 3166-1 alpha-2; null leaves the rows out' })
+  @ValidateIf((_, value) => value !== null)
+  @IsCountryCode()
+  country!: string | null;
+}
+
+export class PublisherEditionDto implements EditionChoices {
+  @ApiProperty({ format: 'uuid' }) @IsUUID() uploadId!: string;
+  @ApiProperty({ type: TableLayoutDto }) @IsObject() @ValidateNested() @Type(() => TableLayoutDto) layout!: TableLayoutDto;
+  @ApiPropertyOptional({ type: [NameChoiceDto], description: 'A decision for each unresolved name; may also correct a recognised one' })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(2 * MAX_NAMES)
+  @ValidateNested({ each: true })
+  @Type(() => NameChoiceDto)
+  names?: NameChoiceDto[];
+  @ApiProperty({ example: '2026' }) @IsString() @Length(1, 100) edition!: string;
+  @ApiPropertyOptional({ example: '2025-12-31', description: 'Last day of the period described. Needed unless there is a year column' })
+  @IsOptional()
+  @IsDay()
+  referenceEnd?: string;
+}
+
+/** Where each level begins: at or above the value if higher is worse, below it if higher is better. */
+class ThresholdsDto {
+  @ApiProperty() @IsNumber() moderate!: number;
+  @ApiProperty() @IsNumber() high!: number;
+  @ApiPropertyOptional({ type: Number, nullable: true, description: 'Without it, the indicator never raises a dimension to extreme' })
+  @IsOptional()
+  @IsNumber()
+  extreme?: number | null;
+}
+/** The range of valid values. A value outside it causes the file to be rejected. */
+class ScaleDto {
+  @ApiProperty() @IsNumber() min!: number;
+  @ApiProperty() @IsNumber() max!: number;
+}
+
+export class NewPublisherDto extends PublisherEditionDto {
+  @ApiProperty({ description: 'Who publishes the figures' }) @IsString() @Length(2, 200) publisher!: string;
+  @ApiProperty({ description: 'Name of the indicator' }) @IsString() @Length(2, 200) title!: string;
+  @ApiProperty({ example: 'CC BY 4.0' }) @IsString() @Length(2, 200) licence!: string;
+  @ApiProperty({ description: 'Web address or document where the figures are published' }) @IsString() @Length(3, 300) address!: string;
+  @ApiProperty({ example: 'D2' }) @IsString() @Length(1, 10) dimension!: string;
+  @ApiProperty({ enum: DIRECTIONS }) @IsIn(DIRECTIONS) direction!: (typeof DIRECTIONS)[number];
+  @ApiProperty({ type: ScaleDto }) @IsObject() @ValidateNested() @Type(() => ScaleDto) scale!: ScaleDto;
+  @ApiProperty({ type: ThresholdsDto }) @IsObject() @ValidateNested() @Type(() => ThresholdsDto) thresholds!: ThresholdsDto;
+  @ApiProperty({ type: 'integer', description: 'Counted from the end of the period' }) @IsInt() @Min(1) @Max(120) staleAfterMonths!: number;
+}
+
+export class PublisherWithdrawalDto {
+  @ApiProperty({ minLength: 10, maxLength: 500 }) @IsString() @Length(10, 500) reason!: string;
+}
+
+export class PublisherStatusView {
+  @ApiProperty() publisherId!: string;
+  @ApiProperty({ enum: PUBLISHER_STATUSES }) status!: PublisherStatus;
+}
+export class PublisherEditionView {
+  @ApiProperty({ description: 'Read and apply it under /api/indicator-imports' }) importId!: string;
+}
+export class AddedPublisherView extends PublisherStatusView {
+  @ApiProperty({ description: 'Code of its indicator in profiles and reviews' }) indicator!: string;
+  @ApiProperty() publisher!: string;
+  @ApiProperty() title!: string;
+  @ApiProperty() licence!: string;
+  @ApiProperty() address!: string;
+  @ApiProperty() dimension!: string;
+  @ApiProperty({ enum: DIRECTIONS }) direction!: (typeof DIRECTIONS)[number];
+  @ApiProperty({ type: ScaleDto }) scale!: ScaleDto;
+  @ApiProperty({ type: ThresholdsDto }) thresholds!: ThresholdsDto;
+  @ApiProperty() staleAfterMonths!: number;
+  @ApiProperty({ type: Date }) proposedAt!: Date;
+  @ApiProperty({ description: 'An analyst has asked to withdraw it; the request lapses after 72 hours' }) isWithdrawalAsked!: boolean;
+  @ApiProperty({ type: String, nullable: true }) withdrawalReason!: string | null;
+  @ApiProperty({ description: 'The caller made the proposal or request that now waits for a second analyst' }) isOwnRequest!: boolean;
+}
+export class AddedPublisherListView {
+  @ApiProperty({ type: [AddedPublisherView] }) items!: AddedPublisherView[];
+}
+class CountryEffectView implements CountryEffect {
+  @ApiProperty() country!: string;
+  @ApiProperty({ oneOf: [{ type: 'number' }, { type: 'string' }] }) value!: number | string;
+  @ApiProperty() edition!: string;
+  @ApiProperty({ format: 'date' }) referenceEnd!: string;
+  @ApiProperty({ enum: DESTINATION_LEVELS, nullable: true, description: 'The level of this value alone; null if it is stale' })
+  level!: KnownLevel | null;
+  @ApiProperty({ enum: DESTINATION_LEVELS }) dimensionWithout!: DestinationLevel;
+  @ApiProperty({ enum: DESTINATION_LEVELS }) dimensionWith!: DestinationLevel;
+}
+class AppliedFilterView {
+  @ApiProperty({ description: 'Title of the column' }) title!: string;
+  @ApiProperty() value!: string;
+}
+export class PublisherPreviewView extends AddedPublisherView {
+  @ApiProperty({ description: 'Title of the column last read' }) valueColumn!: string;
+  @ApiProperty({ type: String, nullable: true, description: 'Title of the column that dated the values' }) yearColumn!: string | null;
+  @ApiProperty({ type: [AppliedFilterView], description: 'The filters last used' }) filters!: readonly AppliedFilterView[];
+  @ApiProperty({ type: [CountryRemarkView], description: 'Of a proposal: countries without a value, or with several' })
+  remarks!: readonly CountryRemarkView[];
+  @ApiProperty({ type: [NameChoiceDto], description: 'Names that an analyst decided' }) names!: readonly NameChoiceDto[];
+  @ApiProperty({ type: [CountryEffectView], description: 'The proposed values, or those in use' }) countries!: readonly CountryEffectView[];
+  @ApiProperty({
+    type: ChangeImpactView,
+    nullable: true,
+    description: 'Impact of the pending confirmation or withdrawal; null if there is none',
+  })
+  impact!: ChangeImpactView | null;
+}
+
+export function addedPublisherView(stored: StoredPublisher, userId: string): AddedPublisherView {
+  const { publisherId, status, indicator, licence, address, proposedAt, isWithdrawalAsked } = stored;
+  return {
+    ...{ publisherId, status, indicator, licence, address, proposedAt, isWithdrawalAsked },
+    ...settingsOf(stored.rule),
+    withdrawalReason: isWithdrawalAsked || status === 'withdrawn' ? stored.withdrawalReason : null,
+    isOwnRequest: status === 'proposed' ? stored.proposedBy === userId : isWithdrawalAsked && stored.withdrawalAskedBy === userId,
+  };
+}
+
+export function publisherPreviewView({ publisher, countries, impact }: PublisherPreview, userId: string): PublisherPreviewView {
+  const { titles, names, filterValue = '', filters = [] } = publisher.lastLayout;
+  return Object.assign(addedPublisherView(publisher, userId), {
+    ...{ valueColumn: titles.value, yearColumn: titles.year ?? null, names, countries, impact },
+    filters: titles.filter === undefined ? filters : [{ title: titles.filter, value: filterValue }, ...filters],
+    remarks: publisher.status === 'proposed' ? (publisher.firstEdition.parsed.remarks ?? []) : [],
+  });
+}

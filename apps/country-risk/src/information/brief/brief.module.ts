@@ -1,0 +1,14 @@
+import { Module } from '@nestjs/common';
+import { ReportModule } from '../report/report.module.js';
+import { BriefEditingService } from './brief-editing.service.js';
+import { BriefController } from './brief.controller.js';
+import { BriefService } from './brief.service.js';
+import { StarterBriefService } from './starter-brief.service.js';
+
+@Module({
+  imports: [ReportModule],
+  controllers: [BriefController],
+  providers: [BriefService, BriefEditingService, StarterBriefService],
+  exports: [BriefService],
+})
+export class BriefModule {}

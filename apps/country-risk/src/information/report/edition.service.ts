@@ -1,0 +1,71 @@
+import { Injectable } from '@nestjs/common';
+import { CountryReportOutdated, messageOf } from '@safeguard/contracts';
+import { Outbox } from '@safeguard/messaging';
+import { lockName, recordAudit } from '@safeguard/persistence';
+import type { AccessContext, Tx } from '@safeguard/persistence';
+import { Clock, newId } from '@safeguard/platform';
+import { IsNull, Not } from 'typeorm';
+import type { ReportText } from '../reading/passage.js';
+import { insertPassages } from './passage.queries.js';
+import { CountryReport } from './report.entity.js';
+import type { Report, ReportDescription } from './report.js';
+
+/** The steps in a report's life, which analysts and the feed share. Each writes its audit entry and message in the caller's transaction. */
+@Injectable()
+export class EditionService {
+  constructor(
+    private readonly outbox: Outbox,
+    private readonly clock: Clock,
+  ) {}
+
+  /** Call this before reading the reports that a change depends on, so that concurrent changes cannot store one edition twice. */
+  lock(tx: Tx): Promise<void> {
+    return lockName(tx, 'country-reports');
+  }
+
+  async add(tx: Tx, caller: AccessContext, description: ReportDescription, { passages, pages }: ReportText): Promise<Report> {
+    const report: CountryReport = {
+      ...description,
+      ...{ reportId: newId(), pages, passageCount: passages.length, addedAt: this.clock.now(), addedBy: caller.userId },
+      ...{ status: 'current', replacedBy: null, outdatedAt: null, outdatedBy: null, withdrawalReason: null, keptInUse: false },
+    };
+    const { reportId, language, checksum, countries, addedAt } = report;
+    await tx.getRepository(CountryReport).insert(report);
+    await insertPassages(tx, reportId, language, passages);
+    await recordAudit(tx, { action: 'country-report.add', caller, subject: reportId, detail: { checksum, countries } }, addedAt);
+    return report;
+  }
+
+  replace(tx: Tx, caller: AccessContext, earlier: Report, replacedBy: string): Promise<Report> {
+    return this.outdate(tx, caller, earlier, { status: 'replaced', replacedBy });
+  }
+
+  withdraw(tx: Tx, caller: AccessContext, report: Report, withdrawalReason: string): Promise<Report> {
+    return this.outdate(tx, caller, report, { status: 'withdrawn', replacedBy: null, withdrawalReason });
+  }
+
+  /** Returns the reports that the feed added. */
+  fetched(tx: Tx): Promise<Report[]> {
+    return tx.getRepository(CountryReport).findBy({ feedPath: Not(IsNull()) });
+  }
+
+  /** Records that the feed now lists an unchanged report under other paths. */
+  async move(tx: Tx, { reportId }: Report, feedPath: string, feedPublication: string): Promise<void> {
+    await tx.getRepository(CountryReport).update(reportId, { feedPath, feedPublication });
+  }
+
+  private async outdate(
+    tx: Tx,
+    caller: AccessContext,
+    report: Report,
+    outcome: Pick<CountryReportOutdated, 'status' | 'replacedBy'> & { withdrawalReason?: string },
+  ): Promise<Report> {
+    const [{ reportId }, { status, replacedBy }, now] = [report, outcome, this.clock.now()];
+    const change = { ...outcome, outdatedAt: now, outdatedBy: caller.userId, keptInUse: false };
+    await tx.getRepository(CountryReport).update(reportId, change);
+    const action = status === 'replaced' ? 'country-report.replace' : 'country-report.withdraw';
+    await recordAudit(tx, { action, caller, subject: reportId, detail: { replacedBy } }, now);
+    await this.outbox.add(tx, [messageOf(CountryReportOutdated, { reportId, status, replacedBy, at: now.toISOString() })]);
+    return { ...report, ...change };
+  }
+}

@@ -1,0 +1,96 @@
+import { ApiProperty } from '@nestjs/swagger';
+import { IsCountryCode, IsDay, REPORT_STATUSES } from '@safeguard/contracts';
+import type { ReportStatus } from '@safeguard/contracts';
+import { CommaSeparated, IsReasons } from '@safeguard/platform';
+import { ArrayMaxSize, ArrayMinSize, IsBoolean, IsIn, IsISO6391, IsOptional, IsUrl, IsUUID, MaxLength } from 'class-validator';
+import type { Report } from './report.js';
+
+export const REPORT_LIMIT_BYTES = 32 * 1_048_576;
+export const REPORT_TYPES: readonly string[] = [
+  'application/pdf',
+  'application/vnd.openxmlformats-officedocument.wordprocessingml.document',
+  'text/html',
+  'application/xhtml+xml',
+  'application/octet-stream',
+];
+
+export class ReportUploadQuery {
+  @ApiProperty({ type: String, description: 'ISO 3166-1 alpha-2 code, or up to 50 codes separated by commas', example: 'NG' })
+  @CommaSeparated()
+  @ArrayMinSize(1)
+  @ArrayMaxSize(50)
+  @IsCountryCode({ each: true })
+  country!: string[];
+  @ApiProperty({ minLength: 1, maxLength: 200 }) @IsReasons(1, 200) publisher!: string;
+  @ApiProperty({ minLength: 1, maxLength: 300 }) @IsReasons(1, 300) title!: string;
+  @ApiProperty({ format: 'date' }) @IsDay() publishedOn!: string;
+  @ApiProperty({ required: false, default: 'en', description: 'ISO 639-1 code' }) @IsOptional() @IsISO6391() language?: string;
+  @ApiProperty({ required: false, maxLength: 200 }) @IsOptional() @IsReasons(1, 200) licence?: string;
+  @ApiProperty({ required: false, maxLength: 1_000, description: 'The http or https address at which the report is published' })
+  @IsOptional()
+  @MaxLength(1_000)
+  @IsUrl({ protocols: ['http', 'https'], require_protocol: true, require_tld: false, disallow_auth: true })
+  address?: string;
+  @ApiProperty({ required: false, description: 'The earlier edition that this report replaces' }) @IsOptional() @IsUUID() replaces?: string;
+  @ApiProperty({ required: false, enum: ['true', 'false'], description: 'Accepts a text that mostly names another country' })
+  @IsOptional()
+  @IsIn(['true', 'false'])
+  countryConfirmed?: string;
+}
+
+export class ReportWithdrawalDto {
+  @ApiProperty({ minLength: 3, maxLength: 500 }) @IsReasons(3, 500) reason!: string;
+}
+
+export class KeptInUseDto {
+  @ApiProperty() @IsBoolean() keptInUse!: boolean;
+}
+
+export class ReportView {
+  @ApiProperty() reportId!: string;
+  @ApiProperty() publisher!: string;
+  @ApiProperty() title!: string;
+  @ApiProperty({ format: 'date' }) publishedOn!: string;
+  @ApiProperty() language!: string;
+  @ApiProperty({ type: [String] }) countries!: string[];
+  @ApiProperty({ type: String, nullable: true }) licence!: string | null;
+  @ApiProperty({ type: String, nullable: true }) address!: string | null;
+  @ApiProperty({ enum: ['upload', 'feed'] }) origin!: 'upload' | 'feed';
+  @ApiProperty({ enum: REPORT_STATUSES }) status!: ReportStatus;
+  @ApiProperty({ type: String, nullable: true }) replacedBy!: string | null;
+  @ApiProperty({ type: Date, nullable: true, description: 'When it was replaced or withdrawn' }) outdatedAt!: Date | null;
+  @ApiProperty({ type: String, nullable: true }) withdrawalReason!: string | null;
+  @ApiProperty({ description: 'Searches still cover the report, although it is replaced or withdrawn' }) keptInUse!: boolean;
+  @ApiProperty({ type: Number, nullable: true, description: 'null unless it was a PDF' }) pages!: number | null;
+  @ApiProperty() passageCount!: number;
+  @ApiProperty({ type: Date }) addedAt!: Date;
+}
+
+export class ReportListView {
+  @ApiProperty({ type: [ReportView], description: 'Reports in use first, then the newest first' }) items!: ReportView[];
+}
+
+export class PassageView {
+  @ApiProperty() passageId!: string;
+  @ApiProperty({ description: 'Plain text. Line breaks separate list items and quotations' }) text!: string;
+  @ApiProperty({ type: String, nullable: true, description: 'The publisher’s own paragraph number' }) paragraph!: string | null;
+  @ApiProperty({ type: Number, nullable: true, description: 'The page of the PDF on which it begins, from 1' }) page!: number | null;
+  @ApiProperty({ type: String, nullable: true, example: '12. Reintegration › 12.1 Stigma' }) heading!: string | null;
+  @ApiProperty({ type: [String] }) footnotes!: string[];
+  @ApiProperty({ type: ReportView }) report!: ReportView;
+}
+
+export class PassageInContextView extends PassageView {
+  @ApiProperty({ type: [PassageView], description: 'Up to two passages, in reading order' }) before!: PassageView[];
+  @ApiProperty({ type: [PassageView], description: 'Up to two passages, in reading order' }) after!: PassageView[];
+}
+
+export function reportView(report: Report): ReportView {
+  const { reportId, publisher, title, publishedOn, language, countries, licence, address } = report;
+  const { status, replacedBy, outdatedAt, withdrawalReason, keptInUse, pages, passageCount, addedAt } = report;
+  return {
+    ...{ reportId, publisher, title, publishedOn, language, countries, licence, address },
+    origin: report.feedPath === null ? 'upload' : 'feed',
+    ...{ status, replacedBy, outdatedAt, withdrawalReason, keptInUse, pages, passageCount, addedAt },
+  };
+}

@@ -1,0 +1,25 @@
+import { ApiProperty } from '@nestjs/swagger';
+import { COUNTRY_TOPICS } from '@safeguard/contracts';
+import type { CountryTopic } from '@safeguard/contracts';
+import { IsIn, IsInt, IsOptional, IsString, Max, MaxLength, Min } from 'class-validator';
+import { BriefEntryView } from '../brief/brief.dto.js';
+import { PassageView } from '../report/report.dto.js';
+
+/** Give `q`, `topic` or both. */
+export class PassageSearchDto {
+  @ApiProperty({ required: false, maxLength: 500, description: 'A question or some words. They are neither stored nor logged' })
+  @IsOptional()
+  @IsString()
+  @MaxLength(500)
+  q?: string;
+  @ApiProperty({ required: false, enum: COUNTRY_TOPICS }) @IsOptional() @IsIn(COUNTRY_TOPICS) topic?: CountryTopic;
+  @ApiProperty({ required: false, minimum: 1, maximum: 50, default: 10 }) @IsOptional() @IsInt() @Min(1) @Max(50) limit?: number;
+}
+
+export class PassageSearchView {
+  @ApiProperty({ type: [PassageView], description: 'Passages of the reports in use, best first' }) items!: PassageView[];
+  @ApiProperty({ type: [BriefEntryView], description: 'The five best entries of the brief, or without a question all of the topic' })
+  entries!: BriefEntryView[];
+  @ApiProperty({ type: [String], description: 'Words of the question that no result mentions, not even by a synonym' })
+  unmatched!: string[];
+}

@@ -1,0 +1,8 @@
+import { Module } from '@nestjs/common';
+import { BriefModule } from '../brief/brief.module.js';
+import { ReportModule } from '../report/report.module.js';
+import { PassageSearchController } from './search.controller.js';
+import { SearchService } from './search.service.js';
+
+@Module({ imports: [ReportModule, BriefModule], controllers: [PassageSearchController], providers: [SearchService] })
+export class SearchModule {}

@@ -1,0 +1,121 @@
+import { Injectable } from '@nestjs/common';
+import type { CountryTopic } from '@safeguard/contracts';
+import { Transactions } from '@safeguard/persistence';
+import type { AccessContext, Tx } from '@safeguard/persistence';
+import { Clock, FieldProblems } from '@safeguard/platform';
+import type { BriefEntryView } from '../brief/brief.dto.js';
+import { BriefService } from '../brief/brief.service.js';
+import { PassageService } from '../report/passage.service.js';
+import type { PassageView } from '../report/report.dto.js';
+import { isInUse } from '../report/report.js';
+import type { Report } from '../report/report.js';
+import { ReportService } from '../report/report.service.js';
+import { configurationOf, searchWords } from '../search-words.js';
+import { ConceptFinder, stemsIn } from './concepts.js';
+import type { Concept, Stems } from './concepts.js';
+import { bestFirst, Ranking, recency, unmatchedWords } from './ranking.js';
+import type { Candidate } from './ranking.js';
+import type { PassageSearchDto, PassageSearchView } from './search.dto.js';
+import { analyseTexts, bestPassages, passageCounts, stemsOf } from './search.queries.js';
+import { loadThesaurus } from './thesaurus.js';
+
+const DEFAULT_LIMIT = 10;
+const MAX_ENTRIES = 5;
+/** The index picks this many passages, which are then ranked again with whole phrases and every word. */
+const CANDIDATES = 100;
+
+/** Results, with the positions of the searched words in them. */
+interface Results<T> {
+  readonly views: T[];
+  readonly texts: readonly Candidate[];
+}
+
+const NO_RESULTS: Results<never> = { views: [], texts: [] };
+
+/** Returns search words as the question spells them. */
+const asTyped = (question: string, words: readonly string[]): string[] => {
+  const typed = question.match(/[\p{L}\p{M}\p{N}‐-]+/gu) ?? [];
+  return [...new Set(words.map((word) => typed.find((one) => searchWords(one).includes(word)) ?? word))];
+};
+
+/** Searches a country's reports and brief. A question may hold a name, so nothing here stores, logs or audits it. */
+@Injectable()
+export class SearchService {
+  private readonly thesaurus = loadThesaurus();
+  private thesaurusStems: Stems | undefined;
+
+  constructor(
+    private readonly transactions: Transactions,
+    private readonly reports: ReportService,
+    private readonly passages: PassageService,
+    private readonly briefs: BriefService,
+    private readonly clock: Clock,
+  ) {}
+
+  search(caller: AccessContext, country: string, asked: PassageSearchDto): Promise<PassageSearchView> {
+    const [question, topic] = [asked.q?.trim() ?? '', asked.topic ?? undefined];
+    if (question === '' && topic === undefined)
+      throw new FieldProblems([{ pointer: '#/q', rule: 'is-not-empty', detail: 'Give a question in q, a topic, or both.' }]);
+    return this.transactions.run(caller, async (tx) => {
+      const reports = (await this.reports.ofCountry(tx, country)).filter(isInUse);
+      const { concepts, stopWords } = await this.analyse(tx, question, topic, reports);
+      const entries = (await this.briefs.entries(tx, country)).filter((entry) => topic === undefined || entry.topic === topic);
+      const passages = await this.bestPassages(tx, reports, concepts, asked.limit ?? DEFAULT_LIMIT);
+      if (question === '') return { items: passages.views, entries, unmatched: [] };
+      const best = await this.bestEntries(tx, entries, concepts);
+      const unmatched = unmatchedWords(concepts, [...passages.texts, ...best.texts]).filter((word) => !stopWords.includes(word));
+      return { items: passages.views, entries: best.views, unmatched: asTyped(question, unmatched) };
+    });
+  }
+
+  /** Finds the concepts to search for, and the question's words that are stop words in a report's language. */
+  private async analyse(
+    tx: Tx,
+    question: string,
+    topic: CountryTopic | undefined,
+    reports: readonly Report[],
+  ): Promise<{ concepts: Concept[]; stopWords: string[] }> {
+    this.thesaurusStems ??= await stemsOf(tx, this.thesaurus.words, ['english']);
+    const words = searchWords(question);
+    const configurations = new Set(['english', ...reports.map(({ language }) => configurationOf(language))]);
+    const stems = await stemsOf(tx, words, [...configurations]);
+    const finder = new ConceptFinder(this.thesaurus, new Map([...this.thesaurusStems, ...stems]));
+    const phrases = topic === undefined ? [] : (this.thesaurus.topics.get(topic) ?? []);
+    return {
+      concepts: [...finder.ofQuestion(words), ...finder.ofTopic(phrases, question === '')],
+      stopWords: words.filter((word) => (stems.get(word) ?? []).length < configurations.size),
+    };
+  }
+
+  private async bestPassages(tx: Tx, inUse: readonly Report[], concepts: readonly Concept[], limit: number): Promise<Results<PassageView>> {
+    if (inUse.length === 0) return NO_RESULTS;
+    const stems = stemsIn(concepts);
+    const reports = inUse.map(({ reportId, publishedOn }) => ({ reportId, recency: recency(publishedOn, this.clock.now()) }));
+    const ranking = new Ranking(concepts, {
+      total: inUse.reduce((sum, { passageCount }) => sum + passageCount, 0),
+      ofStem: await passageCounts(
+        tx,
+        reports.map(({ reportId }) => reportId),
+        stems,
+      ),
+    });
+    const candidates = await bestPassages(tx, { reports, probes: ranking.probes(), stems, limit: CANDIDATES });
+    const best = bestFirst(candidates, (candidate) => ranking.score(candidate) * candidate.recency).slice(0, limit);
+    const ids = best.map(({ passageId }) => passageId);
+    return { views: await this.passages.find(tx, ids), texts: best };
+  }
+
+  /** A brief is small enough to rank without an index. An entry's topic serves as its heading. */
+  private async bestEntries(tx: Tx, entries: readonly BriefEntryView[], concepts: readonly Concept[]): Promise<Results<BriefEntryView>> {
+    if (entries.length === 0) return NO_RESULTS;
+    const stems = stemsIn(concepts);
+    const texts = entries.map(({ text, topic }) => ({ words: searchWords(text).join(' '), heading: searchWords(topic).join(' ') }));
+    const candidates = await analyseTexts(tx, texts, stems);
+    const countOf = (stem: string): number =>
+      candidates.filter(({ words, heading }) => Object.hasOwn(words, stem) || Object.hasOwn(heading, stem)).length;
+    const ranking = new Ranking(concepts, { total: entries.length, ofStem: new Map(stems.map((stem) => [stem, countOf(stem)])) });
+    const scores = candidates.map((candidate) => ranking.score(candidate));
+    const best = <T>(items: readonly T[]): T[] => bestFirst(items, (_, index) => scores[index] ?? 0).slice(0, MAX_ENTRIES);
+    return { views: best(entries), texts: best(candidates) };
+  }
+}

@@ -1,0 +1,28 @@
+import { Injectable } from '@nestjs/common';
+import { DueTasks } from '@safeguard/platform';
+import { CountryRiskConfig } from '../../country-risk.config.js';
+import { RulebookService } from '../../rulebook/rulebook.service.js';
+import { ReReviewService } from './re-review.service.js';
+
+/** Polls for outdated reviews. A service that was stopped catches up when it starts. */
+@Injectable()
+export class ReReviewWorker extends DueTasks {
+  constructor(
+    private readonly config: CountryRiskConfig,
+    private readonly rulebooks: RulebookService,
+    reReviews: ReReviewService,
+  ) {
+    super(config.COUNTRY_RISK_SWEEP_MS, [
+      {
+        id: 'outdated reviews',
+        description: 'Reviews returns again after country data or the rulebook changed.',
+        run: (portions) => reReviews.round(portions, () => this.stopped),
+      },
+    ]);
+  }
+
+  override async onApplicationBootstrap(): Promise<void> {
+    await this.rulebooks.adoptShipped({ mayGoBack: this.config.COUNTRY_RISK_RULEBOOK_ROLLBACK === 'true' });
+    await super.onApplicationBootstrap();
+  }
+}

@@ -1,0 +1,23 @@
+import type { ProfileSnapshot } from '../../country/profile.js';
+import type { Review } from '../evaluate-review.js';
+
+/** A decision record's `country.json`. */
+export interface CountryFile {
+  readonly region: string | null;
+  /** The day of the latest crisis in a transit country. */
+  readonly routeCrisis: string | null;
+  readonly profile: ProfileSnapshot;
+}
+
+export type ReviewResult = Pick<Review, 'levels' | 'factors' | 'child' | 'safeguards'>;
+
+/** A decision record's `review.json`. The digests are those stored when the review was made. */
+export interface ReviewFile extends ReviewResult {
+  readonly reviewId: string;
+  readonly asOf: string;
+  readonly rulebookDigest: string;
+  readonly outcomeDigest: string;
+  readonly traceDigest: string;
+}
+
+export const resultOf = ({ levels, factors, child, safeguards }: ReviewResult): ReviewResult => ({ levels, factors, child, safeguards });

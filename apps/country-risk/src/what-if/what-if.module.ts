@@ -1,8 +1,0 @@
-import { Module } from '@nestjs/common';
-import { OverlayModule } from '../overlay/overlay.module.js';
-import { ReviewModule } from '../review/review.module.js';
-import { WhatIfController } from './what-if.controller.js';
-import { WhatIfService } from './what-if.service.js';
-
-@Module({ imports: [OverlayModule, ReviewModule], controllers: [WhatIfController], providers: [WhatIfService] })
-export class WhatIfModule {}

@@ -1,0 +1,52 @@
+/** Builds invented reports in each format, since the repository holds no publisher's text. */
+import { zipOf } from './zip.js';
+
+export interface PdfText {
+  readonly text: string;
+  readonly y: number;
+  readonly x?: number;
+  readonly size?: number;
+  readonly bold?: boolean;
+}
+
+const drawn = ({ text, y, x = 72, size = 11, bold = false }: PdfText): string =>
+  `BT /${bold ? 'B' : 'R'} ${String(size)} Tf ${String(x)} ${String(y)} Td (${text.replace(/[\\()]/g, '\\$&')}) Tj ET`;
+
+/** Builds an A4 PDF. `trailer` adds entries to its trailer, such as `PASSWORD`. */
+export function pdfOf(pages: readonly (readonly PdfText[])[], trailer = ''): Buffer {
+  const font = (name: string): string => `<< /Type /Font /Subtype /Type1 /BaseFont /${name} /Encoding /WinAnsiEncoding >>`;
+  const objects = [
+    '<< /Type /Catalog /Pages 2 0 R >>',
+    `<< /Type /Pages /Count ${String(pages.length)} /Kids [${pages.map((_, index) => `${String(5 + 2 * index)} 0 R`).join(' ')}] >>`,
+    font('Helvetica'),
+    font('Helvetica-Bold'),
+    ...pages.flatMap((texts, index) => {
+      const content = texts.map(drawn).join('\n');
+      return [
+        `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /R 3 0 R /B 4 0 R >> >> /Contents ${String(6 + 2 * index)} 0 R >>`,
+        `<< /Length ${String(content.length)} >>\nstream\n${content}\nendstream`,
+      ];
+    }),
+  ];
+  let file = '%PDF-1.4\n';
+  const entries = objects.map((object, index) => {
+    const entry = `${String(file.length).padStart(10, '0')} 00000 n \n`;
+    file += `${String(index + 1)} 0 obj\n${object}\nendobj\n`;
+    return entry;
+  });
+  const size = String(objects.length + 1);
+  const end = `xref\n0 ${size}\n0000000000 65535 f \n${entries.join('')}trailer\n<< /Size ${size} /Root 1 0 R ${trailer} >>\n`;
+  return Buffer.from(`${file}${end}startxref\n${String(file.length)}\n%%EOF\n`, 'latin1');
+}
+
+/** Trailer entries for a PDF that the empty password does not open. */
+export const PASSWORD = `/ID [<01> <01>] /Encrypt << /Filter /Standard /V 1 /R 2 /P -4 /O <${'ab'.repeat(32)}> /U <${'cd'.repeat(32)}> >>`;
+
+/** Builds a Word document from the content of its parts: `document`, and any of `styles`, `numbering`, `footnotes` and `header1`. */
+export const docxOf = (parts: Readonly<Record<string, string>>): Buffer =>
+  zipOf(
+    Object.entries(parts).map(([name, xml]) => ({
+      name: `word/${name}.xml`,
+      data: Buffer.from(`<w:${name} xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">${xml}</w:${name}>`),
+    })),
+  );

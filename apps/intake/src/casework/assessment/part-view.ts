@@ -1,0 +1,35 @@
+import { addMonths, dayOf, startOf } from '@safeguard/contracts';
+import type { ReportStatus } from '@safeguard/contracts';
+import type { PartSubject } from './assessment-form.js';
+import type { AssessmentPartView } from './assessment.dto.js';
+import type { FrozenSource, PartContent } from './part-content.js';
+
+const OLD_AFTER_MONTHS = 24;
+
+export interface SourceContext {
+  readonly today: string;
+  readonly statusOf: (source: FrozenSource) => ReportStatus;
+}
+
+/** Shows a part with the present status and age of its sources. Everything else in a citation stays as it was frozen. */
+export function readablePart(subject: PartSubject, digest: string, content: PartContent, context: SourceContext): AssessmentPartView {
+  const citations = content.citations.map((citation) => ({
+    ...citation,
+    sources: citation.sources.map((source) => ({
+      ...source,
+      status: context.statusOf(source),
+      old: dayOf(addMonths(startOf(source.publishedOn), OLD_AFTER_MONTHS)) < context.today,
+    })),
+  }));
+  const sources = citations.flatMap((each) =>
+    each.sources.map(({ publisher, publishedOn, status }) => ({ publisher, publishedOn, status })),
+  );
+  return { ...subject, digest, status: 'readable', text: content.text, citations, sources };
+}
+
+export const absentPart = (
+  subject: PartSubject,
+  digest: string,
+  status: AssessmentPartView['status'],
+  sources: AssessmentPartView['sources'] = [],
+): AssessmentPartView => ({ ...subject, digest, status, text: null, citations: [], sources });

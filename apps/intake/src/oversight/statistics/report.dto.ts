@@ -1,0 +1,47 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { LANGUAGES } from '@safeguard/pages';
+import type { Language } from '@safeguard/pages';
+import { IsIn, IsOptional } from 'class-validator';
+import { Day, OPTIONAL } from '../../referral/fields.dto.js';
+import { REPORT_TABLES } from '../../registration/create/list-selections.js';
+import type { ReportTable } from '../../registration/create/list-selections.js';
+import type { Row, Table } from './report.js';
+
+export class OwnReportQuery {
+  @Day({ ...OPTIONAL, description: 'First day of the period, in UTC. Default: 1 January of the year of `to`.' }) from?: string;
+  @Day({ ...OPTIONAL, description: 'Last day of the period. Default: today.' }) to?: string;
+}
+
+export class OwnReportExportQuery extends OwnReportQuery {
+  @ApiPropertyOptional({ enum: LANGUAGES, default: 'en' }) @IsOptional() @IsIn(LANGUAGES) language?: Language;
+}
+
+class OutcomeCountsView {
+  @ApiProperty() approved!: number;
+  @ApiProperty() refused!: number;
+  @ApiProperty() withdrawn!: number;
+  @ApiProperty() 'departed-outside'!: number;
+}
+
+class OwnReportRowView implements Row {
+  /** The value for the list's filter `reportRow`. A ground is a safeguard's code, a reported risk's fact, or `other`. */
+  @ApiProperty() code!: string;
+  @ApiProperty() count!: number;
+  @ApiProperty({ type: OutcomeCountsView }) outcomes!: OutcomeCountsView;
+}
+
+class OwnReportTableView implements Table {
+  /** `ground` counts only refusals, each under all of its grounds. `time` counts only decisions, by the time since registration. */
+  @ApiProperty({ enum: REPORT_TABLES }) name!: ReportTable;
+  @ApiProperty({ type: [OwnReportRowView] }) rows!: readonly OwnReportRowView[];
+}
+
+export class OwnReportView {
+  @ApiProperty({ format: 'date' }) from!: string;
+  @ApiProperty({ format: 'date' }) to!: string;
+  /** Each case counts once: by its last decision in the period, or else by its withdrawal or its departure outside the procedure. */
+  @ApiProperty() total!: number;
+  @ApiProperty({ type: Number, nullable: true, description: 'From registration to decision; null without a decision' })
+  medianDays!: number | null;
+  @ApiProperty({ type: [OwnReportTableView] }) tables!: readonly OwnReportTableView[];
+}

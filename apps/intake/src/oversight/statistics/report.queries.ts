@@ -1,0 +1,41 @@
+import type { Tx } from '@safeguard/persistence';
+import { REPORT_ROWS, reportedCases } from '../../casework/returns/reported-cases-sql.js';
+import type { Period } from '../../casework/returns/reported-cases-sql.js';
+import type { YearFigures } from './figures.js';
+import type { Cell } from './report.js';
+
+interface Counts {
+  readonly cells: readonly Cell[];
+  readonly medianDays: number | null;
+}
+
+/** Counts the cases with an outcome in the period: those of the caller's authority, or all of them for the system. */
+export async function countPeriod(tx: Tx, period: Period): Promise<Counts> {
+  const values: unknown[] = [];
+  const [counts] = await tx.query<Counts[]>(
+    `WITH counted AS MATERIALIZED ${reportedCases(period, (value) => `$${String(values.push(value))}`)},
+     alike AS (SELECT outcome, destination, gender, age_band, basis, duration, grounds, count(*) FROM counted GROUP BY 1, 2, 3, 4, 5, 6, 7)
+     SELECT (SELECT coalesce(json_agg(cell), '[]') FROM (
+               SELECT r.name AS "table", r.code, c.outcome, sum(c.count) AS count FROM alike c CROSS JOIN LATERAL ${REPORT_ROWS} r GROUP BY 1, 2, 3) cell) AS cells,
+            (SELECT round(extract(epoch FROM percentile_cont(0.5) WITHIN GROUP (ORDER BY waited)) / 86400)::int FROM counted) AS "medianDays"`,
+    values,
+  );
+  if (counts === undefined) throw new Error('counting answers with one row');
+  return counts;
+}
+
+export async function isYearCounted(tx: Tx, year: number): Promise<boolean> {
+  return (await tx.query<unknown[]>('SELECT FROM year_figures WHERE year = $1', [year])).length > 0;
+}
+
+export async function insertYear(tx: Tx, year: number, figures: YearFigures, at: Date): Promise<void> {
+  await tx.query('INSERT INTO year_figures (year, figures, counted_at) VALUES ($1, $2, $3) ON CONFLICT DO NOTHING', [
+    year,
+    JSON.stringify(figures),
+    at,
+  ]);
+}
+
+/** Returns the figures of the years in which a case had an outcome, newest first. */
+export const yearsOnRecord = (tx: Tx): Promise<{ readonly year: number; readonly figures: YearFigures }[]> =>
+  tx.query(`SELECT year, figures FROM year_figures WHERE figures ->> 'total' IS DISTINCT FROM '0' ORDER BY year DESC`);

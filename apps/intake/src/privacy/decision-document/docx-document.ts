@@ -1,0 +1,120 @@
+import * as docx from 'docx';
+import { docxStyles, PAGE, TEXT_WIDTH } from './docx-styles.js';
+import { COLUMN_WIDTHS, directionOfText, RIGHT_TO_LEFT_LETTER } from './layout/blocks.js';
+import type { Block, Direction, Heading, Layout, Paragraph, Table } from './layout/blocks.js';
+
+const STYLE_IDS: Readonly<Partial<Record<Paragraph['style'] | Heading['style'], string>>> = {
+  title: 'Title',
+  section: 'Heading1',
+  annex: 'Heading1',
+  subsection: 'Heading2',
+};
+const RULE = { style: docx.BorderStyle.SINGLE, size: 4, color: 'AAAAAA' };
+/** A stretch of Latin or Cyrillic words, with the numbers and punctuation inside it. */
+const LEFT_TO_RIGHT =
+  /([\p{Script=Latin}\p{Script=Cyrillic}](?:[^\p{Script=Arabic}\p{Script=Hebrew}\u200F]*[\p{Script=Latin}\p{Script=Cyrillic}\d])?)/u;
+/** Word refuses a whole file for one such character. */
+const NOT_XML = /[^\t\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
+
+/** Word takes the direction from each run, and not from its letters. */
+function runs(line: string, direction: Direction, bold?: true): docx.TextRun[] {
+  const text = line.replace(NOT_XML, ' ');
+  const stretches = RIGHT_TO_LEFT_LETTER.test(text) ? text.split(LEFT_TO_RIGHT) : [text];
+  return stretches.map((stretch) => {
+    const rightToLeft = directionOfText(stretch, stretches.length > 1 ? direction : 'ltr') === 'rtl';
+    return new docx.TextRun({ text: stretch, ...(rightToLeft && { rightToLeft }), ...(bold && { bold }) });
+  });
+}
+
+/** Each line becomes a paragraph. An empty line is left out, because paragraphs have their own spacing. */
+const linesOf = (text: string): string[] => text.split(/\s*[\r\n]\s*/);
+
+function paragraphs(block: Paragraph | Heading, otherwise: Direction): docx.Paragraph[] {
+  const { text, lead, footnote } = block as Paragraph;
+  const direction = directionOfText(lead ?? text, otherwise);
+  const isClose = block.style === 'address' || block.style === 'lines';
+  const lines = linesOf(text.trim()).map((line) => runs(line, direction));
+  const groups = isClose ? [lines.flatMap((line, index) => (index === 0 ? line : [new docx.TextRun({ break: 1 }), ...line]))] : lines;
+  return groups.map(
+    (group, index) =>
+      new docx.Paragraph({
+        style: STYLE_IDS[block.style] ?? block.style,
+        bidirectional: direction === 'rtl',
+        ...(block.style === 'annex' && { pageBreakBefore: true }),
+        ...(block.style === 'item' && { numbering: { reference: 'items', level: 0, custom: true } }),
+        children: [
+          ...(index === 0 && lead !== undefined ? runs(`${lead} `, direction, true) : []),
+          ...group,
+          ...(index === groups.length - 1 && footnote !== undefined ? [new docx.FootnoteReferenceRun(footnote)] : []),
+        ],
+      }),
+  );
+}
+
+function table({ head, rows }: Table, direction: Direction): docx.Table {
+  const widths = (COLUMN_WIDTHS[rows[0]?.length ?? 0] ?? []).map((percent) => Math.round((TEXT_WIDTH * percent) / 100));
+  const row = (cells: readonly string[], isHead: boolean, isLast: boolean): docx.TableRow =>
+    new docx.TableRow({
+      cantSplit: true,
+      ...(isHead && { tableHeader: true }),
+      children: cells.map((text, index) => {
+        const isBold = isHead || (head === undefined && index === 0);
+        const own = directionOfText(text, direction);
+        const content = new docx.Paragraph({
+          style: head === undefined ? 'cell' : 'smallCell',
+          bidirectional: own === 'rtl',
+          ...(own !== direction && { alignment: docx.AlignmentType.END }),
+          keepNext: isHead || (head === undefined && !isLast),
+          children: runs(text, own, isBold || undefined),
+        });
+        return new docx.TableCell({ children: [content], width: { size: widths[index] ?? 0, type: docx.WidthType.DXA } });
+      }),
+    });
+  return new docx.Table({
+    width: { size: TEXT_WIDTH, type: docx.WidthType.DXA },
+    columnWidths: widths,
+    layout: docx.TableLayoutType.FIXED,
+    visuallyRightToLeft: direction === 'rtl',
+    margins: { left: 0, right: 120 },
+    borders: { ...docx.TableBorders.NONE, ...(head !== undefined && { insideHorizontal: RULE, bottom: RULE }) },
+    rows: [
+      ...(head === undefined ? [] : [row(head, true, false)]),
+      ...rows.map((cells, index) => row(cells, false, index === rows.length - 1)),
+    ],
+  });
+}
+
+/** Renders a Word file with named styles, real footnotes, and the document's name and page number on each page. */
+export function docxOf({ language, direction, title, body, annex, footnotes }: Layout): Promise<Buffer> {
+  const rendered = (block: Block): (docx.Paragraph | docx.Table)[] =>
+    block.kind === 'table' ? [table(block, direction)] : paragraphs(block, direction);
+  const notes = footnotes.texts.map((text, index) => {
+    const children = linesOf(text).map((line) => {
+      const own = directionOfText(line, direction);
+      return new docx.Paragraph({ style: 'FootnoteText', bidirectional: own === 'rtl', children: runs(` ${line}`, own) });
+    });
+    return [index + 1, { children }] as const;
+  });
+  const page = new docx.TextRun({ children: [docx.PageNumber.CURRENT] });
+  const footer = new docx.Paragraph({
+    style: 'footer',
+    bidirectional: direction === 'rtl',
+    children: [...runs(`${title} · `, direction), page],
+  });
+  const bullet = { level: 0, format: docx.LevelFormat.BULLET, text: '•', style: { paragraph: { indent: { left: 360, hanging: 240 } } } };
+  return docx.Packer.toBuffer(
+    new docx.Document({
+      ...{ title, creator: 'Return Safeguard', lastModifiedBy: 'Return Safeguard' },
+      styles: docxStyles(language),
+      numbering: { config: [{ reference: 'items', levels: [bullet] }] },
+      footnotes: Object.fromEntries(notes),
+      sections: [
+        {
+          properties: { page: PAGE },
+          footers: { default: new docx.Footer({ children: [footer] }) },
+          children: [...body, ...annex].flatMap(rendered),
+        },
+      ],
+    }),
+  );
+}

@@ -1,0 +1,25 @@
+import { Injectable } from '@nestjs/common';
+import { DueTasks } from '@safeguard/platform';
+import { BlindIndexService } from '../registration/blind-index/blind-index.service.js';
+import { LostComplaintTexts } from './lost-complaint-texts.service.js';
+
+/** Runs the backfills in the background, because processing a million identities would exceed the time allowed for start-up. */
+@Injectable()
+export class UpgradesWorker extends DueTasks {
+  constructor(index: BlindIndexService, lostTexts: LostComplaintTexts) {
+    super('1s', [
+      {
+        id: 'names on file before the upgrade',
+        every: '1m',
+        description: 'Indexes names that an earlier release stored, for duplicate detection.',
+        run: () => index.catchUp(),
+      },
+      {
+        id: 'lost complaint texts',
+        every: '24h',
+        description: 'Marks the complaint texts that release 0.3.0 destroyed, and alerts the complaints body.',
+        run: () => lostTexts.markNext(),
+      },
+    ]);
+  }
+}

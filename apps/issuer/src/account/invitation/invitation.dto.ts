@@ -1,0 +1,116 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsMailAddress, ROLES } from '@safeguard/contracts';
+import type { Role } from '@safeguard/contracts';
+import { ORGANISATION_ID } from '@safeguard/identity';
+import { LANGUAGES } from '@safeguard/pages';
+import type { Language } from '@safeguard/pages';
+import { Type } from 'class-transformer';
+import {
+  ArrayMaxSize,
+  ArrayMinSize,
+  ArrayUnique,
+  IsArray,
+  IsIn,
+  IsOptional,
+  IsString,
+  IsUUID,
+  Length,
+  Matches,
+  ValidateNested,
+} from 'class-validator';
+import { INVITATION_STATES } from './invitation.js';
+import type { InvitationState } from './invitation.js';
+
+/** The person to invite, and their roles. */
+export class NewInvitationDto {
+  /** Only operators may give staff roles: one per account, in the organisations that the invitation list names under `staff`. */
+  @ApiProperty({ enum: ROLES, isArray: true })
+  @IsArray()
+  @ArrayMinSize(1)
+  @ArrayMaxSize(ROLES.length)
+  @ArrayUnique()
+  @IsIn(ROLES, { each: true })
+  roles!: Role[];
+
+  /** The invited person's organisation, such as the partner, law firm or guardianship service. */
+  @ApiProperty({ example: 'legal-aid' }) @Matches(ORGANISATION_ID) organisation!: string;
+
+  /** The one case to which a representative, guardian, counsellor or assessor gets access. */
+  @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() caseRef?: string;
+
+  /** The referral to which an identifier invites the person. Used instead of `caseRef`. */
+  @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() referralId?: string;
+
+  /** A suggested name, which the invited person may correct. It is stored only at the issuer. */
+  @ApiPropertyOptional({ maxLength: 100 }) @IsOptional() @IsString() @Length(1, 100) name?: string;
+
+  /** The invited person's own address. The link is sent only there and is never shown to the inviter. Their alerts are sent there too. */
+  @ApiProperty({ format: 'email', maxLength: 254 }) @IsMailAddress() @Length(3, 254) email!: string;
+
+  /** The language of the invitation mail. */
+  @ApiPropertyOptional({ enum: LANGUAGES, default: 'en' }) @IsOptional() @IsIn(LANGUAGES) language?: Language;
+}
+
+export class InvitationReleaseDto {
+  /** The invited person's address, as the partner itself gave it to the second operator. */
+  @ApiProperty({ format: 'email', maxLength: 254 }) @IsMailAddress() @Length(3, 254) email!: string;
+}
+
+export class AccountInvitationDto {
+  @ApiProperty({ format: 'uuid' }) invitationId!: string;
+  /** The invited person's user id (`issuer|subject`), which is known before they accept. */
+  @ApiProperty() userId!: string;
+  @ApiProperty() organisation!: string;
+  @ApiProperty({ enum: ROLES, isArray: true }) roles!: readonly Role[];
+  @ApiProperty({ type: String, format: 'uuid', nullable: true }) caseRef!: string | null;
+  /** The inviter's user id. */
+  @ApiProperty() invitedBy!: string;
+  @ApiProperty() invitedAt!: Date;
+  @ApiProperty() expiresAt!: Date;
+  /** `waiting` means that a second operator must still confirm it. */
+  @ApiProperty({ enum: INVITATION_STATES }) state!: InvitationState;
+  /** The name as the inviter typed it. Shown only in the list, and only to the inviter. */
+  @ApiPropertyOptional() name?: string;
+  /**
+   * The invited address. Shown only in the list and only to the inviter, until the invitation is accepted. The second operator must get the
+   * address from the organisation.
+   */
+  @ApiPropertyOptional({ format: 'email' }) email?: string;
+}
+
+export class ConfirmedPersonDto extends InvitationReleaseDto {
+  @ApiProperty({ enum: ROLES }) @IsIn(ROLES) role!: Role;
+  @ApiProperty() @Matches(ORGANISATION_ID) organisation!: string;
+}
+
+export class InvitationReleasesDto {
+  /** The list that the second operator got from the organisations themselves. */
+  @ApiProperty({ type: [ConfirmedPersonDto], maxItems: 100 })
+  @IsArray()
+  @ArrayMinSize(1)
+  @ArrayMaxSize(100)
+  @ValidateNested({ each: true })
+  @Type(() => ConfirmedPersonDto)
+  people!: ConfirmedPersonDto[];
+}
+
+const RELEASE_OUTCOMES = ['released', 'no-match', 'own-invitation'] as const;
+export type ReleaseOutcome = (typeof RELEASE_OUTCOMES)[number];
+
+export class ReleaseOutcomesDto {
+  /** One for each person, in order. `no-match`: no waiting invitation has this address, role and organisation. */
+  @ApiProperty({ enum: RELEASE_OUTCOMES, isArray: true }) outcomes!: ReleaseOutcome[];
+}
+
+export class StaffOrganisationDto {
+  @ApiProperty() organisation!: string;
+  @ApiProperty({ enum: ROLES, isArray: true }) roles!: readonly Role[];
+}
+
+export class InvitationPageDto {
+  /** For operators: the organisations whose staff sign in here, and the roles that they may hold. */
+  @ApiProperty({ type: StaffOrganisationDto, isArray: true }) staff!: StaffOrganisationDto[];
+  @ApiProperty({ type: AccountInvitationDto, isArray: true }) items!: AccountInvitationDto[];
+  /** Cursor of the next page; null after the last. */
+  @ApiProperty({ type: String, nullable: true }) next!: string | null;
+}

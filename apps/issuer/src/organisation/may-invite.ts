@@ -1,0 +1,112 @@
+import type { Role } from '@safeguard/contracts';
+
+/** Roles of external users. All others are staff roles: they decide on a return, oversee it or run the system. */
+export const INVITED_ROLES = ['partner-coordinator', 'partner-caseworker', 'representative', 'guardian', 'counsellor', 'assessor'] as const;
+export type InvitedRole = (typeof INVITED_ROLES)[number];
+
+export const isStaffRole = (role: string): boolean => !(INVITED_ROLES as readonly string[]).includes(role);
+
+/** An assessor is either invited to a case, or a member of staff. */
+export const mayBeStaffRole = (role: string): boolean => isStaffRole(role) || role === 'assessor';
+
+/** The roles that support one person. */
+const SUPPORTING_ROLES: readonly Role[] = ['representative', 'guardian', 'counsellor'];
+/** The roles in which a user is invited to one case, and sees only that case. */
+const CASE_BOUND_ROLES: readonly Role[] = [...SUPPORTING_ROLES, 'assessor'];
+
+/**
+ * The roles that each inviter role may give. An inviter's roles are checked one at a time, so that no account mixes roles that must stay
+ * separate.
+ */
+const MAY_GIVE: Readonly<Record<string, readonly Role[]>> = {
+  operator: ['partner-coordinator'],
+  'partner-coordinator': ['partner-coordinator', 'partner-caseworker'],
+  officer: CASE_BOUND_ROLES,
+  'senior-officer': CASE_BOUND_ROLES,
+  identifier: SUPPORTING_ROLES,
+};
+
+export interface Inviter {
+  readonly organisation: string;
+  readonly roles: readonly string[];
+}
+
+export interface RequestedInvitation {
+  readonly roles: readonly Role[];
+  readonly organisation: string;
+  readonly caseRef?: string | undefined;
+  readonly referralId?: string | undefined;
+}
+
+export type InvitationRefusal =
+  | 'role-not-yours-to-give'
+  | 'one-role-for-a-case'
+  | 'case-required'
+  | 'case-not-expected'
+  | 'own-organisation-only'
+  | 'closed-organisation'
+  | 'one-role-for-staff';
+
+type StaffRoles = ReadonlyMap<string, readonly Role[]>;
+
+function staffRefusal(
+  inviter: Inviter,
+  { roles, organisation, caseRef, referralId }: RequestedInvitation,
+  staff: StaffRoles,
+): InvitationRefusal | null {
+  if (!inviter.roles.includes('operator') || !roles.every((role) => staff.get(organisation)?.includes(role)))
+    return 'role-not-yours-to-give';
+  if (roles.length > 1) return 'one-role-for-staff';
+  return caseRef === undefined && referralId === undefined ? null : 'case-not-expected';
+}
+
+/**
+ * Returns why this user may not send this invitation, or null if they may.
+ * @param closed the organisations with their own directory, above all authorities. A user invited into one would see its cases.
+ * @param staff the organisations whose staff sign in here
+ */
+export function invitationRefusal(
+  inviter: Inviter,
+  wanted: RequestedInvitation,
+  closed: { has(organisation: string): boolean },
+  staff: StaffRoles = new Map(),
+): InvitationRefusal | null {
+  if (wanted.roles.some(inviter.roles.includes('operator') ? mayBeStaffRole : isStaffRole)) return staffRefusal(inviter, wanted, staff);
+  const by = inviter.roles.find((role) => wanted.roles.every((each) => MAY_GIVE[role]?.includes(each)));
+  if (by === undefined) return 'role-not-yours-to-give';
+  const isCaseBound = wanted.roles.some((role) => CASE_BOUND_ROLES.includes(role));
+  if (isCaseBound && wanted.roles.length > 1) return 'one-role-for-a-case';
+  // An identifier invites to a referral, and an officer to a return.
+  const [file, otherFile] = by === 'identifier' ? [wanted.referralId, wanted.caseRef] : [wanted.caseRef, wanted.referralId];
+  if (isCaseBound && file === undefined) return 'case-required';
+  if (otherFile !== undefined || (!isCaseBound && file !== undefined)) return 'case-not-expected';
+  if (closed.has(wanted.organisation) || staff.has(wanted.organisation)) return 'closed-organisation';
+  const isOwn = wanted.organisation === inviter.organisation;
+  if (by === 'partner-coordinator') return isOwn ? null : 'own-organisation-only';
+  return isOwn ? 'closed-organisation' : null;
+}
+
+const MAX_ORGANISATION_LENGTH = 63;
+
+/**
+ * Returns the organisation of the invited account. An assessor sees all cases of their own organisation, so the name that an inviter gives
+ * must never equal an authority's, even if that authority is not listed as closed.
+ */
+export function organisationOfInvited({ roles, organisation, caseRef }: RequestedInvitation): string {
+  return roles.includes('assessor') && caseRef !== undefined ? `external-${organisation}`.slice(0, MAX_ORGANISATION_LENGTH) : organisation;
+}
+
+/**
+ * Whether the caller may see and end an account or invitation. They may if their organisation sent the invitation, or they are a
+ * coordinator of the invited partner. Only operators manage staff.
+ */
+export function mayManage(
+  caller: Inviter,
+  of: { readonly organisation: string; readonly invitedOrganisation: string; readonly roles: readonly string[] },
+): boolean {
+  if (caller.roles.includes('operator')) return true;
+  if (of.roles.some(isStaffRole)) return false;
+  if (of.invitedOrganisation === caller.organisation) return true;
+  const isColleague = of.organisation === caller.organisation && !of.roles.some((role) => CASE_BOUND_ROLES.includes(role as Role));
+  return isColleague && caller.roles.includes('partner-coordinator');
+}

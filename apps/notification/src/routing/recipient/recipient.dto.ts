@@ -1,0 +1,34 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { Type } from 'class-transformer';
+import { IsIn, IsObject, IsOptional, IsString, Length, Matches, ValidateIf, ValidateNested } from 'class-validator';
+import { LANGUAGES } from '@safeguard/pages';
+import type { Language } from '@safeguard/pages';
+
+const CLOCK = /^([01][0-9]|2[0-3]):[0-5][0-9]$/;
+
+export class QuietHoursDto {
+  /** A local time in `timeZone`, such as `22:00`. */
+  @ApiProperty({ pattern: CLOCK.source }) @Matches(CLOCK) from!: string;
+  /** The end of the quiet hours. It falls on the next day if it is before `from`. */
+  @ApiProperty({ pattern: CLOCK.source }) @Matches(CLOCK) to!: string;
+}
+
+export class RecipientDto {
+  /** The language of e-mails and text messages. */
+  @ApiPropertyOptional({ enum: LANGUAGES }) @IsOptional() @IsIn(LANGUAGES) language?: Language;
+  /** IANA name, `Europe/Chisinau`. */
+  @ApiPropertyOptional() @IsOptional() @IsString() @Length(1, 64) timeZone?: string;
+  /** During these hours, only critical alerts and escalated high alerts are sent. Null means no quiet hours. */
+  @ApiPropertyOptional({ type: QuietHoursDto, nullable: true })
+  @ValidateIf((dto: RecipientDto) => dto.quietHours !== undefined && dto.quietHours !== null)
+  @IsObject()
+  @ValidateNested()
+  @Type(() => QuietHoursDto)
+  quietHours?: QuietHoursDto | null;
+}
+
+export class RecipientView {
+  @ApiProperty({ enum: LANGUAGES }) language!: Language;
+  @ApiProperty() timeZone!: string;
+  @ApiProperty({ type: QuietHoursDto, nullable: true }) quietHours!: QuietHoursDto | null;
+}

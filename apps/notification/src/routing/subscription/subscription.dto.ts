@@ -1,0 +1,64 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { ALERT_CODES, IsCountryCode, RETURN_STATES, SEVERITIES } from '@safeguard/contracts';
+import type { ReturnState, Severity } from '@safeguard/contracts';
+import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsOptional, IsString, IsUUID, Length, Matches } from 'class-validator';
+import { DIGESTS } from '../due-at.js';
+import type { DigestFrequency } from '../due-at.js';
+import { EVENT_TOPICS } from './match-subscriptions.js';
+
+export const TOPICS: readonly string[] = [...ALERT_CODES, ...EVENT_TOPICS];
+export const CHANNELS = ['in-app', 'email', 'sms', 'webhook'] as const;
+
+export class SubscriptionDto {
+  /** Alert codes and events; empty or absent = every alert that is addressed to the subscriber. */
+  @ApiPropertyOptional({ enum: TOPICS, isArray: true })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(60)
+  @ArrayUnique()
+  @IsIn(TOPICS, { each: true })
+  topics?: string[];
+  /** For `return.status-changed`: only changes into these states. */
+  @ApiPropertyOptional({ enum: RETURN_STATES, isArray: true })
+  @IsOptional()
+  @IsArray()
+  @ArrayMaxSize(20)
+  @ArrayUnique()
+  @IsIn(RETURN_STATES, { each: true })
+  states?: ReturnState[];
+  @ApiPropertyOptional({ enum: SEVERITIES, default: 'info' }) @IsOptional() @IsIn(SEVERITIES) minSeverity?: Severity;
+  @ApiPropertyOptional() @IsOptional() @IsCountryCode() country?: string;
+  /** Only what concerns this organisation. */
+  @ApiPropertyOptional() @IsOptional() @Matches(/^[a-z0-9][a-z0-9-]{0,62}$/) organisation?: string;
+  @ApiProperty({ enum: CHANNELS }) @IsIn(CHANNELS) channel!: (typeof CHANNELS)[number];
+  /** The subscriber's own address for `email`, or a number such as +4366012345 for `sms`. Other channels take none. */
+  @ApiPropertyOptional() @IsOptional() @IsString() @Length(3, 254) address?: string;
+  /** Required for the channel `webhook`, and not allowed for others. */
+  @ApiPropertyOptional({ format: 'uuid' }) @IsOptional() @IsUUID() webhookId?: string;
+  /** For `email`: collects notices into an hourly or daily digest. Critical alerts and escalated high alerts are always sent at once. */
+  @ApiPropertyOptional({ enum: DIGESTS, default: 'immediate' }) @IsOptional() @IsIn(DIGESTS) digest?: DigestFrequency;
+}
+
+export class SubscriptionView {
+  @ApiProperty({ format: 'uuid' }) subscriptionId!: string;
+  @ApiProperty({ isArray: true, type: String }) topics!: readonly string[];
+  @ApiProperty({ isArray: true, type: String }) states!: readonly string[];
+  @ApiProperty({ enum: SEVERITIES }) minSeverity!: Severity;
+  @ApiProperty({ nullable: true, type: String }) country!: string | null;
+  @ApiProperty({ nullable: true, type: String }) organisation!: string | null;
+  @ApiProperty({ enum: CHANNELS }) channel!: string;
+  @ApiProperty({ nullable: true, type: String }) address!: string | null;
+  @ApiProperty({ format: 'uuid', nullable: true, type: String }) webhookId!: string | null;
+  @ApiProperty({ enum: DIGESTS }) digest!: DigestFrequency;
+  /**
+   * Whether this is the default subscription for the account's own address. It covers alerts of severity warning and above, and work that
+   * waits for the user.
+   */
+  @ApiProperty() isDefault!: boolean;
+  /** The mail server refused the address at the last attempt. */
+  @ApiProperty() isRefused!: boolean;
+}
+
+export class SubscriptionList {
+  @ApiProperty({ isArray: true, type: SubscriptionView }) items!: readonly SubscriptionView[];
+}

@@ -1,0 +1,45 @@
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsDay, SUPPORT_CONDITIONS } from '@safeguard/contracts';
+import type { SupportCondition } from '@safeguard/contracts';
+import { Type } from 'class-transformer';
+import { IsIn, IsInt, IsOptional, Max, Min, ValidateNested } from 'class-validator';
+import { OnBehalfDto } from '../confirmation/confirmation.dto.js';
+import { NoteDto } from '../support-request/support-request.dto.js';
+import { NOTE_ANSWERS, QUESTIONS } from './note.js';
+import type { NoteAnswer, Question } from './note.js';
+
+export class QuestionDto {
+  @ApiProperty({ enum: QUESTIONS }) @IsIn(QUESTIONS) question!: Question;
+  @ApiPropertyOptional({ type: OnBehalfDto }) @IsOptional() @ValidateNested() @Type(() => OnBehalfDto) onBehalf?: OnBehalfDto;
+}
+
+/** An offer to provide all requested services, but on other dates or for fewer people. */
+export class CounterOfferDto {
+  /** First and last day of arrival that the partner could cover. */
+  @ApiProperty({ format: 'date' }) @IsDay() coversFrom!: string;
+  @ApiProperty({ format: 'date' }) @IsDay() coversTo!: string;
+  /** People it could take. */
+  @ApiProperty({ minimum: 1 }) @IsInt() @Min(1) @Max(100) persons!: number;
+  @ApiPropertyOptional({ type: OnBehalfDto }) @IsOptional() @ValidateNested() @Type(() => OnBehalfDto) onBehalf?: OnBehalfDto;
+}
+
+export class NoteAnswerDto {
+  /** For a question: `yes`, `no` or `not-known`. For a counter-offer: `accepted` or `refused`. */
+  @ApiProperty({ enum: NOTE_ANSWERS }) @IsIn(NOTE_ANSWERS) answer!: NoteAnswer;
+}
+
+export class AuthorityNoteDto extends NoteDto {
+  @ApiProperty({ format: 'uuid' }) partnerId!: string;
+  /** `accepted`: the counter-offer is confirmed once the case is revised to these days and people. */
+  @ApiProperty({ enum: ['open', 'answered', 'accepted', 'honoured', 'lapsed'] }) state!: string;
+}
+
+export class NoteList {
+  @ApiProperty({ isArray: true, type: AuthorityNoteDto }) items!: readonly AuthorityNoteDto[];
+  /** The conditions under which partners have confirmed. The authority must meet them. */
+  @ApiProperty({ isArray: true, enum: SUPPORT_CONDITIONS }) conditions!: readonly SupportCondition[];
+}
+
+export class NoteView {
+  @ApiProperty({ format: 'uuid' }) noteId!: string;
+}

@@ -1,0 +1,1 @@
+export function demoToken(issuer: string, user: string): Promise<string>;

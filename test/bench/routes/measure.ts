@@ -1,0 +1,53 @@
+import { dayOf } from '@safeguard/contracts';
+import { approve, lengthen, retractApproval } from './long-cases.js';
+import type { LongCases } from './long-cases.js';
+import { writeNewCases } from './new-cases.js';
+import { findReads } from './reads.js';
+import type { Given, Read } from './reads.js';
+import { timed, TimedApi } from './timed-api.js';
+import type { Timings } from './timed-api.js';
+
+interface System {
+  readonly address: string;
+  readonly issuer: string;
+}
+
+function givenValues(api: TimedApi, caseRefs: readonly string[]): Given {
+  const today = dayOf(new Date());
+  const [year, month] = [today.slice(0, 4), today.slice(0, 7)];
+  const [user, other] = [[api.userIdOf('olga.officer')], [api.userIdOf('omar.officer')]];
+  return {
+    ...{ caseRef: caseRefs, user, one: user, other, userId: [api.userIdOf('rita.representative')], language: ['en'] },
+    ...{ year: [year], month: [month], quarter: [`${String(Number(year) - 1)}-Q1`], code: ['NG', 'SG-01'] },
+    // The audit log's first entry.
+    ...{ entry: ['0'], from: ['1'], path: ['0/000.p/1'] },
+  };
+}
+
+/** Times the writes, which lengthen the long cases once in each round. The revised case ends approved. Returns some new cases. */
+export async function timeWrites(system: System, long: LongCases, rounds: number, timings: Timings): Promise<string[]> {
+  let caseRefs: string[] = [];
+  for (let round = 0; round < rounds; round += 1) {
+    caseRefs = await writeNewCases(new TimedApi(system, timings));
+    const api = new TimedApi(system, timings, ' (long case)');
+    if (round > 0) await retractApproval(api, long);
+    await lengthen(api, long);
+    await approve(api, long);
+  }
+  return caseRefs;
+}
+
+export function readsOf(system: System, caseRefs: readonly string[]): ReturnType<typeof findReads> {
+  const api = new TimedApi(system, new Map());
+  return findReads(api, givenValues(api, caseRefs));
+}
+
+/** Takes the operations in turns, so that a busy moment does not fall on all calls of one. The first round only warms up. */
+export async function timeReads(system: System, reads: readonly Read[], rounds: number, timings: Timings): Promise<void> {
+  for (let round = 0; round <= rounds; round += 1) {
+    const api = new TimedApi(system, timings);
+    for (const user of new Set(reads.map((read) => read.user))) await api.bearer(user);
+    for (const { name, user, path } of reads)
+      await timed(round === 0 ? new Map<string, number[]>() : timings, name, () => api.read(user, path));
+  }
+}

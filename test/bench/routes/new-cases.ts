@@ -1,0 +1,39 @@
+import { randomUUID } from 'node:crypto';
+import { readFileSync } from 'node:fs';
+import { CasesLoader } from '../../../apps/demonstration/src/cases.loader.js';
+import { INVENTED_CASES, inventedWord } from '../../../apps/demonstration/src/invented-cases.js';
+import type { InventedCase } from '../../../apps/demonstration/src/invented-cases.js';
+import { FORCED_LABOUR } from '../../../apps/demonstration/src/invented-referrals.js';
+import type { PublicApi } from '../../../apps/demonstration/src/public-api.client.js';
+import { FILE_SYSTEM } from '../../../apps/demonstration/src/registration.js';
+import type { Baseline } from '../../../apps/demonstration/src/registration.js';
+import { completeFile } from '../complete-file.mjs';
+
+export const BASELINE_FILE = 'deploy/local/demo-cases.json';
+const { baseline } = JSON.parse(readFileSync(BASELINE_FILE, 'utf8')) as { baseline: Baseline };
+
+const newName = (): string => `${inventedWord()} ${inventedWord()}`;
+
+/** Takes a new person through the same steps as the first demonstration case that matches, and returns the case reference. */
+export function newCase(api: PublicApi, matches: (invented: InventedCase) => boolean, number: string = randomUUID()): Promise<string> {
+  const invented = INVENTED_CASES.find(matches);
+  if (invented === undefined) throw new Error('The demonstration has no such case.');
+  return new CasesLoader(api, baseline, () => new Date()).loadOne({ ...invented, name: newName() }, number);
+}
+
+/** Returns a ready case that can be copied. It has no name, because its copies would otherwise be held as the same person. */
+export async function namelessCase(api: PublicApi): Promise<string> {
+  const number = randomUUID();
+  await api.post('olga.officer', '/api/returns', { ...completeFile(), externalReferences: [{ system: FILE_SYSTEM, number }] }, number);
+  return newCase(api, ({ goal }) => goal === 'ready-for-decision', number);
+}
+
+/** Registers, assesses, signs, confirms support, approves, stops, refuses and refers. Returns the assessed case and the refused one. */
+export async function writeNewCases(api: PublicApi): Promise<string[]> {
+  const assessed = await newCase(api, ({ isAssessed }) => isAssessed === true);
+  await newCase(api, ({ goal }) => goal === 'suspended');
+  const refused = await newCase(api, ({ goal }) => goal === 'refused');
+  const referral = { ...FORCED_LABOUR, identity: { names: [{ full: newName() }] }, encounteredAt: new Date().toISOString() };
+  await api.post('fiona.responder', '/api/referrals', referral, randomUUID());
+  return [assessed, refused];
+}
